@@ -40,6 +40,8 @@ export type FinalPullEvent = { readonly at: Instant } & (
       /** With `conflicts`: what the pull request changes in those files. */
       readonly because: string;
       readonly conflicts?: readonly Conflict[];
+      /** The merge breaks a convention of the repository, so nothing was run. */
+      readonly isOfConvention?: true;
     }
   /** An update, or the commit of an amendment, is on the pull request's branch. */
   | { readonly kind: "finalPushed"; readonly head: Sha; readonly unit: number | null }

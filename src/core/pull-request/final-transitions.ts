@@ -265,17 +265,19 @@ function giveUpUpdate(run: Run, { at, head, base }: EventOf<"updateRefused">): R
 function handleFailedUpdate(
   run: Run,
   merges: BaseMerge,
-  { because, conflicts = [] }: VerifiedEvent,
+  { because, conflicts = [], isOfConvention }: VerifiedEvent,
 ): Run {
   const [pull, base] = [`#${finalNumberOf(run) ?? ""}`, run.started.base.branch];
   const files = conflicts.map(({ path }) => path);
   const cause =
     files.length > 0
       ? `${pull} conflicts with ${base} in ${files.slice(0, 20).join(", ")}`
-      : `the sandbox fails on ${pull} once ${base} is merged into it: ${because}`;
+      : `${isOfConvention ? "a convention is broken" : "the sandbox fails"} on ${pull} once ${base} is merged into it: ${because}`;
   const problem = { kind: "base", because: cause } as const;
+  const log = run.started.conventions?.changelog;
+  const named = isOfConvention && log?.kind === "unreleased" && { files: [log.path] };
   if (files.length === 0)
-    return startAmendment(run, { ...requestToAdapt(base, cause), problem, merges });
+    return startAmendment(run, { ...requestToAdapt(base, cause), ...named, problem, merges });
   if (!isForAgents(run, conflicts)) return haltForProblem(run, problem);
   const feedback = requestToResolve(base, `${cause}\n${because}`);
   return startAmendment(run, { ...feedback, files, conflicts: files, problem, merges });
@@ -291,7 +293,7 @@ const requestToAdapt = (base: string, evidence: string): AmendmentRequest => ({
   title: `Merge ${base} and adapt to it`,
   asks:
     "The change for the issue is made, and newer work of others was merged with it. Together " +
-    "they fail the tests. Make both work, and change nothing else.",
+    "they fail a check. Make both work, and change nothing else.",
   evidence,
 });
 

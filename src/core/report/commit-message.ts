@@ -74,7 +74,7 @@ function purposeOf(run: Run, unit: Unit, i: number) {
   if (!isAmendment(run, i)) return first;
   return later(
     unit.title,
-    amendedMergeOf(run) ? ["The two branches failed the tests together."] : [],
+    amendedMergeOf(run) ? ["The two branches failed a check together."] : [],
   );
 }
 

@@ -10,7 +10,7 @@ import { solvesWholeIssue, startsEarly } from "../../core/run/early-solutions.ts
 import { isPartOfPlan } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
-import type { ElectedPhase } from "../../core/run/unit/state.ts";
+import { winnerOf, type ElectedPhase } from "../../core/run/unit/state.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { restoreProtectedFiles } from "../../core/verify/forged-reports.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
@@ -19,7 +19,8 @@ import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { startContracts } from "../../features/contracts/engine.ts";
 import { contractsOf } from "../../features/contracts/run/record.ts";
-import { verifyFinalTree } from "../../features/final-pull-request/engine.ts";
+import { explainBrokenConvention } from "../../features/conventions/engine.ts";
+import { findBrokenConvention, verifyFinalTree } from "../../features/final-pull-request/engine.ts";
 import { explainStale } from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import type { ManualChange } from "../../features/manual-commits/model.ts";
@@ -203,9 +204,13 @@ async function judgeUnit(
   const built = await trees.built(run, unit, onto);
   if (!built.ok) return testVerdict("failed", `the edits no longer apply: ${built.error}`, 0);
   const { tree, changes } = built.value;
+  const merges = amendedMergeOf(run);
+  const broken = merges
+    ? await findBrokenConvention(tree, onto, merges, { run, trees })
+    : await findBrokenByMove(unit, onto, tree, { run, trees });
+  if (broken) return testVerdict("failed", broken, 0);
   // An amendment completes a merge that fails or conflicts, so it can only be compared with the
   // base.
-  const merges = amendedMergeOf(run);
   if (merges) return await verifyFinalTree(tree, merges.base, { run, trees, sandbox });
   // Without a starter's files, there are no tests to compare with.
   const setup = starterIn(run, unit) ? preparedFiles(run, unit) : [];
@@ -236,6 +241,19 @@ async function judgeUnit(
     if (stale !== null) return testVerdict("failed", stale, judged.tests);
   }
   return await withContracts(judged);
+}
+
+/** A unit is rebuilt where its target has moved, after its author's documentation was checked. */
+async function findBrokenByMove(
+  unit: number,
+  onto: Sha,
+  tree: Tree,
+  { run, trees }: Pick<ActionContext, "run" | "trees">,
+) {
+  const { docs } = winnerOf(run.units[unit]) ?? {};
+  if (!docs?.brought.includes("changelog") || docs.wrong || run.units[unit]?.manual) return null;
+  const base = await trees.at(run, onto);
+  return explainBrokenConvention(run, [base, base], [base, tree]);
 }
 
 /**

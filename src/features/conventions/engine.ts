@@ -8,6 +8,7 @@ import type { Instruction } from "../../core/prompts/code.ts";
 import { isAmendment } from "../../core/pull-request/state.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
+import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import type { UnitContext } from "../../engine/agents/assignment.ts";
@@ -17,6 +18,7 @@ import { runProbe } from "../../engine/agents/probes.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { supportAt } from "../../languages/table.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
+import { entryFaultOn } from "./model/changelog.ts";
 import {
   assessDocumentation,
   exampleFaultsIn,
@@ -124,6 +126,19 @@ export async function tryDocumentation(
       ? "If the check is mistaken"
       : "If users cannot see that change, or the sandbox lacks something",
   );
+}
+
+/** A clean merge can make a right change wrong. Null unless moving it to another base has. */
+export function explainBrokenConvention(
+  run: Run,
+  ...versions: readonly [was: readonly [Tree, Tree], is: readonly [Tree, Tree]]
+): string | null {
+  const changelog = run.started.conventions?.changelog;
+  const [was, is] = versions.map(([base, after]) => {
+    const changed = changesBetween(base, after).map(({ path }) => path);
+    return changelog && entryFaultOn(changelog, { base, after, changed });
+  });
+  return is && !was ? is : null;
 }
 
 /** The faults of each new or changed example. */

@@ -2,7 +2,7 @@
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Conflict } from "../../core/pull-request/events.ts";
-import { amendedMergeOf } from "../../core/pull-request/state.ts";
+import { amendedMergeOf, type BaseMerge } from "../../core/pull-request/state.ts";
 import { isDeclarativeEdit } from "../../core/red-flags/manifest-edits.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
@@ -18,6 +18,7 @@ import { withFiles } from "../../engine/tree/trees.ts";
 import { judgeWithinLimit, type Judgement } from "../../engine/verification/verify-winner.ts";
 import { startContracts } from "../contracts/engine.ts";
 import { hasContract } from "../contracts/run/record.ts";
+import { explainBrokenConvention } from "../conventions/engine.ts";
 import { preparedFiles } from "../new-packages/run.ts";
 import { starterIn } from "../new-project/run.ts";
 import { judgeWithProofs } from "../proofs/engine.ts";
@@ -37,6 +38,9 @@ export async function verifyFinal(
   const merged = await trees.merged(run, head, merge);
   const found = await conflictsOf(merged, action, context);
   if (found) return [{ ...event, at: now(), verdict: "failed", ...found }];
+  const broken = await findBrokenConvention(merged.tree, head, merge, context);
+  if (broken)
+    return [{ ...event, at: now(), verdict: "failed", because: broken, isOfConvention: true }];
   if (!usesSandbox(run)) return [{ ...event, at: now(), verdict: "passed", because: "no sandbox" }];
   const { verdict, because, provers } = await verifyFinalTree(merged.tree, merge.base, context);
   if (verdict === "inconclusive" && (run.retries.get(keyOf(action))?.times ?? 0) < repeatsMax) {
@@ -45,6 +49,17 @@ export async function verifyFinal(
   // Doubt about tests leaves the gate neutral, but a head without a prover's report must fail.
   const isUnproved = hasProvers(run.started) && !provers && merge.base === merge.common;
   return [{ ...event, at: now(), verdict: isUnproved ? "failed" : verdict, because }];
+}
+
+/** @param tree the pull request at `head`, merged with the base branch. */
+export async function findBrokenConvention(
+  tree: Tree,
+  head: Sha,
+  { base, common }: BaseMerge,
+  { run, trees }: Pick<TreeContext, "run" | "trees">,
+) {
+  const was = [await trees.at(run, common), await trees.at(run, head)] as const;
+  return explainBrokenConvention(run, was, [await trees.at(run, base), tree]);
 }
 
 /** Null where the merge is clean. */

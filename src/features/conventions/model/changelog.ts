@@ -133,10 +133,34 @@ function unreleasedEntry(path: string, tree: Tree): ExpectedEntry | null {
     check(after) {
       const now = readText(after, path) ?? "";
       if (now === text) return null;
-      const added = (unreleasedIn(now)?.entries.trim().length ?? 0) > old.entries.trim().length;
-      return added ? "" : `The entry in ${path} belongs in its unreleased section.`;
+      return unreleasedLength(now) > unreleasedLength(text) ? "" : misplacedText(path);
     },
   };
+}
+
+const unreleasedLength = (text: string): number => unreleasedIn(text)?.entries.trim().length ?? 0;
+const misplacedText = (path: string) => `The entry in ${path} belongs in its unreleased section.`;
+
+/**
+ * What is wrong with the entries that a change makes on this base; empty if nothing. A release may
+ * have left no section for the next one.
+ */
+export function entryFaultOn(
+  changelog: Changelog,
+  {
+    base,
+    after,
+    changed,
+  }: { readonly base: Tree; readonly after: Tree; readonly changed: readonly string[] },
+): string {
+  if (changelog.kind === "unreleased") {
+    const [old = "", now = ""] = [base, after].map((tree) => readText(tree, changelog.path) ?? "");
+    const isAdded = now.length <= old.length || unreleasedLength(now) > unreleasedLength(old);
+    return isAdded ? "" : misplacedText(changelog.path);
+  }
+  // A fragment is a file of its own, which no other change can make wrong.
+  if (changelog.kind === "fragments") return "";
+  return changesetEntry([], base, { issue: null, slug: "", index: 0 }).check(after, changed) ?? "";
 }
 
 /** Checks each new file of a folder. */
