@@ -62,7 +62,18 @@ export function parseComment(comment: string, app = "quorum", awaited?: Awaited)
     const args = [parsed.args, ...below].join("\n");
     return { ...parsed, args: args.replace(/(?![\n\t])\p{Cc}/gu, "").trim() };
   });
-  return { commands: all, rest: rest.join("\n").trim(), qualifiesApproval };
+  return { commands: joinAnswers(all), rest: rest.join("\n").trim(), qualifiesApproval };
+}
+
+/** Answers to several decisions are one command, so that one correction carries them all out. */
+function joinAnswers(all: readonly ParsedCommand[]): readonly ParsedCommand[] {
+  const answers = all
+    .filter((one) => one.kind === "command")
+    .filter(({ command, args }) => command.verb === "choose" && /^#?\d/u.test(args));
+  const [first, ...more] = answers;
+  if (!first || more.length === 0) return all;
+  const joined = { ...first, args: answers.map(({ args }) => args).join("\n") };
+  return all.flatMap((one) => (one === first ? joined : more.some((it) => it === one) ? [] : one));
 }
 
 /** The command and the person's own words, where both share a line. A question is only words. */

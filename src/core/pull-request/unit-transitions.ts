@@ -54,6 +54,7 @@ export function displaceUnit(
   const branch = gone ? null : (event.head ?? state.branch);
   const pull = gone || event.because === "pull closed" ? null : state.pull;
   const moved = event.because === "branch moved" || (!gone && branch !== state.branch);
+  if (moved && event.isByBot) return { ...state, branch, takeover: { won: winnerOf(state) } };
   if (moved) return blockUntilBranchRead({ ...state, branch, pull }, cause);
   const won = winnerOf(state);
   const kept = won && { failed: { won, displacedBy: cause } };

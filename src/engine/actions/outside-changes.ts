@@ -34,14 +34,29 @@ export async function diagnoseDisplacement(
 }
 
 /** The unit's pull request shows a head that Quorum did not push. */
-export function foreignPushEvent(
+export async function foreignPushEvent(
   unit: number,
-  attempt: number,
   head: Sha,
-  now: Instant,
-): EventOf<"displaced"> {
+  { run, github, now }: GitHubContext,
+): Promise<EventOf<"displaced">> {
+  const { attempt = 1, branch } = run.units[unit] ?? {};
+  // A history that cannot be compared is left to a person.
+  const added = branch && (await github.compare(branch, head).catch(() => null));
+  const isByBot =
+    added &&
+    added.base === branch &&
+    added.commits[0] &&
+    added.commits.every(({ by }) => by.endsWith("[bot]"));
   const detail = `somebody pushed ${shortSha(head)}; \`/quorum retry\` builds on top of it`;
-  return { kind: "displaced", at: now, unit, attempt, because: "branch moved", detail, head };
+  const what = {
+    at: now(),
+    unit,
+    attempt,
+    detail,
+    head,
+    ...(isByBot && ({ isByBot: true } as const)),
+  };
+  return { kind: "displaced", because: "branch moved", ...what };
 }
 
 /**

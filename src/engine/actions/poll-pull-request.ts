@@ -97,7 +97,7 @@ async function changesOfUnit(
   pull: FoundPull,
   context: TreeContext,
 ): Promise<Awaited<Outcome> | null> {
-  const { run, github, now } = context;
+  const { run, github } = context;
   const state = run.units[unit];
   if (pull.state === "merged") return await adoptMerge(unit, pull, context);
   if (pull.state === "closed") {
@@ -109,7 +109,7 @@ async function changesOfUnit(
   const isBehind = (await github.head(branchOf(run, unit))) === head;
   if (isBehind || isJustPushed(context, state)) throw lagError(pull.number);
   const own = await recognizeOwnPush(unit, pull.head, context);
-  return [own ?? foreignPushEvent(unit, state.attempt, pull.head, now())];
+  return [own ?? (await foreignPushEvent(unit, pull.head, context))];
 }
 
 async function unitEvents(

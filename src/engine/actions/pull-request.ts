@@ -45,7 +45,7 @@ export async function pushUnit(
   if (!built.ok) {
     const own = await findUnrecordedPush(unit, context);
     if (!own && before?.state === "open" && before.head !== state.branch) {
-      return [foreignPushEvent(unit, attempt, before.head, now())];
+      return [await foreignPushEvent(unit, before.head, context)];
     }
     const why = { because: "stale", detail: built.error, head: null } as const;
     return [...(own ? [own] : []), { kind: "displaced", at: now(), unit, attempt, ...why }];

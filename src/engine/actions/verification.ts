@@ -293,7 +293,7 @@ async function findOutsideChange(unit: number, own: Sha | undefined, context: Ac
   const pull = await context.github.pull(state.pull);
   if (pull.state === "merged") return adoptMerge(unit, pull, context);
   const moved = pull.state === "open" && pull.head !== state.branch && pull.head !== own;
-  return moved ? [foreignPushEvent(unit, state.attempt, pull.head, context.now())] : null;
+  return moved ? [await foreignPushEvent(unit, pull.head, context)] : null;
 }
 
 /** Whether manual commits changed the unit's tree while the sandbox ran the earlier one. */

@@ -26,6 +26,7 @@ import { winnerOf } from "../../core/run/unit/state.ts";
 import { creditsOf } from "../conventions/run.ts";
 import type { Feature } from "../feature.ts";
 import { finalExcuseAsks } from "../red-ci/report.ts";
+import { isUpdating } from "./run/updates-from-base.ts";
 
 const pullOf = (run: Run): string => `#${finalNumberOf(run) ?? ""}`;
 
@@ -35,6 +36,8 @@ export function finalHeadline(run: Run) {
   if (isFinalClosed(run)) return { state: "working", doing: `reopening ${pull}` } as const;
   const [excuse] = finalExcuseAsks(run);
   if (excuse) return { state: "needs a person", doing: `on ${pull}, ${excuse.because}` } as const;
+  if (baseReadingOf(run)?.blocksMerge && isUpdating(run))
+    return { state: "working", doing: `merging ${run.started.base.branch} into ${pull}` } as const;
   if (finalStandingOf(run) === "waiting") {
     return {
       state: "working",

@@ -128,6 +128,10 @@ function roundStateText(outcome: RoundOutcome | undefined): string {
 
 /** What to tell a reviewer whose words no poll will read now; null if one will. */
 export function unreadReviewText(run: Run | null, pull: number): string | null {
+  const parent = run && isOver(run) && run.started.parent;
+  if (parent) {
+    return `Nothing was done: this part is finished. Ask on #${parent.root ?? parent.issue}, or on its final pull request.`;
+  }
   if (!run || run.started.check || isOver(run)) {
     return "Nothing was done: no run works on this pull request. Open an issue for a change.";
   }

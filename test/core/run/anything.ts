@@ -206,6 +206,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     attempt,
     because: reason,
     detail: because,
+    isByBot: fc.option(fc.constant(true as const), { nil: undefined }),
     head: fc.option(head),
   }),
   record("takenOver", {

@@ -20,6 +20,9 @@ export function updateAt(run: Run): Instant {
   return Math.max(settled, updates.at + looks * started.pace.lookMs);
 }
 
+/** Whether the base branch is being merged in, or soon will be. */
+export const isUpdating = (run: Run): boolean => !!run.final.ready?.update || isUpdateWanted(run);
+
 /** When a burst of pushes to the base branch counts as over. */
 export function settledAt({ final: { ready }, started: { pace } }: Run): Instant {
   if (!ready?.base) return Infinity;
