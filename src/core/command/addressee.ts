@@ -1,6 +1,6 @@
 // Whom a comment speaks to, as far as its mentions tell. Quotes and code address nobody.
 import { wishIn } from "../../features/messages/model/fixed-rules.ts";
-import { linesOf, parseCommands } from "./parse.ts";
+import { linesOf, parseComment } from "./parse.ts";
 
 type Addressee = "quorum" | "colleague" | "anybody";
 
@@ -86,11 +86,45 @@ export function quotedRequestIn(comment: string, app?: string): string | null {
 export const isCommandAsCode = (comment: string): boolean =>
   /^`{1,3}(?:\w{0,10}\r?\n)?\/quorum [^`]{1,500}`{1,3}$/iu.test(comment.trim());
 
+/** A text in a review: its summary, or a comment on a line. */
+interface ReviewText {
+  readonly body: string;
+  readonly app?: string | undefined;
+  readonly isSummary: boolean;
+  /** `fix` counts as a command there. Elsewhere it is a remark like any other. */
+  readonly takesFix?: boolean;
+}
+
 /**
- * Whether a review's summary only asks Quorum in words for what no corrector can do. "Try again"
- * and "go ahead" may be about the code.
+ * Which words of a review are for Quorum. The webhook and the handler take its orders, and the poll
+ * its remarks, so that no word is carried out twice or lost between them.
  */
-export const isOnlyRunWish = (summary: string, app?: string): boolean =>
-  addresseeOf(summary, app) === "quorum" &&
-  parseCommands(summary, app).length === 0 &&
-  ["merge", "stop", "budget"].includes(wishIn(summary, false) ?? "");
+export function reviewWordsIn({ body, app, isSummary, takesFix = false }: ReviewText) {
+  const { commands, rest } = parseComment(body, app);
+  const orders = commands.filter(
+    (one) => one.kind === "unknown" || one.command.verb !== "fix" || takesFix,
+  );
+  const isCalled = addresseeOf(body, app) === "quorum";
+  // No corrector can do these. "Try again" and "go ahead" may be about the code.
+  const isRunWish =
+    isSummary &&
+    isCalled &&
+    commands.length === 0 &&
+    ["merge", "stop", "budget"].includes(wishIn(body, false) ?? "");
+  const isOnlyOrder = isRunWish || isCommandAsCode(body);
+  // The words beside a stop explain it.
+  const stops = orders.some((one) => one.kind !== "unknown" && one.command.verb === "stop");
+  const fixes = commands.flatMap((one) =>
+    one.kind === "command" && !orders.includes(one) ? one.args : [],
+  );
+  return {
+    isAddressed:
+      commands.length > 0 || isCalled || isOnlyOrder || quotedRequestIn(body, app) !== null,
+    orders,
+    isRunWish,
+    /** The handler carries something out, or says why not. */
+    hasOrder: isOnlyOrder || orders.length > 0,
+    /** What is left for the corrector. */
+    remark: isOnlyOrder || stops ? "" : orders.length === 0 ? body : [rest, ...fixes].join("\n"),
+  };
+}

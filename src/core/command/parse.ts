@@ -104,10 +104,6 @@ export const startsRunIn = (comment: string, app?: string): boolean =>
       ["start", "vote"].includes(one.command.effect(one.args, nobody).kind),
   );
 
-/** The commands of a text in a review, also mistyped ones. Only `fix` is left to agents. */
-export const ordersIn = (text: string, app?: string): readonly ParsedCommand[] =>
-  parseCommands(text, app).filter((one) => one.kind === "unknown" || one.command.verb !== "fix");
-
 /** A stand-in sender, with which a command's effect can be worked out without carrying it out. */
 const nobody = { at: 0, by: { id: 0, login: "" } };
 

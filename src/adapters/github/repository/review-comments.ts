@@ -1,11 +1,5 @@
 // Turns what reviews ask of Quorum into remarks, and writes the replies in their threads.
-import {
-  addresseeOf,
-  isCommandAsCode,
-  isOnlyRunWish,
-  mayNamePerson,
-} from "../../../core/command/addressee.ts";
-import { parseCommands, parseComment } from "../../../core/command/parse.ts";
+import { addresseeOf, mayNamePerson, reviewWordsIn } from "../../../core/command/addressee.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import type { RemarkPort, SubmittedReview } from "../../../engine/ports.ts";
@@ -102,7 +96,9 @@ async function openTalk(
       author: isWrittenBy(self, one) ? "quorum" : isWriter ? "writer" : "outsider",
       to: addresseeOf(one.body, app),
       mayNamePerson: mayNamePerson(one.body),
-      text: safeText(isWriter ? withoutOrders(one.body, app) : one.body),
+      text: safeText(
+        isWriter ? reviewWordsIn({ body: one.body, app, isSummary: false }).remark : one.body,
+      ),
       createdAt: Date.parse(one.created_at),
       updatedAt: Date.parse(one.updated_at),
     };
@@ -142,21 +138,6 @@ const withPlace = ({ record, ...post }: ThreadPost): Post => ({
   partOf: `pullrequestreview-${record.pull_request_review_id}`,
   text: `On ${record.path}${record.line ? ` line ${record.line}` : ""}: ${post.text}`,
 });
-
-/**
- * The words that are left for agents once the commands are carried out. Those beside a stop explain
- * it. @param isFixQueued `fix` was carried out as a command too.
- */
-function withoutOrders(body: string, app: string, isFixQueued = false): string {
-  if (isCommandAsCode(body)) return "";
-  const all = parseCommands(body, app);
-  const commands = all.filter((one) => one.kind !== "unknown");
-  const fixes = commands.filter(({ command }) => command.verb === "fix" && !isFixQueued);
-  if (fixes.length === all.length) return body;
-  if (commands.some(({ command }) => command.verb === "stop")) return "";
-  const requests = fixes.flatMap((one) => (one.kind === "command" ? one.args : []));
-  return [parseComment(body, app).rest, ...requests].join("\n");
-}
 
 async function readRemarks(
   parts: Parts,
@@ -203,7 +184,7 @@ function summaryOf(
   known: readonly Remark[],
 ): Post {
   const isFixQueued = known.some(({ key }) => key.startsWith(`fix comment:${reviewIdsFrom + id}`));
-  const words = isOnlyRunWish(body, app) ? "" : withoutOrders(body, app, isFixQueued);
+  const words = reviewWordsIn({ body, app, isSummary: true, takesFix: isFixQueued }).remark;
   return {
     anchor: `pullrequestreview-${id}`,
     by: by.login,

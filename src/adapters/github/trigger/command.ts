@@ -1,9 +1,10 @@
 // Carries out the commands of a comment in order, passes its other words on, and answers with
 // reactions and at most one reply. A button of Quorum's check counts as the command it stands for.
+import * as replies from "../../../core/command/replies.ts";
 import {
   isCommandAsCode,
-  isOnlyRunWish,
   quotedRequestIn,
+  reviewWordsIn,
 } from "../../../core/command/addressee.ts";
 import type { AccessLevel, CommandEffect } from "../../../core/command/command.ts";
 import {
@@ -12,7 +13,6 @@ import {
   type Awaited,
   type ParsedCommand,
 } from "../../../core/command/parse.ts";
-import * as replies from "../../../core/command/replies.ts";
 import { commandOf } from "../../../core/command/table.ts";
 import { assert, digest, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
 import { commandRefusalOf } from "../../../core/report/command-replies.ts";
@@ -79,7 +79,7 @@ export async function handleComment(
   if (isCommandAsCode(comment.body)) return await declineCode(context, comment);
   if (comment.before !== undefined || (comment.isEdited && comment.thread === undefined))
     return await handleCommentEdit(context, comment);
-  if (isLeftToPoll(comment)) return await handleReviewWords(context, comment);
+  if (reviewWordsOf(comment)?.hasOrder === false) return await handleReviewWords(context, comment);
   const id = commentNumber(comment);
   const kind = comment.thread === undefined ? "comment" : "reviewComment";
   const show = async (reaction: Reaction): Promise<void> => {
@@ -117,13 +117,11 @@ export async function handleComment(
   return replied ? result : "reply limit reached";
 }
 
-/** Plain words in a review are read with it, and so is `fix` in a summary that does not approve. */
-function isLeftToPoll({ thread, review, approves, isEdited, body, app }: CommentOutcome): boolean {
-  if (review && isOnlyRunWish(body, app)) return false;
-  const commands = parseCommands(body, app);
-  const isFix = (one: ParsedCommand) => one.kind === "command" && one.command.verb === "fix";
-  if ((review && !approves) || (thread !== undefined && isEdited)) return commands.every(isFix);
-  return (review ?? thread) !== undefined && commands.length === 0;
+/** Null outside a review. A poll reads `fix` in a summary that does not approve, and in an edit. */
+function reviewWordsOf({ thread, review, approves, isEdited, body, app }: CommentOutcome) {
+  if (!review && thread === undefined) return null;
+  const takesFix = review ? approves === true : !isEdited;
+  return reviewWordsIn({ body, app, isSummary: !!review, takesFix });
 }
 
 /** Replies only where no poll will. */
@@ -167,10 +165,9 @@ async function readRequest(
   const { place, issue, body, app } = comment;
   const commands = parseCommands(body, app);
   // The words in a review are read with that review.
-  const isInReview = comment.thread !== undefined || comment.review !== undefined;
-  const said =
-    isInReview && !(comment.review && isOnlyRunWish(body, app)) ? null : wordsIn(comment);
-  const mayHaveWords = said !== null || (!isInReview && commands.some(isLongApproval));
+  const inReview = reviewWordsOf(comment);
+  const said = inReview && !inReview.isRunWish ? null : wordsIn(comment);
+  const mayHaveWords = said !== null || (!inReview && commands.some(isLongApproval));
   const isAddressed = commands.length > 0 || said?.isAddressed === true;
   const isPersonsPull = issue.isPull && !issue.author?.login.endsWith("[bot]");
   if (!isAddressed && (!said || isPersonsPull)) return no("no command");

@@ -1,12 +1,6 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
 import { hasFailed } from "../../../core/ci/ci-passed-or-failed.ts";
-import {
-  addresseeOf,
-  isCommandAsCode,
-  isOnlyRunWish,
-  quotedRequestIn,
-} from "../../../core/command/addressee.ts";
-import { ordersIn, parseCommand } from "../../../core/command/parse.ts";
+import { addresseeOf, isCommandAsCode, reviewWordsIn } from "../../../core/command/addressee.ts";
 import { parseSha } from "../../../core/kernel.ts";
 import { parseButton } from "../../../core/pull-request/report.ts";
 import { runOfBranch } from "../../../core/run/names.ts";
@@ -136,15 +130,10 @@ function readThreadCommand(payload: WebhookPayload, own: OwnApp): WebhookOutcome
   const { action, comment, pull_request: pull } = payload;
   if (action !== "created" || !comment || !pull) return null;
   const read = readComment({ ...payload, issue: asIssue(pull) }, own);
-  if (read.kind !== "comment" || !speaksToQuorum(read)) return null;
+  if (read.kind !== "comment" || !reviewWordsIn({ ...read, isSummary: false }).isAddressed)
+    return null;
   return { ...read, thread: comment.in_reply_to_id ?? comment.id };
 }
-
-const speaksToQuorum = ({ body, app }: { readonly body: string; readonly app?: string }): boolean =>
-  parseCommand(body, app).kind !== "none" ||
-  addresseeOf(body, app) === "quorum" ||
-  isCommandAsCode(body) ||
-  quotedRequestIn(body, app) !== null;
 
 /** A poll reads the new words. A command that the edit adds or changes is refused. */
 function readThreadEdit(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
@@ -153,9 +142,10 @@ function readThreadEdit(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   if (read?.kind !== "comment") return wake;
   if (isCommandAsCode(read.body)) return read;
   const before = payload.changes?.body?.from ?? "";
-  const earlier = ordersIn(before, read.app).map((one) => JSON.stringify(one));
-  if (ordersIn(read.body, read.app).every((one) => earlier.includes(JSON.stringify(one))))
-    return wake;
+  const ordersIn = (body: string) =>
+    reviewWordsIn({ ...read, body, isSummary: false }).orders.map((one) => JSON.stringify(one));
+  const earlier = ordersIn(before);
+  if (ordersIn(read.body).every((one) => earlier.includes(one))) return wake;
   // A comment gets one answer in its thread, which an earlier command may have used.
   const at = payload.comment?.updated_at ?? read.at;
   return earlier.length > 0 ? { ...read, before, at } : { ...read, isEdited: true };
@@ -180,15 +170,11 @@ function readReview(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   if (wake.kind !== "wake" || !hasNewText || !review?.id || !pull) return wake;
   const comment = { ...review, id: reviewIdsFrom + review.id, created_at: review.submitted_at };
   const read = readComment({ ...payload, issue: asIssue(pull), comment }, own);
-  if (read.kind !== "comment" || !speaksToQuorum(read)) return wake;
-  if (before !== undefined) {
-    const { body, app } = read;
-    const isSkippedByPoll =
-      ordersIn(body, app).length > 0 || isOnlyRunWish(body, app) || isCommandAsCode(body);
-    return isSkippedByPoll
-      ? { ...read, review: wake.where, before, at: pull.updated_at ?? read.at }
-      : wake;
-  }
+  if (read.kind !== "comment") return wake;
+  const { isAddressed, hasOrder } = reviewWordsIn({ ...read, isSummary: true });
+  if (!(before === undefined ? isAddressed : hasOrder)) return wake;
+  if (before !== undefined)
+    return { ...read, review: wake.where, before, at: pull.updated_at ?? read.at };
   return { ...read, review: wake.where, ...(review.state === "approved" && { approves: true }) };
 }
 
