@@ -16,6 +16,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { Action, TimedAction } from "../run/action.ts";
 import { nextPollAt } from "../run/poll-and-status-intervals.ts";
 import { hasMergedWork, isOver, type Run } from "../run/state.ts";
+import { withUnit } from "../run/unit/plan.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { ciRouteOf, usesSandbox } from "../run/unit/terms.ts";
 import { deferralOf, recheckAt } from "./deferred-merge.ts";
@@ -32,6 +33,8 @@ import {
   isFinalMerged,
   isFinalOffered,
   isSingle,
+  withFinal,
+  withReadyFinal,
   type PullPlace,
 } from "./state.ts";
 
@@ -156,7 +159,8 @@ function gateActions(run: Run, place: PullPlace): TimedAction[] {
   const verdict = evaluateGate(pull);
   if (place !== "final") {
     const conclusion = conclusionOf(verdict);
-    const isNews = conclusion !== "pending" && postedGate !== `${head}:${conclusion}`;
+    const isShown = conclusion !== "pending" || postedGate === `${head}:unknown`;
+    const isNews = isShown && postedGate !== `${head}:${conclusion}`;
     return isNews ? [[{ kind: "postGate", unit: place, head, conclusion }, 0]] : [];
   }
   const gate = `${head}:${standingOf(verdict)}`;
@@ -165,6 +169,26 @@ function gateActions(run: Run, place: PullPlace): TimedAction[] {
   const stays = verdict.kind !== "shut" && (pull.restsOnUnits || isUnread);
   const isNews = gate !== postedGate && !stays && !awaitsFirstPoll(run);
   return isNews ? [[{ kind: "gateFinal", pull: number, head, gate }, 0]] : [];
+}
+
+/**
+ * After a crash or a lost answer, GitHub may show a gate that the journal does not know. It is
+ * posted again even if the verdict returns to the recorded one.
+ */
+export function forgetUnsureGates(before: Run): Run {
+  const places = [...before.active, "final" as const];
+  return places
+    .flatMap((place) => pullRequestActions(before, place))
+    .reduce((run, [action]) => {
+      if (action.kind === "openFinal") return withFinal(run, { draftGate: undefined });
+      if (action.kind === "gateFinal")
+        return withReadyFinal(run, { gate: `${action.head}:unknown` });
+      if (action.kind !== "postGate") return run;
+      return withUnit(run, action.unit, (state) => ({
+        ...state,
+        gatePosted: `${action.head}:unknown`,
+      }));
+    }, before);
 }
 
 /**

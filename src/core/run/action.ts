@@ -310,6 +310,7 @@ const table = {
   /** Posts the gate on the final pull request, and describes its amendments. */
   gateFinal: {
     key: () => "gateFinal",
+    lane: () => "final",
     access: "write",
     flush: true,
     events: ["finalGated"],

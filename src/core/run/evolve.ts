@@ -35,6 +35,7 @@ import {
   markFinalOpened,
   recordBranchPoll,
 } from "../pull-request/final-transitions.ts";
+import { forgetUnsureGates } from "../pull-request/next.ts";
 import {
   displaceUnit,
   markPullOpened,
@@ -170,11 +171,11 @@ function routeEvent(run: Run, event: Event): Run {
     case "upgraded":
       return applyFormatUpgrade(run);
     case "resumed":
-      return { ...run, resumedAt: event.at };
+      return forgetUnsureGates({ ...run, resumedAt: event.at });
     case "reserved":
       return { ...run, spend: { ...run.spend, reserved: run.spend.reserved + event.microUsd } };
     case "faltered":
-      return recordActionFailure(run, event);
+      return recordActionFailure(event.outcome === "unknown" ? forgetUnsureGates(run) : run, event);
     case "published":
       return recordPublication(run, event);
     case "pullsClosed":
