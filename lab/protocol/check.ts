@@ -57,7 +57,7 @@ export async function checkTrails(name: string, trails: Iterable<Trail>): Promis
 /** Without the protection SPIN must find its fault, and the real code must leave that trail. */
 export async function checkProtection(spin: Spin, protection: Protection): Promise<Row> {
   const property = protection.fault === "stuck" ? "liveness" : "safety";
-  const found = spin.search(property, protections.indexOf(protection) + 1);
+  const found = spin.search(property, protections[spin.model].indexOf(protection) + 1);
   const row = { name: `without ${protection.name}`, passed: false, real: "", trail: [] };
   if (found.kind === "incomplete") return { ...row, model: `incomplete: ${found.because}` };
   if (found.kind === "holds") return { ...row, model: "no counter-example" };

@@ -5,13 +5,14 @@ import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { allDueActions } from "../../src/core/run/next.ts";
 import type { GitHubNews } from "../../src/core/run/snapshot.ts";
+import type { Started } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Entry, Path } from "../../src/core/tree.ts";
 import { openPerformer } from "../../src/engine/actions/perform.ts";
 import { openConversations } from "../../src/engine/loop/conversations.ts";
 import { newLoadedRun, type LoadedRun } from "../../src/engine/loop/loaded-run.ts";
 import { openWakes } from "../../src/engine/loop/wakes.ts";
-import type { Ports } from "../../src/engine/ports.ts";
+import type { Ports, Repository } from "../../src/engine/ports.ts";
 import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import { hub, standsAt, type Hub } from "../simulate/hub.ts";
 import { memoryJournal } from "../simulate/journal.ts";
@@ -36,15 +37,24 @@ export interface Product {
   running: { readonly action: Action; readonly run: Run; events: readonly Event[] } | null;
   /** The last `/quorum stop` and `/quorum retry`, for their repeated deliveries. */
   readonly commands: Map<string, Event>;
+  /** The conclusion of the latest gate on each commit. */
+  readonly gates: Map<Sha, string | null>;
 }
 
 /** A run whose brief is elected and waits for its approval. */
-export async function openProduct(): Promise<Product> {
+export async function openProduct(terms = (started: Started) => started): Promise<Product> {
   const github = hub(0);
   const base = github.commit(new Map([fileSaying("base.txt")]), [], "person");
   github.move("main", null, base, 0, "person");
-  const loaded = loadAnew(evolve(null, startedOn(base)));
-  const product: Product = { github, loaded, now: 0, running: null, commands: new Map() };
+  const loaded = loadAnew(evolve(null, terms(startedOn(base))));
+  const product: Product = {
+    github,
+    loaded,
+    now: 0,
+    running: null,
+    commands: new Map(),
+    gates: new Map(),
+  };
   fold(product, [{ kind: "rehearsed", at: 0, because: null, tests: 1 }]);
   await examine(product);
   return product;
@@ -121,7 +131,7 @@ function happen(product: Product, { name, unit, detail }: Step): void {
   }
 }
 
-function fold({ loaded }: Product, events: readonly Event[]): void {
+export function fold({ loaded }: Product, events: readonly Event[]): void {
   loaded.run = events.reduce(evolve, loaded.run);
 }
 
@@ -172,12 +182,19 @@ async function examine(product: Product): Promise<void> {
   }
 }
 
+const byHand = "by-hand.txt";
+
 const unused = (): never => {
   throw new Error("a replay calls no model and has no child runs");
 };
 
 /** @param outcome the ballot of a sample, or `failed` for a verification. */
-function perform(product: Product, action: Action, outcome: string, run = product.loaded.run) {
+export function perform(
+  product: Product,
+  action: Action,
+  outcome: string,
+  run = product.loaded.run,
+) {
   const now = (): number => product.now;
   const repository = simulatedRepository({
     hub: product.github,
@@ -188,13 +205,15 @@ function perform(product: Product, action: Action, outcome: string, run = produc
     sleep: async () => {},
     happened: () => {},
   });
-  const fails = action.kind === "verify" && outcome === "failed";
+  const file = action.kind === "verify" ? fileOf(action.unit) : pathOf(byHand);
+  const check: Repository["check"] = async (draft) =>
+    void product.gates.set(draft.head, draft.conclusion);
   const ports: Ports = {
     clock: { now, at: () => () => {} },
     journal: memoryJournal(),
     model: { costMax: unused, sample: unused },
-    sandbox: sandboxFailing(fails ? fileOf(action.unit) : null),
-    repository: () => repository,
+    sandbox: sandboxFailing(outcome === "failed" ? file : null),
+    repository: () => ({ ...repository, check }),
   };
   const spending = { reserve: unused, charge: () => {} };
   const runs = { start: unused, read: unused, tell: unused, loaded: unused };
@@ -212,14 +231,14 @@ const fileSaying = (name: string): [Path, Entry] => [
   { mode: "100644", content: name },
 ];
 
-function tipOf(github: Hub, branch: string): Sha {
+export function tipOf(github: Hub, branch: string): Sha {
   const tip = standsAt(github, branch);
   assert(tip !== null, `there is no branch ${branch}`);
   return tip;
 }
 
-function pushByHand({ github, now }: Product, branch: string): void {
+export function pushByHand({ github, now }: Product, branch: string, file = byHand): void {
   const tip = tipOf(github, branch);
-  const tree = new Map([...(github.commits.get(tip)?.tree ?? []), fileSaying("by-hand.txt")]);
+  const tree = new Map([...(github.commits.get(tip)?.tree ?? []), fileSaying(file)]);
   github.move(branch, tip, github.commit(tree, [tip], "person"), now, "person");
 }

@@ -1,4 +1,4 @@
-// The protections that the model can do without, in the order of their numbers in model/state.pml.
+// The protections that each model can do without, in the order of their numbers there.
 
 export interface Protection {
   readonly name: string;
@@ -8,7 +8,7 @@ export interface Protection {
   readonly refusedAt: string;
 }
 
-export const protections: readonly Protection[] = [
+const ofRun: readonly Protection[] = [
   { name: "approval", fault: "unapproved", refusedAt: "begin openBranch" },
   { name: "dependency order", fault: "outOfOrder", refusedAt: "record lineOpened" },
   { name: "vote margin", fault: "unelected", refusedAt: "vote forA" },
@@ -28,3 +28,15 @@ export const protections: readonly Protection[] = [
   { name: "keys of commands", fault: "afterStop", refusedAt: "retryAgain" },
   { name: "polling", fault: "stuck", refusedAt: "" },
 ];
+
+const ofFinal: readonly Protection[] = [
+  { name: "verification of a person's push", fault: "unverified", refusedAt: "" },
+  { name: "green CI at the final gate", fault: "notGreen", refusedAt: "" },
+  { name: "requests for changes", fault: "overruled", refusedAt: "" },
+  { name: "required approvals", fault: "unapproved", refusedAt: "" },
+  { name: "verification of an update", fault: "untried", refusedAt: "begin pushFinal" },
+  { name: "expected head of an update", fault: "commitDropped", refusedAt: "perform pushFinal" },
+  { name: "forgetting an unsure gate", fault: "overruled", refusedAt: "restart" },
+];
+
+export const protections = { run: ofRun, final: ofFinal };

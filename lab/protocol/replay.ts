@@ -1,6 +1,7 @@
 // Takes the steps of a trail in the real code, and compares the two states after each.
-import { openProduct, take, type Product } from "./product.ts";
-import { stepText, type Step, type Trail } from "./trail.ts";
+import { finalViewOf, openFinalProduct, takeFinal } from "./final-product.ts";
+import { openProduct, take } from "./product.ts";
+import { stepText, type State, type Step, type Trail } from "./trail.ts";
 import { isDerived, viewOf } from "./view.ts";
 
 /** Where the real code leaves a trail. */
@@ -17,10 +18,15 @@ interface Refused {
  * @returns null if the real code takes every step and is in the model's state after each.
  */
 export async function replay(trail: Trail, isWeakened = false): Promise<Refused | null> {
-  const product = await openProduct();
+  const start = trail[0]?.after ?? {};
+  const isFinal = "final.due" in start;
+  const product = await (isFinal ? openFinalProduct(start) : openProduct());
   for (const [at, step] of trail.entries()) {
     const comparesAll = !isWeakened || at === trail.length - 1;
-    const because = (await take(product, step).catch(threw)) ?? unlike(product, step, comparesAll);
+    const refusal = await (isFinal ? takeFinal : take)(product, step).catch(threw);
+    const { loaded, github, running } = product;
+    const view = isFinal ? finalViewOf(product) : viewOf(loaded, github, running?.events.at(-1));
+    const because = refusal ?? unlike(view, step, comparesAll);
     if (because !== null) return { at, step: stepText(step), because };
   }
   return null;
@@ -28,9 +34,8 @@ export async function replay(trail: Trail, isWeakened = false): Promise<Refused 
 
 const threw = (error: unknown): string => `it throws ${String(error)}`;
 
-function unlike(product: Product, { after }: Step, comparesAll: boolean): string | null {
-  const { loaded, github, running } = product;
-  const differing = Object.entries(viewOf(loaded, github, running?.events.at(-1)))
+function unlike(view: State, { after }: Step, comparesAll: boolean): string | null {
+  const differing = Object.entries(view)
     .filter(([name, value]) => after[name] !== value && (comparesAll || !isDerived(name)))
     .map(([name, value]) => `${name} is ${value}, not ${after[name]}`);
   return differing.length === 0 ? null : differing.join("; ");

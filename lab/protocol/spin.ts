@@ -9,12 +9,16 @@ import { parseTrail, type Trail } from "./trail.ts";
 
 export type Property = "safety" | "liveness";
 
+/** The units up to the final pull request, and that pull request up to its merge. */
+export type Model = "run" | "final";
+
 export type Search =
   | { readonly kind: "holds"; readonly states: number }
   | { readonly kind: "violated"; readonly trail: Trail }
   | { readonly kind: "incomplete"; readonly because: string };
 
 export interface Spin {
+  readonly model: Model;
   /** @param off the number of the protection to do without; 0 for the intact model. */
   search(property: Property, off: number): Search;
   /** A trail to each kind of step in each kind of situation. Throws Refusal if there are none. */
@@ -37,7 +41,8 @@ export const missingPrograms = (): readonly string[] =>
   );
 
 /** Throws Refusal when SPIN or gcc fails. */
-export function openSpin(): Spin {
+export function openSpin(model: Model): Spin {
+  const source = `${model}.pml`;
   const folder = mkdtempSync(join(tmpdir(), "quorum-protocol-"));
   const close = (): void => rmSync(folder, { recursive: true, force: true });
 
@@ -62,12 +67,12 @@ export function openSpin(): Spin {
   function searchWith(pan: string, property: Property, off: number): Search {
     const fair = property === "liveness" ? ["-a", "-f"] : [];
     const output = run(pan, ["-n", "-w22", "-m100000", "-N", property, ...fair], { OFF: off });
-    return readSearch(output, () => trailIn("run.pml.trail", pan, property, off));
+    return readSearch(output, () => trailIn(`${source}.trail`, pan, property, off));
   }
 
   try {
     cpSync(packageFile("lab/protocol/model"), folder, { recursive: true });
-    run("spin", [weighted, "-a", "run.pml"]);
+    run("spin", [weighted, "-a", source]);
     const compile = ["-w", "-DNOREDUCE", `-DMEMLIM=${memoryMegabytesMax}`, "pan.c"];
     run("gcc", [...compile, "-O1", "-o", "deep"]);
     run("gcc", [...compile, "-O0", "-DBFS", "-DSAFETY", "-o", "broad"]);
@@ -77,6 +82,7 @@ export function openSpin(): Spin {
   }
 
   return {
+    model,
     search(property, off) {
       // Breadth first finds the shortest counter-example, but takes too much memory for a proof.
       if (property === "safety" && off !== 0) return searchWith("./broad", property, off);
@@ -85,7 +91,7 @@ export function openSpin(): Spin {
     *witnesses() {
       const args = ["-n", "-w22", "-m100000", "-N", "safety", "-e", "-c0"];
       run("./deep", args, { OFF: 0, WITNESSES: 1 });
-      const files = readdirSync(folder).filter((name) => /^run\.pml\d+\.trail$/.test(name));
+      const files = readdirSync(folder).filter((name) => /\.pml\d+\.trail$/.test(name));
       if (files.length === 0) throw new Refusal("SPIN wrote no witness trails.");
       const longest = withoutPrefixes(files, folder);
       // Starting each from Node would take longer than the replay.
@@ -95,7 +101,7 @@ export function openSpin(): Spin {
     },
     random(seed) {
       const args = [weighted, "-DRANDOM", "-T", `-n${seed}`, `-u${randomStepsMax}`];
-      const trail = parseTrail(run("spin", [...args, "run.pml"]));
+      const trail = parseTrail(run("spin", [...args, source]));
       const last = trail.findLastIndex(({ name }) => name === "record" || name === "vote");
       return trail.slice(0, last + 1);
     },
@@ -119,7 +125,7 @@ export function readSearch(output: string, trail: () => Trail): Search {
     /max search depth too small|reached -DMEMLIM bound|out of memory/.exec(output) ?? [];
   if (
     /assertion violated|acceptance cycle \(at/.test(output) &&
-    /wrote run\.pml\.trail/.test(output)
+    /wrote \w+\.pml\.trail/.test(output)
   )
     return { kind: "violated", trail: trail() };
   if (limit) return { kind: "incomplete", because: limit };

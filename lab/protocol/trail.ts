@@ -31,14 +31,14 @@ function stepsIn(output: string): Trail {
     .split(/^step /m)
     .slice(1)
     .map(parseStep)
-    .filter(({ after }) => "unit0.due" in after);
+    .filter(({ after }) => "unit0.due" in after || "final.due" in after);
 }
 
 function parseStep(text: string): Step {
   const [first = "", ...rest] = text.split("\n");
   const own = Object.fromEntries(pairs(first));
   const after = rest.flatMap((line) => {
-    const [place] = /^(?:run|unit\d)(?= )/.exec(line) ?? [];
+    const [place] = /^(?:run|final|unit\d)(?= )/.exec(line) ?? [];
     return place ? pairs(line).map(([key, value]) => [`${place}.${key}`, value] as const) : [];
   });
   const { name = "", unit = "", action = "", detail = "", fault = "" } = own;

@@ -1,4 +1,4 @@
-// `protocol`: checks the model of a run with SPIN, and replays its trails through the real code.
+// `protocol`: checks two models of a run with SPIN, and replays their trails through the real code.
 import {
   Misuse,
   numberOf,
@@ -40,22 +40,25 @@ async function run(values: OptionValues): Promise<number> {
     const command = `sudo apt-get install ${missing.join(" ")}`;
     throw new Refusal(`The check needs ${missing.join(" and ")}. On Debian or Ubuntu: ${command}`);
   }
-  const spin = openSpin();
-  try {
-    const rows = only ? [await checkProtection(spin, only)] : everything(spin, seeds);
-    let [all, failed] = [0, 0];
-    console.log(line("", "Check", "Model", "Real code"));
-    for await (const { name, passed, model, real, trail } of rows) {
-      console.log(line(passed ? "ok" : "FAIL", name, model, real));
-      if ((only || !passed) && trail.length > 0) console.log(`\n${trail.join("\n")}\n`);
-      all += 1;
-      if (!passed) failed += 1;
+  let [all, failed] = [0, 0];
+  console.log(line("", "Check", "Model", "Real code"));
+  for (const name of ["run", "final"] as const) {
+    if (only && !protections[name].includes(only)) continue;
+    const spin = openSpin(name);
+    try {
+      const rows = only ? [await checkProtection(spin, only)] : everything(spin, seeds);
+      for await (const { name: check, passed, model, real, trail } of rows) {
+        console.log(line(passed ? "ok" : "FAIL", `${name}: ${check}`, model, real));
+        if ((only || !passed) && trail.length > 0) console.log(`\n${trail.join("\n")}\n`);
+        all += 1;
+        if (!passed) failed += 1;
+      }
+    } finally {
+      spin.close();
     }
-    console.log(`${all - failed} passed, ${failed} failed.`);
-    return failed === 0 ? 0 : 1;
-  } finally {
-    spin.close();
   }
+  console.log(`${all - failed} passed, ${failed} failed.`);
+  return failed === 0 ? 0 : 1;
 }
 
 async function* everything(spin: Spin, seeds: number): AsyncGenerator<Row> {
@@ -63,7 +66,7 @@ async function* everything(spin: Spin, seeds: number): AsyncGenerator<Row> {
   yield await checkProperty(spin, "liveness");
   yield await checkTrails("witnesses", spin.witnesses());
   yield await checkTrails("random runs", randomRuns(spin, seeds));
-  for (const protection of protections) yield await checkProtection(spin, protection);
+  for (const protection of protections[spin.model]) yield await checkProtection(spin, protection);
 }
 
 function* randomRuns(spin: Spin, seeds: number): Generator<Trail> {
@@ -71,13 +74,14 @@ function* randomRuns(spin: Spin, seeds: number): Generator<Trail> {
 }
 
 const line = (mark: string, name: string, model: string, real: string): string =>
-  `${mark.padEnd(4)} ${name.padEnd(35)} ${model.padEnd(28)} ${real}`.trimEnd();
+  `${mark.padEnd(4)} ${name.padEnd(46)} ${model.padEnd(28)} ${real}`.trimEnd();
 
 function protectionOf(values: OptionValues): Protection | null {
   const name = textOf(values, "without");
   if (name === null) return null;
-  const found = protections.find((one) => one.name === name);
+  const all = Object.values(protections).flat();
+  const found = all.find((one) => one.name === name);
   if (found) return found;
-  const known = protections.map((one) => `"${one.name}"`).join(", ");
+  const known = all.map((one) => `"${one.name}"`).join(", ");
   throw new Misuse(`There is no protection "${name}". It is one of: ${known}.`);
 }

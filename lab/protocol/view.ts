@@ -21,7 +21,7 @@ export const nameOf = (action: Action): string =>
 
 /** The names of what is computed from the state: by `dueIn`, and by the gate. */
 export const isDerived = (name: string): boolean =>
-  /\.(?:due|current|verified|green|open)$/.test(name);
+  /\.(?:due|gateDue|standing|current|verified|green|open)$/.test(name);
 
 /**
  * Of a merged unit it has only what the model keeps.
@@ -51,14 +51,14 @@ function resultOf(event: Event): string {
   return event.kind === "looked" ? event.ci : event.kind;
 }
 
-const named = (place: string, values: Values) =>
+export const named = (place: string, values: Values) =>
   Object.entries(values).map(([key, value = 0]): [string, string] => [
     `${place}.${key}`,
     String(typeof value === "boolean" ? Number(value) : value),
   ]);
 
 /** The heads that the run branch has had, oldest first. */
-const lineOf = (run: Run, { history }: Hub): readonly Sha[] =>
+export const lineOf = (run: Run, { history }: Hub): readonly Sha[] =>
   history.flatMap((one) => (one.kind === "ref" && one.branch === run.branch.name ? one.to : []));
 
 const numberIn = (line: readonly Sha[], head: Sha | null | undefined): number =>

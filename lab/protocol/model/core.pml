@@ -105,7 +105,7 @@ inline evolve() {
   fi
 }
 
-/* gate/gate.ts */
+/* pull-request/gate.ts */
 #define IsVerified(onto) \
   (!Verification || U.verifiedOnto && (U.verifiedOnto == (onto) || !Reverifying))
 #define IsCurrent (U.head && Onto(U.head) == known)
@@ -114,7 +114,7 @@ inline evolve() {
 
 #define IsLive (!stopped || !Stopping)
 
-/* unit/next.ts; the first line that applies decides. */
+/* pull-request/next.ts; the first line that applies decides. */
 #define NextOfElected ( \
   !U.head || !IsCurrent && (IsGreen || U.verifiedOnto == known) \
                                  -> (IsVerified(known) -> push : verify) : ( \
@@ -128,6 +128,12 @@ inline evolve() {
   U.takeover                     -> takeOver : ( \
   U.stage == voting              -> sample : ( \
   U.stage == elected             -> NextOfElected : 0)))))
+
+/* The gate that was due may have been posted. */
+inline forgetUnsureGate(i) {
+  u = i;
+  if :: U.stage == elected && NextOfElected == success -> U.gate = unknown :: else fi
+}
 
 inline dueActionsIn() {
   runDue = (

@@ -1,42 +1,18 @@
-/* Not part of the protocol: prints each step for the replay, and picks the witnesses. */
+/* Not part of the protocol: prints each step for the replay, and says which are witnesses. */
 
 bit ofEngine;
 
-#ifdef RANDOM
-inline configure() { skip }
-inline witness() { skip }
-#else
-c_decl { extern char *getenv(const char *); static int witnessing; static char seen[1 << 22]; }
-
-/* One compiled verifier serves all searches. */
-inline configure() {
-  c_code { now.off = atoi(getenv("OFF")); witnessing = getenv("WITNESSES") != 0; }
-}
-
-/* Writes a trail to the first step of each kind in each situation, as far as `parts` tell. */
-inline witness() {
-  c_code {
-    if (witnessing) {
-      int i = now.github[0].merges && !now.github[0].tip;
-      int ended = now.finals && !now.action && !now.runDue && !now.stopped;
-      int votes = now.unit[i].a + 8 * now.unit[i].b + 64 * now.unit[i].spoilt;
-      int surroundings = now.unit[i].manual + 2 * (now.line != now.known)
-        + 4 * (now.github[i].tip != now.unit[i].branch) + 8 * now.unit[i].due;
-      int parts[] = {
-        now.step, now.detail, now.action, now.result != 0, now.unit[i].stage, now.stopped,
-        now.ofEngine ? now.result + 256 * surroundings : 0,
-        now.ofEngine && !now.stopped ? votes : 0,
-        ended * (1 + now.retries + 4 * now.stops + 8 * now.hasPushed)
-      };
-      unsigned key = 0, n;
-      for (n = 0; n < sizeof parts / sizeof *parts; n++) key = (key + parts[n]) * 2654435761u;
-      if (!seen[key >> 10]) { seen[key >> 10] = 1; uerror("witness"); }
-    }
-  }
-}
-#endif
-
-#define Named(key, value) printf(key); printm(value)
+#define ACTIVE (now.github[0].merges && !now.github[0].tip)
+#define OWN    now.unit[ACTIVE]
+#define SURROUNDINGS \
+  (OWN.manual + 2 * (now.line != now.known) + 4 * (now.github[ACTIVE].tip != OWN.branch) + 8 * OWN.due)
+#define WITNESS_PARTS \
+  now.step, now.detail, now.action, now.result != 0, OWN.stage, now.stopped, \
+  now.ofEngine ? now.result + 256 * SURROUNDINGS : 0, \
+  now.ofEngine && !now.stopped ? OWN.a + 8 * OWN.b + 64 * OWN.spoilt : 0, \
+  (now.finals && !now.action && !now.runDue && !now.stopped) \
+    * (1 + now.retries + 4 * now.stops + 8 * now.hasPushed)
+#include "search.pml"
 
 inline reportUnit() {
   printf("unit%d attempt=%d attemptsMax=%d a=%d b=%d spoilt=%d verifiedOnto=%d head=%d branch=%d",

@@ -61,7 +61,7 @@ proctype engine() {
       fi;
       d_step {
         if
-        :: step == restart -> up = 1
+        :: step == restart -> up = 1; forgetUnsureGate(1); forgetUnsureGate(0)
         :: step == vote -> mayWork(); count(detail)
         :: step == begin -> launch()
         :: step == perform -> performAction()

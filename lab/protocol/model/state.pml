@@ -32,7 +32,7 @@ mtype = {
   /* CI */       pending, green, red, late,
   /* takeover */ always, ifMoved,
   /* actions */  openBranch, sample, verify, push, open, pollPull, merge, takeOver, openFinal,
-                 success, failure, cancelled, /* postGate, by its conclusion */
+                 success, failure, cancelled, unknown, /* postGate, by its conclusion */
   /* results */  lineOpened, lineMoved, passed, failed, pushed, opened, displaced, takenOver,
                  gatePosted, finalOpened, forA, forB, spoiled,
   /* steps */    start, vote, begin, perform, record, crash, restart, check, idle, approve, stop,

@@ -13,6 +13,7 @@ const early: Step = { ...start, name: "begin", action: "openBranch", fault: "una
 const approval = { name: "approval", fault: "unapproved", refusedAt: "begin openBranch" };
 
 const finding = (search: Search): Spin => ({
+  model: "run",
   search: () => search,
   witnesses: () => [],
   random: () => [],

@@ -1,0 +1,286 @@
+/*
+ * The final pull request, from when it is ready to its merge into the base branch. It goes on where
+ * run.pml ends. README.md says what is left out. Each `atomic` block is one step.
+ */
+
+/* `off` is the protection that is switched off, or 0. protections.ts describes each. */
+#define Verification (off != 1)
+#define GreenCi      (off != 2)
+#define Opposition   (off != 3)
+#define Approvals    (off != 4)
+#define TriedUpdate  (off != 5)
+#define NoForce      (off != 6)
+#define Forgetting   (off != 7)
+byte off;
+
+#define REVIEWS 3 /* approvals, requests for changes and dismissals in a run */
+
+mtype = {
+  /* phases */    review, blocked, stopped, done,
+  /* CI */        pending, green, red,
+  /* standings */ failed, waiting, opposed, unreviewed, unjudged, passed, unknown,
+  /* updates */   begun, tried,
+  /* actions */   pollFinal, gateFinal, verifyFinal, pushFinal,
+  /* results */   finalLooked, finalGated, finalVerified, finalPushed, lineMoved,
+  /* steps */     start, begin, perform, record, crash, restart, check, idle, stop, approveFinal,
+                  oppose, dismiss, pushLine, pushBase, mergeFinal,
+  /* faults */    unverified, notGreen, overruled, unapproved, untried, commitDropped
+};
+
+/* What the journal says: the fields of FinalPull. Heads are numbered from 1, and so are main's. */
+bit needs; /* merge.approvals */
+mtype phase = review;
+byte known = 1, verified = 1;
+byte compared, base; /* the heads of the last comparison */
+bit behind, foreign, problem, approved, isOpposed, wasOpposed;
+mtype ci, update;
+byte gated;
+mtype gate; /* on `gated`; 0 while the first one stands */
+
+/* What the process holds in memory, and loses in a crash. */
+bit up = 1;
+mtype action, result, about;
+typedef Reading { byte head, main; mtype checks; bit approves, opposes, merged, isLatest };
+Reading seen;
+
+/* What is true on GitHub, and what the properties need to know. */
+byte tip = 1, trunk = 1, ownPush, personsPush, approvedHead, reviews;
+mtype tipCi = green;
+bit opposing, isMerged, isRead, isUpdateTried;
+bit hasPassed[4];
+mtype shown[4]; /* the gate on each head */
+mtype fault;
+
+/* The step that is being taken; 0 between steps. */
+mtype step, detail;
+
+ltl safety { [] !fault }
+/* If crashes end, a merge ends the run. Checked under weak fairness. */
+ltl liveness { (<> [] up) -> [] (isMerged -> <> (phase == done)) }
+
+inline require(holds, otherwise) {
+  if :: !(holds) && !fault -> fault = otherwise :: else fi
+}
+
+/* pull-request/record.ts and gate.ts */
+#define RestsOnUnits (!gate && known == 1 && !wasOpposed && !(needs && compared))
+#define IsUnchecked \
+  (verified != known && Verification || !RestsOnUnits && (!ci || ci == pending && GreenCi))
+#define Standing ( \
+  problem || ci == red              -> failed : ( \
+  IsUnchecked && phase != stopped   -> waiting : ( \
+  isOpposed && Opposition           -> opposed : ( \
+  needs && !approved && Approvals   -> unreviewed : ( \
+  IsUnchecked || foreign            -> unjudged : passed)))))
+
+/* pull-request/next.ts. A poll is always due, sooner or later. */
+#define IsGateDue \
+  (phase != done && (gated != known || gate != Standing) && (Standing == failed || !RestsOnUnits))
+#define UpdateStep ( \
+  phase != review                                    -> 0 : ( \
+  update == tried || update && !TriedUpdate          -> pushFinal : ( \
+  update || compared == known && verified != known   -> verifyFinal : 0)))
+
+/* final-pull-request/run/updates-from-base.ts */
+#define WantsUpdate \
+  (phase == review && !update && behind && verified == known && !approved && ci != pending)
+
+inline acceptPush(head) {
+  known = head; foreign = 1; update = 0; approved = 0; ci = 0; problem = 0;
+  if :: phase == blocked -> phase = review :: else fi
+}
+
+inline applyReading() {
+  if :: seen.head != known -> acceptPush(seen.head) :: else fi;
+  compared = known; behind = (seen.main == 2 && !(ownPush && ownPush <= known));
+  approved = seen.approves; isOpposed = seen.opposes; wasOpposed = wasOpposed || isOpposed;
+  ci = seen.checks; isRead = seen.isLatest;
+  if
+  :: phase == review && ci == red -> problem = 1; phase = blocked
+  :: else -> if :: WantsUpdate && base == seen.main -> update = begun :: else fi
+  fi;
+  base = seen.main
+}
+
+/* pull-request/final-transitions.ts */
+inline evolve() {
+  if
+  :: result == finalLooked && seen.merged -> phase = done
+  :: result == finalLooked && !seen.merged && seen.head -> applyReading()
+  :: result == finalGated -> gated = known; gate = about
+  :: result == finalVerified && phase == review && update -> update = tried
+  :: result == finalVerified && phase == review && !update ->
+    if :: about == passed -> verified = known :: else -> problem = 1; phase = blocked fi
+  :: result == finalPushed -> known++; verified = known; update = 0; approved = 0; ci = 0
+  :: result == lineMoved -> acceptPush(seen.head)
+  :: else
+  fi
+}
+
+inline moveBranch() { tip++; tipCi = pending }
+
+/* src/engine/actions. A poll begins with `seen.head` set if it is to read more than the state. */
+inline performAction() {
+  if
+  :: action == pollFinal ->
+    result = finalLooked; seen.merged = isMerged;
+    if
+    :: seen.head && !isMerged ->
+      seen.head = tip; seen.main = trunk; seen.checks = tipCi; seen.isLatest = 1;
+      seen.approves = (approvedHead == tip); seen.opposes = opposing
+    :: else
+    fi
+  :: action == gateFinal -> result = finalGated; shown[known] = about
+  :: action == verifyFinal ->
+    result = finalVerified; about = detail;
+    if :: update -> isUpdateTried = 1 :: else -> hasPassed[known] = (detail == passed) fi
+  :: action == pushFinal ->
+    if
+    :: tip == ownPush && tip == known + 1 -> result = finalPushed
+    :: tip == known || !NoForce && !ownPush ->
+      require(isUpdateTried, untried); require(tip == known, commitDropped);
+      moveBranch(); ownPush = tip; hasPassed[tip] = 1; result = finalPushed
+    :: else -> result = lineMoved; seen.head = tip
+    fi
+  fi
+}
+
+inline dropAction() {
+  action = 0; result = 0; about = 0;
+  seen.head = 0; seen.main = 0; seen.checks = 0;
+  seen.approves = 0; seen.opposes = 0; seen.merged = 0; seen.isLatest = 0
+}
+
+/* A person merges what the gate lets through. Reviews count from when Quorum has caught up. */
+#define IsIdle     (up && !action && phase != done)
+#define IsCaughtUp (IsIdle && isRead && known == tip && !IsGateDue)
+
+inline mergeByHand() {
+  isMerged = 1;
+  require(shown[tip] != passed && phase == stopped || hasPassed[tip], unverified);
+  require(shown[tip] != passed && phase == stopped || tipCi == green, notGreen);
+  require(!IsCaughtUp || !opposing, overruled);
+  require(!IsCaughtUp || !needs || approvedHead == tip, unapproved)
+}
+
+inline noteReview() { reviews++; isRead = 0; seen.isLatest = 0 }
+
+#define WITNESS_PARTS \
+  now.step, now.detail, now.action, now.result, now.about, now.phase, now.update, now.gate, \
+  now.isOpposed + 2 * now.approved + 4 * now.needs + 8 * (now.tip != now.known)
+#include "search.pml"
+
+inline finish() {
+  d_step {
+    printf("step unit=0"); Named(" name=", step); Named(" action=", action);
+    Named(" detail=", detail); Named(" fault=", fault);
+    Named("\nrun phase=", phase); Named(" result=", result);
+    printf("\nfinal needs=%d known=%d verified=%d tip=%d approved=%d opposed=%d problem=%d gated=%d",
+      needs, known, verified, tip, approved, isOpposed, problem, gated);
+    Named(" ci=", ci); Named(" update=", update); Named(" gate=", gate);
+    printf(" mergeable=%d", shown[tip] == passed || shown[tip] == unjudged);
+    Named(" standing=", Standing); printf(" gateDue=%d", IsGateDue); Named(" due=", UpdateStep);
+    printf("\n")
+  };
+  witness();
+  d_step { step = 0; detail = 0 }
+}
+
+#define May(guard, what, outcome) d_step { guard; step = what; detail = outcome }
+#define IsRunning (action && !result)
+
+/* An action begins, takes effect and is recorded in three steps, so that anything can intervene. */
+proctype engine() {
+  do
+  :: atomic {
+      if
+      :: May(!up, restart, 0)
+      :: May(IsIdle, begin, pollFinal)
+      :: May(IsIdle && IsGateDue, begin, gateFinal)
+      :: May(IsIdle && UpdateStep, begin, UpdateStep)
+      :: May(IsRunning && action != verifyFinal, perform, 0)
+      :: May(IsRunning && action == verifyFinal, perform, passed)
+      :: May(IsRunning && action == verifyFinal && !update, perform, failed)
+      :: May(result, record, result)
+      fi;
+      d_step {
+        if
+        :: step == restart ->
+          up = 1;
+          if :: IsGateDue && Forgetting -> gated = known; gate = unknown :: else fi
+        :: step == begin ->
+          action = detail; detail = 0;
+          about = (action == gateFinal -> Standing : 0);
+          seen.head = (action == pollFinal && !(phase == review && update == tried))
+        :: step == perform -> performAction()
+        :: step == record -> evolve(); dropAction()
+        fi
+      };
+      finish()
+    }
+  od
+}
+
+/* CI reports sooner or later. Where it fails on Quorum's own commit, an election begins. */
+proctype checks() {
+  do
+  :: atomic {
+      if
+      :: May(tipCi == pending, check, green)
+      :: May(tipCi == pending && tip == personsPush, check, red)
+      fi;
+      tipCi = detail;
+      finish()
+    }
+  od
+}
+
+#define MayReview (!isMerged && reviews < REVIEWS)
+
+/* People and crashes. None of it has to happen. */
+proctype world() {
+  do
+  :: atomic {
+      if
+      :: May(true, idle, 0)
+      :: May(up && phase != done, crash, 0)
+      :: May(up && (phase == review || phase == blocked), stop, 0)
+      :: May(MayReview && approvedHead != tip, approveFinal, 0)
+      :: May(MayReview && !opposing, oppose, 0)
+      :: May(MayReview && (opposing || approvedHead), dismiss, 0)
+      :: May(!isMerged && !personsPush, pushLine, 0)
+      :: May(!isMerged && trunk == 1, pushBase, 0)
+      :: May(!isMerged && (shown[tip] == passed || shown[tip] == unjudged) && action != pushFinal,
+             mergeFinal, 0)
+      fi;
+      d_step {
+        if
+        :: step == crash -> up = 0; dropAction()
+        :: step == stop ->
+          phase = stopped;
+          if :: action == verifyFinal && !result -> dropAction() /* aborted */ :: else fi
+        :: step == approveFinal -> noteReview(); approvedHead = tip
+        :: step == oppose -> noteReview(); opposing = 1
+        :: step == dismiss -> noteReview(); opposing = 0; approvedHead = 0
+        :: step == pushLine -> moveBranch(); personsPush = tip
+        :: step == pushBase -> trunk = 2
+        :: step == mergeFinal -> mergeByHand()
+        :: else
+        fi
+      };
+      finish()
+    }
+  od
+}
+
+init {
+  atomic {
+    configure();
+    if :: needs = 0 :: needs = 1 fi;
+    hasPassed[1] = 1; shown[1] = Standing;
+    step = start;
+    finish();
+    /* Priorities only weigh the random runs. */
+    run engine() priority 12; run checks() priority 3; run world() priority 2
+  }
+}
