@@ -117,6 +117,18 @@ describe("an issue", () => {
 });
 
 describe("a pull request", () => {
+  it("to which a bot has pushed goes on without a retry", async () => {
+    const { s, issue, pull, admin, release } = await held({ speed: 200 });
+    await admin.createUser("format[bot]");
+    await admin.setPermission(name, "format[bot]", "write");
+    const order = { branch: pull.head.ref, message: "Format" };
+    const head = await admin.pushCommit(name, "format[bot]", order, { "README.md": "Hello\n" });
+    await until("it is read", () => s.run(issue).units[0]?.manual?.head === head);
+    release();
+    await firstMerged(s, issue);
+    expect(s.run(issue).units[0]?.phase).toMatchObject({ kind: "merged", head });
+  });
+
   it("that a person closed is opened again by a retry, told of its new attempt", async () => {
     const { s, issue, pull, admin, release } = await held();
     await admin.closePull(name, "ann", pull.number);

@@ -49,7 +49,7 @@ async function excused(s: Mending, kind: "base" | "interrupted"): Promise<string
   const because = poll()?.because ?? "";
   expect(because).toMatch(kind === "base" ? /^test .* main\b/u : /: test /u);
   const status = await s.says(neutral(because));
-  expect(status).toContain(excuseAsk(s.run(1), { kind, of: "" }, 2));
+  expect(status).toContain(excuseAsk(s.run(1), poll()?.excused ?? { kind, of: "" }, 2));
   return status;
 }
 

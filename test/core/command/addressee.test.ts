@@ -1,6 +1,6 @@
 // Whom a comment speaks to.
 import { expect, it } from "vitest";
-import { addresseeOf, mayNamePerson } from "../../../src/core/command/addressee.ts";
+import { addresseeOf, mayNamePerson, reviewWordsIn } from "../../../src/core/command/addressee.ts";
 
 it.each([
   ["@octo I would split this line. What do you think?", "colleague"],
@@ -48,5 +48,21 @@ it.each(["Rename it, please.", "Use `@cache`.", "> Alice, no\n\nRename it."])(
   "%j names nobody",
   (text) => {
     expect(mayNamePerson(text)).toBe(false);
+  },
+);
+
+it.each([
+  ["Rename it.", {}, false, "Rename it."],
+  ["/quorum fix Rename it.", {}, false, "/quorum fix Rename it."],
+  ["/quorum fix Rename it.", { takesFix: true }, true, ""],
+  ["Rename it.\n/quorum retry", {}, true, "Rename it."],
+  ["This is wrong.\n/quorum stop", {}, true, ""],
+  ["`/quorum retry`", {}, true, ""],
+  ["@quorum please merge this", {}, true, ""],
+  ["@quorum please merge this", { isSummary: false }, false, "@quorum please merge this"],
+])(
+  "divides %j in a review %j between the handler and the poll",
+  (body, place, hasOrder, remark) => {
+    expect(reviewWordsIn({ body, isSummary: true, ...place })).toMatchObject({ hasOrder, remark });
   },
 );

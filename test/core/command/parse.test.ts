@@ -97,3 +97,9 @@ it("leaves out both lines of a mail's wrapped attribution", () => {
   const mail = `/quorum approve\n\n${attribution.replace("> ", ">\n")}\n\n> Ready.\n\nKeep it.`;
   expect(parseComment(mail).rest).toBe("> Ready.\n\nKeep it.");
 });
+
+it("joins the answers to several decisions, and no answers to questions", () => {
+  const answers = "/quorum choose 1b\n/quorum status\n/quorum choose 2: Return null.";
+  expect(read(answers)).toEqual(["choose 1b\n2: Return null.", "status"]);
+  expect(read("/quorum choose Q1-a b\n/quorum choose Q2-a c")).toHaveLength(2);
+});

@@ -1,6 +1,9 @@
 // What Quorum reads from a repository's history and files.
 import { describe, expect, it } from "vitest";
-import { expectedEntryFor } from "../../../src/features/conventions/model/changelog.ts";
+import {
+  entryFaultOn,
+  expectedEntryFor,
+} from "../../../src/features/conventions/model/changelog.ts";
 import { conventionsIn, noreplyAddress } from "../../../src/features/conventions/model/find.ts";
 import {
   conventionsShape,
@@ -108,4 +111,25 @@ it.each([true, false])("a changeset names the changed package (private root: %s)
   const naming = { issue: 7, slug: "a", index: 0 };
   const entry = expectedEntryFor({ kind: "changesets", ignored: [] }, tree, ["cart/a.js"], naming);
   expect(entry?.told).toContain('"cart": patch');
+});
+
+it.each([
+  [
+    "under the next release",
+    "## Unreleased\n\n## 1.1\n- a\n",
+    "## Unreleased\n- b\n\n## 1.1\n- a\n",
+    false,
+  ],
+  [
+    "under a new release",
+    "## Unreleased\n\n## 1.1\n- a\n",
+    "## Unreleased\n\n## 1.1\n- a\n- b\n",
+    true,
+  ],
+  ["under a renamed heading", "## 1.1\n- a\n", "## 1.1\n- a\n- b\n", true],
+  ["left out", "## 1.1\n- a\n", "## 1.1\n- a\n", false],
+])("an entry that is %s on another base", (_, before, now, isWrong) => {
+  const [base, after] = [treeOf({ "NEWS.md": before }), treeOf({ "NEWS.md": now })];
+  const fault = entryFaultOn({ kind: "unreleased", path: "NEWS.md" }, { base, after, changed: [] });
+  expect(fault.includes("NEWS.md")).toBe(isWrong);
 });

@@ -1,0 +1,115 @@
+// A backlog that cannot simply run through: it halts halfway, or a check fails on its base.
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, expect, it } from "vitest";
+import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
+import { simulatedAgents } from "../../lab/simulate/agents.ts";
+import { unit } from "../../lab/simulate/plans.ts";
+import { isFinalOffered } from "../../src/core/pull-request/state.ts";
+import { finalExcuseAsks } from "../../src/features/red-ci/report.ts";
+import { planOf } from "../core/run/facts.ts";
+import { firstIsUnclear } from "../features/backlog/backlog.ts";
+import { closedBy, fileBacklog } from "./backlog.ts";
+import { expectIn, inPhase, isReady, shown } from "./held.ts";
+import { steadySandbox } from "./reviewing.ts";
+import { name, settings, tearDown, type Scene } from "./stage.ts";
+import { minute, virtualStage } from "./virtual.ts";
+
+afterEach(tearDown);
+
+const plan = planOf(unit("u1"), unit("u2"));
+
+/** Its parts are #1 and #2. */
+async function twoIssues(scene: Scene) {
+  const files = { ".github/quorum.yml": `${settings}test: test\n`, ...scene.files };
+  const s = await virtualStage({ plan, sandbox: steadySandbox(), ...scene, files });
+  const { admin } = s.forge;
+  const { parent, ...filed } = await fileBacklog(s.forge, ["ann", "ann"]);
+  await filed.attach();
+  await admin.labelIssue(name, "ann", parent, "quorum:auto");
+  const final = async () => (await s.pulls()).find(({ base }) => base.ref === "main");
+  const gate = async () => await s.check((await final())?.head.sha ?? "", "quorum/gate");
+  const passes = () => s.within(30 * minute, async () => (await gate())?.conclusion === "success");
+  return { s, admin, parent, final, gate, passes };
+}
+
+/** The first issue waits for an answer, and the second is finished. */
+async function halted() {
+  const b = await twoIssues({ agents: firstIsUnclear(simulatedAgents({ plan })) });
+  const { status } = await shown(b.s, b.parent, isFinalOffered);
+  await b.passes();
+  const offer = await b.final();
+  expect([offer?.draft, closedBy(offer?.body)]).toEqual([false, [2]]);
+  expect(status).toContain(`merge #${offer?.number}`);
+  return { ...b, offer: offer?.number ?? 0 };
+}
+
+it("offers the finished issue, whose merge ends the run and closes only that", async () => {
+  const { s, admin, parent, offer } = await halted();
+  await admin.review(name, "ann", offer, "REQUEST_CHANGES");
+  await s.within(30 * minute, () => s.run(parent).final.draftGate?.endsWith(":opposed") === true);
+  await admin.mergePull(name, "ann", offer);
+  const { status } = await shown(s, parent, inPhase("done"));
+  expect(status).toMatch(new RegExp(`- #1: #${offer} `, "u"));
+  expect(s.run(1).phase.kind).toBe("failed");
+  expect((await s.pulls()).filter(({ state }) => state === "open")).toEqual([]);
+  expect(s.logged).toEqual([]);
+});
+
+it.each(["open", "closed"])("completes an offer that is %s when the run goes on", async (state) => {
+  const { s, admin, parent, offer, ...b } = await halted();
+  if (state === "closed") await admin.closePull(name, "ann", offer);
+  await s.pass(20 * minute);
+  expect((await b.final())?.state).toBe(state);
+  await admin.comment(name, "ann", 1, "/quorum choose A");
+  await shown(s, parent, isReady);
+  await b.passes();
+  const final = await b.final();
+  expect([final?.number, final?.state, closedBy(final?.body)]).toEqual([offer, "open", [3, 1, 2]]);
+});
+
+const withNightly: Scene = {
+  files: {
+    ".github/workflows/ci.yml":
+      "on: {push: {branches: [main]}, pull_request: {}}\n" +
+      "jobs: {test: {steps: [{run: check}]}, nightly: {steps: [{run: check}]}}\n",
+  },
+  ci: async ({ name: job, dir }: CiJob): Promise<CiResult> =>
+    job === "nightly" && !existsSync(join(dir, "fix"))
+      ? { conclusion: "failure", output: "not ok 1 - unrelated" }
+      : { conclusion: "success", output: "ok" },
+};
+
+it("passes without a check that fails on the base, if a rule requires only others", async () => {
+  const policy = { rulesets: [{ branches: ["main"], checks: ["test"] }] };
+  const b = await twoIssues({ ...withNightly, policy });
+  await b.passes();
+  expect((await b.gate())?.output.summary).toContain("nightly set aside");
+});
+
+it.each(["an approval", "a repair of the base"])(
+  "otherwise finishes, and waits for %s",
+  async (way) => {
+    const { s, admin, parent, ...b } = await twoIssues(withNightly);
+    const { run, status } = await shown(s, parent, (one) => finalExcuseAsks(one).length > 0);
+    expectIn(status, [finalExcuseAsks(run)[0]?.ask ?? ""]);
+    expect([run.merged, (await b.gate())?.conclusion]).toEqual([2, null]);
+    expect(s.events.filter((one) => one.kind === "finalGated" && /passed/u.test(one.gate))).toEqual(
+      [],
+    );
+    await (way === "an approval"
+      ? admin.review(name, "ann", run.final.number ?? 0, "APPROVE")
+      : admin.pushCommit(name, "ann", { branch: "main", message: "Fix CI" }, { fix: "1\n" }));
+    await b.passes();
+    expect([1, 2].map((issue) => s.run(issue).units[0]?.attempt)).toEqual([1, 1]);
+  },
+);
+
+it("sends a review of a finished part to its backlog", async () => {
+  const { s, admin, parent } = await twoIssues({});
+  await shown(s, parent, isReady);
+  const pull = s.run(parent).units[0]?.pull ?? 0;
+  await admin.review(name, "ann", pull, "COMMENT", "@quorum rename it");
+  await s.within(5 * minute, async () => (await s.comments(pull)).length > 0);
+  expect((await s.comments(pull)).at(-1)?.body).toContain(`#${parent}`);
+});
