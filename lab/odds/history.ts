@@ -6,7 +6,14 @@ import { sha } from "../../src/core/kernel.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { dayOf } from "../../src/engine/stores.ts";
 import { mineHistory } from "../../src/features/risk/engine.ts";
-import { riskFromHistory, unavailableRisk, type Risk } from "../../src/features/risk/model.ts";
+import {
+  bandsOf,
+  fixDays,
+  riskFromHistory,
+  unavailableRisk,
+  type Risk,
+} from "../../src/features/risk/model.ts";
+import { noModelText, percent, qualityText } from "../../src/features/risk/report.ts";
 
 export async function riskIn({ path, head }: Pick<Checkout, "path" | "head">): Promise<Risk> {
   const dir = git(path, "rev-parse", "--absolute-git-dir");
@@ -22,4 +29,20 @@ export async function riskIn({ path, head }: Pick<Checkout, "path" | "head">): P
     if (error instanceof OutsideError) return unavailableRisk;
     throw error;
   }
+}
+
+export function historySection(risk: Risk): string {
+  const title = "Review risk, from the history";
+  if (risk.kind === "none") return `${title}: no model, because ${noModelText(risk)}.`;
+  const row = (size: string, changes: string, fixed: string): string =>
+    `  ${size.padEnd(20)}${changes.padStart(8)}  ${fixed}`;
+  const rows = bandsOf(risk).map(({ from, to, changes, fixed }) =>
+    row(
+      from === to ? `${to}` : `${from} to ${to}`,
+      `${changes}`,
+      percent(fixed / changes).padStart(4),
+    ),
+  );
+  const head = row("added lines of code", "changes", `needed a fix within ${fixDays} days`);
+  return [title, "", head, ...rows, "", qualityText(risk.quality)].join("\n");
 }

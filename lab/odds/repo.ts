@@ -1,13 +1,12 @@
 // `odds --repo`: what is known of the odds in one repository.
 import { journalRef } from "../../src/adapters/github/action/journal-ref.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
-import { outcomesIn, type CheckoutOutcomes } from "../../src/cli/outcomes.ts";
 import { textOf, type OptionValues } from "../../src/cli/verb.ts";
 import { requireGit } from "../../src/cli/versions.ts";
 import { visible } from "../../src/core/report/markdown.ts";
-import { outcomesText } from "../../src/features/outcomes/report.ts";
-import { historySection } from "../../src/features/risk/report.ts";
-import { riskIn } from "./history.ts";
+import { historySection, riskIn } from "./history.ts";
+import { outcomesText } from "./outcomes-text.ts";
+import { outcomesIn, type CheckoutOutcomes } from "./outcomes.ts";
 
 /** @returns the exit code, 0 also where there are no runs. Throws Refusal. */
 export async function repoOdds(repo: string, values: OptionValues): Promise<number> {

@@ -11,7 +11,7 @@ import { machineClock } from "../../src/adapters/clock.ts";
 import { openRunFiles } from "../../src/adapters/github/action/journal-files.ts";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
-import { commitLogsOf } from "../../src/cli/outcomes.ts";
+import { commitLogsOf } from "../../src/cli/checkout/commit-logs.ts";
 import { parsePath } from "../../src/core/tree.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { readOutcomes } from "../../src/features/outcomes/engine.ts";

@@ -13,7 +13,7 @@ import { causeOf, type Log } from "../../engine/log.ts";
 import { openServer } from "../../service/http-server.ts";
 import { openCheckout } from "../checkout/checkout.ts";
 import { onSignals } from "../interrupt.ts";
-import { commitLogsOf } from "../outcomes.ts";
+import { commitLogsOf } from "../checkout/commit-logs.ts";
 import { Misuse, numberOf, Refusal, textOf, type Verb } from "../verb.ts";
 
 export const verb: Verb = {

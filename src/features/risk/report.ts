@@ -10,7 +10,6 @@ import { hasManualCommits } from "../manual-commits/run.ts";
 import {
   addedLinesOf,
   aucMin,
-  bandsOf,
   changesMin,
   fixDays,
   percentileOf,
@@ -111,7 +110,7 @@ function reasonsOf(run: Run): readonly string[] {
 
 // What a repository's history says, and how far it can be trusted, as plain text.
 
-const percent = (share: number): string => `${Math.round(100 * share)}%`;
+export const percent = (share: number): string => `${Math.round(100 * share)}%`;
 
 /** `83rd percentile`. */
 export function percentileText(n: number): string {
@@ -131,27 +130,10 @@ function comparisonText(model: RiskModel, size: number): string {
   );
 }
 
-const qualityText = ({ auc, changes, fixed, until }: RankingQuality): string =>
+export const qualityText = ({ auc, changes, fixed, until }: RankingQuality): string =>
   `Of the newest ${changes} changes up to ${until}, ${fixed} needed a fix. Size ranked such a ` +
   `change above one that needed none ${percent(auc)} of the time ` +
   `(AUC ${auc.toFixed(2)}; chance is 0.50).`;
-
-/** For `odds --repo`. */
-export function historySection(risk: Risk): string {
-  const title = "Review risk, from the history";
-  if (risk.kind === "none") return `${title}: no model, because ${noModelText(risk)}.`;
-  const row = (size: string, changes: string, fixed: string): string =>
-    `  ${size.padEnd(20)}${changes.padStart(8)}  ${fixed}`;
-  const rows = bandsOf(risk).map(({ from, to, changes, fixed }) =>
-    row(
-      from === to ? `${to}` : `${from} to ${to}`,
-      `${changes}`,
-      percent(fixed / changes).padStart(4),
-    ),
-  );
-  const head = row("added lines of code", "changes", `needed a fix within ${fixDays} days`);
-  return [title, "", head, ...rows, "", qualityText(risk.quality)].join("\n");
-}
 
 /** A clause that follows "no model, because". */
 export function noModelText(none: NoModel): string {

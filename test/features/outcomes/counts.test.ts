@@ -2,7 +2,8 @@
 import { expect, it } from "vitest";
 import { stepOdds } from "../../../lab/odds/step.ts";
 import { runId } from "../../../src/core/run/names.ts";
-import { costlyFlagParagraphs, outcomesText } from "../../../src/features/outcomes/report.ts";
+import { outcomesText } from "../../../lab/odds/outcomes-text.ts";
+import { costlyFlagParagraphs } from "../../../src/features/outcomes/report.ts";
 import {
   countsOf,
   intervalOf,

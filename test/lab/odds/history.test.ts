@@ -4,8 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { riskIn } from "../../../lab/odds/history.ts";
-import { historySection } from "../../../src/features/risk/report.ts";
+import { historySection, riskIn } from "../../../lab/odds/history.ts";
 import { largeOnesFixed, writeHistory } from "../../adapters/git/past.ts";
 
 const path = mkdtempSync(join(tmpdir(), "quorum-odds-"));

@@ -1,22 +1,23 @@
 // Finds the runs that belong to a checkout, wherever they are stored, and reads their outcomes.
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { machineClock } from "../adapters/clock.ts";
-import { listCommitFiles } from "../adapters/git/git.ts";
-import { gitCommitLog, readTexts } from "../adapters/git/history.ts";
-import { openRunFiles } from "../adapters/github/action/journal-files.ts";
-import { journalRef } from "../adapters/github/action/journal-ref.ts";
-import { openReader } from "../adapters/sqlite/reader.ts";
-import { parseSha } from "../core/kernel.ts";
-import type { Started } from "../core/run/started.ts";
-import type { Archive, JournalHead } from "../engine/journal/archive.ts";
-import { OutsideError } from "../engine/ports.ts";
-import { readOutcomes, type CommitLogs, type RunReader } from "../features/outcomes/engine.ts";
-import type { Outcomes } from "../features/outcomes/run/counts.ts";
-import { git, type Checkout } from "./checkout/checkout.ts";
-import { remoteOf } from "./init/remote.ts";
-import { appSettings, connectTo } from "./stored-runs.ts";
-import { Refusal } from "./verb.ts";
+import { machineClock } from "../../src/adapters/clock.ts";
+import { listCommitFiles } from "../../src/adapters/git/git.ts";
+import { readTexts } from "../../src/adapters/git/history.ts";
+import { openRunFiles } from "../../src/adapters/github/action/journal-files.ts";
+import { journalRef } from "../../src/adapters/github/action/journal-ref.ts";
+import { openReader } from "../../src/adapters/sqlite/reader.ts";
+import { parseSha } from "../../src/core/kernel.ts";
+import type { Started } from "../../src/core/run/started.ts";
+import type { Archive, JournalHead } from "../../src/engine/journal/archive.ts";
+import { OutsideError } from "../../src/engine/ports.ts";
+import { readOutcomes, type RunReader } from "../../src/features/outcomes/engine.ts";
+import type { Outcomes } from "../../src/features/outcomes/run/counts.ts";
+import { git, type Checkout } from "../../src/cli/checkout/checkout.ts";
+import { commitLogsOf, gitFolder, isLocal } from "../../src/cli/checkout/commit-logs.ts";
+import { remoteOf } from "../../src/cli/init/remote.ts";
+import { appSettings, connectTo } from "../../src/cli/stored-runs.ts";
+import { Refusal } from "../../src/cli/verb.ts";
 
 interface Source {
   readonly name: string;
@@ -65,30 +66,6 @@ export async function outcomesIn(
     for (const source of open) await source.close();
   }
 }
-
-/** Local runs call every base `main`, and start from HEAD. Throws Refusal. */
-export function commitLogsOf({ path }: Checkout): CommitLogs {
-  const dir = gitFolder(path);
-  const commitAt = (ref: string): string | null => {
-    const found = git(path, "rev-parse", "--verify", "--end-of-options", `${ref}^{commit}`);
-    return found.ok ? found.value.trim() : null;
-  };
-  return (repository) =>
-    gitCommitLog(dir, (branch) =>
-      isLocal(repository)
-        ? commitAt("HEAD")
-        : (commitAt(`refs/remotes/origin/${branch}`) ?? commitAt(`refs/heads/${branch}`)),
-    );
-}
-
-function gitFolder(path: string): string {
-  const found = git(path, "rev-parse", "--absolute-git-dir");
-  if (!found.ok) throw new Refusal(`${path} cannot be read as a git repository (${found.error}).`);
-  return found.value.replace(/\n$/, "");
-}
-
-const isLocal = (repository: Started["repository"]): boolean =>
-  repository?.installation === 0 && repository.id === 1 && repository.owner === "maintainer";
 
 /** The repositories named like the checkout's remote; else those whose newest run began in it. */
 async function repositoriesOf(archive: Archive, { path }: Checkout) {

@@ -1,0 +1,30 @@
+// The commit logs of a checkout, in which the outcomes of runs are looked up.
+import { gitCommitLog } from "../../adapters/git/history.ts";
+import type { Started } from "../../core/run/started.ts";
+import type { CommitLogs } from "../../features/outcomes/engine.ts";
+import { Refusal } from "../verb.ts";
+import { git, type Checkout } from "./checkout.ts";
+
+/** Local runs call every base `main`, and start from HEAD. Throws Refusal. */
+export function commitLogsOf({ path }: Checkout): CommitLogs {
+  const dir = gitFolder(path);
+  const commitAt = (ref: string): string | null => {
+    const found = git(path, "rev-parse", "--verify", "--end-of-options", `${ref}^{commit}`);
+    return found.ok ? found.value.trim() : null;
+  };
+  return (repository) =>
+    gitCommitLog(dir, (branch) =>
+      isLocal(repository)
+        ? commitAt("HEAD")
+        : (commitAt(`refs/remotes/origin/${branch}`) ?? commitAt(`refs/heads/${branch}`)),
+    );
+}
+
+export function gitFolder(path: string): string {
+  const found = git(path, "rev-parse", "--absolute-git-dir");
+  if (!found.ok) throw new Refusal(`${path} cannot be read as a git repository (${found.error}).`);
+  return found.value.replace(/\n$/, "");
+}
+
+export const isLocal = (repository: Started["repository"]): boolean =>
+  repository?.installation === 0 && repository.id === 1 && repository.owner === "maintainer";
