@@ -68,6 +68,29 @@ it.each(["open", "closed"])("completes an offer that is %s when the run goes on"
   expect([final?.number, final?.state, closedBy(final?.body)]).toEqual([offer, "open", [3, 1, 2]]);
 });
 
+it("keeps a request for changes on an offer when the run goes on", async () => {
+  const { s, admin, parent, offer, ...b } = await halted();
+  await admin.review(name, "ann", offer, "REQUEST_CHANGES");
+  await s.within(30 * minute, () => s.run(parent).final.draftGate?.endsWith(":opposed") === true);
+  const from = s.events.length;
+  await admin.comment(name, "ann", 1, "/quorum choose A");
+  await shown(s, parent, isReady);
+  expect((await b.gate())?.conclusion).toBe("action_required");
+  const gates = s.events.slice(from).filter((one) => one.kind === "finalOpened");
+  expect(gates.map(({ standing }) => standing)).not.toContain("passed");
+});
+
+it("opens a closed offer again when the remaining issue is dropped", async () => {
+  const { s, admin, parent, offer, ...b } = await halted();
+  await admin.closePull(name, "ann", offer);
+  await s.pass(20 * minute);
+  await admin.comment(name, "ann", parent, "/quorum drop #1");
+  await shown(s, parent, isReady);
+  await b.passes();
+  const final = await b.final();
+  expect([final?.state, closedBy(final?.body)]).toEqual(["open", [2]]);
+});
+
 const withNightly: Scene = {
   files: {
     ".github/workflows/ci.yml":
@@ -85,6 +108,22 @@ it("passes without a check that fails on the base, if a rule requires only other
   const b = await twoIssues({ ...withNightly, policy });
   await b.passes();
   expect((await b.gate())?.output.summary).toContain("nightly set aside");
+});
+
+it("does not take its units' word against a check that runs only on the final one", async () => {
+  const workflow = (on: string, job: string) =>
+    `on: ${on}\njobs: {${job}: {steps: [{run: check}]}}\n`;
+  const files = {
+    ".github/workflows/ci.yml": workflow("{pull_request: {}}", "test"),
+    ".github/workflows/main.yml": workflow(
+      "{push: {branches: [main]}, pull_request: {branches: [main]}}",
+      "nightly",
+    ),
+  };
+  const { s, parent, gate } = await twoIssues({ ...withNightly, files });
+  await shown(s, parent, (one) => finalExcuseAsks(one).length > 0);
+  await s.within(5 * minute, async () => (await gate())?.conclusion === null);
+  expect((await gate())?.output.summary).toContain("nightly fails on main too");
 });
 
 it.each(["an approval", "a repair of the base"])(

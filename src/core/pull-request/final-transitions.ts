@@ -79,9 +79,9 @@ export function markFinalOpened(run: Run, event: EventOf<"finalOpened">): Run {
   const { pull, draft, gated, standing = "waiting" } = event;
   if (isFinalMerged(run)) return run;
   const stage = event.isOffer ? "offered" : draft ? "draft" : "proposed";
-  const after = markStatusStale(
-    withFinal(run, { number: pull, stage, draftGate: gated && `${gated}:${standing}` }),
-  );
+  const draftGate = gated && `${gated}:${standing}`;
+  const reopened = isFinalClosed(run) && { polled: { at: 0, since: event.at } };
+  const after = markStatusStale(withFinal(run, { number: pull, stage, draftGate, ...reopened }));
   return draft ? after : markFinalReady(after);
 }
 
@@ -180,7 +180,9 @@ function withCi(run: Run, head: Sha, ci: CiReading, at: Instant, reviews?: Revie
   // The time that CI may take begins when a person has let it start, or has run it again.
   const since = last?.ci === "pending" && !awaitsStart(last) ? last.since : at;
   const reading = { at, since, head, ...readingOf(ci), ...reviews };
-  const after = withFinal(withSilentCi(run, ci), { ci: reading });
+  // What passed on the units no longer speaks for a head whose own check has failed.
+  const noted = withSilentCi(run, { ...ci, ...(ci.excused && { setsAside: true }) });
+  const after = withFinal(noted, { ci: reading });
   const isFixed = run.final.problem?.kind === "ci" && ci.ci === "green";
   return isFixed ? clearProblem(after, "CI passed when it ran again") : after;
 }

@@ -115,7 +115,7 @@ function proposalStep(run: Run, head: Sha): Action | undefined {
   const { phase, started, final } = run;
   const carriesCi = ciRouteOf(run) === "line";
   const draft = () =>
-    final.number && final.draftGate === `${head}:${finalStandingOf(run)}`
+    final.number && !isFinalClosed(run) && final.draftGate === `${head}:${finalStandingOf(run)}`
       ? undefined
       : ({ kind: "openFinal", draft: true, head } as const);
   if (offersFinishedParts(run)) return isFinalClosed(run) ? undefined : draft();
@@ -127,6 +127,7 @@ function proposalStep(run: Run, head: Sha): Action | undefined {
   }
   if (phase.kind !== "closing") return undefined;
   if (carriesCi && finalCiOf(run)?.ci !== "green") return draft();
+  if (isFinalOffered(run) && !isDraftGated(run)) return draft();
   if (isBranchUnmeasured(run, head)) return { kind: "measureBranch", head };
   if (started.backlog && !run.lateChanges) return { kind: "compareBacklog" };
   return { kind: "openFinal", draft: false, head };

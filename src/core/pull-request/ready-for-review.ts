@@ -3,7 +3,14 @@ import { lacksProverReport } from "../../features/proofs/run.ts";
 import type { Instant } from "../kernel.ts";
 import { runBranch } from "../run/names.ts";
 import { withBranchHead, type Run } from "../run/state.ts";
-import { isFinalOffered, isSingle, plannedUnitCount, withFinal, withReadyFinal } from "./state.ts";
+import {
+  finalCiOf,
+  isFinalOffered,
+  isSingle,
+  plannedUnitCount,
+  withFinal,
+  withReadyFinal,
+} from "./state.ts";
 
 /** The pull request is ready. A run that does not follow it is done. */
 export function markFinalReady(run: Run): Run {
@@ -20,7 +27,9 @@ export function markFinalReady(run: Run): Run {
   const branch = isSingle(run)
     ? withBranchHead({ ...run.branch, name, heads: [], foreign: [] }, head)
     : run.branch;
-  const { approvedBy = [], changesRequestedBy = [] } = run.final.ci ?? {};
+  // Unlike an approval, a request for changes outlasts a push.
+  const { approvedBy = [] } = finalCiOf(run) ?? {};
+  const { changesRequestedBy = [] } = run.final.ci ?? {};
   const ready = {
     first: head,
     verified: { head: lacksProverReport(run) ? run.started.base.head : head },
@@ -70,8 +79,15 @@ export function retryFinal(run: Run, at: Instant): Run {
   return isAmending ? after : withFinal(after, { problem: undefined });
 }
 
-/** CI is read again, and a draft is opened again in case it was closed. */
-export const forgetFinalCi = (run: Run): Run => withFinal(run, { ci: null, draftGate: undefined });
+/**
+ * CI is read again, and a draft is opened again in case it was closed. An offer is not polled while
+ * the remaining issues are solved, so its requests for changes must stay.
+ */
+export function forgetFinalCi(run: Run): Run {
+  const { ci } = run.final;
+  const isOpposed = !!ci?.changesRequestedBy?.length && run.merged < plannedUnitCount(run);
+  return withFinal(run, { ci: isOpposed ? ci : null, draftGate: undefined });
+}
 
 /** Quorum has closed it with its issue. A retry opens it again. */
 export const markFinalClosed = (run: Run, at: Instant): Run =>

@@ -103,9 +103,9 @@ function finalPullRequestOf(run: Run): PullRequest {
     restsOnUnits:
       !run.ci.hasSetAside && (ready ? keepsFirstGate(run) : isWhole && ciRouteOf(run) !== "line"),
     ci,
-    isCiLate: ready !== undefined && isCiLate(run),
+    isCiLate: (ready !== undefined || offersFinishedParts(run)) && isCiLate(run),
     approvedBy: (ready ?? ci)?.approvedBy ?? [],
-    changesRequestedBy: (ready ?? ci)?.changesRequestedBy ?? [],
+    changesRequestedBy: (ready ?? run.final.ci)?.changesRequestedBy ?? [],
     // A child run's pull request is approved at its parent's gate.
     approvalsMin: started.parent ? 0 : (started.config.merge.approvals ?? 0),
     flags: started.parent ? [] : reasonsOf(finalDoubtsOf(run)),

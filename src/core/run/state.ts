@@ -278,7 +278,7 @@ interface CiHistory {
   readonly failed: readonly Check[];
   /** CI systems that did not report in time, so that later commits do not wait for them. */
   readonly silent: readonly string[];
-  /** A pull request has gone on without a check, about which the final gate has yet to ask. */
+  /** A check failed through no fault of the change, so the final gate reads its own CI. */
   readonly hasSetAside?: true;
   readonly reruns: readonly Rerun[];
   /** The titles and descriptions that were corrected for checks. */

@@ -23,6 +23,7 @@ import type { ActionOutcome, GitHubContext, TreeContext } from "../../engine/act
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
+import { findBrokenConvention } from "../final-pull-request/engine.ts";
 import { updateMessage } from "../final-pull-request/report.ts";
 import { readJobLog } from "./model/failure-logs.ts";
 import { formalityOf, isSummaryJob } from "./model/formalities.ts";
@@ -46,7 +47,8 @@ const interruptions = ["cancelled", "startup_failure", "stale"];
 /**
  * The failed checks that fail on the base branch too, and that a pull request may go on without.
  * A run branch takes what the sandbox has verified, because the final gate guards the base branch.
- * That gate needs a rule which requires only other checks, or else a person's approval.
+ * That gate needs a person's approval, or else a rule which requires only other checks and a
+ * sandbox that runs the whole suite: a red check would hide any test that the change breaks.
  */
 export async function findChecksToSetAside(
   failed: Checks,
@@ -55,7 +57,9 @@ export async function findChecksToSetAside(
 ): Promise<Checks> {
   const required = requiredChecksOf(run);
   const isInner = isOwnBranch(pull.target) && usesSandbox(run);
-  const isWaived = required.length > 0 || pull.isApproved;
+  const { part, isBuildOnly } = run.findings?.test ?? {};
+  const isTested = usesSandbox(run) && !part && !isBuildOnly;
+  const isWaived = (required.length > 0 && isTested) || pull.isApproved;
   const optional = failed.filter(({ name }) => isInner || (isWaived && !required.includes(name)));
   const tip = optional[0] ? await github.head(topBranchOf(run.started)) : null;
   if (tip === null || tip === pull.head) return [];
@@ -269,7 +273,11 @@ export async function mergeBase(
   const { tree, conflicts } = await trees.merged(run, head, { base, common });
   // Trees leave such a file out, so the merge would lose it.
   const isLossy = paths.some((path) => parseStoredPath(path) === null || isUndecodable(path));
-  const mustAsk = conflicts.length > 0 || isLossy || run.started.rules?.own.linearHistory;
+  const mustAsk =
+    conflicts.length > 0 ||
+    isLossy ||
+    run.started.rules?.own.linearHistory ||
+    (await findBrokenConvention(tree, head, { base, common }, context));
   const pushed = mustAsk
     ? null
     : await github.commit({
