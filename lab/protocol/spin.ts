@@ -10,7 +10,7 @@ import { parseTrail, type Trail } from "./trail.ts";
 export type Property = "safety" | "liveness";
 
 /** The units up to the final pull request, and that pull request up to its merge. */
-export type Model = "run" | "final";
+type Model = "run" | "final";
 
 export type Search =
   | { readonly kind: "holds"; readonly states: number }

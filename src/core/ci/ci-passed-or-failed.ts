@@ -52,7 +52,7 @@ type CiVerdict =
   /** `awaited`: the names of the checks that must still pass, as far as they are known. */
   | { readonly kind: "pending"; readonly because: string; readonly awaited?: readonly string[] };
 
-/** Quorum's own conclusion for a check that it goes on without, because it fails on the base too. */
+/** Quorum's own conclusion for a check that it goes on without: it fails on the base too. */
 export const setAside = "set aside, as it fails on the base too";
 
 /** That, and the conclusions with which GitHub lets a pull request merge. */

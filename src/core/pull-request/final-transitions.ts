@@ -272,10 +272,11 @@ function handleFailedUpdate(
 ): Run {
   const [pull, base] = [`#${finalNumberOf(run) ?? ""}`, run.started.base.branch];
   const files = conflicts.map(({ path }) => path);
+  const failure = isOfConvention ? "a convention is broken" : "the sandbox fails";
   const cause =
     files.length > 0
       ? `${pull} conflicts with ${base} in ${files.slice(0, 20).join(", ")}`
-      : `${isOfConvention ? "a convention is broken" : "the sandbox fails"} on ${pull} once ${base} is merged into it: ${because}`;
+      : `${failure} on ${pull} once ${base} is merged into it: ${because}`;
   const problem = { kind: "base", because: cause } as const;
   const log = run.started.conventions?.changelog;
   const named = isOfConvention && log?.kind === "unreleased" && { files: [log.path] };

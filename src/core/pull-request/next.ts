@@ -1,7 +1,7 @@
 // What happens next to a pull request? Each has the same life: its commit is prepared, it is
 // opened, and then it is polled and gated until it is merged. A unit's is rebuilt when its target
 // moves, and Quorum merges it. The final one has its target merged in, and people merge it.
-import { offersFinishedParts } from "../../features/backlog/run/parts.ts";
+import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { hasUncheckedContract } from "../../features/contracts/run/record.ts";
 import {
   isCiRunning,
@@ -108,8 +108,8 @@ function finalSteps(run: Run): Steps {
 }
 
 /**
- * The final pull request is opened early to run CI for the units, or to offer the finished issues of
- * a halted backlog. Until it is ready, its gate is posted by opening it again.
+ * The final pull request is opened early to run CI for the units, or to offer the finished issues
+ * of a halted backlog. Until it is ready, its gate is posted by opening it again.
  */
 function proposalStep(run: Run, head: Sha): Action | undefined {
   const { phase, started, final } = run;

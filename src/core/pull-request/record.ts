@@ -1,6 +1,6 @@
 // Every pull request of a run as one record, which is all that the gate, the poll and the check run
 // know of it.
-import { offersFinishedParts } from "../../features/backlog/run/parts.ts";
+import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
 import { isCiLate } from "../../features/final-pull-request/run/updates-from-base.ts";

@@ -86,7 +86,7 @@ export interface FinalPull {
   readonly isOfOnlyUnit: boolean;
   /** Absent until it is opened. */
   readonly number?: number | undefined;
-  /** A draft only runs CI for the run branch. A halted backlog has `offered` its finished issues. */
+  /** A draft only runs CI for the units. A halted backlog has `offered` its finished issues. */
   readonly stage: "draft" | "offered" | "proposed" | "merged";
   /** The draft's gate, as `head:standing`; absent where the draft is to be opened again. */
   readonly draftGate?: string | undefined;

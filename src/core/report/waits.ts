@@ -160,7 +160,8 @@ function childWait(run: Run, i: number, { child, omission }: UnitState): Wait {
     const where = run.started.backlog ? "" : `is handled by a child run in ${place}, which `;
     const limit = child.view.shortfall && budget && !run.started.parent && budgetOf(run)[budget];
     const cause = limit
-      ? `the run's budget of ${budgetText({ limit: budget, amount: limit })} may not cover the next model call`
+      ? `the run's budget of ${budgetText({ limit: budget, amount: limit })} may not cover ` +
+        "the next model call"
       : because;
     return wait("person", `${where}needs you: ${cause}`, ask);
   }

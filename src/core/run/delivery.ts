@@ -1,6 +1,6 @@
 // A run that halts delivers what has no pull request yet as a draft, on a branch of its own. No
 // unit is ever on that branch, so the gate cannot pass it and Quorum cannot merge it.
-import { offersFinishedParts } from "../../features/backlog/run/parts.ts";
+import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { isStarved } from "../../features/child-runs/run/budget.ts";
 import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
 import { digest, memoizeWeakly, type Sha } from "../kernel.ts";

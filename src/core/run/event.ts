@@ -211,7 +211,7 @@ type Fact =
       readonly attempt: number;
       readonly because: "stale" | "branch moved" | "branch gone" | "pull closed" | "dequeued";
       readonly detail: string;
-      /** Only bots have pushed, so nobody is in the middle of something, or could ask for a retry. */
+      /** Only bots have pushed, so nobody is at work on it, or could ask for a retry. */
       readonly isByBot?: true;
       /** Where the unit's branch stands, when that is known and not where we left it. */
       readonly head: Sha | null;

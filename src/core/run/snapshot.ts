@@ -2,7 +2,7 @@
 // GitHub concern it. A snapshot is derived from the run alone, so one that is missing or outdated
 // is made again from the journal. It does not hold the run's state, which would have to be migrated
 // with every change of `evolve`.
-import { offersFinishedParts } from "../../features/backlog/run/parts.ts";
+import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { costOfReadyRun, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
 import { isCiRunning } from "../../features/final-pull-request/run/updates-from-base.ts";

@@ -6,7 +6,7 @@ import { finalNumberOf, isFinalOffered, isSingle } from "../../core/pull-request
 import { isFullyDescribed } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Tree } from "../../core/tree.ts";
-import { offersFinishedParts } from "../../features/backlog/run/parts.ts";
+import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";

@@ -13,7 +13,8 @@ import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import type { Feature } from "../feature.ts";
 import { partName, type LeftOut } from "./model.ts";
-import { listedPart, offersFinishedParts, partsAtWork } from "./run/parts.ts";
+import { offersFinishedParts } from "./run/offer.ts";
+import { listedPart, partsAtWork } from "./run/parts.ts";
 
 /** Escapes a clause of ours, in which the numbers of issues stay links. */
 export const withIssueLinks = (clause: string): string =>
@@ -114,7 +115,8 @@ export function backlogStatus(run: Run): readonly string[] {
   });
   const first = halted.find(({ state }) => state.phase.kind !== "elected")?.issue;
   const hint = `To finish without #${first} and what needs it, comment \`/quorum drop #${first}\`.`;
-  const offer = `To take the finished issues and end the run, review and merge #${finalNumberOf(run)}.`;
+  const offer =
+    "To take the finished issues and end the run, " + `review and merge #${finalNumberOf(run)}.`;
   return [
     ...(offersFinishedParts(run) && isFinalOffered(run) && !isFinalClosed(run) ? [offer] : []),
     ...(first && run.phase.kind === "units" ? [hint] : []),

@@ -5,7 +5,7 @@ import { finalNumberOf, isFinalMerged, isSingle } from "../../core/pull-request/
 import { code, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
-import { offersFinishedParts } from "../backlog/run/parts.ts";
+import { offersFinishedParts } from "../backlog/run/offer.ts";
 import { answersText } from "../decisions/report/understood.ts";
 import { decisionsOnPull } from "../decisions/run/listed.ts";
 import { answersNotedIn, wordingIn, type Remark } from "./prompts.ts";
@@ -130,7 +130,10 @@ function roundStateText(outcome: RoundOutcome | undefined): string {
 export function unreadReviewText(run: Run | null, pull: number): string | null {
   const parent = run && isOver(run) && run.started.parent;
   if (parent) {
-    return `Nothing was done: this part is finished. Ask on #${parent.root ?? parent.issue}, or on its final pull request.`;
+    return (
+      "Nothing was done: this part is finished. " +
+      `Ask on #${parent.root ?? parent.issue}, or on its final pull request.`
+    );
   }
   if (!run || run.started.check || isOver(run)) {
     return "Nothing was done: no run works on this pull request. Open an issue for a change.";

@@ -125,7 +125,8 @@ describe("a measure", () => {
     ],
   ])("holds the gate with a sentence when it does not", (event, detail) => {
     const verdict = gateAt(event);
-    expect(verdict).toMatchObject({ kind: "waiting", because: `measured numbers: ${detail}` });
+    expect(verdict.kind).toBe("waiting");
+    expect(verdict.conditions).toContainEqual({ kind: "measures", state: "asks", detail });
     expect(gateAt(event, ["ann"]).kind).toBe("open");
   });
 
@@ -176,9 +177,10 @@ describe("an inspection", () => {
 
   it("holds the unit that completes its requirement until a person approves", () => {
     expect(linesToAccept(under(accepted("inspection")), 0)).toEqual([]);
-    expect(verdictOf(run, 1)).toMatchObject({
-      kind: "waiting",
-      because: expect.stringContaining("R1 (read, not run) R1 holds."),
+    expect(verdictOf(run, 1).conditions).toContainEqual({
+      kind: "acceptance",
+      state: "asks",
+      detail: expect.stringContaining("R1 (read, not run) R1 holds."),
     });
     expect(keys(run)).toContain(`postGate/1/${third}/action_required`);
     const approved = plus(run, looked(1, third, "green", { approvedBy: ["ann"] }));

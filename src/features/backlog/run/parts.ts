@@ -1,11 +1,9 @@
 // The issues of a backlog as the units of its plan, and whose turn it is.
 import { emptyLists, type Unit } from "../../../core/brief/brief.ts";
 import type { BriefOutcome } from "../../../core/election/outcome.ts";
-import { isFinalMerged, plannedUnitCount } from "../../../core/pull-request/state.ts";
 import type { IssueSnapshot } from "../../../core/run/started.ts";
 import { hasMergedWork, type Run } from "../../../core/run/state.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
-import { isStarved } from "../../child-runs/run/budget.ts";
 import { isStoppedWithParent, type ChildView } from "../../child-runs/run/event.ts";
 import type { BacklogIssue } from "../model.ts";
 
@@ -47,17 +45,6 @@ function isHalted({ phase, child, gatePosted, deferred, omission }: UnitState): 
 /** The parts that have begun, and neither have ended nor wait for a person. */
 export const partsAtWork = ({ active, units }: Run): readonly number[] =>
   active.filter((i) => units[i] && !isHalted(units[i]));
-
-/** Whether the backlog has halted with finished issues, which its final pull request then offers. */
-export function offersFinishedParts(run: Run): boolean {
-  const { started, phase, units, active } = run;
-  if (!started.backlog || !started.follows || !hasMergedWork(run)) return false;
-  if (run.merged >= plannedUnitCount(run) || isFinalMerged(run)) return false;
-  // Whoever closes the issue wants no pull request for it.
-  if (phase.kind !== "units")
-    return phase.kind === "blocked" || (phase.kind === "stopped" && !phase.closing);
-  return active.length > 0 && partsAtWork(run).every((i) => isStarved(run, units[i]));
-}
 
 /** So many halts probably have a common cause, which further issues would only pay for. */
 const haltedMax = 10;
