@@ -8,7 +8,6 @@ import { openRunFiles } from "../../src/adapters/github/action/journal-files.ts"
 import { journalRef } from "../../src/adapters/github/action/journal-ref.ts";
 import { openReader } from "../../src/adapters/sqlite/reader.ts";
 import { parseSha } from "../../src/core/kernel.ts";
-import type { Started } from "../../src/core/run/started.ts";
 import type { Archive, JournalHead } from "../../src/engine/journal/archive.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { readOutcomes, type RunReader } from "../../src/features/outcomes/engine.ts";
@@ -107,7 +106,7 @@ function filesIn(given: string): readonly string[] {
 async function appSources(): Promise<readonly Source[]> {
   const { databaseUrl, data } = appSettings();
   if (databaseUrl !== undefined) {
-    const { openArchive } = await import("../adapters/postgres/archive.ts");
+    const { openArchive } = await import("../../src/adapters/postgres/archive.ts");
     const db = await connectTo(databaseUrl);
     return [{ name: `the database ${db.name}`, archive: openArchive(db), close: () => db.close() }];
   }

@@ -68,7 +68,8 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
     last: known.ci,
     demanded: place === "final" ? run.started.ciRoute !== "none" : runsWorkflows(run),
     isIdle:
-      `${approvedBy}/${changesRequestedBy}` === `${known.approvedBy}/${known.changesRequestedBy}`,
+      approvedBy.join() === known.approvedBy.join() &&
+      changesRequestedBy.join() === known.changesRequestedBy.join(),
     isReused: !!unit?.child,
   };
   const read = { head, approvedBy, changesRequestedBy, ci: await pollCi(query, context) };

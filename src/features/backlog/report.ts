@@ -115,8 +115,8 @@ export function backlogStatus(run: Run): readonly string[] {
   });
   const first = halted.find(({ state }) => state.phase.kind !== "elected")?.issue;
   const hint = `To finish without #${first} and what needs it, comment \`/quorum drop #${first}\`.`;
-  const offer =
-    "To take the finished issues and end the run, " + `review and merge #${finalNumberOf(run)}.`;
+  const pull = finalNumberOf(run);
+  const offer = `To take the finished issues and end the run, review and merge #${pull}.`;
   return [
     ...(offersFinishedParts(run) && isFinalOffered(run) && !isFinalClosed(run) ? [offer] : []),
     ...(first && run.phase.kind === "units" ? [hint] : []),

@@ -16,7 +16,6 @@ import {
   similarTo,
   type NoModel,
   type RankingQuality,
-  type Risk,
   type RiskModel,
 } from "./model.ts";
 import { riskOf } from "./run.ts";
