@@ -46,7 +46,7 @@ async function halted() {
 
 it("offers the finished issue, whose merge ends the run and closes only that", async () => {
   const { s, admin, parent, offer } = await halted();
-  await admin.review(name, "ann", offer, "REQUEST_CHANGES");
+  await admin.review(name, "ann", offer, "REQUEST_CHANGES", "Not yet.");
   await s.within(30 * minute, () => s.run(parent).final.draftGate?.endsWith(":opposed") === true);
   await admin.mergePull(name, "ann", offer);
   const { status } = await shown(s, parent, inPhase("done"));
@@ -70,7 +70,7 @@ it.each(["open", "closed"])("completes an offer that is %s when the run goes on"
 
 it("keeps a request for changes on an offer when the run goes on", async () => {
   const { s, admin, parent, offer, ...b } = await halted();
-  await admin.review(name, "ann", offer, "REQUEST_CHANGES");
+  await admin.review(name, "ann", offer, "REQUEST_CHANGES", "Not yet.");
   await s.within(30 * minute, () => s.run(parent).final.draftGate?.endsWith(":opposed") === true);
   const from = s.events.length;
   await admin.comment(name, "ann", 1, "/quorum choose A");
