@@ -168,13 +168,20 @@ export async function probeGenerator(
 
 /**
  * A planned command is kept even if it fails on the base, as it may need the change. Any other
- * that fails there is left out.
+ * that fails there is left out. So is an improvised one whose files an author's command writes too,
+ * which would find nothing left to write, and so could not vouch for them.
  */
 async function probeAll(given: GeneratorContext): Promise<readonly GeneratorProbe[]> {
   const probes = await Promise.all(given.generators.map((one) => probeGenerator(given, one)));
-  return probes.filter(
+  const usable = probes.filter(
     ({ generator, failure }) => generator.origin === "brief" || failure === null,
   );
+  const named = usable.filter(({ generator }) => generator.origin === "author");
+  const isReplaced = ({ generator, outputs }: GeneratorProbe): boolean =>
+    generator.isImprovised &&
+    outputs.size > 0 &&
+    [...outputs].every((path) => named.some((one) => one.outputs.has(path)));
+  return usable.filter((one) => !isReplaced(one));
 }
 
 const changedPaths = (before: Tree, after: Tree): readonly Path[] =>

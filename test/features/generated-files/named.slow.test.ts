@@ -83,6 +83,15 @@ describe.skipIf(!isolates)(`a generator that an author names${needsBubblewrap}`,
     expect([done.paths, done.patch.flags]).toEqual([[page, rules], []]);
   });
 
+  it("replaces an improvised command of the brief that writes the same files", async () => {
+    const usual = repository();
+    const { run } = usual;
+    const units = run.plan.units.map((one) => ({ ...one, generate: "cat docs.sh | sh" }));
+    const place = { ...usual, run: { ...run, plan: { ...run.plan, units } } };
+    const { patch } = await solve(place, adding(rules), naming, "ANSWER as it is");
+    expect(patch).toMatchObject({ flags: [], generation: { regenerated: [{ command }] } });
+  });
+
   it("keeps a stale page that the change affects, also after formatting", async () => {
     const usual = repository();
     const format = 'sed -i s/tabs/TABS/ "$@"';
