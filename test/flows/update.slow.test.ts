@@ -8,7 +8,7 @@ import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { phrases } from "../pins/phrases.ts";
-import { blockedBy, firstAskOf, shows, states } from "./status.ts";
+import { blockedBy, shows, states } from "./status.ts";
 import { oneUnit } from "./held.ts";
 import { reviewing, steadySandbox } from "./reviewing.ts";
 import { name, tearDown, twoUnits } from "./stage.ts";
@@ -162,18 +162,20 @@ it("does not call a pull request ready while it conflicts with the base", async 
   expect(await r.status()).not.toContain(states.ready);
 });
 
-it("has the corrector move an entry that a release has taken out of its section", async () => {
+it("gives the corrector an entry that a clean merge would leave under a release", async () => {
   const log = (unreleased: string, released: string) =>
     `# Changes\n\n## Unreleased\n${unreleased}\n- Add a.\n- Add b.\n${released}\n## 1.0.0\n\n- First.\n`;
   const r = await reviewing({ files: { "CHANGELOG.md": log("", "") } });
   await r.push(r.branch, { "CHANGELOG.md": log("", "- Add c.\n") });
   await passes(r, 0, "neutral");
   await r.push("main", { "CHANGELOG.md": log("\n## 1.1.0\n", "") });
-  // These agents never touch the changelog, so no attempt passes.
-  await shows(r.s, r.issue, (run) => run.units[1]?.phase.kind === "blocked" && firstAskOf(run));
+  await passes(r, 1, "neutral");
+  expect(r.s.events.findLast(({ kind }) => kind === "finalVerified")).toMatchObject({
+    verdict: "failed",
+    isOfConvention: true,
+  });
   expect(r.s.run(r.issue).plan.units[1]?.files).toEqual(["CHANGELOG.md"]);
-  expect(await r.status()).toContain("CHANGELOG.md");
-  expect([r.pushes(), await r.gate()]).toEqual([0, "failure"]);
+  expect(git(r, "show", `${r.branch}:CHANGELOG.md`)).not.toMatch(/## 1\.1\.0[^#]*Add c/u);
 });
 
 it("names the files of a conflict that agents may not resolve", async () => {
