@@ -75,7 +75,7 @@ it.runIf(isolates)("holds a new package with a known advisory until a review", a
   expectIn(pull.body, advisoryList(run, 0));
   expect(pull.conclusion).toBe("action_required");
   const approval = verdictOf(run, 0).conditions.find(({ kind }) => kind === "approval");
-  expect(approval).toMatchObject({ state: "waits", detail: expect.stringContaining("advisory") });
+  expect(approval).toMatchObject({ state: "asks", detail: expect.stringContaining("advisory") });
   expectIn(pull.gate, [approval?.detail ?? "", ...advisoryList(run, 0)]);
   await admin.review(name, "ann", pull.number, "APPROVE");
   await until("the gate opens", async () => (await s.gated()).conclusion === "success");
