@@ -102,7 +102,11 @@ it("leaves no unit's passed gate on the heads of the early draft", async () => {
   const heads = one
     .run()
     .units.flatMap(({ phase }) => (phase.kind === "merged" ? phase.commit : []));
-  expect(heads.map((head) => gates.get(head))).toEqual(Array(3).fill("action_required"));
+  expect(heads.map((head) => gates.get(head))).toEqual([
+    "cancelled",
+    "cancelled",
+    "action_required",
+  ]);
 });
 
 const withPart = { plan: planOf(asPart(unit("u1"))), inner: planOf(unit("u1"), unit("u2")) };

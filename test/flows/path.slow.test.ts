@@ -59,7 +59,7 @@ describe("an issue labelled quorum:auto", () => {
         // The last unit's head is the final pull request's too.
         output: {
           text: expect.stringContaining(pull === first ? " 2–0 " : "| u2 |"),
-          title: expect.stringMatching(pull === first ? / 3 .* 2–0/u : / 2 units\b/u),
+          title: expect.stringMatching(pull === first ? / 3 .* 2–0/u : /^Passed: 2 conditions/u),
         },
       });
     }

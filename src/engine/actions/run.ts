@@ -1,8 +1,13 @@
 // The actions on the run as a whole: its branch and its final pull request.
-import type { Sha } from "../../core/kernel.ts";
-import { needsEarlyGate } from "../../core/pull-request/next.ts";
+import { ok, type Sha } from "../../core/kernel.ts";
+import { isDraftGated, needsEarlyGate } from "../../core/pull-request/next.ts";
 import { finalStandingOf } from "../../core/pull-request/record.ts";
-import { finalNumberOf, isFinalOffered, isSingle } from "../../core/pull-request/state.ts";
+import {
+  finalNumberOf,
+  isFinalClosed,
+  isFinalOffered,
+  isSingle,
+} from "../../core/pull-request/state.ts";
 import { isFullyDescribed } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -63,7 +68,9 @@ export async function openFinal(
   // The gate comes first: the last unit has the same head, and its passed gate must not count.
   const isGated = run.phase.kind === "closing" || isOffer || needsEarlyGate(run);
   if (isGated) await showVerdict(context, "final", head);
-  const made = await github.propose(wanted);
+  // Where only its gate changes, proposing it would reopen what somebody has just closed.
+  const known = draft && isDraftGated(run) && !isFinalClosed(run) && finalNumberOf(run);
+  const made = known ? ok(known) : await github.propose(wanted);
   if (!made.ok) {
     if ((await github.head(wanted.head)) === null) return [missingBranchEvent(run, now())];
     if ((await github.head(wanted.base)) === null) throw branchGoneError(wanted.base);
