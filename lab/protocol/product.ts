@@ -135,7 +135,8 @@ export function fold({ loaded }: Product, events: readonly Event[]): void {
   loaded.run = events.reduce(evolve, loaded.run);
 }
 
-const isOf = (unit: number, action: Action): boolean => !("unit" in action) || action.unit === unit;
+const isOf = (unit: number, action: Action): boolean =>
+  !("unit" in action) || action.unit === null || action.unit === unit;
 
 function begin(product: Product, { action: name, unit }: Step): string | null {
   const { run, pollAt } = product.loaded;

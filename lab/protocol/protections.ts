@@ -30,13 +30,13 @@ const ofRun: readonly Protection[] = [
 ];
 
 const ofFinal: readonly Protection[] = [
-  { name: "verification of a person's push", fault: "unverified", refusedAt: "" },
-  { name: "green CI at the final gate", fault: "notGreen", refusedAt: "" },
-  { name: "requests for changes", fault: "overruled", refusedAt: "" },
-  { name: "required approvals", fault: "unapproved", refusedAt: "" },
+  { name: "verification of a person's push", fault: "unverified", refusedAt: "perform gateFinal" },
+  { name: "green CI at the final gate", fault: "notGreen", refusedAt: "perform gateFinal" },
+  { name: "requests for changes", fault: "overruled", refusedAt: "perform gateFinal" },
+  { name: "required approvals", fault: "unapproved", refusedAt: "start" },
   { name: "verification of an update", fault: "untried", refusedAt: "begin pushFinal" },
   { name: "expected head of an update", fault: "commitDropped", refusedAt: "perform pushFinal" },
-  { name: "forgetting an unsure gate", fault: "overruled", refusedAt: "restart" },
+  { name: "forgetting an unsure gate", fault: "unapproved", refusedAt: "restart" },
 ];
 
 export const protections = { run: ofRun, final: ofFinal };

@@ -53,6 +53,7 @@ mtype fault;
 
 /* The step that is being taken; 0 between steps. */
 mtype step, detail;
+mtype printed; /* `printm` takes only a variable */
 
 ltl safety { [] !fault }
 /* If crashes end, a merge ends the run. Checked under weak fairness. */
@@ -85,8 +86,8 @@ inline require(holds, otherwise) {
 #define WantsUpdate \
   (phase == review && !update && behind && verified == known && !approved && ci != pending)
 
-inline acceptPush(head) {
-  known = head; foreign = 1; update = 0; approved = 0; ci = 0; problem = 0;
+inline acceptPush(commit) {
+  known = commit; foreign = 1; update = 0; approved = 0; ci = 0; problem = 0;
   if :: phase == blocked -> phase = review :: else fi
 }
 
@@ -159,8 +160,10 @@ inline mergeByHand() {
   isMerged = 1;
   require(shown[tip] != passed && phase == stopped || hasPassed[tip], unverified);
   require(shown[tip] != passed && phase == stopped || tipCi == green, notGreen);
-  require(!IsCaughtUp || !opposing, overruled);
-  require(!IsCaughtUp || !needs || approvedHead == tip, unapproved)
+  if
+  :: IsCaughtUp -> require(!opposing, overruled); require(!needs || approvedHead == tip, unapproved)
+  :: else
+  fi
 }
 
 inline noteReview() { reviews++; isRead = 0; seen.isLatest = 0 }
@@ -179,7 +182,8 @@ inline finish() {
       needs, known, verified, tip, approved, isOpposed, problem, gated);
     Named(" ci=", ci); Named(" update=", update); Named(" gate=", gate);
     printf(" mergeable=%d", shown[tip] == passed || shown[tip] == unjudged);
-    Named(" standing=", Standing); printf(" gateDue=%d", IsGateDue); Named(" due=", UpdateStep);
+    printed = Standing; Named(" standing=", printed); printf(" gateDue=%d", IsGateDue);
+    printed = UpdateStep; Named(" due=", printed); printed = 0;
     printf("\n")
   };
   witness();
@@ -222,7 +226,7 @@ proctype engine() {
 }
 
 /* CI reports sooner or later. Where it fails on Quorum's own commit, an election begins. */
-proctype checks() {
+proctype workflows() {
   do
   :: atomic {
       if
@@ -281,6 +285,6 @@ init {
     step = start;
     finish();
     /* Priorities only weigh the random runs. */
-    run engine() priority 12; run checks() priority 3; run world() priority 2
+    run engine() priority 12; run workflows() priority 3; run world() priority 2
   }
 }
