@@ -73,7 +73,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "push by force",
-    seed: 12,
+    seed: 54,
     shows: /^a person's commit on quorum\/\S+ was overwritten$/,
     follows: /^a person's .* was dropped$/,
   },
