@@ -102,7 +102,10 @@ describe("a number that a later unit changes", () => {
     one.github.move(line, one.run().branch.head, fixed, one.time.now(), "person");
     await one.play(minute);
     await told(one, "retried");
-    expect(one.run()).toMatchObject({ phase: { kind: "done" }, branchMeasured: { head: fixed } });
+    expect(one.run()).toMatchObject({
+      phase: { kind: "done" },
+      branch: { measured: { head: fixed } },
+    });
   });
 
   it("is measured again where a person pushed while it was measured", async () => {
@@ -126,7 +129,10 @@ describe("a number that a later unit changes", () => {
       }),
     });
     await one.play();
-    expect(one.run()).toMatchObject({ phase: { kind: "done" }, branchMeasured: { head: pushed } });
+    expect(one.run()).toMatchObject({
+      phase: { kind: "done" },
+      branch: { measured: { head: pushed } },
+    });
   });
 
   it.each(["before", "after"] as const)(
