@@ -36,9 +36,10 @@ it("does all that it can in one job, and the rest when the halted part is closed
   await s.approveCi();
   expect(await s.job()).toBe("idle");
   expect((await s.status(parent))?.body).toContain("ready for review · 2 issues in");
-  expect(closedBy((await s.pulls()).at(-1)?.body)).toEqual([parent, 2, 3]);
+  // It was opened at the halt, to offer the finished issue.
+  const final = (await s.pulls()).find(({ base }) => base.ref === "main");
+  expect(closedBy(final?.body)).toEqual([parent, 2, 3]);
 
-  const final = (await s.pulls()).at(-1);
   const gate = () => s.check(final?.head.sha ?? "", "quorum/gate");
   expect(final?.body).toMatch(/`capability`[^]*issue #2, in[^]*issue #3, in/);
   expect(await gate()).toMatchObject({ conclusion: "action_required" });
