@@ -168,9 +168,7 @@ inline mergeByHand() {
 
 inline noteReview() { reviews++; isRead = 0; seen.isLatest = 0 }
 
-#define WITNESS_PARTS \
-  now.step, now.detail, now.action, now.result, now.about, now.phase, now.update, now.gate, \
-  now.isOpposed + 2 * now.approved + 4 * now.needs + 8 * (now.tip != now.known)
+#define WITNESS_PARTS now.step, now.detail, now.action, now.result, now.about, now.phase, now.update
 #include "search.pml"
 
 inline finish() {
