@@ -34,8 +34,8 @@ async function twoIssues(scene: Scene) {
 }
 
 /** The first issue waits for an answer, and the second is finished. */
-async function halted() {
-  const b = await twoIssues({ agents: firstIsUnclear(simulatedAgents({ plan })) });
+async function halted(scene: Scene = {}) {
+  const b = await twoIssues({ agents: firstIsUnclear(simulatedAgents({ plan })), ...scene });
   const { status } = await shown(b.s, b.parent, isFinalOffered);
   await b.passes();
   const offer = await b.final();
@@ -80,8 +80,17 @@ it("keeps a request for changes on an offer when the run goes on", async () => {
   expect(gates.map(({ standing }) => standing)).not.toContain("passed");
 });
 
-it("opens a closed offer again when the remaining issue is dropped", async () => {
-  const { s, admin, parent, offer, ...b } = await halted();
+/** CI runs only on the final pull request. */
+const intoMain = {
+  ".github/workflows/ci.yml":
+    "on: {pull_request: {branches: [main]}}\njobs: {test: {steps: [{run: check}]}}\n",
+};
+
+it.each([
+  ["each issue", {}],
+  ["the offer", intoMain],
+])("opens a closed offer again when the rest is dropped, with CI on %s", async (_, files) => {
+  const { s, admin, parent, offer, ...b } = await halted({ files });
   await admin.closePull(name, "ann", offer);
   await s.pass(20 * minute);
   await admin.comment(name, "ann", parent, "/quorum drop #1");
@@ -89,6 +98,27 @@ it("opens a closed offer again when the remaining issue is dropped", async () =>
   await b.passes();
   const final = await b.final();
   expect([final?.state, closedBy(final?.body)]).toEqual(["open", [2]]);
+});
+
+it("gates the last head of an offer before it compares the backlog", async () => {
+  const { s, admin, parent } = await halted();
+  const from = s.events.length;
+  await admin.comment(name, "ann", 1, "/quorum choose A");
+  await shown(s, parent, isReady);
+  const { head } = s.run(parent).branch;
+  const since = s.events.slice(from);
+  const gated = since.findIndex((one) => one.kind === "finalOpened" && one.gated === head);
+  expect(gated).toBeGreaterThan(-1);
+  expect(gated).toBeLessThan(since.findIndex(({ kind }) => kind === "backlogCompared"));
+});
+
+it("turns the gate of an offer neutral if CI does not report in time", async () => {
+  const agents = firstIsUnclear(simulatedAgents({ plan }));
+  const silent = `${settings}test: test\nlimits: {ciMinutes: 5}\nchecks: {required: [nightly]}\n`;
+  const files = { ...intoMain, ".github/quorum.yml": silent };
+  const { s, parent, gate } = await twoIssues({ agents, files });
+  await shown(s, parent, isFinalOffered);
+  await s.within(60 * minute, async () => (await gate())?.conclusion === "neutral");
 });
 
 const withNightly: Scene = {

@@ -129,6 +129,22 @@ it("asks a person to take in the base's fix where history must be linear", async
   expect(commits()).toBe(before);
 });
 
+it("asks a person to take in a fix whose merge would leave an entry under a release", async () => {
+  const log = (unreleased: string, released: string) =>
+    `# Changes\n\n## Unreleased\n${unreleased}\n- Add a.\n- Add b.\n${released}\n## 1.0.0\n\n- First.\n`;
+  const files = { ...onBoth, "CHANGELOG.md": log("", "") };
+  const s = await mendingStage({ ...hourlySweeps, plan: twoUnits, files, ci: unlessFixed });
+  await s.begin();
+  await excused(s, "base");
+  const push = (branch: string, changed: Record<string, string>) =>
+    s.admin.pushCommit(name, "ann", { branch, message: "By hand" }, changed);
+  await push(s.run(1).branch.name, { "CHANGELOG.md": log("", "- Add c.\n") });
+  await s.pass(10 * minute);
+  await push("main", { "CHANGELOG.md": log("\n## 1.1.0\n", ""), fix: "1\n" });
+  await s.says(phrases.updateByHand);
+  expect(await s.files(s.run(1).branch.head ?? "")).not.toContain("fix");
+});
+
 it("mends the final pull request with the log, but not for a base that broke", async () => {
   const s = await mendingStage({ files: onBoth });
   const pushToMain = (file: string) =>
