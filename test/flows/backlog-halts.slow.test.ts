@@ -34,8 +34,8 @@ async function twoIssues(scene: Scene) {
 }
 
 /** The first issue waits for an answer, and the second is finished. */
-async function halted(scene: Scene = {}) {
-  const b = await twoIssues({ agents: firstIsUnclear(simulatedAgents({ plan })), ...scene });
+async function halted() {
+  const b = await twoIssues({ agents: firstIsUnclear(simulatedAgents({ plan })) });
   const { status } = await shown(b.s, b.parent, isFinalOffered);
   await b.passes();
   const offer = await b.final();
@@ -86,11 +86,8 @@ const intoMain = {
     "on: {pull_request: {branches: [main]}}\njobs: {test: {steps: [{run: check}]}}\n",
 };
 
-it.each([
-  ["each issue", {}],
-  ["the offer", intoMain],
-])("opens a closed offer again when the rest is dropped, with CI on %s", async (_, files) => {
-  const { s, admin, parent, offer, ...b } = await halted({ files });
+it("opens a closed offer again when the remaining issue is dropped", async () => {
+  const { s, admin, parent, offer, ...b } = await halted();
   await admin.closePull(name, "ann", offer);
   await s.pass(20 * minute);
   await admin.comment(name, "ann", parent, "/quorum drop #1");
@@ -112,13 +109,26 @@ it("gates the last head of an offer before it compares the backlog", async () =>
   expect(gated).toBeLessThan(since.findIndex(({ kind }) => kind === "backlogCompared"));
 });
 
-it("turns the gate of an offer neutral if CI does not report in time", async () => {
-  const agents = firstIsUnclear(simulatedAgents({ plan }));
+/** The offer waits for a check that never reports. */
+async function offeredWithoutCi() {
   const silent = `${settings}test: test\nlimits: {ciMinutes: 5}\nchecks: {required: [nightly]}\n`;
   const files = { ...intoMain, ".github/quorum.yml": silent };
-  const { s, parent, gate } = await twoIssues({ agents, files });
-  await shown(s, parent, isFinalOffered);
+  const b = await twoIssues({ agents: firstIsUnclear(simulatedAgents({ plan })), files });
+  await shown(b.s, b.parent, isFinalOffered);
+  return b;
+}
+
+it("turns the gate of an offer neutral if CI does not report in time", async () => {
+  const { s, gate } = await offeredWithoutCi();
   await s.within(60 * minute, async () => (await gate())?.conclusion === "neutral");
+});
+
+it("opens an offer again that was closed before its CI had ended", async () => {
+  const { s, admin, parent, final } = await offeredWithoutCi();
+  await admin.closePull(name, "ann", (await final())?.number ?? 0);
+  await s.pass(2 * minute);
+  await admin.comment(name, "ann", parent, "/quorum drop #1");
+  await s.within(30 * minute, async () => (await final())?.state === "open");
 });
 
 const withNightly: Scene = {
