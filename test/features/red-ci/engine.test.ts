@@ -7,7 +7,7 @@ import { base, fold, line, sandboxed, startedWith } from "../../core/run/facts.t
 
 const nightly = { name: "nightly", status: "completed", conclusion: "failure" } as Check;
 const github = { head: async () => base, checks: async () => [nightly] };
-const checks = { ...startedWith().config.checks, required: [{ name: "test" }] };
+const checks = { ...startedWith().config.checks, required: [{ name: "test", app: null }] };
 
 function runWith(test: object | null): Run {
   const config = { ...(test && sandboxed.config), checks };
