@@ -1,3 +1,4 @@
+// Which checks that fail on the base a pull request may go on without.
 import { expect, it } from "vitest";
 import type { Check } from "../../../src/core/ci/ci-passed-or-failed.ts";
 import type { Run } from "../../../src/core/run/state.ts";
