@@ -99,7 +99,7 @@ export interface Hub {
   /** Commits that the gate passed, by its check or by a merge request. */
   readonly passed: Set<Sha>;
   /** Runs whose final gate allowed a merge while nobody had approved their pull request. */
-  readonly passedUnreviewed: Set<string>;
+  readonly passedUnreviewed: { readonly run: string; readonly head: Sha }[];
   branch(name: string, now: number): Sha | null;
   branches(): ReadonlyMap<string, Sha>;
   commit(tree: Tree, parents: readonly Sha[], by: Commit["by"]): Sha;
@@ -123,7 +123,7 @@ export function hub(lagMs: number, identify = treeDigest): Hub {
     history,
     ci: new Map(),
     passed: new Set(),
-    passedUnreviewed: new Set(),
+    passedUnreviewed: [],
     branch(name, now) {
       const moves = refs.get(name) ?? [];
       for (let i = moves.length - 1; i >= 0; i -= 1) {
