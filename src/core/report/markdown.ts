@@ -77,7 +77,7 @@ export function neutral(text: string, max = 300): string {
 
 /**
  * Text as a block of code whose fence is longer than any inside. Invisible characters are shown by
- * their number, a hidden marker is broken up, and no line starts like a command.
+ * their number, and Quorum's own markers are broken up. All else is rendered as it was written.
  * @param max characters of the text that are kept.
  * @param info the word behind the opening fence, such as `json`.
  */
@@ -88,11 +88,12 @@ export function fenced(given: string, max = 1200, info = ""): string {
     .toWellFormed()
     .replace(/\r\n?/g, "\n")
     .replace(invisibleCharacters, codePointText)
-    .replaceAll("<!--", "<! --")
-    .replace(/^\/(?=[a-z])/gim, " /");
+    .replace(/<!--(?=\s*quorum)/giu, "<! --");
   const runs = shown.match(/`{3,}/g) ?? [];
   const fence = "`".repeat(Math.max(3, ...runs.map((run) => run.length + 1)));
-  return `${fence}${info}\n${shown}\n${fence}`;
+  const block = `${fence}${info}\n${shown}\n${fence}`;
+  // Bots take such a line for a command. Markdown removes the fence's indentation from each line.
+  return /^\/[a-z]/imu.test(shown) ? block.replace(/^(?=.)/gmu, " ") : block;
 }
 
 /** Text for a terminal: nothing in it moves the cursor, hides itself or turns around. */

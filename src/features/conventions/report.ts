@@ -90,12 +90,15 @@ function fillPullTemplate(run: Run, reference: string, i?: number, summary?: str
       const tick = isClaimShown(claim, shown, topic === "type") ? "x" : " ";
       return [`${marker}[${tick}]${defuseMentions(claim)}`];
     });
-    return [defuseMentions(heading), answer, kept.join("\n")].join("\n\n");
+    // An answer may hold code, whose empty lines stay.
+    const rest = kept
+      .join("\n")
+      .replace(/\n\s*\n/gu, "\n\n")
+      .replace(/^\s*\n/u, "")
+      .trimEnd();
+    return [defuseMentions(heading), answer, rest].filter((part) => part !== "");
   });
-  return blocks
-    .join("\n\n")
-    .replace(/\n\s*\n/gu, "\n\n")
-    .trim();
+  return blocks.flat().join("\n\n").trim();
 }
 
 const headingWords = "[A-Z][a-z]+(?: (?!section|heading|(?:and|or|is|in) )[A-Za-z]+){0,5}[?]?";
@@ -237,10 +240,13 @@ const bringsDocs = ({ docs }: ShownFacts, ...parts: DocsStatus["brought"]): bool
   docs.some(({ brought }) => parts.some((part) => brought.includes(part))) &&
   docs.every(({ lacks }) => !parts.some((part) => lacks.includes(part)));
 
+const bringsTests = ({ proofs }: ShownFacts): boolean => proofs.some(({ own }) => own.length > 0);
+
 const claims: readonly (readonly [RegExp, (shown: ShownFacts) => boolean])[] = [
+  [doneClaimPattern("tests?(?: cases?)?"), bringsTests],
   [
-    doneClaimPattern("tests?(?: cases?)?"),
-    ({ proofs }) => proofs.some(({ own }) => own.length > 0),
+    /^(?:(?:the|my|new) )*(?:changes?|code) (?:has|have|includes?|\w+ covered by) tests$/u,
+    bringsTests,
   ],
   [
     /^(?:(?:all|the|new|and|existing|unit) )*tests pass(?:ed)?(?: locally)?(?: with my changes)?$/u,

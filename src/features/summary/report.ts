@@ -83,13 +83,13 @@ export function openingsOf(run: Run, i?: number): readonly string[] {
 /** Code, lists and tables stay with the text before them, and a heading with that after it. */
 function paragraphsOf(text: string): readonly string[] {
   const found: string[] = [];
-  for (const part of text.split(/\n\s*\n/u)) {
+  for (const [, gap = "", part = ""] of text.matchAll(/(^|\n\s*\n)([^]*?)(?=\n\s*\n|$)/gu)) {
     const last = found.at(-1);
     const isInFence = (last?.match(/^ *(?:```|~~~)/gmu)?.length ?? 0) % 2 === 1;
     const continues =
       last !== undefined &&
       (isInFence || /^#+ .*$/u.test(last) || /^ *(?:```|~~~|- |\|)/u.test(part));
-    found.push(continues ? `${found.pop()}\n\n${part}` : part);
+    found.push(continues ? `${found.pop()}${gap}${part}` : part);
   }
   return found;
 }

@@ -1,5 +1,6 @@
 // Nothing that a model or a repository wrote may act when GitHub renders or reads it.
 import * as fc from "fast-check";
+import { marked } from "marked";
 import { describe, expect, it } from "vitest";
 import {
   fenced,
@@ -190,17 +191,21 @@ describe("fenced", () => {
         const lines = fenced(input, 500).split("\n");
         const fence = lines[0] ?? "";
         const inner = lines.slice(1, -1);
-        expect(fence).toMatch(/^`{3,}$/);
+        expect(fence).toMatch(/^ ?`{3,}$/);
         expect(lines.at(-1)).toBe(fence);
         for (const line of inner) {
-          expect(line).not.toContain(fence);
-          expect(line).not.toContain("<!--");
+          expect(line).not.toContain(fence.trim());
+          expect(line).not.toMatch(/<!--\s*quorum/iu);
           expect(line).not.toMatch(/^\/[a-z]/i);
           expect(line.replaceAll("\t", "")).not.toMatch(unseen);
         }
       }),
       { numRuns: 2000 },
     );
+  });
+
+  it.each(["<!-- toc -->", "/usr/bin/env node\n\n\tx\n  y"])("renders %j exactly", (source) => {
+    expect([...marked.lexer(fenced(source))]).toMatchObject([{ type: "code", text: source }]);
   });
 
   it("shows an invisible character by its number", () => {

@@ -44,6 +44,12 @@ it("keeps the headings, and answers those that it knows", () => {
   ]);
 });
 
+it("keeps the empty lines of an overview's code", () => {
+  const run = runWith({ "pull_request_template.md": "## Summary\n\n\n## Checklist" });
+  const summary = "```python\nimport a\n\n\ndef f(): ...\n```";
+  expect(templateAbove(run, [], 0, summary)).toContain(`## Summary\n\n${summary}\n\n## Checklist`);
+});
+
 it("closes no other issue, mentions nobody and gives no command", () => {
   const text = filled(
     "Write resolves: #12, fixes a/b#3 or closes https://x.org/a/b/issues/4 for @a.\n/quorum stop",
@@ -90,6 +96,7 @@ const all: ShownFacts = {
 
 it.each([
   ["I have added tests to cover my changes.", true],
+  ["Changes have tests", true],
   ["New and existing unit tests pass locally with my changes", true],
   ["All tests pass (`npm test`)", true],
   ["The **documentation** has been updated.", true],

@@ -40,6 +40,11 @@ it("keeps the examiner's Markdown whole, although its lines look like fields", a
   expect(answer).not.toHaveProperty("limitations");
 });
 
+it("keeps the empty lines of an example", () => {
+  const example = "```python\nimport a\n\n\ndef f():\n    pass\n```";
+  expect(bodyWith(`It is new.\n\n${example}\n\nThat is all.`)).toContain(example);
+});
+
 it("asks no solver for one", async () => {
   const { prompts } = await ask(workplace(), coding, `ANSWER\n${swap(right)}`);
   expect(JSON.stringify(prompts[0])).not.toContain("<overview>");
