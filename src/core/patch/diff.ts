@@ -173,6 +173,13 @@ function counterpartOf(n: number, hunk: readonly DiffRow[]): string {
   return others[hunk.slice(start, n).filter(same).length]?.text ?? "";
 }
 
+/** The line of `old` in whose place a line of `now` stands, counted from 1; "" without one. */
+export function replacedLine(old: string, now: string, line: number): string {
+  const rows = compareLines(linesOf(old), linesOf(now));
+  const at = [...rows.keys()].filter((n) => rows[n]?.sign !== "-")[line - 1] ?? -1;
+  return rows[at]?.sign === "+" ? counterpartOf(at, rows) : "";
+}
+
 /** Replaces the lines of the common text from `start` up to `end`. */
 interface Hunk {
   readonly start: number;

@@ -2,7 +2,7 @@
 // Also finds the line that raised a flag.
 import type { Prover } from "../../features/proofs/model/prover.ts";
 import type { Moves } from "../patch/apply.ts";
-import { compareLines, linesOf } from "../patch/diff.ts";
+import { compareLines, linesOf, replacedLine } from "../patch/diff.ts";
 import type { ParsedText, Syntax } from "../patch/syntax-port.ts";
 import { clipText } from "../text/clip.ts";
 import { redactShapes } from "../text/redact.ts";
@@ -101,6 +101,8 @@ export interface FlaggedLine {
   readonly text: string;
   /** It is a line of the file before the change. */
   readonly isOld?: true;
+  /** The line that it replaces, or that replaces it if it is old. */
+  readonly counterpart?: string;
 }
 
 export interface RaisedFlag {
@@ -200,9 +202,15 @@ export function flaggedLine(
       ? lineWith(raised.code, reading)
       : lineAt(isOld ? oldText : newText, isOld ? raised.oldOffset : raised.offset);
   if (line === null) return { id, path, text: "" };
-  const source = linesOf(isOld ? oldText : newText)[line - 1]?.trim() ?? "";
-  const text = raised.isSecret ? "" : clipText(redactShapes(source), textCharsMax);
-  return { id, path, line, text, ...(isOld && { isOld }) };
+  const [own, other] = isOld ? [oldText, newText] : [newText, oldText];
+  const shown = (source = ""): string =>
+    raised.isSecret ? "" : clipText(redactShapes(source.trim()), textCharsMax);
+  const [text, counterpart] = [
+    shown(linesOf(own)[line - 1]),
+    shown(replacedLine(other, own, line)),
+  ];
+  const isPair = counterpart !== "" && counterpart !== text;
+  return { id, path, line, text, ...(isOld && { isOld }), ...(isPair && { counterpart }) };
 }
 
 const lineAt = (text: string, offset: number): number => text.slice(0, offset).split("\n").length;

@@ -37,8 +37,11 @@ export function meaningOf(id: string): string | undefined {
 }
 
 /** @param show makes a path or a line of code inert where the text is shown. */
-export const lineBullet = (line: FlaggedLine, show: (text: string) => string): string =>
-  `  - ${show(placeText(line))}${line.text && `: ${show(line.text)}`}`;
+export function lineBullet(line: FlaggedLine, show: (text: string) => string): string {
+  const { text, counterpart, isOld } = line;
+  const other = counterpart ? `, ${isOld ? "now" : "before"} ${show(counterpart)}` : "";
+  return `  - ${show(placeText(line))}${text && `: ${show(text)}${other}`}`;
+}
 
 interface Wording {
   readonly code: (text: string) => string;

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { linesText } from "../../../src/core/red-flags/flag.ts";
 import { flagChange } from "../../../src/core/red-flags/raise.ts";
+import { lineBullet } from "../../../src/core/report/doubts.ts";
 import { file, key } from "./examples.ts";
 import { proposed, type Asked } from "./reading.ts";
 
@@ -42,6 +43,9 @@ describe("a flag names its line", () => {
     const waiting = (ms: number) => `const a = { timeout: 9000 };\nconst b = { timeout: ${ms} };\n`;
     const asked = changed("test/a.test.js", waiting(50), waiting(500), { role: "tests" });
     expect(raised("loosened", asked)?.lines).toMatchObject([{ path: "test/a.test.js", line: 2 }]);
+    expect(raised("loosened", asked)?.lines.map((one) => lineBullet(one, String))).toEqual([
+      "  - test/a.test.js:2: const b = { timeout: 500 };, before const b = { timeout: 50 };",
+    ]);
   });
 
   it("or its file, if it is about all of that", () => {
