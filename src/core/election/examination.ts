@@ -59,8 +59,11 @@ export interface PastObjections {
 
 /** A point that the issue leaves open. `says` is the reading that the patch takes. */
 export interface Decision extends Claim {
-  /** The other readings, which people choose by the letters from `b` on. */
   readonly others: readonly string[];
+  /** The plan's open point that it settles, with its reading's letter if there is one: `2b`. */
+  readonly point?: string;
+  /** The place of `says` among the lettered readings; absent: the first. Null if it is a topic. */
+  readonly taken?: number | null;
   /** The solutions gave different results, or agents wanted different ones. */
   readonly isDisputed: boolean;
   /** Its call has had another result since people saw it, so `says` may no longer hold. */
@@ -84,6 +87,10 @@ export interface Overruling {
 }
 
 export const decisionsMax = 8;
+
+/** In the order of the letters by which people choose them. */
+export const readingsOf = ({ says, others, taken = 0 }: Decision): readonly string[] =>
+  taken === null ? others : others.toSpliced(taken, 0, says);
 
 /** What the probes and the brief's examples give on a patch, beside today's code and its rivals. */
 export interface Comparison {

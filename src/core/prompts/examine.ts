@@ -148,6 +148,7 @@ export interface WrittenClaim {
   /** Of a fault: no real user would meet it. The kind `remote` also says that it is left. */
   isRare?: true;
   readonly others: string[];
+  point?: string;
   /** Where the answer's shared setup is not this call's. */
   setup?: readonly string[];
 }
@@ -159,7 +160,7 @@ export interface WrittenClaims {
   readonly lifted?: readonly string[];
 }
 
-const names = ["take|setup|call|should|quote|or|rare", ...claimKinds].join("|");
+const names = ["take|setup|call|should|quote|or|rare|point", ...claimKinds].join("|");
 const field = new RegExp(
   String.raw`^[-*# ]{0,6}(?:\d\d?[.)] \**)?(${names})(?: \d\d?)?(?::\*\*|\*\*:|:) ?(.*)`,
   "iu",
@@ -212,6 +213,7 @@ export function readClaims(body: string) {
     } else if (last && (name === "call" || name === "should")) last[name] ||= code;
     else if (last && name === "quote") last.quote ||= says.replace(/^["“](.*)["”]$/u, "$1");
     else if (last && name === "rare" && !/^(?:no|false)\W*$/iu.test(says)) last.isRare = true;
+    else if (last && name === "point") last.point = /\d\d?[a-z]?\b/u.exec(says)?.[0] ?? "";
     else if (last && name === "or" && says && last.others.length < othersMax)
       last.others.push(says);
   }

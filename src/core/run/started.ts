@@ -136,6 +136,8 @@ export interface Started {
   readonly backlog?: Backlog;
   /** Parts that the issue has at the approval make a backlog. Older runs keep their plan. */
   readonly readsParts?: true;
+  /** Decisions are numbered after the plan's points. Older runs keep their numbers. */
+  readonly keepsPointNumbers?: true;
   /** Present until the issues that block this one are done. All else is read again then. */
   readonly wait?: BlockerWait;
   /** What the issue and those above it refer to. Absent for nothing. */
@@ -245,6 +247,7 @@ export const currentRules = {
   acceptsGuesses: true,
   bindsOnlyAnswers: true,
   readsParts: true,
+  keepsPointNumbers: true,
 } as const satisfies Partial<Started>;
 
 /** A model as a run uses it from its start to its end. */

@@ -38,7 +38,7 @@ import { standingDemandsOf } from "../../features/messages/run/state.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
 import { pointForJudges } from "../../features/open-points/prompts.ts";
-import { openPointsIn } from "../../features/open-points/run.ts";
+import { keepsPointNumbers, openPointsIn } from "../../features/open-points/run.ts";
 import {
   droppedText,
   rejectionReasonsText,
@@ -173,7 +173,7 @@ export function unitWithoutMeans(context: UnitContext): string {
 
 /** Where solutions may differ, and where a person has said that they may not. */
 export const pointsToJudge = ({ run, unit }: UnitContext): readonly string[] =>
-  openPointsIn(run, [unit]).map(pointForJudges);
+  openPointsIn(run, [unit]).map((point) => pointForJudges(point, keepsPointNumbers(run)));
 
 /** The contracts that a person approved, which bind also those who read the issue themselves. */
 export const contractsToMeet = ({ run, index }: UnitContext): readonly string[] =>

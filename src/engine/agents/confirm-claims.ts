@@ -212,7 +212,7 @@ async function confirmSurprises(
  * then, a corrector's come first, and one whose result it has changed needs a new sentence.
  */
 async function confirmDecisions(
-  claimed: readonly Pick<Decision, keyof Claim | "others">[],
+  claimed: readonly Pick<Decision, keyof Claim | "others" | "point">[],
   objections: readonly Claim[],
   confirming: Confirming,
 ) {
@@ -231,7 +231,9 @@ async function confirmDecisions(
     const results = (await Promise.all(runs))
       .filter(hasResult)
       .map(({ result }) => (matchesSteady(result, call?.result) ? call?.result : result));
-    return { ...bareClaim(one), others, isDisputed: new Set(results).size > 1 };
+    // A point that people have seen in the list keeps its sentence.
+    const point = one.point && !shown?.decisions.length && { point: one.point };
+    return { ...bareClaim(one), others, ...point, isDisputed: new Set(results).size > 1 };
   });
   const [old, added] = await Promise.all([Promise.all(known), Promise.all(fresh)]);
   const without = (some: readonly Decision[], others: readonly Decision[]) =>

@@ -1,6 +1,6 @@
 // A person's answers to the decisions of a pull request, such as `1b 4b` or `2: round up`.
 import { letterOf } from "../../core/brief/brief.ts";
-import type { Decision } from "../../core/election/examination.ts";
+import { readingsOf, type Decision } from "../../core/election/examination.ts";
 import { no, ok, type Instant, type Result } from "../../core/kernel.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isCourtesy } from "../review-comments/model/thanks-and-lgtm.ts";
@@ -25,7 +25,6 @@ export interface DecisionAnswer {
   readonly at?: Instant;
 }
 
-/** `a` is the reading that the patch took. */
 export const optionLetter = (index: number): string => letterOf(index).toLowerCase();
 
 export interface ListedDecision extends Decision {
@@ -105,26 +104,30 @@ export function readAnswers(
 /** Null keeps what holds. */
 function answerIn(
   phrase: Phrase,
-  { says, others, answer, call }: ListedDecision,
+  decision: ListedDecision,
   number: number,
 ): Result<string | null, string> {
+  const [{ says, answer, call, taken }, readings] = [decision, readingsOf(decision)];
   // A decision with a call may have changed since it was described, and is kept as it is now.
   const kept = answer ?? (call ? null : says);
   const { kind, letter = "", words } = phrase;
   if (kind === "keep" || kind === "words") return ok(kind === "keep" ? kept : words);
-  const option = [says, ...others].find((_, n) => optionLetter(n) === letter);
+  const option = readings.find((_, n) => optionLetter(n) === letter);
   if (kind === "undo") {
+    if (taken === null) return no(`point ${number} has no reading to go back to, so choose one`);
     const isGiven = (answer ?? says) !== says && (letter === "" || option === answer);
     return isGiven ? ok(says) : no(`there is no answer ${number}${letter} to take back`);
   }
-  const last = optionLetter(others.length);
+  if (readings.length === 0)
+    return no(`point ${number} has no options, so write \`${number}: your own words\``);
+  const last = optionLetter(readings.length - 1);
   return option === undefined
     ? no(`decision ${number} has no option ${letter}; its last is ${last}`)
     : ok(option);
 }
 
-const labelsOf = ({ others }: Decision, index: number): readonly string[] =>
-  ["", ...others].map((_, n) => `${index + 1}${optionLetter(n)}`);
+const labelsOf = (decision: Decision, index: number): readonly string[] =>
+  readingsOf(decision).map((_, n) => `${index + 1}${optionLetter(n)}`);
 
 /** Own words are recorded as the answer, and read without the list, so they must stand alone. */
 function isUnclear({ kind, numbers, words }: Phrase, decisions: readonly Decision[]): boolean {

@@ -1,6 +1,6 @@
 // The decisions of a change as people read them: a sentence each, and their other readings.
 import { explainsItself } from "../../core/comparison/pasteable-calls.ts";
-import { decisionsMax } from "../../core/election/examination.ts";
+import { decisionsMax, readingsOf } from "../../core/election/examination.ts";
 import { fitLines } from "../../core/report/markdown.ts";
 import {
   callSentence,
@@ -24,7 +24,7 @@ import {
 /** So many of the most doubtful are never folded. */
 const unfoldedMinOf = (run: Run): number => (listsManyIssues(run) ? 5 : 3);
 
-const listCharsOf = (run: Run): number => (listsManyIssues(run) ? 15_000 : 10_000);
+const listCharsOf = (run: Run): number => (listsManyIssues(run) ? 30_000 : 20_000);
 
 /** Whether the patch still does what the decision's sentence says. */
 const stands = ({ answer, says, isOutdated }: ListedDecision): boolean =>
@@ -32,7 +32,11 @@ const stands = ({ answer, says, isOutdated }: ListedDecision): boolean =>
 
 /** An answer such as "one month" has no subject, so it stands beside the first reading. */
 function readingText(decision: ListedDecision, medium: Medium): string {
-  const { says, answer, by = "", call, isOutdated, isDisputed } = decision;
+  const { says, answer, by = "", call, isOutdated, isDisputed, taken } = decision;
+  if (taken === null) {
+    const chosen = answer && ` ${medium.prose(by, 40)} chose: ${sentenceIn(medium, answer)}`;
+    return sentenceIn(medium, says) + (chosen ?? "");
+  }
   if (stands(decision)) {
     const doubt = isDisputed ? " Agents differed on this." : "";
     return sentenceIn(medium, says) + (answer ? ` Confirmed by ${medium.prose(by, 40)}.` : doubt);
@@ -61,22 +65,24 @@ function statementOf(decision: ListedDecision, i: number, medium: Medium): strin
 }
 
 function optionsOf(decision: ListedDecision, i: number, medium: Medium, hasBoxes = false) {
-  const { says, others, answer } = decision;
-  return [says, ...others].flatMap((text, n) => {
+  const { says, answer } = decision;
+  return readingsOf(decision).flatMap((text, n) => {
     if (text === (stands(decision) ? says : answer)) return [];
     const box = hasBoxes ? `${boxOf(decision, i, optionLetter(n))} ` : "";
-    const reading = n === 0 ? "Go back to the first reading." : sentenceIn(medium, text);
+    const reading = text === says ? "Go back to the first reading." : sentenceIn(medium, text);
     return `- ${box}${medium.bold(`${i + 1}${optionLetter(n)}:`)} ${reading}`;
   });
 }
 
-const withOptions = (decision: ListedDecision, i: number, medium: Medium): string =>
-  [statementOf(decision, i, medium), ...optionsOf(decision, i, medium)].join("\n   ");
+const withOptions = (decision: ListedDecision, i: number, medium: Medium, hasBoxes = false) =>
+  [statementOf(decision, i, medium), ...optionsOf(decision, i, medium, hasBoxes)].join(
+    `\n${" ".repeat(`${i + 1}. `.length)}`,
+  );
 
 /** An answer that would change something. */
 function exampleAnswer(decisions: readonly ListedDecision[]): string {
-  const open = decisions.findIndex(({ answer }) => answer === undefined);
-  return open < 0 ? "1a" : `${open + 1}b`;
+  const open = decisions.findIndex(({ answer, others }) => answer === undefined && others[0]);
+  return open < 0 ? "1a" : `${open + 1}${decisions[open]?.taken === 1 ? "a" : "b"}`;
 }
 
 const isGathered = ({ started }: Run, i?: number): boolean =>
@@ -86,17 +92,6 @@ function howToOverrule(run: Run, i: number | undefined, hasBoxes: boolean): stri
   if (isGathered(run, i)) return "You can overrule these in the final pull request.";
   const command = `\`/quorum choose ${exampleAnswer(listedDecisions(run, i))}\``;
   return `To overrule one, ${hasBoxes ? tickHint : ""}comment ${command}.`;
-}
-
-/** It is folded, because open boxes read as work that is not done. */
-function alternativesBlock(run: Run, i: number | undefined): string {
-  const hasBoxes = !isGathered(run, i) && showsBoxes(run, i);
-  const options = listedDecisions(run, i).flatMap((one, n) =>
-    optionsOf(one, n, onGitHub, hasBoxes),
-  );
-  const list = fitLines(options, listCharsOf(run)).join("\n");
-  const body = `${howToOverrule(run, i, hasBoxes)}\n\n${list}`;
-  return onGitHub.folded("Choose another reading", body);
 }
 
 /**
@@ -116,12 +111,12 @@ export function decisionsSection(
     ...one,
     isDisputed: asks && one.isDisputed,
   }));
-  const all = decisions.map((one, n) => (isOnGitHub ? statementOf : withOptions)(one, n, medium));
+  const hasBoxes = isOnGitHub && !isGathered(run, i) && showsBoxes(run, i);
+  const all = decisions.map((one, n) => withOptions(one, n, medium, hasBoxes));
   if (all.length === 0) return [];
   const items = isOnGitHub ? fitLines(all, listCharsOf(run)) : all;
   const unlisted = countUnlistedDecisions(run);
   const place = isOnGitHub || !listsManyIssues(run) ? "" : " in the full evidence";
-  const alternatives = isOnGitHub ? [alternativesBlock(run, i)] : [];
   const sections = items.map((_, last) => {
     const rest = items.slice(last + 1);
     const blocks = [
@@ -131,7 +126,7 @@ export function decisionsSection(
         ? [medium.folded(many(all.length - last - 1, "more decision") + place, rest.join("\n"))]
         : []),
       ...(unlisted > 0 ? [`The list leaves out the ${unlisted} least doubtful.`] : []),
-      ...alternatives,
+      ...(isOnGitHub ? [howToOverrule(run, i, hasBoxes)] : []),
     ];
     return medium.section("Decisions", blocks.join("\n\n"));
   });

@@ -1,9 +1,18 @@
 // A unit's open points for those who judge it. Solvers get only the answers, with the issue.
 import { openPrompts } from "../../core/text/templates.ts";
+import { optionLetter } from "../decisions/model.ts";
 import type { OpenPoint } from "./model.ts";
 
 const prompts = openPrompts("src/features/open-points/prompts.yaml");
 
-/** The plan's likely reading is left out, because an agent would take that guess for a demand. */
-export const pointForJudges = ({ topic, answer }: OpenPoint): string =>
-  answer === undefined ? prompts("open", { topic }) : prompts("answered", { topic, answer });
+/**
+ * No reading is called likely, because an agent would take that guess for a demand.
+ * @param isNumbered a person knows the point by its number, and its readings by their letters.
+ */
+export function pointForJudges(point: OpenPoint, isNumbered: boolean): string {
+  const { number, topic, options, answer } = point;
+  if (answer !== undefined) return prompts("answered", { topic, answer });
+  if (!isNumbered) return prompts("open", { topic });
+  const readings = options.map((one, n) => `\n  ${number}${optionLetter(n)}: ${one}`).join("");
+  return `${prompts("numbered", { number, topic })}${readings}`;
+}

@@ -11,6 +11,12 @@ import type { OpenPoint, PlanAnswer } from "./model.ts";
 export const numberedTopics = ({ plan, planning }: Run): readonly string[] =>
   planning?.topics ?? [...new Set(plan.units.flatMap(({ open = [] }) => open))];
 
+/** Whether a person was asked about the points by numbers, which the pull request then keeps. */
+export const keepsPointNumbers = ({ started }: Run): boolean =>
+  started.keepsPointNumbers === true &&
+  started.mode === "plan" &&
+  !(started.parent ?? started.backlog ?? started.followsUp);
+
 export function openPointsIn(run: Run, units: readonly Unit[] = run.plan.units): OpenPoint[] {
   const topics = units.flatMap(({ open = [] }) => open);
   const readings = units.flatMap((unit) => unit.readings ?? []);

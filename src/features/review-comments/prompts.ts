@@ -1,4 +1,5 @@
 // What agents are told of reviewers' remarks, and the notes with which authors answer them.
+import { readingsOf } from "../../core/election/examination.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import { redFlags } from "../../core/red-flags/table.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -91,7 +92,7 @@ export const decisionsText = (decisions: readonly ListedDecision[]): string =>
 
 /** A patch under review may differ from the pushed code, so no line says what holds "now". */
 function decisionLines(decision: ListedDecision, i: number): readonly string[] {
-  const [options, pushed] = [[decision.says, ...decision.others], standingAnswer(decision)];
+  const [options, pushed] = [readingsOf(decision), standingAnswer(decision)];
   const labelAt = (n: number): string => `${i + 1}${optionLetter(n)}`;
   const nameOf = (answer: string): string =>
     options.includes(answer) ? labelAt(options.indexOf(answer)) : answer;
@@ -99,8 +100,10 @@ function decisionLines(decision: ListedDecision, i: number): readonly string[] {
   return [
     ...options.map((option, n) => `${labelAt(n)}: ${option}`),
     pushed === null
-      ? prompts("outdatedDecision", { first: labelAt(0) })
-      : prompts("pushedAnswer", { answer: nameOf(pushed) }),
+      ? prompts("outdatedDecision", { first: nameOf(decision.says) })
+      : decision.taken === null && decision.answer === undefined
+        ? prompts("untakenPoint", { number: i + 1, topic: pushed })
+        : prompts("pushedAnswer", { answer: nameOf(pushed) }),
     ...(pending && pending !== pushed
       ? [prompts("pendingAnswer", { answer: nameOf(pending) })]
       : []),
@@ -157,7 +160,7 @@ export function readDecisionNotes(
       if (!remark || remark.answers || !decision) return [];
       const letter = /^\W{0,2}\d{0,2}([a-z])\W*$/iu.exec(words)?.[1]?.toLowerCase();
       const answer = letter
-        ? [decision.says, ...decision.others].find((_, i) => optionLetter(i) === letter)
+        ? readingsOf(decision).find((_, i) => optionLetter(i) === letter)
         : clipText(words.trim(), noteMax);
       const isNew = answer !== undefined && answer !== standingAnswer(decision);
       return isNew ? [[answerPrefix(remark) + decision.says, answer]] : [];

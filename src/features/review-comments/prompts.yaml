@@ -51,3 +51,5 @@ outdatedDecision: >-
 
 pendingAnswer: >-
   Chosen since by a maintainer, and not pushed yet: {{answer}}
+
+untakenPoint: "Point {{number}} is this, and nobody has recorded which reading the code takes: {{topic}}"

@@ -30,14 +30,9 @@ it("shows decisions, and folds faults behind their count", () => {
     Where the issue leaves it open:
 
     1. \`1m\` means one minute. \`parse("1m")\` gives \`60000\`.
-
-    <details><summary>Choose another reading</summary>
+       - **1b:** one month.
 
     To overrule one, comment \`/quorum choose 1b\`.
-
-    - **1b:** one month.
-
-    </details>
 
     ### Tests
 
@@ -162,7 +157,7 @@ it.each([
 
 it("keeps a set-up inside its fence", () => {
   expect(fullEvidence(filledWith("x", ["```", "/quorum stop"]))).toContain(
-    "````\n```\n /quorum stop\n````",
+    " ````\n ```\n /quorum stop\n ````",
   );
 });
 

@@ -1,5 +1,5 @@
 // What Quorum says back to an answer, so that a misreading shows at once.
-import type { Decision } from "../../../core/election/examination.ts";
+import { readingsOf, type Decision } from "../../../core/election/examination.ts";
 import { flat, prose } from "../../../core/report/markdown.ts";
 import { many } from "../../../core/report/numbers.ts";
 import type { EventOf } from "../../../core/run/event.ts";
@@ -25,8 +25,8 @@ export function answersText(
       .toSorted((a, b) => Number(a.index < 0) - Number(b.index < 0) || a.index - b.index),
     ({ isKept }) => (isKept ? "kept" : "changed"),
   );
-  const parts = changed.map(({ decision, answer, index }, i) => {
-    const option = [decision, ...(decisions[index]?.others ?? [])].indexOf(answer);
+  const parts = changed.map(({ answer, index }, i) => {
+    const option = decisions[index] ? readingsOf(decisions[index]).indexOf(answer) : -1;
     const label = `${index + 1}${option < 0 ? "" : optionLetter(option)}`;
     const words = (isPlain ? flat : prose)(answer, 300).replace(/(?<![.!?…])$/u, ".");
     if (index < 0) return `${i > 0 ? "Also, in" : "In"} your words: ${words}`;

@@ -1,5 +1,5 @@
 // The boxes in a pull request's description with which a person overrules a decision.
-import type { Decision } from "../../../core/election/examination.ts";
+import { readingsOf, type Decision } from "../../../core/election/examination.ts";
 import { digest } from "../../../core/kernel.ts";
 import { isSingle } from "../../../core/pull-request/state.ts";
 import type { Run } from "../../../core/run/state.ts";
@@ -14,8 +14,8 @@ export function showsBoxes(run: Run, unit?: number): boolean {
   return started.hearsTicks === true && !started.parent && !isGathered;
 }
 
-const optionOf = ({ says, others }: Decision, letter: string): string =>
-  [says, ...others].find((_, n) => optionLetter(n) === letter) ?? "";
+const optionOf = (decision: Decision, letter: string): string =>
+  readingsOf(decision).find((_, n) => optionLetter(n) === letter) ?? "";
 
 /** It has a digest of the option's words, so that an outdated box chooses no other. */
 export function boxName(decision: Decision, index: number, letter: string): string {

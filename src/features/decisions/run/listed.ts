@@ -8,6 +8,7 @@ import { standingPoints } from "../../memory/run.ts";
 import { answersNotedIn } from "../../review-comments/prompts.ts";
 import { isRoundOpen, type RemarkRound } from "../../review-comments/run/remarks.ts";
 import type { ListedDecision } from "../model.ts";
+import { afterPlanPoints } from "./plan-points.ts";
 
 export type { ListedDecision };
 
@@ -76,7 +77,9 @@ export const listsManyIssues = ({ started }: Run): boolean =>
   Boolean(started.backlog ?? started.followsUp?.earlier);
 
 const decisionsOfRun = (run: Run): readonly Decision[] =>
-  allDecisionsOf(run).slice(0, listsManyIssues(run) ? backlogDecisionsMax : decisionsMax);
+  listsManyIssues(run)
+    ? allDecisionsOf(run).slice(0, backlogDecisionsMax)
+    : afterPlanPoints(run, allDecisionsOf(run), decisionsMax);
 
 export const countUnlistedDecisions = (run: Run): number =>
   Math.max(0, run.started.backlog ? allDecisionsOf(run).length - backlogDecisionsMax : 0);
@@ -101,7 +104,10 @@ export function listedDecisions(
       answer ? { decision: says, answer, by, at } : [],
   );
   const isWhole = i === undefined || run.started.followsUp;
-  return (isWhole ? decisionsOfRun(run) : decisionsOfUnit(run.units[i])).map((one) => {
+  const decisions = isWhole
+    ? decisionsOfRun(run)
+    : afterPlanPoints(run, decisionsOfUnit(run.units[i]), Infinity, i);
+  return decisions.map((one) => {
     const given = [...merged, ...answers].findLast(({ decision }) => decision === one.says);
     const pending = open.findLast(({ decision }) => decision === one.says)?.answer;
     return {

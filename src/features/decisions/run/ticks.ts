@@ -1,4 +1,5 @@
 // What people mean when they tick and untick the boxes of decisions.
+import { readingsOf } from "../../../core/election/examination.ts";
 import { digest, type Instant } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { boxName, type Boxes } from "./boxes.ts";
@@ -49,7 +50,7 @@ export function seriesIn(edits: readonly BoxEdit[], pauseMs: number): readonly T
 }
 
 const optionsOf = (decision: ListedDecision, index: number) =>
-  [decision.says, ...decision.others].map((words, n) => ({
+  readingsOf(decision).map((words, n) => ({
     words,
     label: `${index + 1}${optionLetter(n)}`,
     name: boxName(decision, index, optionLetter(n)),

@@ -1,0 +1,70 @@
+// The open points of an approved plan keep their numbers and letters on the pull request.
+import { expect, it } from "vitest";
+import type { Decision } from "../../../src/core/election/examination.ts";
+import { readClaims } from "../../../src/core/prompts/examine.ts";
+import { unitPull } from "../../../src/core/report/pull-request.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
+import { opened, planOf, unit } from "../../core/run/facts.ts";
+import { choice, even, minute, propose } from "./facts.ts";
+
+const readings = [
+  { topic: "What zero gives.", options: ["Zero stays.", "Zero is refused."] },
+  { topic: "What m means.", options: ["It is a month.", "It is a minute.", "It is a metre."] },
+];
+
+function approved(decisions: readonly Decision[], more: Partial<Run> = {}): Run {
+  const open = readings.map(({ topic }) => topic);
+  const run = propose(opened(planOf({ ...unit("u1"), open, readings })), 0, { decisions });
+  return { ...run, started: { ...run.started, mode: "plan", keepsPointNumbers: true }, ...more };
+}
+
+const listOf = (run: Run) => unitPull(run, 0).body.match(/^(?:\d\. | {3}- ).*/gmu);
+
+function answerTo(run: Run, text: string) {
+  const read = readOverruling(run, choice(text));
+  return read?.ok ? read.value.answers?.[0]?.answer : read?.error;
+}
+
+it("lists them first, each with the reading that the examiner found", () => {
+  expect(listOf(approved([even, { ...minute, call: null, point: "2b" }]))).toEqual([
+    "1. What zero gives.",
+    "   - **1a:** Zero stays.",
+    "   - **1b:** Zero is refused.",
+    "2. `1m` means one minute.",
+    "   - **2a:** It is a month.",
+    "   - **2c:** It is a metre.",
+    expect.stringContaining("3. Ties go to even."),
+    "   - **3b:** They go up.",
+  ]);
+});
+
+it.each([
+  ["2b", "1a", "Zero stays."],
+  ["2b", "2a", "It is a month."],
+  ["2b", "2b", "the change does that already"],
+  ["2b", "3b", "They go up."],
+  ["2", "2b", "It is a minute."],
+  ["2", "2d", "the change does that already"],
+  ["2", "1c", "decision 1 has no option c; its last is b"],
+])("with the examiner's point %s, reads %s as %j", (point, text, answer) => {
+  expect(answerTo(approved([even, { ...minute, point }]), text)).toBe(answer);
+});
+
+it("shows an answer from before the approval, which can still be overruled", () => {
+  const answer = { by: "ann", question: "What zero gives.", answer: "Zero is refused." };
+  const run = approved([], { decisions: [answer] });
+  expect(listOf(run)?.slice(0, 2)).toEqual(["1. Zero is refused.", "   - **1a:** Zero stays."]);
+  expect(answerTo(run, "1a")).toBe("Zero stays.");
+});
+
+it("keeps the numbers of a run that an earlier release began", () => {
+  const run = approved([even]);
+  const { keepsPointNumbers: _new, ...started } = run.started;
+  expect(answerTo({ ...run, started }, "1b")).toBe("They go up.");
+});
+
+it("reads the point of a decision", () => {
+  const { claims } = readClaims("decision: It is a minute.\npoint: `2b`\nor: It is a month.");
+  expect(claims).toMatchObject([{ point: "2b", others: ["It is a month."] }]);
+});
