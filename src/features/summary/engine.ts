@@ -11,6 +11,7 @@ import { features } from "../table.ts";
 import {
   accountOf,
   accountText,
+  commitRule,
   followUpSummary,
   keepAccountRule,
   overviewRules,
@@ -44,6 +45,11 @@ export function withSummary(
 ): AgentAssignment {
   const { asked, task } = assignment;
   const account = { ...accountOf(corrected ?? {}) };
+  const makesCommit = task.role === "examine" && task.purpose !== "compare";
+  if (makesCommit && account.stated) {
+    const { commit: _ofEarlierCommit, ...stated } = account.stated;
+    account.stated = stated;
+  }
   const known = accountText(account);
   const isLater = isFollowUp(run, index);
   const usual = features.flatMap((feature) => feature.authorFields?.(run) ?? []);
@@ -55,7 +61,7 @@ export function withSummary(
     : usual;
   const earlier = isLater ? limitationsIn(run) : (backlog?.limits ?? []);
   const sections = [...asked.sections, ...(isLater ? [pullSection(run)] : limitSections(earlier))];
-  const names = [...fields.map(({ name }) => name), "overview"];
+  const names = [...fields.map(({ name }) => name), "overview", "commit"];
   // Only the examiner of the solutions knows the whole change, so only it writes the overview.
   const isFirstExaminer = task.role === "examine" && task.purpose === "compare";
   const hasOverview = isLater || account.stated?.["overview"] !== undefined;
@@ -69,10 +75,11 @@ export function withSummary(
     ...(hasOverview ? [overviewRules.keep] : isFirstExaminer ? [overviewRules.write] : []),
     asked.form,
   ].join("\n");
+  const formNotes = [...(asked.formNotes ?? []), ...(makesCommit ? [commitRule] : [])];
   return {
     ...assignment,
     memory: { ...assignment.memory, account },
-    asked: { ...withLimitationNotes(asked, corrected !== undefined), form, sections },
+    asked: withLimitationNotes({ ...asked, form, formNotes, sections }, corrected !== undefined),
     async check(reply) {
       const { overview, rest: body } = splitOverview(reply.body);
       if (overview)

@@ -32,6 +32,9 @@ export const followUpSummary = (isWritten: boolean) => ({
 
 export const overviewRules = { write: prompts("overview"), keep: prompts("keepOverview") };
 
+/** For a corrector, whose edit becomes a commit of its own. */
+export const commitRule = prompts("commit");
+
 /** For an author who continues a change that has an account already. */
 export const keepAccountRule = prompts("keepAccount");
 

@@ -28,3 +28,7 @@ correctedLaterSummary: >-
 
 laterSummary: >-
   what your edit changes, in one sentence of at most 15 words
+
+commit: >-
+  If you edit, add a line `commit:` with the subject of your commit: imperative, at most 60
+  characters, and about what changes, not about who asked. For example, `commit: Keep the sign of zero`.

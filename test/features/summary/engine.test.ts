@@ -84,3 +84,14 @@ it("gives a feature what the winners wrote in its field", () => {
   expect([undefined, 0, 1].map((unit) => statedIn(run, field, unit))).toEqual([["-0"], ["-0"], []]);
   expect(statedIn(run, { ...field, name: "other" })).toEqual([]);
 });
+
+it.each([
+  ["commit: Keep the sign of zero\n", "Keep the sign of zero"],
+  ["", undefined],
+])("takes a later commit's subject only from its own corrector: %j", async (line, subject) => {
+  const earlier = { ...patchOf(swap(right)), stated: { commit: "Round halves" } };
+  const task = { ...examining(earlier), purpose: "repair" } as const;
+  const { answer, prompts } = await ask(workplace(), task, `ANSWER\nsummary: Zero.\n${line}`);
+  expect(JSON.stringify(prompts[0])).toContain("`commit:`");
+  expect(answer.kind === "code" && answer.stated?.["commit"]).toBe(subject);
+});
