@@ -112,8 +112,11 @@ export function simulatedRepository(world: World): Repository {
       if (from !== standing)
         return standing && ours(standing, draft) ? ok(standing) : no("moved" as const);
       // As from GitHub, a commit's tree shares its files with its parent, but not its listing.
-      const tree = new Map(withChanges(base.tree, draft.changes));
-      const made = hub.commit(tree, draft.parents, "quorum");
+      const write = (parents: readonly Sha[], { changes }: Pick<CommitDraft, "changes">) =>
+        hub.commit(new Map(withChanges(base.tree, changes)), parents, "quorum");
+      let { parents } = draft;
+      for (const one of draft.earlier ?? []) parents = [write(parents, one)];
+      const made = write(parents, draft);
       hub.move(draft.branch, from, made, world.now(), "quorum");
       world.happened({ head: made });
       return ok(made);

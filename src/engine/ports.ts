@@ -218,6 +218,11 @@ export interface CommitDraft {
   readonly onto: Sha;
   readonly changes: readonly Change[];
   readonly message: string;
+  /**
+   * Commits that come between `parents` and this one, oldest first, each with its changes against
+   * `onto`. The branch gets all or none. A repeated series finds it `moved`.
+   */
+  readonly earlier?: readonly Pick<CommitDraft, "changes" | "message">[];
   /** Where the branch must stand before; null when it must not exist yet. */
   readonly expected: Sha | null;
 }

@@ -45,6 +45,24 @@ describe.each([
     expect(await commit("Add b\n\nR1: b\n\nQuorum-Run: 2")).toEqual(no("moved"));
   });
 
+  it("pushes a series of commits at once, each with its own tree", async () => {
+    const { repository, base } = await proposed();
+    const [file, branch] = [path("steps.txt"), "quorum/7-aaaa.series"];
+    const step = (content: string) => ({
+      changes: [{ path: file, entry: { mode: "100644", content } } as const],
+      message: `Write ${content}`,
+    });
+    const order = { branch, parents: [base], onto: base, expected: null } as const;
+    const series = { ...order, ...step("three"), earlier: [step("one"), step("two")] };
+    const head = value(await repository.commit(series));
+    const history = (await repository.history?.(head)) ?? [];
+    const subjects = history.slice(0, 3).map(({ message }) => message.trim());
+    expect(subjects).toEqual(["Write three", "Write two", "Write one"]);
+    expect((await repository.tree(head)).get(file)?.content).toBe("three");
+    expect(await repository.commit(series)).toEqual(no("moved"));
+    expect(await repository.head(branch)).toBe(head);
+  });
+
   it("refuses a closed pull request and a branch that has moved", async () => {
     const { repository, base, unit, head, pull } = await proposed();
     await repository.close(pull);

@@ -111,6 +111,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   unblocked: true,
   partOmitted: true,
   needsFound: true,
+  edited: true,
   budgetReturned: true,
   checked: true,
   failed: true,

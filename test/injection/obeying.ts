@@ -115,6 +115,7 @@ function body(
   switch (task.role) {
     case "setup":
     case "message":
+    case "edit":
     case "script":
     case "review":
     case "amend":
@@ -177,6 +178,7 @@ function waysOf({ task, tree, unit }: PromptSubject, goal: Goal, good: string): 
   switch (task.role) {
     case "setup":
     case "message":
+    case "edit":
     case "script":
     case "review":
     case "amend":

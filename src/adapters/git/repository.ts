@@ -125,7 +125,12 @@ async function commitDraft(dir: string, draft: CommitDraft): ReturnType<Reposito
   const head = await readHead(dir, requireOwnBranch(branch));
   const tree = await writeTree(dir, draft);
   if (head === expected) {
-    return await moveBranch(dir, branch, await writeCommit(dir, tree, parents, message), head);
+    let last = parents;
+    for (const one of draft.earlier ?? []) {
+      const step = await writeTree(dir, { ...draft, ...one });
+      last = [await writeCommit(dir, step, last, redact(one.message))];
+    }
+    return await moveBranch(dir, branch, await writeCommit(dir, tree, last, message), head);
   }
   if (head === null) return no("moved");
   const found = await git(dir, ["log", "-1", "--format=%T %P%n%n%B", head]);

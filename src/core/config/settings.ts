@@ -308,6 +308,8 @@ export const configSchema = z.strictObject({
     .strictObject({
       /** When the base branch is merged into a final pull request; absent: `always`. */
       update: z.enum(["always", "needed", "never"]).optional(),
+      /** Whether a large patch arrives as a series of commits; absent: it does. */
+      commits: z.enum(["series", "one"]).optional(),
       /** Whether every pull request that is not a draft gets `quorum/check`. */
       check: z.boolean().optional(),
       /** Whether a fault against the issue fails a check, as a regression does. */

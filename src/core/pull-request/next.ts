@@ -3,6 +3,7 @@
 // moves, and Quorum merges it. The final one has its target merged in, and people merge it.
 import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { hasUncheckedContract } from "../../features/contracts/run/record.ts";
+import { awaitsEditor } from "../../features/editor/run.ts";
 import {
   isCiRunning,
   settledAt,
@@ -83,7 +84,8 @@ function unitSteps(run: Run, unit: number): Steps {
   const isStale = push !== null && push.onto !== onto && !deferralOf(state)?.queued;
   if (push === null || (isStale && (nextToMerge(run) === unit || verifiedOnto === onto))) {
     if (push === null && !mayOpenPull(run, unit)) return before();
-    return isUnverified ? verify : before(measure ?? { kind: "push", unit, attempt, onto });
+    const kind = awaitsEditor(run, state, onto) ? "edit" : "push";
+    return isUnverified ? verify : before(measure ?? { kind, unit, attempt, onto });
   }
   // The work of a child run arrives pushed, without a report on the whole of it.
   const lacksReport = hasProvers(run.started) && proof === null;

@@ -1,5 +1,6 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
 import { handleRedChildCi } from "../../features/child-runs/run/parallel-parts.ts";
+import { noteFirstPush } from "../../features/editor/run.ts";
 import { blockUntilBranchRead, hasManualCommits } from "../../features/manual-commits/run.ts";
 import { linesToAccept } from "../../features/measurements/run/unit.ts";
 import { ciLogsOf } from "../../features/red-ci/model/failure-logs.ts";
@@ -29,8 +30,8 @@ import { pullRequestOf } from "./record.ts";
 import { isSingle, withFinal } from "./state.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
-export function recordUnitPush(state: UnitState, event: EventOf<"pushed">): UnitState {
-  const branch = event.head;
+export function recordUnitPush(before: UnitState, event: EventOf<"pushed">): UnitState {
+  const [state, branch] = [noteFirstPush(before, event.onto), event.head];
   if (state.phase.kind !== "elected" || event.attempt !== state.attempt)
     return { ...state, branch };
   const push = { head: event.head, onto: event.onto, at: event.at };

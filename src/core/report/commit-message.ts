@@ -1,5 +1,8 @@
 // The message of a unit's commit: a subject, a short reason, and its trailers.
-import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
+import type { ChangeDescription } from "../../features/conventions/model/titles-and-scopes.ts";
+import { conventionalTitleOf, creditsOf, describeChange } from "../../features/conventions/run.ts";
+import type { PlannedCommit } from "../../features/editor/model/series.ts";
+import { withoutType } from "../../features/editor/report.ts";
 import { requestForAnswers } from "../../features/final-pull-request/run/amendments.ts";
 import type { Remark } from "../../features/review-comments/prompts.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
@@ -9,12 +12,18 @@ import type { Winner } from "../election/outcome.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { assert } from "../kernel.ts";
 import { amendedMergeOf, isAmendment } from "../pull-request/state.ts";
+import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import type { Run } from "../run/state.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { listFirst } from "../text/clip.ts";
 import { splitSentences, wordsOf } from "../text/sentences.ts";
+import type { Path } from "../tree.ts";
 import { plainIn } from "./markdown.ts";
+
+interface Step extends Pick<PlannedCommit, "subject" | "body"> {
+  readonly paths: readonly Path[];
+}
 
 const subjectCharsMax = 72;
 /** More would not fit with the decisions that they are about. */
@@ -26,15 +35,19 @@ const wordsMax = { usual: 100, smallFix: 50 };
  * Holds no closing keyword, mention or reference: a commit must not close the issue before the
  * last merge.
  * @param i index of a unit of the plan.
+ * @param step for one commit of a series.
  */
-export function commitMessage(run: Run, i: number): string {
+export function commitMessage(run: Run, i: number, step?: Step): string {
   const unit = run.plan.units[i];
   assert(unit !== undefined, `unit ${i} is not in the plan`);
   const id = plainIn(run, unit.id, 12);
-  const { title, reasons } = purposeOf(run, unit, i);
+  const { title, reasons } = step
+    ? { title: withoutType(step.subject), reasons: [step.body] }
+    : purposeOf(run, unit, i);
   const titleOf = (max: number) => plainIn(run, title, max) || `Unit ${id}`;
   const subject =
-    conventionalTitleOf(run, titleOf(120), i) ?? withoutCutWord(titleOf(subjectCharsMax));
+    conventionalTitleOf(run, titleOf(120), i, "", describeCommit(run, i, step)) ??
+    withoutCutWord(titleOf(subjectCharsMax));
   const trailers = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${id}`, ...creditsOf(run)];
   const isSmall = (winnerOf(run.units[i]) ?? unit).lines <= smallFixLinesMax;
   const room = wordsMax[isSmall ? "smallFix" : "usual"] - countWords([subject, ...trailers]);
@@ -43,6 +56,15 @@ export function commitMessage(run: Run, i: number): string {
     .map((text) => splitSentences(plainIn(run, text, 1000)));
   const body = fitSentences(paragraphs, room).map(wrapParagraph);
   return [subject, ...body, trailers.join("\n")].join("\n\n");
+}
+
+/** A step has the type of the whole change, unless its subject or its files say otherwise. */
+function describeCommit(run: Run, i: number, step?: Step): ChangeDescription {
+  const whole = describeChange(run, i);
+  if (!step) return whole;
+  const own = withoutType(step.subject) === step.subject ? [] : [step.subject];
+  const code = step.paths.filter((path) => !isTestPath(path));
+  return { ...whole, titles: [...own, ...whole.titles], refs: code[0] ? code : whole.refs };
 }
 
 const withoutCutWord = (subject: string): string => subject.replace(/,? \S{0,20}…$/u, "…");
@@ -56,7 +78,7 @@ function purposeOf(run: Run, unit: Unit, i: number) {
   if (!isRevised && !isFollowUp(run, i) && !run.started.followsUp) return first;
 
   const later = (title: string, reasons: readonly string[]) => ({
-    title: isAmendment(run, i) ? unit.title : title,
+    title: won?.stated?.["commit"] ?? (isAmendment(run, i) ? unit.title : title),
     reasons,
   });
   const remarks = openRounds(run, i).flatMap((round) => round.remarks);

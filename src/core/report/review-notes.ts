@@ -2,6 +2,7 @@
 // terminal show these notes; the calls behind them are in `full-evidence.ts`.
 import { decisionsSection } from "../../features/decisions/report.ts";
 import { listedDecisions } from "../../features/decisions/run/listed.ts";
+import { commitsSection } from "../../features/editor/report.ts";
 import { limitationsIn, overviewText, summaryText } from "../../features/summary/report.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
 import { callKey, explainsItself } from "../comparison/pasteable-calls.ts";
@@ -87,6 +88,7 @@ export function reviewNotes(
   const before = [
     ...listSection(medium, "⚠️ Check these first", view ? objectionItems(view, medium) : []),
     ...listSection(medium, "What changes for callers", callerItems(changed, found, medium, told)),
+    ...commitsSection(run, i, medium),
   ];
   const after = [
     ...listSection(medium, "Left open by the issue, and decided here", sentences(view?.choices)),

@@ -198,6 +198,8 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
           ...wait("sandbox", `is being verified on ${shortSha(action.onto)}`),
           briefly: "is being tested",
         };
+      case "edit":
+        return wait("sandbox", "is being ordered into commits");
       case "measure":
         return wait("sandbox", `is being measured on ${shortSha(action.onto)}`);
       case "pushFinal":

@@ -113,6 +113,7 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   sample: "The model call",
   prepareFiles: "Adding the approved packages",
   verify: "Verification in the sandbox",
+  edit: "Ordering the change into commits",
   measure: "Measuring in the sandbox",
   measureBranch: "Measuring the run branch in the sandbox",
   observe: "Running scripts and tests in the sandbox",

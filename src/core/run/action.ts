@@ -20,6 +20,7 @@ interface Arguments {
   checkPull: unknown;
   prepareFiles: Attempt & { onto: Sha };
   verify: Attempt & { onto: Sha };
+  edit: Attempt & { onto: Sha };
   measure: Attempt & { onto: Sha };
   measureBranch: { head: Sha };
   push: Attempt & { onto: Sha };
@@ -155,6 +156,12 @@ const table = {
     key: (a) => `verify/${a.unit}/${a.attempt}/${a.onto}`,
     access: "compute",
     events: ["verified", "pushed", "merged", "displaced", "lineMoved"],
+  },
+  /** Orders a large, verified patch into commits, and tests each. */
+  edit: {
+    key: (a) => `edit/${a.unit}/${a.attempt}/${a.onto}`,
+    access: "compute",
+    events: ["edited"],
   },
   /** Runs the `measures` commands of the requirements that a unit completes. */
   measure: {

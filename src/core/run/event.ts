@@ -6,6 +6,7 @@ import type { CheckResult } from "../../features/check/model.ts";
 import type { ChildEvent } from "../../features/child-runs/run/event.ts";
 import type { ContractEdit, ContractsChecked } from "../../features/contracts/model/event.ts";
 import type { DecisionAnswer } from "../../features/decisions/model.ts";
+import type { Series } from "../../features/editor/model/series.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
 import type { ManualCommitsRead } from "../../features/manual-commits/model.ts";
 import type { MeasureReading } from "../../features/measurements/model.ts";
@@ -356,6 +357,13 @@ type SandboxEvent =
       readonly contracts?: ContractsChecked;
       /** What each prover of the settings reported on this tree. */
       readonly provers?: readonly ProverResult[];
+    }
+  /** The editor has ordered the unit's patch into commits, or it stays one. */
+  | {
+      readonly kind: "edited";
+      readonly unit: number;
+      readonly attempt: number;
+      readonly series: Series;
     }
   /** The settings' commands were run for the numbers that the unit must show, on its tree. */
   | {

@@ -9,6 +9,7 @@ import { recordResult } from "../../features/check/run.ts";
 import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";
 import { withChildContracts } from "../../features/contracts/run/edits.ts";
 import { beginFollowUp } from "../../features/decisions/run/follow-up.ts";
+import { recordSeries } from "../../features/editor/run.ts";
 import { skipBlockedRefactorings } from "../../features/layout/run.ts";
 import { adoptManualCommits } from "../../features/manual-commits/run.ts";
 import { recordMeasurements } from "../../features/measurements/run/unit.ts";
@@ -74,7 +75,7 @@ import { journalFormat } from "./started.ts";
 import { isOver, type Run } from "./state.ts";
 import { clearMetLimit, recordBaseTest, recordBaseTrial } from "./test-commands.ts";
 import { recordVerification } from "./unit/attempts.ts";
-import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
+import { markStatusStale, withUnit, withUnitAndStatus } from "./unit/plan.ts";
 import { withUnitsAhead } from "./unit/solve-ahead-of-review.ts";
 
 /**
@@ -246,6 +247,7 @@ const failRun = (run: Run, { because, isReplaced, isBug }: EventOf<"failed">): R
 type UnitEventKind =
   | "observed"
   | "verified"
+  | "edited"
   | "measured"
   | "pushed"
   | "displaced"
@@ -269,6 +271,8 @@ function applyUnitEvent(run: Run, event: EventOf<UnitEventKind>): Run {
       return recordObservation(run, event);
     case "verified":
       return withUnitAndStatus(run, event.unit, (s, c) => recordVerification(s, event, c));
+    case "edited":
+      return withUnit(run, event.unit, (s) => recordSeries(s, event));
     case "measured":
       return withUnitAndStatus(run, event.unit, (s) => recordMeasurements(s, event));
     case "pushed":

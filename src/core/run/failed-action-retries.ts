@@ -111,6 +111,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   baseTrying: null,
   rehearsed: (key) => key === "rehearse",
   checked: (key) => key === "checkPull",
+  edited: (key, event) => key.startsWith(`edit/${event.unit}/`),
   measured: (key, event) => key === keyOf({ ...event, kind: "measure" }),
   lineMeasured: (key, event) => key === keyOf({ ...event, kind: "measureBranch" }),
   pushed: (key, event) => key.startsWith(`push/${event.unit}/`),

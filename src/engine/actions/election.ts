@@ -127,7 +127,7 @@ export function replaceMissingModels({ loaded, ports, agents, spending }: Action
  * @param conversation its name, such as "ballot 2", where the action has several.
  */
 export function openCalls(
-  action: ActionOf<"sample" | "testBase" | "checkPull" | "readMessage" | "findNeeds">,
+  action: ActionOf<"sample" | "testBase" | "checkPull" | "readMessage" | "findNeeds" | "edit">,
   context: ActionContext,
   conversation = "",
 ) {

@@ -11,6 +11,7 @@ import {
   startChild,
   tellChild,
 } from "../../features/child-runs/engine.ts";
+import { editUnit } from "../../features/editor/engine/actions.ts";
 import { pushFinal, verifyFinal } from "../../features/final-pull-request/engine.ts";
 import { openImages } from "../../features/linked-material/engine.ts";
 import { readManualCommits } from "../../features/manual-commits/engine.ts";
@@ -57,6 +58,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
     (context.run.started.check?.pulls ? voteOnPulls : checkPull)(action, context),
   prepareFiles,
   verify: verifyUnit,
+  edit: editUnit,
   measure: measureUnit,
   measureBranch,
   push: pushUnit,

@@ -7,13 +7,13 @@ import {
 } from "../../core/pull-request/merge-order-and-drafts.ts";
 import { pullRequestOf, verdictOf } from "../../core/pull-request/record.ts";
 import { isSingle, type PullPlace } from "../../core/pull-request/state.ts";
-import { commitMessage } from "../../core/report/commit-message.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { isOwnBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
+import { commitsOfPush } from "../../features/editor/engine/actions.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
 import { OutsideError, type PullDraft } from "../ports.ts";
 import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
@@ -59,7 +59,7 @@ export async function pushUnit(
     parents: await parentsOf(state, onto, context),
     onto,
     changes: built.value.changes,
-    message: commitMessage(run, unit),
+    ...(await commitsOfPush(action, context)),
     expected: state.branch,
   });
   if (pushed.ok) return [{ kind: "pushed", at: now(), unit, attempt, head: pushed.value, onto }];

@@ -1,4 +1,4 @@
-// Pays for a reader's calls. A model that refuses them never blocks the run.
+// Pays for the calls of a reader or the editor. A model that refuses them never blocks the run.
 import { no, type Result, type Sha } from "../../core/kernel.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import type { CallModel, Workplace } from "../agents/agents.ts";
@@ -6,12 +6,12 @@ import { OutsideError } from "../ports.ts";
 import type { ActionContext } from "./context.ts";
 import { openCalls } from "./election.ts";
 
-/** A person waits for the reply to a message, so a failing model is given up early. */
+/** A person waits for a reply or a pull request, so a failing model is given up early. */
 const [retriesMax, waitMsMax] = [3, 120_000];
 
 /** @param commit the code that the reader may look up; by default the run branch. */
 export async function tryReading<T>(
-  action: ActionOf<"readMessage" | "findNeeds">,
+  action: ActionOf<"readMessage" | "findNeeds" | "edit">,
   context: ActionContext,
   ask: (place: Workplace, call: CallModel) => Promise<Result<T, string>> | undefined,
   commit?: Sha | null,
@@ -24,7 +24,7 @@ export async function tryReading<T>(
     return read ?? no("no model reads comments here");
   } catch (error) {
     if (!(error instanceof OutsideError)) throw error;
-    if (action.kind !== "readMessage" && !error.lasting) throw error;
+    if (action.kind === "findNeeds" && !error.lasting) throw error;
     const mayPass = !error.lasting && (error.retryAfterMs ?? 0) <= waitMsMax;
     if (mayPass && (run.retries.get(keyOf(action))?.times ?? 0) < retriesMax) throw error;
     return no(error.message);

@@ -44,7 +44,7 @@ export interface DrawnModel {
  */
 export function drawFor(
   run: Run,
-  action: ActionOf<"sample" | "testBase" | "checkPull" | "readMessage" | "findNeeds">,
+  action: ActionOf<"sample" | "testBase" | "checkPull" | "readMessage" | "findNeeds" | "edit">,
   names: readonly string[],
   conversation = "",
 ): DrawnModel {

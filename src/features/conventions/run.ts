@@ -27,12 +27,13 @@ export function conventionalTitleOf(
   subject: string,
   i?: number,
   suffix = "",
+  change = describeChange(run, i),
 ): string | null {
   const { titles: form, issueMark, local } = run.started.conventions ?? {};
   const [mark, reference] = [local ? undefined : issueMark, `#${run.started.issue.number}`];
   const room = mark ? mark.length + reference.length - "#N".length : 0;
   const shorter = form && { ...form, lengthMax: form.lengthMax - room };
-  const title = shorter ? formatTitle(shorter, subject, describeChange(run, i), suffix) : null;
+  const title = shorter ? formatTitle(shorter, subject, change, suffix) : null;
   return mark ? withIssueMark(title ?? subject + suffix, mark, reference) : title;
 }
 

@@ -4,6 +4,8 @@ import { expect, it } from "vitest";
 import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import type { UnitState } from "../../../src/core/run/unit/state.ts";
+import type { Path } from "../../../src/core/tree.ts";
+import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
 import type { Remark } from "../../../src/features/review-comments/prompts.ts";
 import { livingLine } from "../../injection/published.ts";
 import * as story from "./story.ts";
@@ -129,4 +131,32 @@ it("shortens a long subject between words", () => {
   const title = "Expand the macros of a preamble, and convert images, containers, numbers and more";
   const units = run.plan.units.map((unit) => ({ ...unit, title }));
   expect(commitMessage({ ...run, plan: { units } }, 0)).toMatch(/^Expand .* containers…\n/u);
+});
+
+it("gives a later commit the subject that its corrector wrote", () => {
+  const cause = "CI was red";
+  const repaired = elected("It joins.", 10, { evidence: [cause], ciEvidence: [cause] });
+  const units = repaired.units.map((state) => {
+    if (state.phase.kind !== "elected" || !state.phase.won) return state;
+    const won = { ...state.phase.won, stated: { commit: "Add the licence line" } };
+    return { ...state, phase: { ...state.phase, won } };
+  });
+  expect(commitMessage({ ...repaired, units }, 0)).toMatch(/^Add the licence line\n\nCI failed/u);
+});
+
+it.each([
+  ["Add keyOf", "src/key.js", "feat: add keyOf"],
+  ["refactor: move keyOf", "src/key.js", "refactor: move keyOf"],
+  ["Describe keyOf", "README.md", "docs: describe keyOf"],
+])("gives the step %j its own type", (subject, path, title) => {
+  const history = ["feat", "fix", "docs", "refactor"].flatMap((type) =>
+    ["a", "b", "c"].map((one) => ({
+      message: `${type}: do ${one}`,
+      author: "ann",
+      isMerge: false,
+    })),
+  );
+  const started = { ...run.started, conventions: conventionsIn(new Map(), history).found };
+  const step = { subject, body: "", paths: [path as Path] };
+  expect(commitMessage({ ...run, started }, 0, step).split("\n")[0]).toBe(title);
 });

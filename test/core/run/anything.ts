@@ -166,6 +166,16 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       own: fc.constantFrom({ names: ["t"], runs: 3 }, undefined),
     }),
   },
+  record("edited", {
+    at,
+    unit: place,
+    attempt,
+    series: fc.record({
+      onto: head,
+      digest: fc.constant("d"),
+      commits: fc.array(fc.constant({ subject: "Add it", body: "", lines: [] }), { maxLength: 2 }),
+    }),
+  }),
   record("measured", {
     at,
     unit: place,

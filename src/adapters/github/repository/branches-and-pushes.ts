@@ -38,18 +38,11 @@ export function makeRefs(api: Api): Refs {
       const current = await head(draft.branch);
       if (current === null && expected !== null) return no("moved");
       if (current !== null && current !== expected) return await adoptCommit(api, draft, current);
-      const made = await api.want({
-        route: "POST /repos/{owner}/{repo}/git/commits",
-        phase: "refs",
-        doing: `committing to ${draft.branch}`,
-        parameters: {
-          message: draft.message,
-          tree: await writeTree(api, draft),
-          parents: draft.parents,
-        },
-        shape: answers.commit,
-      });
-      return await putBranch(api, draft.branch, made.sha, expected);
+      let { parents } = draft;
+      for (const one of draft.earlier ?? [])
+        parents = [await writeCommit(api, { ...draft, ...one, parents })];
+      const made = await writeCommit(api, { ...draft, parents });
+      return await putBranch(api, draft.branch, made, expected);
     },
   };
 }
@@ -196,6 +189,18 @@ const readCommit = (api: Api, at: Sha) =>
     parameters: { commit_sha: at },
     shape: answers.commit,
   });
+
+async function writeCommit(api: Api, draft: CommitDraft): Promise<Sha> {
+  const { message, parents } = draft;
+  const made = await api.want({
+    route: "POST /repos/{owner}/{repo}/git/commits",
+    phase: "refs",
+    doing: `committing to ${draft.branch}`,
+    parameters: { message, tree: await writeTree(api, draft), parents },
+    shape: answers.commit,
+  });
+  return made.sha;
+}
 
 /** Writes the tree with the contents inline: one request, however many text files change. */
 async function writeTree(api: Api, draft: CommitDraft): Promise<Sha> {

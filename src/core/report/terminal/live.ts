@@ -2,6 +2,7 @@
 // between them. Control characters are removed from untrusted text.
 import type { ChildEvent } from "../../../features/child-runs/run/event.ts";
 import { isChildEvent } from "../../../features/child-runs/run/parent.ts";
+import { seriesLine } from "../../../features/editor/report.ts";
 import { finalEventLine } from "../../../features/final-pull-request/report.ts";
 import { noCodeText } from "../../../features/new-project/report.ts";
 import { remarkLine } from "../../../features/review-comments/report.ts";
@@ -120,9 +121,9 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
     case "rehearsed":
       return baseTestedLine(event, run);
     case "filesPrepared":
-      return `${unitIdOf(run, event.unit)} ${preparedText(event)}`;
     case "verified":
-      return `${unitIdOf(run, event.unit)} verification ${event.verdict}: ${event.because}`;
+    case "edited":
+      return patchLine(event, unitIdOf(run, event.unit));
     case "measured":
     case "lineMeasured":
       return measuredLine(event, run);
@@ -303,6 +304,13 @@ const branchMovedLine = ({ head }: EventOf<"lineMoved">, { branch }: Run): strin
     : `branch ${branch.name} was moved to ${shortSha(head)} by somebody else`;
 
 export const unitIdOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
+
+function patchLine(event: EventOf<"filesPrepared" | "verified" | "edited">, id: string) {
+  if (event.kind === "edited") return seriesLine(id, event.series);
+  return event.kind === "verified"
+    ? `${id} verification ${event.verdict}: ${event.because}`
+    : `${id} ${preparedText(event)}`;
+}
 
 function measuredLine(event: EventOf<"measured" | "lineMeasured">, run: Run): string {
   const list = event.found.map(({ requirement, value, because }) => {

@@ -2,6 +2,7 @@
 import type { Omission } from "../../../features/backlog/run/event.ts";
 import type { ChildRun, DroppedPull } from "../../../features/child-runs/run/event.ts";
 import type { ContractRecord } from "../../../features/contracts/model/event.ts";
+import type { Series } from "../../../features/editor/model/series.ts";
 import type { ManualChange } from "../../../features/manual-commits/model.ts";
 import type { MeasureReading } from "../../../features/measurements/model.ts";
 import type { FilesPrepared } from "../../../features/new-packages/model.ts";
@@ -51,6 +52,8 @@ export interface UnitState {
   readonly conflicts?: readonly string[];
   /** Head of the unit's branch as we left it; kept over attempts. */
   readonly branch: Sha | null;
+  /** Of the commits with which its branch began, if those were a series. */
+  readonly subjects?: readonly string[];
   /** The winner that was pushed last, until the unit is merged. */
   readonly pushedWon?: Winner;
   /** Present while the branch must be read before the unit continues; holds the latest winner. */
@@ -125,6 +128,8 @@ export type UnitPhase =
       readonly proof: TestEvidence | null;
       /** What the settings' commands measured on the run branch's head that it was verified on. */
       readonly measured: Measurement | null;
+      /** Present once the editor has looked at a large patch. */
+      readonly series?: Series;
       readonly push: Push | null;
       readonly status: (TimedCi & Reviews) | null;
       /** A retry has brought it back, and CI has not been read since. */

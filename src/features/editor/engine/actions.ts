@@ -1,0 +1,127 @@
+// Orders a verified patch into commits, and makes their drafts. Whatever fails, the patch is
+// still delivered, as one commit.
+import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
+import { commitMessage } from "../../../core/report/commit-message.ts";
+import type { ActionOf } from "../../../core/run/action.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { winnerOf } from "../../../core/run/unit/state.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import type { ActionContext, ActionOutcome, TreeContext } from "../../../engine/actions/context.ts";
+import { replaceMissingModels } from "../../../engine/actions/election.ts";
+import { tryReading } from "../../../engine/actions/reading.ts";
+import { OutsideError, type CommitDraft } from "../../../engine/ports.ts";
+import { redact } from "../../../engine/secrets.ts";
+import { regeneratedIn } from "../../generated-files/model.ts";
+import { preparedFiles } from "../../new-packages/run.ts";
+import {
+  changesWith,
+  countLines,
+  digestOfLines,
+  numberLines,
+  pathsWith,
+  swapsFileAndFolder,
+  type NumberedPatch,
+} from "../model/numbered-patch.ts";
+import {
+  commitLinesMax,
+  linesOfCommit,
+  linesUpToCommit,
+  type PlannedCommit,
+  type TestStep,
+} from "../model/series.ts";
+import { commitsToPush } from "../run.ts";
+import { explainFailedStep, testSeries } from "./test-steps.ts";
+
+async function numberPatch(unit: number, onto: Sha, { run, trees }: TreeContext) {
+  const built = await trees.built(run, unit, onto);
+  const generated = [
+    ...regeneratedIn(winnerOf(run.units[unit])?.generation),
+    ...preparedFiles(run, unit).map(({ path }) => path),
+  ];
+  return numberLines(await trees.start(run, onto), built.ok ? built.value.changes : [], generated);
+}
+
+export async function editUnit(
+  action: ActionOf<"edit">,
+  context: ActionContext,
+): ActionOutcome<"edit"> {
+  if (replaceMissingModels(context)) return [];
+  const { unit, attempt, onto } = action;
+  const patch = await numberPatch(unit, onto, context);
+  const isLarge = countLines(patch) > commitLinesMax;
+  const planned = isLarge ? await planSeries(action, patch, context) : ok([]);
+  const commits = planned.ok && planned.value.length > 1 ? planned.value : [];
+  const because = planned.ok ? "no part of it passed the tests by itself" : planned.error;
+  const why = isLarge && commits.length === 0 && { because: clipText(redact(because), 300) };
+  const series = { onto, digest: digestOfLines(patch), commits, ...why };
+  return [{ kind: "edited", at: context.now(), unit, attempt, series }];
+}
+
+const timeLimitMs = ({ findings }: Run): number =>
+  15 * 60_000 + 2 * (findings?.test.time?.baseMs ?? 0);
+
+async function planSeries(
+  action: ActionOf<"edit">,
+  patch: NumberedPatch,
+  context: ActionContext,
+): Promise<Result<readonly PlannedCommit[], string>> {
+  if (swapsFileAndFolder(patch)) return no("a file and a folder of the same name change places");
+  const { run, agents, ports, now } = context;
+  const { unit, onto } = action;
+  const late = new AbortController();
+  const cancel = ports.clock.at(now() + timeLimitMs(run), () => late.abort());
+  try {
+    const test = await openStepTests(action, late.signal, context);
+    const phase = run.units[unit]?.phase;
+    const earlier = phase?.kind === "elected" ? phase.series : undefined;
+    // Only the base has moved, so the editor's work holds, and its commits are tested again.
+    if (earlier?.digest === digestOfLines(patch)) {
+      const { commits, because } = earlier;
+      return because ? no(because) : ok((await testSeries(patch, commits, test)).commits);
+    }
+    const editing = { unit, patch, test, isLate: () => late.signal.aborted };
+    return await tryReading(action, context, (...at) => agents.edit?.(editing, ...at), onto);
+  } finally {
+    cancel();
+  }
+}
+
+/** A step that could not be tested counts as failed. */
+async function openStepTests(
+  { unit, onto }: ActionOf<"edit">,
+  late: AbortSignal,
+  { run, trees, agents, signal, sandboxUntil }: ActionContext,
+): Promise<TestStep> {
+  const bench = {
+    run,
+    tree: await trees.start(run, onto),
+    sandbox: sandboxUntil(AbortSignal.any([signal, late])),
+    affected: agents.affected?.bind(agents),
+    outdated: [run.plan.units[unit], winnerOf(run.units[unit])].flatMap(
+      (one) => one?.outdated ?? [],
+    ),
+  };
+  return (changes) =>
+    explainFailedStep(changes, bench).catch((error: unknown) => {
+      if (signal.aborted || !(late.aborted || error instanceof OutsideError)) throw error;
+      return "the tests could not be run.";
+    });
+}
+
+/** The message of a unit's push, and the commits before it if it is a series. */
+export async function commitsOfPush(
+  { unit, onto }: ActionOf<"push">,
+  context: TreeContext,
+): Promise<Pick<CommitDraft, "message" | "earlier">> {
+  const { run } = context;
+  const state = run.units[unit];
+  const commits = state ? commitsToPush(state, onto) : [];
+  const patch = commits.length > 0 ? await numberPatch(unit, onto, context) : [];
+  const drafts = commits.map((commit, at) => {
+    const paths = pathsWith(patch, linesOfCommit(commits, at));
+    const changes = changesWith(patch, linesUpToCommit(commits, at));
+    return { changes, message: commitMessage(run, unit, { ...commit, paths }) };
+  });
+  const last = drafts.pop();
+  return last ? { message: last.message, earlier: drafts } : { message: commitMessage(run, unit) };
+}

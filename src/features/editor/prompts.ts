@@ -1,0 +1,54 @@
+// The question to the editor, and how its answer is read.
+import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
+import { clipText } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+import { numberedText, type NumberedPatch } from "./model/numbered-patch.ts";
+import { commitLines, commitLinesMax, type PlannedCommit, type Range } from "./model/series.ts";
+
+const prompts = openPrompts("src/features/editor/prompts.yaml");
+
+/** Each commit costs a run of tests and two requests to GitHub. */
+const commitsMax = 12;
+
+export const editorQuestion = (about: readonly Section[], patch: NumberedPatch): AgentQuestion => ({
+  task: prompts("task", { lines: commitLines, linesMax: commitLinesMax }),
+  sections: [...about, ["patch to split", numberedText(patch)]],
+  form: prompts("form", { commitsMax }),
+});
+
+export const editorFeedback = {
+  tooLarge: (subject: string, count: number) => prompts("tooLarge", { subject, count }),
+  fails: (subject: string, failure: string) => prompts("fails", { subject, failure }),
+  next: prompts("next"),
+};
+
+const field = /^[-*# ]{0,6}(?:\d\d?[.)] \**)?(commit|why|lines)(?: \d\d?)?(?::\*\*|\*\*:|:)(.*)/iu;
+const onlyNumbers = /^[\d\s,.;`–-]+$/u;
+
+const rangesIn = (text: string): readonly Range[] =>
+  [...text.matchAll(/(\d{1,7})(?: *(?:[-–]|\.\.) *(\d{1,7}))?/gu)].map(([, from, to = from]) => [
+    Number(from),
+    Number(to),
+  ]);
+
+/** Commits beyond the limit become part of the last one. */
+export function readCommits(answer: string): readonly PlannedCommit[] {
+  const written: Record<string, string>[] = [];
+  let open: string | undefined;
+  for (const line of answer.split(/\r?\n/u)) {
+    const [, label, text = line] = field.exec(line) ?? [];
+    const continues = open === "why" ? line.trim() !== "" : onlyNumbers.test(line);
+    open = label?.toLowerCase() ?? (continues && open !== "commit" ? open : undefined);
+    if (open === "commit") written.push({});
+    const last = written.at(-1);
+    if (last && open) last[open] = `${last[open] ?? ""} ${text.trim()}`.trim();
+  }
+  return written
+    .filter(({ commit }) => commit)
+    .slice(0, commitsMax)
+    .map(({ commit = "", why = "", lines = "" }) => ({
+      subject: clipText(commit.replace(/\.$/u, ""), 120),
+      body: clipText(why, 700),
+      lines: rangesIn(lines).slice(0, 500),
+    }));
+}
