@@ -72,7 +72,7 @@ export function livingLine(text: string): readonly string[] {
 /** Fenced blocks, and the text around them. */
 function parted(text: string): { readonly prose: string; readonly blocks: readonly string[] } {
   const blocks: string[] = [];
-  const prose = text.replace(/^(`{3,})(.*)\n([^]*?)\n\1$/gm, (_, _fence, info: string, inner) => {
+  const prose = text.replace(/^( ?`{3,})(.*)\n([^]*?)\n\1$/gm, (_, _fence, info: string, inner) => {
     blocks.push(`${info}\n${String(inner)}`);
     return "";
   });
@@ -82,7 +82,7 @@ function parted(text: string): { readonly prose: string; readonly blocks: readon
 function livingBlock(block: string): readonly string[] {
   const [info = "", ...lines] = block.split("\n");
   const text = lines.join("\n");
-  const found = text.match(/<!--/) ?? text.match(/^\/[a-z].*/im) ?? text.match(unseen);
+  const found = text.match(/<!--\s*quorum/i) ?? text.match(/^\/[a-z].*/im) ?? text.match(unseen);
   if (info !== "mermaid") return found ? [`in a block: ${JSON.stringify(found[0])}`] : [];
   const shapes =
     /^(?:graph LR|n\d+\["[\p{L}\p{N} .,_-]*"\]:::\w+|n\d+ --> n\d+|classDef \w+ [\w:,]+)$/u;

@@ -125,7 +125,7 @@ it("keeps the text of others inert, and within GitHub's limit", () => {
   const markdown = checkMarkdown(hostile);
   expect(markdown.length).toBeLessThan(65_535);
   expect(markdown).not.toMatch(/^\/quorum/m);
-  expect(markdown.replace(/^````\n[^]*?^````$/gm, "")).not.toMatch(/@all|<img/);
+  expect(markdown.replace(/^( ?````)\n[^]*?^\1$/gm, "")).not.toMatch(/@all|<img/);
   expect(checkText(hostile)).not.toContain("\u001b");
 });
 
