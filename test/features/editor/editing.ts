@@ -18,6 +18,9 @@ export const answerWith = (...lines: readonly string[]): string =>
     .map((one, n) => `commit: Add part ${n + 1}\nwhy: It was missing.\nlines: ${one}`)
     .join("\n");
 
+/** In place of an answer, the call fails for good. */
+export const outage = "outage";
+
 const enlarged = (usual: Agents): Agents => ({
   ...openAgents(syntax, withoutPauses, usual.models),
   ...usual,
@@ -61,6 +64,8 @@ export function editing(answers: readonly string[], play: Play = {}) {
         const sample = await usual.sample(prompt, ...rest);
         if (prompt.about.task.role !== "edit" || sample.kind !== "answered") return sample;
         prompts.push(prompt);
+        if (answers[prompt.turns?.length ?? 0] === outage)
+          return { kind: "faltered", because: outage, retryAfterMs: null, lasting: true };
         return {
           ...sample,
           text: `ANSWER\n${answers[prompt.turns?.length ?? 0] ?? answers.at(-1)}`,

@@ -4,7 +4,7 @@ import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { minute, type Play } from "../../engine/stage.ts";
-import { answerWith, editing, filesByCommit } from "./editing.ts";
+import { answerWith, editing, filesByCommit, outage } from "./editing.ts";
 
 const inOrder = answerWith("1-250", "251-500", "501-751");
 const bFirst = answerWith("251-500", "1-250", "501-751");
@@ -41,6 +41,11 @@ it("joins a commit that still fails with the next one", async () => {
 
 it("keeps the first series if the second is worse", async () => {
   const one = await played([bFirst, answerWith("251-751", "1-250")]);
+  expect(filesByCommit(one)).toEqual(["a b", "a b c"]);
+});
+
+it("keeps the first series if the second call fails", async () => {
+  const one = await played([bFirst, outage]);
   expect(filesByCommit(one)).toEqual(["a b", "a b c"]);
 });
 

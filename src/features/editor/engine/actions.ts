@@ -9,7 +9,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import type { ActionContext, ActionOutcome, TreeContext } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { tryReading } from "../../../engine/actions/reading.ts";
-import { OutsideError, type CommitDraft } from "../../../engine/ports.ts";
+import type { CommitDraft } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { regeneratedIn } from "../../generated-files/model.ts";
 import { preparedFiles } from "../../new-packages/run.ts";
@@ -103,7 +103,7 @@ async function openStepTests(
   };
   return (changes) =>
     explainFailedStep(changes, bench).catch((error: unknown) => {
-      if (signal.aborted || !(late.aborted || error instanceof OutsideError)) throw error;
+      if (signal.aborted) throw error;
       return "the tests could not be run.";
     });
 }

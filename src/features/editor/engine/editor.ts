@@ -14,6 +14,7 @@ import {
   type Dialogue,
   type Surroundings,
 } from "../../../engine/agents/conversation.ts";
+import { OutsideError } from "../../../engine/ports.ts";
 import { commitLinesMax, type Editing, type PlannedCommit } from "../model/series.ts";
 import { editorFeedback, editorQuestion, readCommits } from "../prompts.ts";
 import { sizesOf, testSeries } from "./test-steps.ts";
@@ -25,11 +26,12 @@ interface Edited {
 
 const [repliesMax, failuresMax, lookUpCharsMax] = [4, 3, 12_000];
 
+/** @param first gets the series of the first answer. */
 function openDialogue(
   { unit, patch, test, isLate }: Editing,
   { run }: Workplace,
+  first: { commits?: Edited["commits"] },
 ): Dialogue<Edited> {
-  const first: { commits?: Edited["commits"] } = {};
   const largestOf = (commits: Edited["commits"]) => Math.max(...sizesOf(patch, commits));
   const about = [
     ["issue", issueOf(run)],
@@ -71,7 +73,8 @@ export async function askEditor(
 ): Promise<Result<readonly PlannedCommit[], string>> {
   const { run, tree, read, windowTokens = null } = place;
   const { config, seed } = run.started;
-  const dialogue = openDialogue(editing, place);
+  const first: { commits?: Edited["commits"] } = {};
+  const dialogue = openDialogue(editing, place, first);
   const surroundings: Omit<Surroundings, "room"> = {
     ...place,
     about: { task: editTask, unit: run.plan.units[editing.unit] ?? null, part: null, tree },
@@ -83,6 +86,10 @@ export async function askEditor(
   const tokens = conversationTokens(config, windowTokens);
   const answer = await inShrinkingRoom(tokens, call, (room, measured) =>
     converseIn(dialogue, { ...surroundings, room }, terms, measured),
-  );
+  ).catch((error: unknown) => {
+    // The first series is paid for and tested.
+    if (!first.commits || !(error instanceof OutsideError)) throw error;
+    return { kind: "edited", commits: first.commits } as const;
+  });
   return answer.kind === "edited" ? ok(answer.commits) : no("the editor gave no usable answer");
 }

@@ -33,9 +33,16 @@ interface StepBench extends Pick<Workplace, "run" | "tree"> {
 export async function explainFailedStep(changes: readonly Change[], bench: StepBench) {
   const { run, tree: base, sandbox, outdated } = bench;
   const tree: Tree = withChanges(base, changes);
-  const { tests = [], code = [] } = Object.groupBy(editsBetween(base, tree), ({ path }) =>
-    isTestPath(path, base) ? "tests" : "code",
-  );
+  // Code and tests are applied apart, so no edit may move a file from one to the other.
+  const editsOf = (areTests: boolean) =>
+    editsBetween(
+      base,
+      withChanges(
+        base,
+        changes.filter(({ path }) => isTestPath(path, base) === areTests),
+      ),
+    );
+  const [code, tests] = [editsOf(false), editsOf(true)];
   const affected = (await bench.affected?.(base, tree)) ?? null;
   const near = run.findings?.test.part
     ? affected
