@@ -179,6 +179,9 @@ export const answerFlags: readonly RedFlag[] = [
 
 const textCharsMax = 200;
 const linesMax = 20;
+/** No flag looks for secrets in removed lines, so one that hints at any is not shown. */
+const mayHoldSecret =
+  /key|secret|token|pass(?!ed|es|$)|pwd|credential|auth|:\/\/\S*@|[\w+/=-]{32}/iu;
 
 /** The numbers, from 1, of the lines that the change adds or edits. */
 export function writtenLines(oldText: string, newText: string): ReadonlySet<number> {
@@ -209,7 +212,7 @@ export function flaggedLine(
     shown(linesOf(own)[line - 1]),
     shown(replacedLine(other, own, line)),
   ];
-  const isPair = counterpart !== "" && counterpart !== text;
+  const isPair = counterpart !== "" && counterpart !== text && !mayHoldSecret.test(counterpart);
   return { id, path, line, text, ...(isOld && { isOld }), ...(isPair && { counterpart }) };
 }
 

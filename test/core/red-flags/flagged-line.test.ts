@@ -48,6 +48,15 @@ describe("a flag names its line", () => {
     ]);
   });
 
+  it("without the line that it replaces, if that may hold a secret", () => {
+    const asked = changed(
+      "src/a.js",
+      'const password = "Tr0ub4dor";\n',
+      'const password = eval("a");\n',
+    );
+    expect(JSON.stringify(raised("capability", asked)?.lines)).toMatch(/^(?!.*Tr0ub).*eval/u);
+  });
+
   it("or its file, if it is about all of that", () => {
     const lines = raised("opaque-file", file("logo.png", "a\0b"))?.lines;
     expect(linesText("opaque-file", lines)).toBe("\n  logo.png");
