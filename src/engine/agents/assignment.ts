@@ -30,7 +30,7 @@ import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
 import { answerText } from "../../features/decisions/model.ts";
-import { answersIn } from "../../features/decisions/run/listed.ts";
+import { answersIn, listedDecisions } from "../../features/decisions/run/listed.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
 import { isIssueRequest, lookUpIssues, withEarlierIssues } from "../../features/memory/prompts.ts";
 import { decidedText, quotedText } from "../../features/messages/prompts.ts";
@@ -173,7 +173,13 @@ export function unitWithoutMeans(context: UnitContext): string {
 
 /** Where solutions may differ, and where a person has said that they may not. */
 export const pointsToJudge = ({ run, unit }: UnitContext): readonly string[] =>
-  openPointsIn(run, [unit]).map((point) => pointForJudges(point, keepsPointNumbers(run)));
+  openPointsIn(run, [unit]).map((point) => {
+    const isNumbered = keepsPointNumbers(run);
+    // An answer on the pull request replaces that to the plan.
+    const later = isNumbered ? listedDecisions(run, undefined, true)[point.number - 1] : undefined;
+    const answer = later?.answer ?? point.answer;
+    return pointForJudges({ ...point, ...(answer !== undefined && { answer }) }, isNumbered);
+  });
 
 /** The contracts that a person approved, which bind also those who read the issue themselves. */
 export const contractsToMeet = ({ run, index }: UnitContext): readonly string[] =>

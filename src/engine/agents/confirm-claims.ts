@@ -232,7 +232,7 @@ async function confirmDecisions(
       .filter(hasResult)
       .map(({ result }) => (matchesSteady(result, call?.result) ? call?.result : result));
     // A point that people have seen in the list keeps its sentence.
-    const point = one.point && !shown?.decisions.length && { point: one.point };
+    const point = one.point && !shown?.isPublished && { point: one.point };
     return { ...bareClaim(one), others, ...point, isDisputed: new Set(results).size > 1 };
   });
   const [old, added] = await Promise.all([Promise.all(known), Promise.all(fresh)]);

@@ -37,6 +37,8 @@ export interface Hearing {
     readonly decisions: readonly Decision[];
     readonly examined: Partial<Pick<Examination, "probes" | "dismissed" | "surprises">> | undefined;
     readonly changed: readonly ChangedRow[];
+    /** A pull request lists the points of the plan already. */
+    readonly isPublished?: boolean;
     readonly answers: readonly DecisionAnswer[];
   };
 }

@@ -11,7 +11,7 @@ import { followsPlan, readsIssue, solvesWholeIssue } from "../../core/run/early-
 import { isPartOfPlan } from "../../core/run/started.ts";
 import { isGated } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { activeRevisionOf } from "../../core/run/unit/revision.ts";
+import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Path, type Tree } from "../../core/tree.ts";
@@ -81,6 +81,7 @@ export function hearingOfUnit(context: UnitContext): Hearing {
       decisions: decisionsBefore(run, index),
       examined: revised?.examined,
       changed: revised?.changed ?? [],
+      isPublished: run.units[index]?.pushedWon !== undefined || isFollowUp(run, index),
       answers: openRounds(run, index).flatMap(({ remarks }) =>
         remarks.flatMap((one) => one.answers ?? []),
       ),

@@ -1,11 +1,15 @@
 // The open points of an approved plan keep their numbers and letters on the pull request.
 import { expect, it } from "vitest";
 import type { Decision } from "../../../src/core/election/examination.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { readClaims } from "../../../src/core/prompts/examine.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { boxName } from "../../../src/features/decisions/run/boxes.ts";
+import { listedDecisions } from "../../../src/features/decisions/run/listed.ts";
 import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
-import { opened, planOf, unit } from "../../core/run/facts.ts";
+import { readTicks } from "../../../src/features/decisions/run/ticks.ts";
+import { maintainer, opened, planOf, unit } from "../../core/run/facts.ts";
 import { choice, even, minute, propose } from "./facts.ts";
 
 const readings = [
@@ -67,4 +71,16 @@ it("keeps the numbers of a run that an earlier release began", () => {
 it("reads the point of a decision", () => {
   const { claims } = readClaims("decision: It is a minute.\npoint: `2b`\nor: It is a month.");
   expect(claims).toMatchObject([{ point: "2b", others: ["It is a month."] }]);
+});
+
+it("asks back when the tick on a point without a reading is removed", () => {
+  const [listed] = listedDecisions(approved([]));
+  assert(listed !== undefined, "the plan has points");
+  const series = { key: "k", by: maintainer, at: 0, changed: { [boxName(listed, 0, "b")]: false } };
+  const read = readTicks(
+    { ...series, ticked: [] },
+    [],
+    [{ ...listed, answer: "Zero is refused." }],
+  );
+  expect([read.text, read.questions.length]).toEqual(["", 1]);
 });

@@ -79,7 +79,11 @@ export const listsManyIssues = ({ started }: Run): boolean =>
 const decisionsOfRun = (run: Run): readonly Decision[] =>
   listsManyIssues(run)
     ? allDecisionsOf(run).slice(0, backlogDecisionsMax)
-    : afterPlanPoints(run, allDecisionsOf(run), decisionsMax);
+    : afterPlanPoints(
+        run,
+        allDecisionsOf(run),
+        Math.max(decisionsMax, mergedDecisions(run).length),
+      );
 
 export const countUnlistedDecisions = (run: Run): number =>
   Math.max(0, run.started.backlog ? allDecisionsOf(run).length - backlogDecisionsMax : 0);

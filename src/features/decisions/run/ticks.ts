@@ -80,7 +80,9 @@ export function readTicks(
     if (wanted[0]) return wanted.length > 1 || wanted[0].words === current ? [] : wanted[0].label;
     if (!touched.some(({ words }) => words === current)) return [];
     // The tick is taken back, so what the description says holds again.
-    const back = [shown[i]?.answer, decision.says].find((one) => one && one !== current);
+    const first = decision.taken === null ? undefined : decision.says;
+    const back = [shown[i]?.answer, first].find((one) => one && one !== current);
+    if (!back && !first) questions.push(noWayBackText(i + 1));
     return back ? (options.find(({ words }) => words === back)?.label ?? `${i + 1}: ${back}`) : [];
   });
   return { text: answers.join("\n"), questions };
@@ -89,6 +91,9 @@ export function readTicks(
 const severalText = (labels: readonly string[]): string =>
   `${labels.map((one) => `**${one}**`).join(" and ")} exclude each other, so that decision was ` +
   "not changed. Which do you mean? Leave only its box ticked.";
+
+const noWayBackText = (number: number): string =>
+  `Point ${number} has no earlier reading, so your answer stays. Tick another box to change it.`;
 
 const outdatedText = (label: string): string =>
   `The box **${label}** belongs to no current decision, so it changed nothing. Comment ` +
