@@ -224,7 +224,7 @@ it.each([
   await s.admin.comment(name, "ann", 1, "/quorum choose 1b");
   await s.pass(5 * minute);
   expect(await body()).toMatch(annsChoice);
-  expect((await body()).match(/.*Long\./gu)).toEqual(["- **2b:** Long."]);
+  expect((await body()).match(/.*Long\./gu)).toEqual(["   - **2b:** Long."]);
   expect(await body()).not.toContain(tickHint);
   expect(s.run(1).ci.rewordings).toMatchObject([{ dropsBoxes: true, doneAt: expect.any(Number) }]);
 });
