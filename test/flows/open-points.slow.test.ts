@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
 import { phrases } from "../pins/phrases.ts";
 import { fruit, planning } from "./planning.ts";
+import type { Scene } from "./stage.ts";
 
 const withPoint = (word: string): string =>
   fruit(word, `open: Which ${word}.\nlikely: The ${word} are fresh.\nor: The ${word} are dried.`);
@@ -45,10 +46,28 @@ it("approves nothing with a wrong answer, or for somebody without write access",
   expect([s.now().phase.kind, ...s.answers()]).toEqual(["approval"]);
 });
 
-it("takes answers in words that are read after the approval", async () => {
-  const s = await planning(({ about, user }) =>
-    about.task.role === "message" && user.includes("1b") ? "choose: 1b" : withPoint("apples"),
+const readingWords = (scene: Scene = {}) =>
+  planning(
+    ({ about, user }) =>
+      about.task.role === "message" && user.includes("1b") ? "choose: 1b" : withPoint("apples"),
+    scene,
   );
+
+it("takes answers in words once the pull request lists the point", async () => {
+  const s = await readingWords();
+  await s.say("/quorum approve", "ann", 500);
+  await s.say("Dry the apples.");
+  const [remark] = s.now().remarks?.rounds[0]?.remarks ?? [];
+  expect(remark?.answers).toMatchObject([{ answer: "The apples are dried." }]);
+});
+
+it("takes answers in words that are read after the approval", async () => {
+  // No pull request can be opened, so none lists the point.
+  const s = await readingWords({
+    sending: async (body) => {
+      if (body.includes('"draft":')) throw new Error("no connection");
+    },
+  });
   await s.say("/quorum approve", "ann", 500);
   await s.say("Dry the apples.");
   expect(s.now().phase.kind).not.toBe("approval");

@@ -68,7 +68,7 @@ async function living(s: Stage, issue: number): Promise<readonly string[]> {
   const own = { numbers: new Set([issue, ...pulls.map((one) => one.number)]), closes: issue };
   const comments = await s.comments(issue);
   const stamp = /\n\n<!-- quorum:wrote [\da-f ]+ -->$/u;
-  const ownBox = /(?<=^- \[ \] )<!-- quorum:choose \d[a-d] [\da-f]{6} -->/gmu;
+  const ownBox = /(?<=^ +- \[ \] )<!-- quorum:choose \d[a-d] [\da-f]{6} -->/gmu;
   const bodies = [
     ...pulls.map((one) => (one.body ?? "").replace(stamp, "").replace(ownBox, "")),
     ...comments.map((one) => one.body).filter((body) => !readyNotice.test(body)),

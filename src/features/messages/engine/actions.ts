@@ -21,7 +21,8 @@ import { redact } from "../../../engine/secrets.ts";
 import { changesNothing } from "../../decisions/model.ts";
 import { listedDecisions } from "../../decisions/run/listed.ts";
 import { readOverruling } from "../../decisions/run/overrule.ts";
-import { openPointsIn, readReply } from "../../open-points/run.ts";
+import { keepsPointNumbers, openPointsIn, readReply } from "../../open-points/run.ts";
+import { fixablePulls } from "../../review-comments/run/rounds.ts";
 import { fallbackReadingOf, fixedReadingOf } from "../model/fixed-rules.ts";
 import type { Reading } from "../model/message.ts";
 import { demandText } from "../prompts.ts";
@@ -90,7 +91,9 @@ function askModel(
 /** Words beside an approval are read after it. Answers to the plan then count as a demand. */
 function withLatePlanAnswers(run: Run, reading: Reading): Reading {
   const { choice, ...rest } = reading;
-  const isOtherAsked = listedDecisions(run).length + allQuestions(run).length > 0;
+  // Where points keep their numbers, only a pull request can take the answer as a decision's.
+  const others = keepsPointNumbers(run) ? fixablePulls(run) : listedDecisions(run);
+  const isOtherAsked = others.length + allQuestions(run).length > 0;
   if (!choice || run.phase.kind === "approval" || isOtherAsked) return reading;
   const read = readReply(run, choice);
   if (!read.ok) return reading;
