@@ -117,7 +117,7 @@ function proposalStep(run: Run, head: Sha): Action | undefined {
   const { phase, started, final } = run;
   const carriesCi = ciRouteOf(run) === "line";
   const draft = () =>
-    final.number && !isFinalClosed(run) && final.draftGate === `${head}:${finalStandingOf(run)}`
+    final.number && !isFinalClosed(run) && showsStanding(run, head)
       ? undefined
       : ({ kind: "openFinal", draft: true, head } as const);
   if (offersFinishedParts(run)) return isFinalClosed(run) ? undefined : draft();
@@ -133,6 +133,13 @@ function proposalStep(run: Run, head: Sha): Action | undefined {
   if (isBranchUnmeasured(run, head)) return { kind: "measureBranch", head };
   if (started.backlog && !run.lateChanges) return { kind: "compareBacklog" };
   return { kind: "openFinal", draft: false, head };
+}
+
+/** A comment asks a person to let CI start, so a draft's waiting gate is not written again. */
+function showsStanding(run: Run, head: Sha): boolean {
+  const standing = finalStandingOf(run);
+  const alike = standing === "unapproved" && !isFinalOffered(run) ? "waiting" : standing;
+  return [standing, alike].some((one) => run.final.draftGate === `${head}:${one}`);
 }
 
 /** Each merge gives the branch a head with a unit's passed gate, which must not mislead people. */
