@@ -11,7 +11,7 @@ import { planOf } from "../../core/run/facts.ts";
 import { stage, type Play, type Stage } from "../../engine/stage.ts";
 
 /** Their lines have the numbers 1-250, 251-500 and 501-750. The test file has 751. */
-const files = ["src/a", "src/b", "src/c"];
+export const files = ["src/a", "src/b", "src/c"];
 
 export const answerWith = (...lines: readonly string[]): string =>
   lines
@@ -21,7 +21,7 @@ export const answerWith = (...lines: readonly string[]): string =>
 /** In place of an answer, the call fails for good. */
 export const outage = "outage";
 
-const enlarged = (usual: Agents): Agents => ({
+export const enlarged = (usual: Agents): Agents => ({
   ...openAgents(syntax, withoutPauses, usual.models),
   ...usual,
   async sample(...asked) {
