@@ -161,7 +161,7 @@ const table = {
   edit: {
     key: (a) => `edit/${a.unit}/${a.attempt}/${a.onto}`,
     access: "compute",
-    events: ["edited"],
+    events: ["edited", "pushed"],
   },
   /** Runs the `measures` commands of the requirements that a unit completes. */
   measure: {

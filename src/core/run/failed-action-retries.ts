@@ -114,7 +114,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   edited: (key, event) => key.startsWith(`edit/${event.unit}/`),
   measured: (key, event) => key === keyOf({ ...event, kind: "measure" }),
   lineMeasured: (key, event) => key === keyOf({ ...event, kind: "measureBranch" }),
-  pushed: (key, event) => key.startsWith(`push/${event.unit}/`),
+  pushed: (key, { unit }) => key.startsWith(`push/${unit}/`) || key.startsWith(`edit/${unit}/`),
   opened: (key, event) => key === `open/${event.unit}`,
   looked: (key, event) => key.startsWith(`look/${event.unit}/`),
   gatePosted: (key, event) => key.startsWith(`postGate/${event.unit}/`),

@@ -8,6 +8,7 @@ import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { ActionContext, ActionOutcome, TreeContext } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
+import { findUnrecordedPush } from "../../../engine/actions/outside-changes.ts";
 import { tryReading } from "../../../engine/actions/reading.ts";
 import type { CommitDraft } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
@@ -27,6 +28,7 @@ import {
   linesOfCommit,
   linesUpToCommit,
   type PlannedCommit,
+  type Series,
   type TestStep,
 } from "../model/series.ts";
 import { commitsToPush } from "../run.ts";
@@ -41,12 +43,20 @@ async function numberPatch(unit: number, onto: Sha, { run, trees }: TreeContext)
   return numberLines(await trees.start(run, onto), built.ok ? built.value.changes : [], generated);
 }
 
+function seriesOf({ units }: Run, unit: number): Series | undefined {
+  const phase = units[unit]?.phase;
+  return phase?.kind === "elected" ? phase.series : undefined;
+}
+
 export async function editUnit(
   action: ActionOf<"edit">,
   context: ActionContext,
 ): ActionOutcome<"edit"> {
   if (replaceMissingModels(context)) return [];
   const { unit, attempt, onto } = action;
+  // An earlier series may be on the branch already, and only its own subjects describe that.
+  const pushed = seriesOf(context.run, unit) && (await findUnrecordedPush(unit, context));
+  if (pushed) return [pushed];
   const patch = await numberPatch(unit, onto, context);
   const isLarge = countLines(patch) > commitLinesMax;
   const planned = isLarge ? await planSeries(action, patch, context) : ok([]);
@@ -72,8 +82,7 @@ async function planSeries(
   const cancel = ports.clock.at(now() + timeLimitMs(run), () => late.abort());
   try {
     const test = await openStepTests(action, late.signal, context);
-    const phase = run.units[unit]?.phase;
-    const earlier = phase?.kind === "elected" ? phase.series : undefined;
+    const earlier = seriesOf(run, unit);
     // Only the base has moved, so the editor's work holds, and its commits are tested again.
     if (earlier?.digest === digestOfLines(patch)) {
       const { commits, because } = earlier;
