@@ -6,11 +6,22 @@ import { readClaims } from "../../../src/core/prompts/examine.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { boxName } from "../../../src/features/decisions/run/boxes.ts";
+import { followUpOf } from "../../../src/features/decisions/run/follow-up.ts";
 import { listedDecisions } from "../../../src/features/decisions/run/listed.ts";
 import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
 import { readTicks } from "../../../src/features/decisions/run/ticks.ts";
-import { maintainer, opened, planOf, unit } from "../../core/run/facts.ts";
-import { choice, even, minute, propose } from "./facts.ts";
+import { decision } from "../../core/run/answers.ts";
+import { fold, maintainer, opened, planOf, plus, startedWith, unit } from "../../core/run/facts.ts";
+import {
+  ask,
+  examining,
+  patchOf,
+  right,
+  swap,
+  votingOn,
+  workplace,
+} from "../../engine/agents/workplace.ts";
+import { choice, choose, even, minute, propose, revision } from "./facts.ts";
 
 const readings = [
   { topic: "What zero gives.", options: ["Zero stays.", "Zero is refused."] },
@@ -83,4 +94,48 @@ it("asks back when the tick on a point without a reading is removed", () => {
     [{ ...listed, answer: "Zero is refused." }],
   );
   expect([read.text, read.questions.length]).toEqual(["", 1]);
+});
+
+const version = patchOf(swap(right));
+
+it.each([
+  ["is being carried out", (run: Run) => run],
+  ["is pushed", (run: Run) => plus(run, revision(run, 0, []))],
+])("gives voters the later answer to a point, once it %s", async (_, advance) => {
+  const answer = { by: "ann", question: "What zero gives.", answer: "Zero is refused." };
+  const before = approved([], { decisions: [{ ...answer, isOfPlan: true }] });
+  const run = advance(choose(before, "1a"));
+  const { seen } = await ask({ ...workplace(), run }, votingOn(version), "ANSWER\napprove");
+  expect(seen[0]).toMatch(/any other result is a fault: What zero gives\. Zero stays\./u);
+  expect(seen[0]).not.toContain("What zero gives. Zero is refused.");
+});
+
+it("keeps a published point as it is, when a later examiner links a decision to it", async () => {
+  const published = approved([]);
+  async function listAfterExaminer(run: Run) {
+    const reply = "ANSWER\ndecision: One m is a minute.\npoint: 2b\nor: It is a month.";
+    const { answer } = await ask({ ...workplace(), run }, examining(version), reply);
+    assert(answer.kind === "code" && !!answer.examination, "the examiner has answered");
+    return listOf(approved(answer.examination.decisions)) ?? [];
+  }
+  const unpublished = { ...published, units: opened(published.plan).units };
+  expect(await listAfterExaminer(unpublished)).toContain("2. One m is a minute.");
+  expect(await listAfterExaminer(published)).toEqual([
+    ...(listOf(published) ?? []),
+    "3. One m is a minute.",
+    "   - **3b:** It is a month.",
+  ]);
+});
+
+it("keeps all decisions in a follow-up, where the points made them more than eight", () => {
+  const open = [1, 2, 3, 4, 5, 6].map((n) => `Point ${n}.`);
+  const own = [7, 8, 9, 10].map((n) => decision(`Decision ${n}.`, { others: [`Not ${n}.`] }));
+  const run = approved(own, { plan: planOf({ ...unit("u1"), open }) });
+  const followsUp = followUpOf(run, [], choice("10b"));
+  assert(followsUp.ok, JSON.stringify(followsUp));
+  const later = fold(startedWith({ followsUp: followsUp.value }));
+  expect(listedDecisions(later).map(({ says }) => says)).toEqual([
+    ...open,
+    ...own.map(({ says }) => says),
+  ]);
 });
