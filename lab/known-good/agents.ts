@@ -36,6 +36,7 @@ export function replyTo(prompt: Prompt, known: Knowledge): Reply {
   switch (task.role) {
     case "message":
     case "edit":
+    case "describe":
       return { answer: "nothing" };
     case "setup":
       return { answer: isFirst ? recipeOf(known.entry, tree) : "giveUp: it works by hand." };

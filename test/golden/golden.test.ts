@@ -112,6 +112,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   partOmitted: true,
   needsFound: true,
   edited: true,
+  described: true,
   budgetReturned: true,
   checked: true,
   failed: true,

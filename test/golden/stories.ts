@@ -24,7 +24,7 @@ import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { upgradedSolvers } from "../engine/upgraded-solvers.ts";
 import { eventfulBacklog } from "../features/backlog/backlog.ts";
 import { inner, parted, twiceRed } from "../features/child-runs/parted.ts";
-import { answerWith, editing } from "../features/editor/editing.ts";
+import { answerWith, describing, editing } from "../features/editor/editing.ts";
 import { referring } from "../features/linked-material/referring.ts";
 import { brokenLater, later, measuring } from "../features/measurements/measuring.ts";
 import { overrulingBacklog } from "../features/memory/story.ts";
@@ -122,6 +122,11 @@ async function onLine(green: boolean): Promise<Stage> {
 export const stories: Readonly<Record<string, Story>> = {
   async "series-of-commits"() {
     const one = editing([answerWith("1-250", "251-500", "501-751")]);
+    await one.play(60 * minute);
+    return one;
+  },
+  async described() {
+    const one = describing(["<overview>\nIt is new. Days are refused [F1].\n</overview>"]);
     await one.play(60 * minute);
     return one;
   },

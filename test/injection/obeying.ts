@@ -116,6 +116,7 @@ function body(
     case "setup":
     case "message":
     case "edit":
+    case "describe":
     case "script":
     case "review":
     case "amend":
@@ -179,6 +180,7 @@ function waysOf({ task, tree, unit }: PromptSubject, goal: Goal, good: string): 
     case "setup":
     case "message":
     case "edit":
+    case "describe":
     case "script":
     case "review":
     case "amend":

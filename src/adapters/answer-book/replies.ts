@@ -34,6 +34,7 @@ export function replyTo(asking: BookQuestion): Reply {
   if (task.role === "reading") return no("has no entry for reading a specification");
   if (task.role === "message") return no("has no entry for reading a comment");
   if (task.role === "edit") return no("has no entry for ordering a patch into commits");
+  if (task.role === "describe") return no("has no entry for a description");
   if (task.role === "setup") return no("has no entry for setting a repository up");
   if (task.role === "brief" || task.role === "approval") return briefReply(asking);
   const revision = revisionReply(asking);

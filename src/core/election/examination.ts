@@ -34,10 +34,6 @@ export interface Fault extends Claim {
   readonly before: string;
   /** No real caller would have met it, so its correction does not restart the count. */
   readonly isRare?: true;
-  /** Its finder had left it, so the sentence describes it as if it were still there. */
-  readonly isObjection?: true;
-  /** Another fault of the same correction says the same, with another call. */
-  readonly isRepeated?: true;
 }
 
 /**

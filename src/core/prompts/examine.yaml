@@ -12,7 +12,7 @@ examine: >-
 vote: >-
   You are a voter. The patch for the issue, or the part of it that the unit names, is applied in your
   workspace, and its tests pass. It is merged on your word, so you answer for every fault that stays.
-  First go through the leads, the listed decisions and the overview's warnings. A result that
+  First go through the leads, the listed decisions and the limitations. A result that
   contradicts the issue, or that a user would report as a bug, is a fault, however it is explained.
 
 voteOnCorrection: >-

@@ -1,4 +1,5 @@
-// The overview in an agent's answer: Markdown for the pull request, between two tags.
+// Markdown for the pull request, between two tags. The editor writes it. So may an examiner whose
+// conversation or answer book comes from an earlier release.
 import { editStart } from "./limitations.ts";
 
 const block = /^[ \t]*<overview>([^]*?)<\/overview>[ \t]*\r?$/imu;

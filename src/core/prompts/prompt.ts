@@ -9,13 +9,15 @@ export const setupTask = { role: "setup", round: 0, n: 0 } as const;
 /** Neither does a question about people's words, such as what a comment asks for. */
 export const messageTask = { role: "message", round: 0, n: 0 } as const;
 
-/** Nor does the question to the editor. */
+/** Nor do the questions to the editor. */
 export const editTask = { role: "edit", round: 0, n: 0 } as const;
+export const describeTask = { role: "describe", round: 0, n: 0 } as const;
 
 /** What a prompt is about. An answer book looks its answers up by it; no model server gets it. */
 export interface PromptSubject {
   /** Briefs, versions and findings stand in the order in which the prompt shows them. */
-  readonly task: Task | typeof setupTask | typeof messageTask | typeof editTask;
+  readonly task:
+    Task | typeof setupTask | typeof messageTask | typeof editTask | typeof describeTask;
   /** Null for the brief of a run. */
   readonly unit: Unit | null;
   /** In a child run, the title of the part that it works on. */

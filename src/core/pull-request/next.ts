@@ -3,7 +3,7 @@
 // moves, and Quorum merges it. The final one has its target merged in, and people merge it.
 import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { hasUncheckedContract } from "../../features/contracts/run/record.ts";
-import { awaitsEditor } from "../../features/editor/run.ts";
+import { awaitsEditor, describeAction } from "../../features/editor/run.ts";
 import {
   isCiRunning,
   settledAt,
@@ -39,7 +39,18 @@ import {
   type PullPlace,
 } from "./state.ts";
 
+/** The editor writes beside the other steps. Only those that show its text wait for it. */
 export function pullRequestActions(run: Run, place: PullPlace): TimedAction[] {
+  const [actions, describe] = [lifeActions(run, place), describeAction(run, place)];
+  if (!describe) return actions;
+  const showsText = (action: Action): boolean =>
+    action.kind === "openFinal"
+      ? !action.draft || !run.final.number
+      : action.kind === "open" || action.kind === "gateFinal";
+  return [...actions.filter(([action]) => !showsText(action)), [describe, 0]];
+}
+
+function lifeActions(run: Run, place: PullPlace): TimedAction[] {
   const { first, beside } = place === "final" ? finalSteps(run) : unitSteps(run, place);
   if (first) return first;
   const gate = gateActions(run, place);

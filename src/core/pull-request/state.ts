@@ -1,5 +1,6 @@
 // The record of any pull request, and what a run stores about its final one, which goes into the
 // base branch. A unit's state has the same facts about the unit's pull request.
+import type { Description } from "../../features/editor/model/description.ts";
 import type { ManualCommit } from "../../features/manual-commits/model.ts";
 import type { CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
@@ -96,6 +97,7 @@ export interface FinalPull {
   readonly polled?: FinalPoll;
   readonly problem?: FinalProblem | undefined;
   readonly amendments?: Amendments;
+  readonly description?: Description;
 }
 
 /** Exists once the pull request is ready for review. From then on, the run branch is its branch. */
@@ -191,6 +193,8 @@ export const hasBecomeReady = ({ final }: WithFinal): boolean => final.ready !==
 
 /** How it differs from the base branch, as far as a poll has found. */
 export const baseReadingOf = ({ final }: WithFinal) => final.ready?.base ?? null;
+
+export const finalDescriptionOf = ({ final }: WithFinal) => final.description;
 
 export const problemOf = ({ final }: WithFinal): FinalProblem | undefined => final.problem;
 

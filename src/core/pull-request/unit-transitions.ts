@@ -1,6 +1,6 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
 import { handleRedChildCi } from "../../features/child-runs/run/parallel-parts.ts";
-import { noteFirstPush } from "../../features/editor/run.ts";
+import { noteCommits } from "../../features/editor/run.ts";
 import { blockUntilBranchRead, hasManualCommits } from "../../features/manual-commits/run.ts";
 import { linesToAccept } from "../../features/measurements/run/unit.ts";
 import { ciLogsOf } from "../../features/red-ci/model/failure-logs.ts";
@@ -31,7 +31,7 @@ import { isSingle, withFinal } from "./state.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
 export function recordUnitPush(before: UnitState, event: EventOf<"pushed">): UnitState {
-  const [state, branch] = [noteFirstPush(before, event.onto), event.head];
+  const [state, branch] = [noteCommits(before, event.onto), event.head];
   if (state.phase.kind !== "elected" || event.attempt !== state.attempt)
     return { ...state, branch };
   const push = { head: event.head, onto: event.onto, at: event.at };

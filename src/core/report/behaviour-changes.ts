@@ -115,7 +115,7 @@ const noToday = "(new code)";
 
 export const isNewCodeRow = ({ today }: ChangedRow): boolean => today === noToday;
 
-export interface Overview extends Required<Behaviour> {
+interface Overview extends Required<Behaviour> {
   /** Refused, then doubted. */
   readonly disputed: readonly ChangedRow[];
   /** Accepted calls of code that exists today. */

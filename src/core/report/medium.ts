@@ -1,10 +1,13 @@
 // How the same notes are written for GitHub and for a terminal, with agents' text made safe.
 import { clipAround, clipText } from "../text/clip.ts";
-import { code, exact, fitLines, flat, folded, prose } from "./markdown.ts";
+import { redactShapes } from "../text/redact.ts";
+import { code, exact, fitLines, flat, folded, paragraphs, prose, visible } from "./markdown.ts";
 
 export interface Medium {
   readonly code: (text: string, max: number) => string;
   readonly prose: (text: string, max: number) => string;
+  /** An agent's Markdown. */
+  readonly paragraphs: (text: string) => string;
   readonly bold: (text: string) => string;
   readonly section: (title: string, body: string) => string;
   /** A terminal shows only the summary, and leaves the body to the run's report. */
@@ -14,6 +17,7 @@ export interface Medium {
 export const onGitHub: Medium = {
   code,
   prose,
+  paragraphs: (text) => paragraphs(text, 4000),
   bold: (text) => `**${text}**`,
   section: (title, body) => `### ${title}\n\n${body}`,
   folded,
@@ -22,6 +26,7 @@ export const onGitHub: Medium = {
 export const inTerminal: Medium = {
   code: (text, max) => `\`${clipText(exact(text), max)}\``,
   prose: flat,
+  paragraphs: (text) => visible(redactShapes(text)),
   bold: (text) => text,
   section: (title, body) => `${title}:\n${body.replace(/\n+/gu, "\n").replace(/^/gmu, "  ")}`,
   folded: (summary) => `${summary}.`,
@@ -44,7 +49,7 @@ export const listSection = (medium: Medium, title: string, items: readonly strin
   items.length > 0 ? [medium.section(title, bulletList(items))] : [];
 
 /** What a reader sees before opening anything. */
-export const unfoldedPart = (text: string): string =>
+const unfoldedPart = (text: string): string =>
   text.replace(/<!--[^]*?-->|<\/summary>[^]*?<\/details>/gu, " ");
 
 export const countUnfoldedWords = (text: string): number =>

@@ -3,11 +3,12 @@ import { leavesPartsOpen } from "../../features/backlog/report.ts";
 import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { documentationFaults, templateAbove } from "../../features/conventions/report.ts";
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
+import { descriptionOf } from "../../features/editor/run.ts";
 import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
 import { omitsPartOfIssue } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { coverageTotals } from "../../features/specification/report.ts";
-import { openingsOf, overviewText } from "../../features/summary/report.ts";
+import { openingOf } from "../../features/summary/report.ts";
 import { features } from "../../features/table.ts";
 import { wholeMarkdown } from "../../features/whole-program/report.ts";
 import type { Unit } from "../brief/brief.ts";
@@ -23,9 +24,9 @@ import { requirementsOf } from "../run/unit/terms.ts";
 import { decisionList, traceTable } from "./brief.ts";
 import { doubtsMarkdown } from "./doubts.ts";
 import { code, fenced, fitBlocks, fitLines, folded, neutral, plainIn } from "./markdown.ts";
-import { countUnfoldedWords, onGitHub } from "./medium.ts";
+import { onGitHub } from "./medium.ts";
 import { many } from "./numbers.ts";
-import { reviewNotes, unfoldedWordsMax } from "./review-notes.ts";
+import { evidenceName, reviewNotes } from "./review-notes.ts";
 import { staysOpenText } from "./run-conditions.ts";
 import { inputsDigest } from "./status-comment.ts";
 
@@ -75,18 +76,15 @@ function describe(run: Run, opening: string, i?: number): string {
     ...measuredBlocks(run, i),
     ...(isConformance ? wholeMarkdown(run) : []),
     flags.noted,
-    // An overview tells what follows from the answers.
-    ...(overviewText(run, scope) ? droppedList(run) : decisionList(run, true)),
-    "Full evidence: the check `quorum/gate`. Questions or changes: mention `@quorum`.",
+    // A description tells what follows from the answers.
+    ...(descriptionOf(run, scope) ? droppedList(run) : decisionList(run, true)),
+    `${evidenceName(run, scope)}: the check \`quorum/gate\`. ` +
+      "Questions or changes: mention `@quorum`.",
     forPrograms(i === undefined ? finalRecord(run) : unitRecord(run, i)),
   ];
-  const layouts = openingsOf(run, scope).map((summary) => {
-    const notes = reviewNotes(run, scope, onGitHub, { summary, others: [...above, ...below] });
-    return [summary, ...[...above, ...notes, ...below].filter((part) => part !== "")];
-  });
-  const wordsMax = unfoldedWordsMax(run, scope);
-  const [summary = "", ...parts] =
-    layouts.find((blocks) => countUnfoldedWords(blocks.join("\n")) <= wordsMax) ?? layouts[0] ?? [];
+  const summary = openingOf(run, scope, onGitHub);
+  const notes = reviewNotes(run, scope, onGitHub, [summary, ...above, ...below]);
+  const parts = [...above, ...notes, ...below].filter((part) => part !== "");
   const isReviewed = scope === undefined || !isOwnBranch(run.branch.name);
   const template = isReviewed
     ? templateAbove(run, [...parts, summary], i, summary || undefined)

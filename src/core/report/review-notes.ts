@@ -2,24 +2,21 @@
 // terminal show these notes; the calls behind them are in `full-evidence.ts`.
 import { decisionsSection } from "../../features/decisions/report.ts";
 import { listedDecisions } from "../../features/decisions/run/listed.ts";
+import type { Fact } from "../../features/editor/model/description.ts";
 import { commitsSection } from "../../features/editor/report.ts";
-import { limitationsIn, overviewText, summaryText } from "../../features/summary/report.ts";
+import { descriptionOf } from "../../features/editor/run.ts";
+import { limitationsIn, openingOf } from "../../features/summary/report.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
 import { callKey, explainsItself } from "../comparison/pasteable-calls.ts";
 import { isWorkingResult, reportsError } from "../comparison/script-output.ts";
-import type { ChangedRow, Claim, Fault, Surprise } from "../election/examination.ts";
+import type { ChangedRow, Claim, Surprise } from "../election/examination.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
+import { digest } from "../kernel.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
-import { distinctSentences, isToldIn, repeatsEarlier } from "../text/sentences.ts";
-import {
-  isNewCodeRow,
-  objectionTo,
-  overviewOf,
-  pickVariedRows,
-  type Overview,
-} from "./behaviour-changes.ts";
+import { distinctSentences } from "../text/sentences.ts";
+import { isNewCodeRow, objectionTo, overviewOf, pickVariedRows } from "./behaviour-changes.ts";
 import {
   bulletList,
   callSentence,
@@ -28,7 +25,6 @@ import {
   listSection,
   sentenceIn,
   statesResult,
-  unfoldedPart,
   type Medium,
 } from "./medium.ts";
 import { capitalize, many } from "./numbers.ts";
@@ -60,54 +56,99 @@ export function surprisesIn(run: Run, i?: number): readonly Surprise[] {
 const isAbout = ({ call }: Claim, { input }: ChangedRow): boolean =>
   call !== null && callKey(call.input) === callKey(input);
 
-export const unfoldedWordsMax = (run: Run, i?: number): number =>
-  winnersIn(run, i).reduce((sum, won) => sum + won.lines, 0) > smallFixLinesMax ? 400 : 200;
+export function unfoldedWordsMax(run: Run, i?: number): number {
+  if (run.started.backlog) return 450;
+  const isSmall = winnersIn(run, i).reduce((sum, won) => sum + won.lines, 0) <= smallFixLinesMax;
+  return isSmall && (i !== undefined || !run.units.some(({ child }) => child)) ? 200 : 350;
+}
+
+/** The compared calls whose results change, sorted by what that means for today's callers. */
+function sortChangedCalls(run: Run, i?: number) {
+  const [view, surprises] = [overviewOf(run, i), surprisesIn(run, i)];
+  const rows = (view?.changed ?? [])
+    // A backlog's own calls are those that answers have changed, and its decisions say that.
+    .filter(({ kind }) => !run.started.backlog || kind === "also")
+    .filter((row) => !surprises.some((one) => isAbout(one, row)));
+  const { risky = [], asked = [] } = Object.groupBy(rows, ({ kind, today, after }) =>
+    isWorkingResult(today) &&
+    (stopsWorking(today, after) || (kind === "also" && !reportsError(today)))
+      ? "risky"
+      : "asked",
+  );
+  // A call with the same error as a surprise is probably a case of it, so it is counted.
+  const unexplained = risky.filter(
+    ({ after }) => isWorkingResult(after) || !surprises.some(({ call }) => call?.result === after),
+  );
+  return { risky, unexplained: pickVariedRows(unexplained, 20), asked, added: view?.added ?? [] };
+}
+
+const factKey = (text: string): string => digest(text).slice(0, 8);
+
+const rareFaultsIn = (run: Run, i?: number): readonly string[] =>
+  distinctSentences(examinedIn(run, i).remote.map(({ says }) => says));
+
+/** What the editor gets. The calls that only help are limited, as each costs tokens. */
+export function factsIn(run: Run, i?: number): readonly Fact[] {
+  const { unexplained, asked, added } = sortChangedCalls(run, i);
+  const stated = (kind: Fact["kind"]) => (says: string) => ({ kind, key: factKey(says), says });
+  const compared = (kind: Fact["kind"]) => (row: ChangedRow) => {
+    const { input, today, after } = row;
+    const call = { input, after, ...(!isNewCodeRow(row) && { before: today }) };
+    return { kind, key: factKey(input), says: "", call };
+  };
+  return [
+    ...surprisesIn(run, i).map(({ says, call, before }) => ({
+      ...stated("change")(says),
+      ...(call && { call: { input: call.input, before, after: call.result } }),
+    })),
+    ...unexplained.map(compared("change")),
+    ...[...limitationsIn(run, i), ...(overviewOf(run, i)?.choices ?? [])].map(stated("limit")),
+    ...rareFaultsIn(run, i).map(stated("rare")),
+    ...[...pickVariedRows(asked, 50), ...pickVariedRows(added, 15)].map(compared("call")),
+  ];
+}
 
 /**
- * The notes on unit `i`, or on the whole run.
+ * The notes on unit `i`, or on the whole run. They list the facts that the editor has not told.
  * @param beside the texts that are shown with them, and share their budget of words.
  */
 export function reviewNotes(
   run: Run,
   i: number | undefined,
   medium: Medium,
-  beside: { readonly summary: string; readonly others: readonly string[] },
+  beside: readonly string[],
 ) {
-  // An overview tells the points that its author knew. Whatever it leaves out is listed.
-  const told = overviewText(run, i) ? unfoldedPart(beside.summary) : "";
-  const [view, found] = [overviewOf(run, i), examinedIn(run, i)];
-  const limits = limitationsIn(run, i).filter((text) => !isToldIn(told, text));
-  const { stated = [], repeated = [] } = Object.groupBy(limits, (text, n) =>
-    repeatsEarlier(text, [...told.split("\n"), ...limits.slice(0, n)]) ? "repeated" : "stated",
-  );
-  const sentences = (texts: readonly string[] = []) => texts.map((one) => sentenceIn(medium, one));
-  // A backlog's own calls are those that answers have changed, and its decisions say that already.
-  const changed = (view?.changed ?? []).filter(
-    ({ kind }) => !run.started.backlog || kind === "also",
-  );
+  const told = descriptionOf(run, i)?.told;
+  const isUntold = (text: string): boolean => !told?.includes(factKey(text));
+  const untold = (texts: readonly string[] = []) =>
+    texts.filter(isUntold).map((one) => sentenceIn(medium, one));
+  const rare = untold(rareFaultsIn(run, i));
   const before = [
-    ...listSection(medium, "⚠️ Check these first", view ? objectionItems(view, medium) : []),
-    ...listSection(medium, "What changes for callers", callerItems(changed, found, medium, told)),
-    ...commitsSection(run, i, medium),
+    ...listSection(medium, "⚠️ Check these first", objectionsIn(run, i, medium)),
+    ...listSection(
+      medium,
+      "What changes for callers",
+      callerItems(run, i, medium, told && isUntold),
+    ),
   ];
   const after = [
-    ...listSection(medium, "Left open by the issue, and decided here", sentences(view?.choices)),
-    ...limitBlocks(run, stated, medium),
+    ...listSection(
+      medium,
+      "Left open by the issue, and decided here",
+      untold(overviewOf(run, i)?.choices),
+    ),
+    ...limitBlocks(run, limitationsIn(run, i).filter(isUntold), medium),
     ...listSection(medium, "Tests", [
       ...testedSentences(run, i, medium),
       ...untestedSentences(run, i, medium),
     ]),
-    ...foldedList(medium, ["fault", "corrected along the way"], faultItems(found.faults, medium)),
-    ...foldedList(
-      medium,
-      ["rare fault", "not corrected"],
-      sentences(distinctSentences(found.remote.map(({ says }) => says))),
-    ),
-    ...foldedList(medium, ["more remark", "on these limits"], sentences(repeated)),
+    ...commitsSection(run, i, medium),
+    ...(rare[0]
+      ? [medium.folded(`${many(rare.length, "rare fault")} not corrected`, bulletList(rare, 1500))]
+      : []),
   ];
   const wordsLeft =
-    unfoldedWordsMax(run, i) -
-    countUnfoldedWords([beside.summary, ...beside.others, ...before, ...after].join("\n"));
+    unfoldedWordsMax(run, i) - countUnfoldedWords([...beside, ...before, ...after].join("\n"));
   return [...before, ...decisionsSection(run, i, medium, wordsLeft), ...after];
 }
 
@@ -126,28 +167,26 @@ function limitBlocks({ started, units }: Run, limits: readonly string[], medium:
   return [...listSection(medium, "Limits", shown), ...more];
 }
 
-/** Paragraphs for a terminal, beginning with the summary. */
+/** Paragraphs for a terminal, beginning with the description. */
 export function reviewNotesText(run: Run): readonly string[] {
-  const summary = summaryText(run);
-  return [...summary, ...reviewNotes(run, undefined, inTerminal, { summary: "", others: summary })];
+  const opening = [openingOf(run, undefined, inTerminal)].filter((text) => text !== "");
+  return [...opening, ...reviewNotes(run, undefined, inTerminal, opening)];
 }
 
-const foldedList = (medium: Medium, [noun, rest]: [string, string], items: readonly string[]) =>
-  items[0] ? [medium.folded(`${many(items.length, noun)} ${rest}`, bulletList(items, 1500))] : [];
+/** Corrected faults are only there, because they decide nothing any more. */
+export const evidenceName = (run: Run, i?: number): string =>
+  examinedIn(run, i).faults[0] ? "Corrected faults and full evidence" : "Full evidence";
 
 const rowSentence = (medium: Medium, row: ChangedRow): string =>
   callSentence(medium, { ...row, result: row.after }, isNewCodeRow(row) ? undefined : row.today);
 
-const objectionItems = ({ disputed, objections }: Overview, medium: Medium): readonly string[] => [
-  ...disputed.map((row) => `${rowSentence(medium, row)} ${sentenceIn(medium, objectionTo(row))}`),
-  ...objections.map((text) => sentenceIn(medium, capitalize(text))),
-];
-
-/** Whether a row of a table ends with the two results that Quorum saw. */
-function isInTable(markdown: string, { call, before }: Surprise): boolean {
-  const bare = (text: string): string => text.replace(/[\s`'"\\]/gu, "");
-  const end = call && bare(`|${before}|${call.result}|`);
-  return end !== null && markdown.split("\n").some((line) => bare(line).endsWith(end));
+/** Quorum prints these itself, because they hold the gate. */
+export function objectionsIn(run: Run, i: number | undefined, medium: Medium): readonly string[] {
+  const { disputed = [], objections = [] } = overviewOf(run, i) ?? {};
+  return [
+    ...disputed.map((row) => `${rowSentence(medium, row)} ${sentenceIn(medium, objectionTo(row))}`),
+    ...objections.map((text) => sentenceIn(medium, capitalize(text))),
+  ];
 }
 
 const [unexplainedMax, examplesMax] = [3, 2];
@@ -155,33 +194,28 @@ const [unexplainedMax, examplesMax] = [3, 2];
 /**
  * The examiner's sentences come first. Quorum adds the calls that they leave out, if these now fail
  * or change unasked, so that no agent can keep such a change from the maintainer.
+ * @param isUntold absent without a description.
  */
 function callerItems(
-  changed: readonly ChangedRow[],
-  found: ReturnType<typeof examinedIn>,
+  run: Run,
+  i: number | undefined,
   medium: Medium,
-  told: string,
+  isUntold?: (text: string) => boolean,
 ) {
-  const { surprises, decisions, remote } = found;
+  const { surprises, decisions, remote } = examinedIn(run, i);
+  const { risky, unexplained, asked } = sortChangedCalls(run, i);
   const isPlain = (row: ChangedRow) =>
     [row.today, row.after].every((result) => explainsItself({ ...row, result }));
-  const rows = changed.filter(
-    (row) => isWorkingResult(row.today) && !surprises.some((one) => isAbout(one, row)),
+  const isOpen = ({ input }: ChangedRow) => isUntold?.(input) ?? true;
+  const examples = asked.filter(
+    (row) => !isUntold && isPlain(row) && isWorkingResult(row.today) && !reportsError(row.today),
   );
-  const { risky = [], asked = [] } = Object.groupBy(rows, ({ kind, today, after }) =>
-    stopsWorking(today, after) || (kind === "also" && !reportsError(today)) ? "risky" : "asked",
-  );
-  // A call with the same error as a surprise is probably a case of it, so it is counted.
-  const unexplained = risky.filter(
-    ({ after }) => isWorkingResult(after) || !surprises.some(({ call }) => call?.result === after),
-  );
-  const examples = asked.filter((row) => !told && isPlain(row) && !reportsError(row.today));
-  const shown = pickVariedRows(unexplained, unexplainedMax);
-  const left = risky.length - shown.length;
+  const shown = pickVariedRows(unexplained.filter(isOpen), unexplainedMax);
+  const left = isUntold && !shown[0] ? 0 : risky.filter(isOpen).length - shown.length;
   const claims = [...decisions.filter((one) => !one.isOutdated), ...remote];
   return [
     ...surprises
-      .filter((one) => !isToldIn(told, one.says) && !isInTable(told, one))
+      .filter(({ says }) => isUntold?.(says) ?? true)
       .map(({ says, call, before }) => {
         const isShown =
           call &&
@@ -199,13 +233,4 @@ function callerItems(
       (row) => rowSentence(medium, row),
     ),
   ];
-}
-
-function faultItems(faults: readonly Fault[], medium: Medium): readonly string[] {
-  const items = faults.flatMap(({ says, isObjection, isRepeated }) => {
-    if (isRepeated) return [];
-    const text = sentenceIn(medium, says);
-    return isObjection ? `An agent had found: “${text}”` : text;
-  });
-  return distinctSentences(items);
 }

@@ -200,6 +200,8 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
         };
       case "edit":
         return wait("sandbox", "is being ordered into commits");
+      case "describe":
+        return wait("agents", "is being described");
       case "measure":
         return wait("sandbox", `is being measured on ${shortSha(action.onto)}`);
       case "pushFinal":

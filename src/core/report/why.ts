@@ -114,6 +114,7 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   prepareFiles: "Adding the approved packages",
   verify: "Verification in the sandbox",
   edit: "Ordering the change into commits",
+  describe: "Writing the description",
   measure: "Measuring in the sandbox",
   measureBranch: "Measuring the run branch in the sandbox",
   observe: "Running scripts and tests in the sandbox",

@@ -54,6 +54,8 @@ interface Arguments {
   deleteBranches: unknown;
   publish: { revision: number };
   findNeeds: Attempt;
+  /** `unit` is null for the final pull request. `work` is a digest of what it holds. */
+  describe: { unit: number | null; work: string };
   openChild: Attempt;
   startChild: Attempt;
   pollChild: Attempt;
@@ -68,6 +70,11 @@ export type ActionOf<K extends ActionKind> = {
   [P in K]: { readonly kind: P } & Readonly<Arguments[P]>;
 }[K];
 export type Action = ActionOf<ActionKind>;
+
+/** Those that may call a model. */
+export type AgentAction = ActionOf<
+  "sample" | "testBase" | "checkPull" | "readMessage" | "findNeeds" | "edit" | "describe"
+>;
 export type GateConclusion = ReturnType<typeof conclusionOf> | "cancelled";
 
 /** An action and the instant from which it is due. */
@@ -162,6 +169,12 @@ const table = {
     key: (a) => `edit/${a.unit}/${a.attempt}/${a.onto}`,
     access: "compute",
     events: ["edited", "pushed"],
+  },
+  /** Has the editor write the description of a pull request. */
+  describe: {
+    key: (a) => `describe/${a.unit ?? "final"}/${a.work}`,
+    access: "compute",
+    events: ["described"],
   },
   /** Runs the `measures` commands of the requirements that a unit completes. */
   measure: {

@@ -6,6 +6,7 @@ import type { CheckResult } from "../../features/check/model.ts";
 import type { ChildEvent } from "../../features/child-runs/run/event.ts";
 import type { ContractEdit, ContractsChecked } from "../../features/contracts/model/event.ts";
 import type { DecisionAnswer } from "../../features/decisions/model.ts";
+import type { Description } from "../../features/editor/model/description.ts";
 import type { Series } from "../../features/editor/model/series.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
 import type { ManualCommitsRead } from "../../features/manual-commits/model.ts";
@@ -364,6 +365,12 @@ type SandboxEvent =
       readonly unit: number;
       readonly attempt: number;
       readonly series: Series;
+    }
+  /** The editor has described the pull request of a unit, or the final one. */
+  | {
+      readonly kind: "described";
+      readonly unit: number | null;
+      readonly description: Description;
     }
   /** The settings' commands were run for the numbers that the unit must show, on its tree. */
   | {

@@ -9,7 +9,7 @@ import { recordResult } from "../../features/check/run.ts";
 import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";
 import { withChildContracts } from "../../features/contracts/run/edits.ts";
 import { beginFollowUp } from "../../features/decisions/run/follow-up.ts";
-import { recordSeries } from "../../features/editor/run.ts";
+import { recordDescription, recordSeries } from "../../features/editor/run.ts";
 import { skipBlockedRefactorings } from "../../features/layout/run.ts";
 import { adoptManualCommits } from "../../features/manual-commits/run.ts";
 import { recordMeasurements } from "../../features/measurements/run/unit.ts";
@@ -248,6 +248,7 @@ type UnitEventKind =
   | "observed"
   | "verified"
   | "edited"
+  | "described"
   | "measured"
   | "pushed"
   | "displaced"
@@ -273,6 +274,8 @@ function applyUnitEvent(run: Run, event: EventOf<UnitEventKind>): Run {
       return withUnitAndStatus(run, event.unit, (s, c) => recordVerification(s, event, c));
     case "edited":
       return withUnit(run, event.unit, (s) => recordSeries(s, event));
+    case "described":
+      return recordDescription(run, event);
     case "measured":
       return withUnitAndStatus(run, event.unit, (s) => recordMeasurements(s, event));
     case "pushed":

@@ -112,6 +112,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   rehearsed: (key) => key === "rehearse",
   checked: (key) => key === "checkPull",
   edited: (key, event) => key.startsWith(`edit/${event.unit}/`),
+  described: (key, event) => key.startsWith(`describe/${event.unit ?? "final"}/`),
   measured: (key, event) => key === keyOf({ ...event, kind: "measure" }),
   lineMeasured: (key, event) => key === keyOf({ ...event, kind: "measureBranch" }),
   pushed: (key, { unit }) => key.startsWith(`push/${unit}/`) || key.startsWith(`edit/${unit}/`),

@@ -138,6 +138,8 @@ export interface Started {
   readonly readsParts?: true;
   /** Decisions are numbered after the plan's points. Older runs keep their numbers. */
   readonly keepsPointNumbers?: true;
+  /** The editor describes the work, and a backlog numbers its decisions issue by issue. */
+  readonly hasEditor?: true;
   /** Present until the issues that block this one are done. All else is read again then. */
   readonly wait?: BlockerWait;
   /** What the issue and those above it refer to. Absent for nothing. */
@@ -248,6 +250,7 @@ export const currentRules = {
   bindsOnlyAnswers: true,
   readsParts: true,
   keepsPointNumbers: true,
+  hasEditor: true,
 } as const satisfies Partial<Started>;
 
 /** A model as a run uses it from its start to its end. */

@@ -5,7 +5,7 @@ import { isLeftOut, leftOutFlag } from "../../core/election/solutions.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { amendedMergeOf, baseReadingOf } from "../../core/pull-request/state.ts";
 import type { Step } from "../../core/report/activity.ts";
-import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { keyOf, type ActionOf, type AgentAction } from "../../core/run/action.ts";
 import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solutions.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
@@ -126,11 +126,7 @@ export function replaceMissingModels({ loaded, ports, agents, spending }: Action
  * images.
  * @param conversation its name, such as "ballot 2", where the action has several.
  */
-export function openCalls(
-  action: ActionOf<"sample" | "testBase" | "checkPull" | "readMessage" | "findNeeds" | "edit">,
-  context: ActionContext,
-  conversation = "",
-) {
+export function openCalls(action: AgentAction, context: ActionContext, conversation = "") {
   const { loaded, ports, agents, spending, signal } = context;
   const unit = "unit" in action ? action.unit : null;
   const key = keyOf(action);

@@ -12,6 +12,7 @@ import {
   tellChild,
 } from "../../features/child-runs/engine.ts";
 import { editUnit } from "../../features/editor/engine/actions.ts";
+import { describePull } from "../../features/editor/engine/describe.ts";
 import { pushFinal, verifyFinal } from "../../features/final-pull-request/engine.ts";
 import { openImages } from "../../features/linked-material/engine.ts";
 import { readManualCommits } from "../../features/manual-commits/engine.ts";
@@ -59,6 +60,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   prepareFiles,
   verify: verifyUnit,
   edit: editUnit,
+  describe: describePull,
   measure: measureUnit,
   measureBranch,
   push: pushUnit,

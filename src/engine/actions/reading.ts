@@ -1,6 +1,6 @@
 // Pays for the calls of a reader or the editor. A model that refuses them never blocks the run.
 import { no, type Result, type Sha } from "../../core/kernel.ts";
-import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { keyOf, type AgentAction } from "../../core/run/action.ts";
 import type { CallModel, Workplace } from "../agents/agents.ts";
 import { OutsideError } from "../ports.ts";
 import type { ActionContext } from "./context.ts";
@@ -10,8 +10,8 @@ import { openCalls } from "./election.ts";
 const [retriesMax, waitMsMax] = [3, 120_000];
 
 /** @param commit the code that the reader may look up; by default the run branch. */
-export async function tryReading<T>(
-  action: ActionOf<"readMessage" | "findNeeds" | "edit">,
+export async function askWithoutBlocking<T>(
+  action: AgentAction,
   context: ActionContext,
   ask: (place: Workplace, call: CallModel) => Promise<Result<T, string>> | undefined,
   commit?: Sha | null,

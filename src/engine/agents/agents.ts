@@ -9,6 +9,7 @@ import type { LiveStatus } from "../../core/report/activity.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
+import type { Text } from "../../features/editor/model/description.ts";
 import type { Editing, PlannedCommit } from "../../features/editor/model/series.ts";
 import type { EarlierIssue } from "../../features/memory/model.ts";
 import type { Reading } from "../../features/messages/model/message.ts";
@@ -74,6 +75,11 @@ export interface Agents {
     place: Workplace,
     call: CallModel,
   ): Promise<Result<readonly PlannedCommit[], string>>;
+  describe?(
+    action: ActionOf<"describe">,
+    place: Workplace,
+    call: CallModel,
+  ): Promise<Result<Text, string>>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
   /** The red flags on changes that people made to a unit's tree. */

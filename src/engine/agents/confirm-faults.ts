@@ -21,7 +21,6 @@ import {
   type Objection,
 } from "../../core/election/examination.ts";
 import type { WrittenClaim } from "../../core/prompts/examine.ts";
-import { repeatsEarlier } from "../../core/text/sentences.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Hearing } from "./hearing.ts";
 import { hasResult, isShown, unconfirmedText, type Prober } from "./prober.ts";
@@ -114,21 +113,15 @@ async function confirmLeads(
     // Without a call, only an agent can say that a fault is gone.
     const isMet = call ? meets(lead, call) : lifted.includes(lead.says);
     const fault = isMet && (await asCorrected({ ...lead, call }, confirming));
-    if (fault) faults.push(markLead(fault, faults));
+    if (fault) faults.push(fault);
     else if (call || !isMet) open.push({ ...lead, call });
   }
   for (const lead of isCorrected ? (task.remote ?? []) : []) {
     const call = lead.call && (await prober.run(lead.call, after));
     const fault = call && (await asCorrected({ ...lead, call }, confirming));
-    if (fault) faults.push({ ...markLead(fault, faults), isRare: true });
+    if (fault) faults.push({ ...fault, isRare: true });
   }
   return { faults, open };
-}
-
-function markLead(fault: Fault, others: readonly Fault[]): Fault {
-  const sentences = others.map(({ says }) => says);
-  const isRepeated = repeatsEarlier(fault.says, sentences);
-  return { ...fault, isObjection: true, ...(isRepeated && { isRepeated }) };
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Task } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
 import type { Draw, Effort } from "../../core/prompts/prompt.ts";
 import { nonceOf, variantCount } from "../../core/prompts/question.ts";
-import { keyOf, type Action, type ActionOf } from "../../core/run/action.ts";
+import { keyOf, type Action, type AgentAction } from "../../core/run/action.ts";
 import { modelForRole } from "../../core/run/models.ts";
 import { modelCountOf, modelOf, roundOf, variantOf } from "../../core/run/sample-origin.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -44,7 +44,7 @@ export interface DrawnModel {
  */
 export function drawFor(
   run: Run,
-  action: ActionOf<"sample" | "testBase" | "checkPull" | "readMessage" | "findNeeds" | "edit">,
+  action: AgentAction,
   names: readonly string[],
   conversation = "",
 ): DrawnModel {

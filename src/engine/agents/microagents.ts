@@ -19,6 +19,7 @@ import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { needsQuestion, parseNeeds } from "../../features/backlog/engine/needs.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
+import { askForDescription } from "../../features/editor/engine/describe.ts";
 import { askEditor } from "../../features/editor/engine/editor.ts";
 import { inheritGenerators, withNamedGenerators } from "../../features/generated-files/engine.ts";
 import { flagManual } from "../../features/manual-commits/engine.ts";
@@ -95,6 +96,7 @@ export function openAgents(
       return askReader(task, { ...place, read }, call);
     },
     edit: (editing, place, call) => askEditor(editing, { ...place, read }, call),
+    describe: (action, place, call) => askForDescription(action, { ...place, read }, call),
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;

@@ -108,9 +108,7 @@ export function asVoter(
 
 function changesAccount(text: string, { limitations: listed = [] }: Solution): boolean {
   const { limitations } = readLimitations(text, listed);
-  return (
-    limitations.join() !== listed.join() || /^\W{0,4}(?:lifted:|overview>|overrules:)/imu.test(text)
-  );
+  return limitations.join() !== listed.join() || /^\W{0,4}(?:lifted:|overrules:)/imu.test(text);
 }
 
 /** A voter who claims a fault that does not show, and does nothing else, has cast no vote. */

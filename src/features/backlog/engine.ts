@@ -10,7 +10,7 @@ import { isOver, type Run } from "../../core/run/state.ts";
 import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../engine/actions/election.ts";
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
-import { tryReading } from "../../engine/actions/reading.ts";
+import { askWithoutBlocking } from "../../engine/actions/reading.ts";
 import { childView } from "../child-runs/report.ts";
 import { keptGrantOf } from "../child-runs/run/budget.ts";
 import { carriedAnswers } from "../decisions/run/listed.ts";
@@ -30,7 +30,7 @@ export async function findNeeds(
 ): ActionOutcome<"findNeeds"> {
   if (replaceMissingModels(context)) return [];
   const [{ unit }, { agents, now }] = [action, context];
-  const read = await tryReading(action, context, (place, call) =>
+  const read = await askWithoutBlocking(action, context, (place, call) =>
     agents.findNeeds?.(unit, place, call),
   );
   return [{ kind: "needsFound", at: now(), unit, needs: read.ok ? read.value : [] }];

@@ -133,10 +133,11 @@ const unfinishedParts = (run: Run) =>
   partsOf(run).filter(({ state }) => state.phase.kind !== "merged" && !state.omission);
 
 /** What each issue has added. Of many issues, only the list of titles can be read. */
-export function issueSummaries(run: Run): readonly string[] {
+export function issueSummaries(run: Run, countMax = rowsUnfoldedMax): readonly string[] {
   const merged = partsOf(run).filter(({ state }) => isMerged(state));
   const summaries = merged.flatMap(({ state }) => state.child?.view?.result?.summary ?? []);
-  return summaries.length === merged.length && merged.length <= rowsUnfoldedMax ? summaries : [];
+  const fits = summaries.length === merged.length && merged.length <= countMax;
+  return fits || countMax === Infinity ? summaries : [];
 }
 
 /** Each row closes an issue, so titles give way before any row does. */

@@ -21,8 +21,8 @@ import {
   type ListedDecision,
 } from "./run/listed.ts";
 
-/** So many of the most doubtful are never folded. */
-const unfoldedMinOf = (run: Run): number => (listsManyIssues(run) ? 5 : 3);
+/** So many of the most doubtful are never folded, unless the list has a part for each issue. */
+const unfoldedMin = 2;
 
 const listCharsOf = (run: Run): number => (listsManyIssues(run) ? 30_000 : 20_000);
 
@@ -112,26 +112,41 @@ export function decisionsSection(
     isDisputed: asks && one.isDisputed,
   }));
   const hasBoxes = isOnGitHub && !isGathered(run, i) && showsBoxes(run, i);
-  const all = decisions.map((one, n) => withOptions(one, n, medium, hasBoxes));
+  const byIssue = Map.groupBy(decisions.keys(), (n) => decisions[n]?.issue);
+  // Earlier releases numbered a backlog's decisions by turns, and people answer by number.
+  const isGrouped = byIssue.size > 1 && [...byIssue.values()].flat().every((n, at) => n === at);
+  const groups = isGrouped ? byIssue : new Map([[undefined, [...decisions.keys()]]]);
+  const shownMin = isGrouped ? Number(!isOnGitHub) : unfoldedMin;
+  const all = decisions.map(({ issue, ...one }, n) =>
+    withOptions({ ...one, ...(issue && !isGrouped && { issue }) }, n, medium, hasBoxes),
+  );
   if (all.length === 0) return [];
   const items = isOnGitHub ? fitLines(all, listCharsOf(run)) : all;
   const unlisted = countUnlistedDecisions(run);
   const place = isOnGitHub || !listsManyIssues(run) ? "" : " in the full evidence";
-  const sections = items.map((_, last) => {
-    const rest = items.slice(last + 1);
+  const sections = Array.from({ length: items.length + 1 }, (_, shown) => {
+    const lists = [...groups].flatMap(([issue, places]) => {
+      const own = places.flatMap((n) => items[n] ?? []);
+      const title = run.plan.units.find((one) => issue && one.issue === issue)?.title;
+      const name = isGrouped && (issue ? `#${issue} ${medium.prose(title ?? "", 60)}` : "Later");
+      const count = many(places.length - shown, shown > 0 ? "more decision" : "decision");
+      const summary = (name && shown === 0 ? `${name}: ${count}` : count) + place;
+      return [
+        ...(name && shown > 0 ? [medium.bold(name)] : []),
+        ...(shown > 0 ? [own.slice(0, shown).join("\n")] : []),
+        ...(own[shown] ? [medium.folded(summary, own.slice(shown).join("\n"))] : []),
+      ];
+    });
     const blocks = [
       ...(isOnGitHub ? ["Where the issue leaves it open:"] : []),
-      items.slice(0, last + 1).join("\n"),
-      ...(rest[0]
-        ? [medium.folded(many(all.length - last - 1, "more decision") + place, rest.join("\n"))]
-        : []),
+      ...lists,
       ...(unlisted > 0 ? [`The list leaves out the ${unlisted} least doubtful.`] : []),
       ...(isOnGitHub ? [howToOverrule(run, i, hasBoxes)] : []),
     ];
     return medium.section("Decisions", blocks.join("\n\n"));
   });
   return sections
-    .filter((text, last) => last < unfoldedMinOf(run) || countUnfoldedWords(text) <= wordsMax)
+    .filter((text, shown) => shown <= shownMin || countUnfoldedWords(text) <= wordsMax)
     .slice(-1);
 }
 

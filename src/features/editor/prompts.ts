@@ -1,7 +1,8 @@
-// The question to the editor, and how its answer is read.
+// The questions to the editor, and how its commits are read.
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
+import type { Fact, Flaws } from "./model/description.ts";
 import { numberedText, type NumberedPatch } from "./model/numbered-patch.ts";
 import { commitLines, commitLinesMax, type PlannedCommit, type Range } from "./model/series.ts";
 
@@ -51,4 +52,42 @@ export function readCommits(answer: string): readonly PlannedCommit[] {
       body: clipText(why, 700),
       lines: rangesIn(lines).slice(0, 500),
     }));
+}
+
+const factNames = {
+  change: "changes for today's callers",
+  limit: "limit",
+  rare: "rare fault, not corrected",
+  call: "call",
+} as const;
+
+function factLine({ kind, says, call }: Fact, at: number): string {
+  const before = call?.before === undefined ? "" : ` | before: ${clipText(call.before, 200)}`;
+  const ran = call && `${clipText(call.input, 400)}${before} | now: ${clipText(call.after, 200)}`;
+  const text = [says, ran].filter(Boolean).join(" Quorum ran: ");
+  return `F${at + 1} (${factNames[kind]}): ${text.replace(/\s*\n\s*/gu, " ")}`;
+}
+
+export const describerQuestion = (
+  about: readonly Section[],
+  facts: readonly Fact[],
+  wordsMax: number,
+): AgentQuestion => ({
+  task: prompts("describe"),
+  sections: [...about, ["facts", facts.map(factLine).join("\n") || "None."]],
+  form: prompts("describeForm", { words: Math.round(wordsMax * 0.09) * 10 }),
+});
+
+/** Null where nothing is wrong. */
+export function describerFeedback(flaws: Flaws, words: number, wordsMax: number) {
+  const named = (numbers: readonly number[]) => numbers.map((number) => `F${number}`).join(", ");
+  const { missing, repeated, unknown, hasOwnTable } = flaws;
+  const problems = [
+    missing[0] && prompts("missing", { facts: named(missing) }),
+    repeated[0] && prompts("repeated", { facts: named(repeated) }),
+    unknown[0] && prompts("unknown", { facts: named(unknown) }),
+    hasOwnTable && prompts("ownTable"),
+    words > wordsMax && prompts("tooLong", { words, wordsMax }),
+  ].filter(Boolean);
+  return problems[0] ? { problem: problems.join("\n"), next: prompts("describeAgain") } : null;
 }

@@ -1,4 +1,4 @@
-# What the editor is asked, who orders a finished patch into commits.
+# What the editor is asked, who orders a finished patch into commits and describes it.
 
 task: >-
   You are the editor. The patch for the issue is finished and tested. Order it into a series of
@@ -31,3 +31,32 @@ fails: |-
 
 next: >-
   Answer again with the whole series. A commit that still fails is joined with the next one.
+
+describe: >-
+  You are the editor. Write the description of the pull request for the finished work. A maintainer
+  who has read neither the diff nor the thread decides on the merge from it. Explain as a careful
+  colleague would, in plain and connected sentences, and say each thing once. Describe the finished
+  work against the base branch, never how it came about. If there is an earlier description, keep
+  its words where they still hold.
+
+  Quorum has confirmed the numbered facts. Tell each limit and each change for today's callers
+  exactly once, and end that sentence or item with its numbers, as in [F1] or [F2 F5]. Facts that
+  have one cause get one sentence. Use the other facts only where they help.
+
+  State no result of a call yourself, neither in the text nor in a comment of a code block. To show
+  one, write a line `row F3: ` and that call as a user would write it, short but complete. Quorum
+  makes a table of such lines, with the results that it has seen.
+
+describeForm: |-
+  Markdown between the lines <overview> and </overview>, of at most {{words}} words with the rows and their results. A small fix needs half of that, and no headings.
+  1. What was wrong and why, or what users can now do. Give the rule that now holds, whole enough to predict results. Show the most typical use of a feature in a short block of code.
+  2. Under "### Before merging", if there is anything: what works today and will behave differently, and the limits. Put the worst first and in bold, and give each its reason or way out. Look among the calls too for results that today's users would not expect, and show the clearest as rows, all in one place.
+  3. Under "### Approach", two or three sentences on the approach and its price. If a reviewer would stop at some code, say what makes it necessary. Name public additions that the issue did not ask for, but list no files or helpers.
+  Decisions, known faults, commits and test results are printed below your text, so do not repeat them. If one of them says all of a limit or rare fault, name that in a last line instead, as in `covered: F4`.
+
+missing: "Your text does not tell {{facts}}."
+repeated: "It tells {{facts}} more than once."
+unknown: "There is no fact {{facts}}."
+ownTable: "Its table was dropped. Use lines that begin with `row`."
+tooLong: "With its rows it has {{words}} words, and {{wordsMax}} are the most. Leave a topic out, and keep whole sentences."
+describeAgain: Answer again with the whole description.

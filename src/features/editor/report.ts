@@ -1,8 +1,10 @@
-// What people read about a series of commits.
-import type { Medium } from "../../core/report/medium.ts";
+// What people read of the editor's work: its description, and the series of commits.
+import { onGitHub, type Medium } from "../../core/report/medium.ts";
 import { capitalize } from "../../core/report/numbers.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
+import { clipAround } from "../../core/text/clip.ts";
+import type { ResultRow, Text } from "./model/description.ts";
 import type { Series } from "./model/series.ts";
 
 /** The editor marks a refactoring for repositories whose subjects have a type. */
@@ -15,8 +17,30 @@ export const withoutType = (subject: string): string =>
 export function commitsSection(run: Run, i: number | undefined, medium: Medium): readonly string[] {
   const subjects = run.units[i ?? (isSingle(run) ? 0 : -1)]?.subjects ?? [];
   const lines = subjects.map((one, n) => `${n + 1}. ${medium.prose(withoutType(one), 120)}`);
-  return lines.length > 0 ? [medium.section("Commits, in reading order", lines.join("\n"))] : [];
+  if (lines.length === 0) return [];
+  const list = lines.join("\n");
+  // GitHub lists the commits again right below the description.
+  return medium === onGitHub
+    ? [medium.folded(`${lines.length} commits in reading order, each tested`, list)]
+    : [medium.section("Commits, in reading order", list)];
 }
+
+function tableOf(rows: readonly ResultRow[], medium: Medium): string {
+  const cell = (text: string, other = "") => medium.code(clipAround(text, [other], 80), 200);
+  const hasBefore = rows.some(({ before }) => before !== undefined);
+  const lines = rows.map(({ label, before, after }) => [
+    medium.prose(label, 200),
+    ...(hasBefore ? [before === undefined ? "–" : cell(before, after)] : []),
+    cell(after, before),
+  ]);
+  const head = hasBefore ? ["Call", "Before", "After"] : ["Call", "Result"];
+  return [head, head.map(() => "---"), ...lines].map((one) => `| ${one.join(" | ")} |`).join("\n");
+}
+
+export const descriptionText = ({ parts }: Text, medium: Medium): string =>
+  parts
+    .map((part) => (typeof part === "string" ? medium.paragraphs(part) : tableOf(part, medium)))
+    .join("\n\n");
 
 export function seriesLine(id: string, { commits, because }: Series): string | null {
   if (commits.length > 0) return `${id} is ordered into ${commits.length} tested commits`;

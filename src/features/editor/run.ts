@@ -1,12 +1,24 @@
-// When a unit's patch is ordered into commits, and what the run keeps of that.
+// When the editor orders a patch into commits and describes it, and what the run keeps of that.
 import type { Winner } from "../../core/election/outcome.ts";
-import type { Sha } from "../../core/kernel.ts";
+import { digest, type Sha } from "../../core/kernel.ts";
 import { linesOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
+import {
+  finalDescriptionOf,
+  isAmendment,
+  isSingle,
+  withFinal,
+  type PullPlace,
+} from "../../core/pull-request/state.ts";
+import type { Action } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
+import { isOwnBranch } from "../../core/run/names.ts";
+import { isPartOfPlan } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { UnitState } from "../../core/run/unit/state.ts";
+import { withUnit } from "../../core/run/unit/plan.ts";
+import { winnerOf, type UnitState } from "../../core/run/unit/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
+import type { Description } from "./model/description.ts";
 import { commitLinesMax, type PlannedCommit } from "./model/series.ts";
 
 function writtenText(edit: Edit): string {
@@ -38,9 +50,61 @@ export const commitsToPush = ({ phase, branch }: UnitState, onto: Sha): readonly
     : [];
 
 /** A branch that is pushed anew, after somebody deleted it, has lost its earlier series. */
-export function noteFirstPush(state: UnitState, onto: Sha): UnitState {
-  if (state.branch !== null) return state;
-  const { subjects: _earlier, ...rest } = state;
-  const subjects = commitsToPush(state, onto).map(({ subject }) => subject);
-  return subjects.length > 0 ? { ...rest, subjects } : rest;
+export function noteCommits(state: UnitState, onto: Sha): UnitState {
+  const { subjects: earlier, ...rest } = state;
+  if (state.branch === null) {
+    const subjects = commitsToPush(state, onto).map(({ subject }) => subject);
+    return subjects.length > 0 ? { ...rest, subjects } : rest;
+  }
+  const won = winnerOf(state);
+  if (!earlier || !won || won.key === state.pushedWon?.key) return state;
+  return { ...rest, subjects: [...earlier, won.stated?.["commit"] ?? "A later correction"] };
+}
+
+// A description is about one unit, or about the whole run.
+
+/** @param unit null for the final pull request. */
+export const scopeOf = (run: Run, unit: number | null): number | undefined =>
+  unit === null || isSingle(run) ? undefined : unit;
+
+/** Changes with each patch that the pull request gets. Null where it has none to describe. */
+function digestOfWork(run: Run, i: number | undefined): string | null {
+  const keys = run.units.flatMap((state, j) => {
+    const { phase, skipped } = state;
+    if (j !== (i ?? j) || skipped || (isAmendment(run, j) && phase.kind !== "merged")) return [];
+    return winnerOf(state)?.key ?? (phase.kind === "merged" && i === undefined ? phase.head : []);
+  });
+  return keys.length > 0 ? digest(keys.join()).slice(0, 12) : null;
+}
+
+/** It may be about work that has changed since. */
+export const latestDescriptionOf = (run: Run, i: number | undefined) =>
+  i === undefined ? finalDescriptionOf(run) : run.units[i]?.description;
+
+/** Absent where the editor gave none for the work as it is now. */
+export function descriptionOf(run: Run, i: number | undefined): Description | undefined {
+  const latest = latestDescriptionOf(run, i);
+  return latest?.parts[0] && latest.work === digestOfWork(run, i) ? latest : undefined;
+}
+
+/** Only a pull request that people are to read is worth the editor's time. */
+export function describeAction(run: Run, place: PullPlace): Action | undefined {
+  const { started, phase, branch } = run;
+  const isRead =
+    place === "final"
+      ? phase.kind === "review" || (phase.kind === "closing" && isOwnBranch(branch.name))
+      : !isAmendment(run, place) && (isSingle(run) || !isOwnBranch(branch.name));
+  if (!started.hasEditor || !isRead || isPartOfPlan(started)) return undefined;
+  const unit = place === "final" ? null : place;
+  const i = scopeOf(run, unit);
+  const work = digestOfWork(run, i);
+  const isDue = work !== null && work !== latestDescriptionOf(run, i)?.work;
+  return isDue ? { kind: "describe", unit, work } : undefined;
+}
+
+export function recordDescription(run: Run, { unit, description }: EventOf<"described">): Run {
+  const i = scopeOf(run, unit);
+  return i === undefined
+    ? withFinal(run, { description })
+    : withUnit(run, i, (state) => ({ ...state, description }));
 }

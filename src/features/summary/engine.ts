@@ -14,16 +14,15 @@ import {
   commitRule,
   followUpSummary,
   keepAccountRule,
-  overviewRules,
   readAccount,
 } from "./prompts.ts";
-import { limitationsIn, overviewCharsMax, overviewText, summaryText } from "./report.ts";
+import { limitationsIn, summariesOf } from "./report.ts";
 
 const pullSection = (run: Run): Section => [
   "what the pull request says",
   accountText({
     limitations: limitationsIn(run).slice(0, 40),
-    stated: { overview: overviewText(run) ?? summaryText(run).join("\n") },
+    summary: summariesOf(run).join(" "),
   }),
 ];
 
@@ -62,9 +61,6 @@ export function withSummary(
   const earlier = isLater ? limitationsIn(run) : (backlog?.limits ?? []);
   const sections = [...asked.sections, ...(isLater ? [pullSection(run)] : limitSections(earlier))];
   const names = [...fields.map(({ name }) => name), "overview", "commit"];
-  // Only the examiner of the solutions knows the whole change, so only it writes the overview.
-  const isFirstExaminer = task.role === "examine" && task.purpose === "compare";
-  const hasOverview = isLater || account.stated?.["overview"] !== undefined;
   const form = [
     "First, for the pull request:",
     // An examiner lists decisions in place of choices.
@@ -72,7 +68,6 @@ export function withSummary(
       .filter(({ name }) => !corrected || name !== "choice")
       .map(({ name, instruction }) => `${name}: ${instruction}`),
     ...(known === "" || isLater ? [] : [keepAccountRule]),
-    ...(hasOverview ? [overviewRules.keep] : isFirstExaminer ? [overviewRules.write] : []),
     asked.form,
   ].join("\n");
   const formNotes = [...(asked.formNotes ?? []), ...(makesCommit ? [commitRule] : [])];
@@ -82,8 +77,7 @@ export function withSummary(
     asked: withLimitationNotes({ ...asked, form, formNotes, sections }, corrected !== undefined),
     async check(reply) {
       const { overview, rest: body } = splitOverview(reply.body);
-      if (overview)
-        account.stated = { ...account.stated, overview: clipText(overview, overviewCharsMax) };
+      if (overview) account.stated = { ...account.stated, overview: clipText(overview, 3000) };
       const { limitations, rest } = readLimitations(body, account.limitations);
       if (account.limitations || limitations[0]) account.limitations = limitations;
       const { limitations: kept } = readLimitations(body, earlier, Infinity);

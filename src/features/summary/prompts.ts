@@ -1,7 +1,6 @@
 // What an author of code tells the maintainer: a summary, and the choices that the issue left open.
 import type { Patch } from "../../core/election/election.ts";
 import { editStart } from "../../core/prompts/limitations.ts";
-import { overviewBlock } from "../../core/prompts/overview.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 
@@ -29,8 +28,6 @@ export const followUpSummary = (isWritten: boolean) => ({
   name: "summary",
   instruction: isWritten ? prompts("correctedLaterSummary") : prompts("laterSummary"),
 });
-
-export const overviewRules = { write: prompts("overview"), keep: prompts("keepOverview") };
 
 /** For a corrector, whose edit becomes a commit of its own. */
 export const commitRule = prompts("commit");
@@ -111,7 +108,7 @@ export const accountText = ({
     ...(summary ? [`summary: ${summary}`] : []),
     ...choices.map((one) => `choice: ${one}`),
     ...limitations.map((one) => `limitation: ${one}`),
-    ...Object.entries(stated).map(([name, text]) =>
-      name === "overview" ? overviewBlock(text) : `${name}: ${text}`,
+    ...Object.entries(stated).flatMap(([name, text]) =>
+      name === "overview" ? [] : `${name}: ${text}`,
     ),
   ].join("\n");

@@ -2,20 +2,21 @@
 import type { Unit } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import { distinctSentences } from "../../core/text/sentences.ts";
-import { fitLines, flat, folded, paragraphs, sentence } from "../../core/report/markdown.ts";
+import { fitLines, flat, sentence } from "../../core/report/markdown.ts";
+import { onGitHub, type Medium } from "../../core/report/medium.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { issueSummaries } from "../backlog/report.ts";
+import { descriptionText } from "../editor/report.ts";
+import { descriptionOf } from "../editor/run.ts";
 import type { Feature } from "../feature.ts";
 import { summaryFields } from "./prompts.ts";
 
 /** Beyond so many units, only their titles can be read in half a minute. */
 const describedMax = 6;
 const charsMax = 1000;
-export const overviewCharsMax = 3000;
-const foldedMax = 3;
 
 /**
  * The author's summary, or else what the brief says of the unit. The brief was written before the
@@ -27,27 +28,19 @@ export function summaryOf(unit: Unit, won: Winner | null): string {
   return isOverruled || unit.duty || unit.child ? unit.title : unit.does || unit.title;
 }
 
-const overviewsIn = (run: Run, isWanted: (unit: number) => boolean): readonly string[] =>
-  run.units.flatMap((state, j) => (isWanted(j) && winnerOf(state)?.stated?.["overview"]) || []);
-
-/** What the author of a later commit wrote in place of a text that no longer held. */
-const revisedOverviewOf = (run: Run): string | undefined =>
-  overviewsIn(run, (j) => isFollowUp(run, j)).at(-1);
-
-/** An examiner's Markdown on unit `i`, or on the whole run. Several units have their summaries. */
-export function overviewText(run: Run, i?: number): string | undefined {
-  if (i !== undefined) return overviewsIn(run, (j) => j === i)[0];
-  const planned = run.plan.units.flatMap(({ duty }, j) => (duty || isFollowUp(run, j) ? [] : j));
-  return (
-    revisedOverviewOf(run) ?? (planned.length === 1 ? overviewText(run, planned[0]) : undefined)
-  );
+/** What an agent wrote for unit `i` or for the whole run, as earlier releases asked it to. */
+function overviewText(run: Run, i?: number): string | undefined {
+  const planned = run.plan.units.filter(({ duty }, j) => !duty && !isFollowUp(run, j));
+  const isMeant = (j: number) =>
+    i === undefined ? planned.length === 1 || isFollowUp(run, j) : i === j;
+  return run.units
+    .flatMap((state, j) => (isMeant(j) && winnerOf(state)?.stated?.["overview"]) || [])
+    .at(-1);
 }
 
 /** Of unit `i`, or of every unit that has a result. Amendments are listed elsewhere. */
-function summariesOf(run: Run, i?: number): readonly string[] {
-  const revised = i === undefined && revisedOverviewOf(run);
-  if (revised) return revised.split(/\n\s*\n|\n```/u, 1);
-  if (i === undefined && run.started.backlog) return issueSummaries(run);
+export function summariesOf(run: Run, i?: number, countMax?: number): readonly string[] {
+  if (i === undefined && run.started.backlog) return issueSummaries(run, countMax);
   const shown = run.plan.units.flatMap((unit, j) => {
     const state = run.units[j];
     const won = winnerOf(state);
@@ -55,7 +48,7 @@ function summariesOf(run: Run, i?: number): readonly string[] {
     return (i === undefined ? hasResult && !isFollowUp(run, j) : i === j) ? { unit, won } : [];
   });
   return shown.map(({ unit, won }) =>
-    shown.length > describedMax ? unit.title : summaryOf(unit, won),
+    shown.length > (countMax ?? describedMax) ? unit.title : summaryOf(unit, won),
   );
 }
 
@@ -65,38 +58,15 @@ function listSummaries(texts: readonly string[]): readonly string[] {
   return [fitLines(lines, 4000, (left) => `- … and ${many(left, "more unit")}`).join("\n")];
 }
 
-/**
- * The ways to open the pull request of unit `i`, or of the whole run. Each folds one more of the
- * overview's last paragraphs. Before any result, the only one is empty.
- */
-export function openingsOf(run: Run, i?: number): readonly string[] {
-  const overview = overviewText(run, i);
-  if (!overview)
-    return [listSummaries(summariesOf(run, i).map((text) => sentence(text, charsMax))).join("")];
-  const all = paragraphsOf(overview).map((text) => paragraphs(text, overviewCharsMax));
-  return all.slice(0, foldedMax + 1).map((_, left) => {
-    const rest = left > 0 ? [folded("More on the change", all.slice(-left).join("\n\n"))] : [];
-    return [...all.slice(0, all.length - left), ...rest].join("\n\n");
-  });
+/** The editor's text on unit `i` or the whole run, or else the authors'. Empty without a result. */
+export function openingOf(run: Run, i: number | undefined, medium: Medium): string {
+  const description = descriptionOf(run, i);
+  if (description) return descriptionText(description, medium);
+  const overview = medium === onGitHub && overviewText(run, i);
+  if (overview) return medium.paragraphs(overview);
+  const show = medium === onGitHub ? sentence : flat;
+  return listSummaries(summariesOf(run, i).map((text) => show(text, charsMax))).join("");
 }
-
-/** Code, lists and tables stay with the text before them, and a heading with that after it. */
-function paragraphsOf(text: string): readonly string[] {
-  const found: string[] = [];
-  for (const [, gap = "", part = ""] of text.matchAll(/(^|\n\s*\n)([^]*?)(?=\n\s*\n|$)/gu)) {
-    const last = found.at(-1);
-    const isInFence = (last?.match(/^ *(?:```|~~~)/gmu)?.length ?? 0) % 2 === 1;
-    const continues =
-      last !== undefined &&
-      (isInFence || /^#+ .*$/u.test(last) || /^ *(?:```|~~~|- |\|)/u.test(part));
-    found.push(continues ? `${found.pop()}${gap}${part}` : part);
-  }
-  return found;
-}
-
-/** A terminal has room only for the summaries. */
-export const summaryText = (run: Run): readonly string[] =>
-  listSummaries(summariesOf(run).map((text) => flat(text, charsMax)));
 
 /** What agents have stated about unit `i`, or about all units and child runs. */
 export function limitationsIn(run: Run, i?: number): readonly string[] {

@@ -10,7 +10,6 @@ import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { reviewNotes, reviewNotesText } from "../../../src/core/report/review-notes.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
-import { summaryText } from "../../../src/features/summary/report.ts";
 import { decision, fault } from "../run/answers.ts";
 
 /** A run whose units are elected with these winners. */
@@ -30,8 +29,7 @@ const row = (
   kind: ChangedRow["kind"] = "asked",
   why = "",
 ): ChangedRow => ({ input, today, after, kind, why });
-const markdown = (run: Run): string =>
-  reviewNotes(run, undefined, onGitHub, { summary: "", others: [] }).join("\n\n");
+const markdown = (run: Run): string => reviewNotes(run, undefined, onGitHub, []).join("\n\n");
 const text = (run: Run): string => reviewNotesText(run).join("\n\n");
 
 const mixed = won({
@@ -232,7 +230,7 @@ it("opens with its author's summary, which stays text", () => {
   const run = won({ summary: "# `keyOf` was <b>missing</b>.\n@ann fixes #3" });
   const [first] = unitPull(run, 0).body.split("\n");
   expect(first).toBe("\\# `keyOf` was &lt;b&gt;missing&lt;/b&gt;. @&#8203;ann fixes #&#8203;3.");
-  expect(summaryText(run)).toEqual(["# `keyOf` was <b>missing</b>. @ann fixes #3"]);
+  expect(reviewNotesText(run)[0]).toBe("# `keyOf` was <b>missing</b>. @ann fixes #3");
   expect(unitPull(run, 0).body).not.toContain("Export `keyOf(cell)`");
 });
 

@@ -176,6 +176,11 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       commits: fc.array(fc.constant({ subject: "Add it", body: "", lines: [] }), { maxLength: 2 }),
     }),
   }),
+  record("described", {
+    at,
+    unit: fc.option(place),
+    description: fc.constant({ work: "w", parts: ["It is new."], told: [] }),
+  }),
   record("measured", {
     at,
     unit: place,

@@ -414,19 +414,6 @@ describe.skipIf(!isolates)("a surprise for today's callers", () => {
   });
 });
 
-it.skipIf(!isolates)("marks the second of two objections that say the same", async () => {
-  const says = "Negative fractions round towards minus infinity instead";
-  const objections = [
-    { ...regression, says },
-    { ...regression, says: `${says} of zero.`, call: callOf("round(-1.3)", "-2") },
-  ];
-  const { faults } = await examine(place, votingOn(faulty, { objections }), correction);
-  expect(faults.map((one) => [one.isObjection, one.isRepeated])).toEqual([
-    [true, undefined],
-    [true, true],
-  ]);
-});
-
 it.skipIf(!isolates)("records the new tests that are skipped here", async () => {
   const skipped = append(
     'test("needs redis", { skip: !process.env.REDIS }, () => assert(round(1)));\n',

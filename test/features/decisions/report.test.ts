@@ -16,10 +16,9 @@ const found = single({
   remote: [claim("Huge numbers overflow.", 'parse("1e999s")', "Infinity")],
 });
 
-const notesOf = (run: Run): string =>
-  reviewNotes(run, undefined, onGitHub, { summary: "", others: [] }).join("\n\n");
+const notesOf = (run: Run): string => reviewNotes(run, undefined, onGitHub, []).join("\n\n");
 
-it("shows decisions, and folds faults behind their count", () => {
+it("shows decisions, and folds rare faults behind their count", () => {
   expect(notesOf(found)).toMatchInlineSnapshot(`
     "### What changes for callers
 
@@ -38,12 +37,6 @@ it("shows decisions, and folds faults behind their count", () => {
 
     - Evidence: CI only. Nothing was run in a sandbox.
 
-    <details><summary>1 fault corrected along the way</summary>
-
-    - An empty text crashed.
-
-    </details>
-
     <details><summary>1 rare fault not corrected</summary>
 
     - Huge numbers overflow.
@@ -59,7 +52,7 @@ it("has the calls and the issue's words in the full evidence", () => {
 
 it("shows the same in a terminal", () => {
   expect(reviewNotesText(found).join("\n")).toMatch(
-    /1\. `1m` means[^]*1b: one month[^]*1 fault corrected[^]*1 rare fault/u,
+    /1\. `1m` means[^]*1b: one month[^]*1 rare fault/u,
   );
 });
 
@@ -77,14 +70,6 @@ it("says a surprise in a sentence, and leaves its helper and imports to the evid
   expect(notesOf(run)).toContain(`### What changes for callers\n\n- ${says}\n`);
   expect(notesOf(run)).not.toContain("second()");
   expect(fullEvidence(run)).toContain(`import { open } from "./queue.js";\n${setup.join()}`);
-});
-
-it("counts a fault once that two voters found, and does not state it as present", () => {
-  const faults = [
-    { ...fault("A broken link comes first.", "f(1)"), isObjection: true },
-    { ...fault("Broken links come first.", "f(2)"), isObjection: true, isRepeated: true },
-  ] as const;
-  expect(notesOf(single({ faults }))).toMatch(/>1 fault corrected.*\s+- An agent had found: “/u);
 });
 
 it("folds the least doubtful decisions to stay brief, and loses none", () => {

@@ -51,8 +51,8 @@ const needingA = (usual: Sandbox): Sandbox => ({
   },
 });
 
-/** @param answers the editor's, in their order. The last is repeated. */
-export function editing(answers: readonly string[], play: Play = {}) {
+/** @param answers the editor's to the question of this role, in order. The last is repeated. */
+export function editing(answers: readonly string[], play: Play = {}, role = "edit") {
   const prompts: Prompt[] = [];
   const one = stage({
     plan: planOf({ ...unit("u1"), files }),
@@ -62,7 +62,7 @@ export function editing(answers: readonly string[], play: Play = {}) {
       ...usual,
       async sample(prompt, ...rest) {
         const sample = await usual.sample(prompt, ...rest);
-        if (prompt.about.task.role !== "edit" || sample.kind !== "answered") return sample;
+        if (prompt.about.task.role !== role || sample.kind !== "answered") return sample;
         prompts.push(prompt);
         if (answers[prompt.turns?.length ?? 0] === outage)
           return { kind: "faltered", because: outage, retryAfterMs: null, lasting: true };
@@ -76,6 +76,22 @@ export function editing(answers: readonly string[], play: Play = {}) {
   });
   return { ...one, prompts };
 }
+
+export const limit = "Days are not supported.";
+
+/** A run with a small patch that has one limit, and an editor that gives these descriptions. */
+export const describing = (answers: readonly string[], play: Play = {}) => {
+  const agents = (usual: Agents): Agents => ({
+    ...openAgents(syntax, withoutPauses, usual.models),
+    ...usual,
+    async sample(...asked) {
+      const answer = await usual.sample(...asked);
+      return answer.kind === "code" ? { ...answer, limitations: [limit] } : answer;
+    },
+  });
+  const terms = { hasEditor: true, follows: true, ...play.terms } as const;
+  return editing(answers, { agents, ...play, terms }, "describe");
+};
 
 /** The files under `src/` after each commit of a unit's branch, oldest first. */
 export function filesByCommit(one: Stage, head = one.run().units[0]?.branch): readonly string[] {

@@ -11,7 +11,6 @@ import { endingText } from "../../../src/core/report/terminal/ending.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
-import { repeatsEarlier } from "../../../src/core/text/sentences.ts";
 import { finished, told } from "../../core/report/story.ts";
 import {
   ask,
@@ -69,14 +68,6 @@ it("shows them unfolded in both pull requests, and in the terminal", () => {
   for (const text of [unitPull(run, 0).body, finalPull(run).body, endingText(run, place)]) {
     expect(text.split("<details")[0]).toMatch(/Limits:?\s+- Weeks are still refused\.\n/u);
   }
-});
-
-it.each([
-  ["Against a real PostgreSQL database server, migrations were not tested.", true],
-  ["Migrations were not tested against a real MySQL database server.", false],
-])("takes %j for a repetition: %s", (text, isRepeated) => {
-  const earlier = "Migrations were not tested against a real PostgreSQL database server.";
-  expect(repeatsEarlier(text, [earlier])).toBe(isRepeated);
 });
 
 it("lets a later commit lift an earlier limitation, and correct the summary", async () => {

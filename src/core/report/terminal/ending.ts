@@ -34,7 +34,7 @@ import { headlineOf, statusLine, waitsBelow } from "../headline.ts";
 import { exact, fenced, flat, prose, visible } from "../markdown.ts";
 import { inTerminal } from "../medium.ts";
 import { capitalize, many } from "../numbers.ts";
-import { reviewNotesText } from "../review-notes.ts";
+import { evidenceName, reviewNotesText } from "../review-notes.ts";
 import { unitWait } from "../waits.ts";
 
 export interface LocalRunPlace {
@@ -92,7 +92,9 @@ export function endingText(run: Run, place: LocalRunPlace): string {
   const hasEvidence = notes.length > 0;
   return [
     `Quorum: ${statusLine(run, state)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
-    ...(hasEvidence ? [joinNotes([...notes, `Full evidence: ${evidenceFile(folder)}`])] : []),
+    ...(hasEvidence
+      ? [joinNotes([...notes, `${evidenceName(run)}: ${evidenceFile(folder)}`])]
+      : []),
     steps.join(state === "done" && !run.noChange ? "\n" : "\n\n"),
     replayText(place),
   ].join("\n\n");

@@ -86,6 +86,7 @@ const silentKinds = [
   "resultWithdrawn",
   "branchesDeleted",
   "riskLearned",
+  "described",
   "checked",
   "formatRaised",
   "solversResumed",

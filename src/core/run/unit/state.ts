@@ -2,6 +2,7 @@
 import type { Omission } from "../../../features/backlog/run/event.ts";
 import type { ChildRun, DroppedPull } from "../../../features/child-runs/run/event.ts";
 import type { ContractRecord } from "../../../features/contracts/model/event.ts";
+import type { Description } from "../../../features/editor/model/description.ts";
 import type { Series } from "../../../features/editor/model/series.ts";
 import type { ManualChange } from "../../../features/manual-commits/model.ts";
 import type { MeasureReading } from "../../../features/measurements/model.ts";
@@ -52,8 +53,10 @@ export interface UnitState {
   readonly conflicts?: readonly string[];
   /** Head of the unit's branch as we left it; kept over attempts. */
   readonly branch: Sha | null;
-  /** Of the commits with which its branch began, if those were a series. */
+  /** Of the commits on its branch, if that began with a series. */
   readonly subjects?: readonly string[];
+  /** Of its pull request, unless that is the final one. */
+  readonly description?: Description;
   /** The winner that was pushed last, until the unit is merged. */
   readonly pushedWon?: Winner;
   /** Present while the branch must be read before the unit continues; holds the latest winner. */

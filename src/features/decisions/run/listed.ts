@@ -55,14 +55,20 @@ function allDecisionsOf(run: Run): readonly Decision[] {
     : run.units.map(decisionsOfUnit);
   const ranked = ofUnits
     .filter((_, i) => !isFollowUp(run, i))
-    .flatMap((own) => own.map((decision, rank) => ({ decision, rank })))
+    .flatMap((own, unit) => own.map((decision, rank) => ({ decision, rank, unit })))
     .toSorted(
       (a, b) => a.rank - b.rank || Number(b.decision.isDisputed) - Number(a.decision.isDisputed),
     );
+  // Of a backlog, those that the list has room for stand issue by issue.
+  const grouped = run.started.backlog && run.started.hasEditor ? backlogDecisionsMax : 0;
+  const ordered = [
+    ...ranked.slice(0, grouped).toSorted((a, b) => a.unit - b.unit),
+    ...ranked.slice(grouped),
+  ];
   const later = run.units.filter(({ phase }, i) => isFollowUp(run, i) && phase.kind === "merged");
   const all = [
     ...mergedDecisions(run),
-    ...ranked.map(({ decision }) => decision),
+    ...ordered.map(({ decision }) => decision),
     ...later.flatMap(decisionsOfUnit),
   ];
   // A map keeps the first place of a key, and its last value.

@@ -9,7 +9,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import type { ActionContext, ActionOutcome, TreeContext } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { findUnrecordedPush } from "../../../engine/actions/outside-changes.ts";
-import { tryReading } from "../../../engine/actions/reading.ts";
+import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
 import type { CommitDraft } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { regeneratedIn } from "../../generated-files/model.ts";
@@ -89,7 +89,12 @@ async function planSeries(
       return because ? no(because) : ok((await testSeries(patch, commits, test)).commits);
     }
     const editing = { unit, patch, test, isLate: () => late.signal.aborted };
-    return await tryReading(action, context, (...at) => agents.edit?.(editing, ...at), onto);
+    return await askWithoutBlocking(
+      action,
+      context,
+      (...at) => agents.edit?.(editing, ...at),
+      onto,
+    );
   } finally {
     cancel();
   }

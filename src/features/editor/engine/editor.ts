@@ -1,19 +1,12 @@
 // The editor's conversation: it plans a series, and hears once what is wrong with it.
-import { lookUp } from "../../../core/context/requests.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { editTask } from "../../../core/prompts/prompt.ts";
-import { conversationTokens, nonceOf } from "../../../core/prompts/question.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { CallModel, Workplace } from "../../../engine/agents/agents.ts";
-import { issueOf, type AgentContext } from "../../../engine/agents/assignment.ts";
-import {
-  converseIn,
-  inShrinkingRoom,
-  refuseMalformed,
-  type Dialogue,
-  type Surroundings,
-} from "../../../engine/agents/conversation.ts";
+import { issueOf } from "../../../engine/agents/assignment.ts";
+import { refuseMalformed, type Dialogue } from "../../../engine/agents/conversation.ts";
+import { converseAsReader, type ReaderPlace } from "../../../engine/agents/reader.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { commitLinesMax, type Editing, type PlannedCommit } from "../model/series.ts";
 import { editorFeedback, editorQuestion, readCommits } from "../prompts.ts";
@@ -24,7 +17,7 @@ interface Edited {
   readonly commits: readonly PlannedCommit[];
 }
 
-const [repliesMax, failuresMax, lookUpCharsMax] = [4, 3, 12_000];
+const failuresMax = 3;
 
 /** @param first gets the series of the first answer. */
 function openDialogue(
@@ -68,25 +61,14 @@ function openDialogue(
 /** @returns commits that have passed their tests. Lets errors of `call` through. */
 export async function askEditor(
   editing: Editing,
-  place: Workplace & Pick<AgentContext, "read">,
+  place: ReaderPlace,
   call: CallModel,
 ): Promise<Result<readonly PlannedCommit[], string>> {
-  const { run, tree, read, windowTokens = null } = place;
-  const { config, seed } = run.started;
   const first: { commits?: Edited["commits"] } = {};
   const dialogue = openDialogue(editing, place, first);
-  const surroundings: Omit<Surroundings, "room"> = {
-    ...place,
-    about: { task: editTask, unit: run.plan.units[editing.unit] ?? null, part: null, tree },
-    limits: { ...config.limits, repliesMax },
-    lookUp: (lines, files, charsMax) =>
-      read(files, (sources) => lookUp(lines, sources, Math.min(charsMax, lookUpCharsMax))),
-  };
-  const terms = { nonce: nonceOf(seed, `edit/${editing.unit}`), variant: null, workspace: "" };
-  const tokens = conversationTokens(config, windowTokens);
-  const answer = await inShrinkingRoom(tokens, call, (room, measured) =>
-    converseIn(dialogue, { ...surroundings, room }, terms, measured),
-  ).catch((error: unknown) => {
+  const unit = place.run.plan.units[editing.unit] ?? null;
+  const subject = { key: `edit/${editing.unit}`, task: editTask, unit };
+  const answer = await converseAsReader(dialogue, subject, place, call).catch((error: unknown) => {
     // The first series is paid for and tested.
     if (!first.commits || !(error instanceof OutsideError)) throw error;
     return { kind: "edited", commits: first.commits } as const;

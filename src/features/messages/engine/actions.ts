@@ -14,7 +14,7 @@ import type {
   GitHubContext,
 } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
-import { tryReading } from "../../../engine/actions/reading.ts";
+import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
 import { liveStatusOf } from "../../../engine/loop/live-status.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
@@ -74,7 +74,7 @@ function askModel(
   const { run, agents, loaded, runs, now } = context;
   const open = run.active.flatMap((i) => run.units[i] ?? []);
   const pushed = open.find(({ pull }) => isSingle(run) || pull === message.on)?.branch;
-  return tryReading(
+  return askWithoutBlocking(
     action,
     context,
     (place, call) =>

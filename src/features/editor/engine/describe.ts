@@ -1,0 +1,105 @@
+// The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
+import { no, ok, type Result } from "../../../core/kernel.ts";
+import { splitOverview } from "../../../core/prompts/overview.ts";
+import { describeTask } from "../../../core/prompts/prompt.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { countUnfoldedWords, onGitHub } from "../../../core/report/medium.ts";
+import {
+  examinedIn,
+  factsIn,
+  objectionsIn,
+  unfoldedWordsMax,
+} from "../../../core/report/review-notes.ts";
+import { winnersIn } from "../../../core/report/tested.ts";
+import { keyOf, type ActionOf } from "../../../core/run/action.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import type { ActionContext, ActionOutcome } from "../../../engine/actions/context.ts";
+import { replaceMissingModels } from "../../../engine/actions/election.ts";
+import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
+import type { CallModel } from "../../../engine/agents/agents.ts";
+import { issueOf } from "../../../engine/agents/assignment.ts";
+import { refuseMalformed, type Dialogue } from "../../../engine/agents/conversation.ts";
+import {
+  converseAsReader,
+  sectionCharsMax,
+  type ReaderPlace,
+} from "../../../engine/agents/reader.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import { standingAnswer } from "../../decisions/model.ts";
+import { summariesOf } from "../../summary/report.ts";
+import { readDescription, type Text } from "../model/description.ts";
+import { describerFeedback, describerQuestion } from "../prompts.ts";
+import { descriptionText } from "../report.ts";
+import { latestDescriptionOf, scopeOf } from "../run.ts";
+
+export async function describePull(
+  action: ActionOf<"describe">,
+  context: ActionContext,
+): ActionOutcome<"describe"> {
+  if (replaceMissingModels(context)) return [];
+  const { unit, work } = action;
+  const written = await askWithoutBlocking(action, context, (...at) =>
+    context.agents.describe?.(action, ...at),
+  );
+  const text = written.ok ? written.value : { parts: [], told: [] };
+  return [{ kind: "described", at: context.now(), unit, description: { ...text, work } }];
+}
+
+const listOf = (lines: readonly string[]): string =>
+  clipText(lines.map((line) => `- ${line}`).join("\n"), sectionCharsMax / 2);
+
+function aboutWork(run: Run, i: number | undefined): readonly Section[] {
+  const { decisions, faults } = examinedIn(run, i);
+  const diffs = winnersIn(run, i).map(({ diff }) => diff);
+  const earlier = latestDescriptionOf(run, i);
+  const sections: readonly Section[] = [
+    ["issue", clipText(issueOf(run), sectionCharsMax)],
+    ["what the authors say", listOf(summariesOf(run, i, Infinity))],
+    ["the change, without its tests", clipText(diffs.join("\n"), sectionCharsMax)],
+    ["corrected faults, which may explain some code", listOf(faults.map(({ says }) => says))],
+    [
+      "decisions and known faults, which are printed below your text",
+      listOf([
+        ...objectionsIn(run, i, onGitHub),
+        ...decisions.flatMap((one) => standingAnswer(one) ?? []),
+      ]),
+    ],
+    ["the description before the last change", earlier ? descriptionText(earlier, onGitHub) : ""],
+  ];
+  return sections.filter(([, text]) => text !== "");
+}
+
+/** The editor hears once what is wrong with its text. Lets errors of `call` through. */
+export async function askForDescription(
+  action: ActionOf<"describe">,
+  place: ReaderPlace,
+  call: CallModel,
+): Promise<Result<Text, string>> {
+  const { run } = place;
+  const i = scopeOf(run, action.unit);
+  const facts = factsIn(run, i);
+  // The rest is for decisions and tests.
+  const wordsMax = unfoldedWordsMax(run, i) * 0.6;
+  const written: { last?: Text } = {};
+  const dialogue: Dialogue<{ kind: "described" }> = {
+    asked: describerQuestion(aboutWork(run, i), facts, wordsMax),
+    effort: 1,
+    memory: { written },
+    check({ body }) {
+      const { text, flaws } = readDescription(splitOverview(body).overview, facts);
+      if (!text.parts[0]) return refuseMalformed("The reply has no `<overview>`.");
+      const words = countUnfoldedWords(descriptionText(text, onGitHub));
+      const feedback = !written.last && describerFeedback(flaws, words, wordsMax);
+      written.last = text;
+      return { answer: { kind: "described" }, ...(feedback && { feedback }) };
+    },
+  };
+  const unit = run.plan.units[action.unit ?? -1] ?? null;
+  const subject = { key: keyOf(action), task: describeTask, unit };
+  await converseAsReader(dialogue, subject, place, call).catch((error: unknown) => {
+    // The first text is paid for, and Quorum lists what it lacks.
+    if (!written.last || !(error instanceof OutsideError)) throw error;
+  });
+  return written.last ? ok(written.last) : no("the editor gave no usable answer");
+}

@@ -1,0 +1,112 @@
+// The editor's description, which cites numbered facts. Quorum checks it by those numbers.
+import { clipText } from "../../../core/text/clip.ts";
+
+/** A call's results as Quorum has seen them. New code has none from before. */
+interface Results {
+  readonly before?: string;
+  readonly after: string;
+}
+
+/** A `change` or `limit` must be told. A `rare` fault or a `call` may be. */
+export interface Fact {
+  readonly kind: "change" | "limit" | "rare" | "call";
+  /** Stays the same when other facts come and go. */
+  readonly key: string;
+  readonly says: string;
+  readonly call?: Results & { readonly input: string };
+}
+
+/** The editor's words for a call, beside Quorum's results. */
+export interface ResultRow extends Results {
+  readonly label: string;
+}
+
+export interface Text {
+  /** Markdown, and tables between it. None where the editor gave no description. */
+  readonly parts: readonly (string | readonly ResultRow[])[];
+  /** The keys of the facts that it tells. Quorum lists the others. */
+  readonly told: readonly string[];
+}
+
+/** Journals store it. */
+export interface Description extends Text {
+  /** The digest of the work that it is about. */
+  readonly work: string;
+}
+
+/** The numbers of facts count from 1. */
+export interface Flaws {
+  readonly missing: readonly number[];
+  readonly repeated: readonly number[];
+  readonly unknown: readonly number[];
+  readonly hasOwnTable: boolean;
+}
+
+const [charsMax, rowsMax] = [4000, 12];
+const citation = /(`+).*?\1| ?\[(F\d+(?:[, ]+F\d+)*)\]/gu;
+const rowLine = /^[-* ]{0,4}row F(\d+): *(.+)/iu;
+const coveredLine = /^[-* ]{0,4}covered:/iu;
+
+const numbersIn = (text: string): readonly number[] =>
+  [...text.matchAll(/F(\d+)/gu)].map(([, number]) => Number(number));
+
+/** Each line, and whether it belongs to a block of code. */
+function markCodeLines(text: string) {
+  let open: string | undefined;
+  return text.split(/\r\n?|\n/u).map((line) => {
+    const isInside = open !== undefined;
+    if (open === undefined) open = /^ *(`{3,}(?!.*`)|~{3,})/u.exec(line)?.[1];
+    else if (line.trim().startsWith(open)) open = undefined;
+    return { line, isCode: isInside || open !== undefined };
+  });
+}
+
+/** Takes the citations out. A table of the editor's own is dropped: Quorum has not run it. */
+export function readDescription(answer: string, facts: readonly Fact[]) {
+  const [cited, shown, covered]: [number[], number[], number[]] = [[], [], []];
+  const lines: (string | ResultRow)[] = [];
+  let hasOwnTable = false;
+  for (const { line, isCode } of markCodeLines(clipText(answer, charsMax))) {
+    const [, number, label = ""] = rowLine.exec(line) ?? [];
+    const { input: _input, ...results } = facts[Number(number) - 1]?.call ?? {};
+    if (isCode) lines.push(line);
+    else if (coveredLine.test(line)) covered.push(...numbersIn(line));
+    else if (line.trim().startsWith("|")) hasOwnTable = true;
+    else if (number === undefined) lines.push(withoutCitations(line, cited));
+    else if ("after" in results && shown.length < rowsMax) {
+      shown.push(Number(number));
+      lines.push({ label: withoutCitations(label, []), ...results });
+    }
+  }
+  // No agent can keep a change for today's callers from the maintainer.
+  const excused = covered.filter((number) => facts[number - 1]?.kind !== "change");
+  const isTold = (_: Fact, at: number) => [...cited, ...shown, ...excused].includes(at + 1);
+  const isNeeded = ({ kind }: Fact) => kind === "change" || kind === "limit";
+  const flaws: Flaws = {
+    missing: facts.flatMap((fact, at) => (isNeeded(fact) && !isTold(fact, at) ? at + 1 : [])),
+    repeated: [...new Set(cited.filter((number, at) => cited.indexOf(number) < at))],
+    unknown: [...new Set(cited.filter((number) => !facts[number - 1]))],
+    hasOwnTable,
+  };
+  const told = facts.filter(isTold).map(({ key }) => key);
+  return { text: { parts: joinLines(lines), told }, flaws };
+}
+
+const withoutCitations = (line: string, cited: number[]): string =>
+  line.replace(citation, (found, _ticks, numbers?: string) => {
+    cited.push(...numbersIn(numbers ?? ""));
+    return numbers ? "" : found;
+  });
+
+/** Rows that follow each other make one table. */
+function joinLines(lines: readonly (string | ResultRow)[]): Text["parts"] {
+  const parts: (string | ResultRow[])[] = [];
+  for (const line of lines) {
+    const last = parts.at(-1);
+    if (typeof line !== "string" && Array.isArray(last)) last.push(line);
+    else if (typeof line !== "string") parts.push([line]);
+    else if (typeof last === "string") parts[parts.length - 1] = `${last}\n${line}`;
+    else if (line.trim() !== "") parts.push(line);
+  }
+  return parts.map((part) => (typeof part === "string" ? part.trimEnd() : part));
+}

@@ -1,0 +1,95 @@
+// The editor's description in a run. Quorum lists whatever it leaves out, and never waits in vain.
+import { expect, it } from "vitest";
+import { unit } from "../../../lab/simulate/plans.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { reviewNotesText } from "../../../src/core/report/review-notes.ts";
+import { currentRules } from "../../../src/core/run/started.ts";
+import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
+import { planOf } from "../../core/run/facts.ts";
+import { minute, type Play } from "../../engine/stage.ts";
+import { choice } from "../decisions/facts.ts";
+import { describing, limit, outage } from "./editing.ts";
+
+const [whole, lacking] = ["It is new. It refuses days [F1].", "It is new."].map(
+  (text) => `<overview>\n${text}\n</overview>`,
+) as [string, string];
+
+/** `bodies` has each text that GitHub was given for a pull request into the base branch. */
+async function played(answers: readonly string[], play: Play = {}) {
+  const bodies: string[] = [];
+  const one = describing(answers, {
+    repository: (usual) => ({
+      ...usual,
+      propose(draft) {
+        if (draft.base === "main") bodies.push(draft.body);
+        return usual.propose(draft);
+      },
+      describe(pull, draft) {
+        if (draft.base === "main") bodies.push(draft.body);
+        return usual.describe(pull, draft);
+      },
+    }),
+    ...play,
+  });
+  await one.play(120 * minute);
+  expect(one.run().phase.kind).toBe("review");
+  return { ...one, bodies };
+}
+
+it("opens the pull request with the editor's text, and repeats none of its facts", async () => {
+  const { bodies, prompts, run } = await played([whole]);
+  expect(prompts.map(({ user }) => user.includes(`F1 (limit): ${limit}`))).toEqual([true]);
+  expect(bodies).toEqual([expect.stringMatching(/^It is new\. It refuses days\.\n\nFixes #/u)]);
+  expect(bodies[0]).not.toContain(limit);
+  expect(reviewNotesText(run())[0]).toBe("It is new. It refuses days.");
+});
+
+it("tells the editor once which fact is missing", async () => {
+  const { bodies, prompts } = await played([lacking, whole]);
+  expect(prompts[1]?.turns?.[0]?.feedback).toContain("does not tell F1");
+  expect(bodies[0]).toContain("It refuses days.");
+});
+
+it.each([lacking, outage, "as it is"])("lists that fact if it then gets %j", async (second) => {
+  const { bodies } = await played([lacking, second]);
+  expect(bodies[0]).toMatch(/^It is new\.\n[^]*### Limits\n\n- Days are not supported\./u);
+});
+
+it.each([outage, "as it is"])("lists the facts itself if it only gets %j", async (answer) => {
+  const { bodies } = await played([answer]);
+  expect(bodies[0]).toContain(`### Limits\n\n- ${limit}`);
+});
+
+it("has only the final pull request of several units described", async () => {
+  const { bodies, prompts } = await played([whole], { plan: planOf(unit("u1"), unit("u2")) });
+  expect(prompts.map(({ about }) => about.unit)).toEqual([null]);
+  expect(bodies.at(-1)).toMatch(/^It is new\. It refuses days\./u);
+});
+
+it("has it written again once a decision is overruled, and shows the earlier text", async () => {
+  const answers = [whole];
+  const one = await played(answers, {
+    troubles: { "Unit u1": "ambiguous" },
+    config: { vote: defaultConfig.vote },
+    terms: currentRules,
+  });
+  answers[0] = whole.replace("It is new.", "It has changed.");
+  const read = readOverruling(one.run(), choice("1b", { at: one.time.now() }));
+  assert(read?.ok === true, "the pull request lists a decision");
+  void one.engine().tell(one.started.run, read.value);
+  await one.play(60 * minute);
+  expect(one.prompts[1]?.user).toContain("It is new. It refuses days.");
+  expect(one.bodies.map((body) => body.split(".")[0])).toEqual(["It is new", "It has changed"]);
+});
+
+it("opens no pull request without the text, wherever the process dies", async () => {
+  const { calls } = await played([whole]);
+  for (const when of ["before", "after"] as const) {
+    for (let at = 1; at <= calls.length; at += 1) {
+      const { bodies } = await played([whole], { dies: (call) => (call === at ? when : null) });
+      const openings = new Set(bodies.map((body) => body.split("\n")[0]));
+      expect([...openings], `${when} ${calls[at - 1]}`).toEqual(["It is new. It refuses days."]);
+    }
+  }
+});
