@@ -27,7 +27,7 @@ export const withIssueLinks = (clause: string): string =>
 const partsOf = ({ plan, units }: Run) =>
   plan.units.flatMap(({ issue, title }, i) => {
     const state = units[i];
-    return issue && state ? { i, issue, state, name: `#${issue} ${neutral(title, 60)}` } : [];
+    return issue && state ? { i, issue, state, name: `#${issue} ${prose(title, 60)}` } : [];
   });
 
 const isMerged = ({ phase, skipped }: UnitState): boolean => phase.kind === "merged" && !skipped;

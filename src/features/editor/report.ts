@@ -43,6 +43,8 @@ export const descriptionText = ({ parts }: Text, medium: Medium): string =>
     .join("\n\n");
 
 export function seriesLine(id: string, { commits, because }: Series): string | null {
-  if (commits.length > 0) return `${id} is ordered into ${commits.length} tested commits`;
+  const subjects = commits.map(({ subject }) => withoutType(subject)).join("; ");
+  if (commits.length > 0)
+    return `${id} is ordered into ${commits.length} tested commits: ${subjects}`;
   return because === undefined ? null : `${id} stays one commit: ${because}`;
 }
