@@ -226,6 +226,17 @@ export const withFinal = <R extends WithFinal>(run: R, change: Partial<FinalPull
   final: { ...run.final, ...change },
 });
 
+/** A halt may have had this work published without it. Then it goes out with another gate. */
+export function withFinalDescription<R extends WithFinal & { readonly merged: number }>(
+  run: R,
+  description: Description,
+): R {
+  const described = withFinal(run, { description });
+  const { ready } = run.final;
+  const again = { described: 0, gate: ready?.gate?.replace(/:.*/u, ":unknown") ?? null };
+  return ready?.described === run.merged ? withReadyFinal(described, again) : described;
+}
+
 /** Changes nothing before it has become ready. */
 export const withReadyFinal = <R extends WithFinal>(run: R, change: Partial<ReadyFinal>): R =>
   run.final.ready ? withFinal(run, { ready: { ...run.final.ready, ...change } }) : run;

@@ -79,7 +79,7 @@ function sortChangedCalls(run: Run, i?: number) {
   const unexplained = risky.filter(
     ({ after }) => isWorkingResult(after) || !surprises.some(({ call }) => call?.result === after),
   );
-  return { risky, unexplained: pickVariedRows(unexplained, 20), asked, added: view?.added ?? [] };
+  return { risky, unexplained, asked, added: view?.added ?? [] };
 }
 
 const factKey = (text: string): string => digest(text).slice(0, 8);
@@ -93,15 +93,23 @@ export function factsIn(run: Run, i?: number): readonly Fact[] {
   const stated = (kind: Fact["kind"]) => (says: string) => ({ kind, key: factKey(says), says });
   const compared = (kind: Fact["kind"]) => (row: ChangedRow) => {
     const { input, today, after } = row;
-    const call = { input, after, ...(!isNewCodeRow(row) && { before: today }) };
+    const isPlain = explainsItself({ ...row, result: "" });
+    const call = { input, isPlain, after, ...(!isNewCodeRow(row) && { before: today }) };
     return { kind, key: factKey(input), says: "", call };
   };
   return [
     ...surprisesIn(run, i).map(({ says, call, before }) => ({
       ...stated("change")(says),
-      ...(call && { call: { input: call.input, before, after: call.result } }),
+      ...(call && {
+        call: {
+          input: call.input,
+          isPlain: explainsItself({ ...call, result: "" }),
+          before,
+          after: call.result,
+        },
+      }),
     })),
-    ...unexplained.map(compared("change")),
+    ...pickVariedRows(unexplained, 20).map(compared("change")),
     ...[...limitationsIn(run, i), ...(overviewOf(run, i)?.choices ?? [])].map(stated("limit")),
     ...rareFaultsIn(run, i).map(stated("rare")),
     ...[...pickVariedRows(asked, 50), ...pickVariedRows(added, 15)].map(compared("call")),

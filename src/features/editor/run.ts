@@ -7,7 +7,7 @@ import {
   finalDescriptionOf,
   isAmendment,
   isSingle,
-  withFinal,
+  withFinalDescription,
   type PullPlace,
 } from "../../core/pull-request/state.ts";
 import type { Action } from "../../core/run/action.ts";
@@ -105,6 +105,6 @@ export function describeAction(run: Run, place: PullPlace): Action | undefined {
 export function recordDescription(run: Run, { unit, description }: EventOf<"described">): Run {
   const i = scopeOf(run, unit);
   return i === undefined
-    ? withFinal(run, { description })
+    ? withFinalDescription(run, description)
     : withUnit(run, i, (state) => ({ ...state, description }));
 }

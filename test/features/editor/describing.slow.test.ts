@@ -4,10 +4,11 @@ import { unit } from "../../../lab/simulate/plans.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { reviewNotesText } from "../../../src/core/report/review-notes.ts";
+import type { Event } from "../../../src/core/run/event.ts";
 import { currentRules } from "../../../src/core/run/started.ts";
 import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
-import { planOf } from "../../core/run/facts.ts";
-import { minute, type Play } from "../../engine/stage.ts";
+import { maintainer, planOf } from "../../core/run/facts.ts";
+import { minute, type Play, type Stage } from "../../engine/stage.ts";
 import { choice } from "../decisions/facts.ts";
 import { describing, limit, outage } from "./editing.ts";
 
@@ -67,20 +68,47 @@ it("has only the final pull request of several units described", async () => {
   expect(bodies.at(-1)).toMatch(/^It is new\. It refuses days\./u);
 });
 
-it("has it written again once a decision is overruled, and shows the earlier text", async () => {
-  const answers = [whole];
-  const one = await played(answers, {
-    troubles: { "Unit u1": "ambiguous" },
-    config: { vote: defaultConfig.vote },
-    terms: currentRules,
-  });
-  answers[0] = whole.replace("It is new.", "It has changed.");
+const disputed: Play = {
+  troubles: { "Unit u1": "ambiguous" },
+  config: { vote: defaultConfig.vote },
+  terms: currentRules,
+};
+
+async function overrule(one: Stage): Promise<void> {
   const read = readOverruling(one.run(), choice("1b", { at: one.time.now() }));
   assert(read?.ok === true, "the pull request lists a decision");
   void one.engine().tell(one.started.run, read.value);
   await one.play(60 * minute);
+}
+
+it("has it written again once a decision is overruled, and shows the earlier text", async () => {
+  const answers = [whole];
+  const one = await played(answers, disputed);
+  answers[0] = whole.replace("It is new.", "It has changed.");
+  await overrule(one);
   expect(one.prompts[1]?.user).toContain("It is new. It refuses days.");
   expect(one.bodies.map((body) => body.split(".")[0])).toEqual(["It is new", "It has changed"]);
+});
+
+it("publishes the new text after a halt that came before it", async () => {
+  const answers = [whole];
+  let onPush = () => {};
+  const one = await played(answers, {
+    ...disputed,
+    watch: ({ kind }) => void (kind === "finalPushed" && onPush()),
+  });
+  const tell = (event: Event) => void one.engine().tell(one.started.run, event);
+  const said = () => ({ at: one.time.now(), by: maintainer });
+  onPush = () => tell({ kind: "stopped", ...said(), because: "" });
+  answers[0] = whole.replace("It is new.", "It has changed.");
+  await overrule(one);
+  expect([one.run().phase.kind, one.bodies.at(-1)]).toEqual([
+    "stopped",
+    expect.not.stringContaining("It has changed"),
+  ]);
+  tell({ kind: "retried", ...said() });
+  await one.play(60 * minute);
+  expect(one.bodies.at(-1)).toMatch(/^It has changed\./u);
 });
 
 it("opens no pull request without the text, wherever the process dies", async () => {

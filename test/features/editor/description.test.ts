@@ -5,10 +5,15 @@ import { readDescription, type Fact } from "../../../src/features/editor/model/d
 import { descriptionText } from "../../../src/features/editor/report.ts";
 
 const facts: readonly Fact[] = [
-  { kind: "change", key: "a", says: "", call: { input: "f(1)", before: "1", after: "a | b" } },
+  {
+    kind: "change",
+    key: "a",
+    says: "",
+    call: { input: "run(1)", isPlain: false, before: "1", after: "a | b" },
+  },
   { kind: "limit", key: "b", says: "Days are refused." },
   { kind: "rare", key: "c", says: "Huge numbers overflow." },
-  { kind: "call", key: "d", says: "", call: { input: "g()", after: "[]" } },
+  { kind: "call", key: "d", says: "", call: { input: "g()", isPlain: true, after: "[]" } },
 ];
 const read = (answer: string) => readDescription(answer, facts);
 const shown = (answer: string): string => descriptionText(read(answer).text, onGitHub);
@@ -23,6 +28,7 @@ it("takes the citations out, and knows which facts are told", () => {
 
 it.each([
   ["It changes [F1].", { missing: [2] }],
+  ["It is limited [F2].\n[F1]", { missing: [1] }],
   ["It changes [F1 F2].\nAgain [F2].", { repeated: [2] }],
   ["It changes [F1 F2 F9].", { unknown: [9] }],
   ["It changes [F1].\ncovered: F2, F3", {}],
@@ -34,7 +40,11 @@ it.each([
 });
 
 it("fills a table with the results that Quorum has seen", () => {
-  expect(shown("First.\nrow F1: `f(1)` for @octo\nrow F4: `g()`\nrow F2: no call\n\nLast.")).toBe(
+  expect(
+    shown(
+      "First.\nrow F1: `f(1)` for @octo\n**row F4:** `other()`\nrow F4: `g()`\nrow F2: no call\n\nLast.",
+    ),
+  ).toBe(
     [
       "First.\n",
       "| Call | Before | After |",

@@ -3,7 +3,7 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import { splitOverview } from "../../../core/prompts/overview.ts";
 import { describeTask } from "../../../core/prompts/prompt.ts";
 import type { Section } from "../../../core/prompts/question.ts";
-import { countUnfoldedWords, onGitHub } from "../../../core/report/medium.ts";
+import { countUnfoldedWords, inTerminal, onGitHub } from "../../../core/report/medium.ts";
 import {
   examinedIn,
   factsIn,
@@ -52,7 +52,7 @@ const listOf = (lines: readonly string[]): string =>
 function aboutWork(run: Run, i: number | undefined): readonly Section[] {
   const { decisions, faults } = examinedIn(run, i);
   const diffs = winnersIn(run, i).map(({ diff }) => diff);
-  const earlier = latestDescriptionOf(run, i);
+  const earlier = latestDescriptionOf(run, i)?.parts ?? [];
   const sections: readonly Section[] = [
     ["issue", clipText(issueOf(run), sectionCharsMax)],
     ["what the authors say", listOf(summariesOf(run, i, Infinity))],
@@ -61,11 +61,14 @@ function aboutWork(run: Run, i: number | undefined): readonly Section[] {
     [
       "decisions and known faults, which are printed below your text",
       listOf([
-        ...objectionsIn(run, i, onGitHub),
+        ...objectionsIn(run, i, inTerminal),
         ...decisions.flatMap((one) => standingAnswer(one) ?? []),
       ]),
     ],
-    ["the description before the last change", earlier ? descriptionText(earlier, onGitHub) : ""],
+    [
+      "the description before the last change",
+      earlier.filter((one) => typeof one === "string").join("\n\n"),
+    ],
   ];
   return sections.filter(([, text]) => text !== "");
 }

@@ -13,10 +13,11 @@ export interface Fact {
   /** Stays the same when other facts come and go. */
   readonly key: string;
   readonly says: string;
-  readonly call?: Results & { readonly input: string };
+  /** `isPlain`: people can read the input without its helpers. */
+  readonly call?: Results & { readonly input: string; readonly isPlain: boolean };
 }
 
-/** The editor's words for a call, beside Quorum's results. */
+/** A call beside Quorum's results. One that needs helpers stands in the editor's words. */
 export interface ResultRow extends Results {
   readonly label: string;
 }
@@ -44,7 +45,7 @@ export interface Flaws {
 
 const [charsMax, rowsMax] = [4000, 12];
 const citation = /(`+).*?\1| ?\[(F\d+(?:[, ]+F\d+)*)\]/gu;
-const rowLine = /^[-* ]{0,4}row F(\d+): *(.+)/iu;
+const rowLine = /^[-* ]{0,4}row F(\d+)\**:\** *(.+)/iu;
 const coveredLine = /^[-* ]{0,4}covered:/iu;
 
 const numbersIn = (text: string): readonly number[] =>
@@ -68,17 +69,18 @@ export function readDescription(answer: string, facts: readonly Fact[]) {
   let hasOwnTable = false;
   for (const { line, isCode } of markCodeLines(clipText(answer, charsMax))) {
     const [, number, label = ""] = rowLine.exec(line) ?? [];
-    const { input: _input, ...results } = facts[Number(number) - 1]?.call ?? {};
+    const { input = "", isPlain, ...results } = facts[Number(number) - 1]?.call ?? {};
     if (isCode) lines.push(line);
     else if (coveredLine.test(line)) covered.push(...numbersIn(line));
     else if (line.trim().startsWith("|")) hasOwnTable = true;
     else if (number === undefined) lines.push(withoutCitations(line, cited));
-    else if ("after" in results && shown.length < rowsMax) {
+    else if ("after" in results && shown.length < rowsMax && !shown.includes(Number(number))) {
       shown.push(Number(number));
-      lines.push({ label: withoutCitations(label, []), ...results });
+      const isShown = isPlain && !/[`\n]/u.test(input);
+      lines.push({ label: isShown ? `\`${input}\`` : withoutCitations(label, []), ...results });
     }
   }
-  // No agent can keep a change for today's callers from the maintainer.
+  // A change for today's callers must stand in the text, as a decision may be folded.
   const excused = covered.filter((number) => facts[number - 1]?.kind !== "change");
   const isTold = (_: Fact, at: number) => [...cited, ...shown, ...excused].includes(at + 1);
   const isNeeded = ({ kind }: Fact) => kind === "change" || kind === "limit";
@@ -92,11 +94,16 @@ export function readDescription(answer: string, facts: readonly Fact[]) {
   return { text: { parts: joinLines(lines), told }, flaws };
 }
 
-const withoutCitations = (line: string, cited: number[]): string =>
-  line.replace(citation, (found, _ticks, numbers?: string) => {
-    cited.push(...numbersIn(numbers ?? ""));
+/** Adds the line's numbers to `cited`, unless it has no words that could tell them. */
+function withoutCitations(line: string, cited: number[]): string {
+  const own: number[] = [];
+  const rest = line.replace(citation, (found, _ticks, numbers?: string) => {
+    own.push(...numbersIn(numbers ?? ""));
     return numbers ? "" : found;
   });
+  if (/\p{L}/u.test(rest)) cited.push(...own);
+  return rest;
+}
 
 /** Rows that follow each other make one table. */
 function joinLines(lines: readonly (string | ResultRow)[]): Text["parts"] {
