@@ -51,6 +51,8 @@ export interface UnitEntry {
   /** The right result by the input of a row. */
   readonly results: ReadonlyMap<string, string>;
   readonly decisions?: readonly WrittenDecision[];
+  /** The editor's answer, with paths in the place of line numbers. */
+  readonly commits?: string | undefined;
 }
 
 export interface Book {

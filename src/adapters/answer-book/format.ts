@@ -77,6 +77,7 @@ const unit = z.strictObject({
   scripts: z.array(text).max(9).default([]),
   results: z.record(line, text).default({}),
   decisions: z.array(decision).max(8).default([]),
+  commits: text.optional(),
 });
 
 export const format = z.strictObject({
@@ -99,7 +100,7 @@ export type WrittenAnswer = z.output<typeof answer>;
 export const knownKeys: readonly string[] = [
   "book about odds choice brief parts part units unit aliases code tests amend scripts results",
   "right wrong retry text change weight why from to all other none",
-  "decisions says call or quote overruled",
+  "decisions says call or quote overruled commits",
   "looking truncated overlong misformatted refusing",
   "requirements plan replans steps probes place imports add remove json visible",
 ].flatMap((keys) => keys.split(" "));

@@ -33,8 +33,8 @@ export function replyTo(asking: BookQuestion): Reply {
   const { task, unit } = prompt.about;
   if (task.role === "reading") return no("has no entry for reading a specification");
   if (task.role === "message") return no("has no entry for reading a comment");
-  if (task.role === "edit") return no("has no entry for ordering a patch into commits");
   if (task.role === "describe") return no("has no entry for a description");
+  if (task.role === "edit") return editorReply(asking);
   if (task.role === "setup") return no("has no entry for setting a repository up");
   if (task.role === "brief" || task.role === "approval") return briefReply(asking);
   const revision = revisionReply(asking);
@@ -72,6 +72,18 @@ function briefReply({ book, prompt, chance }: BookQuestion): Reply {
   const stands = entry.right.find(({ text }) => text === tried);
   if (stands) return reply(stands.text, entry.odds, "as it is");
   return reply(pickAnswer(entry, tried !== undefined || task.round > 0, chance).text, entry.odds);
+}
+
+/** Replaces each path after `lines:` with the numbers that the question gives that file. */
+function editorReply({ book, prompt }: BookQuestion): Reply {
+  const commits = prompt.about.unit && entryFor(book, prompt.about.unit)?.commits;
+  if (!commits) return no("has no entry for ordering a patch into commits");
+  const headings = [...prompt.user.matchAll(/^== (\S+?),? (?:.* )?numbers? ([\d-]+)/gmu)];
+  const numbersOf = (path: string) => headings.find((one) => one[1] === path)?.[2] ?? "";
+  const text = commits.replace(/(?<=^lines:).*/gmu, (paths) =>
+    paths.replace(/[^\s,]+/gu, numbersOf),
+  );
+  return reply(text, book.odds);
 }
 
 function patchReply(

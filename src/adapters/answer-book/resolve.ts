@@ -35,6 +35,7 @@ export function resolveBook(written: WrittenBook, report: ReportProblem): Book {
       amend: one.amend ? [entry(one.amend, "units", i, "amend")] : tests,
       scripts: one.scripts,
       decisions: one.decisions,
+      commits: one.commits,
       results: new Map(Object.entries(one.results)),
     };
   });

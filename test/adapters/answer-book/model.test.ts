@@ -9,9 +9,11 @@ import type { Result } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import { readApproval } from "../../../src/core/prompts/brief.ts";
 import { readClaims } from "../../../src/core/prompts/examine.ts";
-import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { editTask, type Prompt } from "../../../src/core/prompts/prompt.ts";
 import { readReply } from "../../../src/core/prompts/tools.ts";
 import { withContract } from "../../../src/features/contracts/model/brief.ts";
+import { numberedText, numberLines } from "../../../src/features/editor/model/numbered-patch.ts";
+import { readCommits } from "../../../src/features/editor/prompts.ts";
 import { treeOf } from "../sandbox/job.ts";
 import { syntax } from "./prompts.ts";
 import { bookOf, documented, textIn } from "./stage.ts";
@@ -213,5 +215,26 @@ describe("voters", () => {
   ])("err as often as the odds say (%f approve)", async (share, own) => {
     const all = await many(voting(patchOf(own)), { choice: { right: 6, other: 3, none: 1 } });
     expect(all.filter(({ text }) => text.endsWith("approve")).length / 400).toBeCloseTo(share, 1);
+  });
+});
+
+describe("the editor", () => {
+  const about = { task: editTask, unit: brief.kind === "change" ? (brief.units[0] ?? null) : null };
+  const changes = [...treeOf({ "a1.js": "1\n2\n", "b.js": "1\n2\n3\n", "c.png": "\0" })].map(
+    ([path, one]) => ({ path, entry: one }),
+  );
+  const user = numberedText(numberLines(tree, changes, []));
+  const asked = { about: { ...about, part: null, tree }, user };
+
+  it("gives each commit the numbers of those of its files that the patch has", async () => {
+    const commits = "commit: Add b.js\nlines: b.js, c.png, d2.js\ncommit: Add a\nlines: a1.js\n";
+    const { text } = await asker(code, { units: [{ ...written.units[0], commits }] }, asked)(0);
+    expect(readCommits(text).map(({ subject, lines }) => `${subject}: ${lines.join(" ")}`)).toEqual(
+      ["Add b.js: 3,5 6,6", "Add a: 1,2"],
+    );
+  });
+
+  it("refuses where the book has no commits", async () => {
+    expect(await asker(code, {}, asked)(0)).toMatchObject({ kind: "refused" });
   });
 });
