@@ -84,7 +84,7 @@ function summary(run: Run, { wrong, testsPassed, writes, creating, seconds, acti
     run: isFinished(run) ? "done" : run.phase.kind === "blocked" ? "stuck" : run.phase.kind,
     units,
     merged: Math.min(run.merged, units),
-    pullRequests: pulls.concat(run.final.number ?? []).sort((a, b) => a - b),
+    pullRequests: [...new Set(pulls.concat(run.final.number ?? []))].sort((a, b) => a - b),
     calls: run.spend.calls,
     samples: run.spend.samples,
     spoiled: run.spend.spoiled,

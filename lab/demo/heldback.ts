@@ -8,20 +8,19 @@ import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, withChanges, type Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 
-/** `join.test.js` tests what the issue asks of `src/join.js`. */
-const folder = packageFile("sample/heldback");
-
 /** Names of failing tests by the source file that they are about. */
 type Failures = ReadonlyMap<string, readonly string[]>;
 
 /**
  * Runs the held-back tests, which are in no repository, prompt or check, on a library's tree.
  * @param only the source files to look at; all by default.
+ * @param folder in it, `join.test.js` tests what the issue asks of `src/join.js`.
  */
 export async function heldBackFailures(
   tree: Tree,
   sandbox: Sandbox,
   only?: readonly string[],
+  folder = packageFile("sample/heldback"),
 ): Promise<Failures> {
   const runs = readdirSync(folder).map(async (name): Promise<[string, readonly string[]]> => {
     const source = `src/${name.replace(".test", "")}`;

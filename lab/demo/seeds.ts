@@ -20,7 +20,7 @@ export async function playSeeds(values: Values, stop: AbortSignal): Promise<numb
       "--seeds needs a whole number from 1, and QUORUM_SEED must be a whole number.",
     );
   const options = [
-    ...(values["action"] === true ? ["--action"] : []),
+    ...["action", "series"].flatMap((name) => (values[name] === true ? `--${name}` : [])),
     ...["model", "answers"].flatMap((name) => {
       const text = textOf(values, name);
       return text ? [`--${name}`, text] : [];

@@ -3,7 +3,7 @@ import { flat } from "../../src/core/report/markdown.ts";
 import { eventLine } from "../../src/core/report/terminal/live.ts";
 import { electedText, many } from "../../src/core/report/numbers.ts";
 import { hasLostVote } from "../../src/core/election/outcome.ts";
-import type { Event } from "../../src/core/run/event.ts";
+import type { Event, EventOf } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { isFollowUp } from "../../src/core/run/unit/revision.ts";
 import { winnerOf } from "../../src/core/run/unit/state.ts";
@@ -17,6 +17,7 @@ export function storyLine(event: Event, run: Run): string | null {
     const progress = `${run.merged} of ${run.plan.units.length}`;
     return `${run.plan.units[event.unit]?.id} is verified and merged (${progress})`;
   }
+  if (event.kind === "edited") return seriesText(event, run);
   const isSetback =
     (event.kind === "verified" && event.verdict !== "passed") ||
     (event.kind === "looked" && event.ci === "red");
@@ -31,6 +32,9 @@ const toldKinds: readonly Event["kind"][] = [
   "failed",
 ];
 
+/** Continues below the text of a line, after its time. */
+const nextLine = `\n${" ".repeat(7)}`;
+
 function electionText(run: Run, i: number): string | null {
   const [unit, won] = [run.plan.units[i], winnerOf(run.units[i])];
   if (!unit || !won || hasLostVote(won)) return null;
@@ -39,5 +43,11 @@ function electionText(run: Run, i: number): string | null {
   return [
     `${name}: ${many(won.samples, "solution")}, one ${electedText(won)}`,
     ...(won.examined?.faults ?? []).map(({ says }) => `   corrected first: ${flat(says)}`),
-  ].join(`\n${" ".repeat(7)}`);
+  ].join(nextLine);
+}
+
+function seriesText(event: EventOf<"edited">, run: Run): string | null {
+  const [line, { commits }] = [eventLine(event, run), event.series];
+  const subjects = commits.map(({ subject }, n) => `   ${n + 1}. ${flat(subject)}`);
+  return line && [line, ...subjects].join(nextLine);
 }

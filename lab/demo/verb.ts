@@ -8,14 +8,13 @@ import { openSandbox } from "../../src/adapters/sandbox/sandbox.ts";
 import { runInterruptibly } from "../../src/cli/interrupt.ts";
 import { splitIssue } from "../../src/cli/issue-file.ts";
 import { graceMs, waitAtMost } from "../../src/cli/local-run.ts";
-import { bundledBook, chooseModel, type ChosenModel } from "../../src/cli/model.ts";
+import { chooseModel, type ChosenModel } from "../../src/cli/model.ts";
 import { openProgress } from "../../src/cli/progress.ts";
 import { asInvoked } from "../../src/cli/terminal.ts";
 import { Misuse, Refusal, textOf, type Verb } from "../../src/cli/verb.ts";
 import { requireGit } from "../../src/cli/versions.ts";
 import { packageFile } from "../../src/core/package-files.ts";
 import { runBranch } from "../../src/core/run/names.ts";
-import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { workAsAction } from "./action-demo.ts";
 import { conclusion, type Measured } from "./conclusion.ts";
@@ -37,10 +36,12 @@ export const verb: Verb = {
     "npm run demo\n" +
     "npm run demo -- --model openai   (OPENAI_API_KEY, OPENAI_BASE_URL, QUORUM_MODEL)\n" +
     "npm run demo -- --action\n" +
+    "npm run demo -- --series\n" +
     "npm run demo -- --seeds 50\n\n" +
     "QUORUM_SEED chooses what the answer book answers (default 1).",
   options: {
     action: { type: "boolean", help: "run as jobs of a workflow; one is killed, one cancelled" },
+    series: { type: "boolean", help: "solve another issue, whose patch becomes several commits" },
     model: { type: "string", value: "NAME", help: "`book`, which is bundled, or `openai`" },
     answers: { type: "string", value: "FILE", help: "another answer book for the sample" },
     seeds: {
@@ -58,7 +59,9 @@ export const verb: Verb = {
       const began = performance.now();
       const seconds = (): number => (performance.now() - began) / 1000;
       const seed = process.env["QUORUM_SEED"]?.trim() || "1";
-      const chosen = await chooseModel(values, seed, bundledBook, interrupt.signal);
+      const story = values["series"] === true ? join(sample, "series") : sample;
+      const answers = join(story, "answers.yaml");
+      const chosen = await chooseModel(values, seed, answers, interrupt.signal);
       const say = (line: string): void =>
         console.log(`${seconds().toFixed(1).padStart(5)}s ${line}`);
       say(`answers come from ${chosen.summary}`);
@@ -72,10 +75,10 @@ export const verb: Verb = {
         try {
           opened = await openBest(chosen.bundled && !isAction, folder, say);
           const stop = interrupt.signal;
-          const book = isAction ? resolve(textOf(values, "answers") ?? bundledBook) : null;
-          const result = await play({ folder, chosen, opened, seed, stop, say, book });
+          const book = isAction ? resolve(textOf(values, "answers") ?? answers) : null;
+          const result = await play({ folder, story, chosen, opened, seed, stop, say, book });
           const code = await conclude(
-            { ...result, isFormat1: chosen.format === 1 },
+            { ...result, story, isFormat1: chosen.format === 1 },
             opened,
             folder,
             seconds,
@@ -94,6 +97,8 @@ export const verb: Verb = {
 
 interface Play {
   readonly folder: string;
+  /** The folder with the issue, its answers and its held-back tests. */
+  readonly story: string;
   readonly chosen: ChosenModel;
   readonly opened: Opened;
   readonly seed: string;
@@ -106,12 +111,12 @@ interface Play {
 type Played = Pick<ForgeResult, "run" | "forge" | "repository" | "writes" | "close"> &
   Pick<Measured, "action">;
 
-function play({ folder, chosen, opened, seed, stop, say, book }: Play): Promise<Played> {
+function play({ folder, story, chosen, opened, seed, stop, say, book }: Play): Promise<Played> {
   const library = join(folder, "library");
   // Format 1 cannot call a test outdated; its books were written before the sample had one.
   const filter = (path: string) => chosen.format !== 1 || !path.endsWith("spelling.test.js");
   cpSync(join(sample, "library"), library, { recursive: true, filter });
-  const issue = splitIssue(readFileSync(join(sample, "issue.md"), "utf8"));
+  const issue = splitIssue(readFileSync(join(story, "issue.md"), "utf8"));
   const work = { folder, issue, sandbox: opened.sandbox, stop, say, overrules: chosen.bundled };
   if (book !== null) return workAsAction({ ...work, library, book, env: { QUORUM_SEED: seed } });
   return workOnForge({
@@ -153,15 +158,17 @@ async function openBest(
   return { sandbox: plain, close: async () => {} };
 }
 
+type Finished = Played & Pick<Play, "story"> & { readonly isFormat1: boolean };
+
 async function conclude(
-  result: Played & { readonly isFormat1: boolean },
+  result: Finished,
   opened: Opened,
   folder: string,
   seconds: () => number,
 ): Promise<number> {
   const { run, forge, repository, writes, action } = result;
   const git = forge.repositoryDir(repository);
-  const judged = await judge(run, opened, git, folder, result.isFormat1);
+  const judged = await judge(result, opened, git, folder);
   const creating = contentWritesIn(forge.admin.requests());
   const measured = { ...judged, writes, creating, action, seconds: seconds() };
   const { lines, good } = conclusion(run, measured, { folder, git });
@@ -171,11 +178,10 @@ async function conclude(
 
 /** The held-back tests and the library's own, on the run branch; none before a unit is done. */
 async function judge(
-  run: Run,
+  { run, story, isFormat1 }: Finished,
   { sandbox }: Opened,
   git: string,
   folder: string,
-  isFormat1: boolean,
 ) {
   if (run.merged === 0) return { wrong: [], testsPassed: false };
   const into = join(folder, "line");
@@ -183,7 +189,7 @@ async function judge(
   execFileSync("git", ["clone", "-q", "--branch", branch, git, into], { stdio: "ignore" });
   const tree = readFolder(into);
   const [failures, tests] = await Promise.all([
-    heldBackFailures(tree, sandbox),
+    heldBackFailures(tree, sandbox, undefined, join(story, "heldback")),
     sandbox.run({ tree, command: "npm test", limitMs: 60_000 }),
   ]);
   return {
