@@ -16,6 +16,7 @@ import { lostMessages } from "./messages.ts";
 import type { Life, Scene } from "./outside.ts";
 import { lostAnswers, overruledIn } from "./overruling.ts";
 import { briefedPlan } from "./reviewer.ts";
+import { seriesViolations } from "./series.ts";
 import { childrenIn, violations } from "./violations.ts";
 
 export interface Outcome {
@@ -62,6 +63,7 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
       ...life.runs().flatMap((one) => purchases.miscounted(one.started.run, life.events(one))),
       ...(run ? lostMessages(run, github) : []),
       ...(run && final ? lostAnswers(run, final) : []),
+      ...seriesViolations(github, scene),
       ...unreviewedFlags(github, life.runs()),
       ...misedited(scene, runs),
       ...purchases.excesses(),

@@ -22,11 +22,12 @@ import type { Random } from "./random.ts";
 import type { Bug } from "./repository.ts";
 import { reviewer } from "./reviewer.ts";
 import type { Schedule } from "./schedule.ts";
+import type { PassedTrees } from "./series.ts";
 
 export const minute = 60_000;
 export const actor = { id: 1, login: "maintainer" };
 
-export interface Scene {
+export interface Scene extends PassedTrees {
   readonly seed: number;
   readonly bug: Bug | null;
   readonly chance: Random;
@@ -34,7 +35,6 @@ export interface Scene {
   readonly github: Hub;
   readonly problem: Problem;
   readonly base: Sha;
-  readonly verified: Set<string>;
   /** What people found when they looked at a run that had halted. */
   readonly undelivered: Set<string>;
   readonly bars: Bars;

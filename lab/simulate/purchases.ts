@@ -2,7 +2,8 @@
 import { keyOf, sampleKey } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { RunId } from "../../src/core/run/names.ts";
-import type { Agents } from "../../src/engine/agents/agents.ts";
+import type { Agents, CallModel, Workplace } from "../../src/engine/agents/agents.ts";
+import { treeDigest } from "../../src/engine/tree/digest.ts";
 
 export interface Purchase {
   /** The run and the key of the action. */
@@ -17,20 +18,34 @@ export const hasLongSamples = (seed: number): boolean => seed % 5 === 4;
 /** From this turn on, starting a sample again would cost more than a crash may. */
 export const lateTurn = 5;
 
+export const isOfEditor = ({ sample }: Purchase): boolean => sample.includes(" edit/");
+
 /** A crash may cost this many calls of a sample, with the one that it interrupts. */
 const callsAgainMax = 5;
 
 /** The same agents, which report each reply that they get. */
-export const reportingPurchases = (agents: Agents, bought: (one: Purchase) => void): Agents => ({
-  ...agents,
-  sample: (action, place, call) =>
-    agents.sample(action, place, async (prompt) => {
+export function reportingPurchases(agents: Agents, bought: (one: Purchase) => void): Agents {
+  const reporting =
+    ({ run }: Workplace, key: string, call: CallModel): CallModel =>
+    async (prompt) => {
       const reply = await call(prompt);
-      const sample = `${place.run.started.run} ${keyOf(action)}`;
-      bought({ sample, turn: prompt.turns?.length ?? 0 });
+      bought({ sample: `${run.started.run} ${key}`, turn: prompt.turns?.length ?? 0 });
       return reply;
+    };
+  const edit = agents.edit?.bind(agents);
+  return {
+    ...agents,
+    sample: (action, place, call) =>
+      agents.sample(action, place, reporting(place, keyOf(action), call)),
+    ...(edit && {
+      edit(editing, place, call) {
+        const { unit } = editing;
+        const key = `edit/${unit}/${place.run.units[unit]?.attempt}/${treeDigest(place.tree)}`;
+        return edit(editing, place, reporting(place, key, call));
+      },
     }),
-});
+  };
+}
 
 export type Purchases = ReturnType<typeof openPurchases>;
 

@@ -6,7 +6,6 @@ import { journalFormat, type Started } from "../../src/core/run/started.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Journal, Ports } from "../../src/engine/ports.ts";
-import { treeDigest } from "../../src/engine/tree/digest.ts";
 import { openRuns } from "../../src/service/runs.ts";
 import { fullVote } from "../panels.ts";
 import { simulatedAgents } from "./agents.ts";
@@ -28,10 +27,17 @@ import {
   type Scene,
 } from "./outside.ts";
 import { configuredTree, randomProblem } from "./plans.ts";
-import { hasLongSamples, lateTurn, openPurchases, reportingPurchases } from "./purchases.ts";
+import {
+  hasLongSamples,
+  isOfEditor,
+  lateTurn,
+  openPurchases,
+  reportingPurchases,
+} from "./purchases.ts";
 import { random } from "./random.ts";
 import { simulatedRepository, type Bug } from "./repository.ts";
 import { schedule } from "./schedule.ts";
+import { notePassed, withFailingSteps, withLargePatches } from "./series.ts";
 import { deliverEdit, triggerContext } from "./tick-inbox.ts";
 
 export interface WorldResult extends Outcome {
@@ -64,7 +70,7 @@ export async function simulateWorld(
   github.move("main", null, base, time.now() - minute, "person");
   const verified = new Set<string>();
   const bars: Bars = new Map();
-  const found = { verified, undelivered: new Set<string>() };
+  const found = { verified, testedSteps: new Set<string>(), undelivered: new Set<string>() };
   const known = { base, ...found, bars, log, purchases: openPurchases(count) };
   const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known };
   const life = lives(scene);
@@ -116,8 +122,12 @@ function lives(scene: Scene): Life {
   function born(): void {
     const self = { alive: true };
     const usual = simulatedAgents(scene.problem, hasLongSamples(scene.seed));
-    const agents = reportingPurchases(usual, (one) => {
+    const large = withLargePatches(usual, scene, (ms) => pauseIn(self, ms));
+    const agents = reportingPurchases(large, (one) => {
       scene.purchases.add(one);
+      // The tests of the steps and the push follow within seconds.
+      if (isOfEditor(one) && aim.chance(0.3))
+        void pauseIn(self, aim.between(0, 4000)).then(() => life.crash());
       if (one.turn < lateTurn || !aim.chance(0.02)) return;
       scene.count("crash in a long sample");
       void pauseIn(self, aim.between(0, 1000)).then(() => life.crash());
@@ -153,8 +163,9 @@ function lives(scene: Scene): Life {
         happened();
       },
     });
-    const passed = (tree: Parameters<typeof treeDigest>[0]): void =>
-      void scene.verified.add(treeDigest(tree));
+    const sandbox = simulatedSandbox(chance.fork(`sandbox/${crashes}`), sleep, scene, (tree) =>
+      notePassed(scene, tree),
+    );
     return {
       clock: {
         now: time.now,
@@ -162,17 +173,14 @@ function lives(scene: Scene): Life {
       },
       journal: committing(journal, bug, sleep),
       model: simulatedModel(String(scene.seed), usualOdds, sleep, scene.count),
-      sandbox: measuring(
-        simulatedSandbox(chance.fork(`sandbox/${crashes}`), sleep, scene, passed),
-        {
-          bars: scene.bars,
-          random: chance.fork(`measures/${crashes}`),
-          deaf: bug === "deaf to a missed bar",
-          closing: () => life.run()?.phase.kind === "closing",
-          sleep,
-          count: scene.count,
-        },
-      ),
+      sandbox: measuring(withFailingSteps(sandbox), {
+        bars: scene.bars,
+        random: chance.fork(`measures/${crashes}`),
+        deaf: bug === "deaf to a missed bar",
+        closing: () => life.run()?.phase.kind === "closing",
+        sleep,
+        count: scene.count,
+      }),
       repository: () => repository,
       // Every idle run leaves memory, as in an App with very many.
       ...(scene.seed % 10 === 9 && { loadedMax: 0 }),

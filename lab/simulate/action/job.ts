@@ -9,14 +9,14 @@ import { issueOf, parseRunId } from "../../../src/core/run/names.ts";
 import type { Agents } from "../../../src/engine/agents/agents.ts";
 import type { Log } from "../../../src/engine/log.ts";
 import { OutsideError, type Model } from "../../../src/engine/ports.ts";
-import { treeDigest } from "../../../src/engine/tree/digest.ts";
 import { githubPace, openRuns } from "../../../src/service/runs.ts";
 import { simulatedAgents } from "../agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "../craft.ts";
 import { hasEditors, wordingRuleOf } from "../editors.ts";
-import { hasLongSamples, lateTurn, reportingPurchases } from "../purchases.ts";
+import { hasLongSamples, isOfEditor, lateTurn, reportingPurchases } from "../purchases.ts";
 import type { Random } from "../random.ts";
 import { simulatedRepository } from "../repository.ts";
+import { notePassed, withFailingSteps, withLargePatches } from "../series.ts";
 import type { Archive } from "./archive.ts";
 import { planted } from "./bugs.ts";
 import { people, wording, type Issues } from "./issues.ts";
@@ -166,9 +166,10 @@ function opener({ scene, machine, watch, chance, exposed }: Own): JobParts["open
   const think = (ms: number): Promise<void> => machine.sleep(5 * ms);
   const inner = simulatedModel(`${scene.seed}/${chance()}`, usualOdds, think, scene.count);
   const test = (ms: number): Promise<void> => machine.sleep(5 * ms).then(watch.works);
-  const sandbox = simulatedSandbox(chance.fork("sandbox"), test, scene, (tree) => {
-    scene.verified.add(treeDigest(tree));
-  });
+  const sandbox = withFailingSteps(
+    simulatedSandbox(chance.fork("sandbox"), test, scene, (tree) => notePassed(scene, tree)),
+  );
+  const agents = withLargePatches(agentsOf(scene), scene, (ms) => machine.sleep(ms));
   return ({ guarded, ...given }) => {
     watch.works();
     const model: Model = {
@@ -183,9 +184,10 @@ function opener({ scene, machine, watch, chance, exposed }: Own): JobParts["open
     };
     const opened = openRuns({
       ports: { ...given, clock: machine.clock, model: guarded(model), sandbox },
-      agents: reportingPurchases(agentsOf(scene), (one) => {
+      agents: reportingPurchases(agents, (one) => {
         watch.bought(one);
-        if (one.turn >= lateTurn) machine.clock.at(machine.clock.now() + 1, exposed);
+        if (one.turn >= lateTurn || isOfEditor(one))
+          machine.clock.at(machine.clock.now() + 1, exposed);
       }),
       log: scene.log,
       pace: githubPace,

@@ -11,7 +11,7 @@ export interface Job {
   freeze(ms: number): void;
 }
 
-/** @param exposed to be called between a write's effect and its answer, and in a long sample. */
+/** @param exposed to be called where a kill hurts, as between a write's effect and its answer. */
 type Start = (trigger: Trigger, number: number, exposed: () => void) => Job;
 
 interface Runner {

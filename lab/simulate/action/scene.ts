@@ -6,6 +6,7 @@ import type { Problem } from "../plans.ts";
 import type { Purchases } from "../purchases.ts";
 import type { Random } from "../random.ts";
 import type { Schedule } from "../schedule.ts";
+import type { PassedTrees } from "../series.ts";
 
 export const second = 1000;
 export const startMs = 1_700_000_000_000;
@@ -56,7 +57,7 @@ export function randomWeather(chance: Random): Weather {
   };
 }
 
-export interface Scene {
+export interface Scene extends PassedTrees {
   readonly seed: number;
   readonly bug: ActionBug | null;
   readonly weather: Weather;
@@ -68,8 +69,6 @@ export interface Scene {
   readonly hasApp: boolean;
   /** What each issue asks for, by its number. */
   readonly problems: ReadonlyMap<number, Problem>;
-  /** Digests of the trees that the sandbox passed. */
-  readonly verified: Set<string>;
   readonly purchases: Purchases;
   readonly log: Log;
   readonly count: (kind: string) => void;

@@ -5,6 +5,7 @@ import { unreviewedFlags } from "../doubts.ts";
 import { misedited, withoutFollowUps } from "../editors.ts";
 import { misrecorded } from "../outcome.ts";
 import { briefedPlan } from "../reviewer.ts";
+import { seriesViolations } from "../series.ts";
 import { childrenIn, violations } from "../violations.ts";
 import type { Archive } from "./archive.ts";
 import type { Command, Issues } from "./issues.ts";
@@ -38,6 +39,7 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
     ...runs
       .filter((run) => isOver(run) && archive.conversing().includes(run.started.run))
       .map(({ started }) => `${started.run} is over, and its conversations are still saved`),
+    ...seriesViolations(github, scene),
     ...unreviewedFlags(github, runs),
     ...misedited(scene, archive.on(7)),
     ...twice.map(({ issue }) => `one label started several runs on issue ${issue}`),

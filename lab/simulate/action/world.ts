@@ -116,6 +116,7 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
     ),
     hasApp: chance.fork("token").chance(0.4),
     verified: new Set(),
+    testedSteps: new Set(),
     log: { debug: timed("debug"), info: timed("info"), warn: timed("warn"), error: timed("error") },
     count,
     purchases: openPurchases(count),

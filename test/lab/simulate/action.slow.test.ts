@@ -30,6 +30,7 @@ const faults = [
   "save failed",
   "save's answer lost",
   "schedule",
+  "series pushed",
   "stranger ticked",
   "wording corrected",
 ];

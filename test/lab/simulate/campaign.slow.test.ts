@@ -35,6 +35,12 @@ const kinds = [
   "ci flaked",
   "crash",
   "crash in a long sample",
+  "editor corrects its steps",
+  "editor gives no answer",
+  "editor has a failing step",
+  "editor is refused",
+  "editor keeps failing steps",
+  "editor orders well",
   "measure missed",
   "model faltered",
   "person approved",
@@ -51,6 +57,7 @@ const kinds = [
   "person wrote",
   "reply bought again",
   "sandbox unavailable",
+  "series pushed",
   "stranger ticked",
   "webhook doubled",
   "webhook late",
@@ -60,16 +67,18 @@ const kinds = [
   "wording corrected",
 ];
 
-describe("a campaign of 28 worlds", () => {
+describe("a campaign of 31 worlds", () => {
   it("meets every kind of fault and breaks no promise", async () => {
     // In the last two, a person ticks a box and waives a missed measurement, which is rare.
     const seeds = [...Array.from({ length: 26 }, (_, i) => i + 102), 131, 200];
+    // These have large patches. In 275, the base moves between the editor's answer and the push.
+    seeds.push(22, 55, 275);
     const report = await campaign(seeds, null, () => performance.now());
     expect(report.violations).toEqual([]);
     expect(Object.keys(report.faults).filter((kind) => !kinds.includes(kind))).toEqual([]);
     for (const kind of kinds) expect(report.faults[kind] ?? 0, kind).toBeGreaterThan(0);
-    expect(report).toMatchObject({ seeds: 28, crashes: report.faults["crash"] });
-    expect(report.units).toBeGreaterThanOrEqual(28 * 5);
+    expect(report).toMatchObject({ seeds: 31, crashes: report.faults["crash"] });
+    expect(report.units).toBeGreaterThanOrEqual(31 * 5);
     expect(Object.keys(report.paths).toSorted()).toEqual(paths);
     expect(report.children).toBeGreaterThan(10);
   });
