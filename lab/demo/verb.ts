@@ -30,6 +30,7 @@ const spacingMs = 20;
 const noModelInAction =
   "--action takes its answers from a book. To try the Action with a model, run " +
   "`npm run quorum -- forge`.";
+const twoStories = "--action and --series are two demos: give one or the other.";
 
 export const verb: Verb = {
   usage:
@@ -54,6 +55,7 @@ export const verb: Verb = {
     runInterruptibly(async (interrupt) => {
       const isAction = values["action"] === true;
       if (isAction && values["model"] === "openai") throw new Misuse(noModelInAction);
+      if (isAction && values["series"] === true) throw new Misuse(twoStories);
       requireGit();
       if (values["seeds"] !== undefined) return playSeeds(values, interrupt.signal);
       const began = performance.now();

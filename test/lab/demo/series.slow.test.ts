@@ -1,5 +1,5 @@
 // The demo whose patch is too large for one commit.
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -30,4 +30,12 @@ it("prints the tested commits, and pushes each with its files", { timeout: 300_0
   const log = ["-C", git, "log", "--reverse", "--format=%s", "--name-only", `main..${branch}`];
   const pushed = execFileSync("git", log, options).trim().replace(/\s+/gu, " ");
   expect(pushed).toBe(commits.flat().join(" "));
+});
+
+it("refuses --action, whose maintainer expects several units", () => {
+  const args = [packageFile("bin/quorum.js"), "demo", "--series", "--action"];
+  expect(spawnSync(process.execPath, args, { encoding: "utf8" })).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining("one or the other"),
+  });
 });
