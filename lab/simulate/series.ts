@@ -1,5 +1,5 @@
 // Patches that are too large for one commit, the editor's replies, and what a series promises.
-import { assert, type Sha } from "../../src/core/kernel.ts";
+import { assert, ok, type Sha } from "../../src/core/kernel.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
@@ -62,10 +62,18 @@ interface World {
 
 /** The same agents with large patches, and the real editor, whose model's words are replaced. */
 export function withLargePatches(
-  agents: Agents,
+  usual: Agents,
   world: World,
   sleep: (ms: number) => Promise<void>,
 ): Agents {
+  const agents: Agents = {
+    ...usual,
+    // Other things happen to the pull request meanwhile.
+    async describe({ work }) {
+      await sleep(random(`${world.seed}/${work}`).between(0, 40_000));
+      return ok({ parts: [`It is ${work}.`], told: [] });
+    },
+  };
   if (!hasLargePatches(world.seed)) return agents;
   return {
     ...agents,

@@ -261,6 +261,7 @@ function startedBy(scene: Scene, delivery: number): Started {
     ...(seed % 7 !== 0 && { worksAhead: true }),
     ...(seed % 7 > 2 && { gathersDoubts: true }),
     ...(seed % 4 === 1 && { solvesIndependently: true }),
+    ...(seed % 17 > 4 && { hasEditor: true }),
     ...(seed % 13 !== 0 && { keepsResults: true }),
     ciRoute: "units",
     sandboxed: true,
