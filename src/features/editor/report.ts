@@ -29,7 +29,7 @@ function tableOf(rows: readonly ResultRow[], medium: Medium): string {
   const cell = (text: string, other = "") => medium.code(clipAround(text, [other], 80), 200);
   const hasBefore = rows.some(({ before }) => before !== undefined);
   const lines = rows.map(({ label, before, after }) => [
-    medium.prose(label, 200),
+    label.includes("`") ? medium.prose(label, 200) : medium.code(label, 200),
     ...(hasBefore ? [before === undefined ? "–" : cell(before, after)] : []),
     cell(after, before),
   ]);

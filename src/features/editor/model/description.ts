@@ -76,8 +76,8 @@ export function readDescription(answer: string, facts: readonly Fact[]) {
     else if (number === undefined) lines.push(withoutCitations(line, cited));
     else if ("after" in results && shown.length < rowsMax && !shown.includes(Number(number))) {
       shown.push(Number(number));
-      const isShown = isPlain && !/[`\n]/u.test(input);
-      lines.push({ label: isShown ? `\`${input}\`` : withoutCitations(label, []), ...results });
+      const isShown = isPlain && !input.includes("`");
+      lines.push({ label: isShown ? input : withoutCitations(label, []), ...results });
     }
   }
   // A change for today's callers must stand in the text, as a decision may be folded.
