@@ -1,6 +1,7 @@
 // Orders a verified patch into commits, and makes their drafts. Whatever fails, the patch is
 // still delivered, as one commit.
 import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
+import { isMarkedGenerated } from "../../../core/patch/generated-files.ts";
 import { commitMessage } from "../../../core/report/commit-message.ts";
 import type { ActionOf } from "../../../core/run/action.ts";
 import type { Run } from "../../../core/run/state.ts";
@@ -36,11 +37,14 @@ import { explainFailedStep, testSeries } from "./test-steps.ts";
 
 async function numberPatch(unit: number, onto: Sha, { run, trees }: TreeContext) {
   const built = await trees.built(run, unit, onto);
+  const base = await trees.start(run, onto);
+  const changes = built.ok ? built.value.changes : [];
   const generated = [
+    ...changes.map(({ path }) => path).filter((path) => isMarkedGenerated(base, path)),
     ...regeneratedIn(winnerOf(run.units[unit])?.generation),
     ...preparedFiles(run, unit).map(({ path }) => path),
   ];
-  return numberLines(await trees.start(run, onto), built.ok ? built.value.changes : [], generated);
+  return numberLines(base, changes, generated);
 }
 
 function seriesOf({ units }: Run, unit: number): Series | undefined {

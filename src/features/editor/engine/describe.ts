@@ -1,4 +1,5 @@
 // The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
+import { sharesOf } from "../../../core/context/view.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { splitOverview } from "../../../core/prompts/overview.ts";
 import { describeTask } from "../../../core/prompts/prompt.ts";
@@ -39,9 +40,14 @@ export async function describePull(
 ): ActionOutcome<"describe"> {
   if (replaceMissingModels(context)) return [];
   const { unit, work } = action;
-  const written = await askWithoutBlocking(action, context, (...at) =>
-    context.agents.describe?.(action, ...at),
-  );
+  const { run, trees, agents } = context;
+  const written = await askWithoutBlocking(action, context, async (place, call) => {
+    // The editor looks things up in the finished work, which a unit has not merged yet.
+    const built =
+      unit !== null && run.branch.head && (await trees.built(run, unit, run.branch.head));
+    const tree = built && built.ok ? built.value.tree : place.tree;
+    return (await agents.describe?.(action, { ...place, tree }, call)) ?? no("there is no editor");
+  });
   const text = written.ok ? written.value : { parts: [], told: [] };
   return [{ kind: "described", at: context.now(), unit, description: { ...text, work } }];
 }
@@ -51,12 +57,19 @@ const listOf = (lines: readonly string[]): string =>
 
 function aboutWork(run: Run, i: number | undefined): readonly Section[] {
   const { decisions, faults } = examinedIn(run, i);
-  const diffs = winnersIn(run, i).map(({ diff }) => diff);
+  const files = winnersIn(run, i).flatMap(({ diff }) => diff.split(/^(?=--- .*\n\+\+\+ )/mu));
+  const shares = sharesOf(
+    files.map(({ length }) => length),
+    2 * sectionCharsMax,
+  );
   const earlier = latestDescriptionOf(run, i)?.parts ?? [];
   const sections: readonly Section[] = [
     ["issue", clipText(issueOf(run), sectionCharsMax)],
     ["what the authors say", listOf(summariesOf(run, i, Infinity))],
-    ["the change, without its tests", clipText(diffs.join("\n"), sectionCharsMax)],
+    [
+      "the change, without its tests",
+      files.map((one, n) => clipText(one, shares[n] ?? 0)).join("\n"),
+    ],
     ["corrected faults, which may explain some code", listOf(faults.map(({ says }) => says))],
     [
       "decisions and known faults, which are printed below your text",
