@@ -197,7 +197,10 @@ export function overviewOf(run: Run, i?: number): Overview | null {
 }
 
 const departureLine = ({ call, today, result, expected }: Departure): string =>
-  `\`${call}\` gives ${clipText(result, 160)}; the plan says ${clipText(expected || today, 160)}`;
+  `\`${call}\` gives ${clipText(result, 160)}; ` +
+  (expected
+    ? `the plan says ${clipText(expected, 160)}`
+    : `the plan has no new result for it, and today it gives ${clipText(today, 160)}`);
 
 /** Marks the calls of new code: the error that it is missing today is no result worth showing. */
 export function withNewCodeMarked(won: Winner, run: Run, i: number): Winner {

@@ -24,6 +24,9 @@ import {
 /** So many of the most doubtful are never folded, unless the list has a part for each issue. */
 const unfoldedMin = 2;
 
+/** A longer call is harder to read than its sentence, and is left to the full evidence. */
+const callCharsMax = 40;
+
 const listCharsOf = (run: Run): number => (listsManyIssues(run) ? 30_000 : 20_000);
 
 /** Whether the patch still does what the decision's sentence says. */
@@ -58,7 +61,10 @@ function statementOf(decision: ListedDecision, i: number, medium: Medium): strin
   const isShown =
     call &&
     i < decisionsMax &&
-    (isCited || (explainsItself(call) && !(stands(decision) && statesResult(says, call.result))));
+    (isCited ||
+      (call.input.length <= callCharsMax &&
+        explainsItself(call) &&
+        !(stands(decision) && statesResult(says, call.result))));
   const example = isShown ? ` ${callSentence(medium, call)}` : "";
   const origin = issue ? `(#${issue}) ` : "";
   return `${i + 1}. ${origin}${readingText(decision, medium)}${example}`;
@@ -138,7 +144,7 @@ export function decisionsSection(
       ];
     });
     const blocks = [
-      ...(isOnGitHub ? ["Where the issue leaves it open:"] : []),
+      ...(isOnGitHub ? ["The issue leaves these open. They need no answer if you agree."] : []),
       ...lists,
       ...(unlisted > 0 ? [`The list leaves out the ${unlisted} least doubtful.`] : []),
       ...(isOnGitHub ? [howToOverrule(run, i, hasBoxes)] : []),

@@ -49,9 +49,9 @@ describe: >-
 
 describeForm: |-
   Markdown between the lines <overview> and </overview>, of at most {{words}} words with the rows and their results. A small fix needs half of that, and no headings.
-  1. What was wrong and why, or what users can now do. Give the rule that now holds, whole enough to predict results. Show the most typical use of a feature in a short block of code.
-  2. Under "### Before merging", if there is anything: what works today and will behave differently, and the limits. Put the worst first and in bold, and give each its reason or way out. Look among the calls too for results that today's users would not expect, and show the clearest as rows, all in one place.
-  3. Under "### Approach", two or three sentences on the approach and its price. If a reviewer would stop at some code, say what makes it necessary. Name public additions that the issue did not ask for, but list no files or helpers.
+  1. What was wrong and why, or what users can now do. Give the rule that now holds, whole enough to predict results. Show the most typical use of a feature in a short block of code, or list many similar additions by group.
+  2. Under "### Before merging", if there is anything: what works today and will behave differently, the limits, and any price in time or memory that users may notice. Put the worst first and in bold, and give each its reason or way out. Look among the calls too for results that today's users would not expect, and show the clearest as rows, all in one place.
+  3. Under "### For the review", two to four sentences: the approach, and the one or two places that deserve the closest look, each by its name and with what makes it necessary or risky. Name public additions that the issue did not ask for.
   Decisions, known faults, commits and test results are printed below your text, so do not repeat them. If one of them says all of a limit or rare fault, name that in a last line instead, as in `covered: F4`.
 
 missing: "Your text does not tell {{facts}}."

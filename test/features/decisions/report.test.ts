@@ -26,7 +26,7 @@ it("shows decisions, and folds rare faults behind their count", () => {
 
     ### Decisions
 
-    Where the issue leaves it open:
+    The issue leaves these open. They need no answer if you agree.
 
     1. \`1m\` means one minute. \`parse("1m")\` gives \`60000\`.
        - **1b:** one month.
@@ -81,7 +81,7 @@ it("folds the least doubtful decisions to stay brief, and loses none", () => {
   }));
   const { body } = unitPull(single({ decisions }), 0);
   expect(countUnfoldedWords(body)).toBeLessThanOrEqual(200);
-  expect(body).toMatch(/\n3\. [^]*more decisions<[^]*\n8\. [^]*\*\*8b:/u);
+  expect(body).toMatch(/\n2\. [^]*more decisions<[^]*\n8\. [^]*\*\*8b:/u);
 });
 
 it("shows an answer in its decision's place, with its subject, result and the way back", () => {
