@@ -135,7 +135,9 @@ function flagBlocks(run: Run, i?: number) {
       ids.map((id) => flagMeanings([id], state)[0] ?? `- ${code(id, 40)}`),
       3000,
     ).join("\n");
-  const [flags, warned] = [list(raised("flags")), list(raised("warned"))];
+  // Nobody has to read a series at once.
+  const noted = raised("warned").filter((id) => id !== "large" || !state?.subjects);
+  const [flags, warned] = [list(raised("flags")), list(noted)];
   const isLeft = i !== undefined && defersDoubts(run, i);
   const purpose = isLeft ? "for the review of the whole change" : "that need your approval";
   return {
