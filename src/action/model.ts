@@ -28,7 +28,7 @@ export async function readJobModel(
   log: Log,
 ): Promise<Result<JobModel, readonly string[]>> {
   if (book !== null) return await readBookModel(book, env["QUORUM_SEED"] || "1");
-  const settings = parseModelSettings(env, inputNames(env));
+  const settings = parseModelSettings(env, inputNames(env), "flex");
   if (!settings.ok) return no(settings.error.map(inWorkflowWords));
   const keys =
     settings.value.models.length > 1 ? "one key per model, separated by commas" : "Anthropic's key";

@@ -11,6 +11,7 @@ import { setupCostText } from "../core/report/numbers.ts";
 import { redactShapes } from "../core/text/redact.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
+import { effortFor } from "../engine/agents/draws.ts";
 import { OutsideError } from "../engine/ports.ts";
 import { treeDigest } from "../engine/tree/digest.ts";
 import { baseProject } from "../engine/verification/sandbox.ts";
@@ -204,7 +205,7 @@ function openAgent(
       const wanted =
         (name.includes("vote") ? review : corrector) ??
         selected[modelOfConversation(name, selected.length)];
-      const effort = name.includes("vote") ? "medium" : "high";
+      const effort = effortFor(config, name.includes("vote") ? "vote" : "examine");
       const draws = drawsFor(config, models, wanted, conversations++, [], effort);
       const caller = { who, option: "--budget", model, draws, onStep: printStep, stop };
       return paidCall(caller, config.budget, spent);

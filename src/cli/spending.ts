@@ -9,7 +9,7 @@ import { dayLimits, type ModelSettings } from "../adapters/models/settings.ts";
 import { openDays } from "../adapters/sqlite/daily-spending.ts";
 import { selectModels, type Config } from "../core/config/settings.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import type { Draw, Effort } from "../core/prompts/prompt.ts";
+import type { Draw } from "../core/prompts/prompt.ts";
 import { dollars, duration } from "../core/report/numbers.ts";
 import { callWaitStep, type WaitListener } from "../core/prompts/call-waits.ts";
 import type { SpendSum } from "../core/run/spend.ts";
@@ -98,14 +98,14 @@ export function drawsFor(
   wanted?: string | null,
   n = 0,
   small: readonly string[] = [],
-  effort: Effort = "medium",
+  effort: Pick<Draw, "effort" | "isEffortChosen"> = { effort: "medium" },
 ): Caller["draws"] {
   const selected = selectModels(config, models);
   const capable = selected.filter((one) => !small.includes(one));
   const name =
     selected.find((one) => one === wanted) ?? capable[n % capable.length] ?? selected[0] ?? "";
   const how = { variant: 0, temperature: temperatureOf(n, 0), seed: n + 1 };
-  const drawOf = (one: string): Draw => ({ ...how, model: models.indexOf(one), effort });
+  const drawOf = (one: string): Draw => ({ ...how, model: models.indexOf(one), ...effort });
   return [drawOf(name), ...capable.filter((one) => one !== name).map(drawOf)];
 }
 

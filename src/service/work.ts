@@ -99,7 +99,8 @@ export function readMachine(
   env: Environment,
   data: string,
 ): Result<MachineSettings, readonly string[]> {
-  const [models, install] = [parseModelSettings(env), readInstallSettings(env, data)];
+  const models = parseModelSettings(env, {}, "flex");
+  const install = readInstallSettings(env, data);
   if (models.ok && install.ok) return ok({ models: models.value, install: install.value });
   return no([models, install].flatMap((read) => (read.ok ? [] : read.error)));
 }

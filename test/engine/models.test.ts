@@ -163,6 +163,18 @@ describe("a draw", () => {
     expect(drawOf(run, 0, names).effort).toBe("medium");
   });
 
+  it("has the effort that the settings choose for its role", () => {
+    const own = fold(startedWith({ ...terms, config: { effort: { code: "max", review: "low" } } }));
+    expect(drawOf(own, 0, names)).toMatchObject({ effort: "max", isEffortChosen: true });
+  });
+
+  it("is awaited only where it replies to a person", () => {
+    const awaited = (["compare", "review"] as const).map(
+      (purpose) => drawOf(run, 0, names, { ...examining(code("a")), purpose }).isAwaited,
+    );
+    expect(awaited).toEqual([undefined, true]);
+  });
+
   it("has a seed of its own for each sample", () => {
     const seeds = Array.from({ length: 32 }, (_, n) => drawOf(run, n, names).seed);
     expect(new Set(seeds).size).toBe(32);

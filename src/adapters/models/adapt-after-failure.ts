@@ -169,9 +169,12 @@ function retryWithout(
   fields: readonly RequestField[],
   said: string,
   server: ModelServer,
-  { without }: WireRequest,
+  { without, draw: { effort } }: WireRequest,
 ): CallRetry {
-  const field = fields.find((one) => !without.has(one));
+  const named = fields.find((one) => !without.has(one));
+  // A model without the highest levels gets the next lower one.
+  const isAboveHigh = effort === "xhigh" || effort === "max";
+  const field = named === "effort" && isAboveHigh ? (`effort ${effort}` as const) : named;
   if (field === undefined) {
     const advice = server.hasAnswered
       ? "it answers other requests, so retry, or name another model in QUORUM_MODEL"

@@ -30,6 +30,7 @@ export function anthropicWire(access: ServerAccess): Wire {
       ),
     assemble: assembleEvents,
     showsPromptRead: (given) => event.safeParse(given).data?.type === "message_start",
+    beginsOutput: (given) => event.safeParse(given).data?.type === "content_block_start",
     read: readMessage,
     count: countMessage,
     countEarly(given) {

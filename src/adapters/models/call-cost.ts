@@ -17,7 +17,7 @@ interface PricedModel {
   readonly thinking: ThinkingLog;
 }
 
-const guessTokensIn = (prompt: Prompt): number =>
+export const guessTokensIn = (prompt: Prompt): number =>
   Math.ceil(messagesOf(prompt).reduce((sum, one) => sum + one.content.length, 0) / 3.6) +
   ((prompt.images?.length ?? 0) * imageTokensMax) / 4;
 
@@ -34,29 +34,36 @@ export function allowancesNeeded(prompt: Prompt): NonNullable<SlotRequest["needs
   return { requests: 1, tokens, uncachedTokens, outputTokens: usualReplyTokens };
 }
 
+export const reasoningFactorOf = (
+  prompt: Pick<Prompt, "hasNoReasoningRoom" | "reasonsAtLength">,
+) => (prompt.hasNoReasoningRoom ? 0 : prompt.reasonsAtLength ? 4 : 1);
+
 /** What the call may think beyond the prompt's output limit. */
 export function thinkingTokensOf(prompt: Prompt, { thinking }: PricedModel): number {
   const { reservedTokens, isOptional } = thinking.estimate();
-  return isOptional && prompt.hasNoReasoningRoom ? 0 : reservedTokens;
+  return isOptional ? reservedTokens * reasoningFactorOf(prompt) : reservedTokens;
 }
 
-type Input = Pick<TokenCounts, "input" | "cacheRead" | "cacheWrite">;
+type Input = Pick<TokenCounts, "input" | "cacheRead" | "cacheWrite" | "isFlex">;
+
+/** What the Flex tier costs, as a share of the standard prices. */
+export const flexShare = 0.5;
 
 export function usageOf(counts: Input, outputTokens: number, { tiers }: ModelSetting): Usage {
   const { input: inputTokens, cacheRead, cacheWrite } = counts;
   const prices = tiers.findLast(({ aboveTokens }) => inputTokens > aboveTokens) ?? tiers[0];
-  const microUsd = Math.ceil(
+  const standard =
     (inputTokens - cacheRead - cacheWrite) * prices.input +
-      cacheRead * prices.cacheRead +
-      cacheWrite * prices.cacheWrite +
-      outputTokens * prices.output,
-  );
+    cacheRead * prices.cacheRead +
+    cacheWrite * prices.cacheWrite +
+    outputTokens * prices.output;
+  const microUsd = Math.ceil(standard * (counts.isFlex ? flexShare : 1));
   const cached = cacheRead > 0 && { cachedInputTokens: cacheRead };
   return { inputTokens, outputTokens, microUsd, ...cached };
 }
 
 /** The most that the input can cost: the cache has lost it, and all is written there again. */
-function inputMax(prompt: Prompt): Input {
+export function inputMax(prompt: Prompt): Input {
   const input = inputTokensMax(prompt);
   return { input, cacheRead: 0, cacheWrite: input };
 }

@@ -1,7 +1,7 @@
 // One call of a model: wait for a slot and the day's budget, send the request, wait while the
 // answer arrives, and read what came.
 import { APIError } from "openai";
-import type { Instant } from "../../core/kernel.ts";
+import { assert, type Instant } from "../../core/kernel.ts";
 import type { Draw, Prompt, Sample, Usage } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import type { WaitListener } from "../../core/prompts/call-waits.ts";
@@ -15,6 +15,8 @@ import { recoverFromFailure } from "./adapt-after-failure.ts";
 import { readAllowances } from "./announced-limits.ts";
 import {
   allowancesNeeded,
+  guessTokensIn,
+  inputMax,
   recordUsage,
   thinkingTokensOf,
   tokensGuess,
@@ -35,6 +37,7 @@ import {
   leaveFieldOut,
   requestOf,
   sampleOf,
+  usesFlex,
   type CallOutcome,
   type ModelServer,
 } from "./server-state.ts";
@@ -63,7 +66,10 @@ interface Received {
   readonly hasBegun: boolean;
 }
 
-/** Makes one call. Answers are streamed, because proxies and gateways close silent connections. */
+/**
+ * Makes one call. If the cheaper Flex tier refuses it, for whatever reason, it goes to the standard
+ * tier at once. It is reserved at the standard price either way.
+ */
 export async function callModelServer(
   asked: PendingCall,
   wire: Wire,
@@ -76,57 +82,101 @@ export async function callModelServer(
   if (truncated) return recoverFromFailure(truncated, server, request, clock.now());
   const isCached = apiOf(server) !== "chat";
   const releaseOthers = isCached ? await server.warming.enter(request, ended, onWait) : () => {};
-  const watch = watchCall(patience, clock, ended);
-  const sentAt = clock.now();
-  let early: TokenCounts | null = null;
+  const sending = { ...asked, wire, patience, clock, releaseOthers };
+  const pauseFlex = (ms: number) => void (server.flexAgainAt = clock.now() + ms);
   try {
-    if (ended?.aborted)
-      return recoverFromFailure(callFailure(stoppedText), server, request, clock.now());
-    const response = await wire.send(request, watch.signal);
-    const isStreamed = isStream(response);
-    followAnnouncedLimits(server, response.headers, isStreamed ? 0 : clock.now() - sentAt);
-    let hasBegun = false;
-    const onEvent = (event: unknown): void => {
-      watch.heard();
-      early ??= wire.countEarly?.(event) ?? null;
-      hasBegun ||= wire.showsPromptRead(event);
-      if (hasBegun) releaseOthers();
-    };
-    const events = isStreamed ? await readEvents(response, onEvent) : [];
-    const body = isStreamed ? wire.assemble(events) : await readAnswer(response);
-    const isDone = events.at(-1) === "[DONE]";
-    const received = { body, headers: response.headers, isStreamed, isDone, hasBegun };
-    return withEarlyCount(outcomeOf(received, wire, server, request, clock.now()), early, asked);
-  } catch (error) {
-    if (error instanceof APIError && error.headers) followAnnouncedLimits(server, error.headers, 0);
-    const failure = watch.signal.aborted
-      ? callFailure(String(watch.signal.reason), { billed: "unknown" })
-      : failureOf(error, clock.now());
-    return withEarlyCount(recoverFromFailure(failure, server, request, clock.now()), early, asked);
+    const triesFlex = usesFlex(server) && !draw.isAwaited && clock.now() >= server.flexAgainAt;
+    const cheap = triesFlex ? await sendRequest({ ...request, isFlex: true }, sending) : null;
+    if (cheap?.sample.kind === "faltered" && !ended?.aborted) pauseFlex(flexWaits.afterFailureMs);
+    if (cheap) return cheap;
+    const outcome = await sendRequest(request, sending);
+    assert(outcome !== null, "only a request to the Flex tier can be left unsettled");
+    if (triesFlex && outcome.sample.kind !== "faltered") pauseFlex(flexWaits.afterRefusalMs);
+    return outcome;
   } finally {
-    watch.close();
     releaseOthers();
   }
 }
 
+/** How long an answer of the Flex tier may take to begin, and how long the tier is then avoided. */
+const flexWaits = { beginMs: 180_000, afterRefusalMs: 300_000, afterFailureMs: 1_800_000 } as const;
+
+interface Sending extends PendingCall {
+  readonly wire: Wire;
+  readonly patience: Patience;
+  readonly clock: Clock;
+  readonly releaseOthers: () => void;
+}
+
 /**
- * A stream that broke after its input was counted is charged that input, and the most output. A
- * count below that of the call before may be a gateway's placeholder.
+ * Answers are streamed, because proxies and gateways close silent connections.
+ * @returns null if the Flex tier has refused it, which costs nothing.
  */
-function withEarlyCount(
-  outcome: CallOutcome,
-  early: TokenCounts | null,
-  { prompt, server }: PendingCall,
-): CallOutcome {
+async function sendRequest(request: WireRequest, sending: Sending): Promise<CallOutcome | null> {
+  const { server, wire, patience, clock, ended } = sending;
+  if (ended?.aborted)
+    return recoverFromFailure(callFailure(stoppedText), server, request, clock.now());
+  const mayStall = request.isFlex === true && !request.without.has("stream");
+  const seen: Seen = { early: null, hasBegun: false, lacksOutput: mayStall };
+  const watch = watchCall(patience, clock, ended, () => mayStall && !seen.hasBegun);
+  const sentAt = clock.now();
+  try {
+    const response = await wire.send(request, watch.signal);
+    const { headers } = response;
+    const isStreamed = isStream(response);
+    followAnnouncedLimits(server, headers, isStreamed ? 0 : clock.now() - sentAt);
+    seen.lacksOutput = isStreamed && wire.beginsOutput !== undefined;
+    const onEvent = (event: unknown): void => {
+      watch.heard();
+      seen.early ??= wire.countEarly?.(event) ?? null;
+      seen.hasBegun ||= wire.showsPromptRead(event);
+      seen.lacksOutput &&= !wire.beginsOutput?.(event);
+      if (seen.hasBegun) sending.releaseOthers();
+    };
+    const events = isStreamed ? await readEvents(response, onEvent) : [];
+    const body = isStreamed ? wire.assemble(events) : await readAnswer(response);
+    const { hasBegun } = seen;
+    if (request.isFlex && !hasBegun && !wire.count(body) && failureIn(body, headers, sentAt))
+      return null;
+    const received = { body, headers, isStreamed, isDone: events.at(-1) === "[DONE]", hasBegun };
+    return withLowerCharge(outcomeOf(received, wire, server, request, clock.now()), seen, sending);
+  } catch (error) {
+    if (error instanceof APIError && error.headers) followAnnouncedLimits(server, error.headers, 0);
+    if (request.isFlex && error instanceof APIError && error.status !== undefined) return null;
+    const failure = watch.signal.aborted
+      ? callFailure(String(watch.signal.reason), { billed: "unknown" })
+      : failureOf(error, clock.now());
+    return withLowerCharge(
+      recoverFromFailure(failure, server, request, clock.now()),
+      seen,
+      sending,
+    );
+  } finally {
+    watch.close();
+  }
+}
+
+/** What a stream has shown so far. */
+interface Seen {
+  early: TokenCounts | null;
+  hasBegun: boolean;
+  /** It would have announced any output, also reasoning that is not shown. */
+  lacksOutput: boolean;
+}
+
+/**
+ * A stream that broke is charged the input that it has counted, and no output if it had none. A
+ * count far below what was sent may be a gateway's placeholder.
+ */
+function withLowerCharge(outcome: CallOutcome, seen: Seen, { prompt, server }: PendingCall) {
   const { sample } = outcome;
   if (sample.kind !== "faltered" || !sample.usage || sample.completed) return outcome;
-  if (early === null || early.input < (prompt.counted?.tokens ?? Infinity)) return outcome;
-  const { cachedInputTokens: _reported, ...usage } = usageOf(
-    early,
-    sample.usage.outputTokens,
-    server.setting,
-  );
-  return { sample: { ...sample, usage }, ...sumOf(usage) };
+  const inputMin = prompt.counted?.tokens ?? guessTokensIn(prompt) / 3;
+  const input = seen.early && seen.early.input >= inputMin ? seen.early : inputMax(prompt);
+  const output = seen.lacksOutput ? 0 : sample.usage.outputTokens;
+  const { cachedInputTokens: _reported, ...usage } = usageOf(input, output, server.setting);
+  const isLower = sumOf(usage).tokens < outcome.tokens || usage.microUsd < outcome.microUsd;
+  return isLower ? { sample: { ...sample, usage }, ...sumOf(usage) } : outcome;
 }
 
 /** A server counts when a request arrives, which is long before the headers of a plain answer. */
@@ -136,7 +186,12 @@ function followAnnouncedLimits({ limit }: ModelServer, headers: Headers, ageMs: 
 }
 
 /** Aborts, with the reason, a call that is silent or takes too long, or that nobody waits for. */
-function watchCall({ deadlineMs, silenceMs }: Patience, clock: Clock, ended?: AbortSignal) {
+function watchCall(
+  { deadlineMs, silenceMs }: Patience,
+  clock: Clock,
+  ended: AbortSignal | undefined,
+  isQueued: () => boolean,
+) {
   const controller = new AbortController();
   const startedAt = clock.now();
   let heardAt = startedAt;
@@ -147,6 +202,9 @@ function watchCall({ deadlineMs, silenceMs }: Patience, clock: Clock, ended?: Ab
     else controller.abort(`no answer within ${waitedMs / 1000} s (QUORUM_MODEL_TIMEOUT_SECONDS)`);
   };
   let cancel = clock.at(startedAt + silenceMs, check);
+  const cancelQueue = clock.at(startedAt + flexWaits.beginMs, () => {
+    if (isQueued()) controller.abort("the Flex tier has stalled, so the standard tier is next");
+  });
   const stop = (): void => controller.abort(stoppedText);
   ended?.addEventListener("abort", stop);
   return {
@@ -154,6 +212,7 @@ function watchCall({ deadlineMs, silenceMs }: Patience, clock: Clock, ended?: Ab
     heard: (): void => void (heardAt = clock.now()),
     close(): void {
       cancel();
+      cancelQueue();
       ended?.removeEventListener("abort", stop);
     },
   };

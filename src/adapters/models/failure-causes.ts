@@ -138,7 +138,12 @@ const reported = z.union([
 const inBody = z.object({ error: reported });
 const inChoice = z.object({ choices: z.tuple([inBody], z.unknown()) });
 
+/** The codes with which OpenAI and Anthropic say that no retry can help. */
+const spentCodes =
+  /insufficient_quota|credit_balance_exhausted|_(spend|usage)_limit_(exceeded|reached)/;
+
 const statusByWords: readonly (readonly [RegExp, number])[] = [
+  [spentCodes, 429],
   [/rate.?limit|too many requests|quota/i, 429],
   [/invalid.api.key|authentication/i, 401],
   [/model_not_found|unexpected endpoint/i, 404],
@@ -318,7 +323,7 @@ function isQuotaUsedUp(message: string, waitMs: number | null): boolean {
   // Gemini suggests a wait of seconds even for a daily quota, or a model outside the plan.
   if (/\blimit: 0\b|PerDay/.test(message)) return true;
   if (perMinuteWords.test(message) || isUnnamedWindow(message)) return false;
-  if (/insufficient_quota/.test(message)) return true;
+  if (spentCodes.test(message)) return true;
   return waitMs === null && quotaWords.test(message);
 }
 

@@ -7,14 +7,21 @@ import { Headroom } from "../../engine/budget/reasoning-headroom.ts";
 import { localLimits } from "../../engine/limits/local.ts";
 import type { Clock, Model } from "../../engine/ports.ts";
 import { anthropicWire } from "./anthropic.ts";
-import { usageMax } from "./call-cost.ts";
+import { flexShare, reasoningFactorOf, usageMax } from "./call-cost.ts";
 import { callModelServer, withinDayBudget, withSlot } from "./call.ts";
 import { chatWire } from "./chat-completions.ts";
 import { attachCount, dropForeignCount } from "./counted-input.ts";
 import { responsesWire } from "./openai-responses.ts";
 import type { Api } from "./providers.ts";
 import { disguiseSecrets } from "./secret-stand-ins.ts";
-import { apiOf, exchangeLearned, serverOf, type ModelServer } from "./server-state.ts";
+import {
+  apiOf,
+  effortOf,
+  exchangeLearned,
+  serverOf,
+  usesFlex,
+  type ModelServer,
+} from "./server-state.ts";
 import type { ModelSettings } from "./settings.ts";
 import type { ServerAccess, Wire } from "./wire.ts";
 
@@ -56,17 +63,21 @@ export function openModel(
     return server;
   };
   const mostOf = (prompt: Prompt, draw: Draw) =>
-    usageMax(fitToServer(prompt, serverFor(draw)), serverFor(draw));
+    usageMax(fitToServer(prompt, serverFor(draw), draw), serverFor(draw));
   return {
     costMax: (prompt, draw) => mostOf(prompt, draw).microUsd,
     usageMax: mostOf,
-    thinking: (draw) => serverFor(draw).thinking.estimate(),
-    prices: (model) => serverFor({ model }).setting.tiers[0],
+    thinking(draw) {
+      const own = serverFor(draw).thinking.estimate();
+      const factor = own.isOptional ? reasoningFactorOf(reasoningOf(serverFor(draw), draw)) : 1;
+      return { ...own, reservedTokens: own.reservedTokens * factor };
+    },
+    prices: (model) => usualPricesOf(serverFor({ model })),
     windowTokens: (draw) => serverFor(draw).setting.windowTokens,
     learned: (draw, other) => exchangeLearned(serverFor(draw), other),
     async sample(given, draw, ended, onWait) {
       const server = serverFor(draw);
-      const { prompt, restore } = disguiseSecrets(fitToServer(given, server));
+      const { prompt, restore } = disguiseSecrets(fitToServer(given, server, draw));
       const asked = { server, prompt, draw, ended, onWait };
       const sample = await withSlot(asked, (slot) =>
         withinDayBudget(asked, slot, day, async () => {
@@ -92,13 +103,19 @@ export function openModel(
       ...remote,
       sample(prompt, draw, ended, onWait) {
         const server = serverFor(draw);
-        const asked = { server, prompt: fitToServer(prompt, server), draw, ended, onWait };
+        const asked = { server, prompt: fitToServer(prompt, server, draw), draw, ended, onWait };
         return withSlot(asked, ({ id }) =>
           remote.sample(prompt, { ...draw, slot: id }, ended, onWait),
         );
       },
     }),
   };
+}
+
+function usualPricesOf(server: ModelServer) {
+  const { cacheRead, cacheWrite, output } = server.setting.tiers[0];
+  const share = usesFlex(server) ? flexShare : 1;
+  return { cacheRead: cacheRead * share, cacheWrite: cacheWrite * share, output: output * share };
 }
 
 function wireOf(server: ModelServer, fetcher: ServerAccess["fetcher"]): Wire {
@@ -117,7 +134,13 @@ function withSecretsRestored(
   return { ...sample, text, calls };
 }
 
-const fitToServer = (prompt: Prompt, server: ModelServer): Prompt => ({
+const reasoningOf = (server: ModelServer, draw: Draw) =>
+  ["xhigh", "max"].includes(effortOf(server, draw) ?? "")
+    ? ({ reasonsAtLength: true } as const)
+    : {};
+
+const fitToServer = (prompt: Prompt, server: ModelServer, draw: Draw): Prompt => ({
   ...dropForeignCount(prompt, server),
+  ...reasoningOf(server, draw),
   outputTokensMax: Math.min(prompt.outputTokensMax, server.outputTokensMax),
 });

@@ -24,7 +24,8 @@ export function responsesWire(access: ServerAccess): Wire {
   return {
     send: (request, signal) => client.responses.create(bodyOf(request), { signal }).asResponse(),
     assemble: assembleEvents,
-    showsPromptRead: (event) => typeOf(event) === "response.output_item.added",
+    showsPromptRead: beginsOutput,
+    beginsOutput,
     read: readResponse,
     count: countResponse,
     shutdownDate: (model, signal) => fetchShutdownDate(client, model, signal),
@@ -50,6 +51,7 @@ function bodyOf(request: WireRequest): OpenAI.Responses.ResponseCreateParams {
     ],
     max_output_tokens: request.outputTokensMax,
     store: false,
+    ...(request.isFlex && { service_tier: "flex" as const }),
     ...(tools.length > 0 && { tools }),
     ...(effort && { reasoning: { effort } }),
     ...(effort && tools.length > 0 && { include: ["reasoning.encrypted_content" as const] }),
@@ -96,12 +98,14 @@ function itemsOfTurn(turn: Turn): readonly Item[] {
 const event = z.looseObject({ type: z.string() });
 const gatewayError = z.object({ error: z.looseObject({}) });
 const typeOf = (given: unknown): string => event.safeParse(given).data?.type ?? "";
+const beginsOutput = (given: unknown): boolean => typeOf(given) === "response.output_item.added";
 
-/** The last event repeats the whole response. Only some servers wrap an error. */
+/** The last event repeats the whole response, but tells less than an error, which some wrap. */
 function assembleEvents(events: readonly unknown[]): unknown {
-  const last = events.findLast((one) =>
-    /^(error|response\.(completed|incomplete|failed))$/.test(typeOf(one)),
-  );
+  const last =
+    events.findLast((one) => typeOf(one) === "response.completed") ??
+    events.find((one) => typeOf(one) === "error") ??
+    events.findLast((one) => /^response\.(incomplete|failed)$/.test(typeOf(one)));
   const read = event.safeParse(last).data;
   if (!read) return events.find((one) => gatewayError.safeParse(one).success) ?? null;
   return read.type === "error" ? { error: read["error"] ?? read } : read["response"];
@@ -152,6 +156,7 @@ function readResponse(body: unknown): WireReply | null {
 
 const count = z.number().int().min(0).max(1e9);
 const counted = z.object({
+  service_tier: text,
   usage: z.object({
     input_tokens: count,
     output_tokens: count,
@@ -163,7 +168,7 @@ const counted = z.object({
 });
 
 function countResponse(body: unknown): TokenCounts | null {
-  const usage = counted.safeParse(body).data?.usage;
+  const { usage, service_tier: tier } = counted.safeParse(body).data ?? {};
   if (!usage) return null;
   const { cached_tokens: cacheRead, cache_write_tokens: cacheWrite } = usage.input_tokens_details;
   return {
@@ -173,5 +178,6 @@ function countResponse(body: unknown): TokenCounts | null {
     output: usage.output_tokens,
     completion: usage.output_tokens,
     reasoning: usage.output_tokens_details.reasoning_tokens,
+    isFlex: tier === "flex",
   };
 }

@@ -84,7 +84,14 @@ async function checkModel(
 ): Promise<Result<string, Failure>> {
   const first = trivialPrompt();
   let prompt = first;
-  const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1, effort: "low" };
+  const draw: Draw = {
+    model: index,
+    variant: 0,
+    temperature: 0.2,
+    seed: 1,
+    effort: "low",
+    isAwaited: true,
+  };
   let [input, output, microUsd, answers, waitedMs] = [0, 0, 0, 0, 0];
   for (let tries = 1; ; tries += 1) {
     const sample = await model.sample(prompt, { ...draw, seed: answers + 1 }, stop);

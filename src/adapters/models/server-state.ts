@@ -1,12 +1,13 @@
 // The state of a model server, and the request that follows from it: its queue, the room for
 // reasoning, the fields it rejects, and whether it is blocked.
+import type { Effort } from "../../core/config/effort.ts";
 import type { Instant } from "../../core/kernel.ts";
 import type { Draw, Prompt, Sample } from "../../core/prompts/prompt.ts";
 import { turnAsText } from "../../core/prompts/question.ts";
 import type { Limit, Limits } from "../../engine/limits/rates-and-pauses.ts";
 import type { Clock } from "../../engine/ports.ts";
 import type { ServerKnowledge } from "../../engine/stores.ts";
-import { thinkingLog, type ThinkingLog } from "./call-cost.ts";
+import { reasoningFactorOf, thinkingLog, type ThinkingLog } from "./call-cost.ts";
 import { withAcceptedTurns } from "./earlier-turns.ts";
 import type { CallRetry } from "./failure-causes.ts";
 import { CacheWarming } from "./prompt-cache.ts";
@@ -41,6 +42,8 @@ export interface ModelServer {
   /** Lowered when the server refuses an output limit. */
   outputTokensMax: number;
   unsupported: ReadonlySet<RequestField>;
+  /** The Flex tier is avoided until then, because it has refused or failed a call. */
+  flexAgainAt: Instant;
   blocked: { readonly until: Instant; readonly retry: CallRetry } | null;
 }
 
@@ -72,6 +75,7 @@ export function serverOf(setting: ModelSetting, clock: Clock, limits: Limits): M
     hasAnswered: false,
     outputTokensMax: Infinity,
     unsupported: new Set(),
+    flexAgainAt: 0,
     blocked: null,
   };
   return server;
@@ -79,6 +83,17 @@ export function serverOf(setting: ModelSetting, clock: Clock, limits: Limits): M
 
 export const apiOf = ({ access, unsupported }: ModelServer): Api =>
   access.api === "responses" && unsupported.has("responses") ? "chat" : access.api;
+
+export const usesFlex = (server: ModelServer): boolean =>
+  server.setting.tier === "flex" && apiOf(server) === "responses";
+
+/** The repository's choice for the role, else the operator's for the model, as far as it goes. */
+export function effortOf({ setting, unsupported }: ModelServer, draw: Draw): Effort | undefined {
+  const isOwn = draw.isEffortChosen || draw.effort === "low";
+  const wanted = isOwn ? draw.effort : (setting.effort ?? draw.effort);
+  const below = wanted === "max" && unsupported.has("effort max") ? "xhigh" : wanted;
+  return below === "xhigh" && unsupported.has("effort xhigh") ? "high" : below;
+}
 
 const reasoningRoomOf = (server: ModelServer): number =>
   apiOf(server) === "chat" || server.unsupported.has("effort") ? 0 : reasoningTokens;
@@ -107,12 +122,13 @@ export interface CallOutcome {
 export function requestOf(server: ModelServer, prompt: Prompt, draw: Draw): WireRequest {
   const { setting, access, unsupported: without } = server;
   const { images = [] } = prompt;
-  const wanted = prompt.outputTokensMax + (prompt.hasNoReasoningRoom ? 0 : reasoningRoomOf(server));
+  const wanted = prompt.outputTokensMax + reasoningRoomOf(server) * reasoningFactorOf(prompt);
+  const effort = effortOf(server, draw);
   return withAcceptedTurns({
     api: apiOf(server),
     model: access.deployment ?? setting.name,
     prompt: without.has("tools") ? withoutTools(prompt) : prompt,
-    draw,
+    draw: { ...draw, ...(effort && { effort }) },
     outputTokensMax: Math.min(wanted, server.outputTokensMax),
     without,
     images: images.length > 0 && without.has(imagesField(images)) ? [] : images,

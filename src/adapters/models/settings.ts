@@ -1,5 +1,6 @@
 // The operator's settings for language models, read from the environment.
 import { z } from "zod";
+import { efforts, type Effort } from "../../core/config/effort.ts";
 import { complaintsOn, fitsCount, type Complain } from "../../core/config/variables.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { DayLimits } from "../../engine/budget/daily-limits.ts";
@@ -21,6 +22,9 @@ export interface ModelSetting extends Listing {
   readonly access: ServerAccess;
   /** What this user sets in place of a variable that messages name, such as an Action's input. */
   readonly calledAs: Readonly<Record<string, string>>;
+  readonly tier: (typeof serviceTiers)[number];
+  /** Replaces the medium and high effort that Quorum asks for. */
+  readonly effort: Effort | undefined;
   /** Calls in progress at the same time. */
   readonly concurrency: number;
   /** The operator's own rates. Those of the server hold with or without them. */
@@ -46,6 +50,7 @@ export interface ModelSettings {
 type Env = Readonly<Record<string, string | undefined>>;
 
 const modelsMax = 8;
+const serviceTiers = ["flex", "standard"] as const;
 
 const numberShape = (min: number, max: number) =>
   z
@@ -65,6 +70,8 @@ export const variables = {
     `names of up to ${modelsMax} models, separated by commas; default ${defaultModels.openai}, ` +
     `or ${defaultModels.anthropic} at Anthropic`,
   QUORUM_MODEL_API: "`responses`, `anthropic` or `chat`, per model; by default the address chooses",
+  QUORUM_MODEL_TIER: "`flex` or `standard`, per model; by default `flex` in the App and the Action",
+  QUORUM_MODEL_EFFORT: "`low`, `medium`, `high`, `xhigh` or `max`, per model",
   QUORUM_PRICE_IN:
     "dollars per million input tokens: one value, or one per model; by default the list price",
   QUORUM_PRICE_OUT: "dollars per million output tokens, likewise",
@@ -86,11 +93,13 @@ type ComplainOfSetting = Complain<typeof variables>;
 
 /**
  * @param calledAs what this user sets in place of variables, for messages about failed calls.
+ * @param usualTier `flex` where nobody waits at a keyboard.
  * @returns the settings, or one sentence for each mistake, each naming its variable.
  */
 export function parseModelSettings(
   env: Env,
   calledAs: ModelSetting["calledAs"] = {},
+  usualTier: ModelSetting["tier"] = "standard",
 ): Result<ModelSettings, readonly string[]> {
   const { mistakes, complain } = complaintsOn(variables);
   const one = (name: Variable, min: number, max: number, standard: number): number =>
@@ -106,6 +115,8 @@ export function parseModelSettings(
   const [input, output, cacheRead] = (
     ["QUORUM_PRICE_IN", "QUORUM_PRICE_OUT", "QUORUM_PRICE_CACHED"] as const
   ).map((name) => ifSet(name, 0, 10_000));
+  const tiers = readWords(env, "QUORUM_MODEL_TIER", serviceTiers, names.length, complain);
+  const chosen = readWords(env, "QUORUM_MODEL_EFFORT", efforts, names.length, complain);
   const concurrency = each("QUORUM_MODEL_CONCURRENCY", 1, 1000, 8);
   const requests = ifSet("QUORUM_MODEL_REQUESTS_PER_MINUTE", 1, 1e6);
   const tokens = ifSet("QUORUM_MODEL_TOKENS_PER_MINUTE", 1000, 1e9);
@@ -115,7 +126,6 @@ export function parseModelSettings(
   // Models that share a value share its mistake.
   if (mistakes.length > 0) return no([...new Set(mistakes)]);
 
-  const isFree = ({ access }: Route): boolean => isLocal(access.baseUrl);
   const listings = routes.map((route) =>
     isFree(route) ? null : lookUpModel(route.name, route.access.baseUrl, Date.now()),
   );
@@ -128,6 +138,8 @@ export function parseModelSettings(
       output: output?.[i],
       cacheRead: cacheRead?.[i],
     }),
+    tier: tiers[i] ?? usualTier,
+    effort: chosen[i],
     concurrency: Math.floor(concurrency[i] ?? 1),
     requestsPerMinute: requests[i],
     tokensPerMinute: tokens[i],
@@ -148,6 +160,8 @@ export function parseModelSettings(
     ],
   });
 }
+
+const isFree = ({ access }: Route): boolean => isLocal(access.baseUrl);
 
 /** Prices that were set for an earlier default would let the new one run past every budget. */
 function underpricingNotes(
@@ -186,6 +200,21 @@ function readNames(env: Env, complain: ComplainOfSetting): readonly string[] {
   else if (names.length > modelsMax) complain("QUORUM_MODEL", `names ${names.length} models`);
   else if (new Set(names).size < names.length) complain("QUORUM_MODEL", "names a model twice");
   return names;
+}
+
+/** One word for all, or one each, where an empty one means the default. */
+function readWords<Word extends string>(
+  env: Env,
+  name: Variable,
+  words: readonly Word[],
+  count: number,
+  complain: ComplainOfSetting,
+): readonly (Word | undefined)[] {
+  const parts = (env[name] ?? "").split(",").map((one) => one.trim().toLowerCase());
+  const found = parts.map((part) => words.find((word) => word === part));
+  if (parts.some((part, i) => part !== "" && !found[i])) complain(name, "has an unknown value");
+  fitsCount(name, parts, count, complain);
+  return Array.from({ length: count }, (_, i) => found[parts.length > 1 ? i : 0]);
 }
 
 /** One value for all, or as many as asked for. */

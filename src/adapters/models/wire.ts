@@ -16,6 +16,8 @@ const requestFields = [
   "temperature",
   "seed",
   "effort",
+  "effort xhigh",
+  "effort max",
   "cache",
   "stream_options",
   "stream",
@@ -52,6 +54,8 @@ export interface WireRequest {
   /** The limit that is sent: the prompt's, and room for reasoning where that counts toward it. */
   readonly outputTokensMax: number;
   readonly without: ReadonlySet<RequestField>;
+  /** It asks for OpenAI's slower tier. */
+  readonly isFlex?: true;
   /** The prompt's images, or none if they were refused. */
   readonly images: readonly Image[];
   readonly history: History;
@@ -74,6 +78,8 @@ export interface TokenCounts {
   /** Of that, what the server reported as the completion, to which its limit applies. */
   readonly completion: number;
   readonly reasoning: number;
+  /** The reply says that the Flex tier has served it. */
+  readonly isFlex?: boolean;
 }
 
 export interface WireReply {
@@ -95,6 +101,8 @@ export interface Wire {
   assemble(events: readonly unknown[]): unknown;
   /** Whether this event shows that the prompt was read, and so is in the cache. */
   showsPromptRead(event: unknown): boolean;
+  /** Whether this event begins a part of the output, in an API that announces each. */
+  beginsOutput?(event: unknown): boolean;
   /** Null where the body is no reply of this API. */
   read(body: unknown): WireReply | null;
   count(body: unknown): TokenCounts | null;

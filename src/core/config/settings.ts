@@ -6,12 +6,17 @@ import { commandShape as command, recipeShape } from "../recipe/recipe.ts";
 import { severities, type Switch, type Switches } from "../red-flags/flag.ts";
 import { redFlags } from "../red-flags/table.ts";
 import { parsePath } from "../tree.ts";
+import { efforts } from "./effort.ts";
 
 // Which model does which work, and in which language agents write.
 
 const model = z.string().min(1).max(100).optional();
 
 const roles = z.strictObject({ brief: model, code: model, tests: model, review: model });
+
+const level = z.enum(efforts).optional();
+
+const effort = z.strictObject({ brief: level, code: level, tests: level, review: level });
 
 const language = z
   .string()
@@ -322,6 +327,7 @@ export const configSchema = z.strictObject({
   /** Names that the operator has configured; empty = the operator's default. */
   models: z.array(z.string().min(1).max(100)).max(8).default([]),
   roles: roles.optional(),
+  effort: effort.optional(),
   shortPrompts: z.boolean().optional(),
   language: language.optional(),
   budget: z

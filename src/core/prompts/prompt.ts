@@ -1,5 +1,6 @@
 // What a microagent is asked and what comes back: plain values on both sides of the Model port.
 import type { Unit } from "../brief/brief.ts";
+import type { Effort } from "../config/effort.ts";
 import type { Task } from "../election/election.ts";
 import type { Tree } from "../tree.ts";
 
@@ -89,10 +90,9 @@ export interface Prompt {
   readonly counted?: CountedInput;
   /** Reasoning has to fit into `outputTokensMax` too, because the budget covers no more. */
   readonly hasNoReasoningRoom?: true;
+  /** Its effort is above `high`, so its reasoning gets more room. */
+  readonly reasonsAtLength?: true;
 }
-
-/** How much a model reasons before it answers. */
-export type Effort = "low" | "medium" | "high";
 
 /** How one sample is drawn. */
 export interface Draw {
@@ -104,6 +104,10 @@ export interface Draw {
   readonly seed: number;
   /** Absent: as the server does by default. */
   readonly effort?: Effort;
+  /** The settings have chosen it for this role, which wins over a choice for the model. */
+  readonly isEffortChosen?: true;
+  /** A person waits for the reply, so no slower tier is used. */
+  readonly isAwaited?: true;
   /** Waiting calls stand in a fair queue by repository. Absent in a local run. */
   readonly repository?: number;
   /** The slot of the model's limit that the sender of a job holds for it. */

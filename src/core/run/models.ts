@@ -19,10 +19,13 @@ const settingOf: Record<Task["role"], keyof NonNullable<Config["roles"]>> = {
   review: "review",
 };
 
+/** A model that needs short prompts is too small to examine. */
+export const settingForRole = ({ shortPrompts }: Config, role: Task["role"]) =>
+  role === "examine" && shortPrompts ? "review" : settingOf[role];
+
 /** The index of the model that the settings choose for a role; null where all models share it. */
 export function modelForRole({ config, models }: Started, role: Task["role"]): number | null {
-  // A model that needs short prompts is too small to examine.
-  const setting = role === "examine" && config.shortPrompts ? "review" : settingOf[role];
+  const setting = settingForRole(config, role);
   const index = models.findIndex(({ name }) => name === config.roles?.[setting]);
   return index < 0 ? null : index;
 }

@@ -1,10 +1,12 @@
 // How each sample of a run is drawn: its model, prompt variant, seed and reasoning effort.
+import type { Effort } from "../../core/config/effort.ts";
+import type { Config } from "../../core/config/settings.ts";
 import type { Task } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
-import type { Draw, Effort } from "../../core/prompts/prompt.ts";
+import type { Draw } from "../../core/prompts/prompt.ts";
 import { nonceOf, variantCount } from "../../core/prompts/question.ts";
 import { keyOf, type Action, type AgentAction } from "../../core/run/action.ts";
-import { modelForRole } from "../../core/run/models.ts";
+import { modelForRole, settingForRole } from "../../core/run/models.ts";
 import { modelCountOf, modelOf, roundOf, variantOf } from "../../core/run/sample-origin.ts";
 import type { Run } from "../../core/run/state.ts";
 import { modelOfConversation } from "../../features/check/model.ts";
@@ -61,17 +63,31 @@ export function drawFor(
   const model = workingModel(run, key, own, names);
   // The voter of a run searches and corrects like its examiner.
   const searches = action.kind === "sample" && role === "vote";
-  const how = {
+  const isReading = action.kind === "readMessage" || action.kind === "findNeeds";
+  const how: Draw = {
     model: names.indexOf(started.models[model]?.name ?? ""),
     variant: variantOf(started, n) % variantCount,
     temperature: temperatureOf(variantOf(started, n), roundOf(started, n)),
     seed: seedOf(`${started.seed}/${key}${conversation}`),
-    effort: ["readMessage", "findNeeds"].includes(action.kind)
-      ? "low"
-      : efforts[searches ? "examine" : role],
+    ...(isReading
+      ? { effort: "low" }
+      : effortFor(started.config, role, searches ? "examine" : role)),
+    ...(answersPerson(action) && { isAwaited: true }),
   };
   return { how, model };
 }
+
+/** @param like the role whose effort it gets, unless the settings choose one for its own. */
+export function effortFor(config: Config, role: Task["role"], like = role) {
+  const chosen = config.effort?.[settingForRole(config, role)];
+  return chosen ? ({ effort: chosen, isEffortChosen: true } as const) : { effort: efforts[like] };
+}
+
+/** The corrector of a review writes the replies to its comments. */
+const answersPerson = (action: AgentAction): boolean =>
+  action.kind === "sample"
+    ? action.task.role === "examine" && action.task.purpose === "review"
+    : action.kind === "readMessage";
 
 /** With several models, none votes on its own last correction. */
 function modelInTurn({ started, modelsDown }: Run, action: Action, n: number): number {

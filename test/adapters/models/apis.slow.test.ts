@@ -83,7 +83,7 @@ describe.each([
   it.each([
     ["ends early", [], "broke off"],
     ["ends in an error", [midway], "Busy"],
-  ])("tries a stream again that %s, and charges its most", async (_, end, words) => {
+  ])("tries a stream again that %s, and charges the most output", async (_, end, words) => {
     const { ask, model, how } = serving(api, [200, asStream([...events.slice(0, 3), ...end])]);
     const sample = await ask();
     expect(sample).not.toHaveProperty("lasting");
@@ -91,7 +91,7 @@ describe.each([
       kind: "faltered",
       because: expect.stringContaining(words),
       retryAfterMs: null,
-      usage: expect.objectContaining({ microUsd: model.costMax(full, how) }),
+      usage: expect.objectContaining({ outputTokens: model.usageMax?.(full, how).outputTokens }),
     });
   });
 
@@ -105,11 +105,11 @@ describe.each([
   });
 
   it.each(["invalid_request_error", "content_filter"])(
-    "charges its most for a stream that ends in %s",
+    "charges the most output for a stream that ends in %s",
     async (code) => {
       const stream = asStream([...events.slice(0, 3), { type: "error", ...error("No", { code }) }]);
       const { ask, model, how } = serving(api, [200, stream]);
-      expect((await ask()).usage?.microUsd).toBe(model.costMax(full, how));
+      expect((await ask()).usage?.outputTokens).toBe(model.usageMax?.(full, how).outputTokens);
     },
   );
 
