@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { machineClock } from "../adapters/clock.ts";
 import type { OpenSandbox } from "../adapters/sandbox/sandbox.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
+import { chooseEffort } from "../core/config/effort.ts";
 import { projectHolding } from "../core/config/monorepo-projects.ts";
 import { selectModels, type Config } from "../core/config/settings.ts";
 import { sha } from "../core/kernel.ts";
@@ -11,7 +12,6 @@ import { setupCostText } from "../core/report/numbers.ts";
 import { redactShapes } from "../core/text/redact.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
-import { effortFor } from "../engine/agents/draws.ts";
 import { OutsideError } from "../engine/ports.ts";
 import { treeDigest } from "../engine/tree/digest.ts";
 import { baseProject } from "../engine/verification/sandbox.ts";
@@ -200,12 +200,10 @@ function openAgent(
   return {
     call(name) {
       const selected = selectModels(config, models);
-      const { code, review } = config.roles ?? {};
-      const corrector = config.shortPrompts ? review : code;
-      const wanted =
-        (name.includes("vote") ? review : corrector) ??
-        selected[modelOfConversation(name, selected.length)];
-      const effort = effortFor(config, name.includes("vote") ? "vote" : "examine");
+      const isVote = name.includes("vote");
+      const role = isVote || config.shortPrompts ? "review" : "code";
+      const wanted = config.roles?.[role] ?? selected[modelOfConversation(name, selected.length)];
+      const effort = chooseEffort(config.effort?.[role], isVote ? "medium" : "high");
       const draws = drawsFor(config, models, wanted, conversations++, [], effort);
       const caller = { who, option: "--budget", model, draws, onStep: printStep, stop };
       return paidCall(caller, config.budget, spent);

@@ -165,7 +165,10 @@ describe("a draw", () => {
 
   it("has the effort that the settings choose for its role", () => {
     const own = fold(startedWith({ ...terms, config: { effort: { code: "max", review: "low" } } }));
-    expect(drawOf(own, 0, names)).toMatchObject({ effort: "max", isEffortChosen: true });
+    expect(drawOf(own, 0, names, examining(code("a")))).toMatchObject({
+      effort: "max",
+      isEffortChosen: true,
+    });
   });
 
   it("is awaited only where it replies to a person", () => {

@@ -1,6 +1,5 @@
 // How each sample of a run is drawn: its model, prompt variant, seed and reasoning effort.
-import type { Effort } from "../../core/config/effort.ts";
-import type { Config } from "../../core/config/settings.ts";
+import { chooseEffort, type Effort } from "../../core/config/effort.ts";
 import type { Task } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
 import type { Draw } from "../../core/prompts/prompt.ts";
@@ -64,23 +63,16 @@ export function drawFor(
   // The voter of a run searches and corrects like its examiner.
   const searches = action.kind === "sample" && role === "vote";
   const isReading = action.kind === "readMessage" || action.kind === "findNeeds";
+  const chosen = started.config.effort?.[settingForRole(started.config, role)];
   const how: Draw = {
     model: names.indexOf(started.models[model]?.name ?? ""),
     variant: variantOf(started, n) % variantCount,
     temperature: temperatureOf(variantOf(started, n), roundOf(started, n)),
     seed: seedOf(`${started.seed}/${key}${conversation}`),
-    ...(isReading
-      ? { effort: "low" }
-      : effortFor(started.config, role, searches ? "examine" : role)),
+    ...(isReading ? { effort: "low" } : chooseEffort(chosen, efforts[searches ? "examine" : role])),
     ...(answersPerson(action) && { isAwaited: true }),
   };
   return { how, model };
-}
-
-/** @param like the role whose effort it gets, unless the settings choose one for its own. */
-export function effortFor(config: Config, role: Task["role"], like = role) {
-  const chosen = config.effort?.[settingForRole(config, role)];
-  return chosen ? ({ effort: chosen, isEffortChosen: true } as const) : { effort: efforts[like] };
 }
 
 /** The corrector of a review writes the replies to its comments. */

@@ -75,7 +75,7 @@ it.each([
   expect(tiers()).toEqual(["flex", "standard", "standard", "flex", "standard"]);
 });
 
-it("gives a stalled call up, charges no output for it, and then uses the standard tier", async () => {
+it("gives a stalled call up, charges it no output, and then uses the standard tier", async () => {
   const { ask, tiers, clock } = serving((body, signal) => {
     if (!body.service_tier) return servedAt();
     queueMicrotask(() => clock.advance(180_000));

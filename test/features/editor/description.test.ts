@@ -42,7 +42,8 @@ it.each([
 it("fills a table with the results that Quorum has seen", () => {
   expect(
     shown(
-      "First.\nrow F1: `f(1)` for @octo\n**row F4:** `other()`\nrow F4: `g()`\nrow F2: no call\n\nLast.",
+      "First.\nrow F1: `f(1)` for @octo\n**row F4:** `other()`\nrow F4: `g()`\n" +
+        "row F2: no call\n\nLast.",
     ),
   ).toBe(
     [
