@@ -1,11 +1,17 @@
 // The estimated cost of a run, and its actual cost.
 import { describe, expect, it } from "vitest";
+import { openModel } from "../../../src/adapters/models/model.ts";
+import { parseModelSettings } from "../../../src/adapters/models/settings.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Started } from "../../../src/core/run/started.ts";
 import { childView } from "../../../src/features/child-runs/report.ts";
 import { estimateLines } from "../../../src/features/cost-estimate/report.ts";
 import { unitCostOf } from "../../../src/features/cost-estimate/run/past-runs.ts";
+import { solutionCostsOf } from "../../../src/features/cost-estimate/run/public-costs.ts";
+import { manualClock } from "../../adapters/models/manual-clock.ts";
 import { childPart, planOf, unit } from "../../core/run/answers.ts";
 import {
   briefed,
@@ -34,6 +40,20 @@ describe("the estimate", () => {
     expect(statusComment(after())).toContain(
       "usually $1.10, at most $2.60 in nine of ten runs. This is a rough default",
     );
+  });
+
+  it.each([
+    ["flex", "usually $1.36, at most $3.25", false],
+    ["standard", "usually $2.62, at most $6.39", true],
+  ] as const)("of 500 lines with OpenAI's default at the %s tier", (tier, range, warns) => {
+    const read = parseModelSettings({ OPENAI_API_KEY: "sk-proj-0123456789" }, {}, tier);
+    const prices = read.ok && openModel(read.value, manualClock(), null).prices?.(0);
+    assert(read.ok && !!prices, "the default model has a price");
+    const solutionCosts = solutionCostsOf([{ name: read.value.models[0].name, prices }]);
+    const terms = { solutionCosts, config: defaultConfig };
+    const plan = statusComment(after(terms, planOf({ ...unit("u1"), lines: 500 })));
+    expect(plan).toContain(`${range} in nine of ten runs. This is a rough default from public`);
+    expect(plan.includes("Warning")).toBe(warns);
   });
 
   it("is in tokens where no price is known", () => {
