@@ -71,6 +71,7 @@ const issueRoutes: readonly Route[] = [
       .filter((issue) => since === null || issue.updatedAt >= Date.parse(since))
       .filter((issue) => labels.every((name) => issue.labels.some((one) => same(one.name, name))))
       .reverse();
+    if (query.get("sort") === "updated") all.sort((a, b) => b.updatedAt - a.updatedAt);
     const { items, headers } = page(
       request,
       query.get("direction") === "asc" ? all.reverse() : all,

@@ -81,7 +81,7 @@ export function openIssues({ time, weather, github, bug, seed }: Scene): Issues 
       return { id, event: "labeled", created_at: iso(at), ...about };
     });
   const routes: Routes = {
-    "/issues/comments": ({ page }) => pageOf(listed(commands), page).map(({ shown }) => shown),
+    "/issues/comments": (asked) => pageOf(listed(commands), asked).map(({ shown }) => shown),
     ...pullRoutes(github, bug === "no permission check"),
     "/issues/{issue_number}/dependencies/blocked_by": (asked) =>
       asked["issue_number"] === 7 && time.now() < blockedUntil(seed)
@@ -89,7 +89,7 @@ export function openIssues({ time, weather, github, bug, seed }: Scene): Issues 
         : [],
     "/contents/{path}": () => [],
     "/pulls/comments": () => [],
-    "/issues/events": ({ page }) => pageOf(events(), page),
+    "/issues/events": (asked) => pageOf(events(), asked),
     "/issues/{issue_number}": (asked) => issueAt(Number(asked["issue_number"])),
     "/issues/{issue_number}/events": (asked) =>
       events().filter(({ issue }) => issue.number === asked["issue_number"]),
@@ -123,11 +123,16 @@ const shownComment = ({ id, issue, by, at, words }: Command) => ({
 
 type Routes = Readonly<Record<string, (parameters: Readonly<Record<string, unknown>>) => unknown>>;
 
-const pageOf = <T>(all: readonly T[], page: unknown): T[] =>
-  all.slice((Number(page) - 1) * 100, Number(page) * 100);
+const pageOf = <T>(all: readonly T[], { page, per_page: size }: Record<string, unknown>): T[] =>
+  all.slice((Number(page) - 1) * Number(size), Number(page) * Number(size));
 
 export const pullRoutes = (hub: Hub, mayAllWrite = false): Routes => ({
   "/pulls": () => hub.pulls.flatMap((one) => (one.versions ? pullRecord(hub, one) : [])),
+  "/issues": (asked) => {
+    const pulls = hub.pulls.flatMap((one) => (one.versions ? pullRecord(hub, one) : []));
+    const newest = pulls.toSorted((a, b) => b.updated_at.localeCompare(a.updated_at));
+    return pageOf(newest, asked).map((one) => ({ ...one, pull_request: {} }));
+  },
   "/pulls/{pull_number}": (asked) =>
     hub.pulls.flatMap((one) =>
       one.number === asked["pull_number"] ? pullRecord(hub, one) : [],

@@ -21,7 +21,8 @@ import {
   type WebhookOutcome,
   type WebhookPayload,
 } from "../webhook/payload.ts";
-import { readTickItems } from "./read-ticks.ts";
+import { readNewest } from "./read-newest.ts";
+import { makeTickReader } from "./read-ticks.ts";
 
 /** A command, or a change to an issue that starts or stops a run. */
 export interface FeedItem {
@@ -65,6 +66,7 @@ const sameMs = 10_000;
 
 export function makeFeed(parts: Parts): Feed {
   const own = outcomeOfFields(parts, parts.event.name, parts.event.payload);
+  const readTickItems = makeTickReader(parts, own);
   return async ({ since, createdAt, withEvents, mayWait }) => {
     const comments = await readComments(parts.api, "issues", since);
     const events = withEvents ? await readEvents(parts.api, since) : [];
@@ -80,7 +82,7 @@ export function makeFeed(parts: Parts): Feed {
       ...events.flatMap((one) => eventItems(parts, one, one === mine ? own : null, events)),
       ...comments.flatMap((one) => commentItems(parts, one)),
       ...inThreads.flatMap((one) => (one.at < createdAt ? [] : threadItems(parts, one))),
-      ...(withEvents ? await readTickItems(parts, own, since) : []),
+      ...(withEvents ? await readTickItems(since) : []),
     ];
     const earlier = comments.filter((one) => isQuorums(one) && one.at < createdAt);
     const answered = new Set<string>();
@@ -313,9 +315,6 @@ const eventShape = z
 type Comment = z.output<typeof commentShape>;
 type IssueEvent = z.output<typeof eventShape>;
 
-const perPage = 100;
-const pagesMax = 30;
-
 /** Oldest first; at most the newest 3,000. Throws OutsideError. */
 const readComments = (api: Api, on: "issues" | "pulls", since: Instant): Promise<Comment[]> =>
   readNewest(
@@ -327,12 +326,7 @@ const readComments = (api: Api, on: "issues" | "pulls", since: Instant): Promise
             ? "GET /repos/{owner}/{repo}/issues/comments"
             : "GET /repos/{owner}/{repo}/pulls/comments",
         doing: on === "issues" ? "reading new comments" : "reading new review comments",
-        parameters: {
-          sort: on === "issues" ? "updated" : "created",
-          direction: "desc",
-          per_page: perPage,
-          page,
-        },
+        parameters: { sort: on === "issues" ? "updated" : "created", direction: "desc", ...page },
         shape: z.array(commentShape),
       }),
     (one) => (on === "issues" ? Date.parse(one.updated_at) : one.at),
@@ -343,26 +337,9 @@ export async function readEvents(api: Api, since: Instant, issue?: number): Prom
   const call = { phase: "read", doing: "reading new labels", shape: z.array(eventShape) } as const;
   if (issue === undefined) {
     const route = "GET /repos/{owner}/{repo}/issues/events";
-    return await readNewest(since, (page) =>
-      api.want({ ...call, route, parameters: { per_page: perPage, page } }),
-    );
+    return await readNewest(since, (page) => api.want({ ...call, route, parameters: page }));
   }
   const route = "GET /repos/{owner}/{repo}/issues/{issue_number}/events";
   const all = await api.list({ ...call, route, parameters: { issue_number: issue } });
   return all.filter(({ at }) => at >= since);
-}
-
-async function readNewest<T extends { readonly at: Instant }>(
-  since: Instant,
-  read: (page: number) => Promise<readonly T[]>,
-  timeOf = (one: T): Instant => one.at,
-): Promise<T[]> {
-  const all: T[] = [];
-  for (let page = 1; page <= pagesMax; page += 1) {
-    const entries = await read(page);
-    const recent = entries.filter((one) => timeOf(one) >= since);
-    all.push(...recent);
-    if (recent.length < perPage) break;
-  }
-  return all.toReversed();
 }

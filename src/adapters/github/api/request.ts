@@ -360,24 +360,20 @@ interface KeptResponse {
   readonly etag: string;
   /** A Latin-1 string, because a small Buffer would keep the whole of Node's pool in memory. */
   readonly deflated: string;
-  readonly characters: number;
   readonly link: string | null;
 }
 
 /**
  * Sends `If-None-Match` with each GET whose JSON response is still in memory, and turns a 304,
  * which the primary rate limit does not count, into that response.
- * @param charactersMax the size of all kept responses; the least recently used go first.
+ * @param bytesMax the deflated size of all kept responses; the least recently used go first.
  */
-export function withConditionalRequests(
-  fetcher: typeof fetch,
-  charactersMax = 16_000_000,
-): typeof fetch {
+export function withConditionalRequests(fetcher: typeof fetch, bytesMax = 8_000_000): typeof fetch {
   const kept = new LRUCache<string, KeptResponse>({
-    maxSize: charactersMax,
+    maxSize: bytesMax,
     // One large tree or file must not push out everything that is polled.
-    maxEntrySize: Math.floor(charactersMax / 16),
-    sizeCalculation: ({ characters }) => characters,
+    maxEntrySize: Math.floor(bytesMax / 4),
+    sizeCalculation: ({ deflated }, url) => deflated.length + url.length,
   });
 
   return async (url, init) => {
@@ -402,7 +398,7 @@ export function withConditionalRequests(
     const [text, link] = [await response.text(), response.headers.get("link")];
     if (isCompleteJson(text)) {
       const deflated = deflateRawSync(text, { level: 1 }).toString("latin1");
-      kept.set(url, { etag, link, deflated, characters: text.length });
+      kept.set(url, { etag, link, deflated });
     }
     return replayResponse(text, link, response);
   };

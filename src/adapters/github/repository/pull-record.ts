@@ -96,15 +96,12 @@ export type PullNow = Readonly<z.output<typeof pullNowShape>>;
 export const readPullNow = (api: Api, number: number): Promise<PullNow> =>
   readPullAs(api, number, pullNowShape);
 
-/** The 100 that changed last. Throws OutsideError. */
-export const listRecentPulls = (
-  api: Api,
-  state: "open" | "all" = "open",
-): Promise<readonly PullNow[]> =>
+/** The 100 open ones that changed last. Throws OutsideError. */
+export const listRecentPulls = (api: Api): Promise<readonly PullNow[]> =>
   api.want({
     route: "GET /repos/{owner}/{repo}/pulls",
-    doing: state === "open" ? "looking for pull requests to check" : "looking for ticked boxes",
-    parameters: { state, sort: "updated", direction: "desc", per_page: 100 },
+    doing: "looking for pull requests to check",
+    parameters: { state: "open", sort: "updated", direction: "desc", per_page: 100 },
     shape: z.array(pullNowShape),
   });
 

@@ -1,12 +1,11 @@
 // CI that waits for approval, with each of the things that GitHub may do afterwards.
 import { expect, it } from "vitest";
-import { findRepository } from "../../../../lab/forge/admin.ts";
 import type { Policy } from "../../../../lab/forge/policy.ts";
 import { checking, checksAll, propose } from "../../../flows/checking.ts";
 import { oneUnit } from "../../../flows/held.ts";
 import { name, type Scene } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage, quickStage, schedule, type JobStage } from "./stage.ts";
+import { approveSlowCi, jobStage, quickStage, schedule } from "./stage.ts";
 
 /** The held run of Quorum's own workflow, which the approval starts together with CI. */
 const approval = { name: "pull_request", payload: { action: "opened" } };
@@ -21,17 +20,6 @@ async function held(scene: Scene, open = quickStage) {
   const gate = async () => await s.check((await s.pulls())[0]?.head.sha ?? "", "quorum/gate");
   expect(await status()).toContain("Approve workflows to run");
   return { s, issue, status, gate };
-}
-
-/** Approves CI, whose jobs then wait for a runner. @returns what lets them run to their end. */
-async function approveSlowCi({ forge, admin }: JobStage) {
-  const suites = findRepository(forge.world, name)?.suites.values() ?? [];
-  const suite = [...suites].findLast(({ workflow }) => workflow?.heldFor);
-  const run = suite?.workflow;
-  if (!run?.release) throw new Error("no run is held");
-  Object.assign(suite ?? {}, { workflow: { ...run, release: async () => {} } });
-  await admin.approveWorkflows(name, "ann", 2);
-  return () => run.release?.().then(() => admin.settled());
 }
 
 it.each<Policy>([{}, { approvedRuns: "end silently" }])(

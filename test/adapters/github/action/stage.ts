@@ -1,6 +1,7 @@
 // Jobs of the Action in this process, on the forge, with their real waits under a virtual clock.
 import { execFileSync } from "node:child_process";
 import { expect, onTestFinished } from "vitest";
+import { findRepository } from "../../../../lab/forge/admin.ts";
 import { simulatedAgents } from "../../../../lab/simulate/agents.ts";
 import { runJob, type JobEnding } from "../../../../src/adapters/github/action/job.ts";
 import { jobTimes, retryUntilCancelled } from "../../../../src/adapters/github/action/retry.ts";
@@ -197,4 +198,15 @@ export async function jobStage(scene: Scene = {}, memory?: ReturnType<typeof ope
       await admin.settled();
     },
   };
+}
+
+/** Approves CI, whose jobs then wait for a runner. @returns what lets them run to their end. */
+export async function approveSlowCi({ forge, admin }: JobStage) {
+  const suites = findRepository(forge.world, name)?.suites.values() ?? [];
+  const suite = [...suites].findLast(({ workflow }) => workflow?.heldFor);
+  const run = suite?.workflow;
+  if (!run?.release) throw new Error("no run is held");
+  Object.assign(suite ?? {}, { workflow: { ...run, release: async () => {} } });
+  await admin.approveWorkflows(name, "ann", 2);
+  return () => run.release?.().then(() => admin.settled());
 }
