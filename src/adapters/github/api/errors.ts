@@ -15,12 +15,15 @@ export interface RequestFailure {
   readonly headers: Readonly<Record<string, string>>;
   /** The error code of the connection, such as ECONNREFUSED, or "GraphQL"; otherwise null. */
   readonly code: string | null;
+  readonly body?: unknown;
 }
 
 const answeredShape = z.object({
   status: z.number().int(),
   message: z.string(),
-  response: z.object({ headers: z.record(z.string(), z.unknown()) }).optional(),
+  response: z
+    .object({ headers: z.record(z.string(), z.unknown()), data: z.unknown().optional() })
+    .optional(),
   cause: z.unknown().optional(),
 });
 
@@ -35,7 +38,7 @@ export function readFailure(error: unknown): RequestFailure {
   for (const [name, value] of Object.entries(read.data.response.headers)) {
     headers[name.toLowerCase()] = String(value);
   }
-  return { status: read.data.status, message, headers, code: null };
+  return { status: read.data.status, message, headers, code: null, body: read.data.response.data };
 }
 
 function codeOf(error: unknown): string | null {

@@ -27,6 +27,7 @@ import type { TokenPhase, Tokens } from "./tokens.ts";
 export interface ExpectedRefusal {
   readonly status: number;
   readonly message: string;
+  readonly body?: unknown;
 }
 
 /**
@@ -260,10 +261,10 @@ function interpretResponse<T>(
     if (read.success) return ok(read.data);
     throw malformedResponseError(call.doing, write);
   }
-  const { status, message } = sent.error;
+  const { status, message, body } = sent.error;
   const isExpected = status !== null && call.expected?.includes(status) === true;
   const isGeneral = rateLimitMs(sent.error, now) !== null || denialOf(sent.error) !== null;
-  if (isExpected && !isGeneral) return no<ExpectedRefusal>({ status, message });
+  if (isExpected && !isGeneral) return no<ExpectedRefusal>({ status, message, body });
   throw toOutsideError(sent.error, call.doing, write, now, usesWorkflowToken(ref));
 }
 

@@ -9,7 +9,7 @@ import { assert, no, ok, type Result, type Sha } from "../../../core/kernel.ts";
 import type { Pass } from "../../../core/pull-request/gate.ts";
 import { plain } from "../../../core/report/markdown.ts";
 import { isOwnBranch, requireOwnBranch } from "../../../core/run/names.ts";
-import { OutsideError, type Repository } from "../../../engine/ports.ts";
+import { lastingError, OutsideError, type Repository } from "../../../engine/ports.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
 import { fastForward, readHead } from "./branches-and-pushes.ts";
@@ -145,6 +145,12 @@ async function enqueue({ api, graph }: Parts, pull: PullRecord, pass: Pass): Pro
   if (pull.stack) {
     const sent = await mergeStackMember(api, pass, { merge_action: "merge_queue" });
     if (sent.ok) return sent.value === "queued" ? no(inQueue) : ok(sent.value);
+    // GitHub may accept an App's request, and then refuse it. Source: github/gh-stack#497.
+    if (/not authorized/i.test(sent.error.message))
+      throw lastingError(
+        `GitHub does not let Quorum queue pull request #${pass.pull}, which is in a stack. ` +
+          "Add it to the merge queue yourself, then comment `/quorum retry`.",
+      );
     return await explainUnqueued(graph, pass, sent.error.message);
   }
   const doing = `adding pull request #${pass.pull} to the merge queue`;

@@ -13,9 +13,10 @@ export function placeInStack({ stack, base }: PullRecord): "lowest" | "upper" | 
   return stack.base.ref === base.ref ? "lowest" : "upper";
 }
 
+const text = z.string();
 const resultShape = z.object({
   status: z.enum(["pending", "merged", "enqueued", "failed"]),
-  details: z.object({ message: z.string(), uuid: z.string(), sha: z.string() }).partial(),
+  details: z.object({ message: text, uuid: text, sha: text, expected_head_sha: text }).partial(),
 });
 
 /** About two minutes in all. */
@@ -36,8 +37,10 @@ export async function mergeStackMember(
     // With 409, an earlier request is still at work.
     expected: [400, 409, 422],
   });
-  if (!sent.ok && sent.error.status !== 409) return sent;
-  let result = sent.ok ? sent.value : null;
+  let result = sent.ok ? sent.value : (resultShape.safeParse(sent.error.body).data ?? null);
+  if (!sent.ok && sent.error.status !== 409 && result === null) return sent;
+  // The result of a request for another head says nothing about this one.
+  if (!sent.ok && (result?.details.expected_head_sha ?? head) !== head) result = null;
   const uuid = result?.details.uuid;
   for (const waitMs of pollWaitsMs) {
     if (result?.status !== "pending") break;
