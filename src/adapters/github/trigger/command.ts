@@ -45,7 +45,7 @@ import {
   wordsIn,
   type CommentWords,
 } from "./message.ts";
-import { declineCode, declineQuotation } from "./misplaced-requests.ts";
+import { declineCode, declineQuotation, declineThroughApp } from "./misplaced-requests.ts";
 import { requestCheck } from "./pull-checks-and-forks.ts";
 import {
   addReaction,
@@ -74,6 +74,7 @@ export async function handleComment(
   comment: CommentOutcome,
   unsent: Map<number, string>,
 ): Promise<string> {
+  if (comment.isThroughApp) return await declineThroughApp(context, comment);
   const quoted = quotedRequestIn(comment.body, comment.app);
   if (quoted !== null) return await declineQuotation(context, comment, quoted);
   if (isCommandAsCode(comment.body)) return await declineCode(context, comment);

@@ -1,8 +1,16 @@
-// Tells a maintainer why a request in a quotation, in code or in a description was not carried out.
+// Tells a maintainer why a request was not carried out: it was in a quotation, in code or in a
+// description, or it came through an app.
+import { parseCommands } from "../../../core/command/parse.ts";
 import { atLeast } from "../api/user-access.ts";
 import { modeOfLabel, type WebhookOutcome } from "../webhook/payload.ts";
-import { splitQuote } from "./message.ts";
-import { answerInThread, postReply, refusedMark, type CommentOutcome } from "./reply.ts";
+import { splitQuote, wordsIn } from "./message.ts";
+import {
+  addReaction,
+  answerInThread,
+  postReply,
+  refusedMark,
+  type CommentOutcome,
+} from "./reply.ts";
 import { ageMsMax, type TriggerContext } from "./start.ts";
 
 type Mention = Extract<WebhookOutcome, { readonly kind: "mentioned" }>;
@@ -41,6 +49,22 @@ export async function declineCode(context: TriggerContext, comment: CommentOutco
   return "refused";
 }
 
+/**
+ * An app may act on a stranger's text, and may lack the access of its user. It may also answer
+ * every comment, so the reason is posted only once a day for each person and issue.
+ */
+export async function declineThroughApp(context: TriggerContext, comment: CommentOutcome) {
+  const { body, app, sender, at, commentId: id, thread } = comment;
+  if (parseCommands(body, app).length === 0 && !wordsIn(comment)?.isAddressed) return "no command";
+  const why = await whyUnanswered(context, comment);
+  if (why) return why;
+  const marker = `<!-- quorum:through-app ${sender.id} ${at.slice(0, 10)} -->`;
+  await postReply(context, comment, marker, throughAppText);
+  if (thread === undefined)
+    await addReaction(context, comment, { kind: "comment", id }, "confused");
+  return "refused";
+}
+
 /** A description may come from a template, or from a link that somebody else has filled in. */
 export async function declineDescription(context: TriggerContext, mention: Mention) {
   const why = await whyUnanswered(context, mention);
@@ -73,6 +97,10 @@ const onlyQuotedText =
 const onlyCodeText =
   "Nothing was done: the command is formatted as code. If you meant it for Quorum, write it " +
   "again without the backticks.";
+
+const throughAppText =
+  "Nothing was done: an app posted your comment, and Quorum cannot tell whether you asked it to. " +
+  "Write it again yourself, in a new comment on GitHub.";
 
 const descriptionText =
   "A request in an issue's description starts nothing. Comment `/quorum run`, and Quorum reads " +

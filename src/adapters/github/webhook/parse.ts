@@ -110,12 +110,11 @@ function readComment(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
     return ignoredOutcome("not a comment in an installed repository");
   }
   if (isFromBot(payload)) return ignoredOutcome("written by a bot");
-  if ((comment.performed_via_github_app ?? null) !== null)
-    return ignoredOutcome("written through an app");
   if (comment.user?.id !== about.sender.id) return ignoredOutcome("not sent by its author");
   const { id: commentId, body, created_at: at } = comment;
   const app = appName(own);
-  return { kind: "comment", ...about, commentId, body, at, ...(app && { app }) };
+  const via = (comment.performed_via_github_app ?? null) !== null && { isThroughApp: true };
+  return { kind: "comment", ...about, commentId, body, at, ...(app && { app }), ...via };
 }
 
 function readCommentEdit(payload: WebhookPayload, own: OwnApp): WebhookOutcome {

@@ -236,6 +236,8 @@ export type WebhookOutcome =
       readonly approves?: true;
       /** See `appName`. */
       readonly app?: string;
+      /** An app has posted it in the sender's name. Nothing in it is carried out. */
+      readonly isThroughApp?: boolean;
       /** It was read later, and is no longer what the sender wrote. */
       readonly isEdited?: true;
       /** Its author has edited it at `at`, and this was its text. */

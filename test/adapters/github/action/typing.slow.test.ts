@@ -32,6 +32,31 @@ it("carries out mentions and commands on a pull request and in a review thread",
   ]);
 });
 
+/** Makes the list of comments say that an app has posted each of them. */
+const throughApp =
+  (forge: typeof fetch): typeof fetch =>
+  async (url, init) => {
+    const response = await forge(url, init);
+    if (!response.ok || !response.url.includes("/issues/comments?")) return response;
+    const field = '"performed_via_github_app":';
+    const text = (await response.text()).replaceAll(`${field}null`, `${field}{"id":3}`);
+    return new Response(text, { headers: { "content-type": "application/json" } });
+  };
+
+it("says once why it does not carry out commands that came through an app", async () => {
+  const s = await quickStage({ plan: oneUnit });
+  const issue = await s.labelled();
+  await s.job();
+  for (let n = 0; n < 2; n += 1) {
+    const id = await s.admin.comment(name, "ann", issue, "/quorum approve");
+    expect(await s.job(schedule, { wrap: throughApp })).toBe("idle");
+    expect(await s.reactions(`issues/comments/${id}`)).toEqual(["confused"]);
+  }
+  const said = (await s.admin.comments(name, issue)).join();
+  expect(said.match(/an app posted your comment/gu)).toHaveLength(1);
+  expect(s.events.map(({ kind }) => kind)).not.toContain("approved");
+});
+
 it("names a settings file that is not read, in the plan and for `config`", async () => {
   const s = await quickStage({ files: { ".github/quorum.YML": "budget: {runUsd: 2}\n" } });
   const issue = await s.labelled();

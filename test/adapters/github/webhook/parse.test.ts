@@ -157,7 +157,6 @@ describe("a comment", () => {
     ["sent by somebody else than its author", comment({ user: { id: 10, login: "bob" } })],
     ["without an author", comment({ user: null })],
     ["of a bot", comment({}, { sender: { id: 9, login: "x[bot]", type: "Bot" } })],
-    ["written through an app", comment({ performed_via_github_app: { id: 3 } })],
   ])("%s is ignored", (_name, payload) => {
     expect(read("issue_comment", payload).kind).toBe("ignored");
   });
