@@ -132,4 +132,5 @@ it("gives workers, and only them, what the sandbox's self-test asks for", () => 
 it("gives the commands that cure Ubuntu's restriction of namespaces", () => {
   const { remedy } = startRefusal("bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted");
   expect(remedy).toMatch(/userns, \}' \| sudo tee (\S+) && sudo apparmor_parser -r \1`/u);
+  expect(remedy).toMatch(/From 25\.04 on.*bwrap-userns-restrict`\. On 24\.04, .* sudo tee/u);
 });

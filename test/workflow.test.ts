@@ -75,7 +75,7 @@ it("proves the sandbox on images that no step has prepared, from source and bund
   const { text, steps } = workflow("self-test.yml");
   const own = steps.filter((step) => step.uses === "./");
   expect(own.map((step) => step.with)).toEqual([{ "self-test": true }, { "self-test": true }]);
-  expect(text).toMatch(/image: \[ubuntu-24\.04, ubuntu-24\.04-arm\]/);
+  expect(text).toMatch(/image: \[ubuntu-24\.04, ubuntu-24\.04-arm, ubuntu-26\.04\]/);
   expect(text).not.toMatch(/sudo|apt-get/);
 });
 

@@ -20,7 +20,7 @@ jobs:
       fail-fast: false
       matrix:
         # Not ubuntu-22.04, whose bubblewrap is older than 0.8.
-        image: [ubuntu-24.04, ubuntu-24.04-arm]
+        image: [ubuntu-24.04, ubuntu-24.04-arm, ubuntu-26.04]
     runs-on: ${{ matrix.image }}
     timeout-minutes: 15
     steps:

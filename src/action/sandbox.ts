@@ -43,15 +43,30 @@ export async function openRunnerSandbox(
     toolFolders: machine.folders,
     retest: { failed },
   };
-  return await openWithSetup(() => openSandbox(options), env, machine, log);
+  return await openOnRunner(options, env, machine, log);
 }
+
+async function openOnRunner(
+  options: SandboxOptions,
+  env: NodeJS.ProcessEnv,
+  machine: RunnerMachine,
+  log: Log,
+) {
+  const opened = await openWithSetup(() => openSandbox(options), env, machine, log);
+  if (opened.ok && !(await opened.value.canOverlay())) log.info({}, noOverlaysText);
+  return opened;
+}
+
+const noOverlaysText =
+  "this runner allows no overlays, so tests copy their dependencies and builds are not reused; " +
+  "`runs-on: ubuntu-24.04` is faster";
 
 /** Only sets the runner up, for a command that opens its own sandbox. @returns why it cannot. */
 export async function prepareRunner(
   env: NodeJS.ProcessEnv,
   log: Log,
 ): Promise<SandboxRefusal | null> {
-  const opened = await openWithSetup(() => openSandbox({}), env, thisMachine, log);
+  const opened = await openOnRunner({}, env, thisMachine, log);
   if (!opened.ok) return opened.error;
   await opened.value.close();
   return null;

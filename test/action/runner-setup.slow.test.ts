@@ -9,6 +9,7 @@ import { systemFolders } from "../../src/adapters/sandbox/find-tools.ts";
 import { platformRefusal } from "../../src/adapters/sandbox/unavailable-reasons.ts";
 import { no } from "../../src/core/kernel.ts";
 import { openLog } from "../../src/service/log.ts";
+import { silence } from "../adapters/github/world.ts";
 import { inFolder } from "../adapters/sandbox/host.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { write } from "../cli/halves.ts";
@@ -44,12 +45,15 @@ function setUp(changes: typeof image, more: NodeJS.ProcessEnv = {}, limitSeconds
     }
     const env = { RUNNER_ENVIRONMENT: "github-hosted", "INPUT_MODEL-KEY": "canary", ...more };
     const machine = { root, folders: [join(root, "bin")], limitSeconds };
-    const opened = await openRunnerSandbox(env, log, machine);
+    const logged: string[] = [];
+    const info = (_: unknown, line: string) => void logged.push(line);
+    const opened = await openRunnerSandbox(env, { ...silence, info }, machine);
     if (opened.ok) await opened.value.close();
     const read = (name: string) =>
       existsSync(join(root, name)) ? readFileSync(join(root, name), "utf8") : "";
     return {
       said: opened.ok ? "open" : `${opened.error.because} ${opened.error.remedy}`,
+      logged: logged.join("\n"),
       calls: read("calls"),
       changes: read("calls").match(/\b(?:install|update|apparmor_parser|sysctl)(?= |$)/gmu) ?? [],
       variables: [...new Set(read("seen").match(/^[^=]+/gmu))].toSorted(),
@@ -59,6 +63,16 @@ function setUp(changes: typeof image, more: NodeJS.ProcessEnv = {}, limitSeconds
 }
 
 describe.skipIf(!isolates)(`on a hosted runner${needsBubblewrap}`, () => {
+  it("keeps the profile of Ubuntu 26.04, and says that it allows no overlays", async () => {
+    const withoutCapabilities = `case "$*" in *"--cap-add ALL"*) exit 1;; esac; ${working}`;
+    const { said, changes, logged } = await setUp({
+      [profiles]: "bwrap (enforce)\nunpriv_bwrap (enforce)\n",
+      "bin/packaged": withoutCapabilities,
+    });
+    expect([said, changes]).toEqual(["open", ["install"]]);
+    expect(logged).toContain("allows no overlays");
+  });
+
   it("installs bubblewrap and a profile for it alone, without any job variable", async () => {
     const { said, changes, calls, variables, loaded } = await setUp({});
     expect(said).toBe("open");

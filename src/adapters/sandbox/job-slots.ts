@@ -22,7 +22,7 @@ import {
 } from "./provision.ts";
 import type { Stage } from "./staging-folder.ts";
 import { abortedOutcome } from "./supervise.ts";
-import { openWorkspaces, type Workspaces } from "./workspaces/workspaces.ts";
+import { openWorkspaces } from "./workspaces/workspaces.ts";
 
 /** Replacing a folder needs extended attributes on tmpfs, which Linux has since 6.6. */
 const overlayTest = {
@@ -36,7 +36,7 @@ export function openRunner(
   stage: Stage,
   identities: HostIdentities,
   slots: ReturnType<typeof openSlots>,
-): { readonly run: Workshop["run"]; readonly workspaces: Workspaces } {
+) {
   let overlays: Promise<boolean> | null = null;
 
   async function inSlot(
@@ -93,7 +93,7 @@ export function openRunner(
     const isUnmounted = outcome?.kind === "unavailable" && outcome.because.includes("mount: ");
     return outcome === null || isUnmounted ? inSlot(job, provision, "copy") : outcome;
   };
-  return { run, workspaces };
+  return { run, workspaces, canOverlay };
 }
 
 /** A fixed number of slots for concurrent jobs. Waiting jobs form a fair queue by project. */

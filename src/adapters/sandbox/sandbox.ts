@@ -60,6 +60,8 @@ export interface OpenSandbox extends Sandbox {
   close(): Promise<void>;
   /** Kills what runs, then closes. */
   end(): Promise<void>;
+  /** False where each job copies its dependencies instead. */
+  canOverlay(): Promise<boolean>;
   /** Jobs that run now. */
   readonly running: number;
   /** Jobs that can run at once. */
@@ -203,6 +205,7 @@ function assembleSandbox(
         () => undefined,
       ),
     isAvailable: work.isAvailable,
+    canOverlay: runner.canOverlay,
     slots: count,
     close,
     end() {

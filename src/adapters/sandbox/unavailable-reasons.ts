@@ -72,10 +72,12 @@ profile bwrap /usr/bin/bwrap flags=(unconfined) {
 `;
 
 const cureForUbuntu =
-  "AppArmor denies user namespaces here, as Ubuntu does from 24.04 on. To allow them for " +
-  "bubblewrap alone, run this on the machine itself: `sudo apt-get install bubblewrap && " +
-  `echo '${bubblewrapProfile.replace(/\s+/gu, " ").trim()}' | sudo tee /etc/apparmor.d/bwrap && ` +
-  "sudo apparmor_parser -r /etc/apparmor.d/bwrap`. For a container, see docs/deployment.md.";
+  "AppArmor denies user namespaces here. From 25.04 on, Ubuntu has a profile that allows them " +
+  "for bubblewrap alone: load it with `sudo apparmor_parser -r " +
+  "/etc/apparmor.d/bwrap-userns-restrict`. On 24.04, run this instead: `sudo apt-get " +
+  `install bubblewrap && echo '${bubblewrapProfile.replace(/\s+/gu, " ").trim()}' | ` +
+  "sudo tee /etc/apparmor.d/bwrap && sudo apparmor_parser -r /etc/apparmor.d/bwrap`. For a " +
+  "container, do so on its host, and see docs/deployment.md.";
 
 /** A container sees the setting of its host. */
 function restrictsNamespaces(): boolean {
