@@ -1,4 +1,4 @@
-// Merging the lowest pull request of a stack, against each documented body of an asynchronous merge.
+// Merging the lowest member of a stack, against the documented bodies of asynchronous merges.
 import { afterEach, expect, it } from "vitest";
 import { withoutBranchRules } from "../../../../src/adapters/git/repository.ts";
 import { makeMerges } from "../../../../src/adapters/github/repository/merge.ts";
