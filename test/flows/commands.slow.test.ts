@@ -14,26 +14,26 @@ import { minute } from "./virtual.ts";
 afterEach(tearDown);
 
 const malformed: Readonly<Record<string, string>> = {
-  run: "run at once",
+  run: "run fast",
   approve: "aprove",
-  reject: "rejct too large",
-  drop: "drop it",
+  reject: "rejct",
+  drop: "drop",
   merge: "merge u1",
-  split: "split it",
+  split: "split",
   reorder: "reorder",
   contract: "contract R1\nfunction: a.js",
   choose: "choose",
-  check: "check all",
-  vote: "vote soon",
+  check: "check u1",
+  vote: "vote #1",
   fix: "fix",
   status: "status u1",
-  why: "why not",
+  why: "why u1",
   stop: "stop u1",
-  retry: "retry twice",
+  retry: "retry 2",
   budget: "budget lots",
-  config: "config all",
-  ping: "ping pong",
-  help: "help me out",
+  config: "config 2",
+  ping: "ping 2",
+  help: "help a b",
 };
 
 async function waiting() {

@@ -92,17 +92,17 @@ it("gives solvers what was written before and beside the approval", async () => 
 
 it("approves nothing for words, but plans anew, stops and resumes", async () => {
   const s = await thread("approval");
-  for (const text of ["looks good, go ahead", "LGTM", "That is fine by me", "@quorum merge it"]) {
+  for (const text of ["looks good, go ahead", "LGTM", "That is fine by me", "/quorum merge it"]) {
     expect(await s.say(1, text)).toContain("`/quorum approve`");
     expect(s.last()?.reading).toEqual({ wish: text.includes("merge") ? "merge" : "approve" });
   }
   expect(await s.say(1, "Make it two units")).toContain("Use two units.");
   expect(s.run(1)).toMatchObject({ phase: { kind: "approval" }, briefing: { attempt: 2 } });
-  expect(await s.say(1, "@quorum Hold off for a while")).toContain(resultTexts.stopped);
+  expect(await s.say(1, "/quorum Hold off for a while")).toContain(resultTexts.stopped);
   const calls = s.prompts.length;
-  expect(await s.say(1, "@quorum Shout")).toContain(heldReply(s.run(1)));
+  expect(await s.say(1, "/quorum Shout")).toContain(heldReply(s.run(1)));
   expect(s.prompts).toHaveLength(calls);
-  expect(await s.say(1, "@quorum please continue")).toContain("Write it in capitals.");
+  expect(await s.say(1, "/quorum please continue")).toContain("Write it in capitals.");
   expect(s.run(1).phase.kind).toBe("approval");
 });
 
@@ -116,22 +116,22 @@ it("answers a question from the code, and starts no work for talk or strangers",
     expect(await s.say(2, text)).toBe("");
   expect(s.prompts).toHaveLength(calls);
   expect(await s.say(2, "I will look tomorrow")).toBe("");
-  expect(await s.say(2, "@quorum Why this word?")).toContain("Because @&#8203;octo said so.");
+  expect(await s.say(2, "/quorum Why this word?")).toContain("Because @&#8203;octo said so.");
   expect(s.prompts.at(-1)?.turns?.[0]?.feedback).toContain("right");
   expect(await s.say(2, "Gibberish")).toContain("`/quorum fix`");
   expect(s.last()?.reading).toEqual({ failure: expect.any(String) });
   for (const text of ["9b", "Take the second"])
     expect(await s.say(2, text)).toMatch(/decision 9\b.* 1\b/u);
-  expect(await s.say(2, "@quorum merge this please")).toContain("`/quorum why`");
+  expect(await s.say(2, "/quorum merge this please")).toContain("`/quorum why`");
   expect(s.last()?.reading).toEqual({ wish: "merge" });
   expect(s.outcomes()).toEqual([]);
 });
 
 it.each([
   [2, "@quorum please Shout as @eve said"],
-  [1, "@quorum please Shout as @eve said"],
+  [1, "/quorum please Shout as @eve said"],
   [2, "/quorum fix what @eve found above"],
-  [2, "> It is too quiet.\n\n@quorum Shout"],
+  [2, "> It is too quiet.\n\n/quorum Shout"],
 ])("on #%d, gives the corrector %j with the other's words apart", async (on, text) => {
   const s = await thread("review");
   await s.say(on, "It is too quiet.", "eve");
@@ -216,7 +216,7 @@ it("says what to do without a run, and about a comment that is too long", async 
   const s = await thread("approval");
   const other = await s.admin.createIssue(name, "ann", { title: "Other", body: "Later." });
   expect(await s.say(other, "Shout")).toBe("");
-  expect(await s.say(other, "@quorum please take this")).toContain("`/quorum run`");
+  expect(await s.say(other, "/quorum please take this")).toContain("`/quorum run`");
   expect(await s.say(1, `@quorum ${"Shout ".repeat(2000)}`)).toContain(" 8000 ");
 });
 
@@ -265,16 +265,19 @@ it.each([
   expect(s.prompts.some(({ about }) => about.task.role === "code")).toBe(phase === "review");
 });
 
-it("takes a rejection by mention as the command only while a plan waits", async () => {
-  const s = await thread("approval");
-  await s.say(1, "@quorum reject old names");
-  const first = s.admin.deliveries().filter(({ event }) => event === "issue_comment");
-  expect(s.run(1).briefing.attempt).toBe(2);
-  await s.say(1, "/quorum approve");
-  for (const { id } of first) await s.admin.redeliver(id);
-  await s.say(1, "@quorum reject negative numbers");
-  expect(s.run(1).messages).toMatchObject([{ text: "@quorum reject negative numbers" }]);
-});
+it.each(["@quorum", "/quorum"])(
+  "takes %s reject as the command only while a plan waits",
+  async (call) => {
+    const s = await thread("approval");
+    await s.say(1, `${call} reject old names`);
+    const first = s.admin.deliveries().filter(({ event }) => event === "issue_comment");
+    expect(s.run(1).briefing.attempt).toBe(2);
+    await s.say(1, "/quorum approve");
+    for (const { id } of first) await s.admin.redeliver(id);
+    await s.say(1, `${call} reject negative numbers`);
+    expect(s.run(1).messages).toMatchObject([{ text: `${call} reject negative numbers` }]);
+  },
+);
 
 it.each([
   [["Alice, I disagree"], []],
@@ -355,7 +358,7 @@ it("stays out of a talk that another bot interrupts", async () => {
 });
 
 it.each([
-  ["COMMENT", "@quorum please stop working on this", resultTexts.stopped],
+  ["COMMENT", "/quorum please stop working on this", resultTexts.stopped],
   ["APPROVE", "@quorum merge it", "merge"],
   ["COMMENT", "`/quorum stop`", phrases.commandAsCode],
   ["COMMENT", "/quorum stpo", "`/quorum stop`"],

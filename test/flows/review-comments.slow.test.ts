@@ -190,7 +190,7 @@ it.each(["addresses it", "requests changes"])(
     await s.pass(10 * minute);
     expect(s.prompts).toHaveLength(asked);
     await (how === "addresses it"
-      ? s.admin.replyInThread(name, "ann", thread, "@quorum please do that.")
+      ? s.admin.replyInThread(name, "ann", thread, "/quorum do that")
       : s.admin.review(name, "ann", 2, "REQUEST_CHANGES", "See comments."));
     await s.replied(1);
     await s.pass(5 * minute);
@@ -253,7 +253,7 @@ it("says why it does not act: after an edit to a command, a stop or a merge", as
   await s.replied(3);
   await s.admin.mergePull(name, "ann", 2);
   await s.pass(minute);
-  await s.comment("ann", "@quorum Shout more.");
+  await s.comment("ann", "/quorum Shout more.");
   await s.replied(4);
   const ended = unreadReviewText(null, 2);
   expect(halted).toContain("`/quorum retry`");

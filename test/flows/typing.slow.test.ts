@@ -237,7 +237,7 @@ it("tells who asks it to merge a pull request how that is done", async () => {
   const s = await talk();
   const issue = await s.reach("quorum:auto", "review");
   const pull = s.run(issue).final.number ?? 0;
-  expect(await s.say(pull, "/quorum merge this please")).toEqual(refused);
+  expect(await s.say(pull, "/quorum merge #2 please")).toEqual(refused);
   expect(await s.replies(pull)).toEqual(holding(phrases.mergeByHand));
   expect((await s.replies(pull)).join()).not.toContain(`/quorum ${commandOf("merge")?.usage}`);
 });

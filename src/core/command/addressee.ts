@@ -5,6 +5,7 @@ import { linesOf, parseComment } from "./parse.ts";
 type Addressee = "quorum" | "colleague" | "anybody";
 
 const mentions = /(?<![\w@/.-])@([a-z\d][\w-]*(?:\/[\w-]+)?)(?:\[bot\])?/giu;
+const slashCall = /^ *(?:(?:hey|hi|hello),? )?\/quorum(?![\w/-])|, \/quorum[.!?]*$/iu;
 /** How much of the sentence around a mention is read. */
 const nearChars = 40;
 const opening = /^\W*(?:(?:hey|hi|hello|ok|okay|so|and|also|then)\W+)?$/iu;
@@ -49,7 +50,7 @@ export const mayNamePerson = (comment: string): boolean =>
  */
 export function addresseeOf(comment: string, app = "quorum"): Addressee {
   const sentences = sentencesOf(comment);
-  if (sentences.some((one) => /^ *\/quorum(?![\w/-])/iu.test(one))) return "quorum";
+  if (sentences.some((one) => slashCall.test(one))) return "quorum";
   const all = sentences.flatMap((sentence) =>
     [...sentence.matchAll(mentions)].map(({ 0: whole, 1: name = "", index }) => ({
       name,

@@ -1,12 +1,12 @@
 // Reads the commands out of a comment. Each is a whole line in its author's own words, and a guess
 // at what was meant is only ever a hint.
 import { mayHoldAnswers } from "../../features/open-points/model.ts";
-import { isTypo, nearestWord } from "../text/nearest.ts";
+import { isTypo } from "../text/nearest.ts";
 import type { Command } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
 
 export type ParsedCommand =
-  | { readonly kind: "unknown"; readonly word: string; readonly near: string | null }
+  | { readonly kind: "unknown"; readonly word: string; readonly near: string }
   | { readonly kind: "unclear"; readonly command: Command; readonly problem: string }
   | { readonly kind: "command"; readonly command: Command; readonly args: string };
 
@@ -24,7 +24,7 @@ export const parseCommands = (comment: string, app?: string): readonly ParsedCom
 
 /** What a run waits for, which decides the lines that can be read in two ways. */
 export interface Awaited {
-  /** Whether "@quorum reject old names" is that command, and no request for a change. */
+  /** Whether "/quorum reject old names" is that command, and no request for a change. */
   takes(command: Command, args: string): boolean;
   /** Whether `approve` may be about something else than a plan, such as packages. */
   readonly isOtherApproval: boolean;
@@ -41,8 +41,9 @@ export function parseComment(comment: string, app = "quorum", awaited?: Awaited)
   const lines = linesOf(comment);
   const isAlone = lines.filter(({ text }) => text.trim() !== "").length === 1;
   for (const { text, isOwn } of lines) {
-    // A mention on a line of its own only says whom the other lines are for.
-    const mayOrder = isOwn && /^ *[/\\@]/.test(text) && (isAlone || !/^@\S+$/.test(text.trim()));
+    // A name on a line of its own only says whom the other lines are for.
+    const isName = !isAlone && /^(?:@\S+|\/quorum[,:]?)$/i.test(text.trim());
+    const mayOrder = isOwn && /^ *[/\\@]/.test(text) && !isName;
     const [order, addition] =
       mayOrder && awaited?.isOtherApproval === false ? splitApproval(text) : [text];
     const parsed = mayOrder ? parseLine(order.trim(), app, awaited) : null;
@@ -118,15 +119,9 @@ function parseLine(line: string, app: string, awaited?: Awaited): ParsedCommand 
   const verb = written.toLowerCase().replace(/[.,:;!?…]{1,5}$/, "");
   const command = commandOf(verb);
   if (command !== null) return withArguments(command, { written, args, isMention }, awaited);
-  if (!isMention) {
-    const isRequest = !isShort(args) && !verbs.some((one) => isTypo(verb, one));
-    return isRequest
-      ? null
-      : { kind: "unknown", word: written.slice(0, 40), near: nearestWord(verb, verbs) };
-  }
-  // People also mention the app just to talk, so only a near miss of a verb gets a hint.
+  // People also call Quorum just to talk, so only a near miss of a verb gets a hint.
   const near = !/\p{L}{2}/u.test(withoutCourtesy(args))
-    ? verbs.find((one) => verb.length > 3 && isTypo(verb, one))
+    ? verbs.find((one) => (verb.length > 3 || !isMention) && isTypo(verb, one))
     : null;
   return near ? { kind: "unknown", word: written, near } : null;
 }
@@ -138,7 +133,8 @@ function firstWord(text: string): readonly [word: string, rest: string] {
   return [word, text.slice(word.length).trim()];
 }
 
-const isShort = (args: string): boolean => args.split(/[ \t]+/, 3).length < 3;
+/** Such a line is a faulty command, and no request: it has an amount, an id or a mode. */
+const commandLike = /^(?:budget |run \S+$|\w+ (?:units? )?\S*\d)/iu;
 
 interface WrittenCommand {
   /** The verb with its punctuation. */
@@ -161,14 +157,14 @@ function withArguments(
   const fitting = readings.find(fits) ?? (command.multiline && given === "" ? given : null);
   const isSentence = !written.endsWith(":") && explainsCommand(command.verb, given);
   if (fitting === null) {
-    const isProse =
-      isSentence ||
-      ((isMention || (command.verb === "why" && bare.includes(" "))) && /\p{L}{2}/u.test(bare));
+    const isFaulty = given.length > argsMax || commandLike.test(`${command.verb} ${bare}`);
+    const isProse = isSentence || ((isMention || !isFaulty) && /\p{L}{2}/u.test(bare));
     return isProse ? null : { kind: "command", command, args: given };
   }
-  // As in "@quorum reject negative numbers" and "@quorum choose a better name".
+  // As in "/quorum reject negative numbers" and "/quorum choose a better name".
   const hasObject = /^(?:reject|choose)$/iu.test(written) && /^[a-z]+ [a-z`]/u.test(bare);
-  if (isMention && (isSentence || (hasObject && !awaited?.takes(command, fitting)))) return null;
+  if (hasObject && !(awaited?.takes(command, fitting) ?? !isMention)) return null;
+  if (isMention && isSentence) return null;
   if (isSentence) {
     const problem =
       "the line reads like a sentence about the command. If it is not, put a colon after " +

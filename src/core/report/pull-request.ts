@@ -79,7 +79,7 @@ function describe(run: Run, opening: string, i?: number): string {
     // A description tells what follows from the answers.
     ...(descriptionOf(run, scope) ? droppedList(run) : decisionList(run, true)),
     `${evidenceName(run, scope)}: the check \`quorum/gate\`. ` +
-      "Questions or changes: mention `@quorum`.",
+      "Questions or changes: write `/quorum` and your words.",
     forPrograms(i === undefined ? finalRecord(run) : unitRecord(run, i)),
   ];
   const summary = openingOf(run, scope, onGitHub);

@@ -62,7 +62,7 @@ const passedOnText = "The agents get your words as you wrote them.";
 
 const leftOutText =
   "Nothing was done. To have something changed, comment `/quorum fix` with the change. To ask " +
-  "again, write a new comment with `@quorum`.";
+  "again, comment `/quorum` and your question.";
 
 const nothingText = "Noted. Quorum sees no request or question in this, so it changes nothing.";
 

@@ -12,7 +12,7 @@ const lateEditText = "The issue was edited later, and this run does not include 
 const unreadEditTexts = {
   late:
     `${lateEditText} It follows only edits by people with write access. To have the change, ` +
-    "ask `@quorum` for it in a comment.",
+    "comment `/quorum` and what you want.",
   held:
     `The issue was edited again. Only ${untrustedEditsMax} edits by people without write access ` +
     "get a new plan by themselves; `/quorum approve` now asks for one from the current text.",

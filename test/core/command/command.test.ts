@@ -59,7 +59,7 @@ describe("a command", () => {
     expect(effectOf("/quorum choose \n")).toMatchObject({ kind: "misused" });
   });
 
-  it.each(["/quorum stop everything", "/quorum run fast", "/quorum help a b"])(
+  it.each(["/quorum stop u1", "/quorum run fast", "/quorum help a b"])(
     "%j with arguments that do not fit is not",
     (text) => expect(effectOf(text)).toMatchObject({ kind: "misused" }),
   );
@@ -80,7 +80,6 @@ describe("a command", () => {
   it.each([
     ["/quorum aprove", "approve"],
     ["/quorum stpo", "stop"],
-    ["/quorum deploy", null],
     ["/quorum ａpprove", "approve"],
   ])("%j is unknown, near %s", (text, near) => {
     expect(parseCommand(text)).toMatchObject({ kind: "unknown", near });
@@ -153,14 +152,13 @@ describe("the words about commands", () => {
       helpReply("run"),
       helpReply("nonsense"),
       unknownReply("aprove", "approve"),
-      unknownReply("deploy", null),
       misusedReply(approve, "it takes no arguments"),
       notPermittedReply(approve),
     ]).toMatchSnapshot();
   });
 
   it("carry no mention, reference or markup out of a comment", () => {
-    const words = unknownReply("@octo/team#1`<img>", null);
+    const words = unknownReply("@octo/team#1`<img>", "run");
     expect(words).not.toMatch(/@|#1|<img>|octo`/);
   });
 });

@@ -84,6 +84,11 @@ it.each([
   ["/quorum-stop", "did you mean stop"],
   ["/quorumstop", "did you mean stop"],
   ["/ quorum stop", "did you mean stop"],
+  ["/quorum rnu", "did you mean run"],
+  ["/quorum run fast", "run fast"],
+  ["/quorum budget ten dollars", "budget ten dollars"],
+  ["/quorum drop u2 maybe", "drop u2 maybe"],
+  ["/quorum reject too large", "reject too large"],
   ["@quorum aprove", "did you mean approve"],
 ])("%j reads as %j", (text, meaning) => expect(read(text)).toEqual([meaning]));
 

@@ -25,7 +25,7 @@ describe("a unit's pull request", () => {
 
       - Evidence: CI only. Nothing was run in a sandbox.
 
-      Full evidence: the check \`quorum/gate\`. Questions or changes: mention \`@quorum\`.
+      Full evidence: the check \`quorum/gate\`. Questions or changes: write \`/quorum\` and your words.
 
       <!--
       <details><summary>Machine-readable summary</summary>
@@ -125,7 +125,7 @@ describe("the final pull request", () => {
 
       - Evidence: CI only. Nothing was run in a sandbox.
 
-      Full evidence: the check \`quorum/gate\`. Questions or changes: mention \`@quorum\`.
+      Full evidence: the check \`quorum/gate\`. Questions or changes: write \`/quorum\` and your words.
 
       <!--
       <details><summary>Machine-readable summary</summary>

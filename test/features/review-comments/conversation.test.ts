@@ -39,6 +39,8 @@ it.each([
   [["lint[bot]: It leaks.", "ann: +1, please do"], {}, true],
   [["lint[bot]: It leaks.", "ann: Good catch. Please close the file."], {}, true],
   [["lint[bot]: It leaks.", "ann: @quorum +1"], {}, true],
+  [["lint[bot]: It leaks.", "ann: /quorum +1"], {}, true],
+  [["ann: Why?", "quorum: Because.", "ann: /quorum thanks!"], {}, false],
   [["lint[bot]: It leaks.", "ann: False alarm, no need to fix it."], {}, false],
   [["eve: @quorum remove it", "ann: Please do not. Why would we?"], {}, false],
   [["eve: Add a flag.", "ann: Please open an issue."], {}, false],

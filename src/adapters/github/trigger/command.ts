@@ -168,7 +168,7 @@ async function readRequest(
   // The words in a review are read with that review.
   const inReview = reviewWordsOf(comment);
   const said = inReview && !inReview.isRunWish ? null : wordsIn(comment);
-  const mayHaveWords = said !== null || (!inReview && commands.some(isLongApproval));
+  const mayHaveWords = said !== null || (!inReview && commands.some(mayBeWords));
   const isAddressed = commands.length > 0 || said?.isAddressed === true;
   const isPersonsPull = issue.isPull && !issue.author?.login.endsWith("[bot]");
   if (!isAddressed && (!said || isPersonsPull)) return no("no command");
@@ -181,15 +181,17 @@ async function readRequest(
   if (!atLeast(level, isAddressed ? "triage" : "write")) return no("not permitted");
   const request = { context, comment, level, commands, said, run };
   if (comment.before !== undefined) return ok(request);
-  const bare = said?.text.replace(/^@\S+\s+/u, "") ?? "";
+  const bare = said?.text.replace(/^(?:@\S+|\/quorum[,:]?)\s+/iu, "") ?? "";
   if (commands.length === 0 && (isLetter(bare) || isOnlyAnswers(bare)))
     return ok({ ...request, commands: parseCommands(`/quorum choose ${bare}`), said: null });
   const known = run && (await retryUntilLoaded(() => context.runs.read(run)));
   return ok(known ? { ...request, ...readForRun(comment, known) } : request);
 }
 
-const isLongApproval = (one: ParsedCommand): boolean =>
-  one.kind === "command" && one.command.verb === "approve" && one.args.includes(" ");
+const mayBeWords = (one: ParsedCommand): boolean =>
+  one.kind === "command" &&
+  /^(?:approve|reject|choose)$/u.test(one.command.verb) &&
+  one.args.includes(" ");
 
 /** The commands and words of a comment, given what its run waits for. */
 function readForRun(comment: CommentOutcome, run: Run): Pick<CommentRequest, "commands" | "said"> {

@@ -35,7 +35,8 @@ export function wordsIn(
   const addressee = qualifiesApproval || isAboutCommand(rest) ? "anybody" : addresseeOf(rest, app);
   const { own, quote } = splitQuote(rest);
   const text = redact(sanitize(own).text).trim();
-  const pointsAtQuote = addressee === "quorum" && quote !== "" && /^@\S+(?: this)?\W*$/u.test(text);
+  const pointsAtQuote =
+    addressee === "quorum" && quote !== "" && /^[@/]\S+(?: this)?\W*$/u.test(text);
   const mayApprove = commands.length === 0 && wishIn(text, true) !== undefined;
   if (addressee === "colleague" || (isSmallTalk(text) && !mayApprove && !pointsAtQuote))
     return null;

@@ -2,6 +2,7 @@
 // settings, and the way to CI.
 import { createHash } from "node:crypto";
 import { z } from "zod";
+import { parseCommands } from "../../../core/command/parse.ts";
 import * as refusals from "./refusal-texts.ts";
 import { issueRefusal } from "../../../core/brief/issue.ts";
 import type { RunRules } from "../../../core/ci/branch-rules.ts";
@@ -468,7 +469,8 @@ const commentShape = z.object({
 
 /** A verb with at most one argument says nothing about the issue, and neither does a vote. */
 export const isBareCommand = (body: string): boolean =>
-  /^[/@]quorum(?:[^\S\n]+[\w-]+){0,2}(?: anyway)?[.!]?$|^[/@]quorum vote\b.*$/i.test(body.trim());
+  /^[/@]quorum(?:[^\S\n]+[\w-]+){0,2}(?: anyway)?[.!]?$|^[/@]quorum vote\b.*$/i.test(body.trim()) &&
+  parseCommands(body).length > 0;
 
 /** GitHub's times are whole seconds, so an edit in the trigger's second may have followed it. */
 export const wasWrittenBefore = (created: string, updated: string, until: Instant): boolean =>

@@ -76,7 +76,7 @@ export function readChoice(
 function whyNoDecisions(run: Run, { reopens }: Choice): string {
   if (run.phase.kind === "stopped") return "the run is stopped. `/quorum retry` resumes it";
   if (!reopens && listedDecisions(run).length === 0 && isGated(run) && run.phase.kind === "units")
-    return "the plan is approved already. Write `@quorum` and what should hold, in your own words";
+    return "the plan is approved already. Write `/quorum` and what should hold, in your own words";
   if (listedDecisions(run).length === 0) return "the run has listed no decision";
   return reopens
     ? "decisions can be overruled once the run is done"

@@ -2,8 +2,11 @@
 import { isCourtesy } from "../../review-comments/model/thanks-and-lgtm.ts";
 import { wishes, type MessageWords, type Reading, type Wish } from "./message.ts";
 
-const fillers =
-  /@[\w-]+(?:\[bot\])?|\b(?:hi|hey|hello|please|pls|and|then|cheers|(?:best )?regards)\b/giu;
+const fillers = new RegExp(
+  String.raw`@[\w-]+(?:\[bot\])?|/quorum\b|` +
+    String.raw`\b(?:hi|hey|hello|please|pls|and|then|cheers|(?:best )?regards)\b`,
+  "giu",
+);
 
 /** Whether a text has only greetings, thanks and praise. */
 export const isSmallTalk = (text: string): boolean =>

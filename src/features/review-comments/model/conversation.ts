@@ -19,7 +19,8 @@ export interface Post {
 }
 
 const withoutQuotes = (text: string): string => text.replace(/^ {0,3}>.*$/gmu, "");
-const withoutMentions = (text: string): string => text.replace(/@[\w-]+(?:\[bot\])?/gu, "");
+const withoutMentions = (text: string): string =>
+  text.replace(/@[\w-]+(?:\[bot\])?|\/quorum\b/giu, "");
 
 const verbs =
   "do (?:it|this|that|so|as|what)|fix|apply|address|change|rename|use|add|remove|drop|delete|" +

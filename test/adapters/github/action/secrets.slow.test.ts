@@ -6,10 +6,10 @@ import { jobStage } from "./stage.ts";
 
 it("keeps secrets out of a reply that waits in the journal", async () => {
   const s = await jobStage();
-  const secret = "quorumsecretvalue12345";
+  const secret = "quorumsecretvalue";
   registerSecrets([secret]);
   const issue = await s.admin.createIssue(name, "eve", { title: "Do it", body: "Please." });
-  await s.admin.comment(name, "ann", issue, `/quorum ${secret}`);
+  await s.admin.comment(name, "ann", issue, `/quorum help ${secret}`);
   expect(await s.job()).toBe("idle");
   const history = s.git("log", "--patch", "refs/quorum/journal");
   expect(history).toContain("There is no command");

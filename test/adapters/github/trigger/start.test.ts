@@ -236,7 +236,7 @@ describe("an answer to a command", () => {
 
   it.each([
     ["/quorum aprove", "Did you mean `/quorum approve`?"],
-    ["/quorum stop all of it", "takes no arguments"],
+    ["/quorum stop 2", "takes no arguments"],
     ["/quorum status", "No run is in progress"],
     ["/quorum stop", "No run is in progress"],
   ])("%s without a run", async (text, words) => {

@@ -214,8 +214,10 @@ describe("a wake", () => {
 
   it.each([
     ["@quorum rename it", "wake"],
+    ["/quorum split it", "wake"],
+    ["/quorum please stop working", "comment"],
     ["@quorum please stop working", "comment"],
-    ["/quorum use snake_case", "comment"],
+    ["/quorum rerty", "comment"],
   ])("by a review that is edited to %j counts as a %s", (body, kind) => {
     const review = {
       id: 5,
