@@ -38,7 +38,7 @@ export function parseComment(comment: string, app = "quorum", awaited?: Awaited)
   let qualifiesApproval = false;
   const found: { readonly parsed: ParsedCommand; readonly below: string[] }[] = [];
   const rest: string[] = [];
-  const lines = linesOf(comment);
+  const lines = linesOf(comment).flatMap(splitAfterBudgets);
   const isAlone = lines.filter(({ text }) => text.trim() !== "").length === 1;
   for (const { text, isOwn } of lines) {
     // A name on a line of its own only says whom the other lines are for.
@@ -64,6 +64,17 @@ export function parseComment(comment: string, app = "quorum", awaited?: Awaited)
     return { ...parsed, args: args.replace(/(?![\n\t])\p{Cc}/gu, "").trim() };
   });
   return { commands: joinAnswers(all), rest: rest.join("\n").trim(), qualifiesApproval };
+}
+
+/** `/quorum budget 12 and approve` is two commands. A plan may need a raise of two limits. */
+function splitAfterBudgets(line: Line): readonly Line[] {
+  const chain = /^ *(\/quorum budget .{1,40}?) and (?:(budget .{1,40}?) and )?(approve\b.*)/iu;
+  const [, first, ...more] = (line.isOwn && chain.exec(line.text)) || [];
+  if (!first) return [line];
+  return [first, ...more.flatMap((one) => (one ? `/quorum ${one}` : []))].map((text) => ({
+    ...line,
+    text,
+  }));
 }
 
 /** Answers to several decisions are one command, so that one correction carries them all out. */

@@ -59,7 +59,8 @@ export function raiseProblem(run: Run, { limit, amount }: BudgetAmount): string 
   }
   const now = budgetOf(run)[limit];
   if (now === null) return `the run has no \`budget.${limit}\` limit to raise`;
-  if (amount > now) return null;
+  // A line that raises and approves is pasted again after a mistake in its answers.
+  if (amount > now || (amount === now && run.phase.kind === "approval")) return null;
   const words = budgetText({ limit, amount: now });
   return (
     `the budget is already ${words}. Give a higher total, ` +

@@ -1,7 +1,7 @@
 // The comment that waits for approval: what will be built, at what cost, and what is still open.
 import { backlogPlan } from "../../features/backlog/report.ts";
 import { contractHint, contractItems } from "../../features/contracts/report.ts";
-import { budgetNotes, estimateSentence } from "../../features/cost-estimate/report.ts";
+import { budgetNotes, budgetOffer, estimateSentence } from "../../features/cost-estimate/report.ts";
 import { projectNames } from "../../features/new-project/run.ts";
 import {
   exampleReply,
@@ -121,6 +121,6 @@ function terms({ plan: { units }, requirements }: Run): readonly string[] {
 function howToAnswer(run: Run): string {
   const [usual, reply] = [asksOf(run)[0]?.ask ?? "", exampleReply(unansweredPoints(run))];
   if (reply === "") return usual;
-  const command = ["/quorum approve", ...projectNames(run), reply].join(" ");
-  return `${usual} To answer as well: \`${command}\`. Agents decide what you leave open.`;
+  const { command = ["/quorum approve", ...projectNames(run)].join(" ") } = budgetOffer(run);
+  return `${usual} To answer as well: \`${command} ${reply}\`. Agents decide what you leave open.`;
 }

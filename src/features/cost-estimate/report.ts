@@ -1,6 +1,8 @@
 // What a run is expected to cost and what it did cost, its brief and child runs included.
+import { tokensMax, usdMax } from "../../core/config/settings.ts";
 import { leftOutFlag } from "../../core/election/solutions.ts";
 import { interruptedCost } from "../../core/report/budget.ts";
+import { fenced } from "../../core/report/markdown.ts";
 import { dollars, many } from "../../core/report/numbers.ts";
 import {
   actualSpend,
@@ -10,7 +12,8 @@ import {
 } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import { activeRevisionOf } from "../../core/run/unit/revision.ts";
-import { budgetOf } from "../child-runs/run/budget.ts";
+import { budgetMeasures, budgetOf } from "../child-runs/run/budget.ts";
+import { projectNames } from "../new-project/run.ts";
 import { backlogForecastOf, firstEstimateOf, publicCostsOf } from "./run/forecast.ts";
 
 const tokensText = (n: number): string => `${n.toLocaleString("en-US")} tokens`;
@@ -21,6 +24,7 @@ export function budgetNotes(run: Run): readonly string[] {
   if (run.forecast === null) return firstWarnings(run).map((one) => `**Warning:** ${one}`);
   return [
     ...(isOver(run) ? [] : budgetWarnings(run, run.forecast)).map((one) => `**Warning:** ${one}`),
+    ...(run.phase.kind === "approval" ? [budgetOffer(run).text ?? []].flat() : []),
     ...savingsOf(run).map((one) => `**Note:** ${one}`),
   ];
 }
@@ -117,21 +121,43 @@ export function savingsOf({ spend }: Run): readonly string[] {
   ];
 }
 
-function budgetWarnings(run: Run, forecast: RunForecast): readonly string[] {
+/** The limits that the run may reach, each with a round total that would do. */
+function shortBudgets(run: Run, forecast: RunForecast) {
   // The forecast is mostly the cost of elections, and says nothing about a correction.
   const areElected = run.units.every(({ phase }, i) => "won" in phase || activeRevisionOf(run, i));
   if (run.units.length > 0 && areElected) return [];
   const { runUsd, runTokens } = budgetOf(run);
-  const above = (key: keyof SpendSum, limit: number | null, shown: typeof dollars) => {
-    const [cost, lost] = [
-      backlogForecastOf(run, key) ?? forecast[key],
-      allInterrupted(run.spend)[key],
-    ];
+  return budgetMeasures.flatMap((key) => {
+    const [limit, step] = key === "tokens" ? [runTokens, 1000] : [runUsd * 1e6, 1e6];
+    const cost = backlogForecastOf(run, key) ?? forecast[key];
+    const lost = allInterrupted(run.spend)[key];
     if (cost === null || limit === null || cost.p90 + lost <= limit) return [];
-    const verb = cost.median + lost > limit ? "will probably" : "may";
-    return [`this run ${verb} reach its budget of ${shown(limit)} before it is done.`];
-  };
-  return [...above("microUsd", runUsd * 1e6, dollars), ...above("tokens", runTokens, tokensText)];
+    const enough = Math.ceil((cost.p90 + lost) / step) * step;
+    return { key, limit, enough, isLikely: cost.median + lost > limit };
+  });
+}
+
+const budgetWarnings = (run: Run, forecast: RunForecast): readonly string[] =>
+  shortBudgets(run, forecast).map(({ key, limit, isLikely }) => {
+    const [verb, shown] = [
+      isLikely ? "will probably" : "may",
+      key === "tokens" ? tokensText : dollars,
+    ];
+    return `this run ${verb} reach its budget of ${shown(limit)} before it is done.`;
+  });
+
+/** The command that approves a plan with enough budget, and a paragraph that offers it. */
+export function budgetOffer(run: Run): { readonly command?: string; readonly text?: string } {
+  const short = run.forecast && !run.started.parent ? shortBudgets(run, run.forecast) : [];
+  if (short.length === 0) return {};
+  if (short.some(({ key, enough }) => enough > (key === "tokens" ? tokensMax : usdMax * 1e6)))
+    return { text: "That is more than any run may spend, so split the work." };
+  const raises = short.map(({ key, enough }) =>
+    key === "tokens" ? `budget ${enough / 1000}k tokens` : `budget ${enough / 1e6}`,
+  );
+  const command = [`/quorum ${raises.join(" and ")} and approve`, ...projectNames(run)].join(" ");
+  const lead = "To approve with enough, comment this line. It raises no daily limit.";
+  return { command, text: `${lead}\n\n${fenced(command)}` };
 }
 
 /** Three significant digits below a dollar, where rounding to cents can be off by over 1%. */

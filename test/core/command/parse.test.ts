@@ -98,6 +98,20 @@ it("reads several commands in order, and no more than ten", () => {
   expect(read("/quorum why\n".repeat(99)).slice(9)).toEqual(["why", "unclear why"]);
 });
 
+it.each([
+  ["/quorum budget 12 and approve\n", ["budget 12", "approve"]],
+  [
+    " /quorum budget 12 and approve 1b 2: this and that",
+    ["budget 12", "approve 1b 2: this and that"],
+  ],
+  [
+    "/quorum budget 2 and budget 90k tokens and approve",
+    ["budget 2", "budget 90k tokens", "approve"],
+  ],
+  ["/quorum budget 12 and approve?", ["budget 12", "unclear approve"]],
+  ["> /quorum budget 12 and approve", []],
+])("reads %j as %j", (text, meaning) => expect(read(text)).toEqual(meaning));
+
 it("leaves out both lines of a mail's wrapped attribution", () => {
   const mail = `/quorum approve\n\n${attribution.replace("> ", ">\n")}\n\n> Ready.\n\nKeep it.`;
   expect(parseComment(mail).rest).toBe("> Ready.\n\nKeep it.");

@@ -197,6 +197,7 @@ it("shows a short plan for a hundred issues, with an estimate for all", async ()
   expect(countUnfoldedWords(one.status())).toBeLessThan(150);
   for (const words of ["Unit u100", "roughly $50.00", "reach its budget"])
     expect(one.status()).toContain(words);
+  expect(one.status()).toContain("/quorum budget 125 and approve\n");
   await one.tell(drop(one, one.a, one.b));
   expect(one.status()).toContain("roughly $49.00");
 });

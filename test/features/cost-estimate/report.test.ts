@@ -112,6 +112,19 @@ describe("the estimate", () => {
     }
   });
 
+  it.each([
+    [{ runUsd: 3 }, 10, undefined],
+    [{ runUsd: 0.5 }, 10, "budget 1 and approve"],
+    [{ runTokens: 20_000 }, 10, "budget 35k tokens and approve"],
+    [{ runUsd: 1, runTokens: 20_000 }, 90, "budget 5 and budget 35k tokens and approve"],
+    [{ runUsd: 1 }, 900_000, "more than any run may spend"],
+  ])("offers a plan with the budget %o and units of %i cents: %s", (budget, cents, offer) => {
+    const { config } = startedWith();
+    const limits = { ...config, budget: { ...config.budget, ...budget } };
+    const plan = statusComment(after({ mode: "plan", config: limits, ...history(cents) }));
+    expect(/budget \d.*|more than any run may spend/u.exec(plan)?.[0]).toBe(offer);
+  });
+
   it("warns no longer once every unit has its patch", () => {
     const { config } = startedWith();
     const run = after({ config: { ...config, budget: { ...config.budget, runUsd: 1 } } });
