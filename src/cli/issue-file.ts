@@ -3,7 +3,7 @@ import { readLimited, TooLarge } from "../adapters/read-limited.ts";
 import { issueRefusal, specificationHint } from "../core/brief/issue.ts";
 import { flat } from "../core/report/markdown.ts";
 import { clipText } from "../core/text/clip.ts";
-import { visibleBlocks } from "../core/text/sanitize.ts";
+import { sanitizePlain, visibleBlocks } from "../core/text/sanitize.ts";
 import { splitSentences, wordsOf } from "../core/text/sentences.ts";
 import { decodeTypedText } from "./typed-text.ts";
 import { Misuse, Refusal, textOf, type OptionValues } from "./verb.ts";
@@ -12,11 +12,13 @@ const titleCharsMax = 100;
 
 const issueBytesMax = 64 * 1024;
 
+const titleIn = (line: string): string => line.trim().replace(/^#+(?:\s+|$)/, "");
+
 /** Any line ends become LF; the body's first line keeps its indentation, which may mark code. */
 export function splitIssue(text: string): { readonly title: string; readonly body: string } {
   const [first = "", ...rest] = text.replace(/\r\n?/g, "\n").trimStart().split("\n");
   const body = rest.join("\n").replace(/^\s*\n/, "");
-  const title = first.replace(/^#+(?:\s+|$)/, "").trim();
+  const title = titleIn(first);
   // A request that was pasted as one paragraph has no title of its own.
   const isParagraph = body.trim() === "" && title.length > titleCharsMax;
   return isParagraph
@@ -39,10 +41,11 @@ const namesSection = (line: string): boolean =>
  * sentence becomes the title. A kept run is recognized by what `splitIssue` gives, not by this.
  */
 export function withTitle(issue: ReturnType<typeof splitIssue>): ReturnType<typeof splitIssue> {
-  const { title, body } = issue;
-  const isClipped = body.length > titleCharsMax && title === clipText(body, titleCharsMax);
+  const [{ body }, plain] = [issue, sanitizePlain(issue.title)];
+  const title = plain === issue.title ? plain : titleIn(plain);
+  const isClipped = body.length > titleCharsMax && issue.title === clipText(body, titleCharsMax);
   const isTitle = title.length <= titleCharsMax && !namesSection(title);
-  if (isTitle && !isClipped) return issue;
+  if (isTitle && !isClipped) return { title, body };
   const text = isClipped ? body : `${title}\n\n${body}`.trimEnd();
   const paragraph = visibleBlocks(text)
     .flatMap((block) =>

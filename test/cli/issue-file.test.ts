@@ -39,6 +39,11 @@ it.each(["utf8", "utf16le"] as const)("reads a log with NULs in %s", (encoding) 
   expect(decodeTypedText(bytes)).toBe("# Size\n\nfirst\nsecond\n");
 });
 
+it.each(["\x1b[1m# Round halves\x1b[0m", "# \x1b[31mRound\x1b[0m halves", "\x1b[1m\nRound halves"])(
+  "takes the title of %j without its colours",
+  (line) => expect(withTitle(splitIssue(`${line}\n\nText`)).title).toBe("Round halves"),
+);
+
 it("keeps a number sign that marks no heading", () => {
   expect(splitIssue("#include fails\nText").title).toBe("#include fails");
 });
