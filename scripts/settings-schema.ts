@@ -2,7 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonSchema, type JsonSchema } from "../src/core/config/parse.ts";
-import { retiredKeys } from "../src/core/config/settings.ts";
+import { leniencyMistakes, retiredKeys } from "../src/core/config/settings.ts";
+import { severities } from "../src/core/red-flags/flag.ts";
 
 const docs = join(import.meta.dirname, "../docs");
 export const schemaPath = join(docs, "quorum.schema.json");
@@ -19,6 +20,10 @@ function described(node: JsonSchema, at: string, words: ReadonlyMap<string, stri
   if (retiredKeys.includes(at)) {
     return { ...node, deprecationMessage: "This setting no longer does anything." };
   }
+  const [, flag] = /^redFlags\.(.+)/u.exec(at) ?? [];
+  const allowed = (["off", ...severities] as const).filter(
+    (to) => flag && leniencyMistakes({ [flag]: to }).length === 0,
+  );
   const entries = Object.entries(node.properties ?? {}).map(([key, inner]) => {
     const path = at === "" ? key : `${at}.${key}`;
     return [key, typeof inner === "object" ? described(inner, path, words) : inner] as const;
@@ -27,6 +32,7 @@ function described(node: JsonSchema, at: string, words: ReadonlyMap<string, stri
   return {
     ...(description && { description }),
     ...node,
+    ...(flag && { enum: allowed }),
     ...(entries.length > 0 && { properties: Object.fromEntries(entries) }),
   };
 }

@@ -5,6 +5,8 @@ import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { schemaPath, schemaText } from "../../../scripts/settings-schema.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
+import { severities } from "../../../src/core/red-flags/flag.ts";
+import { redFlags } from "../../../src/core/red-flags/table.ts";
 
 const published = readFileSync(schemaPath, "utf8");
 const validate = new Ajv({ strict: false }).compile(JSON.parse(published));
@@ -26,6 +28,13 @@ it.each([
   ["extends: other/repository", false],
 ])("agrees with Quorum on %j", (text, isValid) => {
   expect([validate(parse(text)), parseConfig(text).ok]).toEqual([isValid, isValid]);
+});
+
+it("offers for each red flag the severities that Quorum accepts", () => {
+  const texts = redFlags.flatMap(({ id }) =>
+    ["off", ...severities].map((to) => `redFlags: {${id}: ${to}}`),
+  );
+  expect(texts.filter((text) => validate(parse(text)) !== parseConfig(text).ok)).toEqual([]);
 });
 
 it("explains a key, and marks a retired one", () => {
