@@ -14,6 +14,7 @@ import { followUpOf } from "../features/decisions/run/follow-up.ts";
 import { listedDecisions } from "../features/decisions/run/listed.ts";
 import type { Checkout } from "./checkout/checkout.ts";
 import { gitFields, isAncestor } from "./checkout/git.ts";
+import { localRef } from "./checkout/project.ts";
 import { copyIn } from "./local-run.ts";
 import { choiceEvent, readInputs } from "./resume.ts";
 import { Refusal } from "./verb.ts";
@@ -51,7 +52,7 @@ export function findKeptRun(
     return { folder: same ?? folders[0] ?? keep };
   for (const merged of folders) {
     const run = runIn(merged);
-    if (!run || !isMerged(run, copyIn(merged, checkout), checkout)) continue;
+    if (!run || !isMerged(run, copyIn(merged, localRef(checkout)), checkout)) continue;
     if (listedDecisions(run).length === 0)
       throw new Refusal("--choose was not used: the run has listed no decision.");
     const [problem, read] = [answerProblem(choice), followUpOf(run, [], choiceEvent(run, choice))];

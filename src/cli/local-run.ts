@@ -35,7 +35,7 @@ import {
 import { eventLine, localEventLine, spentText } from "../core/report/terminal/live.ts";
 import { deliverableOf } from "../core/run/delivery.ts";
 import type { Event } from "../core/run/event.ts";
-import { runId, type RunId } from "../core/run/names.ts";
+import { runId, type RepositoryRef, type RunId } from "../core/run/names.ts";
 import { allQuestions } from "../core/run/question.ts";
 import { currentRules, journalFormat, type FollowUp } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
@@ -258,10 +258,8 @@ export function writeResults(run: Run, place: LocalRunPlace): void {
 const localUser = { id: 1, login: "maintainer" };
 
 /** The bare copy of the user's repository. Existing `--keep` folders depend on its location. */
-export function copyIn(folder: string, checkout: Checkout): string {
-  const { owner, name } = localRef(checkout);
-  return resolve(folder, "forge", owner, `${name}.git`);
-}
+export const copyIn = (folder: string, { owner, name }: RepositoryRef): string =>
+  resolve(folder, "forge", owner, `${name}.git`);
 
 interface HostTerms {
   readonly project?: string | null;
@@ -278,7 +276,7 @@ export function gitHost(
 ): LocalHost & { readonly dir: string } {
   const ref = localRef(checkout);
   const root = resolve(folder, "forge");
-  const dir = copyIn(folder, checkout);
+  const dir = copyIn(folder, ref);
   const repository = { ...gitRepository(dir), ...(sources && { sources }) };
   return {
     dir,

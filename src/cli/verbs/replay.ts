@@ -1,10 +1,16 @@
 // `replay`: prints the events and the status of each run, and checks its hash chain.
+import { existsSync } from "node:fs";
+import { dirname } from "node:path";
+import { isPullApproved } from "../../adapters/git/repository.ts";
 import { statusLine } from "../../core/report/headline.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { capitalize } from "../../core/report/numbers.ts";
+import { awaitedReviewsOf, localStateOf } from "../../core/report/terminal/ending.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
 import { parseRunId } from "../../core/run/names.ts";
+import type { Run } from "../../core/run/state.ts";
 import type { StoredRun } from "../../engine/journal/chain.ts";
+import { copyIn } from "../local-run.ts";
 import {
   chainLines,
   changedJournalText,
@@ -39,7 +45,7 @@ export const verb: Verb = {
         const id = parseRunId(text);
         const stored = id && (await runs.stored(id));
         const problem = stored
-          ? replayRun(stored, hash, values["check"] === true)
+          ? replayRun(stored, hash, values["check"] === true, name)
           : wanted
             ? `There is no run ${wanted} in ${name}.`
             : `The journal was changed: it lists "${flat(text, 60)}", which is no run.`;
@@ -52,7 +58,12 @@ export const verb: Verb = {
 };
 
 /** @returns what is wrong with the run, or null. */
-function replayRun(stored: StoredRun, hash: string | null, isQuiet: boolean): string | null {
+function replayRun(
+  stored: StoredRun,
+  hash: string | null,
+  isQuiet: boolean,
+  file: string,
+): string | null {
   const { verdict, run, unreadable } = examineStoredRun(stored, (event, after) => {
     const line = isQuiet ? null : storedLine(event, after);
     if (line !== null) console.log(`${new Date(event.at).toISOString()} ${line}`);
@@ -60,7 +71,19 @@ function replayRun(stored: StoredRun, hash: string | null, isQuiet: boolean): st
   if (verdict.kind === "changed") return changedJournalText(stored.run, verdict);
   for (const line of chainLines(stored.run, verdict)) console.log(line);
   // Scripts read the status from the last line.
-  if (run !== null && unreadable === null && !isQuiet) console.log(statusLine(run));
+  if (run !== null && unreadable === null && !isQuiet)
+    console.log(statusLine(run, stateOf(run, file)));
   const problem = hashProblem(stored.run, verdict, hash);
   return problem ?? (unreadable === null ? null : `${capitalize(unreadable)}.`);
+}
+
+/** A local run has no installation. Its last review is kept in the copy beside its journal. */
+function stateOf(run: Run, file: string) {
+  const { repository } = run.started;
+  if (repository?.installation !== 0) return undefined;
+  const copy = copyIn(dirname(file), repository);
+  const open = awaitedReviewsOf(run, () => null).filter(
+    ({ pull, head }) => !existsSync(copy) || !isPullApproved(copy, pull, head),
+  );
+  return localStateOf(run, open);
 }

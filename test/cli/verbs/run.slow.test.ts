@@ -118,6 +118,21 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
     busyMs,
   );
 
+  it("that waits for a review is not done for `replay` until it is approved", async () => {
+    const journal = join(path("flagged"), "journal.db");
+    const status = async () =>
+      (await inProcess(["replay", "--journal", journal])).out.trimEnd().split("\n").at(-1);
+    expect(await status()).toMatch(/^needs a person/u);
+    await inProcess([
+      ...line("flagged.json", "flagged"),
+      "--test",
+      halves.nodeTest,
+      "--approve",
+      "u1",
+    ]);
+    expect(await status()).toMatch(/^done/u);
+  });
+
   it.each<[string, readonly string[], RegExp]>([
     [
       "a folder that holds something else",
