@@ -1,7 +1,7 @@
 // Code and tests from the book: what its answers make of a tree, and whether a tree is a right one.
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
-import { compareLines } from "../../core/patch/diff.ts";
+import { editsForText } from "../../core/patch/between.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits, writeEdits } from "../../core/patch/format.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
@@ -80,7 +80,7 @@ export function editsBetween(before: Tree, after: Tree): string {
     const [old, text] = [plainAt(before, path), plainAt(after, path)];
     if (text === undefined) return [{ kind: "delete", path }];
     if (old === undefined) return [{ kind: "create", path, text }];
-    const hunks = replacements(path, old, text);
+    const hunks = editsForText(before, path, text);
     const tried = treeAfter(before, writeEdits(hunks));
     if (tried && plainAt(tried, path) === text) return hunks;
     return [
@@ -89,27 +89,4 @@ export function editsBetween(before: Tree, after: Tree): string {
     ];
   });
   return writeEdits(edits);
-}
-
-/** One replacement for each run of changed lines, with enough context to be found once. */
-function replacements(path: Path, before: string, after: string): readonly Edit[] {
-  const lines = before.split("\n");
-  const rows = compareLines(lines, after.split("\n"));
-  const signs = rows.map(({ sign }) => sign).join("");
-  return [...signs.matchAll(/[-+]+/gu)].map(({ index, 0: run }) => {
-    const start = signs.slice(0, index).replaceAll("-", "").length;
-    const added = rows
-      .slice(index, index + run.length)
-      .flatMap((r) => (r.sign === "+" ? r.text : []));
-    const removed = run.length - added.length;
-    const span = (length: number, context: number): string =>
-      lines.slice(Math.max(0, start - context), start + length + context).join("\n");
-    const whole = lines.join("\n");
-    const isUnique = (text: string): boolean => whole.indexOf(text) === whole.lastIndexOf(text);
-    let context = 1;
-    while (!isUnique(span(removed, context))) context *= 2;
-    const old = span(removed, context);
-    lines.splice(start, removed, ...added);
-    return { kind: "replace", path, old, new: span(added.length, context) };
-  });
 }
