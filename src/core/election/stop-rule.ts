@@ -86,10 +86,6 @@ function addToCounts(counts: readonly Count[], one: Count): Count[] {
   return [...counts.filter((count) => count !== known), mine].sort((a, b) => a.first - b.first);
 }
 
-/** Classes with most weight first, then lowest sample number. */
-const rankClasses = ({ counts }: Tally): readonly Count[] =>
-  counts.toSorted((a, b) => b.weight - a.weight || a.first - b.first);
-
 // The stop rule.
 
 /** Both integers, lead ≥ unanimous ≥ 1. Equal, they are the paper's first-to-ahead-by-k. */
@@ -127,16 +123,7 @@ export type Standing =
       readonly votes: number;
       readonly runnerUp: number;
     }
-  | {
-      readonly kind: "no agreement";
-      /** Most weight first, then lowest sample number. */
-      readonly classes: readonly Count[];
-      /**
-       * `futile`: even if all votes still allowed went to one class, none could be elected.
-       * `scattered`: no two of the votes agree. `discards`: most samples carry a red flag.
-       */
-      readonly because: "cap" | "samples" | "futile" | "scattered" | "discards";
-    };
+  | { readonly kind: "no agreement" };
 
 /**
  * What the votes cast so far have come to (split-margin with deficit dispatch). `short` is a
@@ -148,8 +135,7 @@ export type Standing =
  */
 export function standingOfTally(tally: Tally, rule: StopRule): Standing {
   const { counts, valid, spoiled } = tally;
-  const ranked = rankClasses(tally);
-  const [top = 0, second = 0] = ranked.map(({ weight }) => weight);
+  const [top = 0, second = 0] = counts.map(({ weight }) => weight).sort((a, b) => b - a);
   const dissent = (rule.failuresDissent ?? false) && tally.struck > 0;
   const first = dissent ? rule.lead : rule.unanimous;
   let need = counts.length === 0 ? Math.max(first, rule.strataMin) : Infinity;
@@ -174,8 +160,7 @@ export function standingOfTally(tally: Tally, rule: StopRule): Standing {
     const short = fewestSamplesToEnd(need, room, top - second, unhurt, rule);
     return { kind: "open", short: Math.min(short, unlike, discards) };
   }
-  const because = discards <= 0 ? "discards" : whyEnded(valid, samplesLeft, unlike, rule);
-  return { kind: "no agreement", classes: ranked, because };
+  return { kind: "no agreement" };
 }
 
 /** The most votes that a class has, but for the one that is named. */
@@ -192,12 +177,6 @@ function samplesUntilDiscarded(
   const kept = drawn - (spoiled - struck);
   const most = Math.max(discardsFrom - drawn, 2 * kept - drawn + 1);
   return Math.max(0, most);
-}
-
-function whyEnded(valid: number, samplesLeft: number, unlike: number, rule: StopRule) {
-  if (valid >= rule.capVotes) return "cap";
-  if (samplesLeft <= 0) return "samples";
-  return unlike <= 0 ? "scattered" : "futile";
 }
 
 /** Further weight that would elect the class if no other class got any; 0 or less: elected. */

@@ -106,20 +106,16 @@ describe("the demand for strata", () => {
   });
 
   it("never elects a class that one stratum alone wants", () => {
-    expect(standingOfTally(oneStratum("A".repeat(24)), rule)).toMatchObject({ because: "cap" });
+    expect(standingOfTally(oneStratum("A".repeat(24)), rule)).toMatchObject({
+      kind: "no agreement",
+    });
   });
 });
 
 describe("the end without a winner", () => {
-  it("at the cap names no leader and lists all classes, most votes first", () => {
+  it("at the cap names no leader", () => {
     const end = after("ABCABCABCABCABCABCABCABC".slice(0, 23) + "B", split);
-    expect(end).toMatchObject({ kind: "no agreement", because: "cap" });
-    const classes = end.kind === "no agreement" ? end.classes : [];
-    expect(classes.map((c) => [c.class, c.votes])).toEqual([
-      ["B", 9],
-      ["A", 8],
-      ["C", 7],
-    ]);
+    expect(end).toMatchObject({ kind: "no agreement" });
   });
 
   it("still elects the class that reaches its margin with the last vote allowed", () => {
@@ -129,14 +125,14 @@ describe("the end without a winner", () => {
 
   it("comes when all samples are spent, spoiled ones included", () => {
     const end = after("A-A--", { ...split, samplesMax: 5 });
-    expect(end).toMatchObject({ kind: "no agreement", because: "samples" });
-    expect(after("", { ...split, samplesMax: 0 })).toMatchObject({ because: "samples" });
+    expect(end).toMatchObject({ kind: "no agreement" });
+    expect(after("", { ...split, samplesMax: 0 })).toMatchObject({ kind: "no agreement" });
   });
 
   it("comes at once when the votes that are left could elect nobody", () => {
     expect(after("AAB", { ...split, capVotes: 7 })).toMatchObject({ kind: "open" });
-    expect(after("AAB", { ...split, capVotes: 6 })).toMatchObject({ because: "futile" });
-    expect(after("", { ...split, samplesMax: 2 })).toMatchObject({ because: "futile" });
+    expect(after("AAB", { ...split, capVotes: 6 })).toMatchObject({ kind: "no agreement" });
+    expect(after("", { ...split, samplesMax: 2 })).toMatchObject({ kind: "no agreement" });
   });
 
   it("is declared futile only when truly nobody can be elected, and then always", () => {
@@ -145,17 +141,11 @@ describe("the end without a winner", () => {
         const { standing: end, used } = sequentially(samples, rule);
         const before = samples.slice(0, Math.max(0, used - 1));
         if (end.kind !== "no agreement") return;
-        if (end.because === "scattered") {
-          expect(end.classes.every((c) => c.votes === 1)).toBe(true);
-          expect(end.classes.length).toBe(rule.scatterMax);
-          return;
-        }
-        if (end.because === "discards") {
-          const spoiled = samples.slice(0, used).filter((s) => s.ballot.kind === "spoiled").length;
-          expect(spoiled * 2).toBeGreaterThan(used);
-          expect(used).toBeGreaterThanOrEqual(rule.discardsFrom ?? 0);
-          return;
-        }
+        const { counts } = tallyOf(samples.slice(0, used));
+        const [{ scatterMax = 0, discardsFrom = 0 }, { length }] = [rule, counts];
+        if (scatterMax > 1 && length === scatterMax && counts.every((c) => c.votes === 1)) return;
+        const spoiled = samples.slice(0, used).filter((s) => s.ballot.kind === "spoiled").length;
+        if (discardsFrom > 0 && used >= discardsFrom && spoiled * 2 > used) return;
         expect(canElect(tallyOf(samples.slice(0, used)), used, rule)).toBe(false);
         if (used > 0) expect(canElect(tallyOf(before), before.length, rule)).toBe(true);
       }),
@@ -169,9 +159,9 @@ describe("votes that all differ", () => {
 
   it("end an election early, and only while no two of them agree", () => {
     expect(after("ABC", scatter)).toEqual({ kind: "open", short: 1 });
-    expect(after("ABCD", scatter)).toMatchObject({ because: "scattered" });
+    expect(after("ABCD", scatter)).toMatchObject({ kind: "no agreement" });
     expect(after("ABBCD", scatter).kind).toBe("open");
-    expect(after("A-BC-D", scatter)).toMatchObject({ because: "scattered" });
+    expect(after("A-BC-D", scatter)).toMatchObject({ kind: "no agreement" });
     expect(after("A", { ...split, scatterMax: 1 }).kind).toBe("open");
   });
 });
@@ -181,9 +171,9 @@ describe("samples that are mostly discarded", () => {
 
   it("end an election once there are enough of them", () => {
     expect(after("A---", picky)).toEqual({ kind: "open", short: 1 });
-    expect(after("A--A-", picky)).toMatchObject({ because: "discards" });
+    expect(after("A--A-", picky)).toMatchObject({ kind: "no agreement" });
     expect(after("A-A-A", picky).kind).toBe("elected");
-    expect(after("AB-AB--A---", picky)).toMatchObject({ because: "discards" });
+    expect(after("AB-AB--A---", picky)).toMatchObject({ kind: "no agreement" });
   });
 
   it("are not those of a class that failed its check", () => {
@@ -205,7 +195,7 @@ describe("deficit dispatch", () => {
     const samples = samplesOf("AAABBB").map((s, n) => ({ ...s, stratum: strata[n] ?? 0 }));
     expect(standingOfTally(tallyOf(samples), rule)).toEqual({ kind: "open", short: 1 });
     const next = castVote(tallyOf(samples), 6, 0, vote("A"));
-    expect(standingOfTally(next, rule)).toMatchObject({ because: "futile" });
+    expect(standingOfTally(next, rule)).toMatchObject({ kind: "no agreement" });
   });
 
   it("decides as sequential counting does, nothing in flight, whatever the latencies", () => {

@@ -44,7 +44,7 @@ describe("votes of unequal weight", () => {
   it("can end an election by the first one, where it takes the last place to spare", () => {
     const tight = { ...weighted, unanimous: 3, lead: 3, capVotes: 3 };
     expect(standingOfTally(emptyTally, tight)).toEqual({ kind: "open", short: 1 });
-    expect(standingOfTally(heavy("A", [1 / 2]), tight)).toMatchObject({ because: "futile" });
+    expect(standingOfTally(heavy("A", [1 / 2]), tight)).toMatchObject({ kind: "no agreement" });
     expect(standingOfTally(heavy("A", [1]), tight)).toEqual({ kind: "open", short: 1 });
   });
 
