@@ -1,4 +1,4 @@
-// The features that add to prompts and pull requests, in the order in which their lines appear.
+// The features that add to pull requests, in the order in which their lines appear.
 import { backlogFeature } from "./backlog/report.ts";
 import type { Feature } from "./feature.ts";
 import { finalPullRequestFeature } from "./final-pull-request/report.ts";
@@ -8,11 +8,9 @@ import { manualCommitsFeature } from "./manual-commits/report.ts";
 import { newPackagesFeature } from "./new-packages/report.ts";
 import { newProjectFeature } from "./new-project/report.ts";
 import { proofsFeature } from "./proofs/report.ts";
-import { summaryFeature } from "./summary/report.ts";
 import { withheldPatchesFeature } from "./withheld-patches/report.ts";
 
 export const features: readonly Feature[] = [
-  summaryFeature,
   backlogFeature,
   finalPullRequestFeature,
   layoutFeature,

@@ -7,7 +7,6 @@ import type { Run } from "../../core/run/state.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
-import { features } from "../table.ts";
 import {
   accountOf,
   accountText,
@@ -15,6 +14,7 @@ import {
   followUpSummary,
   keepAccountRule,
   readAccount,
+  summaryFields,
 } from "./prompts.ts";
 import { limitationsIn, summariesOf } from "./report.ts";
 
@@ -51,13 +51,12 @@ export function withSummary(
   }
   const known = accountText(account);
   const isLater = isFollowUp(run, index);
-  const usual = features.flatMap((feature) => feature.authorFields?.(run) ?? []);
   const fields = isLater
     ? [
         followUpSummary(account.summary !== undefined && task.role === "vote"),
-        ...usual.filter(({ name }) => name !== "summary"),
+        ...summaryFields.filter(({ name }) => name !== "summary"),
       ]
-    : usual;
+    : summaryFields;
   const earlier = isLater ? limitationsIn(run) : (backlog?.limits ?? []);
   const sections = [...asked.sections, ...(isLater ? [pullSection(run)] : limitSections(earlier))];
   const names = [...fields.map(({ name }) => name), "overview", "commit"];

@@ -11,8 +11,6 @@ import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { issueSummaries } from "../backlog/report.ts";
 import { descriptionText } from "../editor/report.ts";
 import { descriptionOf } from "../editor/run.ts";
-import type { Feature } from "../feature.ts";
-import { summaryFields } from "./prompts.ts";
 
 /** Beyond so many units, only their titles can be read in half a minute. */
 const describedMax = 6;
@@ -78,5 +76,3 @@ export function limitationsIn(run: Run, i?: number): readonly string[] {
   }
   return distinctSentences([...holding]);
 }
-
-export const summaryFeature: Feature = { authorFields: () => summaryFields };

@@ -1,9 +1,5 @@
 // An author's summary and choices: read from its answers, and kept until they are restated.
 import { expect, it } from "vitest";
-import { assert } from "../../../src/core/kernel.ts";
-import { evolve } from "../../../src/core/run/evolve.ts";
-import type { Run } from "../../../src/core/run/state.ts";
-import { statedIn } from "../../../src/features/feature.ts";
 import { readAccount } from "../../../src/features/summary/prompts.ts";
 import {
   ask,
@@ -14,7 +10,6 @@ import {
   swap,
   workplace,
 } from "../../engine/agents/workplace.ts";
-import { eventsOf } from "../../golden/golden.ts";
 
 const account = { summary: "Halves went up. They now go away from zero.", choices: ["-0 stays"] };
 const names = ["summary", "choice"];
@@ -66,23 +61,6 @@ it.each([
   const { answer, seen } = await ask(workplace(), task, `ANSWER\n${said}${swap("-x", right)}`);
   expect(seen[0]).toContain(account.summary);
   expect(answer).toMatchObject({ kind: "code", ...kept });
-});
-
-it("gives a feature what the winners wrote in its field", () => {
-  const run = eventsOf("summarized")
-    .map((event) =>
-      event.kind === "answered" && event.sample.answer.kind === "code"
-        ? {
-            ...event,
-            sample: { ...event.sample, answer: { ...event.sample.answer, stated: { risk: "-0" } } },
-          }
-        : event,
-    )
-    .reduce<Run | null>((before, event) => evolve(before, event), null);
-  assert(run !== null, "the journal has events");
-  const field = { name: "risk", instruction: "" };
-  expect([undefined, 0, 1].map((unit) => statedIn(run, field, unit))).toEqual([["-0"], ["-0"], []]);
-  expect(statedIn(run, { ...field, name: "other" })).toEqual([]);
 });
 
 it.each([
