@@ -77,3 +77,12 @@ export function memoizeByText<Value extends object | string | boolean | null>(
 
 /** SHA-256 (FIPS 180-4) of the text's UTF-8 bytes. @returns 64 lowercase hex digits. */
 export const digest = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)));
+
+/** What the work returns, or the fallback if it throws. */
+export function orElse<T, U>(work: () => T, fallback: U): T | U {
+  try {
+    return work();
+  } catch {
+    return fallback;
+  }
+}

@@ -1,7 +1,7 @@
 // Where the programs that build a sandbox are, and where npm is.
 import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { no, ok, type Result } from "../../core/kernel.ts";
+import { no, ok, orElse, type Result } from "../../core/kernel.ts";
 import type { IsolationTools } from "./bubblewrap.ts";
 
 /** The tools are looked for only here, because somebody else may be able to set PATH. */
@@ -49,9 +49,5 @@ export function npmFolder(node: string, env: NodeJS.ProcessEnv): string | null {
 
 /** The real path; null if there is none. */
 export function realPathOf(path: string): string | null {
-  try {
-    return realpathSync(path);
-  } catch {
-    return null;
-  }
+  return orElse(() => realpathSync(path), null);
 }

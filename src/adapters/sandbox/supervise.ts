@@ -4,6 +4,7 @@ import { closeSync, openSync, readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
+import { orElse } from "../../core/kernel.ts";
 import type { JobSignal, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOrEmpty } from "../read-limited.ts";
 import { inheritedDescriptors } from "./bubblewrap.ts";
@@ -281,9 +282,5 @@ export const canReadChildren = (): boolean =>
   listOrEmpty(`/proc/self/task/${process.pid}`).includes("children");
 
 function listOrEmpty(path: string): readonly string[] {
-  try {
-    return readdirSync(path);
-  } catch {
-    return [];
-  }
+  return orElse(() => readdirSync(path), []);
 }

@@ -4,6 +4,7 @@ import { existsSync, lstatSync, mkdirSync, mkdtempSync, renameSync } from "node:
 import { dirname, join } from "node:path";
 import { copyCommit, git as gitInCopy, listCommitFiles } from "../../adapters/git/git.ts";
 import { copyExternal, submoduleIn } from "../../adapters/git/trees.ts";
+import { orElse } from "../../core/kernel.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limits.ts";
 import { git, neverMeant, uncommittedFiles } from "./git.ts";
@@ -83,9 +84,5 @@ async function commitSubmodule(dir: string, submodule: Place): Promise<WorkingTr
 
 /** 0 for a file that is deleted. */
 function sizeOf(file: string): number {
-  try {
-    return lstatSync(file).size;
-  } catch {
-    return 0;
-  }
+  return orElse(() => lstatSync(file).size, 0);
 }

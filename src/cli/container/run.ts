@@ -6,6 +6,7 @@ import { connect } from "node:net";
 import { isatty } from "node:tty";
 import { readLimited } from "../../adapters/read-limited.ts";
 import { findTools, systemFolders } from "../../adapters/sandbox/find-tools.ts";
+import { orElse } from "../../core/kernel.ts";
 import { causeOf } from "../../engine/log.ts";
 import { isCiJob } from "../ci/job.ts";
 import { Interrupted, onSignals, runInterruptibly } from "../interrupt.ts";
@@ -100,11 +101,11 @@ async function runInContainer(
 }
 
 export function registriesText(): string {
-  try {
-    return readLimited(process.env["QUORUM_REGISTRIES_PATH"]?.trim() ?? "").toString();
-  } catch {
-    return ""; // There is none, or the command says what is wrong with it.
-  }
+  // There is none, or the command says what is wrong with it.
+  return orElse(
+    () => readLimited(process.env["QUORUM_REGISTRIES_PATH"]?.trim() ?? "").toString(),
+    "",
+  );
 }
 
 /** Prints the container's output with the host's paths. */

@@ -11,7 +11,7 @@ import {
 import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import type { Setup } from "../../languages/testing.ts";
 import type { ToolchainNeed } from "../../languages/tooling.ts";
-import { memoizeWeakly } from "../kernel.ts";
+import { memoizeWeakly, orElse } from "../kernel.ts";
 import type { Tree } from "../tree.ts";
 import { evaluateCondition, fillExpressions } from "./expressions.ts";
 import {
@@ -165,12 +165,8 @@ function readWorkflows(tree: Tree): readonly TestJob[] {
 }
 
 function sizeOf(value: unknown): number {
-  try {
-    return JSON.stringify(value).length;
-  } catch {
-    // An alias of YAML can refer to what contains it.
-    return Infinity;
-  }
+  // An alias of YAML can refer to what contains it.
+  return orElse(() => JSON.stringify(value).length, Infinity);
 }
 
 const eventsIn = (on: unknown) => [...stringsOf(on), ...entriesOf(on).map(([name]) => name)];

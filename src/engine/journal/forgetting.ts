@@ -1,5 +1,5 @@
 // Chooses the runs to forget. A parent and its children are always forgotten together.
-import type { Instant } from "../../core/kernel.ts";
+import { orElse, type Instant } from "../../core/kernel.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { parseRecord } from "./archive.ts";
 
@@ -96,11 +96,7 @@ function factsOf(run: RunId, ended: boolean, outer: readonly [string, string]): 
 
 /** A damaged run can still be forgotten by its repository. */
 function eventsOf(body: string) {
-  try {
-    return [...parseRecord(body)];
-  } catch {
-    return [];
-  }
+  return orElse(() => [...parseRecord(body)], []);
 }
 
 export const isInScope = (family: Family, { installation, repository }: EraseScope): boolean =>

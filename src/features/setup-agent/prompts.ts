@@ -2,7 +2,7 @@
 import { parseDocument, stringify } from "yaml";
 import { z } from "zod";
 import { messageOf, yamlMessage } from "../../core/config/parse.ts";
-import { no, ok, type Result } from "../../core/kernel.ts";
+import { no, ok, orElse, type Result } from "../../core/kernel.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { fencedIn } from "../../core/prompts/tools.ts";
 import {
@@ -215,9 +215,5 @@ function withDefaults(document: ReturnType<typeof parseDocument>): unknown {
     const isUnset = value === "" || value === "null" || value === "~";
     return isUnset && ["build", "test", "note"].includes(String(key)) ? undefined : value;
   };
-  try {
-    return document.toJS({ reviver }) ?? {};
-  } catch {
-    return null;
-  }
+  return orElse(() => document.toJS({ reviver }) ?? {}, null);
 }

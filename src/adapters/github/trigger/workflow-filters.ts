@@ -3,7 +3,7 @@
 import { parse, parseDocument } from "yaml";
 import { z } from "zod";
 import type { Config } from "../../../core/config/settings.ts";
-import type { Sha } from "../../../core/kernel.ts";
+import { orElse, type Sha } from "../../../core/kernel.ts";
 import type { CiRoute } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
@@ -305,9 +305,8 @@ function jobsWithAction(text: string): readonly boolean[] {
 
 /** A file that does not parse starts nothing, as on GitHub. */
 export function parseWorkflow(text: string) {
-  try {
-    return jobsShape.parse(JSON.parse(JSON.stringify(parse(text, { logLevel: "error" }))));
-  } catch {
-    return null;
-  }
+  return orElse(
+    () => jobsShape.parse(JSON.parse(JSON.stringify(parse(text, { logLevel: "error" })))),
+    null,
+  );
 }

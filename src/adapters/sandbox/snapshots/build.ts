@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
 import { checkOutFiles } from "../../../core/checkout/files.ts";
+import { orElse } from "../../../core/kernel.ts";
 import { packageText } from "../../../core/package-files.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { fillTemplate } from "../../../core/text/templates.ts";
@@ -168,11 +169,7 @@ export const isPresent = (path: string): boolean => statOf(path) !== undefined;
 
 /** Undefined also where a file has taken the place of a folder on the way. */
 function statOf(path: string) {
-  try {
-    return lstatSync(path);
-  } catch {
-    return undefined;
-  }
+  return orElse(() => lstatSync(path), undefined);
 }
 
 function stampsIn(folder: string, tree: Tree): ReadonlyMap<string, string | undefined> {

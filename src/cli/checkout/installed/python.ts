@@ -3,7 +3,7 @@ import { existsSync, globSync, readFileSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import { parse } from "smol-toml";
 import { rootOf } from "../../../adapters/sandbox/host/find-installed-toolchains.ts";
-import { no, ok } from "../../../core/kernel.ts";
+import { no, ok, orElse } from "../../../core/kernel.ts";
 import { entriesOf, field, stringsOf } from "../../../languages/manifests.ts";
 import { committedFiles, type Checkout } from "../checkout.ts";
 import { mismatchFinding, type InstalledFinding } from "./finding.ts";
@@ -109,9 +109,6 @@ function lockMismatches(checkout: Checkout, there: Versions): readonly string[] 
 
 function readToml(checkout: Checkout, file: string): unknown {
   const text = checkout.read(file);
-  try {
-    return text === null ? null : parse(text);
-  } catch {
-    return null; // The tool that owns the file reports what is wrong with it.
-  }
+  // The tool that owns the file reports what is wrong with it.
+  return orElse(() => (text === null ? null : parse(text)), null);
 }

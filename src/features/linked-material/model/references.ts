@@ -1,4 +1,5 @@
 // Finds what a text refers to, and decides which addresses may be read.
+import { orElse } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { visibleBlocks } from "../../../core/text/sanitize.ts";
 
@@ -183,11 +184,7 @@ function linesIn(hash: string): readonly [number, number] | null {
 }
 
 function decodePercent(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return orElse(() => decodeURIComponent(text), text);
 }
 
 const uuid = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";

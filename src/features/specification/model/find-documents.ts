@@ -1,6 +1,6 @@
 // Finds the documents that an issue points to, or says why they cannot be used.
 import { similarPaths } from "../../../core/context/parts.ts";
-import { no, ok, type Result } from "../../../core/kernel.ts";
+import { no, ok, orElse, type Result } from "../../../core/kernel.ts";
 import { toBytes } from "../../../core/text/encoding.ts";
 import { visibleBlocks } from "../../../core/text/sanitize.ts";
 import type { Path, Tree } from "../../../core/tree.ts";
@@ -183,9 +183,5 @@ const namesIn = (text: string) =>
   });
 
 function unescapePath(path: string): string {
-  try {
-    return decodeURIComponent(path.replaceAll("\\_", "_"));
-  } catch {
-    return path;
-  }
+  return orElse(() => decodeURIComponent(path.replaceAll("\\_", "_")), path);
 }
