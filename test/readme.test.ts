@@ -146,15 +146,12 @@ describe("the documentation", () => {
   });
 
   it("names only source paths that exist", () => {
-    // These belong to the repositories in examples, and to new projects.
-    const examples = ["src/ab-test.js", "src/round.js", "test/spelling.test.js"];
-    const entries = ["src/NAME/__init__.py", "src/index.js", "src/index.ts", "src/lib.rs"];
+    // These belong to the repositories in examples.
+    const examples = ["src/round.js", "test/spelling.test.js"];
     const paths = inPages(
       /(?<=`(?:node |npx vitest run )?)(?:src|lab|test|bin|scripts|sample)\/[\w./-]*(?=`)/g,
     );
-    expect(paths.filter((path) => !existsSync(join(top, path))).toSorted()).toEqual(
-      [...examples, ...entries].toSorted(),
-    );
+    expect(paths.filter((path) => !existsSync(join(top, path))).toSorted()).toEqual(examples);
   });
 
   it("names only npm scripts that exist", () => {
