@@ -1,4 +1,4 @@
-// Prints the tables of README.md: `node lab/provider/main.ts [time] [money] [faults]`.
+// Prints the tables of README.md: `node lab/provider/main.ts [time] [money] [faults] [tiers]`.
 import { apis, type Api } from "../../src/adapters/models/providers.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { examinedPatches } from "../../src/core/election/election.ts";
@@ -94,6 +94,50 @@ async function printBudgets(cases: Readonly<Record<string, Partial<Scenario>>>):
   }
 }
 
+/** Each row is held against the first. */
+async function printTiers(): Promise<void> {
+  printHead(
+    "Case",
+    "Bill",
+    "Share",
+    "Charged",
+    "Uncached",
+    "Flex calls",
+    "Minutes",
+    "Ratio",
+    "Result",
+  );
+  const usual = { ...usualOf("responses"), workload: { ...workloads.medium, isFeature: true } };
+  const env = { QUORUM_MODEL_TIER: "flex" };
+  const cases: Readonly<Record<string, Partial<Scenario>>> = {
+    "standard, no shared prefix": { ignoresEarlierMarks: true },
+    standard: {},
+    Flex: { env },
+    "Flex refuses 5%": { env, flexRefusalShare: 0.05 },
+    "Flex refuses 25%": { env, flexRefusalShare: 0.25 },
+    "Flex refuses all": { env, flexRefusalShare: 1 },
+    "Flex refuses all, $2": { env, flexRefusalShare: 1, budgetUsd: 2 },
+    "Flex stalls": { env, flexStalls: true },
+  };
+  const percent = (part: number, whole: number) => `${((100 * part) / whole).toFixed(1)}%`;
+  let first: { readonly microUsd: number; readonly minutes: number } | undefined;
+  for (const [name, own] of Object.entries(cases)) {
+    const { run, bill, minutes } = await play({ ...usual, ...own });
+    first ??= { microUsd: bill.microUsd, minutes };
+    printRow(
+      name,
+      dollars(bill.microUsd),
+      percent(bill.microUsd, first.microUsd),
+      dollars(run.spend.spent),
+      percent(bill.uncachedTokens, bill.inputTokens),
+      `${bill.flexCalls} of ${bill.calls}`,
+      minutes.toFixed(1),
+      (minutes / first.minutes).toFixed(2),
+      resultOf(run),
+    );
+  }
+}
+
 const isWanted = (table: string) => process.argv.length === 2 || process.argv.includes(table);
 
 if (isWanted("time")) await printTimes();
@@ -108,3 +152,4 @@ if (isWanted("faults")) {
     "2% of streams break": { breakShare: 0.02 },
   });
 }
+if (isWanted("tiers")) await printTiers();

@@ -7,6 +7,7 @@ import { assert } from "../../src/core/kernel.ts";
 import type { Syntax } from "../../src/core/patch/syntax-port.ts";
 import { currentRules } from "../../src/core/run/started.ts";
 import { isOver } from "../../src/core/run/state.ts";
+import { parsePath, type Tree } from "../../src/core/tree.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import type { Watcher } from "../../src/engine/log.ts";
 import type { Clock, Ports } from "../../src/engine/ports.ts";
@@ -19,7 +20,7 @@ import { memoryJournal } from "../simulate/journal.ts";
 import { random } from "../simulate/random.ts";
 import { simulatedRepository } from "../simulate/repository.ts";
 import { schedule } from "../simulate/schedule.ts";
-import { outcomeOfJob } from "./script.ts";
+import { featureTexts, outcomeOfJob } from "./script.ts";
 import { openProvider, type ProviderTerms } from "./server.ts";
 
 export interface Scenario extends ProviderTerms {
@@ -64,12 +65,24 @@ function portsOf(scenario: Scenario, name: string, github: ReturnType<typeof hub
   return { ports, bill };
 }
 
+function featureTree(): Tree {
+  const tree = new Map(baseTree());
+  const files = { "AGENTS.md": featureTexts.instructions, "src/m0.mjs": featureTexts.code };
+  for (const [name, content] of Object.entries(files)) {
+    const path = parsePath(name);
+    assert(path !== null, `${name} is a path`);
+    tree.set(path, { mode: "100644", content });
+  }
+  return tree;
+}
+
 /** Plays until the run is over or needs a person. `play` goes on from there. */
 export async function runWithProvider(scenario: Scenario, syntax: Syntax) {
   // The simulated clock would not wait for its client to load this.
   await import("@anthropic-ai/sdk");
   const github = hub(2000, publicFingerprint);
-  const base = github.commit(baseTree(), [], "person");
+  const { isFeature } = scenario.workload;
+  const base = github.commit(isFeature ? featureTree() : baseTree(), [], "person");
   github.move("main", null, base, 0, "person");
   const usual = startedOn(base, { units: 1, seed: 1 });
   const clock = schedule(usual.at);
@@ -80,7 +93,9 @@ export async function runWithProvider(scenario: Scenario, syntax: Syntax) {
   const terms = { pace: githubPace, models: [name], seed: "1", hasSetupAgent: true };
   const { engine, runs } = openRuns({ ports, agents, log, watch, ...terms });
   const config = { ...usual.config, budget: { ...usual.config.budget, runUsd, runTokens } };
-  const started = { ...usual, ...currentRules, config, ...runs.terms(config) };
+  const body = usual.issue.body + (isFeature ? `\n\n${featureTexts.issue}` : "");
+  const issue = { ...usual.issue, body };
+  const started = { ...usual, ...currentRules, issue, config, ...runs.terms(config) };
   await runs.start(started);
 
   /** What the progress line has shown. */

@@ -3,6 +3,7 @@
 import type { ToolCall } from "../../src/core/prompts/prompt.ts";
 import type { SandboxJob, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import { codeOf, demand, outcomeOf, testOf } from "../scale/program.ts";
+import type { Reply, Request } from "./protocols.ts";
 
 /** One solver's conversation. */
 export interface Workload {
@@ -10,6 +11,8 @@ export interface Workload {
   /** What each step reads and writes. */
   readonly readTokens: number;
   readonly outputTokens: number;
+  /** Issue, instructions, code and patch are as long as those of a real feature of 500 lines. */
+  readonly isFeature?: boolean;
 }
 
 /** Sized like the public figures in README.md. */
@@ -23,22 +26,54 @@ export const charsPerToken = 3.6;
 
 const fenced = (text: string): string => `\`\`\`\n${text}\`\`\``;
 
-/** Long enough to need a vote. */
-const code =
-  codeOf(1) + Array.from({ length: 50 }, (_, i) => `export const c${i} = ${i};\n`).join("");
+const linesOf = (count: number, lineOf: (i: number) => string): string =>
+  Array.from({ length: count }, (_, i) => `${lineOf(i)}\n`).join("");
 
-const solver = {
-  share: 1,
-  answer:
-    `@@ src/m1.mjs new\n${fenced(code)}\n` +
-    `@@ test/m1.test.mjs new\n${fenced(testOf(1, "src/m1.mjs"))}`,
+const constantsOf = (count: number, name: string): string =>
+  linesOf(count, (i) => `export const ${name}${i} = "the words of label ${i} on a page";`);
+
+/** Of about 2,400, 2,000 and 19,000 characters, the means of recorded requests. */
+export const featureTexts = {
+  issue: linesOf(
+    30,
+    (i) => `Label ${i} of the page shows the sum that add1 gives, beside what add0 gives there.`,
+  ),
+  instructions: linesOf(
+    25,
+    (i) => `- Rule ${i}: a module of this repository exports its labels as named constants.`,
+  ),
+  code: codeOf(0) + constantsOf(330, "oldLabel"),
 };
+
+/** Even the small patch is long enough to need a vote. */
+function solverOf({ isFeature }: Workload) {
+  const more = isFeature
+    ? constantsOf(490, "label")
+    : linesOf(50, (i) => `export const c${i} = ${i};`);
+  const answer =
+    `@@ src/m1.mjs new\n${fenced(codeOf(1) + more)}\n` +
+    `@@ test/m1.test.mjs new\n${fenced(testOf(1, "src/m1.mjs"))}`;
+  return { share: 1, answer };
+}
+
 const examiner = { words: "You are the examiner", share: 1.1, answer: "as it is" };
 
 /** `share` is of a solver's steps. */
 const otherRoles = [
   examiner,
   { words: "You are a voter", share: 0.6, answer: "approve" },
+  {
+    words: "You are the editor. The patch",
+    share: 0,
+    answer:
+      "commit: Add the first labels\nwhy: The page needs them.\nlines: 1-250\n" +
+      "commit: Add the other labels\nwhy: The page needs these too.\nlines: 251-500",
+  },
+  {
+    words: "You are the editor. Write",
+    share: 0,
+    answer: "<overview>\nThe new module adds one to a number.\n</overview>",
+  },
   { words: "\\napprove:", share: 0, answer: "approve: A" },
   {
     words: "\\nkind: change",
@@ -50,10 +85,12 @@ const otherRoles = [
 ];
 
 /** The step is read from the last call's id, because a long conversation loses its start. */
-export function nextCall(parts: readonly string[], workload: Workload): ToolCall {
-  const role = otherRoles.find(({ words }) => parts[0]?.includes(words)) ?? solver;
+export function nextReply({ system, messages, hasTools }: Request, workload: Workload): Reply {
+  const opening = [system, ...messages.slice(0, 2)].join();
+  const role = otherRoles.find(({ words }) => opening.includes(words)) ?? solverOf(workload);
+  if (!hasTools) return `ANSWER\n${role.answer}`;
   const ids = [
-    ...parts
+    ...messages
       .slice(-3)
       .join()
       .matchAll(/"step_(\d+)"/gu),
@@ -64,7 +101,7 @@ export function nextCall(parts: readonly string[], workload: Workload): ToolCall
     name,
     arguments: JSON.stringify(given),
   });
-  const warnings = parts.filter((part) => part.includes("budget is nearly used up")).length;
+  const warnings = messages.filter((one) => one.includes("budget is nearly used up")).length;
   if (step >= role.share * workload.steps || warnings >= 3)
     return call("answer", { answer: role.answer });
   if (role === examiner && step === 1)

@@ -1,10 +1,10 @@
 // A hosted provider on a simulated clock, with its own token count, cache, rate limits and bill.
-import { hash } from "node:crypto";
 import type { Api } from "../../src/adapters/models/providers.ts";
 import type { Clock } from "../../src/engine/ports.ts";
 import { random } from "../simulate/random.ts";
+import { openCache } from "./cache.ts";
 import { eventsOfReply, readRequest, type Tokens } from "./protocols.ts";
-import { charsPerToken, nextCall, type Workload } from "./script.ts";
+import { nextReply, type Workload } from "./script.ts";
 
 export interface ProviderTerms {
   readonly api: Api;
@@ -21,11 +21,17 @@ export interface ProviderTerms {
   /** The shares of calls that miss the cache, and whose stream breaks off. */
   readonly missShare?: number;
   readonly breakShare?: number;
+  /** The share of calls that the Flex tier refuses, and whether it never answers the others. */
+  readonly flexRefusalShare?: number;
+  readonly flexStalls?: boolean;
+  /** Only the last cache mark counts, so that only the samples of one question share a prefix. */
+  readonly ignoresEarlierMarks?: boolean;
 }
 
 const minuteMs = 60_000;
 const [firstTokenMs, outputTokenMs] = [2000, 15];
 const requestsPerMinute = 500;
+const [flexRefusalMs, flexPriceShare] = [3000, 0.5];
 
 /** The list prices of both default models, in millionths of a dollar. */
 const priceOf = ({ cacheRead, cacheWrite, output }: Tokens): number =>
@@ -64,21 +70,34 @@ function openBuckets({ api, tokensPerMinute: max }: ProviderTerms, clock: Clock)
   ];
 }
 
-function prefixesOf(parts: readonly string[]) {
-  let [key, tokens] = ["", 0];
-  return parts.map((part) => ({
-    key: (key = hash("sha1", key + part)),
-    tokens: (tokens += Math.ceil(part.length / charsPerToken)),
-  }));
+const sleep = (ms: number, clock: Clock) =>
+  new Promise<void>((resolve) => clock.at(clock.now() + ms, resolve));
+
+async function refuseFlex(clock: Clock): Promise<Response> {
+  await sleep(flexRefusalMs, clock);
+  const error = { code: "resource_unavailable", message: "Resource Unavailable" };
+  return Response.json({ error }, { status: 429 });
 }
 
+const stall = (signal: AbortSignal | null | undefined) =>
+  new Promise<never>((_, reject) => {
+    signal?.addEventListener("abort", () => reject(new DOMException("Aborted", "AbortError")));
+  });
+
 export function openProvider(terms: ProviderTerms, clock: Clock) {
-  const { api, workload, atLimit, missShare = 0, breakShare = 0 } = terms;
+  const { api, workload, atLimit, missShare = 0, breakShare = 0, flexRefusalShare = 0 } = terms;
   const buckets = openBuckets(terms, clock);
-  const cachedUntil = new Map<string, number>();
-  const cacheMs = (api === "anthropic" ? 5 : 30) * minuteMs;
-  const luck = random("provider");
-  const bill = { microUsd: 0, inputTokens: 0, calls: 0, refusals: 0, broken: 0 };
+  const cache = openCache((api === "anthropic" ? 5 : 30) * minuteMs, clock);
+  const [luck, flexLuck] = [random("provider"), random("flex")];
+  const bill = {
+    microUsd: 0,
+    inputTokens: 0,
+    uncachedTokens: 0,
+    calls: 0,
+    flexCalls: 0,
+    refusals: 0,
+    broken: 0,
+  };
   const announced = () =>
     Object.fromEntries(atLimit === "announces" ? buckets.flatMap((one) => one.headers()) : []);
 
@@ -91,12 +110,13 @@ export function openProvider(terms: ProviderTerms, clock: Clock) {
   }
 
   const fetcher: typeof fetch = async (_url, init) => {
-    const { parts, outputMax } = readRequest(init?.body);
-    const prefixes = prefixesOf(parts);
-    const input = prefixes.at(-1)?.tokens ?? 0;
-    const cached = prefixes.findLast(({ key }) => (cachedUntil.get(key) ?? 0) > clock.now());
-    const cacheRead = luck.chance(missShare) ? 0 : (cached?.tokens ?? 0);
-    const output = Math.min(outputMax, workload.outputTokens);
+    const request = readRequest(init?.body);
+    const isFlex = request.tier === "flex";
+    if (isFlex && flexLuck.chance(flexRefusalShare)) return refuseFlex(clock);
+    if (isFlex && terms.flexStalls) return stall(init?.signal);
+    const { input, cached, keep } = cache.lookUp(request, terms.ignoresEarlierMarks);
+    const cacheRead = luck.chance(missShare) ? 0 : cached;
+    const output = Math.min(request.outputMax, workload.outputTokens);
     const tokens = { cacheRead, cacheWrite: input - cacheRead, output };
     const waitMs = Math.max(0, ...buckets.map((one) => one.waitMs(tokens)));
     if (waitMs > 0 && atLimit !== "queues") return refuse(waitMs);
@@ -104,15 +124,19 @@ export function openProvider(terms: ProviderTerms, clock: Clock) {
     for (const bucket of buckets) bucket.take(tokens);
     const headers = { ...announced(), "content-type": "text/event-stream" };
     const breaks = luck.chance(breakShare);
-    bill.microUsd += priceOf(tokens);
+    bill.microUsd += priceOf(tokens) * (isFlex ? flexPriceShare : 1);
+    bill.flexCalls += Number(isFlex);
     bill.inputTokens += input;
+    bill.uncachedTokens += tokens.cacheWrite;
     bill.calls += 1;
     bill.broken += Number(breaks);
-    await new Promise<void>((resolve) => clock.at(clock.now() + waitMs + firstTokenMs, resolve));
-    for (const { key } of prefixes) cachedUntil.set(key, clock.now() + cacheMs);
-    const call = output < workload.outputTokens ? null : nextCall(parts, workload);
-    const events = eventsOfReply[api](call, tokens).slice(0, breaks ? 1 : undefined);
-    return new Response(streamEvents(events, output * outputTokenMs, clock), { headers });
+    await sleep(waitMs + firstTokenMs, clock);
+    keep();
+    const reply = output < workload.outputTokens ? null : nextReply(request, workload);
+    const events = eventsOfReply[api](reply, tokens, request.tier);
+    // A stream breaks once its output has begun, which Anthropic shows with its second event.
+    const sent = breaks ? events.slice(0, api === "anthropic" ? 2 : 1) : events;
+    return new Response(streamEvents(sent, output * outputTokenMs, clock), { headers });
   };
   return { fetcher, bill };
 }

@@ -83,13 +83,12 @@ export function askReview(
       : [prompts("revisionForm")]),
     editForm,
   ];
-  const hasLeads = isVote(review) && objections.length + (review.remote?.length ?? 0) > 0;
   const corrected = (past?.corrected ?? []).map((one) => clipText(shortClaimText(one), 400));
   return {
     task: taskFor(true),
     taskWithoutProbes: taskFor(false),
     form: form.join("\n"),
-    formNotes: [...(makesClaims ? notes : []), ...(hasLeads ? [prompts("settleLeads")] : [])],
+    formNotes: [...(makesClaims ? notes : []), ...(isVote(review) ? [prompts("settleLeads")] : [])],
     sections: [
       ...sections,
       ...instructions.flatMap(({ section }) => (section ? [section] : [])),

@@ -104,7 +104,10 @@ export function openAgents(
       const seat = continuationOf(action);
       const index = action.unit ?? place.run.planning?.split?.unit ?? null;
       const unit = index === null ? null : (plan.units[index] ?? null);
+      // Solvers reason with another effort, for which providers keep another cache.
+      const sharesPrefix = task.role === "examine" || task.role === "vote";
       const terms = {
+        sharedNonce: sharesPrefix ? nonceOf(started.seed, `unit/${index}`) : undefined,
         // One marker for all samples of a question, so that their prompts begin alike.
         nonce: nonceOf(started.seed, keyOf({ ...seat, task: { ...task, n: 0 } })),
         variant: variantOf(started, task.n),

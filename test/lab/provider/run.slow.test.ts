@@ -91,6 +91,36 @@ it("charges a broken stream the input that Anthropic counted, and the most outpu
   expect(inputPrices.filter((price) => price < 0.1 || price > 0.5)).toEqual([]);
 });
 
+describe("the Flex tier", () => {
+  const env = { QUORUM_MODEL_TIER: "flex" };
+  const feature = { ...workload, isFeature: true };
+
+  it("costs a feature at most 55% of the standard price without a shared prefix", async () => {
+    const before = await play({ workload: feature, ignoresEarlierMarks: true });
+    const { run, bill } = await play({ workload: feature, env });
+    expect(run.phase.kind).toBe("done");
+    expect(bill.uncachedTokens).toBeLessThan(before.bill.uncachedTokens);
+    expect(bill.microUsd / before.bill.microUsd).toBeLessThanOrEqual(0.55);
+    expect(run.spend.spent / bill.microUsd).toBeCloseTo(1, 3);
+  });
+
+  it("delays a run by at most a fifth if it refuses every call", async () => {
+    const [usual, refused] = [await play({}), await play({ env, flexRefusalShare: 1 })];
+    expect(refused.run.phase.kind).toBe("done");
+    expect(refused.minutes / usual.minutes).toBeLessThanOrEqual(1.2);
+  });
+
+  it.each([{ flexRefusalShare: 1 }, { flexRefusalShare: 0.3 }, { flexStalls: true }])(
+    "keeps the budget with %o",
+    async (own) => {
+      const { run, bill } = await play({ workload: costly, budgetUsd: 2, env, ...own });
+      expect(run.phase).toMatchObject({ kind: "blocked", budget: "runUsd" });
+      expect(bill.microUsd).toBeLessThanOrEqual(run.spend.spent);
+      expect(run.spend.spent).toBeLessThanOrEqual(2e6);
+    },
+  );
+});
+
 describe("the budget", () => {
   it("changes nothing while it is enough", async () => {
     const [enough, plenty] = [await play({ budgetUsd: 5 }), await play({ budgetUsd: 1000 })];
