@@ -11,6 +11,7 @@ import { addSums, type Headroom } from "../../engine/budget/reasoning-headroom.t
 import { sumOf } from "../../engine/budget/tokens.ts";
 import { refillAllowances, type Slot } from "../../engine/limits/rates-and-pauses.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
+import { wait } from "../wait.ts";
 import { recoverFromFailure } from "./adapt-after-failure.ts";
 import { readAllowances } from "./announced-limits.ts";
 import {
@@ -68,7 +69,7 @@ interface Received {
 
 /**
  * Makes one call. If the cheaper Flex tier refuses it, for whatever reason, it goes to the standard
- * tier at once. It is reserved at the standard price either way.
+ * tier. It is reserved at the standard price either way.
  */
 export async function callModelServer(
   asked: PendingCall,
@@ -86,11 +87,11 @@ export async function callModelServer(
   const pauseFlex = (ms: number) => void (server.flexAgainAt = clock.now() + ms);
   try {
     const triesFlex = usesFlex(server) && !draw.isAwaited && clock.now() >= server.flexAgainAt;
-    const cheap = triesFlex ? await sendRequest({ ...request, isFlex: true }, sending) : null;
+    const cheap = triesFlex ? await sendToFlex(request, sending) : null;
     if (cheap?.sample.kind === "faltered" && !ended?.aborted) pauseFlex(flexWaits.afterFailureMs);
     if (cheap) return cheap;
     const outcome = await sendRequest(request, sending);
-    assert(outcome !== null, "only a request to the Flex tier can be left unsettled");
+    assert(typeof outcome !== "string", "only a request to the Flex tier can be left unsettled");
     if (triesFlex && outcome.sample.kind !== "faltered") pauseFlex(flexWaits.afterRefusalMs);
     return outcome;
   } finally {
@@ -98,8 +99,13 @@ export async function callModelServer(
   }
 }
 
-/** How long an answer of the Flex tier may take to begin, and how long the tier is then avoided. */
-const flexWaits = { beginMs: 180_000, afterRefusalMs: 300_000, afterFailureMs: 1_800_000 } as const;
+/** How long the Flex tier is waited for, and how long it is avoided after that. */
+const flexWaits = {
+  beginMs: 180_000,
+  whileBusyMs: [2000, 4000, 8000],
+  afterRefusalMs: 300_000,
+  afterFailureMs: 1_800_000,
+} as const;
 
 interface Sending extends PendingCall {
   readonly wire: Wire;
@@ -108,11 +114,22 @@ interface Sending extends PendingCall {
   readonly releaseOthers: () => void;
 }
 
+/** A busy tier is asked again, because a change of tier also loses the cached conversation. */
+async function sendToFlex(request: WireRequest, sending: Sending): Promise<CallOutcome | null> {
+  for (const waitMs of [...flexWaits.whileBusyMs, null]) {
+    const sent = await sendRequest({ ...request, isFlex: true }, sending);
+    if (typeof sent !== "string") return sent;
+    if (waitMs === null || !/resource.?unavailable/i.test(sent)) break;
+    await wait(sending.clock, waitMs, sending.ended);
+  }
+  return null;
+}
+
 /**
  * Answers are streamed, because proxies and gateways close silent connections.
- * @returns null if the Flex tier has refused it, which costs nothing.
+ * @returns the words of the Flex tier if that has refused it, which costs nothing.
  */
-async function sendRequest(request: WireRequest, sending: Sending): Promise<CallOutcome | null> {
+async function sendRequest(request: WireRequest, sending: Sending): Promise<CallOutcome | string> {
   const { server, wire, patience, clock, ended } = sending;
   if (ended?.aborted)
     return recoverFromFailure(callFailure(stoppedText), server, request, clock.now());
@@ -137,12 +154,13 @@ async function sendRequest(request: WireRequest, sending: Sending): Promise<Call
     const body = isStreamed ? wire.assemble(events) : await readAnswer(response);
     const { hasBegun } = seen;
     if (request.isFlex && !hasBegun && !wire.count(body) && failureIn(body, headers, sentAt))
-      return null;
+      return JSON.stringify(body);
     const received = { body, headers, isStreamed, isDone: events.at(-1) === "[DONE]", hasBegun };
     return withLowerCharge(outcomeOf(received, wire, server, request, clock.now()), seen, sending);
   } catch (error) {
     if (error instanceof APIError && error.headers) followAnnouncedLimits(server, error.headers, 0);
-    if (request.isFlex && error instanceof APIError && error.status !== undefined) return null;
+    if (request.isFlex && error instanceof APIError && error.status !== undefined)
+      return error.message;
     const failure = watch.signal.aborted
       ? callFailure(String(watch.signal.reason), { billed: "unknown" })
       : failureOf(error, clock.now());

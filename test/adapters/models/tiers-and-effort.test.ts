@@ -63,9 +63,9 @@ it("does not keep a person waiting for the slower tier", async () => {
 });
 
 it.each([
-  ["no capacity", () => refusal(429, "Resource Unavailable")],
+  ["a rate limit", () => refusal(429, "Rate limit reached")],
   ["a model without it", () => refusal(400, "Invalid service_tier argument")],
-  ["an error in the stream", () => streamOf([{ type: "error", message: "Resource Unavailable" }])],
+  ["an error in the stream", () => streamOf([{ type: "error", message: "It failed" }])],
 ])("falls back in the same call for %s, and tries again later", async (_, refuse) => {
   const { ask, tiers, clock } = serving((body) => (body.service_tier ? refuse() : servedAt()));
   expect(await ask()).toMatchObject(costing(standardPrice));
@@ -73,6 +73,18 @@ it.each([
   clock.advance(300_000);
   await ask();
   expect(tiers()).toEqual(["flex", "standard", "standard", "flex", "standard"]);
+});
+
+it.each([
+  [3, ["flex", "flex", "flex", "flex"], standardPrice / 2],
+  [4, ["flex", "flex", "flex", "flex", "standard"], standardPrice],
+])("waits a little for a tier that is busy %i times", async (times, asked, price) => {
+  const { ask, tiers, clock, sent } = serving((body) =>
+    sent.length <= times ? refusal(429, "Resource Unavailable") : servedAt(body.service_tier),
+  );
+  const ticking = setInterval(() => clock.advance(500));
+  expect(await ask().finally(() => clearInterval(ticking))).toMatchObject(costing(price));
+  expect(tiers()).toEqual(asked);
 });
 
 it("gives a stalled call up, charges it no output, and then uses the standard tier", async () => {

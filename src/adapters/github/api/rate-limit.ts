@@ -9,6 +9,7 @@ import type {
   RateWindow,
 } from "../../../engine/limits/rates-and-pauses.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import { wait } from "../../wait.ts";
 
 export interface Pacing {
   /** Least time between the starts of two writes. */
@@ -134,20 +135,3 @@ function rateLimitError(ms: number): OutsideError {
 }
 
 // A promise that resolves when the clock reaches an instant.
-
-/**
- * @param ms milliseconds to wait; 0 and less resolve at the clock's next tick.
- * @param ended resolves it at once, if it is aborted during the wait.
- */
-export const wait = (clock: Clock, ms: number, ended?: AbortSignal): Promise<void> =>
-  new Promise((resolve) => {
-    const cutShort = (): void => {
-      clearTimer();
-      resolve();
-    };
-    const clearTimer = clock.at(clock.now() + Math.max(0, ms), () => {
-      ended?.removeEventListener("abort", cutShort);
-      resolve();
-    });
-    ended?.addEventListener("abort", cutShort, { once: true });
-  });

@@ -8,6 +8,7 @@ import type { RepositoryRef } from "../../../core/run/names.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { jsonIn } from "../../../core/text/json.ts";
 import { lastingError, OutsideError, type Clock } from "../../../engine/ports.ts";
+import { wait } from "../../wait.ts";
 import {
   denialOf,
   Denied,
@@ -20,7 +21,7 @@ import {
   toOutsideError,
   type RequestFailure,
 } from "./errors.ts";
-import { wait, type RateLimit } from "./rate-limit.ts";
+import type { RateLimit } from "./rate-limit.ts";
 import type { TokenPhase, Tokens } from "./tokens.ts";
 
 /** A status that the caller takes as an answer. */

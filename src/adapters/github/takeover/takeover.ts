@@ -5,6 +5,7 @@ import { neutral } from "../../../core/report/markdown.ts";
 import { issueOf, shortName } from "../../../core/run/names.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import { lastingError, OutsideError } from "../../../engine/ports.ts";
+import { wait } from "../../wait.ts";
 import { openRequests } from "../action/carry-out-commands.ts";
 import {
   readStoredJournal,
@@ -20,7 +21,6 @@ import {
 } from "../action/journal-ref.ts";
 import { makeFeed, type Feed, type FeedItem } from "../action/read-commands-and-labels.ts";
 import { jobTimes, leaseMs } from "../action/retry.ts";
-import { wait } from "../api/rate-limit.ts";
 import type { Api } from "../api/request.ts";
 import type { BotIdentity } from "../repository/comments.ts";
 import { gitUrl } from "../repository/git-protocol.ts";

@@ -15,7 +15,7 @@ import {
   runForAnswers,
 } from "../../../features/decisions/run/follow-up.ts";
 import { listedDecisions } from "../../../features/decisions/run/listed.ts";
-import { wait } from "../api/rate-limit.ts";
+import { wait } from "../../wait.ts";
 import { readPull } from "../repository/pull-record.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
 import { startFollowUp, type TriggerContext } from "./start.ts";

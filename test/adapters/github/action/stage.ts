@@ -9,8 +9,9 @@ import {
   connectJob,
   type JobSettings,
 } from "../../../../src/adapters/github/action/workflow-or-app-token.ts";
-import { defaultPacing, wait } from "../../../../src/adapters/github/api/rate-limit.ts";
+import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
+import { wait } from "../../../../src/adapters/wait.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import type { Agents } from "../../../../src/engine/agents/agents.ts";
 import type { Model } from "../../../../src/engine/ports.ts";
