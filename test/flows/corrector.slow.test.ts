@@ -203,7 +203,7 @@ it.runIf(isolates)("corrects another's pull request without a brief or solvers",
     [suite]: imports + testCase("rounds halves up", 2.5, 3),
   };
   async function sample(prompt: Prompt) {
-    prompts.push(prompt);
+    if (prompt.about.task.role !== "describe") prompts.push(prompt);
     return completeSample(prompt, `ANSWER\n${replyTo(prompt)}`);
   }
   const model = { costMax: () => 0, sample };

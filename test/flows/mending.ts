@@ -48,7 +48,7 @@ export function scriptedAgents(plan: Plan, mind: Mind) {
   const model: Model = {
     costMax: () => 1,
     async sample(prompt) {
-      prompts.push(prompt);
+      if (prompt.about.task.role !== "describe") prompts.push(prompt);
       const plans = prompt.about.unit === null && prompt.about.task.role !== "message";
       const text = plans ? "right" : (mind(prompt) ?? usual(prompt));
       return { kind: "answered", text, finish: "stop", usage };

@@ -108,7 +108,7 @@ it("gives a tick, a review and a comment to one corrector, and records both answ
   await s.admin.comment(name, "ann", 2, "@quorum please add a line");
   await s.pass(5 * minute);
 
-  const working = s.roles().filter((role) => role !== "vote" && role !== "describe");
+  const working = s.roles().filter((role) => role !== "vote");
   expect(working).toEqual(["message", "examine"]);
   for (const role of ["examine", "vote"] as const)
     expect(s.read(role)).toContain("2a: Short.\n2b: Long.");

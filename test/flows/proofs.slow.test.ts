@@ -52,7 +52,7 @@ async function started(
     model: {
       ...model,
       async sample(prompt, draw) {
-        prompts.push(prompt);
+        if (prompt.about.task.role !== "describe") prompts.push(prompt);
         if (prompt.about.task.role === "code") await held;
         return model.sample(prompt, draw);
       },

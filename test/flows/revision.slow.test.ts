@@ -89,7 +89,7 @@ async function begin(story: Story) {
     model: {
       costMax: () => 0,
       async sample(prompt) {
-        prompts.push(prompt);
+        if (prompt.about.task.role !== "describe") prompts.push(prompt);
         return completeSample(prompt, replyTo(prompt, story.correction));
       },
     },

@@ -137,6 +137,12 @@ export const projectSection = ({ started: { project } }: Run): Section => [
 /** Those who write no code get no guides: they hold a plan or a result against the issue alone. */
 const guidedRoles: readonly Task["role"][] = ["brief", "code", "examine", "vote", "tests", "amend"];
 
+/** The project's instructions may say how its commits and pull requests are worded. */
+export const editorGuide = ({ run, tree }: Pick<AgentContext, "run" | "tree">): Section => [
+  "the repository's instructions; follow those on wording",
+  guidesText(tree, [run.started.project?.path ?? ""], guideCharsMax(run.started.config) / 2),
+];
+
 /** The repository's instructions for the unit's files, or for the project. */
 function guideSection({ role }: Task, { run, unit, tree, room }: AgentContext): Section {
   const name =

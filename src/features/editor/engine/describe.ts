@@ -19,7 +19,7 @@ import type { ActionContext, ActionOutcome } from "../../../engine/actions/conte
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
 import type { CallModel } from "../../../engine/agents/agents.ts";
-import { issueOf } from "../../../engine/agents/assignment.ts";
+import { editorGuide, issueOf } from "../../../engine/agents/assignment.ts";
 import { refuseMalformed, type Dialogue } from "../../../engine/agents/conversation.ts";
 import {
   converseAsReader,
@@ -99,7 +99,7 @@ export async function askForDescription(
   const wordsMax = unfoldedWordsMax(run, i) * 0.6;
   const written: { last?: Text } = {};
   const dialogue: Dialogue<{ kind: "described" }> = {
-    asked: describerQuestion(aboutWork(run, i), facts, wordsMax),
+    asked: describerQuestion([editorGuide(place), ...aboutWork(run, i)], facts, wordsMax),
     effort: 1,
     memory: { written },
     check({ body }) {

@@ -4,7 +4,7 @@ import { editTask } from "../../../core/prompts/prompt.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { CallModel, Workplace } from "../../../engine/agents/agents.ts";
-import { issueOf } from "../../../engine/agents/assignment.ts";
+import { editorGuide, issueOf } from "../../../engine/agents/assignment.ts";
 import { refuseMalformed, type Dialogue } from "../../../engine/agents/conversation.ts";
 import { converseAsReader, type ReaderPlace } from "../../../engine/agents/reader.ts";
 import { OutsideError } from "../../../engine/ports.ts";
@@ -22,11 +22,12 @@ const failuresMax = 3;
 /** @param first gets the series of the first answer. */
 function openDialogue(
   { unit, patch, test, isLate }: Editing,
-  { run }: Workplace,
+  { run, tree }: Workplace,
   first: { commits?: Edited["commits"] },
 ): Dialogue<Edited> {
   const largestOf = (commits: Edited["commits"]) => Math.max(...sizesOf(patch, commits));
   const about = [
+    editorGuide({ run, tree }),
     ["issue", issueOf(run)],
     ["what the patch does", winnerOf(run.units[unit])?.summary ?? ""],
   ] as const;
