@@ -58,11 +58,12 @@ quote: Add a module \`src/join.js\``;
 function replyTo({ about: { task }, turns = [] }: Prompt, correction: string): string {
   const compares = task.role === "examine" && task.purpose === "compare";
   if (task.role === "approval") return "ANSWER\napprove: A";
+  if (task.role === "describe") return "ANSWER\n<overview>\nTables can be joined.\n</overview>";
   if (turns.length === 0) return compares || task.role === "vote" ? probe : "READ src/index.js";
   if (task.role === "brief") return brief;
   if (task.role === "code") return `ANSWER\n${editsBetween(base, solved)}`;
   if (task.role === "vote") return "ANSWER\napprove";
-  if (!compares) return `ANSWER\n${correction}`;
+  if (!compares) return `ANSWER\ncommit: Correct it\n${correction}`;
   return `ANSWER as it is\ndecision: ${decision?.says}\ncall: ${decision?.call}\nor: ${decision?.or}`;
 }
 
@@ -89,7 +90,7 @@ async function begin(story: Story) {
     model: {
       costMax: () => 0,
       async sample(prompt) {
-        if (prompt.about.task.role !== "describe") prompts.push(prompt);
+        prompts.push(prompt);
         return completeSample(prompt, replyTo(prompt, story.correction));
       },
     },
@@ -124,7 +125,9 @@ const ready = (s: Begun, elections: number) =>
     expect(blockedUnits(run)).toEqual([]);
     const isGreen = run.final.ci?.head === run.branch.head && run.final.ci.ci === "green";
     const decided = s.events.filter((one) => one.kind === "decided" && one.of === "code");
-    return run.phase.kind === "review" && isGreen && decided.length >= elections;
+    const described = s.events.filter((one) => one.kind === "described");
+    const isDone = decided.length >= elections && described.length >= elections;
+    return run.phase.kind === "review" && isGreen && isDone;
   });
 
 /** @param told what the corrector must have read. */
@@ -132,13 +135,14 @@ async function expectRevised(s: Begun, wanted: Tree, told: string): Promise<void
   await ready(s, 2);
   expect(differingPaths(s.checked.at(-1) ?? base, wanted)).toEqual([]);
   expect((await s.pulls())[0]?.body).toMatch(/^1\. .*An unknown kind of join/mu);
-  const end = s.events.findIndex((one) => one.kind === "decided" && one.of === "code");
+  const end = s.events.findIndex((one) => one.kind === "described");
   const [first = [], later = []] = [s.events.slice(0, end), s.events.slice(end)].map((events) =>
     events.flatMap((one) => (one.kind === "called" ? one.inputTokens + one.outputTokens : [])),
   );
   const asked = s.prompts.slice(first.length);
   const sum = (tokens: readonly number[]) => tokens.reduce((a, b) => a + b, 0);
-  expect(asked.map(({ about }) => about.task.role)).toEqual(["examine", "examine", "vote", "vote"]);
+  const roles = asked.map(({ about }) => about.task.role);
+  expect(roles).toEqual(["examine", "examine", "vote", "vote", "describe"]);
   expect(asked[0]?.user).toContain(told);
   expect(sum(later) / sum(first)).toBeLessThanOrEqual(1 / 4);
 }
@@ -195,8 +199,9 @@ describe.runIf(isolates)("one corrector and one voter", () => {
       await ready(s, pull);
       expect(differingPaths(s.checked.at(-1) ?? base, wanted)).toEqual([]);
       const agents = s.prompts.slice(before).filter(({ turns }) => !turns?.length);
-      expect(agents.map(({ about }) => about.task.role)).toEqual(["examine", "vote"]);
-      for (const { user } of agents) expect(user).toContain(phrases.followUpRequirement);
+      expect(agents.map(({ about }) => about.task.role)).toEqual(["examine", "vote", "describe"]);
+      for (const { user } of agents.slice(0, 2))
+        expect(user).toContain(phrases.followUpRequirement);
     }
     await ready(s, 1);
     await followUp(2, "1b", overruled);

@@ -1,9 +1,11 @@
 // The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
 import { sharesOf } from "../../../core/context/view.ts";
+import type { Winner } from "../../../core/election/outcome.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { splitOverview } from "../../../core/prompts/overview.ts";
 import { describeTask } from "../../../core/prompts/prompt.ts";
 import type { Section } from "../../../core/prompts/question.ts";
+import { isAmendment } from "../../../core/pull-request/state.ts";
 import { countUnfoldedWords, inTerminal, onGitHub } from "../../../core/report/medium.ts";
 import {
   examinedIn,
@@ -14,12 +16,13 @@ import {
 import { winnersIn } from "../../../core/report/tested.ts";
 import { keyOf, type ActionOf } from "../../../core/run/action.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { ActionContext, ActionOutcome } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
 import type { CallModel } from "../../../engine/agents/agents.ts";
-import { editorGuide, issueOf } from "../../../engine/agents/assignment.ts";
+import { editorGuide, issueSections } from "../../../engine/agents/assignment.ts";
 import { refuseMalformed, type Dialogue } from "../../../engine/agents/conversation.ts";
 import {
   converseAsReader,
@@ -55,35 +58,54 @@ export async function describePull(
 const listOf = (lines: readonly string[]): string =>
   clipText(lines.map((line) => `- ${line}`).join("\n"), sectionCharsMax / 2);
 
-function aboutWork(run: Run, i: number | undefined): readonly Section[] {
-  const { decisions, faults } = examinedIn(run, i);
-  const files = winnersIn(run, i).flatMap(({ diff }) => diff.split(/^(?=--- .*\n\+\+\+ )/mu));
+/** Each file gets its share of the room. */
+function diffText(winners: readonly Winner[]): string {
+  const files = winners.flatMap(({ diff }) => diff.split(/^(?=--- .*\n\+\+\+ )/mu));
   const shares = sharesOf(
     files.map(({ length }) => length),
     2 * sectionCharsMax,
   );
-  const earlier = latestDescriptionOf(run, i)?.parts ?? [];
-  const sections: readonly Section[] = [
-    ["issue", clipText(issueOf(run), sectionCharsMax)],
-    ["what the authors say", listOf(summariesOf(run, i, Infinity))],
-    [
-      "the change, without its tests",
-      files.map((one, n) => clipText(one, shares[n] ?? 0)).join("\n"),
-    ],
-    ["corrected faults, which may explain some code", listOf(faults.map(({ says }) => says))],
-    [
-      "decisions and known faults, which are printed below your text",
-      listOf([
-        ...objectionsIn(run, i, inTerminal),
-        ...decisions.flatMap((one) => standingAnswer(one) ?? []),
-      ]),
-    ],
-    [
-      "the description before the last change",
-      earlier.filter((one) => typeof one === "string").join("\n\n"),
-    ],
+  return files.map((one, n) => clipText(one, shares[n] ?? 0)).join("\n");
+}
+
+/** What has happened to work that was described. Empty if it was solved afresh. */
+function laterChanges(run: Run, i: number | undefined): string {
+  const amending = run.units.flatMap(
+    (one, j) => (isAmendment(run, j) && !one.skipped && winnerOf(one)) || [],
+  );
+  const subjects = winnersIn(run, i).flatMap(({ stated }) => stated?.["commit"] ?? []);
+  return [listOf(subjects), diffText(amending)].join("\n").trim();
+}
+
+/** After a correction, the earlier text replaces the issue and the code, which is cheaper. */
+function aboutWork(place: ReaderPlace, i: number | undefined): readonly Section[] {
+  const { run } = place;
+  const { decisions, faults } = examinedIn(run, i);
+  const earlier = latestDescriptionOf(run, i)?.parts.filter((one) => typeof one === "string");
+  const later = earlier?.[0] && laterChanges(run, i);
+  const work: readonly Section[] = later
+    ? [
+        ["the earlier description, without its rows", earlier.join("\n\n")],
+        ["the later changes", later],
+      ]
+    : [
+        editorGuide(place),
+        ...issueSections(run).map(([name, text]): Section => [
+          name,
+          clipText(text, sectionCharsMax),
+        ]),
+        ["the change, without its tests", diffText(winnersIn(run, i))],
+        ["corrected faults, which may explain some code", listOf(faults.map(({ says }) => says))],
+      ];
+  const printed = [
+    ...objectionsIn(run, i, inTerminal),
+    ...decisions.flatMap((one) => standingAnswer(one) ?? []),
   ];
-  return sections.filter(([, text]) => text !== "");
+  return [
+    ...work,
+    ["what the authors say", listOf(summariesOf(run, i, Infinity))],
+    ["decisions and known faults, which are printed below your text", listOf(printed)],
+  ];
 }
 
 /** The editor hears once what is wrong with its text. Lets errors of `call` through. */
@@ -99,7 +121,7 @@ export async function askForDescription(
   const wordsMax = unfoldedWordsMax(run, i) * 0.6;
   const written: { last?: Text } = {};
   const dialogue: Dialogue<{ kind: "described" }> = {
-    asked: describerQuestion([editorGuide(place), ...aboutWork(run, i)], facts, wordsMax),
+    asked: describerQuestion(aboutWork(place, i), facts, wordsMax),
     effort: 1,
     memory: { written },
     check({ body }) {
