@@ -1,7 +1,6 @@
 // The varied calls that differed, as a script that a pull request keeps for its next commit. A new
 // search might not try them again, and a finding would then vanish by chance.
 import { z } from "zod";
-import { jsonIn } from "../../text/json.ts";
 import { argumentsShape } from "./results.ts";
 import { codeOf, type RewrittenTests, type Variant } from "./suite.ts";
 
@@ -27,9 +26,14 @@ export function writeKeptCalls(variants: readonly Variant[], { places }: Rewritt
   return start + JSON.stringify(calls.filter((one) => JSON.stringify(one).length < 2000));
 }
 
-/** An agent may start its script with the same words. */
-const parseKeptCalls = ({ script }: Script): readonly KeptCall[] =>
-  keptShape.safeParse(jsonIn(script.slice(start.length))).data ?? [];
+function parseKeptCalls({ script }: Script): readonly KeptCall[] {
+  try {
+    return keptShape.parse(JSON.parse(script.slice(start.length)));
+  } catch {
+    // An agent may start its script with the same words.
+    return [];
+  }
+}
 
 export const readKeptCalls = (probes: readonly Script[]): readonly KeptCall[] =>
   probes.filter(holdsKeptCalls).flatMap(parseKeptCalls);

@@ -1,6 +1,5 @@
 // What the runtimes of varied tests logged, and how two sides differ in it.
 import { z } from "zod";
-import { jsonIn } from "../../text/json.ts";
 import { isWorkingResult } from "../script-output.ts";
 import { crashedText, timedOutText } from "../../../languages/scripts.ts";
 import { opaqueText, type Term } from "../../../languages/varied-tests.ts";
@@ -89,9 +88,14 @@ export interface Repetition {
 export const repetitionKey = (test: string, n: number): string => `${n} ${test}`;
 export const placeOfName = (name: string): number => Number.parseInt(name, 10);
 
-/** A process may be killed in the middle of a line. */
-const parseLine = (line: string) =>
-  lineShape.safeParse(jsonIn(line.slice(logMark.length))).data ?? null;
+function parseLine(line: string) {
+  try {
+    return lineShape.parse(JSON.parse(line.slice(logMark.length)));
+  } catch {
+    // A process may be killed in the middle of a line.
+    return null;
+  }
+}
 
 function resultsOf(logged: readonly z.infer<typeof resultShape>[]): readonly Result[] {
   const counts = new Map<number, number>();
