@@ -65,6 +65,7 @@ it.each([
 ])("names the setting as the workflow has it in %j, after a %i", async (env, status, words) => {
   nock("https://api.openai.com")
     .post("/v1/responses")
+    .twice()
     .reply(status, { error: { message: "No" } });
   const read = await readJobModel(settingsOf(env), silent);
   assert(read.ok, "the model's settings are wrong");

@@ -11,7 +11,7 @@ import { addSums, type Headroom } from "../../engine/budget/reasoning-headroom.t
 import { sumOf } from "../../engine/budget/tokens.ts";
 import { refillAllowances, type Slot } from "../../engine/limits/rates-and-pauses.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
-import { wait } from "../wait.ts";
+import { wait } from "../../engine/wait.ts";
 import { recoverFromFailure } from "./adapt-after-failure.ts";
 import { readAllowances } from "./announced-limits.ts";
 import {

@@ -145,7 +145,7 @@ function firstWord(text: string): readonly [word: string, rest: string] {
 }
 
 /** Such a line is a faulty command, and no request: it has an amount, an id or a mode. */
-const commandLike = /^(?:budget |run \S+$|\w+ (?:units? )?\S*\d)/iu;
+const commandLike = /^(?:budget |contract \w+:|run \S+$|\w+ (?:units? )?\S*\d)/iu;
 
 interface WrittenCommand {
   /** The verb with its punctuation. */

@@ -18,7 +18,7 @@ import {
   type Repository,
 } from "../../../engine/ports.ts";
 import type { DayStore } from "../../../engine/stores.ts";
-import { wait } from "../../wait.ts";
+import { wait } from "../../../engine/wait.ts";
 import * as answers from "../api/responses.ts";
 import { isOwnWorkflow, wasHeld, type OwnChecks } from "../repository/ci-and-own-checks.ts";
 import type { Threads } from "../repository/command-threads.ts";

@@ -6,7 +6,7 @@ import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock, type Journal } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { dayOf, memoryDays, type DayStore } from "../../../engine/stores.ts";
-import { wait } from "../../wait.ts";
+import { wait } from "../../../engine/wait.ts";
 import type { BotIdentity } from "../repository/comments.ts";
 import { leftToNextJob } from "../trigger/reply.ts";
 import { redeliveryReachMs } from "../webhook/redeliver.ts";

@@ -3,7 +3,7 @@
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
-import { wait } from "../../wait.ts";
+import { wait } from "../../../engine/wait.ts";
 import { nextDeliveryTryAt } from "../webhook/dispatch.ts";
 
 /** In milliseconds. */

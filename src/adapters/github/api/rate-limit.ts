@@ -9,7 +9,7 @@ import type {
   RateWindow,
 } from "../../../engine/limits/rates-and-pauses.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
-import { wait } from "../../wait.ts";
+import { wait } from "../../../engine/wait.ts";
 
 export interface Pacing {
   /** Least time between the starts of two writes. */

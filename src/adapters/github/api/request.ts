@@ -8,7 +8,7 @@ import type { RepositoryRef } from "../../../core/run/names.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { jsonIn } from "../../../core/text/json.ts";
 import { lastingError, OutsideError, type Clock } from "../../../engine/ports.ts";
-import { wait } from "../../wait.ts";
+import { wait } from "../../../engine/wait.ts";
 import {
   denialOf,
   Denied,

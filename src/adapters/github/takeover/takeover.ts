@@ -5,7 +5,7 @@ import { neutral } from "../../../core/report/markdown.ts";
 import { issueOf, shortName } from "../../../core/run/names.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import { lastingError, OutsideError } from "../../../engine/ports.ts";
-import { wait } from "../../wait.ts";
+import { wait } from "../../../engine/wait.ts";
 import { openRequests } from "../action/carry-out-commands.ts";
 import {
   readStoredJournal,

@@ -7,6 +7,7 @@ import { issueOf, type RunId } from "../../../core/run/names.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
+import { wait } from "../../../engine/wait.ts";
 import { announceFollowUp } from "../../../features/decisions/report/understood.ts";
 import {
   cancelsFollowUp,
@@ -15,7 +16,6 @@ import {
   runForAnswers,
 } from "../../../features/decisions/run/follow-up.ts";
 import { listedDecisions } from "../../../features/decisions/run/listed.ts";
-import { wait } from "../../wait.ts";
 import { readPull } from "../repository/pull-record.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
 import { startFollowUp, type TriggerContext } from "./start.ts";

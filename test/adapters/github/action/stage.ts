@@ -11,10 +11,10 @@ import {
 } from "../../../../src/adapters/github/action/workflow-or-app-token.ts";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
-import { wait } from "../../../../src/adapters/wait.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import type { Agents } from "../../../../src/engine/agents/agents.ts";
 import type { Model } from "../../../../src/engine/ports.ts";
+import { wait } from "../../../../src/engine/wait.ts";
 import { githubPace, openRuns } from "../../../../src/service/runs.ts";
 import { makeContract } from "../../../contract/openapi/watched.ts";
 import { makeReader } from "../../../flows/reader.ts";

@@ -1,5 +1,5 @@
 // Waits by the clock port.
-import type { Clock } from "../engine/ports.ts";
+import type { Clock } from "./ports.ts";
 
 /**
  * @param ms milliseconds to wait; 0 and less resolve at the clock's next tick.
