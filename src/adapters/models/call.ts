@@ -119,7 +119,9 @@ async function sendToFlex(request: WireRequest, sending: Sending): Promise<CallO
   for (const waitMs of [...flexWaits.whileBusyMs, null]) {
     const sent = await sendRequest({ ...request, isFlex: true }, sending);
     if (typeof sent !== "string") return sent;
-    if (waitMs === null || !/resource.?unavailable/i.test(sent)) break;
+    const isBusy = /resource.?unavailable/i.test(sent);
+    if (/service.tier/i.test(sent) && !isBusy) leaveFieldOut(sending.server, "service_tier");
+    if (waitMs === null || !isBusy) break;
     await wait(sending.clock, waitMs, sending.ended);
   }
   return null;
@@ -134,7 +136,7 @@ async function sendRequest(request: WireRequest, sending: Sending): Promise<Call
   if (ended?.aborted)
     return recoverFromFailure(callFailure(stoppedText), server, request, clock.now());
   const mayStall = request.isFlex === true && !request.without.has("stream");
-  const seen: Seen = { early: null, hasBegun: false, lacksOutput: mayStall };
+  const seen: Seen = { early: null, hasBegun: false, lacksOutput: false };
   const watch = watchCall(patience, clock, ended, () => mayStall && !seen.hasBegun);
   const sentAt = clock.now();
   try {
@@ -153,8 +155,8 @@ async function sendRequest(request: WireRequest, sending: Sending): Promise<Call
     const events = isStreamed ? await readEvents(response, onEvent) : [];
     const body = isStreamed ? wire.assemble(events) : await readAnswer(response);
     const { hasBegun } = seen;
-    if (request.isFlex && !hasBegun && !wire.count(body) && failureIn(body, headers, sentAt))
-      return JSON.stringify(body);
+    const failure = request.isFlex && !hasBegun && failureIn(body, headers, sentAt);
+    if (failure && !wire.count(body)) return "because" in failure ? failure.because : "";
     const received = { body, headers, isStreamed, isDone: events.at(-1) === "[DONE]", hasBegun };
     return withLowerCharge(outcomeOf(received, wire, server, request, clock.now()), seen, sending);
   } catch (error) {

@@ -99,7 +99,8 @@ function itemsOfTurn(turn: Turn): readonly Item[] {
 const event = z.looseObject({ type: z.string() });
 const gatewayError = z.object({ error: z.looseObject({}) });
 const typeOf = (given: unknown): string => event.safeParse(given).data?.type ?? "";
-const beginsOutput = (given: unknown): boolean => typeOf(given) === "response.output_item.added";
+const beginsOutput = (given: unknown): boolean =>
+  /output_item\.added$|\.delta$/.test(typeOf(given));
 
 /** The last event repeats the whole response, but tells less than an error, which some wrap. */
 function assembleEvents(events: readonly unknown[]): unknown {

@@ -85,7 +85,9 @@ export const apiOf = ({ access, unsupported }: ModelServer): Api =>
   access.api === "responses" && unsupported.has("responses") ? "chat" : access.api;
 
 export const usesFlex = (server: ModelServer): boolean =>
-  server.setting.tier === "flex" && apiOf(server) === "responses";
+  server.setting.tier === "flex" &&
+  apiOf(server) === "responses" &&
+  !server.unsupported.has("service_tier");
 
 /** The repository's choice for the role, else the operator's for the model, as far as it goes. */
 export function effortOf({ setting, unsupported }: ModelServer, draw: Draw): Effort | undefined {
@@ -123,7 +125,9 @@ export function requestOf(server: ModelServer, prompt: Prompt, draw: Draw): Wire
   const { setting, access, unsupported: without } = server;
   const { images = [] } = prompt;
   const wanted = prompt.outputTokensMax + reasoningRoomOf(server) * reasoningFactorOf(prompt);
-  const effort = effortOf(server, draw);
+  const chosen = effortOf(server, draw);
+  // Where the budget leaves no room for reasoning, a high effort would only be cut off.
+  const effort = prompt.hasNoReasoningRoom && prompt.reasonsAtLength ? "medium" : chosen;
   return withAcceptedTurns({
     api: apiOf(server),
     model: access.deployment ?? setting.name,

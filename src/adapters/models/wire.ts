@@ -19,6 +19,7 @@ const requestFields = [
   "effort xhigh",
   "effort max",
   "cache",
+  "service_tier",
   "stream_options",
   "stream",
   "max_tokens",

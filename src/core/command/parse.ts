@@ -6,7 +6,7 @@ import type { Command } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
 
 export type ParsedCommand =
-  | { readonly kind: "unknown"; readonly word: string; readonly near: string }
+  | { readonly kind: "unknown"; readonly word: string; readonly near: string | null }
   | { readonly kind: "unclear"; readonly command: Command; readonly problem: string }
   | { readonly kind: "command"; readonly command: Command; readonly args: string };
 
@@ -134,7 +134,11 @@ function parseLine(line: string, app: string, awaited?: Awaited): ParsedCommand 
   const near = !/\p{L}{2}/u.test(withoutCourtesy(args))
     ? verbs.find((one) => (verb.length > 3 || !isMention) && isTypo(verb, one))
     : null;
-  return near ? { kind: "unknown", word: written, near } : null;
+  // One word alone, as in "/quorum cancel", is meant as a command.
+  const isVerb = !isMention && args === "" && /^[a-z-]+$/u.test(verb);
+  return near || isVerb
+    ? { kind: "unknown", word: written.slice(0, 40), near: near ?? null }
+    : null;
 }
 
 const verbs = commands.map((one) => one.verb);
@@ -144,8 +148,8 @@ function firstWord(text: string): readonly [word: string, rest: string] {
   return [word, text.slice(word.length).trim()];
 }
 
-/** Such a line is a faulty command, and no request: it has an amount, an id or a mode. */
-const commandLike = /^(?:budget |contract \w+:|run \S+$|\w+ (?:units? )?\S*\d)/iu;
+/** Such a line is a faulty command, and no request: it stops, or has an amount, id or mode. */
+const commandLike = /^(?:stop\W+ |budget\W|contract \w+:|run \S+$|\S+ (?:units? )?[#ur]?\d)/iu;
 
 interface WrittenCommand {
   /** The verb with its punctuation. */
@@ -168,7 +172,7 @@ function withArguments(
   const fitting = readings.find(fits) ?? (command.multiline && given === "" ? given : null);
   const isSentence = !written.endsWith(":") && explainsCommand(command.verb, given);
   if (fitting === null) {
-    const isFaulty = given.length > argsMax || commandLike.test(`${command.verb} ${bare}`);
+    const isFaulty = given.length > argsMax || commandLike.test(`${written} ${bare}`);
     const isProse = isSentence || ((isMention || !isFaulty) && /\p{L}{2}/u.test(bare));
     return isProse ? null : { kind: "command", command, args: given };
   }

@@ -25,9 +25,11 @@ export const pingReply = (login: string, level: AccessLevel): string =>
 export const skippedReply = ({ verb }: Command): string =>
   `\`/quorum ${verb}\` was not carried out, because a command before it failed.`;
 
-export const unknownReply = (word: string, near: string): string =>
-  `There is no command ${quoteWord(word)}, so nothing was done. ` +
-  `Did you mean \`/quorum ${near}\`? See \`/quorum help\`.`;
+export function unknownReply(word: string, near: string | null): string {
+  const hint = near === null ? "" : ` Did you mean \`/quorum ${near}\`?`;
+  const quoted = quoteWord(word);
+  return `There is no command ${quoted}, so nothing was done.${hint} See \`/quorum help\`.`;
+}
 
 export function misusedReply(command: Command, problem: string, instead?: string): string {
   const lead = `\`/quorum ${command.verb}\` was not carried out: ${problem}.`;

@@ -64,7 +64,6 @@ it("does not keep a person waiting for the slower tier", async () => {
 
 it.each([
   ["a rate limit", () => refusal(429, "Rate limit reached")],
-  ["a model without it", () => refusal(400, "Invalid service_tier argument")],
   ["an error in the stream", () => streamOf([{ type: "error", message: "It failed" }])],
 ])("falls back in the same call for %s, and tries again later", async (_, refuse) => {
   const { ask, tiers, clock } = serving((body) => (body.service_tier ? refuse() : servedAt()));
@@ -73,6 +72,16 @@ it.each([
   clock.advance(300_000);
   await ask();
   expect(tiers()).toEqual(["flex", "standard", "standard", "flex", "standard"]);
+});
+
+it("remembers a model without it, and then estimates at the standard price", async () => {
+  const { ask, tiers, clock, model } = serving((body) =>
+    body.service_tier ? refusal(400, "Invalid service_tier argument") : servedAt(),
+  );
+  await ask();
+  clock.advance(300_000);
+  await ask();
+  expect([tiers(), model.prices?.(0).output]).toEqual([["flex", "standard", "standard"], 10]);
 });
 
 it.each([
@@ -87,13 +96,13 @@ it.each([
   expect(tiers()).toEqual(asked);
 });
 
-it("gives a stalled call up, charges it no output, and then uses the standard tier", async () => {
+it("gives a stalled call up, charges what may be billed, and then uses the standard tier", async () => {
   const { ask, tiers, clock } = serving((body, signal) => {
     if (!body.service_tier) return servedAt();
     queueMicrotask(() => clock.advance(180_000));
     return new Promise((_, reject) => signal.addEventListener("abort", reject));
   });
-  const stalled = { because: expect.stringContaining("stalled"), usage: { outputTokens: 0 } };
+  const stalled = { because: expect.stringContaining("stalled"), usage: { outputTokens: 16_100 } };
   expect(await ask()).toMatchObject(stalled);
   expect(await ask()).toMatchObject(costing(standardPrice));
   expect(tiers()).toEqual(["flex", "standard"]);
@@ -121,6 +130,12 @@ it.each<[Partial<Draw>, string, number]>([
   await ask(how);
   expect([sent[0]?.reasoning?.effort, sent[0]?.max_output_tokens]).toEqual([effort, limit]);
   expect(model.usageMax?.(prompt, { ...draw, ...how }).outputTokens).toBe(limit);
+});
+
+it("lowers a high effort where the budget leaves no room for reasoning", async () => {
+  const { ask, sent } = serving(asAsked, { QUORUM_MODEL_EFFORT: "max" });
+  await ask({}, { ...prompt, hasNoReasoningRoom: true });
+  expect(sent[0]?.reasoning?.effort).toBe("medium");
 });
 
 it("steps down to the highest effort that the model has", async () => {
@@ -160,12 +175,10 @@ it("charges only the counted input for an overload before any output", async () 
 });
 
 it.each([
-  [1, 0],
-  [2, 16_100],
-])(
-  "charges a stream that breaks after %i events %i tokens of output",
-  async (count, outputTokens) => {
-    const { ask } = serving(() => streamOf(responseEvents.slice(0, count)));
-    expect(await ask({}, large)).toMatchObject({ kind: "faltered", usage: { outputTokens } });
-  },
-);
+  [[0], 0],
+  [[0, 1], 16_100],
+  [[0, 2], 16_100],
+])("charges a stream that breaks after the events %j %i of output", async (sent, outputTokens) => {
+  const { ask } = serving(() => streamOf(responseEvents.filter((_, n) => sent.includes(n))));
+  expect(await ask({}, large)).toMatchObject({ kind: "faltered", usage: { outputTokens } });
+});

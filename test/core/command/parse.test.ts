@@ -122,3 +122,13 @@ it("joins the answers to several decisions, and no answers to questions", () => 
   expect(read(answers)).toEqual(["choose 1b\n2: Return null.", "status"]);
   expect(read("/quorum choose Q1-a b\n/quorum choose Q2-a c")).toHaveLength(2);
 });
+
+it.each([
+  ["/quorum stop, wrong issue", ["command"]],
+  ["/quorum cancel", ["unknown"]],
+  ["/quorum drop u7 and the rest", ["command"]],
+  ["/quorum why utf8 and not ascii?", []],
+  ["/quorum check utf8 input too", []],
+])("reads %j as %j", (comment, kinds) => {
+  expect(parseCommands(comment).map(({ kind }) => kind)).toEqual(kinds);
+});

@@ -19,7 +19,6 @@ it.each([
   "/quorum why did you do that?",
   "/quorum why not?",
   "/quorum rename it",
-  "/quorum simplify",
   "/quorum 请改名",
   "/quorum\nrename it",
   "/quorum stop using var",
