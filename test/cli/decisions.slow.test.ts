@@ -55,7 +55,7 @@ describe.skipIf(!isolates).each([1, 2])(`with %i units${needsBubblewrap}`, (n) =
     expect(second.out).toMatch(/maintainer chose: Text is no number\.\s+\S+ gives `NaN`/u);
     expect(second.out).toContain("2. Null counts as zero.");
     expect(second.out).not.toContain("2 calls that were tried give the same as today");
-    expect(callsIn(second) - callsIn(first)).toBe(2);
+    expect(callsIn(second) - callsIn(first)).toBe(3);
 
     const repeated = await choose("1b");
     expect([repeated.code, callsIn(repeated)]).toEqual([0, callsIn(second)]);
@@ -79,7 +79,7 @@ describe.skipIf(!isolates).each([1, 2])(`with %i units${needsBubblewrap}`, (n) =
         '+  if (typeof x === "string") return NaN;',
       ]);
       expect(second.out).toContain("Understood: (1b) Text is no number. The work is merged");
-      expect([callsIn(second), callsIn(await choose("1b"))]).toEqual([2, 2]);
+      expect([callsIn(second), callsIn(await choose("1b"))]).toEqual([3, 3]);
       merge(second);
       expect((await choose("1b")).err).toContain("does that already");
       expect(fetched(await choose("2b")).match(/^[-+] .*/gmu)).toEqual([

@@ -134,8 +134,8 @@ function parseLine(line: string, app: string, awaited?: Awaited): ParsedCommand 
   const near = !/\p{L}{2}/u.test(withoutCourtesy(args))
     ? verbs.find((one) => (verb.length > 3 || !isMention) && isTypo(verb, one))
     : null;
-  // One word alone, as in "/quorum cancel", is meant as a command.
-  const isVerb = !isMention && args === "" && /^[a-z-]+$/u.test(verb);
+  // One word, alone or with an id, as in "/quorum cancel", is meant as a command.
+  const isVerb = !isMention && /^[a-z-]+ (?:[#ur]\d+)?$/u.test(`${verb} ${args}`);
   return near || isVerb
     ? { kind: "unknown", word: written.slice(0, 40), near: near ?? null }
     : null;
@@ -148,8 +148,9 @@ function firstWord(text: string): readonly [word: string, rest: string] {
   return [word, text.slice(word.length).trim()];
 }
 
-/** Such a line is a faulty command, and no request: it stops, or has an amount, id or mode. */
-const commandLike = /^(?:stop\W+ |budget\W|contract \w+:|run \S+$|\S+ (?:units? )?[#ur]?\d)/iu;
+/** Such a line is a faulty command, and no request: it stops, or has an id or just one word. */
+const commandLike =
+  /^(?:stop\W+ |budget\W|contract \w+:|(?!why)\S+ \S+$|\S+ (?:units? )?[#ur]?\d)/iu;
 
 interface WrittenCommand {
   /** The verb with its punctuation. */

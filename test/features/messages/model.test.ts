@@ -26,7 +26,6 @@ it.each([
   "/quorum check that 0 works",
   "/quorum run the linter too",
   "/quorum drop the flag",
-  "/quorum split it",
   "/quorum help me understand this",
   "Hey /quorum, rename it",
   "Could you rename it, /quorum?",

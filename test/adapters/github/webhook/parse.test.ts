@@ -214,7 +214,7 @@ describe("a wake", () => {
 
   it.each([
     ["@quorum rename it", "wake"],
-    ["/quorum split it", "wake"],
+    ["/quorum split the long one", "wake"],
     ["/quorum please stop working", "comment"],
     ["@quorum please stop working", "comment"],
     ["/quorum rerty", "comment"],
