@@ -22,7 +22,7 @@ import {
 } from "./provision.ts";
 import type { Stage } from "./staging-folder.ts";
 import { abortedOutcome } from "./supervise.ts";
-import { openWorkspaces } from "./workspaces/workspaces.ts";
+import { openWorkspaces, type Workspaces } from "./workspaces/workspaces.ts";
 
 /** Replacing a folder needs extended attributes on tmpfs, which Linux has since 6.6. */
 const overlayTest = {
@@ -36,7 +36,7 @@ export function openRunner(
   stage: Stage,
   identities: HostIdentities,
   slots: ReturnType<typeof openSlots>,
-) {
+): Pick<Workshop, "run"> & { workspaces: Workspaces; canOverlay: () => Promise<boolean> } {
   let overlays: Promise<boolean> | null = null;
 
   async function inSlot(

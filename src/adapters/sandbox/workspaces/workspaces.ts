@@ -14,7 +14,7 @@ import {
   type WorkspaceSite,
 } from "./folder.ts";
 
-interface Workspaces {
+export interface Workspaces {
   /** Rejects when the folder cannot be made or read. */
   run(job: SandboxJob, provision: Provision): Promise<SandboxOutcome>;
   release(name: string): Promise<void>;
