@@ -64,10 +64,10 @@ it("gives the failing job's log to the corrector, and says why it was needed", a
   await s.finished();
   const told = s.prompts.filter(({ user }) => user.includes(`<${phrases.ciLogSection} `));
   expect(new Set(told.map(({ about }) => about.task.role))).toEqual(new Set(["examine", "vote"]));
-  const { user = "" } = told.find(({ about }) => about.task.role === "examine") ?? {};
+  const { user = "", system } = told.find(({ about }) => about.task.role === "examine") ?? {};
   expect(user).toContain("\nnot ok 2 - rounds half up\n  want 3, with ghp_[redacted]\n");
   expect(user).toMatch(/<the patch \S+>\n[^<]*right/u);
-  expect(user).toContain(openPrompts("src/core/prompts/examine.yaml")("repair"));
+  expect(system).toContain(openPrompts("src/core/prompts/examine.yaml")("repair"));
   expect(user).not.toMatch(/\d\dT\d\d:|Runner Image|test: failure test/u);
   expect(user.length).toBeLessThan(10_000);
   expect(JSON.stringify(s.events)).not.toContain(token);

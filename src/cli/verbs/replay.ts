@@ -5,7 +5,7 @@ import { isPullApproved } from "../../adapters/git/repository.ts";
 import { statusLine } from "../../core/report/headline.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { capitalize } from "../../core/report/numbers.ts";
-import { awaitedReviewsOf, localStateOf } from "../../core/report/terminal/ending.ts";
+import { awaitedReviewsOf } from "../../core/report/terminal/ending.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
 import { parseRunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -70,20 +70,21 @@ function replayRun(
   });
   if (verdict.kind === "changed") return changedJournalText(stored.run, verdict);
   for (const line of chainLines(stored.run, verdict)) console.log(line);
-  // Scripts read the status from the last line.
+  // Scripts read the status from the last line, so its first parts stay as they are.
   if (run !== null && unreadable === null && !isQuiet)
-    console.log(statusLine(run, stateOf(run, file)));
+    console.log(
+      statusLine(run) + (awaitsReview(run, file) ? " · still waits for your review" : ""),
+    );
   const problem = hashProblem(stored.run, verdict, hash);
   return problem ?? (unreadable === null ? null : `${capitalize(unreadable)}.`);
 }
 
 /** A local run has no installation. Its last review is kept in the copy beside its journal. */
-function stateOf(run: Run, file: string) {
+function awaitsReview(run: Run, file: string): boolean {
   const { repository } = run.started;
-  if (repository?.installation !== 0) return undefined;
+  if (repository?.installation !== 0 || run.phase.kind !== "done") return false;
   const copy = copyIn(dirname(file), repository);
-  const open = awaitedReviewsOf(run, () => null).filter(
+  return awaitedReviewsOf(run, () => null).some(
     ({ pull, head }) => !existsSync(copy) || !isPullApproved(copy, pull, head),
   );
-  return localStateOf(run, open);
 }

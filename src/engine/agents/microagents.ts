@@ -105,7 +105,9 @@ export function openAgents(
       const index = action.unit ?? place.run.planning?.split?.unit ?? null;
       const unit = index === null ? null : (plan.units[index] ?? null);
       // Solvers reason with another effort, for which providers keep another cache.
-      const sharesPrefix = task.role === "examine" || task.role === "vote";
+      // A corrector comes when the cache has long expired.
+      const sharesPrefix =
+        task.role === "vote" || (task.role === "examine" && task.purpose === "compare");
       const terms = {
         sharedNonce: sharesPrefix ? nonceOf(started.seed, `unit/${index}`) : undefined,
         // One marker for all samples of a question, so that their prompts begin alike.

@@ -118,11 +118,11 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
     busyMs,
   );
 
-  it("that waits for a review is not done for `replay` until it is approved", async () => {
+  it("that waits for a review says so in `replay` until it is approved", async () => {
     const journal = join(path("flagged"), "journal.db");
     const status = async () =>
       (await inProcess(["replay", "--journal", journal])).out.trimEnd().split("\n").at(-1);
-    expect(await status()).toMatch(/^needs a person/u);
+    expect(await status()).toMatch(/still waits for your review$/u);
     await inProcess([
       ...line("flagged.json", "flagged"),
       "--test",
@@ -130,7 +130,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
       "--approve",
       "u1",
     ]);
-    expect(await status()).toMatch(/^done/u);
+    expect(await status()).toMatch(/^done(?!.*review)/u);
   });
 
   it.each<[string, readonly string[], RegExp]>([
