@@ -36,8 +36,9 @@ export function replyTo(prompt: Prompt, known: Knowledge): Reply {
   switch (task.role) {
     case "message":
     case "edit":
-    case "describe":
       return { answer: "nothing" };
+    case "describe":
+      return { answer: "<overview>\nIt does what the issue asks.\n</overview>" };
     case "setup":
       return { answer: isFirst ? recipeOf(known.entry, tree) : "giveUp: it works by hand." };
     case "brief":
