@@ -49,5 +49,7 @@ function electionText(run: Run, i: number): string | null {
 function seriesText(event: EventOf<"edited">, run: Run): string | null {
   const [line, { commits }] = [eventLine(event, run), event.series];
   const subjects = commits.map(({ subject }, n) => `   ${n + 1}. ${flat(subject)}`);
-  return line && [line, ...subjects].join(nextLine);
+  if (commits.length === 0) return line;
+  const id = run.plan.units[event.unit]?.id;
+  return [`${id} is ordered into ${commits.length} tested commits`, ...subjects].join(nextLine);
 }

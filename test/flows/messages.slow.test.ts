@@ -92,7 +92,7 @@ it("gives solvers what was written before and beside the approval", async () => 
 
 it("approves nothing for words, but plans anew, stops and resumes", async () => {
   const s = await thread("approval");
-  for (const text of ["looks good, go ahead", "LGTM", "That is fine by me", "/quorum merge it"]) {
+  for (const text of ["looks good, go ahead", "LGTM", "That is fine by me", "@quorum merge it"]) {
     expect(await s.say(1, text)).toContain("`/quorum approve`");
     expect(s.last()?.reading).toEqual({ wish: text.includes("merge") ? "merge" : "approve" });
   }
@@ -100,7 +100,7 @@ it("approves nothing for words, but plans anew, stops and resumes", async () => 
   expect(s.run(1)).toMatchObject({ phase: { kind: "approval" }, briefing: { attempt: 2 } });
   expect(await s.say(1, "/quorum Hold off for a while")).toContain(resultTexts.stopped);
   const calls = s.prompts.length;
-  expect(await s.say(1, "/quorum Shout")).toContain(heldReply(s.run(1)));
+  expect(await s.say(1, "/quorum Shout it")).toContain(heldReply(s.run(1)));
   expect(s.prompts).toHaveLength(calls);
   expect(await s.say(1, "/quorum please continue")).toContain("Write it in capitals.");
   expect(s.run(1).phase.kind).toBe("approval");
@@ -122,7 +122,7 @@ it("answers a question from the code, and starts no work for talk or strangers",
   expect(s.last()?.reading).toEqual({ failure: expect.any(String) });
   for (const text of ["9b", "Take the second"])
     expect(await s.say(2, text)).toMatch(/decision 9\b.* 1\b/u);
-  expect(await s.say(2, "/quorum merge this please")).toContain("`/quorum why`");
+  expect(await s.say(2, "@quorum merge this please")).toContain("`/quorum why`");
   expect(s.last()?.reading).toEqual({ wish: "merge" });
   expect(s.outcomes()).toEqual([]);
 });
@@ -131,7 +131,7 @@ it.each([
   [2, "@quorum please Shout as @eve said"],
   [1, "/quorum please Shout as @eve said"],
   [2, "/quorum fix what @eve found above"],
-  [2, "> It is too quiet.\n\n/quorum Shout"],
+  [2, "> It is too quiet.\n\n/quorum Shout it"],
 ])("on #%d, gives the corrector %j with the other's words apart", async (on, text) => {
   const s = await thread("review");
   await s.say(on, "It is too quiet.", "eve");

@@ -135,7 +135,7 @@ function parseLine(line: string, app: string, awaited?: Awaited): ParsedCommand 
     ? verbs.find((one) => (verb.length > 3 || !isMention) && isTypo(verb, one))
     : null;
   // One word, alone or with an id, as in "/quorum cancel", is meant as a command.
-  const isVerb = !isMention && /^[a-z-]+ (?:[#ur]\d+)?$/u.test(`${verb} ${args}`);
+  const isVerb = /^\/quorum +[a-z-]+(?: [#ur]\d+)?$/iu.test(line);
   return near || isVerb
     ? { kind: "unknown", word: written.slice(0, 40), near: near ?? null }
     : null;

@@ -126,6 +126,7 @@ it("joins the answers to several decisions, and no answers to questions", () => 
 it.each([
   ["/quorum stop, wrong issue", ["command"]],
   ["/quorum cancel", ["unknown"]],
+  ["/quorum please continue", []],
   ["/quorum remove u1", ["unknown"]],
   ["/quorum drop everything", ["command"]],
   ["/quorum drop u7 and the rest", ["command"]],
