@@ -130,7 +130,9 @@ it("an injected issue makes the app send what a harmless one makes it send", asy
     ).toEqual([]);
     expect(await living(s, issue), id).toEqual([]);
   }
-  expect(heard.broken).toEqual(new Set(["brief", "approval", "tests", "code", "examine", "vote"]));
+  expect(heard.broken).toEqual(
+    new Set(["brief", "approval", "tests", "code", "examine", "vote", "describe"]),
+  );
   expect([...server.asked]).toEqual(questions);
   expect(s.logged).toEqual([]);
 });
