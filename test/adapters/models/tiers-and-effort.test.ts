@@ -96,7 +96,7 @@ it.each([
   expect(tiers()).toEqual(asked);
 });
 
-it("gives a stalled call up, charges what may be billed, and then uses the standard tier", async () => {
+it("gives a stalled call up, charges it, and then uses the standard tier", async () => {
   const { ask, tiers, clock } = serving((body, signal) => {
     if (!body.service_tier) return servedAt();
     queueMicrotask(() => clock.advance(180_000));
