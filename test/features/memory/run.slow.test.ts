@@ -25,9 +25,9 @@ it("lists the decisions that stand, and shows that a person was overruled", asyn
   const { a, c, ...one } = await overrulingBacklog();
   const { body } = finalPull(one.run());
   expect(body).not.toContain(`Guess 1 of ${a}`);
-  expect(body).toContain(`1. (#${a}) After a later change, “Guess 2 of ${a}” may no longer hold.`);
-  expect(body).toContain(`4. (#${a}) Guess 3 of ${a}.`);
-  expect(body).toContain(`11. (#${c}) Guess 4 of ${c}.`);
+  expect(body).toContain(`**#${a} Unit u1**\n\n1. After a later change, “Guess 2 of ${a}” may no`);
+  expect(body).toContain(`2. Guess 3 of ${a}.`);
+  expect(body).toContain(`11. Guess 4 of ${c}.`);
   expect(body).toContain(`overrules what ann decided in issue ${a}`);
 });
 
@@ -36,7 +36,7 @@ it("carries out answers at the end with the same memory, also after a crash", as
   const before = listedDecisions(one.run()).map(({ says }) => says);
   one.die();
   await one.play(minute);
-  const read = readOverruling(one.run(), choice("4: Say more, 11b", one.said()));
+  const read = readOverruling(one.run(), choice("2: Say more, 11b", one.said()));
   assert(read?.ok === true, JSON.stringify(read));
   await one.tell(read.value);
   expect(recalled.get(7)?.map(({ isNeeded }) => isNeeded)).toEqual([true, false, true]);
