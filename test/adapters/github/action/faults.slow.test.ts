@@ -40,7 +40,7 @@ it.each(passing)("a job's requests meet %s", async (_, fault) => {
   await s.pass(minute);
   const first = s.start(schedule, { wrap, callMs: 30 * minute });
   await s.within(
-    24 * minute,
+    13 * minute,
     async () => s.calls.length > 0 && (await s.comments(issue)).length > 2,
   );
   first.expire();
