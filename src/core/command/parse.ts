@@ -38,7 +38,9 @@ export function parseComment(comment: string, app = "quorum", awaited?: Awaited)
   let qualifiesApproval = false;
   const found: { readonly parsed: ParsedCommand; readonly below: string[] }[] = [];
   const rest: string[] = [];
-  const lines = linesOf(comment).flatMap(splitAfterBudgets);
+  const written = linesOf(comment);
+  // Splitting is slow for a comment of very many lines.
+  const lines = / and approve/iu.test(comment) ? written.flatMap(splitAfterBudgets) : written;
   const isAlone = lines.filter(({ text }) => text.trim() !== "").length === 1;
   for (const { text, isOwn } of lines) {
     // A name on a line of its own only says whom the other lines are for.
