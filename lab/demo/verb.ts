@@ -130,6 +130,7 @@ function play({ folder, story, chosen, opened, seed, stop, say, book }: Play): P
     },
     model: chosen.model,
     models: chosen.models,
+    withoutRules: chosen.withoutRules,
     seed: `demo-${seed}`,
     test: null,
     spacingMs,

@@ -5,7 +5,6 @@ import { defaultModels } from "../../src/adapters/models/providers.ts";
 import { parseModelSettings } from "../../src/adapters/models/settings.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Syntax } from "../../src/core/patch/syntax-port.ts";
-import { currentRules } from "../../src/core/run/started.ts";
 import { isOver } from "../../src/core/run/state.ts";
 import { parsePath, type Tree } from "../../src/core/tree.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
@@ -95,7 +94,7 @@ export async function runWithProvider(scenario: Scenario, syntax: Syntax) {
   const config = { ...usual.config, budget: { ...usual.config.budget, runUsd, runTokens } };
   const body = usual.issue.body + (isFeature ? `\n\n${featureTexts.issue}` : "");
   const issue = { ...usual.issue, body };
-  const started = { ...usual, ...currentRules, issue, config, ...runs.terms(config) };
+  const started = { ...usual, issue, config, ...runs.terms(config) };
   await runs.start(started);
 
   /** What the progress line has shown. */

@@ -7,6 +7,7 @@ import { claudeKeyRemedy } from "../adapters/models/routes.ts";
 import { dayLimits, parseModelSettings } from "../adapters/models/settings.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
+import { bookExceptions, type Rule } from "../core/run/rules.ts";
 import { DayLedger } from "../engine/budget/daily-limits.ts";
 import type { Log } from "../engine/log.ts";
 import type { Model } from "../engine/ports.ts";
@@ -18,6 +19,7 @@ export interface JobModel {
   /** Fixed for a book; null draws one for each run. */
   readonly seed: string | null;
   readonly isBook?: true;
+  readonly withoutRules?: readonly Rule[];
   /** `close` returns what was reserved and not spent. */
   readonly open: (days: DayStore) => { readonly model: Model; readonly close: () => void };
 }
@@ -56,6 +58,7 @@ async function readBookModel(
     names: ["book"],
     seed,
     isBook: true,
+    withoutRules: bookExceptions,
     open: () => ({ model, close: () => undefined }),
   });
 }

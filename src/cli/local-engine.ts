@@ -3,6 +3,7 @@ import { machineClock, machineTimeSlices } from "../adapters/clock.ts";
 import type { SqliteJournal } from "../adapters/sqlite/journal.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import type { BudgetAmount } from "../core/run/spend.ts";
+import type { Rule } from "../core/run/rules.ts";
 import type { Pace, Started } from "../core/run/started.ts";
 import type { Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
@@ -27,6 +28,7 @@ export interface LocalSettings {
   readonly costs?: CostHistory;
   readonly setups?: Ports["setups"];
   readonly hasSetupAgent?: boolean;
+  readonly withoutRules?: readonly Rule[] | undefined;
   /** The test command in place of the repository's own; null = as configured there. */
   readonly test: string | null;
   /** A limit in place of the repository's own. */
@@ -67,10 +69,10 @@ export async function openLocalEngine(
     repository,
   };
   const agents = openAgents(syntax, turns, work.models, indexes);
-  const { models, seed, hasSetupAgent = false } = work;
+  const { models, seed, hasSetupAgent = false, withoutRules } = work;
   const log = quietAfterFailure(terminalLog("error"), () => failed);
   const frame = { ports, agents, log, pace: localPace, models, seed, watch, hasSetupAgent };
-  const { engine, runs } = openRuns({ ...frame, costs: work.costs?.read() ?? [] });
+  const { engine, runs } = openRuns({ ...frame, withoutRules, costs: work.costs?.read() ?? [] });
   return { engine, runs: withOverrides(runs, work) };
 }
 

@@ -37,7 +37,7 @@ import { deliverableOf } from "../core/run/delivery.ts";
 import type { Event } from "../core/run/event.ts";
 import { runId, type RepositoryRef, type RunId } from "../core/run/names.ts";
 import { allQuestions } from "../core/run/question.ts";
-import { currentRules, journalFormat, type FollowUp } from "../core/run/started.ts";
+import { journalFormat, type FollowUp } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Engine } from "../engine/interface.ts";
 import { commitResult } from "../engine/actions/delivery.ts";
@@ -315,7 +315,6 @@ export function gitHost(
         base: { branch: baseBranch, head },
         ...chosen,
         mode: "auto",
-        ...currentRules,
         ciRoute: "none",
         ...(notes.length > 0 && { notes }),
         ...(await readHistoryTerms(repository, base.value, null)),

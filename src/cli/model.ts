@@ -9,6 +9,7 @@ import { openSyntax } from "../adapters/syntax/open.ts";
 import type { Config } from "../core/config/settings.ts";
 import { ok } from "../core/kernel.ts";
 import { packageFile } from "../core/package-files.ts";
+import { bookExceptions, type Rule } from "../core/run/rules.ts";
 import type { Model } from "../engine/ports.ts";
 import type { Environment } from "../service/settings.ts";
 import { environment } from "./secrets.ts";
@@ -25,6 +26,8 @@ export interface ChosenModel {
   readonly bundled: boolean;
   /** The format of the answer book; absent for a model server. */
   readonly format?: 1 | 2;
+  /** The rules that the answer book cannot follow. */
+  readonly withoutRules?: readonly Rule[];
   close(): void;
 }
 
@@ -82,6 +85,7 @@ async function openBookModel(file: string, seed: string): Promise<ChosenModel> {
     summary,
     bundled,
     format: read.value.format,
+    withoutRules: bookExceptions,
     close: () => undefined,
   };
 }

@@ -9,7 +9,7 @@ import { gateCheck } from "../../src/core/pull-request/report.ts";
 import { draftPull } from "../../src/core/report/delivery.ts";
 import { doubtsMarkdown } from "../../src/core/report/doubts.ts";
 import { finalPull } from "../../src/core/report/pull-request.ts";
-import { currentRules } from "../../src/core/run/started.ts";
+import { currentRules } from "../../src/core/run/rules.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { backlogStage } from "../features/backlog/backlog.ts";
 import { flagging } from "./flagging.ts";

@@ -9,7 +9,6 @@ import { backlogFeature, backlogPlan } from "../../src/features/backlog/report.t
 import { backlogForecastOf } from "../../src/features/cost-estimate/run/forecast.ts";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import { currentRules } from "../../src/core/run/started.ts";
 import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { replyTo } from "../cli/new-project.ts";
@@ -147,9 +146,10 @@ it("keeps its plan after a comment on a stranger's part, not after an undone edi
 });
 
 it.each([true, false])("finds parts at the approval only in a new run: %s", async (isNew) => {
-  const { s, parent, ...b } = await backlog(realTime);
-  onTestFinished(() => void Object.assign(currentRules, { readsParts: true }));
-  if (!isNew) Reflect.deleteProperty(currentRules, "readsParts");
+  const { s, parent, ...b } = await backlog({
+    ...realTime,
+    withoutRules: isNew ? [] : ["gathersDoubts"],
+  });
   await b.label("quorum");
   await shown(s, parent, inPhase("approval"));
   await b.attach();

@@ -32,7 +32,7 @@ const child = planOf(...inner.units.slice(0, 1));
 it("does not announce the pull request of a run that an earlier release started", async () => {
   const { s, issue } = await labelled({ plan: oneUnit });
   const { asked: _, ...run } = s.run(issue);
-  const { announcesReady: __, ...started } = run.started;
+  const { worksAhead: __, ...started } = run.started;
   expect(noticesOf(run, "")?.comments).toHaveLength(1);
   expect(noticesOf({ ...run, started }, "")?.comments).toEqual([]);
 });

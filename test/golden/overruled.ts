@@ -1,7 +1,7 @@
 // A story with a voter's objection, its correction, and a decision that a maintainer overrules.
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert } from "../../src/core/kernel.ts";
-import { currentRules } from "../../src/core/run/started.ts";
+import { currentRules } from "../../src/core/run/rules.ts";
 import { announceFollowUp } from "../../src/features/decisions/report/understood.ts";
 import { followUpOf } from "../../src/features/decisions/run/follow-up.ts";
 import { readOverruling } from "../../src/features/decisions/run/overrule.ts";

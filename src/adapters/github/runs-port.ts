@@ -3,6 +3,7 @@ import type { Config } from "../../core/config/settings.ts";
 import type { Instant, Result } from "../../core/kernel.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
+import type { Rules } from "../../core/run/rules.ts";
 import type { GitHubNews } from "../../core/run/snapshot.ts";
 import type { SolutionCosts, UnitCost } from "../../core/run/spend.ts";
 import type { IssueSnapshot, ModelTerm, Pace, Started } from "../../core/run/started.ts";
@@ -14,14 +15,11 @@ export interface NewsAddress extends GitHubNews {
   readonly issue?: number;
 }
 
-/** The part of a run's beginning that the operator decides, not the repository. */
-interface Terms {
+/** The part of a run's beginning that the release and the operator decide, not the repository. */
+interface Terms extends Rules {
   readonly sandboxed: boolean;
   readonly detectsTests?: true;
   readonly hasSetupAgent?: true;
-  readonly reviewsStructure?: true;
-  readonly testsByTopic?: true;
-  readonly solvesIndependently?: true;
   readonly strata: number;
   readonly models: readonly ModelTerm[];
   readonly unitCosts?: readonly UnitCost[];

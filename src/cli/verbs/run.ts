@@ -312,6 +312,7 @@ async function workOnIssue({ checkout, series, folder, options, chosen, ...rest 
     },
     setups: openLocalSetups(checkout),
     hasSetupAgent: chosen.format === undefined,
+    withoutRules: chosen.withoutRules,
     ...(chosen.format === undefined ? { costs: openCostHistory(process.env, say) } : {}),
   };
   const { run, question, reviews, children, close } = await workLocally(local, host);

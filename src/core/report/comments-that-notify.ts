@@ -115,7 +115,8 @@ function needsOf(run: Run): readonly Need[] {
       const { state } = headlineOf(run);
       if (heldPull) return [{ key: next, words: approvalNotice, pull: heldPull }];
       if (state === "needs a person") return [{ key: next, words: said }];
-      if (state !== "ready for review" || !run.started.announcesReady) return [];
+      // The pull request of an older run may have been ready for weeks.
+      if (state !== "ready for review" || !run.started.worksAhead) return [];
       const words = `Pull request #${finalNumberOf(run) ?? ""} is ready for your review.`;
       return [{ key: "ready", words }];
     }

@@ -22,9 +22,9 @@ import { testWriters, usesSandbox } from "./unit/terms.ts";
  * approved them all in an older run. Short prompts have nothing else.
  */
 export function followsPlan(run: Run): boolean {
-  const { solvesIndependently, bindsOnlyAnswers, config } = run.started;
+  const { solvesIndependently, gathersDoubts, config } = run.started;
   if (!solvesIndependently || config.shortPrompts) return true;
-  if (isGated(run) && !bindsOnlyAnswers) return true;
+  if (isGated(run) && !gathersDoubts) return true;
   const isLarge =
     isPartOfPlan(run.started) || run.spec !== undefined || run.withoutCode !== undefined;
   return isLarge || hasProvers(run.started);

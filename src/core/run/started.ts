@@ -18,6 +18,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
+import type { Rules } from "./rules.ts";
 import type { SolutionCosts, UnitCost } from "./spend.ts";
 import type { TokenTerms } from "./workflow-token.ts";
 
@@ -117,7 +118,7 @@ export interface VotedPull {
 /** The format in which journals are written. */
 export const journalFormat = 3;
 
-export interface Started {
+export interface Started extends Rules {
   readonly kind: "started";
   /** The format of the run's journal. In the state, `formatRaised` changes it. */
   readonly format: 2 | typeof journalFormat;
@@ -134,12 +135,6 @@ export interface Started {
   readonly followsUp?: FollowUp;
   /** Present if the run works through the parts of its issue. */
   readonly backlog?: Backlog;
-  /** Parts that the issue has at the approval make a backlog. Older runs keep their plan. */
-  readonly readsParts?: true;
-  /** Decisions are numbered after the plan's points. Older runs keep their numbers. */
-  readonly keepsPointNumbers?: true;
-  /** The editor describes the work, and a backlog numbers its decisions issue by issue. */
-  readonly hasEditor?: true;
   /** Present until the issues that block this one are done. All else is read again then. */
   readonly wait?: BlockerWait;
   /** What the issue and those above it refer to. Absent for nothing. */
@@ -155,27 +150,6 @@ export interface Started {
   readonly mode: "plan" | "auto";
   /** A new comment tells the person who started the run when it needs somebody. */
   readonly notifies?: true;
-  /**
-   * That person is also told when the pull request is ready. Older runs stay silent, because theirs
-   * may have been ready for weeks.
-   */
-  readonly announcesReady?: true;
-  /** Units are solved while one that they need waits for a review. In older runs they wait. */
-  readonly worksAhead?: true;
-  /** Doubts about units are gathered for the final gate. In older runs each unit waits. */
-  readonly gathersDoubts?: true;
-  /** A brief's wrong guess at a result needs no review. In older runs it holds the gate. */
-  readonly acceptsGuesses?: true;
-  /** An agent plans refactorings for a whole program. Not in older runs, or with an answer book. */
-  readonly reviewsStructure?: true;
-  /** Conformance tests go by topic and share helpers. Not in older runs, or with an answer book. */
-  readonly testsByTopic?: true;
-  /** Solvers read the issue, not the brief. Not in older runs, or with an answer book. */
-  readonly solvesIndependently?: true;
-  /** They do so after an approval too. In older runs, people approved the whole brief. */
-  readonly bindsOnlyAnswers?: true;
-  /** A run that halts delivers its best result as a draft. Older runs show a diff. */
-  readonly keepsResults?: true;
   /** Edits of a pull request's description reach Quorum, so its decisions have boxes to tick. */
   readonly hearsTicks?: true;
   /** The key of the `/quorum run anyway` with which the work began. No blocker holds it up. */
@@ -240,18 +214,6 @@ export const isPartOfPlan = ({ parent }: Started): boolean => !!parent && !paren
 
 /** The branch of people that the work is meant for. A child run has a run branch as its base. */
 export const topBranchOf = ({ parent, base }: Started): string => parent?.base ?? base.branch;
-
-/** The rules that every new run has, wherever it starts. Older runs keep their own. */
-export const currentRules = {
-  keepsResults: true,
-  worksAhead: true,
-  gathersDoubts: true,
-  acceptsGuesses: true,
-  bindsOnlyAnswers: true,
-  readsParts: true,
-  keepsPointNumbers: true,
-  hasEditor: true,
-} as const satisfies Partial<Started>;
 
 /** A model as a run uses it from its start to its end. */
 export interface ModelTerm {

@@ -266,6 +266,7 @@ export function failureEvent(run: Run, key: string, error: unknown, at: Instant,
       lasting: true,
     };
   }
-  const delivers = run.started.keepsResults && key !== journalKey && { isBug: true as const };
+  const { keepsResults, check } = run.started;
+  const delivers = keepsResults && !check && key !== journalKey && { isBug: true as const };
   return { kind: "failed", at, because: `${key}: ${because}`, ...delivers };
 }

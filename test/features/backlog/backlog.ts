@@ -4,7 +4,7 @@ import { hub } from "../../../lab/simulate/hub.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { currentRules } from "../../../src/core/run/started.ts";
+import { currentRules } from "../../../src/core/run/rules.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
 import { minute, stage, type Play } from "../../engine/stage.ts";
 

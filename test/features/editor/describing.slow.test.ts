@@ -5,7 +5,7 @@ import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { reviewNotesText } from "../../../src/core/report/review-notes.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { currentRules } from "../../../src/core/run/started.ts";
+import { currentRules } from "../../../src/core/run/rules.ts";
 import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
 import { minute, type Play, type Stage } from "../../engine/stage.ts";

@@ -71,7 +71,7 @@ function reviewed() {
     "spec.md": baseFiles["spec.md"] + filler,
     "zero.md": `# The neutral element\n\n${zeroRule}\n${filler}`,
   };
-  return (reviewedRun ??= played({ reviewsStructure: true, testsByTopic: true, issue }, documents));
+  return (reviewedRun ??= played({ reviewsStructure: true, issue }, documents));
 }
 
 it.skipIf(!isolates)(

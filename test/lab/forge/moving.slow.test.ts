@@ -56,7 +56,9 @@ describe("an issue that leaves", () => {
     const followed = await app("GET", `${root}/issues/${number}`);
     expect(at(followed.body, "number")).toBe(there);
     expect(text(followed.body, "repository_url")).toMatch(/mira\/field$/);
-    expect((await app("POST", `${root}/issues/${number}/comments`, { body: "?" })).status).toBe(404);
+    expect((await app("POST", `${root}/issues/${number}/comments`, { body: "?" })).status).toBe(
+      404,
+    );
   });
 });
 

@@ -36,8 +36,9 @@ export async function rereadBacklog(
   run: Run,
   issue: IssueSnapshot,
 ) {
-  const { run: id, backlog: known, config, base, parent, readsParts } = run.started;
-  if (parent || !(known ?? readsParts) || !isBeforeApproval(run)) return;
+  const { run: id, backlog: known, config, base, parent, gathersDoubts } = run.started;
+  // An older run keeps the plan that it has.
+  if (parent || !(known ?? gathersDoubts) || !isBeforeApproval(run)) return;
   const [{ runs }, at] = [context, context.clock.now()];
   const dropped = known?.leftOut.filter(({ standing }) => standing === "dropped");
   const read = await readBacklog(context, { ref, head: base.head }, issue, dropped);

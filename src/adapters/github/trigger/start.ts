@@ -16,7 +16,6 @@ import { guideNotes } from "../../../core/context/agents-md-instructions.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
 import { runId, shortName, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
 import {
-  currentRules,
   journalFormat,
   type Actor,
   type FollowUp,
@@ -426,9 +425,7 @@ async function firstEventOf(
     mode,
     follows: true,
     notifies: true,
-    announcesReady: true,
     ...((await context.hearsTicks?.(base)) && { hearsTicks: true }),
-    ...currentRules,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
     ...(await readHistoryTerms(context.repository(place.repository), base, sender)),

@@ -60,17 +60,17 @@ export function testBatches({ spec, started }: Run): readonly (readonly SpecSect
   if (tested.length === 0) return [[]];
   // Thorough tests are longer than their text, and have to fit into one reply.
   const charsMax = specLimits(started.config).batch * 0.6;
-  const topics = started.testsByTopic ? documentsOf(tested, charsMax) : [tested];
+  const topics = started.reviewsStructure ? documentsOf(tested, charsMax) : [tested];
   return topics.flatMap((sections) => batchesOf(sections, charsMax));
 }
 
 /** Whether the first test author writes helpers for the others. */
 export const hasLeadAuthor = (run: Run): boolean =>
-  run.started.testsByTopic === true && testBatches(run).length > 1;
+  run.started.reviewsStructure === true && testBatches(run).length > 1;
 
 /** Its topic and number. The number is last, since Go skips files that end in a platform's name. */
 export function batchName(run: Run, batch: number): string {
-  const sections = run.started.testsByTopic ? (testBatches(run)[batch] ?? []) : [];
+  const sections = run.started.reviewsStructure ? (testBatches(run)[batch] ?? []) : [];
   return [...topicOf(sections, run.spec?.sections ?? []), batch + 1].join("_");
 }
 
