@@ -12,7 +12,7 @@ import type { Cell } from "../../src/core/election/election.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { StoredEvent } from "../../src/core/run/format1/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { harnessOf } from "../../src/engine/agents/scripts.ts";
+import { harnessOf } from "../../src/engine/agents/run-examples.ts";
 import { foldJournal } from "../../src/engine/journal/fold.ts";
 import { findVerifiers } from "../../src/engine/verification/tests-or-provers.ts";
 import { comparableCells } from "../../src/features/modules/engine.ts";

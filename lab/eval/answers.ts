@@ -1,7 +1,7 @@
 // Simulated samples for the election of a unit, in the forms that its rules read.
 import type { Answer, Patch, Suite, Task } from "../../src/core/election/election.ts";
 import { assert } from "../../src/core/kernel.ts";
-import { reviewOf } from "../../src/engine/agents/voter.ts";
+import { reviewOf } from "../../src/engine/agents/examining/voter.ts";
 import { draft, tried, writeTests, type Agent } from "./agent.ts";
 import type { Proposal } from "./ballots.ts";
 import { examine } from "./examining.ts";

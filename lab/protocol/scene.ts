@@ -9,7 +9,7 @@ import { journalFormat, type Started } from "../../src/core/run/started.ts";
 import { parsePath, type Path } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
-import { reviewOf } from "../../src/engine/agents/voter.ts";
+import { reviewOf } from "../../src/engine/agents/examining/voter.ts";
 import { simulatedSandbox } from "../simulate/craft.ts";
 import { approval, examine } from "../simulate/examining.ts";
 import { random } from "../simulate/random.ts";

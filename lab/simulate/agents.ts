@@ -8,7 +8,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import { usesSandbox } from "../../src/core/run/unit/terms.ts";
 import { textAt, type Tree } from "../../src/core/tree.ts";
 import type { Agents, CallModel, Workplace } from "../../src/engine/agents/agents.ts";
-import { reviewOf } from "../../src/engine/agents/voter.ts";
+import { reviewOf } from "../../src/engine/agents/examining/voter.ts";
 import { decisionsBefore } from "../../src/features/decisions/run/listed.ts";
 import { openRounds } from "../../src/features/review-comments/run/remarks.ts";
 import { isRight, markOn, observation } from "./behaviour.ts";

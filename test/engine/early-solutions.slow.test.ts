@@ -14,7 +14,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import { textAt } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { UnitContext } from "../../src/engine/agents/assignment.ts";
-import { ownEarlySolution } from "../../src/engine/agents/reuse-early-solution.ts";
+import { ownEarlySolution } from "../../src/engine/agents/solving/reuse-early-solution.ts";
 import { rowMark } from "../../src/languages/scripts.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { maintainer } from "../core/run/facts.ts";

@@ -79,9 +79,9 @@ import {
   type AgentContext,
 } from "./assignment.ts";
 import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
-import { runProbe } from "./probes.ts";
-import { examplesScript, harnessOf } from "./scripts.ts";
-import { checksSectionOf, reportOf } from "./test-runs-in-tries.ts";
+import { runProbe } from "./examining/run-probes.ts";
+import { examplesScript, harnessOf } from "./run-examples.ts";
+import { checksSectionOf, reportOf } from "./solving/test-runs-in-tries.ts";
 import { offLimitsSection } from "./working-conditions.ts";
 
 const prompts = openPrompts("src/engine/agents/brief.yaml");

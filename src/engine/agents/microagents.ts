@@ -45,14 +45,14 @@ import {
   type UnitContext,
 } from "./assignment.ts";
 import { approvalAssignment, briefAssignment } from "./brief.ts";
-import { withoutBrief } from "./code-question.ts";
-import { codeAssignment, earlySolutionAssignment } from "./code.ts";
+import { withoutBrief } from "./solving/code-question.ts";
+import { codeAssignment, earlySolutionAssignment } from "./solving/code.ts";
 import { inShrinkingRoom } from "./conversation.ts";
 import { askReader } from "./reader.ts";
-import { withOutdatedTests } from "./outdated-tests.ts";
-import { runOnVersion } from "./scripts.ts";
-import { testsAssignment } from "./tests.ts";
-import { examinerAssignment, tryPostponed, voterAssignment } from "./unit-examiner.ts";
+import { withOutdatedTests } from "./solving/outdated-tests.ts";
+import { runOnVersion } from "./run-examples.ts";
+import { testsAssignment } from "./solving/tests.ts";
+import { examinerAssignment, tryPostponed, voterAssignment } from "./examining/unit-examiner.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
 

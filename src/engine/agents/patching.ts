@@ -58,7 +58,7 @@ import {
   type UnitContext,
 } from "./assignment.ts";
 import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
-import { diffCharsMax, orderedDiff } from "./version-diffs.ts";
+import { diffCharsMax, orderedDiff } from "./examining/version-diffs.ts";
 import { openDraft, unappliedText, type AgentDraft } from "./workspace.ts";
 
 const prompts = openPrompts("src/engine/agents/patching.yaml");

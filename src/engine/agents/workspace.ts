@@ -17,7 +17,7 @@ import {
   type WithheldChange,
 } from "../../features/withheld-patches/model.ts";
 import { requireRan, type EndedOutcome, type RunSandbox } from "../verification/sandbox.ts";
-import { countFailures, outdatesTests, runsTests } from "./postponed-try.ts";
+import { countFailures, outdatesTests, runsTests } from "./solving/postponed-try.ts";
 
 /** An agent's edits so far. The sandbox's folder adds only the files that Git ignores. */
 export interface AgentDraft {

@@ -14,7 +14,7 @@ import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts"
 import type { UnitContext } from "../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../engine/agents/conversation.ts";
 import { failTry } from "../../engine/agents/patching.ts";
-import { runProbe } from "../../engine/agents/probes.ts";
+import { runProbe } from "../../engine/agents/examining/run-probes.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { supportAt } from "../../languages/table.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";

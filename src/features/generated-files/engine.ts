@@ -21,7 +21,7 @@ import { isSameEntry, type Change, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
-import { readNames } from "../../engine/agents/outdated-tests.ts";
+import { readNames } from "../../engine/agents/solving/outdated-tests.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
 import {

@@ -9,7 +9,7 @@ import { readsIssue } from "../../core/run/early-solutions.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../engine/agents/conversation.ts";
 import { failTry } from "../../engine/agents/patching.ts";
-import { changedRowText } from "../../engine/agents/version-diffs.ts";
+import { changedRowText } from "../../engine/agents/examining/version-diffs.ts";
 import { comparisonFeedback, comparisonRule, designRule, pilingFeedback } from "./prompts.ts";
 import { isRearrangement } from "./run.ts";
 

@@ -17,8 +17,8 @@ import {
   type AgentAssignment,
   type UnitContext,
 } from "../../engine/agents/assignment.ts";
-import { readNames } from "../../engine/agents/outdated-tests.ts";
-import { hasResult, type Prober } from "../../engine/agents/prober.ts";
+import { readNames } from "../../engine/agents/solving/outdated-tests.ts";
+import { hasResult, type Prober } from "../../engine/agents/examining/probe-tool.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { allEnded } from "../../engine/verification/sandbox.ts";
 import { listedDecisions } from "../decisions/run/listed.ts";

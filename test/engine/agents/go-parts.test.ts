@@ -8,7 +8,7 @@ import {
   withoutCases,
 } from "../../../src/core/verify/affected-tests.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
-import { tryTests } from "../../../src/engine/agents/test-runs-in-tries.ts";
+import { tryTests } from "../../../src/engine/agents/solving/test-runs-in-tries.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
 import { pathAt } from "../../core/patch/trees.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
-import { tryTests } from "../../../src/engine/agents/test-runs-in-tries.ts";
+import { tryTests } from "../../../src/engine/agents/solving/test-runs-in-tries.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";

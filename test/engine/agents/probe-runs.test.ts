@@ -2,7 +2,11 @@
 import { expect, it } from "vitest";
 import { markLines } from "../../../src/core/comparison/coverage.ts";
 import { compareTrees } from "../../../src/core/comparison/undo-one-edit.ts";
-import { findUnreached, observeSteadily, type Side } from "../../../src/engine/agents/probes.ts";
+import {
+  findUnreached,
+  observeSteadily,
+  type Side,
+} from "../../../src/engine/agents/examining/run-probes.ts";
 import { javascriptHarness } from "../../../src/languages/javascript/scripts.ts";
 import { rowMark } from "../../../src/languages/scripts.ts";
 import { syntax } from "../../core/context/repository.ts";

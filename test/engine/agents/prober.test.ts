@@ -1,7 +1,7 @@
 // A claim finds the row of a probe by the label that its author was shown.
 import { expect, it } from "vitest";
-import { locateCalls, openProber } from "../../../src/engine/agents/prober.ts";
-import type { Side } from "../../../src/engine/agents/probes.ts";
+import { locateCalls, openProber } from "../../../src/engine/agents/examining/probe-tool.ts";
+import type { Side } from "../../../src/engine/agents/examining/run-probes.ts";
 import { rowMark } from "../../../src/languages/scripts.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 

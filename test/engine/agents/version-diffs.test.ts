@@ -1,6 +1,6 @@
 // What agents see of a version whose diff is too long.
 import { expect, it } from "vitest";
-import { versionSections } from "../../../src/engine/agents/version-diffs.ts";
+import { versionSections } from "../../../src/engine/agents/examining/version-diffs.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { patch } from "../../core/run/facts.ts";
 

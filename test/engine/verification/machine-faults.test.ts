@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
-import { cellsOf } from "../../../src/engine/agents/scripts.ts";
+import { cellsOf } from "../../../src/engine/agents/run-examples.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
 import { rowMark, type Harness } from "../../../src/languages/scripts.ts";

@@ -9,7 +9,7 @@ import type { Surprise } from "../../../core/election/examination.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { ActionContext } from "../../../engine/actions/context.ts";
 import type { AgentAssignment, UnitContext } from "../../../engine/agents/assignment.ts";
-import type { Prober } from "../../../engine/agents/prober.ts";
+import type { Prober } from "../../../engine/agents/examining/probe-tool.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { allEnded } from "../../../engine/verification/sandbox.ts";
 import { limitationsIn } from "../../summary/report.ts";

@@ -16,7 +16,7 @@ import { holdsKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
 import { isAuxiliary } from "../../../core/context/vendored-files.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import type { Change, Path } from "../../../core/tree.ts";
-import { compareProbe } from "../../../engine/agents/probes.ts";
+import { compareProbe } from "../../../engine/agents/examining/run-probes.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
 import { crashedText, timedOutText, type Harness } from "../../../languages/scripts.ts";
 import type { CheckContext } from "./context.ts";

@@ -5,7 +5,7 @@ import { isWorkingResult } from "../../../core/comparison/script-output.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { jsonIn } from "../../../core/text/json.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
-import { compareProbe } from "../../../engine/agents/probes.ts";
+import { compareProbe } from "../../../engine/agents/examining/run-probes.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
 import { namesMark, type PublicModules, type PublicName } from "../../../languages/public-names.ts";
 import { supportedLanguages } from "../../../languages/table.ts";

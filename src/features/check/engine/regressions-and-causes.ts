@@ -7,7 +7,7 @@ import { addedLines, type Hunk } from "../../../core/comparison/undo-one-edit.ts
 import { diffOf } from "../../../core/patch/diff.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
-import { findCauses } from "../../../engine/agents/probes.ts";
+import { findCauses } from "../../../engine/agents/examining/run-probes.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
 import { needsAttention, type CheckFinding } from "../model.ts";
 import type { CheckContext } from "./context.ts";

@@ -4,7 +4,7 @@ import { findDifferences, type Probe } from "../../../core/comparison/changed-an
 import { mentionsAny } from "../../../core/comparison/surroundings.ts";
 import { isWorkingResult, type ScriptRow } from "../../../core/comparison/script-output.ts";
 import { textAt, type Path } from "../../../core/tree.ts";
-import { runProbe } from "../../../engine/agents/probes.ts";
+import { runProbe } from "../../../engine/agents/examining/run-probes.ts";
 import { harnessFor } from "../../../core/comparison/harness.ts";
 import { writeKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
 import {

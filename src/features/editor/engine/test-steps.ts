@@ -8,7 +8,7 @@ import {
   failuresText,
   leavesIn,
   tryTests,
-} from "../../../engine/agents/test-runs-in-tries.ts";
+} from "../../../engine/agents/solving/test-runs-in-tries.ts";
 import type { ActionSandbox } from "../../../engine/verification/run-sandbox.ts";
 import { allEnded } from "../../../engine/verification/sandbox.ts";
 import { findBrokenStep } from "../../../engine/verification/test-script.ts";

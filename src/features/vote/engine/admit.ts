@@ -8,7 +8,7 @@ import { voteKey } from "../../../core/patch/vote-key.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
 import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
-import { leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
+import { leavesIn } from "../../../engine/agents/solving/test-runs-in-tries.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { shareJobs } from "../../../engine/verification/job-outcomes.ts";
 import type { Inspection } from "../../../engine/verification/try-test-commands.ts";

@@ -14,7 +14,7 @@ import { notesOn, type Contender, type Field } from "./admit.ts";
 import { runOwnTests } from "./correction.ts";
 import { fixOf, type Elected } from "./election.ts";
 import { brokenRows, resultsBy } from "./evidence.ts";
-import { showDecisions } from "./hearing.ts";
+import { showDecisions } from "./examined-patches.ts";
 
 const crashesAlone =
   "The examiner's choice fails a call that works today, while a rival shows no fault.";

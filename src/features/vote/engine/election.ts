@@ -22,12 +22,12 @@ import { redactShapes } from "../../../core/text/redact.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
-import { aboutVersions, openExaminer } from "../../../engine/agents/examiner.ts";
-import type { Hearing } from "../../../engine/agents/hearing.ts";
-import type { KnownRow } from "../../../engine/agents/prober.ts";
-import { failuresText } from "../../../engine/agents/test-runs-in-tries.ts";
-import { correctionSection, wholeTreeOf } from "../../../engine/agents/version-diffs.ts";
-import { asVoter, reviewOf, voterSections } from "../../../engine/agents/voter.ts";
+import { aboutVersions, openExaminer } from "../../../engine/agents/examining/examiner.ts";
+import type { Hearing } from "../../../engine/agents/examining/examined-work.ts";
+import type { KnownRow } from "../../../engine/agents/examining/probe-tool.ts";
+import { failuresText } from "../../../engine/agents/solving/test-runs-in-tries.ts";
+import { correctionSection, wholeTreeOf } from "../../../engine/agents/examining/version-diffs.ts";
+import { asVoter, reviewOf, voterSections } from "../../../engine/agents/examining/voter.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { askCorrection } from "../prompts.ts";
@@ -39,7 +39,7 @@ import {
   versionOf,
   type Tries,
 } from "./correction.ts";
-import { hear, holdElection, openHearing, votingRulesOf } from "./hearing.ts";
+import { hear, holdElection, openHearing, votingRulesOf } from "./examined-patches.ts";
 
 interface Electing {
   /** One for each code. */

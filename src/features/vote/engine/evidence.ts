@@ -7,8 +7,8 @@ import type { Suite, SuiteRun } from "../../../core/election/election.ts";
 import { withChanges } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { causeIn, namesWith, type Trial } from "../../../core/verify/usable-test-command.ts";
-import { observeSteadily } from "../../../engine/agents/probes.ts";
-import { leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
+import { observeSteadily } from "../../../engine/agents/examining/run-probes.ts";
+import { leavesIn } from "../../../engine/agents/solving/test-runs-in-tries.ts";
 import type { SeenDifference } from "../../check/engine/observe.ts";
 import { comparePublicNames } from "../../check/engine/public-names.ts";
 import { failuresOf, runTestFiles } from "../../check/engine/tests.ts";
@@ -17,7 +17,7 @@ import { varyTests } from "../../check/engine/varied-tests.ts";
 import type { VoteRow } from "../model/result.ts";
 import { allCases, type Row } from "../model/standings.ts";
 import { ownTestFiles, patchOf, type Contender } from "./admit.ts";
-import { sidesOf, subjectsAmong } from "./hearing.ts";
+import { sidesOf, subjectsAmong } from "./examined-patches.ts";
 
 function runOf({ key, cases }: Pick<Suite, "key" | "cases">, trial: Trial | null): SuiteRun {
   const unrun = (why: string) => [{ name: allCases, error: `They do not run: ${why}` }];

@@ -21,9 +21,9 @@ import { clipText } from "../../../core/text/clip.ts";
 import { distinctSentences } from "../../../core/text/sentences.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges } from "../../../core/tree.ts";
-import type { Hearing } from "../../../engine/agents/hearing.ts";
-import type { KnownRow, Prober } from "../../../engine/agents/prober.ts";
-import { changedRowText } from "../../../engine/agents/version-diffs.ts";
+import type { Hearing } from "../../../engine/agents/examining/examined-work.ts";
+import type { KnownRow, Prober } from "../../../engine/agents/examining/probe-tool.ts";
+import { changedRowText } from "../../../engine/agents/examining/version-diffs.ts";
 import { selectDistinct } from "../../check/engine/check.ts";
 import type { CheckContext } from "../../check/engine/context.ts";
 import type { CheckRuling, Judged, SeenDifference } from "../../check/engine/observe.ts";
@@ -41,7 +41,7 @@ import {
   showDecisions,
   sidesOf,
   votingRulesOf,
-} from "./hearing.ts";
+} from "./examined-patches.ts";
 
 /** Agents judge no more differences than these. Fixed rules judge the others. */
 const shownMax = 60;

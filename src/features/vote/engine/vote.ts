@@ -1,7 +1,7 @@
 // A vote from its candidates to its result: their admission, and then an election or only tests.
 import { issueText } from "../../../core/brief/issue.ts";
 import { findProbeFailure, probeDoesNotRun } from "../../../core/comparison/given-probe.ts";
-import { runProbe } from "../../../engine/agents/probes.ts";
+import { runProbe } from "../../../engine/agents/examining/run-probes.ts";
 import type { CheckMeans } from "../../check/engine/context.ts";
 import { undecided, type HeldVote } from "../model/result.ts";
 import { standingsOf } from "../model/standings.ts";
@@ -10,7 +10,7 @@ import { resultOfElection } from "./by-election.ts";
 import { voteByTests } from "./by-tests.ts";
 import { electAmong } from "./election.ts";
 import { givenProbeOf } from "./evidence.ts";
-import { sidesOf } from "./hearing.ts";
+import { sidesOf } from "./examined-patches.ts";
 import { probeCandidates } from "./only-probe.ts";
 import type { LeftOut, Poll } from "./poll.ts";
 

@@ -16,13 +16,13 @@ import type { Workplace } from "../../../engine/agents/agents.ts";
 import type { AgentContext, UnitContext } from "../../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../../engine/agents/conversation.ts";
 import { failTry } from "../../../engine/agents/patching.ts";
-import { runProbe } from "../../../engine/agents/probes.ts";
+import { runProbe } from "../../../engine/agents/examining/run-probes.ts";
 import {
   failuresIn,
   failuresText,
   leavesIn,
   tryTests,
-} from "../../../engine/agents/test-runs-in-tries.ts";
+} from "../../../engine/agents/solving/test-runs-in-tries.ts";
 import { noSandboxError } from "../../../engine/verification/sandbox.ts";
 import { readText } from "../../../languages/manifests.ts";
 import { timedOutText } from "../../../languages/scripts.ts";

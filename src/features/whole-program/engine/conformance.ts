@@ -28,7 +28,7 @@ import {
 } from "../../../engine/agents/assignment.ts";
 import { refuseMalformed, type CheckedAnswer } from "../../../engine/agents/conversation.ts";
 import { failTry, openPatching } from "../../../engine/agents/patching.ts";
-import { failuresText } from "../../../engine/agents/test-runs-in-tries.ts";
+import { failuresText } from "../../../engine/agents/solving/test-runs-in-tries.ts";
 import { supportAt } from "../../../languages/table.ts";
 import { designSection } from "../../modules/run.ts";
 import { outlineText } from "../../specification/model/outline.ts";

@@ -1,9 +1,9 @@
 // A voter: what it is shown of a patch, and how its answer becomes a vote. It searches and corrects
 // like an examiner, and approves if it finds nothing.
-import { stopsWorking } from "../../core/comparison/given-probe.ts";
-import { isWorkingResult, reportsError } from "../../core/comparison/script-output.ts";
-import { sharedSetupText } from "../../core/comparison/shared-setup.ts";
-import type { Review, Solution, TaskOf } from "../../core/election/election.ts";
+import { stopsWorking } from "../../../core/comparison/given-probe.ts";
+import { isWorkingResult, reportsError } from "../../../core/comparison/script-output.ts";
+import { sharedSetupText } from "../../../core/comparison/shared-setup.ts";
+import type { Review, Solution, TaskOf } from "../../../core/election/election.ts";
 import {
   withoutClaims,
   type ChangedRow,
@@ -12,28 +12,28 @@ import {
   type Fault,
   type Objection,
   type Vote,
-} from "../../core/election/examination.ts";
-import { treeAfterEdits } from "../../core/patch/apply.ts";
+} from "../../../core/election/examination.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import {
   asVoteQuestion,
   claimsText,
   readClaims,
   type WrittenClaims,
-} from "../../core/prompts/examine.ts";
-import { editStart, readLimitations } from "../../core/prompts/limitations.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import { spoilSample } from "../../core/prompts/tools.ts";
-import { clipText } from "../../core/text/clip.ts";
-import type { Tree } from "../../core/tree.ts";
-import { changesBetween } from "../tree/merge.ts";
-import { allEnded } from "../verification/sandbox.ts";
-import type { AgentAssignment } from "./assignment.ts";
+} from "../../../core/prompts/examine.ts";
+import { editStart, readLimitations } from "../../../core/prompts/limitations.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { changesBetween } from "../../tree/merge.ts";
+import { allEnded } from "../../verification/sandbox.ts";
+import type { AgentAssignment } from "../assignment.ts";
 import type { Reviewing } from "./confirm-claims.ts";
 import { confirmObjection } from "./confirm-faults.ts";
-import { refuseMalformed } from "./conversation.ts";
+import { refuseMalformed } from "../conversation.ts";
 import { aboutVersions } from "./examiner.ts";
-import type { Hearing } from "./hearing.ts";
-import { isShown, locateCalls, runClaim, unconfirmedText, type Prober } from "./prober.ts";
+import type { Hearing } from "./examined-work.ts";
+import { isShown, locateCalls, runClaim, unconfirmedText, type Prober } from "./probe-tool.ts";
 import { changedRowText, orderedDiff, testFilesText, wholeTreeOf } from "./version-diffs.ts";
 
 /** Not `approve: no`. */

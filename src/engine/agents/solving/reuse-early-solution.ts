@@ -1,19 +1,19 @@
 // A plan of several units, or a person's answer, sends solvers back to an empty workspace. They are
 // shown their own early solution, and can take its files over without writing them again.
-import { ownsPath, pathsOf, type Unit } from "../../core/brief/brief.ts";
-import type { Solution, TaskOf } from "../../core/election/election.ts";
-import { applyEdits } from "../../core/patch/apply.ts";
-import type { Edit } from "../../core/patch/edit.ts";
-import type { Instruction } from "../../core/prompts/code.ts";
-import { isAmendment } from "../../core/pull-request/state.ts";
-import { clipText } from "../../core/text/clip.ts";
-import { openPrompts } from "../../core/text/templates.ts";
-import { combineEdits } from "../../features/generated-files/model.ts";
-import type { UnitContext } from "./assignment.ts";
-import type { Dialogue, ToolResult } from "./conversation.ts";
-import type { AgentDraft } from "./workspace.ts";
+import { ownsPath, pathsOf, type Unit } from "../../../core/brief/brief.ts";
+import type { Solution, TaskOf } from "../../../core/election/election.ts";
+import { applyEdits } from "../../../core/patch/apply.ts";
+import type { Edit } from "../../../core/patch/edit.ts";
+import type { Instruction } from "../../../core/prompts/code.ts";
+import { isAmendment } from "../../../core/pull-request/state.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { openPrompts } from "../../../core/text/templates.ts";
+import { combineEdits } from "../../../features/generated-files/model.ts";
+import type { UnitContext } from "../assignment.ts";
+import type { Dialogue, ToolResult } from "../conversation.ts";
+import type { AgentDraft } from "../workspace.ts";
 
-const prompts = openPrompts("src/engine/agents/reuse-early-solution.yaml");
+const prompts = openPrompts("src/engine/agents/solving/reuse-early-solution.yaml");
 
 const earlySolutionCharsMax = 60_000;
 const sectionName = "your draft";

@@ -1,10 +1,10 @@
 // Nothing that an examiner or a voter says is evidence. Quorum runs each of its calls before and
 // after the correction, and keeps what that confirms.
-import { stopsWorking } from "../../core/comparison/given-probe.ts";
-import { explainsItself } from "../../core/comparison/pasteable-calls.ts";
-import { isSlip, matchesSteady } from "../../core/comparison/script-output.ts";
-import { isDocument } from "../../core/context/documents.ts";
-import type { Patch, Review, Solution } from "../../core/election/election.ts";
+import { stopsWorking } from "../../../core/comparison/given-probe.ts";
+import { explainsItself } from "../../../core/comparison/pasteable-calls.ts";
+import { isSlip, matchesSteady } from "../../../core/comparison/script-output.ts";
+import { isDocument } from "../../../core/context/documents.ts";
+import type { Patch, Review, Solution } from "../../../core/election/election.ts";
 import {
   bareClaim,
   decisionsMax,
@@ -16,17 +16,17 @@ import {
   type Examination,
   type Fault,
   type Surprise,
-} from "../../core/election/examination.ts";
-import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
-import type { Edit } from "../../core/patch/edit.ts";
-import { examinationTexts, type WrittenClaims } from "../../core/prompts/examine.ts";
-import type { Tree } from "../../core/tree.ts";
-import { combineEdits } from "../../features/generated-files/model.ts";
-import { changesBetween } from "../tree/merge.ts";
-import { allEnded } from "../verification/sandbox.ts";
+} from "../../../core/election/examination.ts";
+import { applyEdits, treeAfterEdits } from "../../../core/patch/apply.ts";
+import type { Edit } from "../../../core/patch/edit.ts";
+import { examinationTexts, type WrittenClaims } from "../../../core/prompts/examine.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { combineEdits } from "../../../features/generated-files/model.ts";
+import { changesBetween } from "../../tree/merge.ts";
+import { allEnded } from "../../verification/sandbox.ts";
 import { comparePatch, markPatch } from "./compare-patch.ts";
 import { confirmFaults, type Correction, type RunClaim } from "./confirm-faults.ts";
-import type { Hearing } from "./hearing.ts";
+import type { Hearing } from "./examined-work.ts";
 import {
   hasResult,
   isShown,
@@ -34,7 +34,7 @@ import {
   runClaim,
   unconfirmedText,
   type Prober,
-} from "./prober.ts";
+} from "./probe-tool.ts";
 import { changedRowText } from "./version-diffs.ts";
 
 export interface Reviewing extends Hearing {

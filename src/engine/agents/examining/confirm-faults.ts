@@ -1,15 +1,15 @@
 // Which of the faults that agents name are corrected, and which are left. Only the results of their
 // calls decide that, whatever an agent has called them.
-import { stopsWorking, succeeds } from "../../core/comparison/given-probe.ts";
-import { callKey, setupFor } from "../../core/comparison/pasteable-calls.ts";
+import { stopsWorking, succeeds } from "../../../core/comparison/given-probe.ts";
+import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import {
   isSlip,
   matchesSteady,
   notReached,
   reportsError,
-} from "../../core/comparison/script-output.ts";
-import { isAsStated } from "../../core/election/departures.ts";
-import { isVote, type Review } from "../../core/election/election.ts";
+} from "../../../core/comparison/script-output.ts";
+import { isAsStated } from "../../../core/election/departures.ts";
+import { isVote, type Review } from "../../../core/election/election.ts";
 import {
   bareClaim,
   claimLine,
@@ -19,11 +19,11 @@ import {
   type Claim,
   type Fault,
   type Objection,
-} from "../../core/election/examination.ts";
-import type { WrittenClaim } from "../../core/prompts/examine.ts";
-import type { Tree } from "../../core/tree.ts";
-import type { Hearing } from "./hearing.ts";
-import { hasResult, isShown, unconfirmedText, type Prober } from "./prober.ts";
+} from "../../../core/election/examination.ts";
+import type { WrittenClaim } from "../../../core/prompts/examine.ts";
+import type { Tree } from "../../../core/tree.ts";
+import type { Hearing } from "./examined-work.ts";
+import { hasResult, isShown, unconfirmedText, type Prober } from "./probe-tool.ts";
 
 /** A written claim, with its call's result on the agent's patch. */
 export type RunClaim = Claim & Pick<WrittenClaim, "kind" | "others" | "should" | "isRare">;

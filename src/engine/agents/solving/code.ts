@@ -1,36 +1,36 @@
 // The assignment of writing code, and of a unit whose work is only tests. A try runs
 // types, tests and contracts.
-import { testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
-import { isDocument } from "../../core/context/documents.ts";
-import type { Patch, Suite, TaskOf } from "../../core/election/election.ts";
-import { smallFixLinesMax } from "../../core/election/revision.ts";
-import { treeAfterEdits } from "../../core/patch/apply.ts";
-import { diffOf } from "../../core/patch/diff.ts";
-import type { Edit } from "../../core/patch/edit.ts";
-import { askOnlyTests } from "../../core/prompts/code.ts";
-import { spoilSample } from "../../core/prompts/tools.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
-import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { withChanges, type Tree } from "../../core/tree.ts";
-import { shortList } from "../../core/verify/compare-reports.ts";
-import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
-import { plantedFault } from "../../core/verify/test-report.ts";
-import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
-import { budgetOf } from "../../features/child-runs/run/budget.ts";
-import { contractTries } from "../../features/contracts/engine.ts";
-import { tryDocumentation } from "../../features/conventions/engine.ts";
-import { joinPatches, refuseFlaggedRefactoring } from "../../features/layout/engine.ts";
-import { asModuleAssignment, mayRebrief, typesControl } from "../../features/modules/engine.ts";
-import { missingExports } from "../../features/modules/model/interface.ts";
-import { tryProofs } from "../../features/proofs/engine.ts";
-import { onlyProves } from "../../features/proofs/run.ts";
-import { reviewedEdits } from "../../features/review-comments/engine.ts";
-import { hasSpentShare } from "../../features/setup-agent/engine/agent.ts";
-import { withSummary } from "../../features/summary/engine.ts";
-import { tryDuty } from "../../features/whole-program/engine/checks.ts";
-import { changesBetween } from "../tree/merge.ts";
-import { allEnded, requireRan, type RunSandbox } from "../verification/sandbox.ts";
+import { testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
+import { isDocument } from "../../../core/context/documents.ts";
+import type { Patch, Suite, TaskOf } from "../../../core/election/election.ts";
+import { smallFixLinesMax } from "../../../core/election/revision.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import { diffOf } from "../../../core/patch/diff.ts";
+import type { Edit } from "../../../core/patch/edit.ts";
+import { askOnlyTests } from "../../../core/prompts/code.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { solvesWholeIssue } from "../../../core/run/early-solutions.ts";
+import { shownTestCommand } from "../../../core/run/test-commands.ts";
+import { withChanges, type Tree } from "../../../core/tree.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { plantedFault } from "../../../core/verify/test-report.ts";
+import { newTypeErrors, typeCommand } from "../../../core/verify/type-check.ts";
+import { budgetOf } from "../../../features/child-runs/run/budget.ts";
+import { contractTries } from "../../../features/contracts/engine.ts";
+import { tryDocumentation } from "../../../features/conventions/engine.ts";
+import { joinPatches, refuseFlaggedRefactoring } from "../../../features/layout/engine.ts";
+import { asModuleAssignment, mayRebrief, typesControl } from "../../../features/modules/engine.ts";
+import { missingExports } from "../../../features/modules/model/interface.ts";
+import { tryProofs } from "../../../features/proofs/engine.ts";
+import { onlyProves } from "../../../features/proofs/run.ts";
+import { reviewedEdits } from "../../../features/review-comments/engine.ts";
+import { hasSpentShare } from "../../../features/setup-agent/engine/agent.ts";
+import { withSummary } from "../../../features/summary/engine.ts";
+import { tryDuty } from "../../../features/whole-program/engine/checks.ts";
+import { changesBetween } from "../../tree/merge.ts";
+import { allEnded, requireRan, type RunSandbox } from "../../verification/sandbox.ts";
 import {
   codeCharsFor,
   codeOf,
@@ -42,11 +42,11 @@ import {
   type AgentAssignment,
   type SandboxedContext,
   type UnitContext,
-} from "./assignment.ts";
+} from "../assignment.ts";
 import { codeQuestion } from "./code-question.ts";
-import type { CheckedAnswer } from "./conversation.ts";
+import type { CheckedAnswer } from "../conversation.ts";
 import { outdatedOffer } from "./outdated-tests.ts";
-import { failTestRun, failTry, openPatching } from "./patching.ts";
+import { failTestRun, failTry, openPatching } from "../patching.ts";
 import { ownEarlySolution, reuseTool } from "./reuse-early-solution.ts";
 import {
   brokenRunText,

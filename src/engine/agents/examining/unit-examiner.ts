@@ -6,35 +6,35 @@ import {
   type Review,
   type Solution,
   type TaskOf,
-} from "../../core/election/election.ts";
-import { examinersMax, keepsApproval, pastObjections } from "../../core/election/revision.ts";
-import { failedCheckFlag } from "../../core/election/stop-rule.ts";
-import { readEdits } from "../../core/patch/format.ts";
-import { testLimitsOf } from "../../core/prompts/code.ts";
-import { askReview } from "../../core/prompts/examine.ts";
-import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
-import { spoilSample } from "../../core/prompts/tools.ts";
-import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { activeRevisionOf } from "../../core/run/unit/revision.ts";
-import { clipText } from "../../core/text/clip.ts";
-import { shortList } from "../../core/verify/compare-reports.ts";
-import { withBaseCallers } from "../../features/backlog/engine/examiner.ts";
-import { combineEdits } from "../../features/generated-files/model.ts";
-import { layoutInstructions, withLayoutCheck } from "../../features/layout/engine.ts";
-import { withOverruling } from "../../features/memory/engine.ts";
-import { openRounds } from "../../features/review-comments/run/remarks.ts";
-import { testDuties } from "../../features/specification/run.ts";
-import { withSummary } from "../../features/summary/engine.ts";
-import { dutySections } from "../../features/whole-program/engine/checks.ts";
-import { evidenceSections, type AgentAssignment, type UnitContext } from "./assignment.ts";
-import { openTries, type BesideTry } from "./code.ts";
+} from "../../../core/election/election.ts";
+import { examinersMax, keepsApproval, pastObjections } from "../../../core/election/revision.ts";
+import { failedCheckFlag } from "../../../core/election/stop-rule.ts";
+import { readEdits } from "../../../core/patch/format.ts";
+import { testLimitsOf } from "../../../core/prompts/code.ts";
+import { askReview } from "../../../core/prompts/examine.ts";
+import type { AgentQuestion, Section } from "../../../core/prompts/question.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
+import { shownTestCommand } from "../../../core/run/test-commands.ts";
+import { activeRevisionOf } from "../../../core/run/unit/revision.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import { withBaseCallers } from "../../../features/backlog/engine/examiner.ts";
+import { combineEdits } from "../../../features/generated-files/model.ts";
+import { layoutInstructions, withLayoutCheck } from "../../../features/layout/engine.ts";
+import { withOverruling } from "../../../features/memory/engine.ts";
+import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { testDuties } from "../../../features/specification/run.ts";
+import { withSummary } from "../../../features/summary/engine.ts";
+import { dutySections } from "../../../features/whole-program/engine/checks.ts";
+import { evidenceSections, type AgentAssignment, type UnitContext } from "../assignment.ts";
+import { openTries, type BesideTry } from "../solving/code.ts";
 import type { Reviewing } from "./confirm-claims.ts";
-import type { CheckedAnswer } from "./conversation.ts";
+import type { CheckedAnswer } from "../conversation.ts";
 import { aboutVersions, openExaminer } from "./examiner.ts";
-import { hearingOfUnit } from "./judged-unit.ts";
-import { withOutdatedTests } from "./outdated-tests.ts";
-import { failTestRun, failTry } from "./patching.ts";
-import type { Prober } from "./prober.ts";
+import { hearingOfUnit } from "./examined-unit.ts";
+import { withOutdatedTests } from "../solving/outdated-tests.ts";
+import { failTestRun, failTry } from "../patching.ts";
+import type { Prober } from "./probe-tool.ts";
 import {
   correctorInstructions,
   correctorSections,
@@ -44,8 +44,8 @@ import {
   startOf,
   withoutApprovedFacts,
 } from "./revision.ts";
-import { failuresText } from "./test-runs-in-tries.ts";
-import { runAuthorsTests } from "./tests.ts";
+import { failuresText } from "../solving/test-runs-in-tries.ts";
+import { runAuthorsTests } from "../solving/tests.ts";
 import { asVoter, reviewOf, voterSections } from "./voter.ts";
 
 export async function examinerAssignment(

@@ -1,26 +1,26 @@
 // The assignment of writing tests, and the try of those that come with a solution. A
 // try on today's code tells the cases that show new behaviour from those that pass already.
-import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
-import { signaturesText, testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
-import type { Patch, Suite, SuiteRun, TaskOf } from "../../core/election/election.ts";
-import { treeAfterEdits } from "../../core/patch/apply.ts";
-import { compareLines, linesOf } from "../../core/patch/diff.ts";
-import type { Edit } from "../../core/patch/edit.ts";
-import { askTests } from "../../core/prompts/code.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import { spoilSample } from "../../core/prompts/tools.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { findPath, type Tree } from "../../core/tree.ts";
-import { suiteFilesIn } from "../../core/verify/affected-tests.ts";
-import { shortList } from "../../core/verify/compare-reports.ts";
-import { stemOf } from "../../features/modules/model/brief.ts";
-import { testsRule } from "../../features/modules/prompts.ts";
-import { importSection } from "../../features/new-project/prompts.ts";
-import { reviewedEdits } from "../../features/review-comments/engine.ts";
-import { missingCitationText, testDuties } from "../../features/specification/run.ts";
-import { changesBetween } from "../tree/merge.ts";
-import { allEnded } from "../verification/sandbox.ts";
+import { codePathsOf, type Unit } from "../../../core/brief/brief.ts";
+import { signaturesText, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
+import type { Patch, Suite, SuiteRun, TaskOf } from "../../../core/election/election.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import { compareLines, linesOf } from "../../../core/patch/diff.ts";
+import type { Edit } from "../../../core/patch/edit.ts";
+import { askTests } from "../../../core/prompts/code.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { shownTestCommand } from "../../../core/run/test-commands.ts";
+import { findPath, type Tree } from "../../../core/tree.ts";
+import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import { stemOf } from "../../../features/modules/model/brief.ts";
+import { testsRule } from "../../../features/modules/prompts.ts";
+import { importSection } from "../../../features/new-project/prompts.ts";
+import { reviewedEdits } from "../../../features/review-comments/engine.ts";
+import { missingCitationText, testDuties } from "../../../features/specification/run.ts";
+import { changesBetween } from "../../tree/merge.ts";
+import { allEnded } from "../../verification/sandbox.ts";
 import {
   codeCharsFor,
   evidenceSections,
@@ -31,10 +31,10 @@ import {
   type AgentAssignment,
   type SandboxedContext,
   type UnitContext,
-} from "./assignment.ts";
-import type { CheckedAnswer } from "./conversation.ts";
+} from "../assignment.ts";
+import type { CheckedAnswer } from "../conversation.ts";
 import { outdatedWith } from "./outdated-tests.ts";
-import { failTestRun, failTry, openPatching } from "./patching.ts";
+import { failTestRun, failTry, openPatching } from "../patching.ts";
 import {
   brokenRunText,
   checksSectionOf,

@@ -1,29 +1,29 @@
 // The comparison of an examined patch with today's code and with its rivals, on the brief's
 // examples, the examiner's probes and the calls of its claims.
-import type { Example } from "../../core/brief/brief.ts";
-import { markLines, unreachedText } from "../../core/comparison/coverage.ts";
-import { callKey, setupFor } from "../../core/comparison/pasteable-calls.ts";
+import type { Example } from "../../../core/brief/brief.ts";
+import { markLines, unreachedText } from "../../../core/comparison/coverage.ts";
+import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import {
   isSlip,
   isWorkingResult,
   notReached,
   unsteady,
-} from "../../core/comparison/script-output.ts";
-import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
-import { departuresOf, isAsStated } from "../../core/election/departures.ts";
-import type { Patch, Review, Solution } from "../../core/election/election.ts";
-import type { ChangedRow, Claim, Comparison } from "../../core/election/examination.ts";
-import { treeAfterEdits } from "../../core/patch/apply.ts";
-import type { Edit } from "../../core/patch/edit.ts";
-import type { WrittenClaim } from "../../core/prompts/examine.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { clipAround, clipText } from "../../core/text/clip.ts";
-import { regeneratedIn } from "../../features/generated-files/model.ts";
-import { changesBetween } from "../tree/merge.ts";
-import type { Hearing } from "./hearing.ts";
-import type { Prober } from "./prober.ts";
-import { findUnreached } from "./probes.ts";
-import { examplesScript } from "./scripts.ts";
+} from "../../../core/comparison/script-output.ts";
+import { compareTrees } from "../../../core/comparison/undo-one-edit.ts";
+import { departuresOf, isAsStated } from "../../../core/election/departures.ts";
+import type { Patch, Review, Solution } from "../../../core/election/election.ts";
+import type { ChangedRow, Claim, Comparison } from "../../../core/election/examination.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import type { Edit } from "../../../core/patch/edit.ts";
+import type { WrittenClaim } from "../../../core/prompts/examine.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { clipAround, clipText } from "../../../core/text/clip.ts";
+import { regeneratedIn } from "../../../features/generated-files/model.ts";
+import { changesBetween } from "../../tree/merge.ts";
+import type { Hearing } from "./examined-work.ts";
+import type { Prober } from "./probe-tool.ts";
+import { findUnreached } from "./run-probes.ts";
+import { examplesScript } from "../run-examples.ts";
 
 interface Comparing extends Hearing {
   readonly task: Review;

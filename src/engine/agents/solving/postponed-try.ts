@@ -1,8 +1,8 @@
 // Of the solutions, the examiner takes one and usually changes it. So Quorum does not repeat the
 // tests that a solver has just run itself: the try is left to the version that is taken.
-import { isDocument } from "../../core/context/documents.ts";
-import { callsRunner } from "../../core/recipe/job.ts";
-import type { Path } from "../../core/tree.ts";
+import { isDocument } from "../../../core/context/documents.ts";
+import { callsRunner } from "../../../core/recipe/job.ts";
+import type { Path } from "../../../core/tree.ts";
 
 const hereDocument = /<<-?\s*["']?(\w{1,40})\b[^\n]*\n[^]*?(?:^\t*\1$|(?![^]))/gmu;
 

@@ -10,8 +10,8 @@ import type { Tree } from "../../core/tree.ts";
 import { comparableCells } from "../../features/modules/engine.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import type { Workplace } from "./agents.ts";
-import { observeSteadily, type Side } from "./probes.ts";
-import { runAuthorsTests } from "./tests.ts";
+import { observeSteadily, type Side } from "./examining/run-probes.ts";
+import { runAuthorsTests } from "./solving/tests.ts";
 
 /** The harness for the code that a unit changes; null where that is no code that can be called. */
 export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>

@@ -1,31 +1,31 @@
 // The hearing on a unit of a run: what its examiners and voters are told, and may quote.
-import { codePathsOf } from "../../core/brief/brief.ts";
-import { requirementsText } from "../../core/brief/text.ts";
-import type { Patch, Solution } from "../../core/election/election.ts";
-import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
-import { editsBetween } from "../../core/patch/between.ts";
-import { buildSection } from "../../core/prompts/examine.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import { isAmendment } from "../../core/pull-request/state.ts";
-import { followsPlan, readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
-import { isPartOfPlan } from "../../core/run/started.ts";
-import { isGated } from "../../core/run/state.ts";
-import { commandsOf } from "../../core/run/test-commands.ts";
-import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
-import { requirementsOf } from "../../core/run/unit/terms.ts";
-import { openPrompts } from "../../core/text/templates.ts";
-import { resolvePath, type Path, type Tree } from "../../core/tree.ts";
-import { withContract } from "../../features/contracts/model/brief.ts";
-import { documentationInstructions } from "../../features/conventions/engine.ts";
-import { answersIn, decisionsBefore } from "../../features/decisions/run/listed.ts";
-import { earlierDemands } from "../../features/memory/model.ts";
-import { comparableCells } from "../../features/modules/engine.ts";
-import { planAnswersIn } from "../../features/open-points/run.ts";
-import { provedSection } from "../../features/proofs/engine.ts";
-import { isProofUnit } from "../../features/proofs/run.ts";
-import { openRounds } from "../../features/review-comments/run/remarks.ts";
-import { unitSpecText } from "../../features/specification/run.ts";
-import { checkedSection } from "../../features/whole-program/engine/checks.ts";
+import { codePathsOf } from "../../../core/brief/brief.ts";
+import { requirementsText } from "../../../core/brief/text.ts";
+import type { Patch, Solution } from "../../../core/election/election.ts";
+import { applyEdits, treeAfterEdits } from "../../../core/patch/apply.ts";
+import { editsBetween } from "../../../core/patch/between.ts";
+import { buildSection } from "../../../core/prompts/examine.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { isAmendment } from "../../../core/pull-request/state.ts";
+import { followsPlan, readsIssue, solvesWholeIssue } from "../../../core/run/early-solutions.ts";
+import { isPartOfPlan } from "../../../core/run/started.ts";
+import { isGated } from "../../../core/run/state.ts";
+import { commandsOf } from "../../../core/run/test-commands.ts";
+import { activeRevisionOf, isFollowUp } from "../../../core/run/unit/revision.ts";
+import { requirementsOf } from "../../../core/run/unit/terms.ts";
+import { openPrompts } from "../../../core/text/templates.ts";
+import { resolvePath, type Path, type Tree } from "../../../core/tree.ts";
+import { withContract } from "../../../features/contracts/model/brief.ts";
+import { documentationInstructions } from "../../../features/conventions/engine.ts";
+import { answersIn, decisionsBefore } from "../../../features/decisions/run/listed.ts";
+import { earlierDemands } from "../../../features/memory/model.ts";
+import { comparableCells } from "../../../features/modules/engine.ts";
+import { planAnswersIn } from "../../../features/open-points/run.ts";
+import { provedSection } from "../../../features/proofs/engine.ts";
+import { isProofUnit } from "../../../features/proofs/run.ts";
+import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { unitSpecText } from "../../../features/specification/run.ts";
+import { checkedSection } from "../../../features/whole-program/engine/checks.ts";
 import {
   contractsToMeet,
   issueWithMaterial,
@@ -36,13 +36,13 @@ import {
   unitWithoutMeans,
   unitWithRequirements,
   type UnitContext,
-} from "./assignment.ts";
-import type { Hearing } from "./hearing.ts";
-import { openProber } from "./prober.ts";
-import { runAuthorsTests } from "./tests.ts";
+} from "../assignment.ts";
+import type { Hearing } from "./examined-work.ts";
+import { openProber } from "./probe-tool.ts";
+import { runAuthorsTests } from "../solving/tests.ts";
 import { versionSections } from "./version-diffs.ts";
 
-const prompts = openPrompts("src/engine/agents/judged-unit.yaml");
+const prompts = openPrompts("src/engine/agents/examining/examined-unit.yaml");
 
 export function hearingOfUnit(context: UnitContext): Hearing {
   const { run, index, unit, tree, syntax, sandbox, onStep } = context;

@@ -1,32 +1,32 @@
 // The agents of a revision: what its corrector and its voters are shown, and what its answer owes.
-import { numberedDiff } from "../../core/comparison/readable-diff.ts";
-import type { Solution } from "../../core/election/election.ts";
-import { solutionOf, type Revision } from "../../core/election/revision.ts";
-import { lostLinesOf, omitsEdits, refitEdits, rejectedText } from "../../core/patch/refit.ts";
-import type { Instruction } from "../../core/prompts/code.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import { spoilSample } from "../../core/prompts/tools.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { changesAssertion } from "../../core/red-flags/weakened-tests.ts";
-import { isFollowUp } from "../../core/run/unit/revision.ts";
-import { clipText } from "../../core/text/clip.ts";
-import { openPrompts } from "../../core/text/templates.ts";
-import type { Tree } from "../../core/tree.ts";
-import { regeneratedIn } from "../../features/generated-files/model.ts";
-import { remarksText } from "../../features/review-comments/prompts.ts";
-import { openRounds } from "../../features/review-comments/run/remarks.ts";
-import { changesBetween } from "../tree/merge.ts";
+import { numberedDiff } from "../../../core/comparison/readable-diff.ts";
+import type { Solution } from "../../../core/election/election.ts";
+import { solutionOf, type Revision } from "../../../core/election/revision.ts";
+import { lostLinesOf, omitsEdits, refitEdits, rejectedText } from "../../../core/patch/refit.ts";
+import type { Instruction } from "../../../core/prompts/code.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { changesAssertion } from "../../../core/red-flags/weakened-tests.ts";
+import { isFollowUp } from "../../../core/run/unit/revision.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { openPrompts } from "../../../core/text/templates.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { regeneratedIn } from "../../../features/generated-files/model.ts";
+import { remarksText } from "../../../features/review-comments/prompts.ts";
+import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { changesBetween } from "../../tree/merge.ts";
 import {
   codeCharsFor,
   codeOf,
   searchesItself,
   type AgentAssignment,
   type UnitContext,
-} from "./assignment.ts";
-import { failTestRun, failTry } from "./patching.ts";
+} from "../assignment.ts";
+import { failTestRun, failTry } from "../patching.ts";
 import { correctionSection, wholeTreeOf } from "./version-diffs.ts";
 
-const prompts = openPrompts("src/engine/agents/revision.yaml");
+const prompts = openPrompts("src/engine/agents/examining/revision.yaml");
 
 /** A longer patch is shown only in the files that the cause names, to an agent with a shell. */
 const wholePatchCharsMax = 4000;

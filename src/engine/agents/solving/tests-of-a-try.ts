@@ -1,11 +1,11 @@
 // Which of the existing tests a try runs.
-import type { Patch } from "../../core/election/election.ts";
-import type { Tree } from "../../core/tree.ts";
-import { affectedTests, suiteFilesIn } from "../../core/verify/affected-tests.ts";
-import { pathIn } from "../../languages/manifests.ts";
-import { changesBetween } from "../tree/merge.ts";
-import { testsNearIn } from "../verification/verify-winner.ts";
-import type { SandboxedContext } from "./assignment.ts";
+import type { Patch } from "../../../core/election/election.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { affectedTests, suiteFilesIn } from "../../../core/verify/affected-tests.ts";
+import { pathIn } from "../../../languages/manifests.ts";
+import { changesBetween } from "../../tree/merge.ts";
+import { testsNearIn } from "../../verification/verify-winner.ts";
+import type { SandboxedContext } from "../assignment.ts";
 
 /**
  * The existing test files that a try runs: those near the change and those that agents name; null

@@ -1,23 +1,28 @@
 // The review by an examiner or a voter: it takes one version and corrects it. Its answer is tried,
 // and then Quorum confirms what it claims.
-import { letterOf } from "../../core/brief/brief.ts";
-import { isVote, lintWarning, type Review, type Solution } from "../../core/election/election.ts";
-import { claimLine } from "../../core/election/examination.ts";
-import { assert } from "../../core/kernel.ts";
-import { treeAfterEdits } from "../../core/patch/apply.ts";
-import { changedLines } from "../../core/patch/diff.ts";
-import { examinationTexts, readClaims, type WrittenClaims } from "../../core/prompts/examine.ts";
-import { readLimitations } from "../../core/prompts/limitations.ts";
-import { overviewBlock, splitOverview } from "../../core/prompts/overview.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { withChanges, type Tree } from "../../core/tree.ts";
-import { regeneratedIn } from "../../features/generated-files/model.ts";
-import { accountText } from "../../features/summary/prompts.ts";
-import { joinWithheld } from "../../features/withheld-patches/model.ts";
-import { changesBetween } from "../tree/merge.ts";
-import type { AgentAssignment } from "./assignment.ts";
-import type { BesideTry } from "./code.ts";
+import { letterOf } from "../../../core/brief/brief.ts";
+import {
+  isVote,
+  lintWarning,
+  type Review,
+  type Solution,
+} from "../../../core/election/election.ts";
+import { claimLine } from "../../../core/election/examination.ts";
+import { assert } from "../../../core/kernel.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import { changedLines } from "../../../core/patch/diff.ts";
+import { examinationTexts, readClaims, type WrittenClaims } from "../../../core/prompts/examine.ts";
+import { readLimitations } from "../../../core/prompts/limitations.ts";
+import { overviewBlock, splitOverview } from "../../../core/prompts/overview.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { withChanges, type Tree } from "../../../core/tree.ts";
+import { regeneratedIn } from "../../../features/generated-files/model.ts";
+import { accountText } from "../../../features/summary/prompts.ts";
+import { joinWithheld } from "../../../features/withheld-patches/model.ts";
+import { changesBetween } from "../../tree/merge.ts";
+import type { AgentAssignment } from "../assignment.ts";
+import type { BesideTry } from "../solving/code.ts";
 import {
   confirmClaims,
   knownDecisions,
@@ -25,10 +30,10 @@ import {
   type Examining,
   type Reviewing,
 } from "./confirm-claims.ts";
-import { refuseMalformed, type CheckedAnswer, type ToolResult } from "./conversation.ts";
-import type { Hearing } from "./hearing.ts";
+import { refuseMalformed, type CheckedAnswer, type ToolResult } from "../conversation.ts";
+import type { Hearing } from "./examined-work.ts";
 import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
-import type { AgentDraft } from "./workspace.ts";
+import type { AgentDraft } from "../workspace.ts";
 
 /** The draft of one version, and how its edits are tried: by a run, or by a check. */
 type OpenTry = (

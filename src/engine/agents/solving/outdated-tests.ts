@@ -1,14 +1,14 @@
 // A solver may find an existing test outdated that the brief has not named. It says so in its
 // answer, and may then rewrite that test. Voters judge the change, and a person is told of it.
 // It may also name the test files that its change can affect, which its tries then run.
-import type { Unit } from "../../core/brief/brief.ts";
-import type { Answer, Patch, Suite } from "../../core/election/election.ts";
-import { clipText } from "../../core/text/clip.ts";
-import { openPrompts } from "../../core/text/templates.ts";
-import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
-import type { AgentAssignment, UnitContext } from "./assignment.ts";
+import type { Unit } from "../../../core/brief/brief.ts";
+import type { Answer, Patch, Suite } from "../../../core/election/election.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { openPrompts } from "../../../core/text/templates.ts";
+import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import type { AgentAssignment, UnitContext } from "../assignment.ts";
 
-const prompts = openPrompts("src/engine/agents/outdated-tests.yaml");
+const prompts = openPrompts("src/engine/agents/solving/outdated-tests.yaml");
 
 const [namesMax, nameCharsMax] = [30, 300];
 const outdatedLine = /^[-* ]{0,4}outdated:(.*)\n?/gimu;

@@ -1,27 +1,35 @@
 // What an author of code is asked and shown: the issue, its unit, the code, and what earlier work
 // of its own or earlier failures have taught.
-import { centralFilesText } from "../../core/context/central-files.ts";
-import { fileAt, type Sources } from "../../core/context/file.ts";
-import { parseRef, rangesOf } from "../../core/context/parts.ts";
-import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
-import type { TaskOf } from "../../core/election/election.ts";
-import { treeAfterEdits } from "../../core/patch/apply.ts";
-import type { Edit } from "../../core/patch/edit.ts";
-import { askCode } from "../../core/prompts/code.ts";
-import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
-import { readsIssue, solvesWholeIssue, withIssueAsPlan } from "../../core/run/early-solutions.ts";
-import { openPrompts } from "../../core/text/templates.ts";
-import type { Tree } from "../../core/tree.ts";
+import { centralFilesText } from "../../../core/context/central-files.ts";
+import { fileAt, type Sources } from "../../../core/context/file.ts";
+import { parseRef, rangesOf } from "../../../core/context/parts.ts";
+import { repositoryOverview } from "../../../core/context/overview-for-brief.ts";
+import type { TaskOf } from "../../../core/election/election.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import type { Edit } from "../../../core/patch/edit.ts";
+import { askCode } from "../../../core/prompts/code.ts";
+import type { AgentQuestion, Section } from "../../../core/prompts/question.ts";
+import {
+  readsIssue,
+  solvesWholeIssue,
+  withIssueAsPlan,
+} from "../../../core/run/early-solutions.ts";
+import { openPrompts } from "../../../core/text/templates.ts";
+import type { Tree } from "../../../core/tree.ts";
 import {
   documentationInstructions,
   withNamedDocuments,
-} from "../../features/conventions/engine.ts";
-import { choosesLayout } from "../../features/layout/engine.ts";
-import { designRule } from "../../features/layout/prompts.ts";
-import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
-import { proofSection, refsWithTheorems, withProverChecks } from "../../features/proofs/engine.ts";
-import { testDuties } from "../../features/specification/run.ts";
-import { dutySections } from "../../features/whole-program/engine/checks.ts";
+} from "../../../features/conventions/engine.ts";
+import { choosesLayout } from "../../../features/layout/engine.ts";
+import { designRule } from "../../../features/layout/prompts.ts";
+import { importSection, settingsSection } from "../../../features/new-project/prompts.ts";
+import {
+  proofSection,
+  refsWithTheorems,
+  withProverChecks,
+} from "../../../features/proofs/engine.ts";
+import { testDuties } from "../../../features/specification/run.ts";
+import { dutySections } from "../../../features/whole-program/engine/checks.ts";
 import {
   codeCharsFor,
   codeOf,
@@ -35,13 +43,13 @@ import {
   unitWithRequirements,
   type AgentContext,
   type UnitContext,
-} from "./assignment.ts";
-import { filesLimitOf } from "./patching.ts";
+} from "../assignment.ts";
+import { filesLimitOf } from "../patching.ts";
 import { ownEarlySolution } from "./reuse-early-solution.ts";
 import { checksSectionOf } from "./test-runs-in-tries.ts";
 import { testSections } from "./tests.ts";
 
-const prompts = openPrompts("src/engine/agents/code-question.yaml");
+const prompts = openPrompts("src/engine/agents/solving/code-question.yaml");
 
 /** The likeliest files, whose instructions and conventions an early solver is told. */
 const likelyFilesMax = 3;

@@ -9,17 +9,17 @@ import {
   withMoreTime,
   type Difference,
   type Probe,
-} from "../../core/comparison/changed-and-slow-calls.ts";
-import type { MarkedLines, UnreachedLines } from "../../core/comparison/coverage.ts";
+} from "../../../core/comparison/changed-and-slow-calls.ts";
+import type { MarkedLines, UnreachedLines } from "../../../core/comparison/coverage.ts";
 import {
   isWorkingResult,
   readRows,
   wholeCallOf,
   type ScriptRow,
-} from "../../core/comparison/script-output.ts";
-import { undoHunk, type Hunk } from "../../core/comparison/undo-one-edit.ts";
-import type { Tree } from "../../core/tree.ts";
-import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
+} from "../../../core/comparison/script-output.ts";
+import { undoHunk, type Hunk } from "../../../core/comparison/undo-one-edit.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { requireRan, type RunSandbox } from "../../verification/sandbox.ts";
 
 /** A version of the code, and the sandbox that has its dependencies. */
 export interface Side {

@@ -1,22 +1,22 @@
 // How an agent is shown several versions of one change.
-import { letterOf } from "../../core/brief/brief.ts";
+import { letterOf } from "../../../core/brief/brief.ts";
 import {
   foldMovedBlocks,
   isBuildOutput,
   isBundle,
   leftOutText,
   numberedDiff,
-} from "../../core/comparison/readable-diff.ts";
-import type { Patch, Solution } from "../../core/election/election.ts";
-import type { ChangedRow } from "../../core/election/examination.ts";
-import { movesIn, movesText, treeAfterEdits, withMoves } from "../../core/patch/apply.ts";
-import { editsBetween } from "../../core/patch/between.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { clipAround, clipText } from "../../core/text/clip.ts";
-import { withChanges, type Change, type Tree } from "../../core/tree.ts";
-import { combineEdits, regeneratedIn } from "../../features/generated-files/model.ts";
-import { changesBetween } from "../tree/merge.ts";
+} from "../../../core/comparison/readable-diff.ts";
+import type { Patch, Solution } from "../../../core/election/election.ts";
+import type { ChangedRow } from "../../../core/election/examination.ts";
+import { movesIn, movesText, treeAfterEdits, withMoves } from "../../../core/patch/apply.ts";
+import { editsBetween } from "../../../core/patch/between.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { clipAround, clipText } from "../../../core/text/clip.ts";
+import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
+import { combineEdits, regeneratedIn } from "../../../features/generated-files/model.ts";
+import { changesBetween } from "../../tree/merge.ts";
 
 /** Room for twice the lines that a unit is planned to have. */
 export const diffCharsMax = 120_000;

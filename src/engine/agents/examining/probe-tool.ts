@@ -1,31 +1,31 @@
 // The probes of an examiner or a voter: the tool that runs one on every version, and the runs of
 // the calls that its answer names. Each runs in a fresh sandbox, never in the agent's workspace.
-import { isQuoted } from "../../core/brief/issue.ts";
-import type { Probe } from "../../core/comparison/changed-and-slow-calls.ts";
-import type { MarkedLines } from "../../core/comparison/coverage.ts";
+import { isQuoted } from "../../../core/brief/issue.ts";
+import type { Probe } from "../../../core/comparison/changed-and-slow-calls.ts";
+import type { MarkedLines } from "../../../core/comparison/coverage.ts";
 import {
   findProbeFailure,
   harnessOfProbe,
   probeDoesNotRun,
-} from "../../core/comparison/given-probe.ts";
-import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
-import { callKey, setupFor } from "../../core/comparison/pasteable-calls.ts";
+} from "../../../core/comparison/given-probe.ts";
+import { harnessOrShellFor, shellHarness } from "../../../core/comparison/harness.ts";
+import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import {
   inputOf,
   isSlip,
   labelOf,
   notReached,
   unsteady,
-} from "../../core/comparison/script-output.ts";
-import { sideBySideText } from "../../core/comparison/side-by-side.ts";
-import type { Call, Claim } from "../../core/election/examination.ts";
-import { assert } from "../../core/kernel.ts";
-import type { WrittenClaim, WrittenClaims } from "../../core/prompts/examine.ts";
-import { clipText } from "../../core/text/clip.ts";
-import type { Path, Tree } from "../../core/tree.ts";
-import { secretFingerprint } from "../tree/digest.ts";
-import type { ToolResult } from "./conversation.ts";
-import { observeSteadily, runPatiently, type Side } from "./probes.ts";
+} from "../../../core/comparison/script-output.ts";
+import { sideBySideText } from "../../../core/comparison/side-by-side.ts";
+import type { Call, Claim } from "../../../core/election/examination.ts";
+import { assert } from "../../../core/kernel.ts";
+import type { WrittenClaim, WrittenClaims } from "../../../core/prompts/examine.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import type { Path, Tree } from "../../../core/tree.ts";
+import { secretFingerprint } from "../../tree/digest.ts";
+import type { ToolResult } from "../conversation.ts";
+import { observeSteadily, runPatiently, type Side } from "./run-probes.ts";
 
 /** A call, and the script that has a row for it. */
 type Located = Omit<Call, "result">;

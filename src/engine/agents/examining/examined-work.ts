@@ -1,13 +1,13 @@
 // All that examiners and voters need to know of the work before them. A run makes one for each of
 // its units, and a vote or a check for other people's patches.
-import type { Example, Requirement } from "../../core/brief/brief.ts";
-import type { Cell, Patch, Solution, Suite, SuiteRun } from "../../core/election/election.ts";
-import type { ChangedRow, Decision, Examination } from "../../core/election/examination.ts";
-import type { Syntax } from "../../core/patch/syntax-port.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import type { Tree } from "../../core/tree.ts";
-import type { DecisionAnswer } from "../../features/decisions/model.ts";
-import type { Prober } from "./prober.ts";
+import type { Example, Requirement } from "../../../core/brief/brief.ts";
+import type { Cell, Patch, Solution, Suite, SuiteRun } from "../../../core/election/election.ts";
+import type { ChangedRow, Decision, Examination } from "../../../core/election/examination.ts";
+import type { Syntax } from "../../../core/patch/syntax-port.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import type { Tree } from "../../../core/tree.ts";
+import type { DecisionAnswer } from "../../../features/decisions/model.ts";
+import type { Prober } from "./probe-tool.ts";
 
 export interface Hearing {
   /** Today's code. */

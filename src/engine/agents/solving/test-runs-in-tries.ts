@@ -1,20 +1,20 @@
 // Test runs during an election: the existing tests on new code, and one author's tests on any code.
-import type { Unit } from "../../core/brief/brief.ts";
-import type { SuiteRun } from "../../core/election/election.ts";
-import { treeAfterEdits } from "../../core/patch/apply.ts";
-import type { Edit } from "../../core/patch/edit.ts";
-import type { Section } from "../../core/prompts/question.ts";
-import { checksSection } from "../../core/prompts/weak-evidence.ts";
-import { testTermsOf, type Run } from "../../core/run/state.ts";
-import { findPath, type Path, type Tree } from "../../core/tree.ts";
+import type { Unit } from "../../../core/brief/brief.ts";
+import type { SuiteRun } from "../../../core/election/election.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import type { Edit } from "../../../core/patch/edit.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { checksSection } from "../../../core/prompts/weak-evidence.ts";
+import { testTermsOf, type Run } from "../../../core/run/state.ts";
+import { findPath, type Path, type Tree } from "../../../core/tree.ts";
 import {
   samplePart,
   slowCases,
   suiteFilesIn,
   withoutCases,
   type Omission,
-} from "../../core/verify/affected-tests.ts";
-import { shortList } from "../../core/verify/compare-reports.ts";
+} from "../../../core/verify/affected-tests.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
 import {
   baselineOf,
   casesOf,
@@ -25,15 +25,15 @@ import {
   tailOf,
   withTestsSetAside,
   type CaseChanges,
-} from "../../core/verify/flaky-and-outdated-tests.ts";
-import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
-import { suiteLimitMs } from "../../core/verify/time-limits.ts";
-import { causeIn, namesWith } from "../../core/verify/usable-test-command.ts";
-import { combineEdits } from "../../features/generated-files/model.ts";
-import { pathIn } from "../../languages/manifests.ts";
-import { supportAt } from "../../languages/table.ts";
-import { repeatAlone, repeatsOfTry, runToEnd } from "../verification/flaky-test-reruns.ts";
-import { machineFault } from "../verification/machine-faults.ts";
+} from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { exitCodeRunner, readOutcome } from "../../../core/verify/test-report.ts";
+import { suiteLimitMs } from "../../../core/verify/time-limits.ts";
+import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
+import { combineEdits } from "../../../features/generated-files/model.ts";
+import { pathIn } from "../../../languages/manifests.ts";
+import { supportAt } from "../../../languages/table.ts";
+import { repeatAlone, repeatsOfTry, runToEnd } from "../../verification/flaky-test-reruns.ts";
+import { machineFault } from "../../verification/machine-faults.ts";
 import {
   requireRan,
   testsOn,
@@ -41,10 +41,10 @@ import {
   type RunSandbox,
   type TestOutcome,
   type TestScope,
-} from "../verification/sandbox.ts";
-import { testsWithout, type RunTests } from "../verification/suite-run.ts";
-import { narrowingOf, partOf } from "../verification/verify-winner.ts";
-import type { Workplace } from "./agents.ts";
+} from "../../verification/sandbox.ts";
+import { testsWithout, type RunTests } from "../../verification/suite-run.ts";
+import { narrowingOf, partOf } from "../../verification/verify-winner.ts";
+import type { Workplace } from "../agents.ts";
 
 export const checksSectionOf = (run: Run): Section =>
   checksSection(
