@@ -20,12 +20,12 @@ import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts"
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { regeneratedIn } from "../../../features/generated-files/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
-import type { Hearing } from "./examined-work.ts";
+import type { ExaminedWork } from "./examined-work.ts";
 import type { Prober } from "./probe-tool.ts";
 import { findUnreached } from "./run-probes.ts";
 import { examplesScript } from "../run-examples.ts";
 
-interface Comparing extends Hearing {
+interface Comparing extends ExaminedWork {
   readonly task: Review;
   readonly prober: Prober;
   readonly taken: Solution;
@@ -137,7 +137,7 @@ function findWorseRivals(
 }
 
 /** Marks the lines that the patch's authors wrote. Call it before any probe of the patch. */
-export function markPatch(patch: Patch, { tree, syntax }: Hearing, prober: Prober): void {
+export function markPatch(patch: Patch, { tree, syntax }: ExaminedWork, prober: Prober): void {
   if (!prober.harness) return;
   const version = treeAfterEdits(tree, patch.edits);
   const written = changesBetween(tree, version)

@@ -26,7 +26,7 @@ import { changesBetween } from "../../tree/merge.ts";
 import { allEnded } from "../../verification/sandbox.ts";
 import { comparePatch, markPatch } from "./compare-patch.ts";
 import { confirmFaults, type Correction, type RunClaim } from "./confirm-faults.ts";
-import type { Hearing } from "./examined-work.ts";
+import type { ExaminedWork } from "./examined-work.ts";
 import {
   hasResult,
   isShown,
@@ -37,7 +37,7 @@ import {
 } from "./probe-tool.ts";
 import { changedRowText } from "./version-diffs.ts";
 
-export interface Reviewing extends Hearing {
+export interface Reviewing extends ExaminedWork {
   readonly task: Review;
   readonly prober: Prober;
 }

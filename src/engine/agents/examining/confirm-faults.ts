@@ -22,7 +22,7 @@ import {
 } from "../../../core/election/examination.ts";
 import type { WrittenClaim } from "../../../core/prompts/examine.ts";
 import type { Tree } from "../../../core/tree.ts";
-import type { Hearing } from "./examined-work.ts";
+import type { ExaminedWork } from "./examined-work.ts";
 import { hasResult, isShown, unconfirmedText, type Prober } from "./probe-tool.ts";
 
 /** A written claim, with its call's result on the agent's patch. */
@@ -36,7 +36,7 @@ export interface Correction {
   readonly isCorrected: boolean;
 }
 
-interface Probing extends Pick<Hearing, "tree" | "brief"> {
+interface Probing extends Pick<ExaminedWork, "tree" | "brief"> {
   readonly prober: Prober;
 }
 

@@ -1,4 +1,4 @@
-// The hearing on a unit of a run: what its examiners and voters are told, and may quote.
+// A unit of a run as its examiners and voters see it: what they are told, and may quote.
 import { codePathsOf } from "../../../core/brief/brief.ts";
 import { requirementsText } from "../../../core/brief/text.ts";
 import type { Patch, Solution } from "../../../core/election/election.ts";
@@ -37,14 +37,14 @@ import {
   unitWithRequirements,
   type UnitContext,
 } from "../assignment.ts";
-import type { Hearing } from "./examined-work.ts";
+import type { ExaminedWork } from "./examined-work.ts";
 import { openProber } from "./probe-tool.ts";
 import { runAuthorsTests } from "../solving/tests.ts";
 import { versionSections } from "./version-diffs.ts";
 
 const prompts = openPrompts("src/engine/agents/examining/examined-unit.yaml");
 
-export function hearingOfUnit(context: UnitContext): Hearing {
+export function examinedWorkOf(context: UnitContext): ExaminedWork {
   const { run, index, unit, tree, syntax, sandbox, onStep } = context;
   const [hasShell, requirements] = [searchesItself(context), requirementsOf(run, index)];
   const planned = codePathsOf(unit).flatMap((one) => resolvePath(tree, one) ?? []);

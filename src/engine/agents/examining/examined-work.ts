@@ -9,7 +9,7 @@ import type { Tree } from "../../../core/tree.ts";
 import type { DecisionAnswer } from "../../../features/decisions/model.ts";
 import type { Prober } from "./probe-tool.ts";
 
-export interface Hearing {
+export interface ExaminedWork {
   /** Today's code. */
   readonly tree: Tree;
   readonly syntax: Syntax;

@@ -31,7 +31,7 @@ import {
   type Reviewing,
 } from "./confirm-claims.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "../conversation.ts";
-import type { Hearing } from "./examined-work.ts";
+import type { ExaminedWork } from "./examined-work.ts";
 import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
 import type { AgentDraft } from "../workspace.ts";
 
@@ -148,7 +148,9 @@ const formLine =
   /^[-* ]{0,4}(?:summary\b|<overview>|limitations?\b|lifted:|setup:|outdated:|COMMENT \d|@@ )/imu;
 
 /** What an examiner is told besides the issue and the diffs of the code. */
-export function aboutVersions(examining: Hearing & Pick<Examining, "task">): readonly Section[] {
+export function aboutVersions(
+  examining: ExaminedWork & Pick<Examining, "task">,
+): readonly Section[] {
   const { task, hasShell } = examining;
   const about = task.versions.flatMap((version, i): Section[] => {
     const { suite, flags, flagged = [], docs } = version;
@@ -201,7 +203,7 @@ const switchingDraft = (first: Tree, current: () => AgentDraft): AgentDraft => (
 });
 
 /** Versions are probed without their tests, so that later runs find these results and builds. */
-function treesOf({ versions }: Review, { draft }: Candidate, { tree }: Hearing) {
+function treesOf({ versions }: Review, { draft }: Candidate, { tree }: ExaminedWork) {
   const code = changesBetween(tree, draft.tree()).filter(({ path }) => !isTestPath(path, tree));
   return [
     ...versions.map(({ edits }, i) => ({ name: letterOf(i), tree: treeAfterEdits(tree, edits) })),

@@ -31,7 +31,7 @@ import { openTries, type BesideTry } from "../solving/code.ts";
 import type { Reviewing } from "./confirm-claims.ts";
 import type { CheckedAnswer } from "../conversation.ts";
 import { aboutVersions, openExaminer } from "./examiner.ts";
-import { hearingOfUnit } from "./examined-unit.ts";
+import { examinedWorkOf } from "./examined-unit.ts";
 import { withOutdatedTests } from "../solving/outdated-tests.ts";
 import { failTestRun, failTry } from "../patching.ts";
 import type { Prober } from "./probe-tool.ts";
@@ -52,21 +52,18 @@ export async function examinerAssignment(
   task: TaskOf<"examine">,
   context: UnitContext,
 ): Promise<AgentAssignment> {
-  const [hearing, revision] = [
-    hearingOfUnit(context),
-    activeRevisionOf(context.run, context.index),
-  ];
+  const [work, revision] = [examinedWorkOf(context), activeRevisionOf(context.run, context.index)];
   const version = revision && startOf(revision, context).version;
   const review = version ? { ...task, versions: [version] } : task;
   const sections: readonly Section[] = [
-    ...hearing.sections(revision ? [] : task.versions),
-    ...aboutVersions({ ...hearing, task: review }),
+    ...work.sections(revision ? [] : task.versions),
+    ...aboutVersions({ ...work, task: review }),
     ["tests by other authors", task.suites.map(({ diff }) => diff).join("\n")],
     ...(version ? await correctorSections(revision, version, context) : evidenceSections(context)),
     ...(await dutySections(context)),
   ];
-  const prober = hearing.openProber(review.versions);
-  const opened = await openReview(review, { ...hearing, task: review, prober }, sections, context);
+  const prober = work.openProber(review.versions);
+  const opened = await openReview(review, { ...work, task: review, prober }, sections, context);
   if (!revision) return opened;
   return requireChange(markDroppedWork(opened, revision, context), revision, context);
 }
@@ -76,21 +73,18 @@ export async function voterAssignment(
   task: TaskOf<"vote">,
   context: UnitContext,
 ): Promise<AgentAssignment> {
-  const [hearing, revision] = [
-    hearingOfUnit(context),
-    activeRevisionOf(context.run, context.index),
-  ];
+  const [work, revision] = [examinedWorkOf(context), activeRevisionOf(context.run, context.index)];
   const isNarrow = task.isNarrow ?? (revision !== null && keepsApproval(revision, task.patch));
   const review = reviewOf(task, isNarrow, revision ? pastObjections(revision).corrected : []);
   const patch = revision && isNarrow ? withoutApprovedFacts(task.patch, revision) : task.patch;
   // With a shell, a voter can read the code around a correction.
-  const isCorrectionEnough = revision !== null || (hearing.hasShell && !!task.history?.before);
+  const isCorrectionEnough = revision !== null || (work.hasShell && !!task.history?.before);
   const sections = [
-    ...hearing.sections(isNarrow && isCorrectionEnough ? [] : [patch]),
+    ...work.sections(isNarrow && isCorrectionEnough ? [] : [patch]),
     ...(revision ? revisionSections(revision, patch, isNarrow, context) : []),
-    ...voterSections({ ...task, patch }, { ...hearing, task: review }, revision === null),
+    ...voterSections({ ...task, patch }, { ...work, task: review }, revision === null),
   ];
-  const reviewing = { ...hearing, task: review, prober: hearing.openProber([patch]) };
+  const reviewing = { ...work, task: review, prober: work.openProber([patch]) };
   const opened = await openReview(task, reviewing, sections, context);
   return asVoter(revision ? markDroppedWork(opened, revision, context) : opened, task, reviewing);
 }

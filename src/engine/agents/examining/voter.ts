@@ -32,7 +32,7 @@ import type { Reviewing } from "./confirm-claims.ts";
 import { confirmObjection } from "./confirm-faults.ts";
 import { refuseMalformed } from "../conversation.ts";
 import { aboutVersions } from "./examiner.ts";
-import type { Hearing } from "./examined-work.ts";
+import type { ExaminedWork } from "./examined-work.ts";
 import { isShown, locateCalls, runClaim, unconfirmedText, type Prober } from "./probe-tool.ts";
 import { changedRowText, orderedDiff, testFilesText, wholeTreeOf } from "./version-diffs.ts";
 
@@ -124,7 +124,7 @@ function isUnproved({ examination }: Solution, { history }: TaskOf<"vote">): boo
  */
 export function voterSections(
   { patch, history }: TaskOf<"vote">,
-  reviewing: Hearing & Pick<Reviewing, "task">,
+  reviewing: ExaminedWork & Pick<Reviewing, "task">,
   showsCorrection: boolean,
 ): readonly Section[] {
   const { tree, task } = reviewing;
@@ -178,7 +178,7 @@ function selectChangedRows(changed: readonly ChangedRow[]) {
 /** What Quorum has measured. @param isSeen earlier voters have judged all but a correction. */
 export function factsAbout(
   patch: Solution,
-  { hasShell }: Hearing,
+  { hasShell }: ExaminedWork,
   isSeen = false,
 ): readonly Section[] {
   const { suite, examination, outdated = suite?.outdated ?? [] } = patch;
@@ -199,7 +199,7 @@ export function factsAbout(
   ];
 }
 
-interface Voting extends Pick<Hearing, "tree" | "demands"> {
+interface Voting extends Pick<ExaminedWork, "tree" | "demands"> {
   readonly prober: Prober;
   /** The patch without its tests. */
   readonly code: Tree;

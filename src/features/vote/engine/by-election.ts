@@ -20,7 +20,7 @@ const crashesAlone =
   "The examiner's choice fails a call that works today, while a rival shows no fault.";
 
 export async function resultOfElection(field: Field, elected: Elected): Promise<HeldVote> {
-  const { won, first, hearing, tries, last } = elected;
+  const { won, first, work, tries, last } = elected;
   // The winner is named as it came, so it needs the tests that only its corrected form has had.
   const isSameCode = last.solution.key === elected.taken.solution.key;
   const tested = isSameCode
@@ -54,7 +54,7 @@ export async function resultOfElection(field: Field, elected: Elected): Promise<
     question: disputed ? `What should \`${disputed.input}\` give?` : null,
     ...standingsOf(field.columns, rows, { winner, ...count }),
     ...(first.summary && { why: withNames(first.summary, versions) }),
-    decisions: await showDecisions(fix || isSameCode ? decisions : [], hearing),
+    decisions: await showDecisions(fix || isSameCode ? decisions : [], work),
     evidence: { tests: taken.passed.size, isJudged: true },
     offer: fix && { on: taken.name, repairs: fix.repairs, testsOf: [], diff: fix.diff },
     notes: [
@@ -102,8 +102,8 @@ async function notesOnElection({ won, first, taken }: Elected): Promise<readonly
 }
 
 /** A reader would otherwise hold a fault against the winner that its rivals have too. */
-function notesOnRemote(versions: readonly Contender[], { won, hearing, taken }: Elected) {
-  const prober = hearing.openProber([]);
+function notesOnRemote(versions: readonly Contender[], { won, work, taken }: Elected) {
+  const prober = work.openProber([]);
   async function ownersOf({ call }: Claim): Promise<string> {
     if (call === null) return taken.name;
     const runs = await Promise.all(versions.map(({ code }) => prober.run(call, code)));
@@ -124,15 +124,15 @@ const withNames = (text: string, versions: readonly Contender[]): string =>
 /** The issue's case on every candidate, and each claimed fault that one of them shows. */
 async function claimRows(
   versions: readonly Contender[],
-  { won, first, hearing, taken, last }: Elected,
+  { won, first, work, taken, last }: Elected,
 ) {
-  const prober = hearing.openProber([]);
+  const prober = work.openProber([]);
   async function rowOf(
     { says, call }: Claim,
     isWrong: (text: string, ofTaken: string, today: string) => boolean,
   ) {
     if (call === null) return [];
-    const trees = [hearing.tree, taken.code, last.code, ...versions.map(({ code }) => code)];
+    const trees = [work.tree, taken.code, last.code, ...versions.map(({ code }) => code)];
     const runs = await Promise.all(trees.map((tree) => prober.run(call, tree)));
     const [today = "", ofTaken = "", corrected = "", ...texts] = runs.map(({ result }) => result);
     const results = resultsBy(versions, (_, i) => {

@@ -6,14 +6,14 @@ import { readLimitations } from "../../../core/prompts/limitations.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
 import { refuseMalformed } from "../../../engine/agents/conversation.ts";
-import type { Hearing } from "../../../engine/agents/examining/examined-work.ts";
+import type { ExaminedWork } from "../../../engine/agents/examining/examined-work.ts";
 import { wholeTreeOf } from "../../../engine/agents/examining/version-diffs.ts";
 import { approval, confirmVote, factsAbout } from "../../../engine/agents/examining/voter.ts";
 import { askInCheck, voteTexts } from "../prompts.ts";
 
 export function checkVoterAssignment(
   task: TaskOf<"vote">,
-  context: Hearing,
+  context: ExaminedWork,
   terms: Parameters<typeof askInCheck>[3],
 ): AgentAssignment {
   const { patch } = task;

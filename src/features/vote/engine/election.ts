@@ -23,7 +23,7 @@ import type { Tree } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
 import { aboutVersions, openExaminer } from "../../../engine/agents/examining/examiner.ts";
-import type { Hearing } from "../../../engine/agents/examining/examined-work.ts";
+import type { ExaminedWork } from "../../../engine/agents/examining/examined-work.ts";
 import type { KnownRow } from "../../../engine/agents/examining/probe-tool.ts";
 import { failuresText } from "../../../engine/agents/solving/test-runs-in-tries.ts";
 import { correctionSection, wholeTreeOf } from "../../../engine/agents/examining/version-diffs.ts";
@@ -39,7 +39,7 @@ import {
   versionOf,
   type Tries,
 } from "./correction.ts";
-import { hear, holdElection, openHearing, votingRulesOf } from "./examined-patches.ts";
+import { hear, holdElection, openExaminedWork, votingRulesOf } from "./examined-patches.ts";
 
 interface Electing {
   /** One for each code. */
@@ -60,8 +60,8 @@ export async function electAmong(electing: Electing) {
   const { versions, admit, found } = electing;
   const [{ context }] = versions;
   const tries = openCorrectionTries(versions, admit);
-  const hearing: Hearing = {
-    ...openHearing(context, versions, found?.known),
+  const work: ExaminedWork = {
+    ...openExaminedWork(context, versions, found?.known),
     async runTests({ key }, code) {
       const author = tries.all().findLast((one) => versionOf(one).suite?.key === key);
       return author?.suites.head ? runOwnTests(author, code) : null;
@@ -69,7 +69,7 @@ export async function electAmong(electing: Electing) {
   };
   /** After a restart, a saved answer may stand whose try this process has not seen. */
   async function contenderOf(version: Solution): Promise<Contender> {
-    const tree = wholeTreeOf(hearing.tree, version);
+    const tree = wholeTreeOf(work.tree, version);
     const start = versions.find(({ context: own }) => !own.trustsManifests) ?? versions[0];
     const own = tries.find(tree) ?? (await tries.widely(tree, start));
     if (!("solution" in own)) throw new OutsideError(own.because, { outcome: "none" });
@@ -77,12 +77,12 @@ export async function electAmong(electing: Electing) {
   }
   async function answer(task: Task): Promise<Answer> {
     if (task.role === "vote") {
-      const voter = await voterOf(task, await contenderOf(task.patch), hearing, tries, electing);
+      const voter = await voterOf(task, await contenderOf(task.patch), work, tries, electing);
       return hear(voter, context, versions);
     }
     assert(task.role === "examine", "others have written the solutions");
     const starts = await Promise.all(task.versions.map(contenderOf));
-    return hear(await examinerOf(task, starts, hearing, tries), context, versions);
+    return hear(await examinerOf(task, starts, work, tries), context, versions);
   }
   const task: ExaminerTask = {
     role: "examine",
@@ -105,19 +105,19 @@ export async function electAmong(electing: Electing) {
   const taken = task.versions.find(({ key }) => key === first?.examination?.taken);
   assert(first !== undefined && taken !== undefined, "the examiner took one of the versions");
   const last = await contenderOf(later.at(-1) ?? first);
-  return { ...outcome, hearing, tries, first, last, taken: await contenderOf(taken) };
+  return { ...outcome, work, tries, first, last, taken: await contenderOf(taken) };
 }
 
 /** A check has judged the change itself, so the voters on its fix judge only that. */
 async function voterOf(
   task: TaskOf<"vote">,
   start: Contender,
-  hearing: Hearing,
+  work: ExaminedWork,
   tries: Tries,
   { versions: [own], found }: Electing,
 ): Promise<AgentAssignment> {
   const review = reviewOf(task, task.isNarrow ?? found !== undefined);
-  const reviewing = { ...hearing, task: review, prober: hearing.openProber([task.patch]) };
+  const reviewing = { ...work, task: review, prober: work.openProber([task.patch]) };
   const failures = [
     ...(found?.objections ?? []).map(claimLine),
     ...(found ? own.broken : []).map(({ name }) => `The test ${name} failed.`),
@@ -125,10 +125,10 @@ async function voterOf(
   // The first examiner's summary is about versions that a voter does not see.
   const shown = { ...review, versions: [{ ...task.patch, summary: "" }] };
   const sections: readonly Section[] = [
-    ...hearing.sections([task.patch]),
+    ...work.sections([task.patch]),
     ["what had to be corrected", failures.join("\n")],
-    ...(found ? [correctionSection(own.context.head.tree, task.patch, hearing.tree)] : []),
-    ...voterSections(task, { ...hearing, task: shown }, !found),
+    ...(found ? [correctionSection(own.context.head.tree, task.patch, work.tree)] : []),
+    ...voterSections(task, { ...work, task: shown }, !found),
   ];
   const question = { task, asked: askCorrection(sections, review, reviewing.prober.harness) };
   const opened = await openExaminer(reviewing, (one) =>
@@ -140,16 +140,16 @@ async function voterOf(
 async function examinerOf(
   task: TaskOf<"examine">,
   starts: readonly Contender[],
-  hearing: Hearing,
+  work: ExaminedWork,
   tries: Tries,
 ): Promise<AgentAssignment> {
-  const prober = hearing.openProber(task.versions);
+  const prober = work.openProber(task.versions);
   const { givenProbe } = starts[0]?.context ?? {};
   const trees = starts.map(({ code }, i) => ({ name: letterOf(i), tree: code }));
   const probed = givenProbe && (await prober.probe(givenProbe.script, trees));
   const sections: readonly Section[] = [
-    ...hearing.sections(task.versions),
-    ...aboutVersions({ ...hearing, task }),
+    ...work.sections(task.versions),
+    ...aboutVersions({ ...work, task }),
     ...starts.map(({ broken }, i): Section => [
       `existing tests that ${letterOf(i)} breaks`,
       broken[0] ? failuresText(broken) : "",
@@ -158,7 +158,7 @@ async function examinerOf(
     ["test command", starts[0]?.suites.head?.findings.test.command ?? ""],
   ];
   const question = { task, asked: askCorrection(sections, task, prober.harness) };
-  return openExaminer({ ...hearing, task, prober }, (version, i) => {
+  return openExaminer({ ...work, task, prober }, (version, i) => {
     assert(starts[i] !== undefined, "each version has been admitted");
     return openCandidateTry(version, question, starts[i], tries);
   });

@@ -1,4 +1,4 @@
-// The hearing on other people's patches, and an election whose record is kept in memory.
+// Other people's patches as examiners and voters see them, and an election that is kept in memory.
 import type { Config } from "../../../core/config/settings.ts";
 import type { VotingRules } from "../../../core/election/decide.ts";
 import {
@@ -22,7 +22,7 @@ import type { Path, Tree } from "../../../core/tree.ts";
 import { commandLimitMs } from "../../../core/verify/time-limits.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
 import { converseIn, inShrinkingRoom } from "../../../engine/agents/conversation.ts";
-import type { Hearing } from "../../../engine/agents/examining/examined-work.ts";
+import type { ExaminedWork } from "../../../engine/agents/examining/examined-work.ts";
 import { openProber, type KnownRow } from "../../../engine/agents/examining/probe-tool.ts";
 import { versionSections } from "../../../engine/agents/examining/version-diffs.ts";
 import type { Shell } from "../../../engine/agents/workspace.ts";
@@ -51,7 +51,7 @@ function nearestSide(tree: Tree, all: readonly Heard[]) {
   const [nearest] = [...sides.map(({ head }) => head), ...sides.map(({ base }) => base)]
     .map((side) => ({ side, distance: changesBetween(side.tree, tree).length }))
     .toSorted((a, b) => a.distance - b.distance);
-  assert(nearest !== undefined, "a hearing has a patch");
+  assert(nearest !== undefined, "there is a patch to examine");
   return nearest.side;
 }
 
@@ -62,11 +62,11 @@ export const subjectsAmong = (all: readonly Heard[], base: Tree): readonly Path[
     .toSorted((a, b) => Number(base.has(b)) - Number(base.has(a)));
 
 /** @param context that of any of the patches. Agents learn no author's name. */
-export function openHearing(
+export function openExaminedWork(
   context: CheckContext,
   all: readonly Heard[],
   known: readonly KnownRow[] = [],
-): Hearing {
+): ExaminedWork {
   const { base, syntax, description, issue = description, settings, onWork: onStep } = context;
   const { tree, terms } = base;
   const sandboxFor = memoizeWeakly((own: Tree) => nearestSide(own, all).sandbox);
@@ -182,9 +182,9 @@ export async function hear(
 /** A claim as results hold it: without its script and secrets, and with today's result. */
 export async function showClaim(
   { says, quote, call }: Claim,
-  hearing: Hearing,
+  work: ExaminedWork,
 ): Promise<ShownClaim> {
-  const today = call && (await hearing.openProber([]).run(call, hearing.tree, false));
+  const today = call && (await work.openProber([]).run(call, work.tree, false));
   const [before, after] = [today?.result ?? "", call?.result ?? ""];
   return {
     says: redactShapes(says),
@@ -196,10 +196,10 @@ export async function showClaim(
   };
 }
 
-export const showDecisions = (all: readonly Decision[], hearing: Hearing) =>
+export const showDecisions = (all: readonly Decision[], work: ExaminedWork) =>
   Promise.all(
     all.slice(0, decisionsMax).map(async (one) => ({
-      ...(await showClaim(one, hearing)),
+      ...(await showClaim(one, work)),
       others: one.others.map(redactShapes),
     })),
   );

@@ -21,7 +21,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import { distinctSentences } from "../../../core/text/sentences.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges } from "../../../core/tree.ts";
-import type { Hearing } from "../../../engine/agents/examining/examined-work.ts";
+import type { ExaminedWork } from "../../../engine/agents/examining/examined-work.ts";
 import type { KnownRow, Prober } from "../../../engine/agents/examining/probe-tool.ts";
 import { changedRowText } from "../../../engine/agents/examining/version-diffs.ts";
 import { selectDistinct } from "../../check/engine/check.ts";
@@ -36,7 +36,7 @@ import { versionOf } from "./correction.ts";
 import {
   hear,
   holdElection,
-  openHearing,
+  openExaminedWork,
   showClaim,
   showDecisions,
   sidesOf,
@@ -107,7 +107,7 @@ async function castVote(task: TaskOf<"vote">, sitting: Sitting): Promise<Answer>
   const shown = selectDistinct(
     [...new Set([...disputed, ...selectDistinct(seen)])].slice(0, shownMax),
   );
-  const usual = openHearing(context, [heard], shown.map(rowOf));
+  const usual = openExaminedWork(context, [heard], shown.map(rowOf));
   const prober = usual.openProber([]);
   const observeAll = async (calls: readonly { readonly script: string }[]) => {
     for (const { script } of calls) await observe(prober.probeOf(script), sitting);
@@ -130,13 +130,13 @@ async function castVote(task: TaskOf<"vote">, sitting: Sitting): Promise<Answer>
       faults.map(claimLine).join("\n"),
     ],
   ];
-  const hearing: Hearing = {
+  const work: ExaminedWork = {
     ...usual,
     sections: (versions) => [...usual.sections(versions), ...facts],
     openProber: () => ({ ...prober, probe }),
   };
   const [examines, before] = [votes.length === 0, seen.length];
-  const assignment = checkVoterAssignment(task, hearing, { examines, hasIssue: !!context.issue });
+  const assignment = checkVoterAssignment(task, work, { examines, hasIssue: !!context.issue });
   const given = await hear(assignment, context, [heard], examines);
   await observeAll(prober.memory.probes);
   if (given.kind !== "vote") return given;
@@ -213,12 +213,12 @@ export async function judgeByVotes(context: CheckContext, known: readonly SeenDi
   const sitting = openSitting(context, known);
   const outcome = await holdVotes(sitting);
   const { heard, seen, votes, observed } = sitting;
-  const hearing = openHearing(context, [heard], seen.map(rowOf));
+  const work = openExaminedWork(context, [heard], seen.map(rowOf));
   const faults = sitting.faults.filter(
     (one, i, all) => all.findIndex((it) => isSamePoint(one, it)) === i,
   );
   const shown = faults.map(async (one) => ({
-    ...(await showClaim(one, hearing)),
+    ...(await showClaim(one, work)),
     should: redactShapes(one.should),
   }));
   const decisions = (votes[0]?.decisions ?? []).filter(
@@ -234,7 +234,7 @@ export async function judgeByVotes(context: CheckContext, known: readonly SeenDi
     ...(context.issue &&
       votes[0] && {
         faults: await Promise.all(shown),
-        decisions: await showDecisions(decisions, hearing),
+        decisions: await showDecisions(decisions, work),
       }),
   };
   const regressions = seen.flatMap((one, i): Objection[] => {
