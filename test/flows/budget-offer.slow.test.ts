@@ -1,6 +1,6 @@
 // The line that a plan offers with a warning about its budget, pasted as it is.
 import { afterEach, expect, it } from "vitest";
-import { budgetOf } from "../../src/features/child-runs/run/budget.ts";
+import { budgetOf } from "../../src/core/run/state.ts";
 import { quickStage } from "../adapters/github/action/stage.ts";
 import { oneUnit } from "./held.ts";
 import { name, tearDown } from "./stage.ts";

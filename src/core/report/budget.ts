@@ -1,5 +1,4 @@
 // What a run has used, which budget blocks it, and how a person raises that.
-import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { tokensMax, usdMax } from "../config/settings.ts";
 import {
   actualSpend,
@@ -8,7 +7,7 @@ import {
   type BudgetLimit,
   type Spend,
 } from "../run/spend.ts";
-import type { Run } from "../run/state.ts";
+import { budgetOf, type Run } from "../run/state.ts";
 import { dollars, many } from "./numbers.ts";
 
 const limitFormats = {

@@ -1,7 +1,6 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
 import { backlogProgress } from "../../features/backlog/report.ts";
 import { isWaitStuck, waitHeadline } from "../../features/blockers/report.ts";
-import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import {
   finalAsks,
   finalHeadline,
@@ -25,7 +24,7 @@ import {
 } from "../pull-request/state.ts";
 import { stoppedByCommand } from "../run/approve-stop-retry.ts";
 import { actualSpend } from "../run/spend.ts";
-import type { Run } from "../run/state.ts";
+import { budgetOf, type Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import { ciRouteOf } from "../run/unit/terms.ts";
 import { briefingActivity, startingActivity, unitsActivity } from "./activity.ts";

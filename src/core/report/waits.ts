@@ -1,5 +1,5 @@
 // What a unit is waiting for, as one line of unescaped text.
-import { budgetOf, isFundable } from "../../features/child-runs/run/budget.ts";
+import { isFundable } from "../../features/child-runs/run/budget.ts";
 import { partsAhead } from "../../features/child-runs/run/parallel-parts.ts";
 import { hasManualCommits } from "../../features/manual-commits/run.ts";
 import { packagesAsk } from "../../features/new-packages/report.ts";
@@ -21,7 +21,7 @@ import { verdictOf } from "../pull-request/record.ts";
 import { redFlags } from "../red-flags/table.ts";
 import { dueActionsIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
-import type { Run } from "../run/state.ts";
+import { budgetOf, type Run } from "../run/state.ts";
 import { countBrief, countElection } from "../run/unit/count.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";

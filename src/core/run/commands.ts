@@ -1,5 +1,4 @@
 // Applies commands to a run, each comment at most once, and resumes what a budget had blocked.
-import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { forwardAnswer } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit } from "../../features/contracts/run/edits.ts";
 import { applyOverruling } from "../../features/decisions/run/overrule.ts";
@@ -11,7 +10,7 @@ import { applyOrder, continueRun, isOrder } from "./approve-stop-retry.ts";
 import type { CommandEvent, Event, EventOf } from "./event.ts";
 import { applyPersonsAnswer } from "./question.ts";
 import type { BudgetLimit } from "./spend.ts";
-import { isOver, type HandledCommand, type Run } from "./state.ts";
+import { budgetOf, isOver, type HandledCommand, type Run } from "./state.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";
 
 export const isCommand = (event: Event): event is CommandEvent =>

@@ -261,6 +261,16 @@ export function backToBriefing(phase: Phase): Phase {
 export const isGated = ({ started, planning }: Run): boolean =>
   started.mode === "plan" || started.config.approval === "always" || planning?.isGated === true;
 
+/**
+ * The limits of the settings, or what a person raised them to, in dollars and tokens. Null means no
+ * limit.
+ */
+export function budgetOf({ started, raises = [] }: Run): Started["config"]["budget"] {
+  const inForce = { ...started.config.budget };
+  for (const { limit, amount } of raises) inForce[limit] = amount;
+  return inForce;
+}
+
 /** Whether a setup agent is at work. No other agent is called meanwhile. */
 export const isSettingUp = (run: Run): boolean =>
   run.started.hasSetupAgent === true &&

@@ -4,7 +4,7 @@ import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
-import { budgetOf } from "../../features/child-runs/run/budget.ts";
+import { budgetOf } from "../../core/run/state.ts";
 import { tooLong } from "../agents/agents.ts";
 import type { DrawnModel } from "../agents/draws.ts";
 import { Aborted, addPromised, type LoadedRun } from "../loop/loaded-run.ts";

@@ -1,7 +1,6 @@
 // The budgets of a run, its units and its repository: held against what is spent and promised.
 import type { BudgetLimit, SpendSum } from "../../core/run/spend.ts";
-import type { Run } from "../../core/run/state.ts";
-import { budgetOf } from "../../features/child-runs/run/budget.ts";
+import { budgetOf, type Run } from "../../core/run/state.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import { OutsideError, type Ports } from "../ports.ts";
 import { DayLedger } from "./daily-limits.ts";

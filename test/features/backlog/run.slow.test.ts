@@ -9,7 +9,7 @@ import { countUnfoldedWords } from "../../../src/core/report/medium.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { solvesWholeIssue } from "../../../src/core/run/early-solutions.ts";
-import { budgetOf } from "../../../src/features/child-runs/run/budget.ts";
+import { budgetOf } from "../../../src/core/run/state.ts";
 import { syntax } from "../../core/context/repository.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { wanted } from "../../core/run/answers.ts";

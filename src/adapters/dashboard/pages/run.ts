@@ -5,10 +5,9 @@ import { capitalize, dollars, duration, many } from "../../../core/report/number
 import { stageText } from "../../../core/report/unit-table.ts";
 import { unitWait } from "../../../core/report/waits.ts";
 import { parseRunId } from "../../../core/run/names.ts";
-import type { Run } from "../../../core/run/state.ts";
+import { budgetOf, type Run } from "../../../core/run/state.ts";
 import { parkedBehind } from "../../../core/run/unit/solve-ahead-of-review.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
-import { budgetOf } from "../../../features/child-runs/run/budget.ts";
 import { contractText } from "../../../features/contracts/model/parse-and-write.ts";
 import { repositoryNameOf, repositoryOf, type RunSummary } from "../catalog.ts";
 import { isPollOpen, tokensOf, usageOf, type Polls } from "../fold.ts";

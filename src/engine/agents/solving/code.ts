@@ -17,7 +17,7 @@ import { shortList } from "../../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
 import { plantedFault } from "../../../core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../../core/verify/type-check.ts";
-import { budgetOf } from "../../../features/child-runs/run/budget.ts";
+import { budgetOf } from "../../../core/run/state.ts";
 import { contractTries } from "../../../features/contracts/engine.ts";
 import { tryDocumentation } from "../../../features/conventions/engine.ts";
 import { joinPatches, refuseFlaggedRefactoring } from "../../../features/layout/engine.ts";

@@ -2,7 +2,7 @@
 // whole tree stays within the budget of the top run.
 import type { Config } from "../../../core/config/settings.ts";
 import type { SpendSum } from "../../../core/run/spend.ts";
-import { isOver, type Run } from "../../../core/run/state.ts";
+import { budgetOf, isOver, type Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import type { ChildRun, Grant, Shortfall } from "./event.ts";
@@ -133,16 +133,6 @@ export function topUpGrant(run: Run, i: number, promised: SpendSum): Run {
     const grant = { ...child.grant, [measure]: has + more };
     return { ...state, child: markChildResuming({ ...child, grant }) };
   });
-}
-
-/**
- * The limits of the settings, or what a person raised them to, in dollars and tokens. Null means no
- * limit.
- */
-export function budgetOf({ started, raises = [] }: Run): Config["budget"] {
-  const inForce = { ...started.config.budget };
-  for (const { limit, amount } of raises) inForce[limit] = amount;
-  return inForce;
 }
 
 /** The limits of a child run: its share of the run's, and the same ones for each unit. */

@@ -10,7 +10,7 @@ import type { Event } from "../../../core/run/event.ts";
 import { runBranch, runId, unitBranch, type RunId } from "../../../core/run/names.ts";
 import { addInterrupted, type SpendSum } from "../../../core/run/spend.ts";
 import { topBranchOf, type IssueSnapshot, type Started } from "../../../core/run/started.ts";
-import type { Run } from "../../../core/run/state.ts";
+import { budgetOf, type Run } from "../../../core/run/state.ts";
 import { markStatusStale, withUnit, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import { ciRouteOf, requirementsOf, usesSandbox } from "../../../core/run/unit/terms.ts";
@@ -27,7 +27,6 @@ import { specOfPart } from "../../specification/run.ts";
 import {
   budgetLimitOf,
   budgetMeasures,
-  budgetOf,
   childBudget,
   firstGrantOf,
   pollStarvedParts,

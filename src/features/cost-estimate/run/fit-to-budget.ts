@@ -5,9 +5,8 @@ import type { ActionOf } from "../../../core/run/action.ts";
 import { bestEarlySolution } from "../../../core/run/best-result.ts";
 import { continuesEarlySolution } from "../../../core/run/early-solutions.ts";
 import { spentBySolver, type SpendSum } from "../../../core/run/spend.ts";
-import type { Run } from "../../../core/run/state.ts";
+import { budgetOf, type Run } from "../../../core/run/state.ts";
 import { electionPhaseOf } from "../../../core/run/unit/state.ts";
-import { budgetOf } from "../../child-runs/run/budget.ts";
 import { firstEstimateOf, publicCostsOf } from "./forecast.ts";
 import { costShares } from "./public-costs.ts";
 
