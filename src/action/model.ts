@@ -1,4 +1,5 @@
 // The model of a job: a server within the repository's daily limits, or an answer book.
+import { exceptionsOf } from "../adapters/answer-book/book.ts";
 import { openBook } from "../adapters/answer-book/model.ts";
 import { readBook } from "../adapters/answer-book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
@@ -7,7 +8,7 @@ import { claudeKeyRemedy } from "../adapters/models/routes.ts";
 import { dayLimits, parseModelSettings } from "../adapters/models/settings.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import { bookExceptions, type Rule } from "../core/run/rules.ts";
+import type { Rule } from "../core/run/rules.ts";
 import { DayLedger } from "../engine/budget/daily-limits.ts";
 import type { Log } from "../engine/log.ts";
 import type { Model } from "../engine/ports.ts";
@@ -58,7 +59,7 @@ async function readBookModel(
     names: ["book"],
     seed,
     isBook: true,
-    withoutRules: bookExceptions,
+    withoutRules: exceptionsOf(book.value),
     open: () => ({ model, close: () => undefined }),
   });
 }

@@ -1,4 +1,5 @@
 // Which model answers: the bundled answer book, a book of the user's own, or a model server.
+import { exceptionsOf, type Book } from "../adapters/answer-book/book.ts";
 import { openBook } from "../adapters/answer-book/model.ts";
 import { readBook } from "../adapters/answer-book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
@@ -9,7 +10,7 @@ import { openSyntax } from "../adapters/syntax/open.ts";
 import type { Config } from "../core/config/settings.ts";
 import { ok } from "../core/kernel.ts";
 import { packageFile } from "../core/package-files.ts";
-import { bookExceptions, type Rule } from "../core/run/rules.ts";
+import type { Rule } from "../core/run/rules.ts";
 import type { Model } from "../engine/ports.ts";
 import type { Environment } from "../service/settings.ts";
 import { environment } from "./secrets.ts";
@@ -25,7 +26,7 @@ export interface ChosenModel {
   /** The bundled book on the bundled sample: the only answers that may run without a sandbox. */
   readonly bundled: boolean;
   /** The format of the answer book; absent for a model server. */
-  readonly format?: 1 | 2;
+  readonly format?: Book["format"];
   /** The rules that the answer book cannot follow. */
   readonly withoutRules?: readonly Rule[];
   close(): void;
@@ -85,7 +86,7 @@ async function openBookModel(file: string, seed: string): Promise<ChosenModel> {
     summary,
     bundled,
     format: read.value.format,
-    withoutRules: bookExceptions,
+    withoutRules: exceptionsOf(read.value),
     close: () => undefined,
   };
 }

@@ -3,6 +3,7 @@ import { hash } from "node:crypto";
 import type { Unit } from "../../core/brief/brief.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Prompt } from "../../core/prompts/prompt.ts";
+import { bookExceptions, type Rule } from "../../core/run/rules.ts";
 import type { WrittenDecision } from "./format.ts";
 import type { ImportLine, SymbolTarget } from "./format1-symbols.ts";
 
@@ -12,6 +13,8 @@ export interface BookAnswer {
   readonly weight: number;
   /** What is wrong with a wrong one. */
   readonly why?: string;
+  /** The examiner takes this wrong one for right, so that it is left to the voters. */
+  readonly overlooked?: boolean;
   /** Format 1: what goes with the text of a symbol. */
   readonly imports?: readonly ImportLine[];
 }
@@ -57,7 +60,7 @@ export interface UnitEntry {
 
 export interface Book {
   /** The format that it was written in. */
-  readonly format: 1 | 2;
+  readonly format: 1 | 2 | 3;
   readonly odds: Odds;
   /** Shares of ballots that are right, that err on one item, and that accept nothing. */
   readonly choice: Readonly<Record<"right" | "other" | "none", number>>;
@@ -65,7 +68,13 @@ export interface Book {
   /** Briefs of child runs by the title of their part. */
   readonly parts: ReadonlyMap<string, BookEntry>;
   readonly units: readonly UnitEntry[];
+  /** The editor's text for the pull request, with calls in the place of the numbers of facts. */
+  readonly description?: string | undefined;
 }
+
+/** The rules that a run on this book goes without. */
+export const exceptionsOf = ({ format }: Book): readonly Rule[] =>
+  format < 3 ? bookExceptions : [];
 
 /** The entry for a unit of a run. Ids are no help: the run assigns them. */
 export function entryFor({ units }: Book, { title, does }: Unit): UnitEntry | undefined {

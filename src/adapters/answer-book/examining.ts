@@ -69,12 +69,20 @@ function correctionOf(
   return ok(editsBetween(before ?? tree, after));
 }
 
+/** Overlooked answers pass for right ones, but no correction draws them. */
+function withOverlooked(entry: BookEntry): BookEntry {
+  const unseen = entry.wrong.flatMap((one) => (one.overlooked ? { ...one, weight: 0 } : []));
+  return { ...entry, right: [...entry.right, ...unseen] };
+}
+
 /** Takes a right version if there is one, and otherwise corrects the first. */
 export function examinerReply(
   asking: BookQuestion,
   task: TaskOf<"examine">,
-  entry: UnitEntry,
+  unit: UnitEntry,
 ): Result<string, string> {
+  const entry =
+    task.purpose === "compare" ? { ...unit, code: unit.code.map(withOverlooked) } : unit;
   const right = task.versions.findIndex((one) => isRight(asking, entry.code, one));
   const [index, isFaulty] = [Math.max(0, right), right < 0];
   const taken = task.versions[index];

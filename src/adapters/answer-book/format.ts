@@ -26,7 +26,7 @@ export const ownOdds = z.strictObject({
   refusing: share.exactOptional(),
 });
 
-/** The keys at the top of a book of either format. */
+/** The keys at the top of a book of any format. */
 export const head = {
   about: line.optional(),
   odds: odds.prefault({}),
@@ -53,7 +53,7 @@ const entry = z.strictObject({
   retry: z.strictObject({ right: share.default(0), wrong: share.default(0) }).optional(),
   right: z.array(answer).min(1).max(50),
   wrong: z
-    .array(answer.extend({ why: line }))
+    .array(answer.extend({ why: line, overlooked: z.boolean().optional() }))
     .max(50)
     .default([]),
 });
@@ -81,7 +81,7 @@ const unit = z.strictObject({
 });
 
 export const format = z.strictObject({
-  book: z.literal(2),
+  book: z.literal([2, 3]),
   ...head,
   brief: entry.optional(),
   parts: z
@@ -89,6 +89,7 @@ export const format = z.strictObject({
     .max(300)
     .default([]),
   units: z.array(unit).max(5000).default([]),
+  description: text.optional(),
 });
 
 export type WrittenBook = z.output<typeof format>;
@@ -96,11 +97,11 @@ export type WrittenEntry = z.output<typeof entry>;
 export type WrittenDecision = z.output<typeof decision>;
 export type WrittenAnswer = z.output<typeof answer>;
 
-/** Every key of both formats, for "did you mean". */
+/** Every key of all formats, for "did you mean". */
 export const knownKeys: readonly string[] = [
   "book about odds choice brief parts part units unit aliases code tests amend scripts results",
   "right wrong retry text change weight why from to all other none",
-  "decisions says call or quote overruled commits",
+  "decisions says call or quote overruled commits overlooked description",
   "looking truncated overlong misformatted refusing",
   "requirements plan replans steps probes place imports add remove json visible",
 ].flatMap((keys) => keys.split(" "));

@@ -14,6 +14,7 @@ import {
   type BookQuestion,
   type Chance,
   type Odds,
+  type UnitEntry,
 } from "./book.ts";
 import { examinerReply, revisionReply, voterReply } from "./examining.ts";
 import { editsBetween, isRightPatch, treeAfter, withAnswer } from "./patches.ts";
@@ -33,13 +34,14 @@ export function replyTo(asking: BookQuestion): Reply {
   const { task, unit } = prompt.about;
   if (task.role === "reading") return no("has no entry for reading a specification");
   if (task.role === "message") return no("has no entry for reading a comment");
-  if (task.role === "describe") return no("has no entry for a description");
+  if (task.role === "describe") return descriptionReply(asking);
   if (task.role === "edit") return editorReply(asking);
   if (task.role === "setup") return no("has no entry for setting a repository up");
   if (task.role === "brief" || task.role === "approval") return briefReply(asking);
   const revision = revisionReply(asking);
   if (revision !== null) return withOdds(revision, book);
-  const entry = unit && entryFor(book, unit);
+  // The unit of an early solution is the issue, of which no brief has said what it does.
+  const entry = unit && (entryFor(book, unit) ?? (unit.does ? undefined : firstEntryOf(asking)));
   if (!unit || !entry) return no(`has no entry for the unit "${unit?.title}"`);
   if (entry.missing) return no(`has no entry for ${entry.missing}`);
   switch (task.role) {
@@ -56,14 +58,24 @@ export function replyTo(asking: BookQuestion): Reply {
   }
 }
 
+const briefEntryOf = ({ book, prompt: { about } }: BookQuestion) =>
+  about.part === null ? book.brief : book.parts.get(about.part);
+
+/** The entry for the first unit that the book's brief will name. */
+function firstEntryOf(asking: BookQuestion): UnitEntry | undefined {
+  const brief = readBrief(briefEntryOf(asking)?.right[0]?.text ?? "", []);
+  const unit = brief.ok && brief.value.kind === "change" ? brief.value.units[0] : undefined;
+  return unit ? entryFor(asking.book, unit) : asking.book.units[0];
+}
+
 /** The agent's last answer in form, which failed its try; no other reply starts with ANSWER. */
 const triedIn = ({ turns = [] }: Prompt): string | undefined =>
   turns.findLast((turn) => turn.reply.startsWith("ANSWER"))?.reply.replace(/^.*\n/u, "");
 
-function briefReply({ book, prompt, chance }: BookQuestion): Reply {
+function briefReply(asking: BookQuestion): Reply {
+  const { book, prompt, chance } = asking;
   const { task, unit, part } = prompt.about;
-  const first = part === null ? book.brief : book.parts.get(part);
-  const entry = unit ? entryFor(book, unit)?.brief : first;
+  const entry = unit ? entryFor(book, unit)?.brief : briefEntryOf(asking);
   const title = unit?.title ?? part;
   if (!entry) return no(`has no entry for a brief${title === null ? "" : ` for "${title}"`}`);
   if (task.role === "approval")
@@ -84,6 +96,17 @@ function editorReply({ book, prompt }: BookQuestion): Reply {
     paths.replace(/[^\s,]+/gu, numbersOf),
   );
   return reply(text, book.odds);
+}
+
+/** Gives each `row:` the number of the fact with its call. Quorum drops a row without a fact. */
+function descriptionReply({ book, prompt }: BookQuestion): Reply {
+  if (!book.description) return no("has no entry for a description");
+  const facts = [...prompt.user.matchAll(/^(F\d+) \(.*/gmu)];
+  const text = book.description.replace(/^row: (.+)/gmu, (_, call: string) => {
+    const fact = facts.find(([line]) => line.includes(`${call} | `));
+    return `row ${fact?.[1] ?? "F0"}: ${call}`;
+  });
+  return reply(`<overview>\n${text}\n</overview>`, book.odds);
 }
 
 function patchReply(

@@ -16,7 +16,7 @@ type EitherAnswer = WrittenAnswer & { readonly json?: unknown };
 
 /** Resolves the book. The result is of no use if any mistake was reported. */
 export function resolveBook(written: WrittenBook, report: ReportProblem): Book {
-  const { odds, choice } = written;
+  const { book: format, odds, choice, description } = written;
   const entry = (one: WrittenEntry, ...at: BookProblem["at"]): BookEntry =>
     entryOf(one, one.wrong.length > 0 ? odds : { ...odds, wrong: 0 }, at, report, "text");
   const seen = new Set<string>();
@@ -41,7 +41,7 @@ export function resolveBook(written: WrittenBook, report: ReportProblem): Book {
   });
   const brief = written.brief ? entry(written.brief, "brief") : null;
   const parts = new Map(written.parts.map((one, i) => [one.part, entry(one, "parts", i)]));
-  return { format: 2, odds, choice, brief, parts, units };
+  return { format, odds, choice, brief, parts, units, description };
 }
 
 /** Applies an entry's changes and checks what the format alone cannot. */
@@ -65,6 +65,7 @@ export function entryOf(
       text: textOf(answer, base, kind, [...at, name, i], report),
       weight: answer.weight,
       ...("why" in answer && typeof answer.why === "string" && { why: answer.why }),
+      ...("overlooked" in answer && answer.overlooked === true && { overlooked: true }),
     }));
   const [right, wrong] = [side("right"), side("wrong")];
   checkOdds(odds, right, wrong, at, report);

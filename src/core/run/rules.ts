@@ -33,7 +33,7 @@ export const currentRules = {
 export type Rules = Partial<typeof currentRules>;
 export type Rule = keyof Rules;
 
-/** An answer book knows only the units of its own briefs, and has no plan of a refactoring. */
+/** Answer books of formats 1 and 2 were written for runs without these. */
 export const bookExceptions: readonly Rule[] = ["solvesIndependently", "reviewsStructure"];
 
 export function rulesWithout(exceptions: readonly Rule[]): Rules {

@@ -8,7 +8,8 @@ const manifest = { "package.json": '{ "type": "module" }' };
 
 it.each([
   [1, read("test/adapters/answer-book/small.yaml")],
-  [2, documented],
+  [2, documented.replace("book: 3", "book: 2")],
+  [3, documented],
 ])("the documented book of format %i solves its issue", async (_, yaml) => {
   const tree = treeOf({
     ...manifest,

@@ -1,6 +1,7 @@
 // The book as a model: what it draws in each role, read by the readers of real replies.
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { exceptionsOf } from "../../../src/adapters/answer-book/book.ts";
 import { openBook } from "../../../src/adapters/answer-book/model.ts";
 import { treeAfter } from "../../../src/adapters/answer-book/patches.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
@@ -9,11 +10,13 @@ import type { Result } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import { readApproval } from "../../../src/core/prompts/brief.ts";
 import { readClaims } from "../../../src/core/prompts/examine.ts";
-import { editTask, type Prompt } from "../../../src/core/prompts/prompt.ts";
+import { splitOverview } from "../../../src/core/prompts/overview.ts";
+import { describeTask, editTask, type Prompt } from "../../../src/core/prompts/prompt.ts";
 import { readReply } from "../../../src/core/prompts/tools.ts";
 import { withContract } from "../../../src/features/contracts/model/brief.ts";
+import { readDescription } from "../../../src/features/editor/model/description.ts";
 import { numberedText, numberLines } from "../../../src/features/editor/model/numbered-patch.ts";
-import { readCommits } from "../../../src/features/editor/prompts.ts";
+import { describerQuestion, readCommits } from "../../../src/features/editor/prompts.ts";
 import { treeOf } from "../sandbox/job.ts";
 import { syntax } from "./prompts.ts";
 import { bookOf, documented, textIn } from "./stage.ts";
@@ -123,6 +126,35 @@ describe("replies", () => {
   });
 });
 
+it.each([
+  [2, ["solvesIndependently", "reviewsStructure"]],
+  [3, []],
+])("a book of format %i goes without the rules %j", (book, rules) => {
+  expect(exceptionsOf(bookOf({ ...written, book }))).toEqual(rules);
+});
+
+describe("an early solution", () => {
+  const planned = brief.kind === "change" ? brief.units[0] : undefined;
+  const unit = planned ? { ...planned, title: "The issue's title", does: "" } : null;
+  const task = { role: "code", round: 0, n: 0 } as const;
+  const decoy = { unit: "Other", code: { right: [{ text: wrong }] } };
+  const own = { ...written.units[0], code: { right: [{ text: right }] } };
+  const ofPart = { part: "Part", right: [{ text: briefText.replace(own.unit, "Other") }] };
+
+  it.each([
+    ["the unit that the brief names first", {}, null, right],
+    ["the first unit of a part's brief", { parts: [ofPart] }, "Part", wrong],
+    ["the first unit of a book without a brief", { brief: undefined }, null, wrong],
+  ])("is the solution of %s", async (_, more, part, text) => {
+    const ask = asker(
+      code,
+      { units: [decoy, own], ...more },
+      { about: { task, unit, part, tree } },
+    );
+    expect((await ask(0)).text).toBe(`ANSWER\n${text}`);
+  });
+});
+
 describe("ballots", () => {
   const texts = ["up", "downwards", "down"].map((word) => briefText.replace("down", word));
   const task: RoleTask = {
@@ -189,6 +221,17 @@ describe("the examiner", () => {
     expect((await asker(voting({ ...whole, edits }))(0)).text).toBe("ANSWER\napprove");
   });
 
+  it("leaves an overlooked fault to the voters, but repairs it after a failure", async () => {
+    const [unit] = written.units;
+    const wrongs = [{ ...unit.code.wrong[0], overlooked: true }];
+    const more = { units: [{ ...unit, code: { ...unit.code, wrong: wrongs } }] };
+    const replyTo = async (task: RoleTask) => (await asker(task, more)(0)).text;
+    const examination = examining(patchOf(wrong));
+    expect(await replyTo(examination)).toMatch(/^ANSWER as it is\ntake: A\ndecision/u);
+    expect(await replyTo(voting(patchOf(wrong)))).toMatch(/^ANSWER anew\nfault: .* rounded pos/u);
+    expect(await replyTo({ ...examination, purpose: "repair" })).toMatch(/^ANSWER anew/u);
+  });
+
   it("carries out only an answer whose edits are prepared", async () => {
     const task = { ...examining(patchOf(right)), purpose: "revise" } as const;
     const told = (answer: string) =>
@@ -232,6 +275,24 @@ describe("the editor", () => {
     expect(readCommits(text).map(({ subject, lines }) => `${subject}: ${lines.join(" ")}`)).toEqual(
       ["Add b.js: 3,5 6,6", "Add a: 1,2"],
     );
+  });
+
+  it("describes the work, with a row for each call that Quorum has run", async () => {
+    const facts = ["f(1).x", "f(1)"].map((input, n) => {
+      const call = { input, after: `${n}`, isPlain: true };
+      return { kind: "call", key: input, says: "", call } as const;
+    });
+    const question = {
+      about: { ...asked.about, task: describeTask },
+      user: describerQuestion([], facts, 100).sections[0]?.[1] ?? "",
+    };
+    const description = "It rounds.\nrow: f(1)\nrow: f(2)";
+    const { text } = await asker(code, { description }, question)(0);
+    expect(readDescription(splitOverview(text).overview, facts).text.parts).toEqual([
+      "It rounds.",
+      [{ label: "f(1)", after: "1" }],
+    ]);
+    expect(await asker(code, {}, question)(0)).toMatchObject({ kind: "refused" });
   });
 
   it("refuses where the book has no commits", async () => {

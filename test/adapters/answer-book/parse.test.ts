@@ -127,7 +127,7 @@ describe("reading an answer book", () => {
   });
 
   it("refuses a book of another version and an empty one", () => {
-    expect(mistakes("book: 3\n")[0]).toContain("line 1, book:");
+    expect(mistakes("book: 4\n")[0]).toContain("line 1, book:");
     expect(mistakes("")[0]).toBe("line 1, the book: must be a mapping");
   });
 
