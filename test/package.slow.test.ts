@@ -82,5 +82,5 @@ it("runs the action from dist/ where it is installed", () => {
 it("names the installed command in its help, not npm scripts", () => {
   const command = join(temporaryFolder(), "quorum");
   symlinkSync(join(top, "bin/quorum.js"), command);
-  expect(node(command, "help", "demo")).toContain("\nquorum demo\nquorum demo --model openai");
+  expect(node(command, "help", "demo")).toContain("\nquorum demo\nquorum demo --series");
 });

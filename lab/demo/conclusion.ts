@@ -46,10 +46,11 @@ export function conclusion(
   const missing = unmerged(run);
   const wrong = measured.wrong.filter(({ unit }) => isMerged(run, unit));
   const good = done && merged && wrong.length === 0 && testsPassed && !action?.jobsFailed;
-  const branch = run.final.isOfOnlyUnit ? runBranch(run.started.run) : run.branch.name;
+  const branch = resultBranch(run);
+  const judged = branch === run.started.base.branch ? branch : "Every unit";
   const lines = [
     "",
-    ...(good ? ["Every unit passes the held-back tests, which no agent has seen."] : []),
+    ...(good ? [`${judged} passes the held-back tests, which no agent has seen.`] : []),
     ...wrong.map(
       ({ unit, failed }) => `held-back tests of ${unit} fail: ${flat(failed.join("; "))}`,
     ),
@@ -63,6 +64,10 @@ export function conclusion(
   ];
   return { lines, good };
 }
+
+/** The base branch, once the maintainer has merged. */
+export const resultBranch = ({ phase, started, final }: Run): string =>
+  phase.kind === "done" && final.isOfOnlyUnit ? started.base.branch : runBranch(started.run);
 
 const isFinished = ({ phase }: Run): boolean => phase.kind === "done" || phase.kind === "review";
 

@@ -25,6 +25,10 @@ interface ForgeWork extends LocalWork {
   fill(forge: Forge, repository: string): Promise<void>;
   /** Whether the maintainer overrules the first decision of the final pull request. */
   readonly overrules?: boolean;
+  /** Whether the maintainer then merges it. */
+  readonly merges?: boolean;
+  /** Tells the run's events in place of all that a local run prints. */
+  readonly narrate?: typeof storyLine;
   /** The minimum time between two writes. */
   readonly spacingMs: number;
 }
@@ -45,9 +49,19 @@ export async function workOnForge(work: ForgeWork) {
     await work.fill(forge, repository);
     const { host, edge } = forgeHost(work, forge, repository);
     const overrule = openOverruling(forge, repository, owner, (line) => work.say(line));
-    work.say(`issue #1: “${work.issue.title}”, labelled quorum:auto`);
-    const acts = async (run: Run) => work.overrules === true && (await overrule(run));
-    const result = await workLocally({ ...work, acts }, host);
+    work.say(`maintainer labels issue #1, “${work.issue.title}”, with quorum:auto`);
+    let hasMerged = false;
+    const acts = async (run: Run): Promise<boolean> => {
+      if (work.overrules && (await overrule(run))) return true;
+      const pull = run.final.number;
+      if (!work.merges || run.phase.kind !== "review" || !pull) return false;
+      if (hasMerged) return true;
+      hasMerged = true;
+      work.say(`maintainer merges #${pull} into main`);
+      await forge.admin.mergePull(repository, owner, pull);
+      return true;
+    };
+    const result = await workLocally({ ...work, acts, ...(work.narrate && { say() {} }) }, host);
     const close = () => result.close().finally(() => forge.close());
     return { ...result, forge, repository, ...edge().figures(), close };
   } catch (error) {
@@ -56,7 +70,8 @@ export async function workOnForge(work: ForgeWork) {
   }
 }
 
-function forgeHost({ folder, spacingMs }: ForgeWork, { admin, url }: Forge, repository: string) {
+function forgeHost(work: ForgeWork, { admin, url }: Forge, repository: string) {
+  const { folder, spacingMs, narrate } = work;
   let opened: GithubEdge | null = null;
   const edge = (): GithubEdge => {
     assert(opened !== null, "GitHub was called before the app was installed");
@@ -66,7 +81,12 @@ function forgeHost({ folder, spacingMs }: ForgeWork, { admin, url }: Forge, repo
   const server = createServer((request, response) => edge().handler(request, response));
   const host: LocalHost = {
     repository: (ref) => edge().repository(ref),
-    lineOf: storyLine,
+    lineOf(event, run) {
+      if (!narrate) return storyLine(event, run);
+      const line = narrate(event, run);
+      if (line !== null) work.say(line);
+      return null;
+    },
     async start(runs, issue) {
       await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
       const address = server.address();

@@ -20,8 +20,8 @@ export function openOverruling(
     if (hasCommented) return !run.commands || isGateDue(run) || finalStandingOf(run) === "waiting";
     if (listedDecisions(run).length === 0) return false;
     hasCommented = true;
-    say(`#${pull} says:\n\n${reviewNotesText(run).join("\n\n")}\n`);
-    say("maintainer comments /quorum choose 1b");
+    say(`pull request #${pull} says:\n\n${reviewNotesText(run).join("\n\n")}\n`);
+    say("maintainer overrules decision 1 with the comment /quorum choose 1b");
     await admin.comment(repository, login, pull, "/quorum choose 1b");
     return true;
   };

@@ -18,38 +18,39 @@ export function storyLine(event: Event, run: Run): string | null {
     return `${run.plan.units[event.unit]?.id} is verified and merged (${progress})`;
   }
   if (event.kind === "edited") return seriesText(event, run);
-  const isSetback =
-    (event.kind === "verified" && event.verdict !== "passed") ||
-    (event.kind === "looked" && event.ci === "red");
-  return isSetback || toldKinds.includes(event.kind) ? eventLine(event, run) : null;
+  return ["decided", "finalPushed"].includes(event.kind)
+    ? eventLine(event, run)
+    : setbackLine(event, run);
 }
 
-const toldKinds: readonly Event["kind"][] = [
-  "decided",
-  "finalPushed",
-  "callWaited",
-  "faltered",
-  "failed",
-];
+/** Null where nothing has gone wrong. */
+export function setbackLine(event: Event, run: Run): string | null {
+  const isSetback =
+    ["callWaited", "faltered", "failed"].includes(event.kind) ||
+    (event.kind === "verified" && event.verdict !== "passed") ||
+    (event.kind === "looked" && event.ci === "red");
+  return isSetback ? eventLine(event, run) : null;
+}
 
-/** Continues below the text of a line, after its time. */
-const nextLine = `\n${" ".repeat(7)}`;
+/** The details stand below the text of the line, which follows its time. */
+export const withDetails = (line: string, details: readonly string[]): string =>
+  [line, ...details].join(`\n${" ".repeat(10)}`);
 
 function electionText(run: Run, i: number): string | null {
   const [unit, won] = [run.plan.units[i], winnerOf(run.units[i])];
   if (!unit || !won || hasLostVote(won)) return null;
   const name = `${unit.id} “${flat(unit.title, 60)}”`;
   if (isFollowUp(run, i)) return `${name}: ${electedText(won)}`;
-  return [
+  return withDetails(
     `${name}: ${many(won.samples, "solution")}, one ${electedText(won)}`,
-    ...(won.examined?.faults ?? []).map(({ says }) => `   corrected first: ${flat(says)}`),
-  ].join(nextLine);
+    (won.examined?.faults ?? []).map(({ says }) => `corrected first: ${flat(says)}`),
+  );
 }
 
 function seriesText(event: EventOf<"edited">, run: Run): string | null {
   const [line, { commits }] = [eventLine(event, run), event.series];
-  const subjects = commits.map(({ subject }, n) => `   ${n + 1}. ${flat(subject)}`);
+  const subjects = commits.map(({ subject }, n) => `${n + 1}. ${flat(subject)}`);
   if (commits.length === 0) return line;
   const id = run.plan.units[event.unit]?.id;
-  return [`${id} is ordered into ${commits.length} tested commits`, ...subjects].join(nextLine);
+  return withDetails(`${id} is ordered into ${commits.length} tested commits`, subjects);
 }

@@ -1,4 +1,4 @@
-// `demo`: the bundled sample from label to final pull request, everything on this machine.
+// `demo`: the bundled sample from its label to its pull request, everything on this machine.
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,10 +14,11 @@ import { asInvoked } from "../../src/cli/terminal.ts";
 import { Misuse, Refusal, textOf, type Verb } from "../../src/cli/verb.ts";
 import { requireGit } from "../../src/cli/versions.ts";
 import { packageFile } from "../../src/core/package-files.ts";
-import { runBranch } from "../../src/core/run/names.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { workAsAction } from "./action-demo.ts";
-import { conclusion, type Measured } from "./conclusion.ts";
+import { conclusion, resultBranch, type Measured } from "./conclusion.ts";
+import { featureLine } from "./feature-story.ts";
 import { readFolder } from "./folder.ts";
 import { workOnForge, type ForgeResult } from "./forge-host.ts";
 import { failuresOfFormat1, heldBackFailures, wrongUnits } from "./heldback.ts";
@@ -26,23 +27,29 @@ import { playSeeds } from "./seeds.ts";
 import { contentWritesIn } from "./writes.ts";
 
 const sample = packageFile("sample");
+const seriesStory = join(sample, "series");
 const spacingMs = 20;
 const noModelInAction =
   "--action takes its answers from a book. To try the Action with a model, run " +
   "`npm run quorum -- forge`.";
+const introduction =
+  "Prepared answers stand in for a model, and a local server for GitHub. Tests and calls really run.\n";
 const twoStories = "--action and --series are two demos: give one or the other.";
 
 export const verb: Verb = {
   usage:
     "npm run demo\n" +
+    "npm run demo -- --series\n" +
     "npm run demo -- --model openai   (OPENAI_API_KEY, OPENAI_BASE_URL, QUORUM_MODEL)\n" +
     "npm run demo -- --action\n" +
-    "npm run demo -- --series\n" +
     "npm run demo -- --seeds 50\n\n" +
     "QUORUM_SEED chooses what the answer book answers (default 1).",
   options: {
     action: { type: "boolean", help: "run as jobs of a workflow; one is killed, one cancelled" },
-    series: { type: "boolean", help: "solve another issue, whose patch becomes several commits" },
+    series: {
+      type: "boolean",
+      help: "one feature: a corrected fault, tested commits, and the merge",
+    },
     model: { type: "string", value: "NAME", help: "`book`, which is bundled, or `openai`" },
     answers: { type: "string", value: "FILE", help: "another answer book for the sample" },
     seeds: {
@@ -61,30 +68,29 @@ export const verb: Verb = {
       const began = performance.now();
       const seconds = (): number => (performance.now() - began) / 1000;
       const seed = process.env["QUORUM_SEED"]?.trim() || "1";
-      const story = values["series"] === true ? join(sample, "series") : sample;
+      const story = values["series"] === true ? seriesStory : sample;
       const answers = join(story, "answers.yaml");
       const chosen = await chooseModel(values, seed, answers, interrupt.signal);
       const say = (line: string): void =>
         console.log(`${seconds().toFixed(1).padStart(5)}s ${line}`);
-      say(`answers come from ${chosen.summary}`);
+      const isNarrated = story === seriesStory && chosen.bundled;
+      const note = isNarrated ? () => {} : say;
+      if (isNarrated) console.log(introduction);
+      note(`answers come from ${chosen.summary}`);
       try {
         interrupt.signal.throwIfAborted();
         const folder = mkdtempSync(join(tmpdir(), "quorum-demo-"));
         terminal.keeps(folder);
         interrupt.next("Its files are removed: a demo cannot be resumed.");
-        say(`${isAction ? "the forge is" : "forge, journal and inbox are"} in ${folder}`);
+        note(`${isAction ? "the forge is" : "forge, journal and inbox are"} in ${folder}`);
         let opened: Opened | null = null;
         try {
-          opened = await openBest(chosen.bundled && !isAction, folder, say);
+          opened = await openBest(chosen.bundled && !isAction, folder, say, note);
           const stop = interrupt.signal;
           const book = isAction ? resolve(textOf(values, "answers") ?? answers) : null;
-          const result = await play({ folder, story, chosen, opened, seed, stop, say, book });
-          const code = await conclude(
-            { ...result, story, isFormat1: chosen.format === 1 },
-            opened,
-            folder,
-            seconds,
-          );
+          const terms = { folder, story, chosen, opened, seed, stop, say, book, isNarrated };
+          const result = await play(terms);
+          const code = await conclude(result, terms, seconds);
           await result.close();
           return code;
         } finally {
@@ -107,13 +113,16 @@ interface Play {
   readonly stop: AbortSignal;
   /** The answer book of the Action's jobs; null runs the App. */
   readonly book: string | null;
+  /** The bundled feature is told in plain sentences, and ends with its merge. */
+  readonly isNarrated: boolean;
   say(line: string): void;
 }
 
 type Played = Pick<ForgeResult, "run" | "forge" | "repository" | "writes" | "close"> &
   Pick<Measured, "action">;
 
-function play({ folder, story, chosen, opened, seed, stop, say, book }: Play): Promise<Played> {
+function play(terms: Play): Promise<Played> {
+  const { folder, story, chosen, opened, seed, stop, say, book, isNarrated } = terms;
   const library = join(folder, "library");
   // Format 1 cannot call a test outdated; its books were written before the sample had one.
   const filter = (path: string) => chosen.format !== 1 || !path.endsWith("spelling.test.js");
@@ -123,7 +132,9 @@ function play({ folder, story, chosen, opened, seed, stop, say, book }: Play): P
   if (book !== null) return workAsAction({ ...work, library, book, env: { QUORUM_SEED: seed } });
   return workOnForge({
     ...work,
-    progress: openProgress(machineClock),
+    ...(isNarrated
+      ? { narrate: featureLine, merges: true }
+      : { progress: openProgress(machineClock) }),
     name: "plaintable",
     fill: async (forge, repository) => {
       await forge.admin.pushDirectory(repository, library, "The library as it is");
@@ -142,15 +153,16 @@ interface Opened {
   close(): Promise<void>;
 }
 
-/** Bubblewrap; without it only the bundled book's answers to the bundled sample may run. */
+/** Bubblewrap; without it only the bundled books' answers to the bundled sample may run. */
 async function openBest(
   bundled: boolean,
   folder: string,
   say: (line: string) => void,
+  note: (line: string) => void,
 ): Promise<Opened> {
   const opened = await openSandbox({});
   if (opened.ok) {
-    say("sandbox: bubblewrap, self-test passed");
+    note("sandbox: bubblewrap, self-test passed");
     return { sandbox: opened.value, close: () => opened.value.close() };
   }
   const { because, remedy } = opened.error;
@@ -161,34 +173,22 @@ async function openBest(
   return { sandbox: plain, close: async () => {} };
 }
 
-type Finished = Played & Pick<Play, "story"> & { readonly isFormat1: boolean };
-
-async function conclude(
-  result: Finished,
-  opened: Opened,
-  folder: string,
-  seconds: () => number,
-): Promise<number> {
+async function conclude(result: Played, terms: Play, seconds: () => number): Promise<number> {
   const { run, forge, repository, writes, action } = result;
   const git = forge.repositoryDir(repository);
-  const judged = await judge(result, opened, git, folder);
+  const judged = await judge(run, terms, git);
   const creating = contentWritesIn(forge.admin.requests());
   const measured = { ...judged, writes, creating, action, seconds: seconds() };
-  const { lines, good } = conclusion(run, measured, { folder, git });
+  const { lines, good } = conclusion(run, measured, { folder: terms.folder, git });
   console.log(asInvoked(lines.join("\n")));
   return good ? 0 : 1;
 }
 
-/** The held-back tests and the library's own, on the run branch; none before a unit is done. */
-async function judge(
-  { run, story, isFormat1 }: Finished,
-  { sandbox }: Opened,
-  git: string,
-  folder: string,
-) {
+/** The held-back tests and the library's own, on the run's result; none before a unit is done. */
+async function judge(run: Run, { folder, story, chosen, opened: { sandbox } }: Play, git: string) {
   if (run.merged === 0) return { wrong: [], testsPassed: false };
   const into = join(folder, "line");
-  const branch = runBranch(run.started.run);
+  const branch = resultBranch(run);
   execFileSync("git", ["clone", "-q", "--branch", branch, git, into], { stdio: "ignore" });
   const tree = readFolder(into);
   const [failures, tests] = await Promise.all([
@@ -196,7 +196,7 @@ async function judge(
     sandbox.run({ tree, command: "npm test", limitMs: 60_000 }),
   ]);
   return {
-    wrong: wrongUnits(run, isFormat1 ? failuresOfFormat1(failures) : failures),
+    wrong: wrongUnits(run, chosen.format === 1 ? failuresOfFormat1(failures) : failures),
     testsPassed: tests.kind === "finished" && tests.code === 0,
   };
 }

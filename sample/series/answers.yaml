@@ -1,6 +1,7 @@
-# The answer book of `demo --series`: one patch for issue.md, which is too large for one commit.
+# The answer book of `demo --series`: one feature for issue.md. Its solution has a fault that passes
+# its tests and its examiner, and is too large for one commit. Every seed draws the same answers.
 # No language model is asked when it runs. The format: sample/answer-book.md.
-book: 2
+book: 3
 about: Queries for the sample library
 
 odds: { right: 1, wrong: 0, truncated: 0, overlong: 0, misformatted: 0, refusing: 0 }
@@ -21,6 +22,18 @@ brief:
         must: A mistake in a query is a SyntaxError with its position.
         quote: A mistake is a `SyntaxError` that names its position
 
+description: |
+  `query(table, text)` picks rows by a condition that is written as text, so a filter
+  can now come from a command line or a settings file. Cells compare as in `sortBy`.
+
+  row: query(trips, 'days > 9 or city like "R*"').rows
+  row: query(trips, "days >")
+
+  ### For the review
+
+  The text becomes tokens, then a tree, then a filter. Look closest at `readCondition`
+  in `src/parse.js`, where the `and` of a range must not end the condition.
+
 units:
   - unit: Pick rows with a query
     commits: |
@@ -35,13 +48,43 @@ units:
       lines: src/pattern.js, src/query.js, src/index.js, test/pattern.test.js, test/query.test.js, README.md
     scripts:
       - |
-        import * as lib from "./src/index.js";
-        const trips = lib.makeTable(["days"], [["2"], ["10"]]);
-        show(() => lib.query(trips, "days > 9").rows);
-        show(() => lib.query(trips, "days >"));
+        import { makeTable, query } from "./src/index.js";
+        const trips = makeTable(["city", "days"], [["Oslo", "10"], ["Rome", "2"], ["Bern", "1"]]);
+        show(() => query(trips, 'days > 9 or city like "R*"').rows);
+        show(() => query(trips, "days >"));
+        show(() => query(trips, "days between 2 and 10").rows);
+        show(() => query(trips, 'city contains "oslo"').rows);
     results:
-      lib.query(trips, "days > 9").rows: '[["10"]]'
+      query(trips, "days between 2 and 10").rows: '[["Oslo", "10"], ["Rome", "2"]]'
+    decisions:
+      - says: "`contains` tells upper from lower case."
+        call: query(trips, 'city contains "oslo"').rows
+        or: It ignores case.
+        overruled: |
+          summary: In a query, `contains` ignores case.
+          commit: Ignore case in `contains`
+          @@ src/query.js
+          <<<<<<< old
+          cell.includes(part)
+          =======
+          cell.toLowerCase().includes(part.toLowerCase())
+          >>>>>>> new
+          @@ README.md
+          <<<<<<< old
+          | a part of a cell |
+          =======
+          | a part of a cell, in any case |
+          >>>>>>> new
+          @@ test/query.test.js append
+          ```
+
+          test("contains ignores case", () => {
+            assert.equal(names('city contains "oSLO"'), "Ada");
+          });
+          ```
     code:
+      odds: { right: 0, wrong: 1 }
+      retry: { right: 1 }
       right:
         - text: |
             summary: Rows could only be picked by a function. `query` picks them by a condition that is written as text.
@@ -314,9 +357,15 @@ units:
 
             A mistake is a `SyntaxError` that names its position, and an unknown column is a `RangeError`.
             >>>>>>> new
+      wrong:
+        - why: compared the ends of a range as text, so that 10 came before 2
+          overlooked: true
+          change:
+            - from: compareCells(low, cell) <= 0 && compareCells(cell, high) <= 0
+              to: low <= cell && cell <= high
     tests:
       right:
-        - text: |
+        - text: &tests |
             @@ test/tokens.test.js new
             ```
             import assert from "node:assert/strict";
@@ -531,3 +580,15 @@ units:
               assert.throws(() => query(makeTable(["a"], []), "b = 1"), RangeError);
             });
             ```
+    amend:
+      right:
+        - text: *tests
+          weight: 0
+        - change:
+            - from: test("a cell of spaces is blank"
+              to: |-
+                test("a range compares numbers by value", () => {
+                  assert.equal(names("days between 9 and 10"), "Ada Ben");
+                });
+
+                test("a cell of spaces is blank"

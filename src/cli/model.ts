@@ -23,7 +23,7 @@ export interface ChosenModel {
   readonly summary: string;
   /** Those of `models` that only answer short prompts. */
   readonly small?: readonly string[];
-  /** The bundled book on the bundled sample: the only answers that may run without a sandbox. */
+  /** A bundled book on its own issue: the only answers that may run without a sandbox. */
   readonly bundled: boolean;
   /** The format of the answer book; absent for a model server. */
   readonly format?: Book["format"];
@@ -69,17 +69,16 @@ export async function chooseModel(
         "(sample/answer-book.md).",
     );
   }
-  return openBookModel(file, seed);
+  return openBookModel(file, seed, file === bundled);
 }
 
-async function openBookModel(file: string, seed: string): Promise<ChosenModel> {
+async function openBookModel(file: string, seed: string, bundled: boolean): Promise<ChosenModel> {
   const read = await readBook(file);
   if (!read.ok)
     throw new Refusal(`The answer book ${file} cannot be used:\n${read.error.join("\n")}`);
-  const name = file === bundledBook ? "of the sample" : file;
+  const name = bundled ? "of the sample" : file;
   const summary = `the answer book ${name} (no language model), seed ${seed}`;
   const model = openBook({ book: read.value, seed, syntax: await openSyntax() });
-  const bundled = file === bundledBook;
   return {
     model,
     models: ["book"],
