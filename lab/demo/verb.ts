@@ -14,6 +14,7 @@ import { asInvoked } from "../../src/cli/terminal.ts";
 import { Misuse, Refusal, textOf, type Verb } from "../../src/cli/verb.ts";
 import { requireGit } from "../../src/cli/versions.ts";
 import { packageFile } from "../../src/core/package-files.ts";
+import { exceptionsOfBook } from "../../src/core/run/rules.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { workAsAction } from "./action-demo.ts";
@@ -33,7 +34,8 @@ const noModelInAction =
   "--action takes its answers from a book. To try the Action with a model, run " +
   "`npm run quorum -- forge`.";
 const introduction =
-  "Prepared answers stand in for a model, and a local server for GitHub. Tests and calls really run.\n";
+  "Prepared answers stand in for a model, and a local server for GitHub.\n" +
+  "The tests and calls really run.\n";
 const twoStories = "--action and --series are two demos: give one or the other.";
 
 export const verb: Verb = {
@@ -141,7 +143,7 @@ function play(terms: Play): Promise<Played> {
     },
     model: chosen.model,
     models: chosen.models,
-    withoutRules: chosen.withoutRules,
+    withoutRules: exceptionsOfBook(chosen.format),
     seed: `demo-${seed}`,
     test: null,
     spacingMs,

@@ -1,5 +1,4 @@
 // The model of a job: a server within the repository's daily limits, or an answer book.
-import { exceptionsOf } from "../adapters/answer-book/book.ts";
 import { openBook } from "../adapters/answer-book/model.ts";
 import { readBook } from "../adapters/answer-book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
@@ -8,7 +7,7 @@ import { claudeKeyRemedy } from "../adapters/models/routes.ts";
 import { dayLimits, parseModelSettings } from "../adapters/models/settings.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import type { Rule } from "../core/run/rules.ts";
+import { exceptionsOfBook, type Rule } from "../core/run/rules.ts";
 import { DayLedger } from "../engine/budget/daily-limits.ts";
 import type { Log } from "../engine/log.ts";
 import type { Model } from "../engine/ports.ts";
@@ -59,7 +58,7 @@ async function readBookModel(
     names: ["book"],
     seed,
     isBook: true,
-    withoutRules: exceptionsOf(book.value),
+    withoutRules: exceptionsOfBook(book.value.format),
     open: () => ({ model, close: () => undefined }),
   });
 }

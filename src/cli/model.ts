@@ -1,5 +1,5 @@
 // Which model answers: the bundled answer book, a book of the user's own, or a model server.
-import { exceptionsOf, type Book } from "../adapters/answer-book/book.ts";
+import type { Book } from "../adapters/answer-book/book.ts";
 import { openBook } from "../adapters/answer-book/model.ts";
 import { readBook } from "../adapters/answer-book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
@@ -10,7 +10,6 @@ import { openSyntax } from "../adapters/syntax/open.ts";
 import type { Config } from "../core/config/settings.ts";
 import { ok } from "../core/kernel.ts";
 import { packageFile } from "../core/package-files.ts";
-import type { Rule } from "../core/run/rules.ts";
 import type { Model } from "../engine/ports.ts";
 import type { Environment } from "../service/settings.ts";
 import { environment } from "./secrets.ts";
@@ -27,8 +26,6 @@ export interface ChosenModel {
   readonly bundled: boolean;
   /** The format of the answer book; absent for a model server. */
   readonly format?: Book["format"];
-  /** The rules that the answer book cannot follow. */
-  readonly withoutRules?: readonly Rule[];
   close(): void;
 }
 
@@ -79,15 +76,7 @@ async function openBookModel(file: string, seed: string, bundled: boolean): Prom
   const name = bundled ? "of the sample" : file;
   const summary = `the answer book ${name} (no language model), seed ${seed}`;
   const model = openBook({ book: read.value, seed, syntax: await openSyntax() });
-  return {
-    model,
-    models: ["book"],
-    summary,
-    bundled,
-    format: read.value.format,
-    withoutRules: exceptionsOf(read.value),
-    close: () => undefined,
-  };
+  return { model, models: ["book"], summary, bundled, format: read.value.format, close() {} };
 }
 
 async function openServerModel(

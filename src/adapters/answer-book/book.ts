@@ -3,7 +3,6 @@ import { hash } from "node:crypto";
 import type { Unit } from "../../core/brief/brief.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Prompt } from "../../core/prompts/prompt.ts";
-import { bookExceptions, type Rule } from "../../core/run/rules.ts";
 import type { WrittenDecision } from "./format.ts";
 import type { ImportLine, SymbolTarget } from "./format1-symbols.ts";
 
@@ -71,10 +70,6 @@ export interface Book {
   /** The editor's text for the pull request, with calls in the place of the numbers of facts. */
   readonly description?: string | undefined;
 }
-
-/** The rules that a run on this book goes without. */
-export const exceptionsOf = ({ format }: Book): readonly Rule[] =>
-  format < 3 ? bookExceptions : [];
 
 /** The entry for a unit of a run. Ids are no help: the run assigns them. */
 export function entryFor({ units }: Book, { title, does }: Unit): UnitEntry | undefined {

@@ -7,6 +7,7 @@ import { namesIn, parseBudget } from "../../core/command/command.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { visible } from "../../core/report/markdown.ts";
 import { diffHint, endingText, interruptedText } from "../../core/report/terminal/ending.ts";
+import { exceptionsOfBook } from "../../core/run/rules.ts";
 import type { BudgetAmount } from "../../core/run/spend.ts";
 import type { FollowUp } from "../../core/run/started.ts";
 import { openCheckout, type Checkout } from "../checkout/checkout.ts";
@@ -312,7 +313,7 @@ async function workOnIssue({ checkout, series, folder, options, chosen, ...rest 
     },
     setups: openLocalSetups(checkout),
     hasSetupAgent: chosen.format === undefined,
-    withoutRules: chosen.withoutRules,
+    withoutRules: exceptionsOfBook(chosen.format),
     ...(chosen.format === undefined ? { costs: openCostHistory(process.env, say) } : {}),
   };
   const { run, question, reviews, children, close } = await workLocally(local, host);

@@ -1,5 +1,5 @@
 // What a new run does, and a run of an earlier release does not. A run stores these switches in its
-// first event, so that its journal keeps its meaning. Rules that one release brought share a switch.
+// first event, so that its journal keeps its meaning. The rules of one release share a switch.
 
 export const currentRules = {
   /**
@@ -35,6 +35,9 @@ export type Rule = keyof Rules;
 
 /** Answer books of formats 1 and 2 were written for runs without these. */
 export const bookExceptions: readonly Rule[] = ["solvesIndependently", "reviewsStructure"];
+
+/** @param format absent where a model answers. */
+export const exceptionsOfBook = (format = 3): readonly Rule[] => (format < 3 ? bookExceptions : []);
 
 export function rulesWithout(exceptions: readonly Rule[]): Rules {
   const rules: { -readonly [R in Rule]?: true } = { ...currentRules };

@@ -1,7 +1,6 @@
 // The book as a model: what it draws in each role, read by the readers of real replies.
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { exceptionsOf } from "../../../src/adapters/answer-book/book.ts";
 import { openBook } from "../../../src/adapters/answer-book/model.ts";
 import { treeAfter } from "../../../src/adapters/answer-book/patches.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
@@ -13,6 +12,7 @@ import { readClaims } from "../../../src/core/prompts/examine.ts";
 import { splitOverview } from "../../../src/core/prompts/overview.ts";
 import { describeTask, editTask, type Prompt } from "../../../src/core/prompts/prompt.ts";
 import { readReply } from "../../../src/core/prompts/tools.ts";
+import { bookExceptions, exceptionsOfBook } from "../../../src/core/run/rules.ts";
 import { withContract } from "../../../src/features/contracts/model/brief.ts";
 import { readDescription } from "../../../src/features/editor/model/description.ts";
 import { numberedText, numberLines } from "../../../src/features/editor/model/numbered-patch.ts";
@@ -127,10 +127,10 @@ describe("replies", () => {
 });
 
 it.each([
-  [2, ["solvesIndependently", "reviewsStructure"]],
+  [2, bookExceptions],
   [3, []],
 ])("a book of format %i goes without the rules %j", (book, rules) => {
-  expect(exceptionsOf(bookOf({ ...written, book }))).toEqual(rules);
+  expect(exceptionsOfBook(bookOf({ ...written, book }).format)).toEqual(rules);
 });
 
 describe("an early solution", () => {

@@ -9,7 +9,7 @@ import { git } from "../../../lab/forge/git.ts";
 import { permissions } from "../../../src/adapters/github/app-manifest.ts";
 import { secretNames, workflowPath } from "../../../src/cli/init/workflow.ts";
 import { chooseModel } from "../../../src/cli/model.ts";
-import { currentRules } from "../../../src/core/run/rules.ts";
+import { currentRules, exceptionsOfBook } from "../../../src/core/run/rules.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { keys } from "../../keys.ts";
 import { until } from "../../until.ts";
@@ -51,6 +51,7 @@ async function withApp() {
   const { forge, run, close } = await workOnForge({
     ...ground,
     ...chosen,
+    withoutRules: exceptionsOfBook(chosen.format),
     name: "plaintable",
     fill: async ({ admin }, name) => void (await admin.pushDirectory(name, library, "The library")),
     issue,
