@@ -65,9 +65,11 @@ export function conclusion(
   return { lines, good };
 }
 
-/** The base branch, once the maintainer has merged. */
-export const resultBranch = ({ phase, started, final }: Run): string =>
-  phase.kind === "done" && final.isOfOnlyUnit ? started.base.branch : runBranch(started.run);
+/** The pull request of a single unit has a branch of its own, until it is merged into the base. */
+export function resultBranch({ phase, started, final, branch }: Run): string {
+  if (!final.isOfOnlyUnit) return branch.name;
+  return phase.kind === "done" ? started.base.branch : runBranch(started.run);
+}
 
 const isFinished = ({ phase }: Run): boolean => phase.kind === "done" || phase.kind === "review";
 
