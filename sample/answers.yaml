@@ -1,6 +1,6 @@
 # The answer book of the sample: prepared answers to every question that a run on issue.md asks.
-# Written by hand, drawn by seed; no language model is involved. The format: sample/answer-book.md.
-book: 2
+# They are drawn by seed; no language model is asked. The format: sample/answer-book.md.
+book: 3
 about: Joins, keys and limits for the sample library
 
 odds: { right: 72, wrong: 12, looking: 7, truncated: 3, overlong: 1, misformatted: 3, refusing: 2 }
