@@ -22,12 +22,12 @@ function prefixesOf({ blocks, cacheKey }: Request) {
 export function openCache(lifeMs: number, clock: Clock) {
   const keptUntil = new Map<string, number>();
   return {
-    lookUp(request: Request, ignoresEarlierMarks = false) {
+    lookUp(request: Request) {
       const prefixes = prefixesOf(request);
       const marked = prefixes.filter(({ isMarked }) => isMarked);
       assert(marked.length <= marksMax, "a request has no more cache marks than providers allow");
       const found = prefixes.findLast(({ key }) => (keptUntil.get(key) ?? 0) > clock.now());
-      const entries = [...marked.slice(ignoresEarlierMarks ? -1 : 0), found, prefixes.at(-1)];
+      const entries = [...marked, found, prefixes.at(-1)];
       return {
         input: prefixes.at(-1)?.tokens ?? 0,
         cached: found?.tokens ?? 0,

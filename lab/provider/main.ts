@@ -110,7 +110,6 @@ async function printTiers(): Promise<void> {
   const usual = { ...usualOf("responses"), workload: { ...workloads.medium, isFeature: true } };
   const env = { QUORUM_MODEL_TIER: "flex" };
   const cases: Readonly<Record<string, Partial<Scenario>>> = {
-    "standard, no shared prefix": { ignoresEarlierMarks: true },
     standard: {},
     Flex: { env },
     "Flex refuses 5%": { env, flexRefusalShare: 0.05 },

@@ -86,7 +86,8 @@ const otherRoles = [
 
 /** The step is read from the last call's id, because a long conversation loses its start. */
 export function nextReply({ system, messages, hasTools }: Request, workload: Workload): Reply {
-  const opening = [system, ...messages.slice(0, 2)].join();
+  // Over the Chat API, the system text is the first message.
+  const opening = system + messages[0];
   const role = otherRoles.find(({ words }) => opening.includes(words)) ?? solverOf(workload);
   if (!hasTools) return `ANSWER\n${role.answer}`;
   const ids = [

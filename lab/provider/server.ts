@@ -24,8 +24,6 @@ export interface ProviderTerms {
   /** The share of calls that the Flex tier refuses, and whether it never answers the others. */
   readonly flexRefusalShare?: number;
   readonly flexStalls?: boolean;
-  /** Only the last cache mark counts, so that only the samples of one question share a prefix. */
-  readonly ignoresEarlierMarks?: boolean;
 }
 
 const minuteMs = 60_000;
@@ -114,7 +112,7 @@ export function openProvider(terms: ProviderTerms, clock: Clock) {
     const isFlex = request.tier === "flex";
     if (isFlex && flexLuck.chance(flexRefusalShare)) return refuseFlex(clock);
     if (isFlex && terms.flexStalls) return stall(init?.signal);
-    const { input, cached, keep } = cache.lookUp(request, terms.ignoresEarlierMarks);
+    const { input, cached, keep } = cache.lookUp(request);
     const cacheRead = luck.chance(missShare) ? 0 : cached;
     const output = Math.min(request.outputMax, workload.outputTokens);
     const tokens = { cacheRead, cacheWrite: input - cacheRead, output };

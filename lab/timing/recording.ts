@@ -37,10 +37,9 @@ export function openReplay(calls: readonly Call[]): (messages: Messages) => stri
 
 /** Of each message, its runs of three words. */
 function partsOf(messages: Messages): readonly ReadonlySet<string>[] {
-  const opening = `${messages[0]?.content}\n${messages[1]?.content}`;
-  const markers = opening.match(/(?<=tags marked )\w+/gu) ?? [];
+  const marker = /tags marked (\w+)/u.exec(messages[0]?.content ?? "")?.[1];
   return messages.map(({ content }) => {
-    const words = markers.reduce((text, one) => text.replaceAll(one, ""), content).split(/\s+/u);
+    const words = (marker ? content.replaceAll(marker, "") : content).split(/\s+/u);
     return new Set(words.map((_, i) => words.slice(i, i + 3).join(" ")));
   });
 }

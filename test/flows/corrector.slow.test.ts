@@ -79,7 +79,7 @@ it("has the whole patch judged if the corrector drops most of a conflicting edit
   const s = await mendingStage({ plan, files: { "list.txt": "We have nothing.\n" } }, mind);
   await s.begin();
   await s.finished();
-  expect(s.prompts.at(-1)?.user).toContain(questions.patch);
+  expect(s.prompts.at(-1)?.system).toContain(questions.patch);
 });
 
 it.each([
@@ -103,7 +103,7 @@ it.each([
     const theirs = { "list.txt": `theirs\n${middle}last\n` };
     await s.admin.pushCommit(name, "ann", { branch: "main", message: "By hand" }, theirs);
     await s.within(3_600_000, () => Boolean(winnerOf(s.run(1).units[1])));
-    expect(s.prompts.at(-1)?.user).toContain(questions[question]);
+    expect(s.prompts.at(-1)?.system).toContain(questions[question]);
   },
 );
 
@@ -124,7 +124,7 @@ it.each([
   await s.begin();
   await shown(s, 1, isReady);
   expect(s.read("vote")).toContain("<the correction ");
-  expect(s.prompts.at(-1)?.user).toContain(questions[question]);
+  expect(s.prompts.at(-1)?.system).toContain(questions[question]);
 });
 
 it("solves afresh if no corrector changes anything, and keeps the decisions' numbers", async () => {

@@ -61,12 +61,8 @@ it.each(Object.entries(roles))("keeps the prompt for %s", async (name, [assignme
   const prompt = await firstPrompt(workplace(scene), assignment);
   const tools = (prompt?.tools ?? []).map((tool) => JSON.stringify(tool));
   // The task of an examiner or a voter can be read whole in examine.yaml.
-  const material = prompt?.user.replace(
-    /(?<=^# Your task\n)[^]*?\n(?=<[^\n]+ \w{12}>$|Text in tags)/mu,
-    "[…]\n\n",
-  );
   const messages = ["examine", "vote"].includes(assignment.role)
-    ? ["# System", prompt?.system, "# Quoted material", material?.replace(/\n.*$/u, "")]
+    ? ["# Quoted material", prompt?.user.replace(/\n.*$/u, "")]
     : ["# System", prompt?.system, "# User", prompt?.user];
   const parts = [...messages, "# Tools", ...tools];
   await expect(`${parts.join("\n\n")}\n`).toMatchFileSnapshot(`prompts/${name}.txt`);

@@ -76,8 +76,8 @@ function withheldHeaders({ baseUrl, apiKey }: ServerAccess): Record<string, stri
 const cacheMark = { cache_control: { type: "ephemeral" } } as const;
 
 /**
- * The mark on the request follows the conversation's end; those in the first message serve other
- * conversations. Current models refuse a temperature, and the API has no seed.
+ * The mark on the request follows the conversation's end; the one in the first message serves the
+ * other samples of the question. Current models refuse a temperature, and the API has no seed.
  */
 function bodyOf(request: WireRequest): Anthropic.MessageCreateParams {
   const { model, prompt, draw, without } = request;

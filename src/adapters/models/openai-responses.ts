@@ -41,8 +41,7 @@ function bodyOf(request: WireRequest): OpenAI.Responses.ResponseCreateParams {
     ...tool,
     strict: false,
   }));
-  const shared =
-    prompt.system + prompt.user.slice(0, prompt.earlierMarks?.[0] ?? prompt.sharedChars);
+  const shared = prompt.system + prompt.user.slice(0, prompt.sharedChars);
   const body = {
     model,
     instructions: prompt.system,
@@ -63,7 +62,7 @@ function bodyOf(request: WireRequest): OpenAI.Responses.ResponseCreateParams {
   return without.has("stream") ? body : { ...body, stream: true };
 }
 
-/** The server sets one more breakpoint at the end, which serves the conversation's next call. */
+/** The server sets a second breakpoint at the end, which serves the conversation's next call. */
 function contentOf(part: MessagePart): OpenAI.Responses.ResponseInputContent {
   if (part.kind === "image")
     return { type: "input_image", image_url: dataUrl(part.image), detail: "high" };

@@ -122,10 +122,10 @@ export type MessagePart =
   | { readonly kind: "text"; readonly text: string; readonly endsSharedPrefix?: true }
   | { readonly kind: "image"; readonly image: Image };
 
-/** The user's first message: each image after its name, then the text, cut at its cache marks. */
+/** The user's first message: each image after its name, then the text, cut at its cache mark. */
 export function openingParts(request: Omit<WireRequest, "history">): readonly MessagePart[] {
   const { prompt, images, without } = request;
-  const { user, sharedChars = 0, earlierMarks = [] } = prompt;
+  const { user, sharedChars = 0 } = prompt;
   const pictures = (prompt.images ?? []).flatMap((image): MessagePart[] =>
     images.length > 0
       ? [
@@ -134,14 +134,14 @@ export function openingParts(request: Omit<WireRequest, "history">): readonly Me
         ]
       : [{ kind: "text", text: `Image ${image.name} cannot be shown to you.\n` }],
   );
-  const marks = [...earlierMarks, sharedChars].filter(
-    (at) => !without.has("cache") && user.slice(0, at).trim() && user.slice(at).trim(),
-  );
-  const texts = [0, ...marks].map((from, i): MessagePart => {
-    const text = user.slice(from, marks[i]);
-    return { kind: "text", text, ...(i < marks.length && { endsSharedPrefix: true }) };
-  });
-  return [...pictures, ...texts];
+  const [shared, own] = [user.slice(0, sharedChars), user.slice(sharedChars)];
+  if (without.has("cache") || shared.trim() === "" || own.trim() === "")
+    return [...pictures, { kind: "text", text: user }];
+  return [
+    ...pictures,
+    { kind: "text", text: shared, endsSharedPrefix: true },
+    { kind: "text", text: own },
+  ];
 }
 
 export const dataUrl = ({ mediaType, base64 }: Image): string =>

@@ -83,12 +83,13 @@ export function askReview(
       : [prompts("revisionForm")]),
     editForm,
   ];
+  const hasLeads = isVote(review) && objections.length + (review.remote?.length ?? 0) > 0;
   const corrected = (past?.corrected ?? []).map((one) => clipText(shortClaimText(one), 400));
   return {
     task: taskFor(true),
     taskWithoutProbes: taskFor(false),
     form: form.join("\n"),
-    formNotes: [...(makesClaims ? notes : []), ...(isVote(review) ? [prompts("settleLeads")] : [])],
+    formNotes: [...(makesClaims ? notes : []), ...(hasLeads ? [prompts("settleLeads")] : [])],
     sections: [
       ...sections,
       ...instructions.flatMap(({ section }) => (section ? [section] : [])),

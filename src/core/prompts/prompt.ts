@@ -81,8 +81,6 @@ export interface Prompt {
    * end of the conversation is always marked.
    */
   readonly sharedChars?: number;
-  /** At most two more, for what other questions share too. Providers allow four marks in all. */
-  readonly earlierMarks?: readonly number[];
   readonly tools?: readonly Tool[];
   /** The conversation after `user`, oldest first. */
   readonly turns?: readonly Turn[];

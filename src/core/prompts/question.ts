@@ -4,9 +4,8 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { requestForm } from "../context/requests.ts";
 import { sharesOf } from "../context/view.ts";
-import { editForm } from "../patch/format.ts";
 import { openPrompts } from "../text/templates.ts";
-import type { Prompt, Turn } from "./prompt.ts";
+import type { Turn } from "./prompt.ts";
 import { toolsText, type ToolName } from "./tools.ts";
 
 const prompts = openPrompts("src/core/prompts/question.yaml");
@@ -40,10 +39,9 @@ export const variantCount = habits.length;
 /**
  * Untrusted text between tags that it cannot close, and otherwise as it is: agents copy from it.
  * @param nonce unknown to issue and repository.
- * @param all the markers of the conversation.
  */
-export const quoteSection = ([name, text]: Section, nonce: string, all = [nonce]): string =>
-  `<${name} ${nonce}>\n${text.replace(new RegExp(all.join("|"), "giu"), "…")}\n</${nonce}>`;
+export const quoteSection = ([name, text]: Section, nonce: string): string =>
+  `<${name} ${nonce}>\n${text.replace(new RegExp(nonce, "giu"), "…")}\n</${nonce}>`;
 
 const nonceAlphabet = "abcdefghijklmnopqrstuvwxyz0123456789";
 const nonceLength = 12;
@@ -82,15 +80,8 @@ export function fitQuestion(asked: AgentQuestion, charsMax: number): AgentQuesti
   return { ...asked, sections: cut };
 }
 
-export type OpeningMessages = Pick<Prompt, "system" | "user" | "sharedChars" | "earlierMarks">;
-
 export interface OpeningTerms {
   readonly nonce: string;
-  /**
-   * The marker of what the examiners and voters of a unit share. It never quotes their work,
-   * because each of them knows it and could imitate it for the next.
-   */
-  readonly sharedNonce?: string | undefined;
   /** Null for an agent that is the only one for its question. */
   readonly variant: number | null;
   /** Null where their number is not limited. */
@@ -101,60 +92,33 @@ export interface OpeningTerms {
   readonly shellSeconds: number;
 }
 
-/** The names of the sections that the examiners and voters of a unit are shown alike. */
-const commonSections = [
-  /^(?:the repository's instructions|issue$|the parent issue|what the issue refers)|earlier issue/u,
-  /^(?:project|environment|unit$|what the brief's|design notes|interface|the unit's sections)/u,
-  /^(?:other units|the build|test command|protected files)/u,
-];
-/** The names of the sections that seldom change with the patch. */
-const steadySection =
-  /^(?:how to write a probe|formatting|generated files|tests that fail already|missing packages)$/u;
-
 /**
  * The first two messages of a conversation. What differs between the agents of one question comes
- * last, so that a server can reuse all before it. With `sharedNonce`, the task follows what both
- * roles are shown, and precedes what changes from one question to the next.
+ * last, so that a server can reuse all before it.
  */
 export function openingMessages(
   asked: AgentQuestion,
-  { nonce, sharedNonce, variant, replies, tools, shellSeconds }: OpeningTerms,
-): OpeningMessages {
-  const { task, taskWithoutProbes = task, angle, sections, formNotes = [] } = asked;
+  { nonce, variant, replies, tools, shellSeconds }: OpeningTerms,
+) {
+  const { task, taskWithoutProbes = task, angle, sections, form, formNotes = [] } = asked;
   const means =
     tools.length > 0 ? toolsText(tools, shellSeconds) : prompts("lookUps", { requestForm });
   const limit = replies === null ? "" : `You have up to ${replies} replies. `;
   const how = tools.length > 0 ? "call answer, or write" : "write";
-  const form = sharedNonce ? asked.form.replace(editForm, prompts("editsAsShown")) : asked.form;
-  const work = tools.includes("probe") ? task : taskWithoutProbes;
-  const quoting = prompts("quotedMaterial", { nonce });
-  const rules = [
+  const system = [
+    tools.includes("probe") ? task : taskWithoutProbes,
+    prompts("quotedMaterial", { nonce }),
     replies === 1 ? prompts("oneReply") : limit + means,
     prompts("howToAnswer", { how, form: [form, ...formNotes].join("\n") }),
-  ].join("\n\n");
+  ];
   const shown = sections.filter(([, text]) => text.trim() !== "");
   const habit = variant === null ? undefined : habits[variant % variantCount];
   const own = [angle ?? [], habit ?? []].flat().join(" ");
-  if (!sharedNonce) {
-    const quoted = shown.map((one) => quoteSection(one, nonce));
-    const user = [...quoted, own].join("\n");
-    const system = [work, quoting, rules].join("\n\n");
-    return { system, user, sharedChars: quoted.join("\n").length };
-  }
-  const isCommon = (name: string) => commonSections.some((one) => one.test(name));
-  const parts = Object.groupBy(shown, ([name]) =>
-    isCommon(name) ? "common" : steadySection.test(name) ? "steady" : "changing",
-  );
-  const quote = (part: Section[] = [], marker = sharedNonce) =>
-    part.map((one) => quoteSection(one, marker, [nonce, sharedNonce])).join("\n");
-  const common = quote(parts.common);
-  const steady = [common, `# Your task\n${work}`, rules, quote(parts.steady)].join("\n\n");
-  const shared = [steady, quoting, quote(parts.changing, nonce)].join("\n");
+  const user = [...shown.map((one) => quoteSection(one, nonce)), own].join("\n");
   return {
-    system: prompts("sharedSystem", { nonce: sharedNonce, editForm }),
-    user: `${shared}\n${own}`,
-    sharedChars: shared.length,
-    earlierMarks: [common.length, steady.length],
+    system: system.join("\n\n"),
+    user,
+    sharedChars: Math.max(0, user.length - own.length - 1),
   };
 }
 

@@ -3,14 +3,19 @@
 import type { Config } from "../../core/config/settings.ts";
 import type { Answer, SpoiledAnswer } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
-import type { CountedInput, Image, PromptSubject, Turn } from "../../core/prompts/prompt.ts";
+import type {
+  CountedInput,
+  Image,
+  Prompt,
+  PromptSubject,
+  Turn,
+} from "../../core/prompts/prompt.ts";
 import {
   fitQuestion,
   openingMessages,
   quoteSection,
   withinWindow,
   type AgentQuestion,
-  type OpeningMessages,
   type OpeningTerms,
   type Section,
 } from "../../core/prompts/question.ts";
@@ -123,9 +128,9 @@ export interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
   lookUp(lines: readonly string[], files: Tree, charsMax: number): Promise<string>;
 }
 
-export interface OwnTerms extends Pick<OpeningTerms, "nonce" | "sharedNonce" | "variant"> {
-  readonly workspace: string;
-}
+export type OwnTerms = Pick<OpeningTerms, "nonce" | "variant"> & { readonly workspace: string };
+
+type OpeningMessages = Pick<Prompt, "system" | "user" | "sharedChars">;
 
 /** All that is saved of a conversation. */
 interface Progress {
@@ -156,8 +161,7 @@ interface Progress {
 interface Conversation {
   readonly assignment: Dialogue;
   readonly context: Surroundings;
-  /** The first quotes all that follows the first messages. */
-  readonly nonces: [string, string];
+  readonly nonce: string;
   readonly tools: readonly ToolName[];
   readonly draft: AgentDraft;
   /** Null where the agent can only read. */
@@ -264,25 +268,21 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
     memory: { draft: draft.memory, ...assignment.memory },
   };
   const progress = restoreProgress(fresh, await loadProgress(context, assignment, fresh), mayRun);
-  const nonces: Conversation["nonces"] = [terms.nonce, terms.sharedNonce ?? terms.nonce];
+  const { nonce } = terms;
   const { messages, news } =
     assignment.subject !== undefined && mayRun
-      ? keepOpening(progress, { room, messages: first }, sections, terms.nonce)
+      ? keepOpening(progress, { room, messages: first }, sections, nonce)
       : { messages: first, news: [] };
   const prompt = {
     about,
     ...messages,
     ...(images.length > 0 && { images }),
-    ...(mayRun && { tools: describeTools(terms.sharedNonce ? withTake(tools) : tools) }),
+    ...(mayRun && { tools: describeTools(tools) }),
     outputTokensMax,
   };
   const free = room + guides[1].length - messages.system.length - messages.user.length;
-  return { prompt, assignment, context, nonces, tools, draft, workspace, free, news, progress };
+  return { prompt, assignment, context, nonce, tools, draft, workspace, free, news, progress };
 }
-
-/** A cache matches the tools first, so voters are sent `take` too, which only examiners can use. */
-const withTake = (tools: readonly ToolName[]): readonly ToolName[] =>
-  tools.includes("take") ? tools : tools.toSpliced(-1, 0, "take");
 
 /**
  * A conversation that goes on under another question keeps its first messages while they fit, so
@@ -330,7 +330,7 @@ function restoreProgress(fresh: Progress, saved: Progress | null, hasTools: bool
 
 /** Carries out one reply and adds its turn. @returns the answer, where the conversation ends. */
 async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<AnyResult | null> {
-  const { progress, assignment, nonces, context } = talk;
+  const { progress, assignment, nonce, context } = talk;
   const uses = readUses(sample, talk.tools, context.limits.outputTokensMax);
   const { results, checked } =
     "kind" in uses
@@ -341,9 +341,8 @@ async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<Any
   if (checked && (!checked.feedback || isRepeated || isSpent || progress.malformed > malformedMax))
     return progress.usable ?? progress.last ?? checked.answer;
 
-  const quote = (...section: Section) => quoteSection(section, nonces[0], nonces);
-  const told = results.map((text) => quote("results", text));
-  if (checked?.feedback) told.push(quote("problem", checked.feedback.problem));
+  const told = results.map((text) => quoteSection(["results", text], nonce));
+  if (checked?.feedback) told.push(quoteSection(["problem", checked.feedback.problem], nonce));
   const isLastChance = checked?.malformed === true && progress.malformed === malformedMax;
   if (isLastChance || assignment.mustAnswer?.(progress.used.length)) progress.repliesLeft = 1;
   const notes = [

@@ -104,12 +104,7 @@ export function openAgents(
       const seat = continuationOf(action);
       const index = action.unit ?? place.run.planning?.split?.unit ?? null;
       const unit = index === null ? null : (plan.units[index] ?? null);
-      // Solvers reason with another effort, for which providers keep another cache.
-      // A corrector comes when the cache has long expired.
-      const sharesPrefix =
-        task.role === "vote" || (task.role === "examine" && task.purpose === "compare");
       const terms = {
-        sharedNonce: sharesPrefix ? nonceOf(started.seed, `unit/${index}`) : undefined,
         // One marker for all samples of a question, so that their prompts begin alike.
         nonce: nonceOf(started.seed, keyOf({ ...seat, task: { ...task, n: 0 } })),
         variant: variantOf(started, task.n),

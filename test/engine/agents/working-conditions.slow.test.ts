@@ -37,7 +37,7 @@ it.each([examining(patch), votingOn(patch)])(
   "demands no probe of the role $role where none can run",
   async (task) => {
     const { prompts } = await ask(workplace(), task, "ANSWER as it is");
-    expect(prompts[0]?.user.match(/\w+ probes?\b/gu)).toEqual(["No probe"]);
+    expect(prompts[0]?.system.match(/\w+ probes?\b/gu)).toEqual(["No probe"]);
   },
 );
 
