@@ -4,9 +4,10 @@ import type { Edit } from "../../src/core/patch/edit.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
+import { askReader } from "../../src/engine/agents/reader.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
-import { askEditor } from "../../src/features/editor/engine/editor.ts";
+import { editorTaskFor } from "../../src/features/editor/engine/editor.ts";
 import type { NumberedPatch } from "../../src/features/editor/model/numbered-patch.ts";
 import type { Hub } from "./hub.ts";
 import { random } from "./random.ts";
@@ -94,7 +95,7 @@ export function withLargePatches(
       const chance = random(`${world.seed}/${run}/${editing.unit}`);
       const manner = manners[chance.between(0, manners.length - 1)] ?? "orders well";
       const read = () => Promise.reject(new Error("A bug in the simulation: a look-up"));
-      return askEditor(editing, { ...place, read }, async (prompt) => {
+      return askReader(editorTaskFor(editing, place), { ...place, read }, async (prompt) => {
         world.count(`editor ${manner}`);
         if (manner === "is refused")
           throw new OutsideError("simulated: 403", { outcome: "none", lasting: true });

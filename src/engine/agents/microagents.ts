@@ -19,8 +19,8 @@ import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { needsQuestion, parseNeeds } from "../../features/backlog/engine/needs.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
-import { askForDescription } from "../../features/editor/engine/describe.ts";
-import { askEditor } from "../../features/editor/engine/editor.ts";
+import { describerTaskFor } from "../../features/editor/engine/describe.ts";
+import { editorTaskFor } from "../../features/editor/engine/editor.ts";
 import { inheritGenerators, withNamedGenerators } from "../../features/generated-files/engine.ts";
 import { flagManual } from "../../features/manual-commits/engine.ts";
 import { readerTaskFor } from "../../features/messages/engine/reader.ts";
@@ -48,7 +48,7 @@ import { approvalAssignment, briefAssignment } from "./brief.ts";
 import { withoutBrief } from "./solving/code-question.ts";
 import { codeAssignment, earlySolutionAssignment } from "./solving/code.ts";
 import { inShrinkingRoom } from "./conversation.ts";
-import { askReader } from "./reader.ts";
+import { askReader, readingTask } from "./reader.ts";
 import { withOutdatedTests } from "./solving/outdated-tests.ts";
 import { runOnVersion } from "./run-examples.ts";
 import { testsAssignment } from "./solving/tests.ts";
@@ -88,15 +88,13 @@ export function openAgents(
     interpret: (message, place, call, status) =>
       askReader(readerTaskFor(message, status), { ...place, read }, call),
     findNeeds(unit, place, call) {
-      const task = {
-        key: `needs/${unit}`,
-        asked: needsQuestion(place.run, unit),
-        parse: parseNeeds,
-      };
+      const task = readingTask(`needs/${unit}`, needsQuestion(place.run, unit), parseNeeds);
       return askReader(task, { ...place, read }, call);
     },
-    edit: (editing, place, call) => askEditor(editing, { ...place, read }, call),
-    describe: (action, place, call) => askForDescription(action, { ...place, read }, call),
+    edit: (editing, place, call) =>
+      askReader(editorTaskFor(editing, place), { ...place, read }, call),
+    describe: (action, place, call) =>
+      askReader(describerTaskFor(action, place), { ...place, read }, call),
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;

@@ -3,71 +3,90 @@ import { lookUp } from "../../core/context/requests.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { messageTask, type PromptSubject } from "../../core/prompts/prompt.ts";
 import { conversationTokens, nonceOf, type AgentQuestion } from "../../core/prompts/question.ts";
+import { OutsideError } from "../ports.ts";
 import type { CallModel, Workplace } from "./agents.ts";
 import type { AgentContext } from "./assignment.ts";
 import {
   converseIn,
   inShrinkingRoom,
   refuseMalformed,
+  type CheckedAnswer,
   type Dialogue,
   type Surroundings,
 } from "./conversation.ts";
 
 /** These keep a reading cheap. */
-const [tokensMax, repliesMax] = [40_000, 4];
+const [readingTokensMax, repliesMax] = [40_000, 4];
 export const sectionCharsMax = 24_000;
 
-export interface ReaderTask<T> {
+type ParsedAnswer<T> = Result<{ readonly value: T } & Pick<CheckedAnswer, "feedback">, string>;
+
+export interface ReaderTask<T> extends Pick<Dialogue, "asked" | "memory"> {
   /** Tells it from the run's other questions. */
   readonly key: string;
-  readonly asked: AgentQuestion;
-  /** Null for an answer that is not in the form. */
-  readonly parse: (body: string) => T | null;
+  readonly about: Pick<PromptSubject, "task" | "unit">;
+  readonly tokensMax?: number;
+  /** The error tells the agent why its answer is not in the form. */
+  parse(body: string): ParsedAnswer<T> | Promise<ParsedAnswer<T>>;
+  /** What an answer that got feedback gave. It is paid for, so it stands if no other follows. */
+  earlier?(): T | undefined;
+  /** What people are told if there is no usable answer; by default, the last one's flaw. */
+  readonly failure?: string;
 }
 
-export type ReaderPlace = Workplace & Pick<AgentContext, "read">;
+/** A task that reads people's words. @param parse null for an answer that is not in the form. */
+export const readingTask = <T>(
+  key: string,
+  asked: AgentQuestion,
+  parse: (body: string) => T | null,
+): ReaderTask<T> => ({
+  key,
+  about: { task: messageTask, unit: null },
+  tokensMax: readingTokensMax,
+  asked,
+  parse(body) {
+    const value = parse(body);
+    return value ? ok({ value }) : no("the model's answer was not in the form");
+  },
+});
 
-/** @returns why there is no reading, if the model gave none. Lets errors of `call` through. */
+/** A short conversation without a shell. Without an earlier answer, errors of `call` go through. */
 export async function askReader<T>(
-  { key, asked, parse }: ReaderTask<T>,
-  place: ReaderPlace,
+  task: ReaderTask<T>,
+  place: Workplace & Pick<AgentContext, "read">,
   call: CallModel,
 ): Promise<Result<T, string>> {
-  const dialogue: Dialogue<{ kind: "read"; reading: T }> = {
-    asked,
-    effort: 1,
-    check({ body }) {
-      const reading = parse(body);
-      return reading
-        ? { answer: { kind: "read", reading } }
-        : refuseMalformed("the model's answer was not in the form");
-    },
-  };
-  const subject = { key, task: messageTask, unit: null, tokensMax };
-  const answer = await converseAsReader(dialogue, subject, place, call);
-  return answer.kind === "read" ? ok(answer.reading) : no(answer.cause);
-}
-
-/** A short conversation without a shell. */
-export function converseAsReader<A extends { readonly kind: string }>(
-  dialogue: Dialogue<A>,
-  subject: Pick<PromptSubject, "task" | "unit"> & { key: string; tokensMax?: number },
-  place: ReaderPlace,
-  call: CallModel,
-) {
-  const { key, task, unit, tokensMax = Infinity } = subject;
   const { run, tree, read, windowTokens = null } = place;
   const { config, seed } = run.started;
+  const dialogue: Dialogue<{ kind: "read"; reading: T }> = {
+    ...task,
+    effort: 1,
+    async check({ body }) {
+      const parsed = await task.parse(body);
+      if (!parsed.ok) return refuseMalformed(parsed.error);
+      const { value, ...feedback } = parsed.value;
+      return { answer: { kind: "read", reading: value }, ...feedback };
+    },
+  };
   const surroundings: Omit<Surroundings, "room"> = {
     ...place,
-    about: { task, unit, part: null, tree },
+    about: { ...task.about, part: null, tree },
     limits: { ...config.limits, repliesMax },
     lookUp: (lines, files, charsMax) =>
       read(files, (sources) => lookUp(lines, sources, Math.min(charsMax, sectionCharsMax))),
   };
-  const terms = { nonce: nonceOf(seed, key), variant: null, workspace: "" };
-  const tokens = Math.min(tokensMax, conversationTokens(config, windowTokens));
-  return inShrinkingRoom(tokens, call, (room, measured) =>
-    converseIn(dialogue, { ...surroundings, room }, terms, measured),
-  );
+  const terms = { nonce: nonceOf(seed, task.key), variant: null, workspace: "" };
+  const tokens = Math.min(task.tokensMax ?? Infinity, conversationTokens(config, windowTokens));
+  try {
+    const answer = await inShrinkingRoom(tokens, call, (room, measured) =>
+      converseIn(dialogue, { ...surroundings, room }, terms, measured),
+    );
+    if (answer.kind === "read") return ok(answer.reading);
+    const earlier = task.earlier?.();
+    return earlier ? ok(earlier) : no(task.failure ?? answer.cause);
+  } catch (error) {
+    const earlier = error instanceof OutsideError && task.earlier?.();
+    if (!earlier) throw error;
+    return ok(earlier);
+  }
 }

@@ -1,7 +1,7 @@
 // The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
 import { sharesOf } from "../../../core/context/view.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
-import { no, ok, type Result } from "../../../core/kernel.ts";
+import { no, ok } from "../../../core/kernel.ts";
 import { splitOverview } from "../../../core/prompts/overview.ts";
 import { describeTask } from "../../../core/prompts/prompt.ts";
 import type { Section } from "../../../core/prompts/question.ts";
@@ -21,15 +21,9 @@ import { clipText } from "../../../core/text/clip.ts";
 import type { ActionContext, ActionOutcome } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
-import type { CallModel } from "../../../engine/agents/agents.ts";
+import type { Workplace } from "../../../engine/agents/agents.ts";
 import { editorGuide, issueSections } from "../../../engine/agents/assignment.ts";
-import { refuseMalformed, type Dialogue } from "../../../engine/agents/conversation.ts";
-import {
-  converseAsReader,
-  sectionCharsMax,
-  type ReaderPlace,
-} from "../../../engine/agents/reader.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { sectionCharsMax, type ReaderTask } from "../../../engine/agents/reader.ts";
 import { standingAnswer } from "../../decisions/model.ts";
 import { summariesOf } from "../../summary/report.ts";
 import { readDescription, type Text } from "../model/description.ts";
@@ -78,7 +72,7 @@ function laterChanges(run: Run, i: number | undefined): string {
 }
 
 /** After a correction, the earlier text replaces the issue and the code, which is cheaper. */
-function aboutWork(place: ReaderPlace, i: number | undefined): readonly Section[] {
+function aboutWork(place: Workplace, i: number | undefined): readonly Section[] {
   const { run } = place;
   const { decisions, faults } = examinedIn(run, i);
   const earlier = latestDescriptionOf(run, i)?.parts.filter((one) => typeof one === "string");
@@ -108,36 +102,27 @@ function aboutWork(place: ReaderPlace, i: number | undefined): readonly Section[
   ];
 }
 
-/** The editor hears once what is wrong with its text. Lets errors of `call` through. */
-export async function askForDescription(
-  action: ActionOf<"describe">,
-  place: ReaderPlace,
-  call: CallModel,
-): Promise<Result<Text, string>> {
+/** The editor hears once what is wrong with its text. Quorum lists what that still lacks. */
+export function describerTaskFor(action: ActionOf<"describe">, place: Workplace): ReaderTask<Text> {
   const { run } = place;
   const i = scopeOf(run, action.unit);
   const facts = factsIn(run, i);
   // The rest is for decisions and tests.
   const wordsMax = unfoldedWordsMax(run, i) * 0.6;
   const written: { last?: Text } = {};
-  const dialogue: Dialogue<{ kind: "described" }> = {
+  return {
+    key: keyOf(action),
+    about: { task: describeTask, unit: run.plan.units[action.unit ?? -1] ?? null },
     asked: describerQuestion(aboutWork(place, i), facts, wordsMax),
-    effort: 1,
     memory: { written },
-    check({ body }) {
+    earlier: () => written.last,
+    parse(body) {
       const { text, flaws } = readDescription(splitOverview(body).overview, facts);
-      if (!text.parts[0]) return refuseMalformed("The reply has no `<overview>`.");
+      if (!text.parts[0]) return no("The reply has no `<overview>`.");
       const words = countUnfoldedWords(descriptionText(text, onGitHub));
       const feedback = !written.last && describerFeedback(flaws, words, wordsMax);
       written.last = text;
-      return { answer: { kind: "described" }, ...(feedback && { feedback }) };
+      return ok({ value: text, ...(feedback && { feedback }) });
     },
   };
-  const unit = run.plan.units[action.unit ?? -1] ?? null;
-  const subject = { key: keyOf(action), task: describeTask, unit };
-  await converseAsReader(dialogue, subject, place, call).catch((error: unknown) => {
-    // The first text is paid for, and Quorum lists what it lacks.
-    if (!written.last || !(error instanceof OutsideError)) throw error;
-  });
-  return written.last ? ok(written.last) : no("the editor gave no usable answer");
 }
