@@ -2,7 +2,7 @@
 // guides and hooks. A missing or malformed file is null, never an error.
 import { parse as parseToml } from "smol-toml";
 import { parse as parseYaml } from "yaml";
-import { memoizeWeakly, digest } from "../core/kernel.ts";
+import { digest, memoizeWeakly, orElse } from "../core/kernel.ts";
 import { decodeText } from "../core/text/encoding.ts";
 import { parseStoredPath, type Tree } from "../core/tree.ts";
 import type { FoundCommand } from "./tooling.ts";
@@ -23,12 +23,8 @@ const readerWith =
   (parse: (text: string) => unknown) =>
   (tree: Tree, name: string): unknown => {
     const text = readText(tree, name);
-    try {
-      return text === null ? null : parse(text);
-    } catch {
-      // The tool that owns the file reports what is wrong with it.
-      return null;
-    }
+    // The tool that owns the file reports what is wrong with it.
+    return text === null ? null : orElse(() => parse(text), null);
   };
 
 export const readJson = readerWith((text) => JSON.parse(text));

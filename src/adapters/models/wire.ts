@@ -2,6 +2,7 @@
 // them.
 import { hash } from "node:crypto";
 import { createParser } from "eventsource-parser";
+import { orElse } from "../../core/kernel.ts";
 import type { Draw, Image, Prompt, ToolCall, Turn } from "../../core/prompts/prompt.ts";
 import { httpFetch } from "../http.ts";
 import type { Api, Endpoint } from "./providers.ts";
@@ -239,9 +240,5 @@ async function readText(response: Response, bytesMax: number, take: (text: strin
 }
 
 export function parsedOrText(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
+  return orElse((): unknown => JSON.parse(text), text);
 }

@@ -80,11 +80,7 @@ function captureStream(stream: Readable | null, max: number, arrived?: (total: n
 /** Kills a process or, when negative, a group; one that is already gone is fine. */
 function kill(pid: number | undefined): void {
   if (pid === undefined || pid === 0) return;
-  try {
-    process.kill(pid, "SIGKILL");
-  } catch {
-    return;
-  }
+  orElse(() => process.kill(pid, "SIGKILL"), false);
 }
 
 /** The process inside the sandbox's own namespace, once bubblewrap has told it. */

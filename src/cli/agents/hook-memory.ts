@@ -4,7 +4,9 @@ import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { makeFolder } from "../../adapters/make-folder.ts";
+import { readOrEmpty } from "../../adapters/read-limited.ts";
 import { cacheFolder } from "../../adapters/sandbox/install/cache-folder.ts";
+import { jsonIn } from "../../core/text/json.ts";
 import { hookLimitMs } from "./hosts.ts";
 
 const turnShape = z.object({
@@ -44,13 +46,8 @@ const sessionsMax = 20;
 export function openMemory(top: string) {
   const file = join(cacheFolder(process.env, null), "turns", hash("sha256", top).slice(0, 32));
   makeFolder(dirname(file), 0o711);
-  const read = (): Memory => {
-    try {
-      return memoryShape.parse(JSON.parse(readFileSync(`${file}.json`, "utf8")));
-    } catch {
-      return memoryShape.parse({});
-    }
-  };
+  const read = (): Memory =>
+    memoryShape.safeParse(jsonIn(readOrEmpty(`${file}.json`))).data ?? memoryShape.parse({});
   const write = (changes: Partial<Memory>): void => {
     const draft = `${file}.${process.pid}`;
     writeFileSync(draft, JSON.stringify({ ...read(), ...changes }), { mode: 0o600 });

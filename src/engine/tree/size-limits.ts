@@ -1,4 +1,5 @@
 // How much of a tree a Repository reads, and which files count as text.
+import { orElse } from "../../core/kernel.ts";
 import { plain } from "../../core/report/markdown.ts";
 import type { Entry, Mode } from "../../core/tree.ts";
 import { OutsideError } from "../ports.ts";
@@ -23,11 +24,7 @@ const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 export function decodeContent(bytes: Uint8Array, limits: TreeLimits): Entry["content"] {
   if (bytes.length > limits.textBytesMax) return new Uint8Array(bytes);
-  try {
-    return utf8.decode(bytes);
-  } catch {
-    return new Uint8Array(bytes);
-  }
+  return orElse(() => utf8.decode(bytes), null) ?? new Uint8Array(bytes);
 }
 
 export function parseMode(text: string): Mode | null {

@@ -26,6 +26,7 @@ import {
 } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { z } from "zod";
+import { orElse } from "../../../core/kernel.ts";
 import { bytesIn, removeFolder } from "../folders.ts";
 import type { HostUser, Layer } from "../provision.ts";
 import { isTraversable } from "../staging-folder.ts";
@@ -46,11 +47,8 @@ export const layerIn = (folder: string): Layer => ({
 /** Keeps a folder, which need not exist yet, from eviction. @returns the release function. */
 export function holdFolder(folder: string): () => void {
   const touch = (): void => {
-    try {
-      utimesSync(folder, new Date(), new Date());
-    } catch {
-      // Not installed yet.
-    }
+    // It may not be installed yet.
+    orElse(() => utimesSync(folder, new Date(), new Date()), undefined);
   };
   touch();
   const timer = setInterval(touch, minuteMs).unref();

@@ -3,8 +3,10 @@ import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import semver from "semver";
 import { z } from "zod";
+import { readOrEmpty } from "../../../adapters/read-limited.ts";
 import { messageOf } from "../../../core/config/parse.ts";
 import { no, ok } from "../../../core/kernel.ts";
+import { jsonIn } from "../../../core/text/json.ts";
 import { Refusal } from "../../verb.ts";
 import { committedFiles, type Checkout } from "../checkout.ts";
 import { mismatchFinding, type InstalledFinding } from "./finding.ts";
@@ -114,11 +116,7 @@ function lockedBy(checkout: Checkout, lock: string): Locked | null {
 /** What npm wrote down of what it installed; null if it is malformed. */
 function installedBy(folder: string): Locked | null {
   const file = join(folder, ".package-lock.json");
-  try {
-    return lockShape.parse(JSON.parse(readFileSync(file, "utf8"))).packages;
-  } catch {
-    return null;
-  }
+  return lockShape.safeParse(jsonIn(readOrEmpty(file))).data?.packages ?? null;
 }
 
 function lockMismatches(wanted: Locked, there: Locked): readonly string[] {
@@ -144,12 +142,9 @@ function manifestMismatches(folder: string, declared: readonly (readonly [string
 }
 
 function versionOf(folder: string, name: string): string | null {
-  try {
-    const text = readFileSync(join(folder, name, "package.json"), "utf8");
-    return z.looseObject({ version: z.string() }).parse(JSON.parse(text.trimStart())).version;
-  } catch {
-    return null; // Not there, or no package: both mean that it must be installed.
-  }
+  const manifest = jsonIn(readOrEmpty(join(folder, name, "package.json")).trimStart());
+  // Not there, or no package: both mean that it must be installed.
+  return z.looseObject({ version: z.string() }).safeParse(manifest).data?.version ?? null;
 }
 
 function parseCommitted<T>(text: string, shape: z.ZodType<T>, file: string): T {

@@ -1,6 +1,7 @@
 // The varied calls that differed, as a script that a pull request keeps for its next commit. A new
 // search might not try them again, and a finding would then vanish by chance.
 import { z } from "zod";
+import { orElse } from "../../kernel.ts";
 import { argumentsShape } from "./results.ts";
 import { codeOf, type RewrittenTests, type Variant } from "./suite.ts";
 
@@ -27,12 +28,8 @@ export function writeKeptCalls(variants: readonly Variant[], { places }: Rewritt
 }
 
 function parseKeptCalls({ script }: Script): readonly KeptCall[] {
-  try {
-    return keptShape.parse(JSON.parse(script.slice(start.length)));
-  } catch {
-    // An agent may start its script with the same words.
-    return [];
-  }
+  // An agent may start its script with the same words.
+  return orElse(() => keptShape.parse(JSON.parse(script.slice(start.length))), []);
 }
 
 export const readKeptCalls = (probes: readonly Script[]): readonly KeptCall[] =>

@@ -1,5 +1,6 @@
 // What the runtimes of varied tests logged, and how two sides differ in it.
 import { z } from "zod";
+import { orElse } from "../../kernel.ts";
 import { isWorkingResult } from "../script-output.ts";
 import { crashedText, timedOutText } from "../../../languages/scripts.ts";
 import { opaqueText, type Term } from "../../../languages/varied-tests.ts";
@@ -89,12 +90,8 @@ export const repetitionKey = (test: string, n: number): string => `${n} ${test}`
 export const placeOfName = (name: string): number => Number.parseInt(name, 10);
 
 function parseLine(line: string) {
-  try {
-    return lineShape.parse(JSON.parse(line.slice(logMark.length)));
-  } catch {
-    // A process may be killed in the middle of a line.
-    return null;
-  }
+  // A process may be killed in the middle of a line.
+  return orElse(() => lineShape.parse(JSON.parse(line.slice(logMark.length))), null);
 }
 
 function resultsOf(logged: readonly z.infer<typeof resultShape>[]): readonly Result[] {
