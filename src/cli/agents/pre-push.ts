@@ -2,7 +2,7 @@
 import { addAbortSignal } from "node:stream";
 import { text } from "node:stream/consumers";
 import { checkText } from "../../features/check/report/result.ts";
-import { commitBelow, git, gitFields } from "../checkout/git.ts";
+import { commitBelow, commitOf, gitFields } from "../checkout/git.ts";
 import { asInvoked } from "../terminal.ts";
 import { checkInChild } from "./child-check.ts";
 import { findCheckout } from "./turn.ts";
@@ -14,8 +14,7 @@ export async function checkPush(folder: string): Promise<number> {
   const place = findCheckout(folder);
   if (place === null) return skip("This folder is in no git repository with a commit.");
   const { top, head } = place;
-  const pushed = git(top, "rev-parse", "--verify", "--end-of-options", `${to || head}^{commit}`);
-  if (!pushed.ok || pushed.value.trim() !== head) {
+  if (commitOf(top, to || head) !== head) {
     return skip("The commit that is being pushed is not the one that is checked out.");
   }
   // The range also holds what a merge or a rebase has brought, but a remote has that already.

@@ -18,7 +18,7 @@ import { Misuse, Refusal } from "../verb.ts";
 import { findMergeBase, readSides } from "./change.ts";
 import { git, openCheckout, requireFilesOf, type Checkout } from "./checkout.ts";
 import { hiddenWorkIn, worktreesOf } from "./elsewhere.ts";
-import { gitFields, isAncestor } from "./git.ts";
+import { commitOf, gitFields, isAncestor } from "./git.ts";
 import { applyPatchFile } from "./patch-file.ts";
 import { hasUncommittedWork } from "./submodules.ts";
 
@@ -32,28 +32,23 @@ type Source =
       readonly fork: string;
     };
 
-function commitOf({ path }: Checkout, name: string): string | null {
-  const said = git(path, "rev-parse", "--verify", "--end-of-options", `${name}^{commit}`);
-  return said.ok ? said.value.trim() : null;
-}
-
 /** A worktree is often named after its branch, and has that branch's commits too. */
 function findSource(name: string, checkout: Checkout, base: string | null, from: string): Source {
   const path = host?.operands[name] ?? resolve(from, name);
   const forkOf = (one: Checkout) => findMergeBase({ ...checkout, head: one.head }, base).commit;
   if (existsSync(join(path, ".git"))) {
     const own = openCheckout(path);
-    if (commitOf(checkout, own.head) === null) {
+    if (commitOf(checkout.path, own.head) === null) {
       throw new Refusal(`${name} is at a commit that ${checkout.path} lacks. Fetch it first.`);
     }
     return { kind: "worktree", name, checkout: own, fork: forkOf(own) };
   }
-  const head = commitOf(checkout, name);
+  const head = commitOf(checkout.path, name);
   if (head !== null) {
     const own = { ...checkout, head };
     const fork = forkOf(own);
     // A commit of the main branch itself stands for its own change.
-    const parent = fork === head && base === null ? commitOf(checkout, `${head}^`) : null;
+    const parent = fork === head && base === null ? commitOf(checkout.path, `${head}^`) : null;
     return { kind: "commit", name, checkout: own, fork: parent ?? fork };
   }
   if (existsSync(path) && !statSync(path).isDirectory()) return { kind: "patch", name, file: path };
@@ -67,7 +62,7 @@ function chooseBase(checkout: Checkout, sources: readonly Source[], given: strin
     const newest = git(checkout.path, "merge-base", "--independent", ...forks);
     if (newest.ok) return newest.value.split("\n", 1)[0] ?? "";
   }
-  const commit = commitOf(checkout, given ?? "HEAD");
+  const commit = commitOf(checkout.path, given ?? "HEAD");
   if (commit !== null) return commit;
   throw new Refusal(`--base ${given} is no branch, tag or commit here. Fetch it first.`);
 }
@@ -101,7 +96,7 @@ function withNearerForks(checkout: Checkout, sources: readonly Source[]): readon
     ...current,
     ...shared.filter(isOnBranch),
   ]
-    .flatMap((name) => commitOf(checkout, name) ?? [])
+    .flatMap((name) => commitOf(checkout.path, name) ?? [])
     .filter((tip) => !holdsCandidate(tip));
   return sources.map((one) => {
     if (one.kind === "patch") return one;

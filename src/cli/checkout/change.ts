@@ -8,7 +8,7 @@ import { shortList } from "../../core/verify/compare-reports.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
 import { git, requireFilesOf, type Checkout } from "./checkout.ts";
-import { gitFields, isAncestor, isShallow } from "./git.ts";
+import { commitOf, gitFields, isAncestor, isShallow } from "./git.ts";
 import { writeWorkingTree } from "./working-tree.ts";
 
 const remoteBases = ["upstream", "origin"].map((remote) =>
@@ -32,8 +32,8 @@ function trackedBases(path: string, head: string): readonly string[] {
 /** Without `--base`, the remote that is nearest counts, because another may be stale. */
 export function findMergeBase({ path, head }: Checkout, given: string | null) {
   const tipOf = (name: string) => {
-    const tip = git(path, "rev-parse", "--verify", "--end-of-options", `${name}^{commit}`);
-    return tip.ok ? { name, tip: tip.value.trim() } : [];
+    const tip = commitOf(path, name);
+    return tip === null ? [] : { name, tip };
   };
   const bases = [...remoteBases, trackedBases(path, head)];
   // A clone does not learn that the remote's HEAD has moved from master to main.

@@ -4,19 +4,17 @@ import type { Started } from "../../core/run/started.ts";
 import type { CommitLogs } from "../../features/outcomes/engine.ts";
 import { Refusal } from "../verb.ts";
 import { git, type Checkout } from "./checkout.ts";
+import { commitOf } from "./git.ts";
 
 /** Local runs call every base `main`, and start from HEAD. Throws Refusal. */
 export function commitLogsOf({ path }: Checkout): CommitLogs {
   const dir = gitFolder(path);
-  const commitAt = (ref: string): string | null => {
-    const found = git(path, "rev-parse", "--verify", "--end-of-options", `${ref}^{commit}`);
-    return found.ok ? found.value.trim() : null;
-  };
   return (repository) =>
     gitCommitLog(dir, (branch) =>
       isLocal(repository)
-        ? commitAt("HEAD")
-        : (commitAt(`refs/remotes/origin/${branch}`) ?? commitAt(`refs/heads/${branch}`)),
+        ? commitOf(path, "HEAD")
+        : (commitOf(path, `refs/remotes/origin/${branch}`) ??
+          commitOf(path, `refs/heads/${branch}`)),
     );
 }
 

@@ -41,6 +41,10 @@ export function gitFields(folder: string, ...args: readonly string[]): readonly 
   return said.ok ? said.value.split(args.includes("-z") ? "\0" : "\n").filter(Boolean) : [];
 }
 
+/** The commit that a name stands for; null if there is none. */
+export const commitOf = (folder: string, name: string): string | null =>
+  gitFields(folder, "rev-parse", "--verify", "--end-of-options", `${name}^{commit}`)[0] ?? null;
+
 export const isAncestor = (folder: string, older: string, newer: string): boolean =>
   git(folder, "merge-base", "--is-ancestor", "--end-of-options", older, newer).ok;
 
