@@ -171,7 +171,6 @@ export interface ProbeJob {
 }
 
 export interface ComparedChange {
-  readonly base: Tree;
   readonly head: Tree;
   /** The changed source files, with the numbers of their new lines, from 1. */
   readonly lines: ReadonlyMap<Path, readonly number[]>;

@@ -108,7 +108,7 @@ export function openConda(
       const options = [specs.value, isAlone, ...(headers ? [headers] : [])];
       const key = keyOf(access.scope, prefix, name, range, preferred, ...options);
       const cached = await channel.find(key);
-      if (cached !== null) return ok(await environmentIn(cached, prefix, name, true));
+      if (cached !== null) return ok(await environmentIn(cached, prefix, name));
       const all = [...specs.value];
       if (name !== undefined) {
         // After a failure, the cache may still have one of the other ranges.
@@ -120,7 +120,7 @@ export function openConda(
       const source = [...(name ? [`${name} ${range}`] : []), ...specs.value].join(", ");
       const command = micromamba.createCommand(prefix, all, request);
       const made = await channel.create(key, command, source, access);
-      return made.ok ? ok(await environmentIn(made.value, prefix, name, false)) : made;
+      return made.ok ? ok(await environmentIn(made.value, prefix, name)) : made;
     }
     if (versions?.ok === false) return versions;
     const asked = ranges[0] === "*" ? "" : ` ${ranges[0]}`;
@@ -159,7 +159,6 @@ async function environmentIn(
   entry: string,
   prefix: string,
   main: CondaSpec | undefined,
-  isCached: boolean,
 ): Promise<CondaEnvironment> {
   const mount = mountOf(entry, micromamba.results.environment, prefix);
   // A package's Python ran there, and a mount would follow a link to any folder of the host.
@@ -171,7 +170,7 @@ async function environmentIn(
   }
   const version = (main && versions.get(main)) ?? null;
   const provision = combineProvisions({ mounts: [mount], path: [`${prefix}/bin`] });
-  return { provision, prefix, version, versions, isCached };
+  return { provision, prefix, version, versions };
 }
 
 /** The index, each search and each environment are one install each. */

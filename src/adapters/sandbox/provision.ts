@@ -134,7 +134,6 @@ export interface CondaEnvironment {
   readonly version: string | null;
   /** Of every package in it, by name. */
   readonly versions: ReadonlyMap<string, string>;
-  readonly isCached: boolean;
 }
 
 export interface Conda {

@@ -57,7 +57,7 @@ export function compareTrees(
       (path) =>
         [path, findHunks(moved, head, path).flatMap((one) => linesToRun(one, head))] as const,
     );
-  return { base, head, lines: new Map(lines) };
+  return { head, lines: new Map(lines) };
 }
 
 export function undoHunk(head: Tree, { path, line, added, removed }: Hunk): Tree {

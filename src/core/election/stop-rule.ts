@@ -116,13 +116,7 @@ export interface StopRule extends Margins {
 export type Standing =
   /** `short`: no fewer further samples can end it, so exactly these may be in progress. */
   | { readonly kind: "open"; readonly short: number }
-  | {
-      readonly kind: "elected";
-      readonly class: ClassId;
-      /** Counts, not weights. */
-      readonly votes: number;
-      readonly runnerUp: number;
-    }
+  | { readonly kind: "elected"; readonly class: ClassId }
   | { readonly kind: "no agreement" };
 
 /**
@@ -141,16 +135,13 @@ export function standingOfTally(tally: Tally, rule: StopRule): Standing {
   let need = counts.length === 0 ? Math.max(first, rule.strataMin) : Infinity;
   for (const count of counts) {
     const lacking = votesLacking(count, count.weight === top ? second : top, dissent, rule);
-    if (lacking <= 0) {
-      const { class: name, votes } = count;
-      return { kind: "elected", class: name, votes, runnerUp: mostVotes(counts, name) };
-    }
+    if (lacking <= 0) return { kind: "elected", class: count.class };
     need = Math.min(need, Math.max(1, Math.ceil(lacking)));
   }
   const samplesLeft = rule.samplesMax - valid - spoiled;
   const room = Math.min(rule.capVotes - valid, samplesLeft);
   const { scatterMax = 0, weighted = false } = rule;
-  const agreeing = scatterMax > 1 && mostVotes(counts) > 1;
+  const agreeing = scatterMax > 1 && counts.some(({ votes }) => votes > 1);
   const unlike = scatterMax > 1 && !agreeing ? scatterMax - valid : Infinity;
   const discards = samplesUntilDiscarded(tally, rule);
   if (need <= room && unlike > 0 && discards > 0) {
@@ -162,10 +153,6 @@ export function standingOfTally(tally: Tally, rule: StopRule): Standing {
   }
   return { kind: "no agreement" };
 }
-
-/** The most votes that a class has, but for the one that is named. */
-const mostVotes = (counts: readonly Count[], but?: ClassId): number =>
-  counts.reduce((most, c) => (c.class === but ? most : Math.max(most, c.votes)), 0);
 
 /** Fewest further samples after which most are discarded, were they all; 0: they are. */
 function samplesUntilDiscarded(

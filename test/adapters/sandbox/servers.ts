@@ -31,6 +31,6 @@ export const conda: Conda = {
       : prefixes[request.main?.name ?? ""];
     if (prefix === undefined) return no({ because: "conda-forge lacks it.", lasting: true });
     const provision = combineProvisions({ mounts: [{ from: prefix, at: prefix }] });
-    return ok({ provision, prefix, version: "1.2", versions: new Map(), isCached: true });
+    return ok({ provision, prefix, version: "1.2", versions: new Map() });
   },
 };

@@ -27,7 +27,7 @@ describe.skipIf(!isolates)("markers", { timeout: 180_000 }, () => {
     const lines = text.split("\n").map((line) => line.replace(/^[-+ ] /u, ""));
     const head = treeOf({ [name]: `${lines.join("\n")}\n`, ...manifests[name] });
     const changed = new Map([...head.keys()].map((path) => [path, lines.map((_, i) => i + 1)]));
-    const marked = markLines({ base: treeOf({}), head, lines: changed }, await openSyntax());
+    const marked = markLines({ head, lines: changed }, await openSyntax());
     // A workspace keeps Go's cache, so that the standard library is compiled once.
     const kept = name === "a.go" && { workspace: { name }, env: quickGo };
     const job = { tree: head, command, project: projectWith(head), limitMs: 80_000, ...kept };

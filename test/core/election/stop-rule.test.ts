@@ -38,12 +38,12 @@ describe("the split-margin rule", () => {
     ["", { kind: "open", short: 3 }],
     ["AA", { kind: "open", short: 1 }],
     ["A-A-", { kind: "open", short: 1 }],
-    ["AAA", { kind: "elected", class: "A", votes: 3, runnerUp: 0 }],
+    ["AAA", { kind: "elected", class: "A" }],
     ["AAB", { kind: "open", short: 4 }],
     ["AABAAA", { kind: "open", short: 1 }],
-    ["AABAAAA", { kind: "elected", class: "A", votes: 6, runnerUp: 1 }],
-    ["AABCAAAA", { kind: "elected", class: "A", votes: 6, runnerUp: 1 }],
-    ["ABBBBBB", { kind: "elected", class: "B", votes: 6, runnerUp: 1 }],
+    ["AABAAAA", { kind: "elected", class: "A" }],
+    ["AABCAAAA", { kind: "elected", class: "A" }],
+    ["ABBBBBB", { kind: "elected", class: "B" }],
     ["AABB", { kind: "open", short: 5 }],
   ])("after %j stands at %j", (text, expected) => {
     expect(after(text, split)).toEqual(expected);
@@ -55,12 +55,7 @@ describe("the split-margin rule", () => {
     expect(standingOfTally(divided, split)).toEqual({ kind: "open", short: 1 });
     expect(standingOfTally(divided, rule)).toEqual({ kind: "open", short: 3 });
     const won = withFailed("BAAAAA", "B");
-    expect(standingOfTally(won, rule)).toEqual({
-      kind: "elected",
-      class: "A",
-      votes: 5,
-      runnerUp: 0,
-    });
+    expect(standingOfTally(won, rule)).toEqual({ kind: "elected", class: "A" });
   });
 
   it("with equal margins is the paper's first-to-ahead-by-k", () => {
@@ -97,7 +92,7 @@ describe("the demand for strata", () => {
 
   it("elects it with the first vote from another", () => {
     const tally = castVote(oneStratum("AAA"), 3, 1, vote("A"));
-    expect(standingOfTally(tally, rule)).toMatchObject({ kind: "elected", votes: 4 });
+    expect(standingOfTally(tally, rule)).toMatchObject({ kind: "elected" });
   });
 
   it("asks for the other strata's votes when they are more than the margin lacks", () => {

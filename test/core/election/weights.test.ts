@@ -33,12 +33,12 @@ describe("votes of unequal weight", () => {
       short: 1,
     });
     const last = [8, 9].reduce((so, n) => castVote(so, n, 0, vote("A")), tally);
-    expect(standingOfTally(last, weighted)).toMatchObject({ class: "A", votes: 6, runnerUp: 4 });
+    expect(standingOfTally(last, weighted)).toEqual({ kind: "elected", class: "A" });
   });
 
   it("need as much weight in agreement as equal ones need votes", () => {
     expect(standingOfTally(heavy("AAA", [1, 1 / 2]), weighted)).toEqual({ kind: "open", short: 1 });
-    expect(standingOfTally(heavy("AAAA", [1, 1 / 2]), weighted)).toMatchObject({ votes: 4 });
+    expect(standingOfTally(heavy("AAAA", [1, 1 / 2]), weighted)).toMatchObject({ class: "A" });
   });
 
   it("can end an election by the first one, where it takes the last place to spare", () => {
@@ -89,7 +89,7 @@ describe("votes of unequal weight", () => {
         expect(weightOf(end.class) - most).toBeGreaterThanOrEqual(
           most === 0 ? rule.unanimous : rule.lead,
         );
-        expect(end.votes).toBeGreaterThanOrEqual(rule.unanimous);
+        expect(weightOf(end.class)).toBeGreaterThanOrEqual(rule.unanimous);
       }),
     );
   });
