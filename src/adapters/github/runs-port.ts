@@ -5,29 +5,17 @@ import type { Event, EventOf } from "../../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
 import type { Rules } from "../../core/run/rules.ts";
 import type { GitHubNews } from "../../core/run/snapshot.ts";
-import type { SolutionCosts, UnitCost } from "../../core/run/spend.ts";
-import type { IssueSnapshot, ModelTerm, Pace, Started } from "../../core/run/started.ts";
+import type { IssueSnapshot, Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { WakeScope } from "../../engine/interface.ts";
 
 /** Where something happened. Without a commit, branch or pull request, it concerns whole runs. */
-export interface NewsAddress extends GitHubNews {
-  readonly repositoryId: number;
-  readonly issue?: number;
-}
+export type NewsAddress = GitHubNews & WakeScope;
 
 /** The part of a run's beginning that the release and the operator decide, not the repository. */
-interface Terms extends Rules {
-  readonly sandboxed: boolean;
-  readonly detectsTests?: true;
-  readonly hasSetupAgent?: true;
-  readonly strata: number;
-  readonly models: readonly ModelTerm[];
-  readonly unitCosts?: readonly UnitCost[];
-  /** Absent with an answer book, and in older runs. */
-  readonly solutionCosts?: SolutionCosts;
-  readonly seed: string;
-  readonly pace: Pace;
-}
+type Terms = Rules &
+  Pick<Started, "sandboxed" | "detectsTests" | "hasSetupAgent" | "strata" | "models"> &
+  Pick<Started, "unitCosts" | "solutionCosts" | "seed" | "pace">;
 
 export interface RunStanding {
   readonly id: RunId;

@@ -5,9 +5,10 @@ import { sanitizePlain, visibleBlocks, type Block } from "../text/sanitize.ts";
 const issueCharsMax = 32_000;
 
 /** What is read of an IssueSnapshot. */
-interface IssueWords {
+export interface IssueWords {
   readonly title: string;
   readonly body: string;
+  /** By its author and by people with write access, oldest first; absent when there are none. */
   readonly comments?: readonly { readonly by: string; readonly body: string }[];
 }
 

@@ -8,6 +8,16 @@ import type { Instant, Sha } from "../kernel.ts";
 /** The index of a unit, or the final pull request. */
 export type PullPlace = number | "final";
 
+/** How a number stands on the tree that a unit was built into. */
+export interface MeasuredBar {
+  /** `R2 p99_ms <= 200`. */
+  readonly bar: string;
+  /** Null before it was measured on that tree. */
+  readonly holds: boolean | null;
+  /** The number, or why there is none. */
+  readonly reading: string;
+}
+
 /** All that is known of a pull request's present head. `pullRequestOf` makes it from the run. */
 export interface PullRequest extends Reviews {
   readonly number: number | null;
@@ -45,12 +55,8 @@ export interface PullRequest extends Reviews {
   readonly approvalsMin: number;
   /** Red flags and weak evidence, which ask for a person's approving review. */
   readonly flags: readonly string[];
-  /** Numbers that the requirements which it completes must reach; `holds` null: not measured. */
-  readonly measures: readonly {
-    readonly bar: string;
-    readonly holds: boolean | null;
-    readonly reading: string;
-  }[];
+  /** Numbers that the requirements which it completes must reach. */
+  readonly measures: readonly MeasuredBar[];
   /** What only a person can confirm of those requirements; a line each. */
   readonly toAccept: readonly string[];
   /** The gate that was posted last, as `head:conclusion` or, if it is final, `head:standing`. */

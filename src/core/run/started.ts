@@ -10,6 +10,7 @@ import type { EarlierIssue } from "../../features/memory/model.ts";
 import type { Risk } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
 import type { Unit } from "../brief/brief.ts";
+import type { IssueWords } from "../brief/issue.ts";
 import type { RunRules } from "../ci/branch-rules.ts";
 import type { BaseChoice } from "../config/base-line-and-label.ts";
 import type { ChosenProject } from "../config/monorepo-projects.ts";
@@ -23,12 +24,8 @@ import type { SolutionCosts, UnitCost } from "./spend.ts";
 import type { TokenTerms } from "./workflow-token.ts";
 
 /** The issue as it was read at the trigger. Only edits before the approval reach the run. */
-export interface IssueSnapshot {
+export interface IssueSnapshot extends IssueWords {
   readonly number: number;
-  readonly title: string;
-  readonly body: string;
-  /** By its author and by people with write access, oldest first; absent when there are none. */
-  readonly comments?: readonly { readonly by: string; readonly body: string }[];
 }
 
 /** The person who triggered something, with the permission that they had at that moment. */

@@ -21,7 +21,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
 import type { FinalPull } from "../pull-request/state.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
-import type { BaseTrial, EarlySolution, PushedResult } from "./event.ts";
+import type { BaseTrial, EarlySolution, EventOf, PushedResult } from "./event.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
 import type {
   BudgetAmount,
@@ -76,12 +76,7 @@ export type Phase =
       /** Present if its issue was closed. */
       readonly closing?: ClosingPulls;
     }
-  | {
-      readonly kind: "failed";
-      readonly because: string;
-      readonly isReplaced?: true;
-      readonly isBug?: true;
-    };
+  | Omit<EventOf<"failed">, "at">;
 
 /** The branch and pull request that hold the best result of a run that halted. */
 export interface Delivery extends PushedResult {

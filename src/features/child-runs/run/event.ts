@@ -1,5 +1,6 @@
 // What a run and its child runs know of each other: facts in the journals of both.
 import type { Question, Requirement } from "../../../core/brief/brief.ts";
+import type { IssueWords } from "../../../core/brief/issue.ts";
 import type { Decision, Overruling, Surprise } from "../../../core/election/examination.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { Doubts } from "../../../core/red-flags/doubts.ts";
@@ -120,12 +121,7 @@ export const isStoppedWithParent = ({ because }: ChildView): boolean =>
   /^stopped by \S+: the run of #\d+, which it is a part of/u.test(because);
 
 /** An issue of a backlog with the edits and comments that counted at its turn. */
-interface PartText {
-  readonly number: number;
-  readonly title: string;
-  readonly body: string;
-  readonly comments?: readonly { readonly by: string; readonly body: string }[];
-}
+type PartText = IssueWords & { readonly number: number };
 
 /** The units of a run and its descendants, and what the merged ones cost. */
 export interface TreeProgress extends SpendSum {

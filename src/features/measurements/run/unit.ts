@@ -3,7 +3,7 @@ import { measureLine, type Measure, type Requirement } from "../../../core/brief
 import { isWrongGuess } from "../../../core/election/departures.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import type { Sha } from "../../../core/kernel.ts";
-import { isSingle } from "../../../core/pull-request/state.ts";
+import { isSingle, type MeasuredBar } from "../../../core/pull-request/state.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import { isPartOfPlan } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
@@ -24,16 +24,6 @@ export interface PlannedMeasurement {
   readonly requirement: string;
   readonly measure: Measure;
   readonly command: string;
-}
-
-/** How a number stands on the tree that a unit was built into. */
-interface MeasuredBar {
-  /** `R2 p99_ms <= 200`. */
-  readonly bar: string;
-  /** Null before it was measured on that tree. */
-  readonly holds: boolean | null;
-  /** The number, or why there is none. */
-  readonly reading: string;
 }
 
 /**
