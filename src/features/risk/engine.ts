@@ -6,6 +6,7 @@ import type { ActionContext, ActionOutcome } from "../../engine/actions/context.
 import { Aborted } from "../../engine/loop/loaded-run.ts";
 import type { Clock, PastReader, Ports } from "../../engine/ports.ts";
 import { dayOf } from "../../engine/stores.ts";
+import { wait } from "../../engine/wait.ts";
 import {
   openTracer,
   riskFromHistory,
@@ -108,7 +109,7 @@ export async function mineHistory(
         const change = trace(commit, texts);
         if (change) changes.push(change);
         if (clock.now() - pausedAt < sliceMs) continue;
-        if ((await inTime(() => pause(clock))) === null) return { ...mined, cut: "limit" };
+        if ((await inTime(() => wait(clock, 0))) === null) return { ...mined, cut: "limit" };
         pausedAt = clock.now();
       }
     }
@@ -117,9 +118,6 @@ export async function mineHistory(
     cancel();
   }
 }
-
-const pause = (clock: Clock): Promise<void> =>
-  new Promise((resolve) => clock.at(clock.now(), resolve));
 
 /** Consecutive commits that need at most `filesMax` texts together, or a single commit. */
 function batchesOf(commits: readonly LandedCommit[], filesMax: number) {
