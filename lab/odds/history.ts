@@ -7,11 +7,13 @@ import { OutsideError } from "../../src/engine/ports.ts";
 import { dayOf } from "../../src/engine/stores.ts";
 import { mineHistory } from "../../src/features/risk/engine.ts";
 import {
-  bandsOf,
+  bandOf,
   fixDays,
+  percentileOf,
   riskFromHistory,
   unavailableRisk,
   type Risk,
+  type RiskModel,
 } from "../../src/features/risk/model.ts";
 import { noModelText, percent, qualityText } from "../../src/features/risk/report.ts";
 
@@ -46,3 +48,9 @@ export function historySection(risk: Risk): string {
   const head = row("added lines of code", "changes", `needed a fix within ${fixDays} days`);
   return [title, "", head, ...rows, "", qualityText(risk.quality)].join("\n");
 }
+
+/** All past changes in up to five bands, smallest first. */
+const bandsOf = (model: RiskModel) =>
+  [
+    ...Map.groupBy(model.sizes, ([size]) => Math.floor(percentileOf(model, size) / 20)).values(),
+  ].map(bandOf);

@@ -2,8 +2,8 @@
 import { randomUUID } from "node:crypto";
 import { Agent, request } from "node:http";
 import { z } from "zod";
-import { signWebhook } from "../../src/adapters/github/webhook-endpoint.ts";
 import { random } from "../simulate/random.ts";
+import { signWebhook } from "./sign.ts";
 
 const orderShape = z.object({
   url: z.string(),

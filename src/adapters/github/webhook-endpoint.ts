@@ -177,7 +177,3 @@ export function isSigned(
   }
   return signed;
 }
-
-/** The header's value for a body. */
-export const signWebhook = (body: Uint8Array | string, secret: string): string =>
-  `sha256=${createHmac("sha256", secret).update(body).digest("hex")}`;

@@ -127,13 +127,7 @@ export function similarTo({ sizes }: RiskModel, size: number) {
   return bandOf(nearest);
 }
 
-/** All past changes in up to five bands, smallest first. */
-export const bandsOf = (model: RiskModel) =>
-  [
-    ...Map.groupBy(model.sizes, ([size]) => Math.floor(percentileOf(model, size) / 20)).values(),
-  ].map(bandOf);
-
-function bandOf(rows: readonly SizeRow[]) {
+export function bandOf(rows: readonly SizeRow[]) {
   const range = rows.map(([size]) => size);
   return { ...totalOf(rows), from: Math.min(...range), to: Math.max(...range) };
 }

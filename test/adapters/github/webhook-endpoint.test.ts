@@ -5,10 +5,10 @@ import { createServer, type Server } from "node:http";
 import { connect } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
 import { z } from "zod";
+import { signWebhook } from "../../../lab/webhooks/sign.ts";
 import {
   bodyBytesMax,
   makeIngress,
-  signWebhook,
   webhookPath,
 } from "../../../src/adapters/github/webhook-endpoint.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";

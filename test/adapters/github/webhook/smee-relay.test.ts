@@ -1,10 +1,7 @@
 // Webhooks through a smee channel: the ingress decides, and a lost connection is made again.
 import { expect, it, onTestFinished } from "vitest";
-import {
-  makeIngress,
-  signWebhook,
-  webhookPath,
-} from "../../../../src/adapters/github/webhook-endpoint.ts";
+import { signWebhook } from "../../../../lab/webhooks/sign.ts";
+import { makeIngress, webhookPath } from "../../../../src/adapters/github/webhook-endpoint.ts";
 import { openRelay } from "../../../../src/adapters/github/webhook/smee-relay.ts";
 import type { IncomingDelivery } from "../../../../src/engine/inbox.ts";
 import type { Clock } from "../../../../src/engine/ports.ts";
