@@ -80,11 +80,13 @@ export function isSolvedOnce(run: Run, { lines }: Unit): boolean {
 
 /** Whether early solution `n` is due. */
 function lacksEarlySolution(run: Run, n: number): boolean {
-  if (n >= earlySolversOf(run) || run.merged > 0 || !writesEarlySolutions(run)) return false;
-  if (run.drafts?.[n]?.attempt === run.briefing.attempt) return false;
-  if (run.phase.kind === "briefing") return run.branch.head === null;
-  const isUnderWay = run.phase.kind === "units" && !run.plan.units.every(isChild);
-  return isUnderWay && run.units.every(({ attempt }) => attempt === 1);
+  const { phase, plan, units } = run;
+  if (run.merged > 0 || run.drafts?.[n]?.attempt === run.briefing.attempt) return false;
+  const isUnderWay = phase.kind === "units" && !plan.units.every(isChild);
+  const isFirstTry = isUnderWay && units.every(({ attempt }) => attempt === 1);
+  const isEarly = phase.kind === "briefing" ? run.branch.head === null : isFirstTry;
+  // These read the whole issue, which is too slow to do after every event.
+  return isEarly && writesEarlySolutions(run) && n < earlySolversOf(run);
 }
 
 export function earlySolutionActions(run: Run): TimedAction[] {
