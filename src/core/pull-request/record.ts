@@ -24,7 +24,13 @@ import { ciRouteOf, demandsCi, usesSandbox } from "../run/unit/terms.ts";
 import { withoutShellSyntax } from "../text/sanitize.ts";
 import { approvalReasons, defersDoubts, finalDoubtsOf } from "./doubts.ts";
 import { evaluateGate, standingOf, type GateVerdict, type Standing } from "./gate.ts";
-import { finalCiOf, plannedUnitCount, type PullPlace, type PullRequest } from "./state.ts";
+import {
+  finalCiOf,
+  isAmendment,
+  plannedUnitCount,
+  type PullPlace,
+  type PullRequest,
+} from "./state.ts";
 
 export const verdictOf = (run: Run, place: PullPlace): GateVerdict =>
   evaluateGate(pullRequestOf(run, place));
@@ -82,7 +88,7 @@ function mergeCommitOf(run: Run, i: number) {
 function finalPullRequestOf(run: Run): PullRequest {
   const { number = null, ready, problem, draftGate = null } = run.final;
   const [{ started, branch }, ci] = [run, finalCiOf(run)];
-  const [doubt, isWhole] = [whyUnvouched(run), run.merged >= plannedUnitCount(run)];
+  const doubt = whyUnvouched(run);
   return {
     number,
     branch: runBranch(started.run),
@@ -100,8 +106,7 @@ function finalPullRequestOf(run: Run): PullRequest {
     provers: ["the prover"],
     // Even CI that is not demanded counts once it has failed.
     needsCi: started.ciRoute !== "none" || !!started.otherCi || (ci !== null && ci.ci !== "green"),
-    restsOnUnits:
-      !run.ci.hasSetAside && (ready ? keepsFirstGate(run) : isWhole && ciRouteOf(run) !== "line"),
+    restsOnUnits: restsOnUnits(run),
     ci,
     isCiLate: (ready !== undefined || offersFinishedParts(run)) && isCiLate(run),
     approvedBy: (ready ?? ci)?.approvedBy ?? [],
@@ -130,6 +135,16 @@ function whyUnvouched(run: Run): string | null {
   if (doubt) return `the sandbox could not judge it: ${doubt}`;
   if (run.branch.foreign.length > 0) return "somebody else pushed to the run branch";
   return hasUngatedUnit(run) ? "a unit was merged before the gate had passed it" : null;
+}
+
+/** An amendment has passed no gate, and no CI has seen it unless the draft has carried that. */
+function restsOnUnits(run: Run): boolean {
+  const isAmended = run.units.some(
+    (one, i) => isAmendment(run, i) && one.phase.kind === "merged" && !one.skipped,
+  );
+  const hasUnitCi = ciRouteOf(run) !== "line";
+  if (run.ci.hasSetAside || (isAmended && hasUnitCi)) return false;
+  return run.final.ready ? keepsFirstGate(run) : hasUnitCi && run.merged >= plannedUnitCount(run);
 }
 
 /** Whether nothing has happened to the final pull request since it became ready. */

@@ -325,7 +325,7 @@ const table = {
     lane: () => "final",
     access: "write",
     flush: true,
-    events: ["finalPushed", "updateRefused", "displaced", "lineMoved"],
+    events: ["finalPushed", "updateRefused", "displaced", "lineMoved", "finalLooked"],
   },
   /** Posts the gate on the final pull request, and describes its amendments. */
   gateFinal: {

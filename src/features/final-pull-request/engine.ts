@@ -2,7 +2,7 @@
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Conflict } from "../../core/pull-request/events.ts";
-import { amendedMergeOf, type BaseMerge } from "../../core/pull-request/state.ts";
+import { amendedMergeOf, finalNumberOf, type BaseMerge } from "../../core/pull-request/state.ts";
 import { isDeclarativeEdit } from "../../core/red-flags/manifest-edits.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
@@ -113,6 +113,10 @@ export async function pushFinal(
 ): ActionOutcome<"pushFinal"> {
   const { run, github, trees, now } = context;
   const { head, merge, unit } = action;
+  // A commit after the merge would reach nobody, although its reply says that the change is made.
+  const pull = unit !== null && finalNumberOf(run);
+  if (pull && (await github.pull(pull)).state === "merged")
+    return [{ kind: "finalLooked", at: now(), pull, state: "merged", from: head }];
   const tree = await treeToPush(action, context);
   if (!tree.ok) {
     assert(unit !== null, "only elected edits can fail to apply");
