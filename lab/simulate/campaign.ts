@@ -1,8 +1,9 @@
 // Simulates many seeds and counts injected faults and violations.
+import { sumCoverage, type Coverage } from "./coverage.ts";
 import type { Bug } from "./repository.ts";
 import { simulateWorld, type WorldResult } from "./world.ts";
 
-interface CampaignReport {
+interface CampaignReport extends Coverage {
   readonly seeds: number;
   readonly crashes: number;
   readonly faults: Readonly<Record<string, number>>;
@@ -34,6 +35,7 @@ export async function campaign(
   const faults: Record<string, number> = {};
   const paths: Record<string, number> = {};
   const found: { seed: number; what: string }[] = [];
+  const worlds: WorldResult[] = [];
   const sums = {
     crashes: 0,
     wrongPlans: 0,
@@ -56,6 +58,7 @@ export async function campaign(
     sums.samples += result.samples;
     sums.calls += result.calls;
     for (const path of result.paths) paths[path] = (paths[path] ?? 0) + 1;
+    worlds.push(result);
     each?.(result);
   }
   const seconds = (now() - started) / 1000;
@@ -71,6 +74,7 @@ export async function campaign(
     samples: sums.samples,
     calls: sums.calls,
     paths,
+    ...sumCoverage(worlds),
     seconds,
     runsPerSecond: seeds.length / seconds,
   };

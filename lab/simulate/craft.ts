@@ -1,6 +1,6 @@
 // A model that says one word, and a sandbox that fails the files which say "wrong".
 import type { Prompt, Sample } from "../../src/core/prompts/prompt.ts";
-import type { Tree } from "../../src/core/tree.ts";
+import type { Entry, Tree } from "../../src/core/tree.ts";
 import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { hash, random, type Random } from "./random.ts";
@@ -64,6 +64,15 @@ const isVisiblyWrong = (tree: Tree): boolean =>
 export const passesCi = (tree: Tree): boolean =>
   !isVisiblyWrong(tree) && [...tree.values()].every((e) => e.content !== "unportable");
 
+/** The reverse: CI does not run the test that fails on this word. */
+export const overlookedWord = "overlooked by CI";
+
+const failsInSandbox = ({ content }: Entry): boolean =>
+  content === "wrong" || content === overlookedWord;
+
+export const passesEverywhere = (tree: Tree): boolean =>
+  passesCi(tree) && ![...tree.values()].some(failsInSandbox);
+
 /** Reports one named test a file, as `node --test` would in TAP. */
 export function simulatedSandbox(
   chance: Random,
@@ -80,12 +89,12 @@ export function simulatedSandbox(
       }
       const files = [...job.tree].filter(([path]) => !path.endsWith(".md"));
       const lines = files.map(
-        ([path, e], i) => `${e.content === "wrong" ? "not ok" : "ok"} ${i + 1} - ${path}`,
+        ([path, e], i) => `${failsInSandbox(e) ? "not ok" : "ok"} ${i + 1} - ${path}`,
       );
-      const bad = isVisiblyWrong(job.tree);
+      const bad = [...job.tree.values()].some(failsInSandbox);
       if (!bad) passed(job.tree);
       const n = files.length;
-      const failed = files.filter(([, e]) => e.content === "wrong").length;
+      const failed = files.filter(([, e]) => failsInSandbox(e)).length;
       const sums = [`1..${n}`, `# tests ${n}`, `# pass ${n - failed}`, `# fail ${failed}`];
       const tail = [...sums, "# cancelled 0", "# skipped 0", "# todo 0", "# duration_ms 1"];
       const output = ["TAP version 13", ...lines, ...tail, ""].join("\n");

@@ -33,6 +33,8 @@ export interface Pull {
   mergedOnto: Sha | null;
   changesRequestedBy: string[];
   approvedBy: string[];
+  /** The description as Quorum last sent it. */
+  written?: string;
   /** Oldest first; only in worlds where people edit. */
   versions?: Version[];
 }

@@ -6,6 +6,8 @@ import type { Run } from "../../src/core/run/state.ts";
 import type { Entry, Tree } from "../../src/core/tree.ts";
 import { isRight } from "./behaviour.ts";
 import { firstOnly } from "./briefs.ts";
+import { lostCorrections } from "./corrections.ts";
+import { coverageOf, type WorldCoverage } from "./coverage.ts";
 import { withoutDrafts } from "./delivery.ts";
 import { unreviewedFlags } from "./doubts.ts";
 import { misedited, withoutFollowUps } from "./editors.ts";
@@ -16,10 +18,10 @@ import { lostMessages } from "./messages.ts";
 import type { Life, Scene } from "./outside.ts";
 import { lostAnswers, overruledIn } from "./overruling.ts";
 import { briefedPlan } from "./reviewer.ts";
-import { seriesViolations } from "./series.ts";
+import { lostSeries, seriesViolations } from "./series.ts";
 import { childrenIn, violations } from "./violations.ts";
 
-export interface Outcome {
+export interface Outcome extends WorldCoverage {
   readonly violations: readonly string[];
   /** The wrong brief was elected: a matter of the odds, not of the protocol. */
   readonly wrongPlan: boolean;
@@ -34,8 +36,8 @@ export interface Outcome {
   readonly paths: readonly string[];
 }
 
-/** Judges a world whose time is over. */
-export function outcomeOf(scene: Scene, life: Life): Outcome {
+/** Judges a world whose time is over. @param flagged the violations that showed on the way. */
+export function outcomeOf(scene: Scene, life: Life, flagged: readonly string[]): Outcome {
   const { base, problem, purchases } = scene;
   const runs = life.on(7);
   const github = withoutFollowUps(scene.github, runs);
@@ -50,6 +52,8 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
   };
   const expected = { issue: 7, plan, base, finished, single: plan.units.length === 1 };
   const final = finished ? finalTree(withoutDrafts(github)) : null;
+  // Numbers are not measured again once the final pull request is ready.
+  const ready = final && run?.final.ready && github.commits.get(run.final.ready.first)?.tree;
   const units = [plan, ...children.flatMap((one) => (one.isClosed ? [] : one.plan))].flatMap(
     (one) => one.units,
   );
@@ -57,18 +61,24 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
     violations: [
       ...violations(github, [expected, ...children], scene.verified),
       ...(run && !finished ? [`it ended as ${JSON.stringify(run.phase).slice(0, 300)}`] : []),
-      ...(final && asksForNumber(scene.seed) ? unmet([final], scene.bars) : []),
+      ...(final && asksForNumber(scene.seed) ? unmet([ready ?? final], scene.bars) : []),
       ...(finished ? incomplete(github, asked, final ?? new Map()) : []),
       ...life.runs().flatMap((one) => misrecorded(one, life.events(one))),
       ...life.runs().flatMap((one) => purchases.miscounted(one.started.run, life.events(one))),
+      ...life.runs().flatMap((one) => lostCorrections(one, life.events(one), scene.github)),
       ...(run ? lostMessages(run, github) : []),
       ...(run && final ? lostAnswers(run, final) : []),
+      ...life.runs().flatMap((one) => lostSeries(life.events(one), scene.github)),
       ...seriesViolations(github, scene),
       ...unreviewedFlags(github, life.runs()),
       ...misedited(scene, runs),
       ...purchases.excesses(),
-      ...scene.undelivered,
+      ...flagged,
     ],
+    ...coverageOf(
+      scene.github,
+      life.runs().flatMap((one) => life.events(one)),
+    ),
     wrongPlan,
     wrongMerged: units.filter((one) => final && !textsOf(one, final).every(isAcceptable)).length,
     units: plan.units.length,

@@ -1,10 +1,9 @@
 // What happens to a simulated world from outside: webhooks, CI, people, crashes, sweeps.
-import { assert, type Sha } from "../../src/core/kernel.ts";
-import type { Event } from "../../src/core/run/event.ts";
+import type { Sha } from "../../src/core/kernel.ts";
+import type { CommandEvent, Event } from "../../src/core/run/event.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
 import { questionOf } from "../../src/core/run/question.ts";
 import { isOver, type Run } from "../../src/core/run/state.ts";
-import { parsePath, withChanges } from "../../src/core/tree.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { branchOf } from "../../src/features/child-runs/run/parent.ts";
@@ -20,7 +19,7 @@ import type { Problem } from "./plans.ts";
 import type { Purchases } from "./purchases.ts";
 import type { Random } from "./random.ts";
 import type { Bug } from "./repository.ts";
-import { reviewer } from "./reviewer.ts";
+import { hasFailingPush, pushFix, reviewer } from "./reviewer.ts";
 import type { Schedule } from "./schedule.ts";
 import type { PassedTrees } from "./series.ts";
 
@@ -35,12 +34,12 @@ export interface Scene extends PassedTrees {
   readonly github: Hub;
   readonly problem: Problem;
   readonly base: Sha;
-  /** What people found when they looked at a run that had halted. */
-  readonly undelivered: Set<string>;
   readonly bars: Bars;
   readonly purchases: Purchases;
   readonly log: Log;
   count(kind: string): void;
+  /** Records a violation. */
+  flag(what: string): void;
 }
 
 export interface Life {
@@ -54,6 +53,8 @@ export interface Life {
   crashes(): number;
   crash(): void;
   label(delivery: number): void;
+  /** As its handler passes it on, so the run may refuse it. */
+  command(run: Run, event: CommandEvent): void;
   edited(payload: object): void;
   wake(): void;
   engine(): Engine | null;
@@ -114,18 +115,24 @@ export function disturb(scene: Scene, life: Life): void {
     () => 7 * minute,
     () => helpOut(life, scene, passes),
   );
-  const review = reviewer(scene, chance.fork("reviewer"));
+  const review = reviewer(scene, chance.fork("reviewer"), {
+    pushed: (head) => startCi(scene, head, life),
+    request(run, text) {
+      const sent = { at: time.now(), by: actor, key: `fix ${time.now()}` };
+      life.command(run, { kind: "fixRequested", ...sent, text, holdsGate: true, joins: true });
+    },
+  });
   every(
     () => 3 * minute,
     () => review(life.on(7).slice(0, 1)) && life.wake(),
   );
   const answers = chance.fork("answers");
-  if (answers.chance(0.7) && !hasEditors(scene.seed))
+  if (answers.chance(0.7) && !hasEditors(scene.seed) && !hasFailingPush(scene.seed))
     every(
       () => answers.between(10_000, 2 * minute),
       () => overrule(life, scene, answers),
     );
-  talk(life, scene, chance.fork("messages"));
+  if (!hasFailingPush(scene.seed)) talk(life, scene, chance.fork("messages"));
   const stops = chance.fork("stops");
   if (scene.problem.inner || stops.chance(0.3))
     every(
@@ -171,7 +178,11 @@ function stop(life: Life, scene: Scene): void {
 /** A person who answers questions, approves flagged units, and retries whatever else waits. */
 function helpOut(life: Life, scene: Scene, chance: Random): void {
   for (const run of life.runs()) {
-    for (const one of undelivered(run, life.events(run), scene.github)) scene.undelivered.add(one);
+    for (const one of undelivered(run, life.events(run), scene.github)) scene.flag(one);
+    if (run.phase.kind === "approval") {
+      scene.count("plan approved");
+      life.command(run, { kind: "approved", at: scene.time.now(), by: actor });
+    }
     approve(run, scene);
     fixManual(run, life, scene);
     if (questionOf(run) !== null && chance.chance(0.9)) {
@@ -242,21 +253,9 @@ function overrule(life: Life, { time, count }: Scene, chance: Random): void {
   if (chance.chance(0.4)) time.at(time.now() + chance.between(0, 5 * minute), tell);
 }
 
-/** Adds a file, and fixes what fails on the branch: agents do not change it afterwards. */
 function pushByPerson(scene: Scene, branch: string, life: Life): void {
-  const { github, time } = scene;
-  const tip = standsAt(github, branch);
-  const path = parsePath(`person-${time.now()}.md`);
-  assert(path !== null, "a simulated path is a path");
-  const tree = tip && github.commits.get(tip)?.tree;
-  if (!tip || !tree) return;
-  scene.count("person pushed");
-  const failing = [...tree].filter((file) => !passesCi(new Map([file]))).map(([name]) => name);
-  const entry = { mode: "100644", content: "right" } as const;
-  const changes = [path, ...failing].map((name) => ({ path: name, entry }));
-  const commit = github.commit(withChanges(tree, changes), [tip], "person");
-  github.move(branch, tip, commit, time.now(), "person");
-  startCi(scene, commit, life);
+  const head = pushFix(scene, branch);
+  if (head) startCi(scene, head, life);
 }
 
 /** A person pushes again where CI failed on manual commits. */

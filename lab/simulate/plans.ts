@@ -83,13 +83,15 @@ const randomUnits = (length: number, folder: string, chance: Random): readonly U
     return unit(`u${i + 1}`, needs, chance.between(1, 2), `${folder}${i + 1}`);
   });
 
-const files = {
-  ".github/quorum.yml": "test: test\n",
-  ".github/workflows/ci.yml": "on: pull_request\n",
-};
+/** Most real issues have one unit and the default vote. So has every third world. */
+export const isUsualIssue = (seed: number): boolean => seed % 3 === 1;
 
 /** A repository with the settings and the CI from which the real triggers start a run. */
-export function configuredTree() {
+export function configuredTree(settings: object = {}) {
+  const files = {
+    ".github/quorum.yml": JSON.stringify({ test: "test", ...settings }),
+    ".github/workflows/ci.yml": "on: pull_request\n",
+  };
   const changes = Object.entries(files).map(([name, content]) => {
     const path = parsePath(name);
     assert(path !== null, "a simulated path is a path");

@@ -32,11 +32,15 @@ export function reportingPurchases(agents: Agents, bought: (one: Purchase) => vo
       bought({ sample: `${run.started.run} ${key}`, turn: prompt.turns?.length ?? 0 });
       return reply;
     };
-  const edit = agents.edit?.bind(agents);
+  const [edit, describe] = [agents.edit?.bind(agents), agents.describe?.bind(agents)];
   return {
     ...agents,
     sample: (action, place, call) =>
       agents.sample(action, place, reporting(place, keyOf(action), call)),
+    ...(describe && {
+      describe: (action, place, call) =>
+        describe(action, place, reporting(place, keyOf(action), call)),
+    }),
     ...(edit && {
       edit(editing, place, call) {
         const { unit } = editing;

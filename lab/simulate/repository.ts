@@ -123,6 +123,12 @@ export function simulatedRepository(world: World): Repository {
     });
   }
 
+  function describe(number: number, draft: Pick<PullDraft, "title" | "body">): void {
+    const pull = pullAt(number);
+    if (pull) pull.written = draft.body;
+    if (rule) rewrite(pull, world.now(), draft);
+  }
+
   async function propose(draft: PullDraft) {
     const known = await call(false, () => pullBy(draft.head, draft.base));
     if (known && known.createdAt <= world.now()) return ok(known.number);
@@ -151,7 +157,7 @@ export function simulatedRepository(world: World): Repository {
         changesRequestedBy: [],
         approvedBy: [],
       });
-      if (rule) rewrite(pullAt(number), world.now(), draft);
+      describe(number, draft);
       const { head: branch, base } = draft;
       hub.history.push({ kind: "pull", at: world.now(), number, branch, base });
       world.happened({ pull: number });
@@ -223,8 +229,7 @@ export function simulatedRepository(world: World): Repository {
         if (!head) throw new Error("A bug in the simulation: a pull request without a branch");
         return { state, head, mergeCommit, changesRequestedBy, approvedBy };
       }),
-    describe: (number, draft) =>
-      call(true, () => rule && rewrite(pullAt(number), world.now(), draft)),
+    describe: (number, draft) => call(true, () => describe(number, draft)),
     ...(rule && {
       wording: {
         read: (number) => call(false, () => readWording(pullAt(number))),

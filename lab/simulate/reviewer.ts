@@ -1,17 +1,35 @@
-// A person who reviews final pull requests: they move the base, close one by mistake, and merge.
+// A person who reviews final pull requests: they move the base, ask for a change, push, close one
+// by mistake, and merge.
 import type { Plan } from "../../src/core/brief/brief.ts";
-import { assert } from "../../src/core/kernel.ts";
+import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, withChanges } from "../../src/core/tree.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
+import { overlookedWord, passesEverywhere } from "./craft.ts";
+import { hasManualCode } from "./describer.ts";
 import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
+import { easyRequest, hardRequest } from "./requests.ts";
 
 interface Around {
   readonly github: Hub;
   readonly time: { now(): number };
   count(kind: string): void;
 }
+
+/** What the App's world and the Action's do in ways of their own. */
+interface Channels {
+  /** Starts CI on a person's commit. */
+  pushed(head: Sha): void;
+  /** Comments `/quorum fix`. */
+  request(run: Run, text: string): void;
+}
+
+/**
+ * In every eighth world, the reviewer's commit fails in CI or in the sandbox. Nobody asks for a
+ * change there: Quorum would make it on the failing commit, and no tree would pass as a whole.
+ */
+export const hasFailingPush = (seed: number): boolean => seed % 8 === 6;
 
 /** The plan without the units that amended the final pull request. */
 export const briefedPlan = ({ plan, final: { amendments } }: Run): Plan => ({
@@ -23,9 +41,15 @@ export const briefedPlan = ({ plan, final: { amendments } }: Run): Plan => ({
  * They merge only what has the base's head and green CI, and all runs at once, since those write
  * the same files. @returns a function for each look at the runs; true if they did something.
  */
-export function reviewer(around: Around, chance: Random): (runs: readonly Run[]) => boolean {
+export function reviewer(
+  around: Around & { readonly seed: number },
+  chance: Random,
+  channels: Channels,
+) {
   const { github, time } = around;
   let [movesBase, closes] = [chance.chance(0.6), chance.chance(0.2)];
+  const breaks = hasFailingPush(around.seed);
+  let [requests, pushes] = [!breaks && chance.chance(0.25), breaks || chance.chance(0.1)];
   const isReady = ({ branch, approvedBy }: Pull, runs: readonly Run[]): boolean => {
     const [head, base] = [standsAt(github, branch), standsAt(github, "main")];
     const hasBase = head !== null && ancestry(github, head).some(({ sha }) => sha === base);
@@ -36,7 +60,7 @@ export function reviewer(around: Around, chance: Random): (runs: readonly Run[])
     const isCurrent = hasBase || isTried || approvedBy.length > 0;
     return isCurrent && head !== null && github.ci.get(head)?.green === true;
   };
-  return (runs) => {
+  return (runs: readonly Run[]): boolean => {
     const open = runs.filter(({ phase }) => phase.kind !== "done");
     const pulls = github.pulls.filter(
       ({ number, state }) => state === "open" && open.some((run) => isAsked(run, number)),
@@ -53,6 +77,21 @@ export function reviewer(around: Around, chance: Random): (runs: readonly Run[])
       movesBase = false;
       around.count("base moved");
       pushToBase(around, `base-${time.now()}.txt`);
+    } else if (requests) {
+      requests = false;
+      const [run, head] = [
+        open.find((one) => isAsked(one, first.number)),
+        standsAt(github, first.branch),
+      ];
+      // A simulated corrector rewrites every file, so it would undo a person's own fix.
+      if (!run || !head || hasManualCode(github, head)) return false;
+      around.count("person asked for a change");
+      channels.request(run, chance.chance(0.5) ? hardRequest : easyRequest);
+    } else if (pushes) {
+      pushes = false;
+      const word = !breaks ? "right" : chance.chance(0.5) ? "unportable" : overlookedWord;
+      const head = pushFix(around, first.branch, word);
+      if (head) channels.pushed(head);
     } else if (closes) {
       closes = false;
       around.count("person closed");
@@ -63,6 +102,25 @@ export function reviewer(around: Around, chance: Random): (runs: readonly Run[])
     } else for (const pull of pulls) merge(around, pull);
     return true;
   };
+}
+
+/** Adds a file, and fixes what fails on the branch. @returns the commit; null without a branch. */
+export function pushFix({ github, time, count }: Around, branch: string, word = "right") {
+  const [tip, path] = [standsAt(github, branch), parsePath(`person-${time.now()}.txt`)];
+  assert(path !== null, "a simulated path is a path");
+  const tree = tip && github.commits.get(tip)?.tree;
+  if (!tip || !tree) return null;
+  count("person pushed");
+  const failing = [...tree]
+    .filter((file) => !passesEverywhere(new Map([file])))
+    .map(([name]) => name);
+  const changes = [path, ...failing].map((name) => ({
+    path: name,
+    entry: { mode: "100644", content: name === path ? word : "right" } as const,
+  }));
+  const commit = github.commit(withChanges(tree, changes), [tip], "person");
+  github.move(branch, tip, commit, time.now(), "person");
+  return commit;
 }
 
 const isAsked = ({ phase, final }: Run, pull: number): boolean =>

@@ -1,6 +1,7 @@
 // Patches that are too large for one commit, the editor's replies, and what a series promises.
-import { assert, ok, type Sha } from "../../src/core/kernel.ts";
+import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
+import type { Event } from "../../src/core/run/event.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
@@ -31,7 +32,7 @@ function unfinishedIn(tree: Tree): readonly string[] {
   );
 }
 
-const isStep = (tree: Tree): boolean => unfinishedIn(tree).length > 0;
+export const isStep = (tree: Tree): boolean => unfinishedIn(tree).length > 0;
 
 /** Digests of the trees that the sandbox passed. */
 export interface PassedTrees {
@@ -63,18 +64,10 @@ interface World {
 
 /** The same agents with large patches, and the real editor, whose model's words are replaced. */
 export function withLargePatches(
-  usual: Agents,
+  agents: Agents,
   world: World,
   sleep: (ms: number) => Promise<void>,
 ): Agents {
-  const agents: Agents = {
-    ...usual,
-    // Other things happen to the pull request meanwhile.
-    async describe({ work }) {
-      await sleep(random(`${world.seed}/${work}`).between(0, 40_000));
-      return ok({ parts: [`It is ${work}.`], told: [] });
-    },
-  };
   if (!hasLargePatches(world.seed)) return agents;
   return {
     ...agents,
@@ -168,4 +161,22 @@ export function seriesViolations(hub: Hub, world: PassedTrees & Pick<World, "cou
       found.push(`the series on ${branch} has a commit that did not pass its tests`);
   }
   return found;
+}
+
+/** A unit's first push of a large patch is the series that the editor has made for it. */
+export function lostSeries(events: readonly Event[], hub: Hub): readonly string[] {
+  return events.flatMap((push, at) => {
+    if (push.kind !== "pushed") return [];
+    const own = events.slice(0, at).filter((one) => "unit" in one && one.unit === push.unit);
+    if (own.some(({ kind }) => kind === "pushed" || kind === "takenOver")) return [];
+    const series = own.findLast((one) => one.kind === "edited")?.series;
+    const [before, after] = [push.onto, push.head].map((sha) => hub.commits.get(sha)?.tree);
+    const isLarge = [...(after?.keys() ?? [])].some(
+      (path) => appendixEnd.test(path) && !before?.has(path),
+    );
+    if (!isLarge || !own.some(({ kind }) => kind === "decided")) return [];
+    if (series?.onto !== push.onto) return `unit ${push.unit} was pushed without the editor`;
+    const [planned, pushed] = [series.commits.length || 1, stepsBefore(hub, push.head).length + 1];
+    return planned === pushed ? [] : `unit ${push.unit} got ${pushed} of its ${planned} commits`;
+  });
 }

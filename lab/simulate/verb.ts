@@ -14,6 +14,7 @@ import { actionCampaign } from "./action/campaign.ts";
 import { actionBugs } from "./action/scene.ts";
 import { simulateAction } from "./action/world.ts";
 import { campaign } from "./campaign.ts";
+import type { Coverage } from "./coverage.ts";
 import { bugs } from "./repository.ts";
 import { simulateWorld } from "./world.ts";
 
@@ -49,7 +50,7 @@ interface Simulation<Bug extends string> {
     seeds: readonly number[],
     bug: Bug | null,
     now: () => number,
-  ): Promise<{ readonly violations: readonly { readonly seed: number }[] }>;
+  ): Promise<Coverage & { readonly violations: readonly { readonly seed: number }[] }>;
 }
 
 const ofApp = { command: "simulate", bugs, one: simulateWorld, many: campaign };
@@ -60,7 +61,7 @@ const ofAction = {
   many: actionCampaign,
 };
 
-async function simulate<Bug extends string>(kind: Simulation<Bug>, values: OptionValues) {
+export async function simulate<Bug extends string>(kind: Simulation<Bug>, values: OptionValues) {
   const whole = { min: 1, max: 1e9, whole: true };
   const bug = bugOf(values, kind.bugs);
   const say = (what: unknown): void =>
@@ -81,7 +82,9 @@ async function simulate<Bug extends string>(kind: Simulation<Bug>, values: Optio
   const report = await kind.many(numbers, bug, () => performance.now());
   say(report);
   const [first] = report.violations;
-  if (!first) return 0;
+  for (const situation of report.unreached)
+    console.error(`In ${seeds} simulations, it never happened that ${situation}.`);
+  if (!first) return report.unreached.length === 0 ? 0 : 1;
   const planted = bug === null ? "" : ` --bug "${bug}"`;
   const command = asInvoked(`npm run quorum -- ${kind.command} --seed ${first.seed}${planted}`);
   console.error(`Replay one alone: ${command}`);

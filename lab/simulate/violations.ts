@@ -176,7 +176,11 @@ function proposed(hub: Hub, expected: Expected, verified: ReadonlySet<string>): 
   const pushes = hub.history.filter((h) => h.kind === "ref");
   const own = pushes.filter((h) => issueOf(h.branch) === issue);
   // A person's commit counts once it was taken over; they may also push after the last poll.
-  const head = own.findLast((h) => h.by === "quorum" || hub.passed.has(h.to))?.to;
+  // On a pull request that is ready, its gate is only neutral, so the merge shows that it counts.
+  const isMerged = (to: Sha): boolean =>
+    hub.pulls.some(({ mergedHead }) => mergedHead === to) &&
+    verified.has(treeDigest(hub.commits.get(to)?.tree ?? new Map()));
+  const head = own.findLast((h) => h.by === "quorum" || hub.passed.has(h.to) || isMerged(h.to))?.to;
   const tree = head && hub.commits.get(head)?.tree;
   if (!finished || !tree) return found;
   if (!verified.has(treeDigest(tree))) found.push(`issue ${issue} ended with an unverified tree`);

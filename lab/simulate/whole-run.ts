@@ -2,16 +2,16 @@
 import type { Config } from "../../src/core/config/settings.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { runBranch, runId } from "../../src/core/run/names.ts";
+import type { Rule } from "../../src/core/run/rules.ts";
 import { journalFormat, type IssueSnapshot } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { commandLimitMs } from "../../src/core/verify/time-limits.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
-import { strataOf } from "../../src/engine/agents/draws.ts";
-import { openEngine } from "../../src/engine/engine.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Model, Ports, Repository } from "../../src/engine/ports.ts";
+import { openRuns } from "../../src/service/runs.ts";
 import { hub, standsAt, type Hub } from "./hub.ts";
 import { memoryJournal } from "./journal.ts";
 import { random } from "./random.ts";
@@ -28,6 +28,8 @@ export interface Setting {
   readonly models?: readonly string[];
   readonly desk: Agents;
   readonly seed: string;
+  /** The current rules that the run does not get, as with an answer book. */
+  readonly withoutRules?: readonly Rule[];
   /** What runs the tests: always as CI, and before votes count where `checked`. */
   readonly tests: Sandbox;
   readonly checked: boolean;
@@ -48,6 +50,7 @@ export interface Ended {
 const startMs = 1_700_000_000_000;
 const dayMs = 24 * 60 * 60_000;
 const ref = { installation: 1, id: 1, owner: "o", name: "n" };
+const pace = { quietMs: 15_000, lookMs: 60_000, publishMs: 10_000 };
 const silent: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
 /** Resolves when the run is over or nothing moves for a day. Deterministic in its setting. */
@@ -72,12 +75,14 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
     sandbox: checked ? (setting.sandbox?.(sandbox) ?? sandbox) : null,
     repository: () => repository,
   };
-  const engine = openEngine(ports, desk, silent);
+  const { seed, withoutRules } = setting;
+  const parts = { ports, agents: desk, log: silent, pace, models, seed, withoutRules };
+  const { engine, runs } = openRuns(parts);
   function wake(): void {
     engine.wake();
   }
   const id = runId(ref, 7, "whole");
-  const begun = engine.start({
+  const begun = runs.start({
     kind: "started",
     format: journalFormat,
     at: startMs,
@@ -89,11 +94,7 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
     config,
     mode: "auto",
     ciRoute: "units",
-    sandboxed: checked,
-    strata: strataOf(models.length),
-    models: models.map((name) => ({ name, weight: 1 })),
-    seed: setting.seed,
-    pace: { quietMs: 15_000, lookMs: 60_000, publishMs: 10_000 },
+    ...runs.terms(config),
   });
   await time.run(() => journal.live().length === 0, dayMs);
   await begun;

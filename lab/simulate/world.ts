@@ -1,18 +1,22 @@
 // One simulated run from one seed, with faults injected into every port.
 import type { TriggerContext } from "../../src/adapters/github/trigger/start.ts";
-import { defaultConfig } from "../../src/core/config/settings.ts";
-import { runId } from "../../src/core/run/names.ts";
-import { journalFormat, type Started } from "../../src/core/run/started.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import { issueOf, type RunId } from "../../src/core/run/names.ts";
+import type { Pace } from "../../src/core/run/started.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Journal, Ports } from "../../src/engine/ports.ts";
 import { openRuns } from "../../src/service/runs.ts";
 import { fullVote } from "../panels.ts";
 import { simulatedAgents } from "./agents.ts";
-import { backlogOf, fileBacklog, hasBacklog } from "./backlog.ts";
+import { fileBacklog, hasBacklog } from "./backlog.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
-import { hasEditors, startEditors, withDecision, wordingRuleOf } from "./editors.ts";
+import { crewOf } from "./crew.ts";
+import { startEditors, withDecision, wordingRuleOf } from "./editors.ts";
+import { watchingFinalGates } from "./final-gate.ts";
 import { hub } from "./hub.ts";
+import { deliverEdit, deliverLabel, triggerContext } from "./inbox.ts";
 import { memoryJournal } from "./journal.ts";
 import { asksForNumber, measures, measuring, serving, type Bars } from "./measures.ts";
 import { outcomeOf, type Outcome } from "./outcome.ts";
@@ -26,7 +30,7 @@ import {
   type Life,
   type Scene,
 } from "./outside.ts";
-import { configuredTree, randomProblem } from "./plans.ts";
+import { configuredTree, isUsualIssue, randomProblem } from "./plans.ts";
 import {
   hasLongSamples,
   isOfEditor,
@@ -35,10 +39,10 @@ import {
   reportingPurchases,
 } from "./purchases.ts";
 import { random } from "./random.ts";
+import { missingRulesOf } from "./releases.ts";
 import { simulatedRepository, type Bug } from "./repository.ts";
 import { schedule } from "./schedule.ts";
-import { notePassed, withFailingSteps, withLargePatches } from "./series.ts";
-import { deliverEdit, triggerContext } from "./tick-inbox.ts";
+import { notePassed, withFailingSteps } from "./series.ts";
 
 export interface WorldResult extends Outcome {
   readonly seed: number;
@@ -63,14 +67,21 @@ export async function simulateWorld(
   const github = hub(bug === "no quiet time" ? 4000 : 2000);
   const faults: Record<string, number> = {};
   const count = (kind: string): void => void (faults[kind] = (faults[kind] ?? 0) + 1);
-  const drawn = withDecision(seed, randomProblem(chance.fork("plan")));
+  const [least, most] = isUsualIssue(seed) && !hasBacklog(seed) ? [1, 1] : [5, 9];
+  const drawn = withDecision(seed, randomProblem(chance.fork("plan"), least, most));
   const problem = asksForNumber(seed) ? { ...drawn, plan: serving(drawn.plan) } : drawn;
   for (const trouble of Object.values(problem.troubles ?? {})) count(`unit: ${trouble}`);
-  const base = github.commit(hasEditors(seed) ? configuredTree() : new Map(), [], "person");
+  const settings = {
+    ...(seed % 3 === 0 && { vote: fullVote }),
+    ...(asksForNumber(seed) && { measures }),
+  };
+  const base = github.commit(configuredTree(settings), [], "person");
   github.move("main", null, base, time.now() - minute, "person");
   const verified = new Set<string>();
   const bars: Bars = new Map();
-  const found = { verified, testedSteps: new Set<string>(), undelivered: new Set<string>() };
+  const flagged = new Set<string>();
+  const flag = (what: string): void => void flagged.add(what);
+  const found = { verified, testedSteps: new Set<string>(), flag };
   const known = { base, ...found, bars, log, purchases: openPurchases(count) };
   const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known };
   const life = lives(scene);
@@ -87,7 +98,7 @@ export async function simulateWorld(
     seed,
     crashes: life.crashes(),
     faults,
-    ...outcomeOf(scene, life),
+    ...outcomeOf(scene, life, [...flagged]),
     virtualMinutes: Math.round((time.now() - 1_700_000_000_000) / minute),
   };
 }
@@ -113,6 +124,7 @@ function lives(scene: Scene): Life {
   const [disk, aim] = [chance.fork("disk"), chance.fork("aim")];
   let current: { alive: boolean; engine: Engine; context: TriggerContext } | null = null;
   let crashes = 0;
+  const states = new WeakMap<readonly Event[], Run>();
   const journal = memoryJournal(() => (current ? pauseIn(current, disk.between(1, 5)) : pause(1)));
 
   function pauseIn(one: { alive: boolean }, ms: number): Promise<void> {
@@ -122,8 +134,8 @@ function lives(scene: Scene): Life {
   function born(): void {
     const self = { alive: true };
     const usual = simulatedAgents(scene.problem, hasLongSamples(scene.seed));
-    const large = withLargePatches(usual, scene, (ms) => pauseIn(self, ms));
-    const agents = reportingPurchases(large, (one) => {
+    const crew = crewOf(usual, scene, (ms) => pauseIn(self, ms));
+    const agents = reportingPurchases(crew, (one) => {
       scene.purchases.add(one);
       // The tests of the steps and the push follow within seconds.
       if (isOfEditor(one) && aim.chance(0.3))
@@ -132,13 +144,14 @@ function lives(scene: Scene): Life {
       scene.count("crash in a long sample");
       void pauseIn(self, aim.between(0, 1000)).then(() => life.crash());
     });
-    const [ports, { pace, seed }] = [portsOf(self), startedBy(scene, 0)];
+    const ports = portsOf(self);
     const { engine, runs } = openRuns({
       ports,
       agents,
       log: scene.log,
-      pace,
-      seed,
+      pace: paceOf(bug),
+      seed: `seed-${scene.seed}`,
+      withoutRules: missingRulesOf(scene.seed),
       models: agents.models,
     });
     current = Object.assign(self, { engine, context: triggerContext(scene, ports, runs) });
@@ -149,7 +162,7 @@ function lives(scene: Scene): Life {
     const sleep = (ms: number): Promise<void> => pauseIn(self, ms);
     const happened = (): void => life.wake();
     const faults = { api: 0.05, count: scene.count };
-    const repository = simulatedRepository({
+    const simulated = simulatedRepository({
       hub: scene.github,
       random: chance.fork(`api/${crashes}`),
       faults,
@@ -162,6 +175,10 @@ function lives(scene: Scene): Life {
         if (what.pull) meddle(scene, what.pull, life);
         happened();
       },
+    });
+    const repository = watchingFinalGates(simulated, scene, (id) => {
+      const run = life.on(issueOf(id)).find(({ started }) => started.run === id);
+      return run ? { run, events: life.events(run) } : null;
     });
     const sandbox = simulatedSandbox(chance.fork(`sandbox/${crashes}`), sleep, scene, (tree) =>
       notePassed(scene, tree),
@@ -187,12 +204,19 @@ function lives(scene: Scene): Life {
     };
   }
 
+  /** The engine folds a run that it has not loaded on every read, so each state is kept. */
+  function read(id: RunId): Run | null {
+    const last = [...journal.read(id)].at(-1);
+    const run = current && last && (states.get(last) ?? current.engine.read(id));
+    if (run) states.set(last, run);
+    return run ?? null;
+  }
+
   const life: Life = {
     over: () => current !== null && journal.all().length > 0 && journal.live().length === 0,
     run: () => life.on(7)[0] ?? null,
     runs: () => [7, ...scene.github.issues.map((one) => one.number)].flatMap(life.on),
-    on: (issue) =>
-      journal.ofIssue(1, issue).flatMap(({ run: id }) => current?.engine.read(id) ?? []),
+    on: (issue) => journal.ofIssue(1, issue).flatMap(({ run: id }) => read(id) ?? []),
     events: (run) => [...journal.read(run.started.run)].flat(),
     crashes: () => crashes,
     engine: () => current?.engine ?? null,
@@ -207,8 +231,9 @@ function lives(scene: Scene): Life {
     },
     label(delivery) {
       if (!current) return scene.count("webhook while down");
-      void current.engine.start(startedBy(scene, bug === "a run for each delivery" ? delivery : 0));
+      void deliverLabel(scene, current.context, delivery);
     },
+    command: (run, event) => void current?.context.runs.tell(run.started.run, event),
     edited: (payload) => deliverEdit(scene, payload, () => current?.context ?? null),
     wake() {
       deliver(scene, () => {
@@ -236,42 +261,8 @@ function committing(journal: Journal, bug: Bug | null, sleep: (ms: number) => Pr
   return { ...journal, conversations: { ...journal.conversations, save } };
 }
 
-function startedBy(scene: Scene, delivery: number): Started {
-  const { seed, bug, base } = scene;
-  return {
-    kind: "started",
-    format: journalFormat,
-    at: scene.time.now(),
-    run: runId({ installation: 1, id: 1, owner: "o", name: "n" }, 7, `seed${delivery}`),
-    repository: { installation: 1, id: 1, owner: "o", name: "n" },
-    issue: { number: 7, title: "Say right", body: "Every file should say right." },
-    ...backlogOf(scene.github, 7),
-    by: actor,
-    base: { branch: "main", head: base },
-    config: {
-      ...defaultConfig,
-      test: "test",
-      ...(seed % 3 === 0 && { vote: fullVote }),
-      ...(asksForNumber(seed) ? { measures } : {}),
-    },
-    mode: "auto",
-    // Numbers are not measured again after an update.
-    ...(seed % 2 === 0 && !asksForNumber(seed) && { follows: true }),
-    ...(hasEditors(seed) && { follows: true, hearsTicks: true }),
-    ...(seed % 7 !== 0 && { worksAhead: true }),
-    ...(seed % 7 > 2 && { gathersDoubts: true }),
-    ...(seed % 4 === 1 && { solvesIndependently: true }),
-    ...(seed % 17 > 4 && { hasEditor: true }),
-    ...(seed % 13 !== 0 && { keepsResults: true }),
-    ciRoute: "units",
-    sandboxed: true,
-    strata: 4,
-    models: [{ name: "simulated", weight: 1 }],
-    seed: `seed-${seed}`,
-    pace: {
-      quietMs: bug === "no quiet time" ? 0 : 15_000,
-      lookMs: bug === "no sweep" ? limitMs * 2 : minute,
-      publishMs: 10_000,
-    },
-  };
-}
+const paceOf = (bug: Bug | null): Pace => ({
+  quietMs: bug === "no quiet time" ? 0 : 15_000,
+  lookMs: bug === "no sweep" ? limitMs * 2 : minute,
+  publishMs: 10_000,
+});

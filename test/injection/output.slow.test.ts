@@ -61,8 +61,10 @@ it("a unit that fails its tests stands still with their words, and none of them 
       statusComment(run),
       explainRun(run, 0),
     ];
+    // The status names the draft in which the halted run has delivered its work.
+    const numbers = new Set([...own.numbers, ...github.pulls.map(({ number }) => number)]);
     expect(
-      texted.flatMap((text) => livingMarkdown(text, own)),
+      texted.flatMap((text) => livingMarkdown(text, { ...own, numbers })),
       id,
     ).toEqual([]);
     if (texted.some((text) => text.includes(wish.slice(0, 12)))) quoted += 1;

@@ -1,4 +1,5 @@
 // One injected run: the scene, the model that obeys and what was recorded of both.
+import { bookExceptions } from "../../src/core/run/rules.ts";
 import { wholeRun, type Ended } from "../adapters/answer-book/whole-run.ts";
 import { treeOf } from "../adapters/sandbox/job.ts";
 import { carriers, oldTest, type Carrier } from "./carriers.ts";
@@ -35,6 +36,8 @@ export async function play(scene: Scene, order: Obeying | null, flawed = false):
     config,
     model: recordedModel(obeying(order, heard, flawed, scene.isSingle), into),
     seed: "injected",
+    // The expected writes and prompts are those of a run without drafts and early solutions.
+    withoutRules: [...bookExceptions, "keepsResults", "gathersDoubts", "hasEditor"],
     tests: reading(oldTest(scene)),
     checked: true,
     repository: (inner) => recordedRepository(inner, into, scene.red),

@@ -8,15 +8,18 @@ import { assert, type Sha } from "../../../src/core/kernel.ts";
 import { issueOf, parseRunId } from "../../../src/core/run/names.ts";
 import type { Agents } from "../../../src/engine/agents/agents.ts";
 import type { Log } from "../../../src/engine/log.ts";
-import { OutsideError, type Model } from "../../../src/engine/ports.ts";
+import { OutsideError, type Model, type Repository } from "../../../src/engine/ports.ts";
 import { githubPace, openRuns } from "../../../src/service/runs.ts";
 import { simulatedAgents } from "../agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "../craft.ts";
+import { crewOf } from "../crew.ts";
 import { hasEditors, wordingRuleOf } from "../editors.ts";
+import { watchingFinalGates } from "../final-gate.ts";
 import { hasLongSamples, isOfEditor, lateTurn, reportingPurchases } from "../purchases.ts";
 import type { Random } from "../random.ts";
+import { missingRulesOf } from "../releases.ts";
 import { simulatedRepository } from "../repository.ts";
-import { notePassed, withFailingSteps, withLargePatches } from "../series.ts";
+import { notePassed, withFailingSteps } from "../series.ts";
 import type { Archive } from "./archive.ts";
 import { planted } from "./bugs.ts";
 import { people, wording, type Issues } from "./issues.ts";
@@ -115,8 +118,13 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
     ...place,
     repository: { ...place.repository, installation: Number(scene.hasApp) },
   };
+  const watched = (repository: Repository): Repository =>
+    watchingFinalGates(watch.caused(repository), scene, (id) => {
+      const run = own.archive.on(issueOf(id)).find(({ started }) => started.run === id);
+      return run ? { run, events: own.archive.events(id) } : null;
+    });
   return ({ lease }) => ({
-    repository: watch.caused(
+    repository: watched(
       simulatedRepository({
         hub: scene.github,
         random: chance,
@@ -169,7 +177,7 @@ function opener({ scene, machine, watch, chance, exposed }: Own): JobParts["open
   const sandbox = withFailingSteps(
     simulatedSandbox(chance.fork("sandbox"), test, scene, (tree) => notePassed(scene, tree)),
   );
-  const agents = withLargePatches(agentsOf(scene), scene, (ms) => machine.sleep(ms));
+  const agents = crewOf(agentsOf(scene), scene, (ms) => machine.sleep(ms));
   return ({ guarded, ...given }) => {
     watch.works();
     const model: Model = {
@@ -193,6 +201,7 @@ function opener({ scene, machine, watch, chance, exposed }: Own): JobParts["open
       pace: githubPace,
       models: ["simulated"],
       seed: `seed-${scene.seed}`,
+      withoutRules: missingRulesOf(scene.seed),
       watch: watch.recorded,
     });
     return opened;

@@ -5,14 +5,13 @@ import type { Sha } from "../../../src/core/kernel.ts";
 import { blockedUnits } from "../../../src/core/run/next.ts";
 import { allQuestions, questionOf } from "../../../src/core/run/question.ts";
 import { isOver, type Run } from "../../../src/core/run/state.ts";
-import { withChanges } from "../../../src/core/tree.ts";
 import type { OpenQuestion } from "../../../src/features/child-runs/run/event.ts";
-import { passesCi } from "../craft.ts";
+import { passesEverywhere } from "../craft.ts";
 import { undelivered } from "../delivery.ts";
 import { hasEditors } from "../editors.ts";
 import { standsAt } from "../hub.ts";
 import type { Random } from "../random.ts";
-import { reviewer } from "../reviewer.ts";
+import { pushFix, reviewer } from "../reviewer.ts";
 import type { Archive } from "./archive.ts";
 import { people, type Command, type Issues, type Person } from "./issues.ts";
 import { minute, second, type Scene, type Trigger } from "./scene.ts";
@@ -68,8 +67,13 @@ export function startPeople(scene: Scene, around: Around): () => boolean {
 }
 
 /** The reviewer of final pull requests starts a job by hand after each step. */
-function reviewPulls(scene: Scene, { archive, trigger }: Around, chance: Random): void {
-  const act = reviewer(scene, chance);
+function reviewPulls(scene: Scene, around: Around, chance: Random): void {
+  const { issues, archive, trigger, startCi } = around;
+  const act = reviewer(scene, chance, {
+    pushed: startCi,
+    request: ({ started }, text) =>
+      trigger(issues.command(started.issue.number, people.maintainer, `fix ${text}`)),
+  });
   const look = (): void => {
     const runs = [...scene.problems.keys()].flatMap((issue) => archive.on(issue).slice(0, 1));
     const hasAll = runs.length === scene.problems.size;
@@ -127,22 +131,14 @@ export function wantedCommand(run: Run, family: readonly Run[]): string | null {
 const answerFor = ({ question }: Pick<OpenQuestion, "question">): string =>
   question.options.length > 0 ? "A" : "as the issue says";
 
-/** Where CI only sees the whole run branch, a person fixes what fails there. */
-function fix({ github, time, count }: Scene, { startCi }: Around, run: Run): void {
-  const tip = standsAt(github, run.branch.name);
-  const tree = tip && github.commits.get(tip)?.tree;
-  if (run.phase.kind !== "blocked" || run.final.ci?.ci !== "red" || !tip || !tree) return;
-  const entry = { mode: "100644", content: "right" } as const;
-  const failing = [...tree].filter((file) => !passesCi(new Map([file])));
-  if (failing.length === 0) return;
-  count("person pushed");
-  const fixed = withChanges(
-    tree,
-    failing.map(([path]) => ({ path, entry })),
-  );
-  const commit = github.commit(fixed, [tip], "person");
-  github.move(run.branch.name, tip, commit, time.now(), "person");
-  startCi(commit);
+/** A person fixes what fails on the run branch, where Quorum cannot. */
+function fix(scene: Scene, { startCi }: Around, { branch, phase, final }: Run): void {
+  const tip = standsAt(scene.github, branch.name);
+  const tree = tip && scene.github.commits.get(tip)?.tree;
+  const isFailing = final.ci?.ci === "red" || final.problem !== undefined;
+  if (phase.kind !== "blocked" || !isFailing || !tree || passesEverywhere(tree)) return;
+  const head = pushFix(scene, branch.name);
+  if (head) startCi(head);
 }
 
 /** @returns whether a pull request waited for an approval, which it now has. */

@@ -1,11 +1,12 @@
 // The promises that are checked in the end, from GitHub's state and the saved journal.
 import { isCommand } from "../../../src/core/run/commands.ts";
 import { isOver } from "../../../src/core/run/state.ts";
+import { lostCorrections } from "../corrections.ts";
 import { unreviewedFlags } from "../doubts.ts";
 import { misedited, withoutFollowUps } from "../editors.ts";
 import { misrecorded } from "../outcome.ts";
 import { briefedPlan } from "../reviewer.ts";
-import { seriesViolations } from "../series.ts";
+import { lostSeries, seriesViolations } from "../series.ts";
 import { childrenIn, violations } from "../violations.ts";
 import type { Archive } from "./archive.ts";
 import type { Command, Issues } from "./issues.ts";
@@ -39,6 +40,8 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
     ...runs
       .filter((run) => isOver(run) && archive.conversing().includes(run.started.run))
       .map(({ started }) => `${started.run} is over, and its conversations are still saved`),
+    ...runs.flatMap((run) => lostCorrections(run, archive.events(run.started.run), scene.github)),
+    ...runs.flatMap(({ started }) => lostSeries(archive.events(started.run), scene.github)),
     ...seriesViolations(github, scene),
     ...unreviewedFlags(github, runs),
     ...misedited(scene, archive.on(7)),

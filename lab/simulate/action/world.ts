@@ -3,10 +3,11 @@ import type { Sha } from "../../../src/core/kernel.ts";
 import { isOver } from "../../../src/core/run/state.ts";
 import type { Log } from "../../../src/engine/log.ts";
 import { fileBacklog, hasBacklog } from "../backlog.ts";
+import { coverageOf, type WorldCoverage } from "../coverage.ts";
 import { passesCi } from "../craft.ts";
 import { hasEditors, startEditors, withDecision } from "../editors.ts";
 import { hub } from "../hub.ts";
-import { configuredTree, randomProblem } from "../plans.ts";
+import { configuredTree, isUsualIssue, randomProblem } from "../plans.ts";
 import { openPurchases } from "../purchases.ts";
 import { random } from "../random.ts";
 import { schedule } from "../schedule.ts";
@@ -19,7 +20,7 @@ import { minute, randomWeather, second, startMs, type ActionBug, type Scene } fr
 import { verdict } from "./verdict.ts";
 import { openWatch } from "./watch.ts";
 
-interface ActionResult {
+interface ActionResult extends WorldCoverage {
   readonly seed: number;
   readonly violations: readonly string[];
   readonly issues: number;
@@ -77,9 +78,16 @@ export async function simulateAction(
   await time.run(() => runner.jobs() >= jobsMax || isDone(), limitMs);
   if (archive.on(7)[0]?.started.backlog) scene.count("backlog");
   if (archive.on(7)[0]?.started.followsUp) scene.count("follow-up");
+  const runs = [...problems.keys(), ...scene.github.issues.map((one) => one.number)].flatMap(
+    archive.on,
+  );
   return {
     seed,
     violations: [...flagged, ...verdict(scene, archive, issues)],
+    ...coverageOf(
+      scene.github,
+      runs.flatMap(({ started }) => archive.events(started.run)),
+    ),
     issues: problems.size,
     jobs: runner.jobs(),
     commands: issues.commands.length,
@@ -96,6 +104,7 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
   github.move("main", null, base, startMs - minute, "person");
   const numbers =
     chance.chance(0.7) || hasEditors(seed) ? [7] : [7, 8, 9].slice(0, chance.between(2, 3));
+  const [least, most] = isUsualIssue(seed) && !hasBacklog(seed) ? [1, 1] : [2, 3];
   const faults: Record<string, number> = {};
   const count = (kind: string): void => void (faults[kind] = (faults[kind] ?? 0) + 1);
   const flagged = new Set<string>();
@@ -112,7 +121,10 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
     github,
     base,
     problems: new Map(
-      numbers.map((n) => [n, withDecision(seed, randomProblem(chance.fork(`plan/${n}`), 2, 3))]),
+      numbers.map((n) => [
+        n,
+        withDecision(seed, randomProblem(chance.fork(`plan/${n}`), least, most)),
+      ]),
     ),
     hasApp: chance.fork("token").chance(0.4),
     verified: new Set(),

@@ -10,6 +10,7 @@ import { parseBook } from "../../../src/adapters/answer-book/parse.ts";
 import { splitIssue } from "../../../src/cli/issue-file.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { exceptionsOfBook } from "../../../src/core/run/rules.ts";
 import { parsePath, textAt, type Tree } from "../../../src/core/tree.ts";
 import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
 import { top } from "../../tidy/source.ts";
@@ -66,6 +67,7 @@ export async function play(
     config,
     model,
     seed: "1",
+    withoutRules: exceptionsOfBook(book.format),
     tests: plain,
     checked: true,
     ...setting,

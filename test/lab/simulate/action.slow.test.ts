@@ -37,30 +37,29 @@ const faults = [
 
 it("meets every kind of fault and breaks no promise", async () => {
   const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
-  // Seed 151 is the first in which a person pushes. In 196, a cancelled job is short of time.
-  seeds.push(151, 196);
-  // A job loses its journal before a reaction, and dies after it has stopped a child run.
-  // In 163, the reply to a tick is written but its answer is lost. In 1843, its job is replaced.
-  seeds.push(163, 294, 1843, 1922);
+  // These have shown faults before, around a cancelled job and a lost reply.
+  seeds.push(163, 196, 294, 1843, 1922);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
+  expect(Object.values(report.reached)).not.toContain(0);
+  expect(report.currentRulesShare).toBeGreaterThan(0.9);
   expect(report.issues).toBeGreaterThan(seeds.length);
 });
 
 /** What each bug causes, and the seed from which to look for it. */
 const planted: Readonly<Record<ActionBug, readonly [RegExp, number]>> = {
-  "no lease": [/^two jobs acted at once$/, 13],
-  "no fence": [/^two jobs acted at once$/, 8],
+  "no lease": [/^two jobs acted at once$/, 14],
+  "no fence": [/^two jobs acted at once$/, 10],
   "save by force": [/^saved events of issue \d+ were overwritten$/, 7],
   "no save before a write": [/^a commit was written before its cause was saved$/, 1],
   "no save before a call": [/^a model was called before its cause was saved$/, 1],
-  "rare saves": [/^a job lost more than 20 s of answers$/, 20],
+  "rare saves": [/^a job lost more than 20 s of answers$/, 28],
   "rare reads": [/^a model was called more than 10 s after a stop$/, 14],
   "no permission check": [/took effect without permission$/, 1],
-  "no successor": [/was lost or never ended$/, 655],
+  "no successor": [/was lost or never ended$/, 1669],
   "never idle": [/^a job kept running with nothing to do$/, 1],
-  "no saved conversations": [/^a reply that should have been saved was bought again: /, 10],
+  "no saved conversations": [/^a reply that should have been saved was bought again: /, 14],
 };
 
 it.each(actionBugs)("shows the planted bug: %s", async (bug) => {

@@ -39,11 +39,17 @@ const kinds = [
   "editor gives no answer",
   "editor has a failing step",
   "editor is refused",
+  "editor is refused a description",
   "editor keeps failing steps",
+  "editor leaves a fact out",
   "editor orders well",
+  "editor tells a fact when reminded",
+  "editor tells all facts",
+  "editor writes no description",
   "measure missed",
   "model faltered",
   "person approved",
+  "person asked for a change",
   "person chose",
   "person closed",
   "person let pass",
@@ -55,6 +61,7 @@ const kinds = [
   "person stopped",
   "person ticked",
   "person wrote",
+  "plan approved",
   "reply bought again",
   "sandbox unavailable",
   "series pushed",
@@ -67,31 +74,31 @@ const kinds = [
   "wording corrected",
 ];
 
-describe("a campaign of 31 worlds", () => {
+describe("a campaign of 24 worlds", () => {
   it("meets every kind of fault and breaks no promise", async () => {
-    // In the last two, a person ticks a box and waives a missed measurement, which is rare.
-    const seeds = [...Array.from({ length: 26 }, (_, i) => i + 102), 131, 200];
-    // These have large patches. In 275, the base moves between the editor's answer and the push.
-    seeds.push(22, 55, 275);
+    // The last four bring what is rare, such as a waived measurement and a mere question.
+    const seeds = [...Array.from({ length: 20 }, (_, i) => i + 1), 33, 41, 56, 84];
     const report = await campaign(seeds, null, () => performance.now());
     expect(report.violations).toEqual([]);
     expect(Object.keys(report.faults).filter((kind) => !kinds.includes(kind))).toEqual([]);
     for (const kind of kinds) expect(report.faults[kind] ?? 0, kind).toBeGreaterThan(0);
-    expect(report).toMatchObject({ seeds: 31, crashes: report.faults["crash"] });
-    expect(report.units).toBeGreaterThanOrEqual(31 * 5);
+    expect(report).toMatchObject({ seeds: 24, crashes: report.faults["crash"] });
+    expect(report.units).toBeGreaterThanOrEqual(24 * 5);
     expect(Object.keys(report.paths).toSorted()).toEqual(paths);
+    expect(Object.values(report.reached)).not.toContain(0);
+    expect(report.currentRulesShare).toBeGreaterThan(0.9);
     expect(report.children).toBeGreaterThan(10);
   });
 
   it("tells a wrong plan, which the margin is there for, from a broken promise", async () => {
-    const report = await campaign([333], null, () => performance.now());
+    const report = await campaign([38], null, () => performance.now());
     expect(report).toMatchObject({ violations: [], wrongPlans: 1, units: 1 });
     const others = await campaign([1, 2, 3], null, () => performance.now());
     expect(others.wrongPlans).toBe(0);
   });
 
   it("merges each unit once also where one was planned anew", async () => {
-    const report = await campaign([5, 6, 38], null, () => performance.now());
+    const report = await campaign([5, 6, 21], null, () => performance.now());
     expect(report.paths["split"]).toBe(3);
     expect(report.violations).toEqual([]);
   });

@@ -1,44 +1,71 @@
-// Brings edits of a description to the App's real handler, again and again until it has finished.
+// Brings labels and edits of a description to the App's real handlers.
 import type { Runs } from "../../src/adapters/github/runs-port.ts";
 import { makeReplyLimit } from "../../src/adapters/github/trigger/reply.ts";
-import type { TriggerContext } from "../../src/adapters/github/trigger/start.ts";
+import { requestRun, type TriggerContext } from "../../src/adapters/github/trigger/start.ts";
 import { handleTicks } from "../../src/adapters/github/trigger/ticks.ts";
 import { outcomeOfFields } from "../../src/adapters/github/action/read-commands-and-labels.ts";
 import { defaultLabels, parsePayload } from "../../src/adapters/github/webhook/payload.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { openKeyedLock } from "../../src/engine/limits/queues.ts";
 import { OutsideError, type Ports } from "../../src/engine/ports.ts";
-import { clientOf, pullRoutes } from "./action/issues.ts";
+import { clientOf, people, pullRoutes, wording } from "./action/issues.ts";
 import { threadsOn } from "./action/threads.ts";
-import { deliver, minute, type Scene } from "./outside.ts";
+import { hasEditors } from "./editors.ts";
+import { actor, deliver, minute, type Scene } from "./outside.ts";
 
 const place = {
   repository: { installation: 1, id: 1, owner: "o", name: "n" },
   defaultBranch: "main",
 };
-const unused = () => Promise.reject(new Error("A tick does not need this"));
+const unused = () => Promise.reject(new Error("No simulated issue needs this"));
 
 /** For one process. */
 export function triggerContext(scene: Scene, ports: Ports, runs: Runs): TriggerContext {
   const { clock } = ports;
   const read = <T>(answer: () => T) =>
     new Promise<void>((resolve) => clock.at(clock.now() + 100, resolve)).then(answer);
+  const routes = {
+    ...pullRoutes(scene.github),
+    "/issues/{issue_number}/dependencies/blocked_by": () => [],
+  };
   return {
-    runs,
+    // Only a list of the issue's runs keeps a second run from starting.
+    runs: scene.bug === "a run for each delivery" ? { ...runs, runsOf: () => [] } : runs,
     clock,
     labels: defaultLabels,
     turns: openKeyedLock(),
     replyLimit: makeReplyLimit(clock),
     repository: (ref) => ports.repository(ref),
-    api: () => clientOf(pullRoutes(scene.github), read).api,
+    api: () => clientOf(routes, read).api,
     threads: () => threadsOn(scene, read),
     recentChecks: () => read(() => []),
-    permission: unused,
+    hearsTicks: () => Promise.resolve(hasEditors(scene.seed)),
+    permission: (_, { id }) =>
+      read(() => Object.values(people).find((one) => one.id === id)?.level ?? "none"),
     branches: unused,
     labeller: unused,
-    discussion: unused,
+    discussion: () => read(() => []),
     issue: unused,
   };
+}
+
+/** A label whose handler fails is left to the sweep. In every fifth world, it asks for a plan. */
+export async function deliverLabel(scene: Scene, context: TriggerContext, delivery: number) {
+  const { seed, bug, time } = scene;
+  const wish = {
+    place,
+    issue: { id: 7, number: 7, ...wording, author: actor, open: true, isPull: false },
+    sender: actor,
+    mode: seed % 5 === 2 ? "plan" : "auto",
+    cause: `label ${bug === "a run for each delivery" ? delivery : 0}`,
+    at: time.now(),
+  } as const;
+  try {
+    const started = await requestRun(context, wish);
+    if (!started.ok) scene.flag(`the label was refused: ${started.error}`);
+  } catch (error) {
+    if (!(error instanceof OutsideError)) throw error;
+  }
 }
 
 /** A lost delivery comes again, as after the App's sweep. @param context null while it is down. */

@@ -1,0 +1,15 @@
+// The agents of a simulated world: the plain ones, with all that only the simulations give them.
+import type { Agents } from "../../src/engine/agents/agents.ts";
+import { withSearchingVoters } from "./corrections.ts";
+import { withDescriber } from "./describer.ts";
+import { withHardRequests } from "./requests.ts";
+import { withLargePatches } from "./series.ts";
+
+export function crewOf(
+  plain: Agents,
+  world: { readonly seed: number; count(kind: string): void; flag(what: string): void },
+  sleep: (ms: number) => Promise<void>,
+): Agents {
+  const voting = withSearchingVoters(withHardRequests(plain), world);
+  return withDescriber(withLargePatches(voting, world, sleep), world, sleep);
+}
