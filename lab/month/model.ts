@@ -38,23 +38,30 @@ export const monthModel = (seed: string, clock: Clock): Model => ({
 const fenced = (text: string): string => `\`\`\`\n${text}\`\`\``;
 
 function replyTo(prompt: Prompt, errs: boolean): string {
-  const { task, unit, tree } = prompt.about;
+  const { task, tree } = prompt.about;
   const texts = textsOf(tree);
   if (task.role === "brief") return briefFor(prompt, texts);
   if (task.role === "approval") {
     return `approve: ${task.briefs.map((_, i) => letterOf(i)).join(" ")}`;
   }
   if (task.role === "message") return readingOf(prompt);
+  if (task.role === "describe") return descriptionOf(prompt);
+  const unit = unitOf(prompt, texts);
   if (unit === null) return asItIs;
   const demands = demandsOf(prompt, unit);
   switch (task.role) {
     case "tests":
       return editsTo(prompt, testsFor(unit, demands));
     case "code":
-      return editsTo(prompt, [...codeFor(prompt, unit, texts, errs), ...entryFor(prompt, demands)]);
+      return editsTo(prompt, [
+        ...codeFor(prompt, unit, texts, errs),
+        ...(task.withTests ? testsFor(unit, demands) : []),
+        ...entryFor(prompt, demands),
+      ]);
     case "examine": {
       if (task.purpose === "repair" || task.purpose === "review") {
-        const patched = treeAfter(tree, task.versions[0]?.edits ?? []) ?? tree;
+        const { edits = [], suite } = task.versions[0] ?? {};
+        const patched = treeAfter(tree, [...edits, ...(suite?.edits ?? [])]) ?? tree;
         const now = textsOf(patched);
         const outdated = testsFor(unit, demands).filter(
           ([path, text]) => (now.get(path) ?? text) !== text,
@@ -75,6 +82,25 @@ function replyTo(prompt: Prompt, errs: boolean): string {
 
 const asItIs = "ANSWER as it is";
 
+/** A solver who starts beside the brief has no unit, and finds the files from the issue. */
+function unitOf({ about: { unit }, user }: Prompt, texts: Texts): Unit | null {
+  if (unit === null || unit.does !== "") return unit;
+  const issue = section(user, "issue");
+  const files = Object.keys(demandsIn(issue)).map((name) => placeOf(name, issue, texts));
+  return { ...unit, files, tests: files.map(testPathOf) };
+}
+
+const placeOf = (name: string, issue: string, texts: Texts): string =>
+  pathOf(texts, name) ?? `${/packages\/\w+\//u.exec(issue)?.[0] ?? ""}src/${name}.js`;
+
+const testPathOf = (path: string): string => path.replace(/src\/(\w+)/u, "test/$1.test");
+
+function descriptionOf({ user }: Prompt): string {
+  const facts = section(user, "facts").match(/^F\d+/gmu) ?? [];
+  const cited = facts.length > 0 ? ` [${facts.join(" ")}]` : "";
+  return `ANSWER\n<overview>\nThe shop now follows the issue.${cited}\n</overview>`;
+}
+
 /** A comment or an edit that asks for no result is talk among people. */
 function readingOf({ user }: Prompt): string {
   const demands = Object.entries(demandsIn(section(user, "comment")));
@@ -88,7 +114,7 @@ const isReviewed = ({ user }: Prompt): boolean => section(user, "review comments
 function demandsOf({ user }: Prompt, unit: Unit): Demands {
   const issue = section(user, "issue");
   const edited = issue.match(/^\+ .*/gmu) ?? [];
-  const all = Object.entries(demandsIn([issue, unit.does, ...edited].join("\n")));
+  const all = Object.entries(demandsIn([issue, section(user, "unit"), ...edited].join("\n")));
   return Object.fromEntries(all.filter(([name]) => codePathsOf(unit).includes(fileOf(unit, name))));
 }
 
@@ -134,7 +160,7 @@ function editsTo(prompt: Prompt, files: Files, shown = prompt.about.tree): strin
 /** Follows what reviewers and CI logs in the prompt ask for, and keeps what they got before. */
 function codeFor(prompt: Prompt, unit: Unit, texts: Texts, errs: boolean): Files {
   const { user } = prompt;
-  const sentence = sentenceIn(unit.does);
+  const sentence = sentenceIn(section(user, "issue"));
   if (sentence) return [["README.md", `${texts.get("README.md")}\n${sentence}\n`]];
   return Object.entries(demandsOf(prompt, unit)).map(([name, result]) => {
     const path = fileOf(unit, name);
@@ -185,18 +211,17 @@ function briefFor({ user, about }: Prompt, texts: Texts): string {
   }
   const open = demands.filter(([one, result]) => resultOf(texts, one) !== result);
   if (open.length === 0) return "kind: holds\nreply: It returns that already.";
-  const folder = /packages\/\w+\//u.exec(issue)?.[0] ?? "";
-  const units = open.map(([one, result]) => unitText(one, result, pathOf(texts, one), folder));
+  const units = open.map(([one, result]) => unitText(one, result, issue, texts));
   return ["kind: change", ...units].join("\n");
 }
 
-function unitText(name: string, result: number, existing: string | undefined, folder: string) {
-  const path = existing ?? `${folder}src/${name}.js`;
+function unitText(name: string, result: number, issue: string, texts: Texts) {
+  const path = placeOf(name, issue, texts);
   return [
-    `unit: ${existing ? "Correct the result of" : "Add"} ${name}`,
+    `unit: ${texts.has(path) ? "Correct the result of" : "Add"} ${name}`,
     `does: ${demand(name, result)}.`,
     `lines: 3\nfiles: ${path}`,
-    `tests: ${path.replace(/src\/(\w+)/u, "test/$1.test")}`,
+    `tests: ${testPathOf(path)}`,
     `must: ${name}(10) returns ${result}.\nquote: ${name}(10)`,
   ].join("\n");
 }

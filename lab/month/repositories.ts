@@ -49,7 +49,7 @@ const files: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     ...project("web", "packages/web/", "formatCents"),
     ".github/quorum.yml": [
       "test: node --test",
-      "budget: {runUsd: 0.13}",
+      "budget: {runUsd: 0.1}",
       "projects:",
       "  api: {path: packages/api, test: node --test}",
       "  web: {path: packages/web, test: node --test}\n",
