@@ -91,7 +91,9 @@ function lacksEarlySolution(run: Run, n: number): boolean {
 
 export function earlySolutionActions(run: Run): TimedAction[] {
   const ref = { unit: null, attempt: run.briefing.attempt, onto: run.started.base.head };
-  const task = { role: "code", round: 0, withTests: true } as const;
+  // No agent is asked for tests that nothing can run.
+  const tests = !run.findings?.test.isBuildOnly && { withTests: true as const };
+  const task = { role: "code", round: 0, ...tests } as const;
   return Array.from({ length: run.rule.unanimous }, (_, n) => n)
     .filter((n) => lacksEarlySolution(run, n))
     .map((n) => [{ kind: "sample", ...ref, task: { ...task, n } }, 0]);
