@@ -30,6 +30,7 @@ import {
 } from "../../../features/proofs/engine.ts";
 import { testDuties } from "../../../features/specification/run.ts";
 import { dutySections } from "../../../features/whole-program/engine/checks.ts";
+import { isInFolder } from "../../../languages/manifests.ts";
 import {
   codeCharsFor,
   codeOf,
@@ -51,7 +52,7 @@ import { testSections } from "./tests.ts";
 
 const prompts = openPrompts("src/engine/agents/solving/code-question.yaml");
 
-/** The likeliest files, whose instructions and conventions an early solver is told. */
+/** The project's likeliest files, whose instructions and conventions an early solver is told. */
 const likelyFilesMax = 3;
 
 const overviewOf = (context: AgentContext, tree: Tree) =>
@@ -71,7 +72,9 @@ const overviewOf = (context: AgentContext, tree: Tree) =>
 /** What the author of an early solution knows, and what it is shown again when it goes on. */
 export async function withoutBrief(context: AgentContext): Promise<UnitContext> {
   const { paths } = await overviewOf(context, context.tree);
-  const { run, unit } = withIssueAsPlan(context.run, paths.slice(0, likelyFilesMax));
+  const folder = context.run.started.project?.path ?? "";
+  const own = paths.filter((path) => isInFolder(folder, path));
+  const { run, unit } = withIssueAsPlan(context.run, own.slice(0, likelyFilesMax));
   return { ...context, run, index: 0, unit };
 }
 
