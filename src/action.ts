@@ -113,6 +113,6 @@ async function makeEngineOpener(
     const { model, close } = chosen.open(given.days);
     const ports = { ...given, clock, sandbox, model: guarded(model) };
     const frame = { ports, agents, log, watch, pace, models, seed, pushUnverified, withoutRules };
-    return { ...openRuns({ ...frame, hasSetupAgent: !chosen.isBook }), close };
+    return { ...openRuns({ ...frame, hasSetupAgent: !model.isBook }), close };
   };
 }

@@ -18,7 +18,6 @@ export interface JobModel {
   readonly names: readonly string[];
   /** Fixed for a book; null draws one for each run. */
   readonly seed: string | null;
-  readonly isBook?: true;
   readonly withoutRules?: readonly Rule[];
   /** `close` returns what was reserved and not spent. */
   readonly open: (days: DayStore) => { readonly model: Model; readonly close: () => void };
@@ -57,7 +56,6 @@ async function readBookModel(
   return ok({
     names: ["book"],
     seed,
-    isBook: true,
     withoutRules: exceptionsOfBook(book.value.format),
     open: () => ({ model, close: () => undefined }),
   });

@@ -173,6 +173,8 @@ export interface Journal {
 }
 
 export interface Model {
+  /** An answer book can neither set a repository up nor probe a change. */
+  readonly isBook?: true;
   /**
    * One answer. Never rejects: what went wrong is a Sample too. Never retries by itself.
    * @param ended once it is aborted, the call returns a failed Sample at once.

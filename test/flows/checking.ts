@@ -9,7 +9,7 @@ import type { CheckedChange, Checker } from "../../src/features/check/engine/con
 import { emptyResult, type CheckResult } from "../../src/features/check/model.ts";
 import { pathAt } from "../core/patch/trees.ts";
 import { planOf } from "../core/run/facts.ts";
-import { name, settings, type Scene } from "./stage.ts";
+import { name, settings } from "./stage.ts";
 
 const finding = {
   kind: "regression",
@@ -88,12 +88,7 @@ export function checking(more = "") {
     },
   };
   const scene = { agents, sandbox, files: { ".github/quorum.yml": settings + more } };
-  const withModel: Scene = {
-    ...scene,
-    sandbox: { ...sandbox, isAvailable: () => true },
-    hasSetupAgent: true,
-  };
-  return { scene, withModel, changes, jobs };
+  return { scene, changes, jobs };
 }
 
 export const push = (admin: Admin, verdict: string, branch = "feature"): Promise<string> =>

@@ -183,7 +183,7 @@ it("follows no commit after a stop", async () => {
 });
 
 it("does not pass beyond its budget, and continues when that is raised", async () => {
-  const s = await open(checking(`${checksAll}budget: {runUsd: 0.000001}\n`).withModel);
+  const s = await open(checking(`${checksAll}budget: {runUsd: 0.000001}\n`).scene);
   const { head, pull } = await propose(s.admin, "passed");
   expect(await s.conclusion(head)).toBe("action_required");
   expect((await s.shown(head))?.output.summary).toContain("`/quorum budget 1`");
@@ -195,16 +195,16 @@ it.each([
   ["at once if a person has to act", true, 1],
   ["after its retries", false, 10],
 ])("shows what is proved when the model fails: %s", async (_, lasting, tries) => {
-  const { withModel, changes } = checking(checksAll);
+  const { scene, changes } = checking(checksAll);
   const failure = { kind: "faltered", because: "no credit", retryAfterMs: null, lasting } as const;
-  const s = await open({ ...withModel, model: { costMax: () => 1, sample: async () => failure } });
+  const s = await open({ ...scene, model: { costMax: () => 1, sample: async () => failure } });
   const { head } = await propose(s.admin, "proved");
   await s.pass(15 * minute);
   expect([await s.conclusion(head), changes.length]).toEqual(["failure", tries]);
 });
 
 it("waits for tomorrow's budget, and says so", async () => {
-  const s = await open(checking(`${checksAll}budget: {repositoryDayUsd: 0}\n`).withModel);
+  const s = await open(checking(`${checksAll}budget: {repositoryDayUsd: 0}\n`).scene);
   const { head, pull } = await propose(s.admin, "passed");
   expect([await s.conclusion(head), s.run(pull).spend.calls]).toEqual([null, 0]);
   expect((await s.shown(head))?.output.summary).toContain("00:00 UTC");

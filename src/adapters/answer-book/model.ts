@@ -18,6 +18,7 @@ interface BookOptions {
  * usage (at no cost) like any model's; nothing in it tells a right answer from a wrong one.
  */
 export const openBook = (options: BookOptions): Model => ({
+  isBook: true,
   sample: (prompt, draw) => Promise.resolve(drawSample(options, prompt, draw)),
   costMax: () => 0,
 });

@@ -90,8 +90,7 @@ export async function withMeansOfRun(
     sandbox,
     onStep,
     ...(setup && { setup }),
-    // An answer book can neither set a repository up nor probe a change.
-    agent: run.started.hasSetupAgent ? agent : null,
+    agent: context.ports.model.isBook ? null : agent,
   });
   // Only the newest runs are searched for a recipe, so a check carries the last one on.
   const [known] = loaded.run.setup ? [] : ((await setup?.known.read()) ?? []);

@@ -63,7 +63,7 @@ it("refuses a fork's commit that came between the command and its job", async ()
 });
 
 it("buys no reply and posts nothing twice when jobs are killed", async () => {
-  const s = await quickStage(checking(checksAll).withModel);
+  const s = await quickStage(checking(checksAll).scene);
   const { head, pull } = await propose(s.admin, "regression");
   const first = s.start(schedule, { callMs: minute });
   await s.within(5 * minute, () => s.calls.length === 2);
