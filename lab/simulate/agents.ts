@@ -33,6 +33,7 @@ export const simulatedAgents = (problem: Problem, hasLongSamples = false): Agent
       !(
         place.run.final.amendments ||
         place.run.started.followsUp ||
+        place.run.started.corrects ||
         place.run.units.some((one) => one.manual)
       )
     )

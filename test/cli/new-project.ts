@@ -33,7 +33,7 @@ quote: easy to read
 check: read`;
 
 export function replyTo({ about: { task, unit }, turns = [], user }: Prompt): string {
-  if (task.role === "brief") return brief;
+  if (task.role === "brief") return unit?.duty ? "kind: holds\nreply: It is tidy." : brief;
   if (task.role === "approval") return "demand: doubles => A:R1\napprove: A";
   if (task.role === "review") return `asked: 1-${task.findings.length}`;
   if (task.role === "script") return fenced(`${setup}\nshow(() => twice(4));`);

@@ -35,7 +35,8 @@ async function withModels(roles: string, down?: string) {
     },
   };
   const agents = { ...simulatedAgents({ plan: oneUnit }), models };
-  const files = { ".github/quorum.yml": `${settings}roles: ${roles}\n` };
+  const everyRole = "vote: {ballots: 3, testAuthors: 2}";
+  const files = { ".github/quorum.yml": `${everyRole}\nroles: ${roles}\n` };
   const s = await finished({ agents, model, files });
   return { answered: [...answered].toSorted(), status: (await s.status(s.number))?.body };
 }
@@ -47,6 +48,7 @@ it("each role is served by the model that the settings name for it", async () =>
     "approval large",
     "brief large",
     "code small",
+    "describe large",
     "examine small",
     "tests large",
     "tests small",
@@ -61,6 +63,7 @@ it("another model answers when the model of a role is down", async () => {
     "approval small",
     "brief small",
     "code small",
+    "describe small",
     "examine small",
     "tests small",
     "vote small",

@@ -155,7 +155,7 @@ it("tries the same patch again if the corrector calls the failure chance", async
   );
   await s.begin();
   await shown(s, 1, isReady);
-  expect(s.prompts.slice(-3).map(purposeOf)).toEqual(["repair", "vote", "vote"]);
+  expect(s.prompts.slice(-2).map(purposeOf)).toEqual(["repair", "vote"]);
   expect(s.run(1).units[0]?.attempt).toBe(2);
 });
 
@@ -177,7 +177,7 @@ it("starts from the elected patch when a closed pull request is retried", async 
   expect(closed).toMatchObject({ because: "pull closed", detail: expect.stringContaining("#2") });
   await s.admin.comment(name, "ann", 1, "/quorum retry");
   await s.within(600_000, () => s.run(1).units[0]?.describedAttempt === 2);
-  expect(s.prompts.slice(asked).map(purposeOf)).toEqual(["repair", "vote", "vote"]);
+  expect(s.prompts.slice(asked).map(purposeOf)).toEqual(["repair", "vote"]);
   expect(s.read("examine")).toContain(closed?.detail.split(";")[0]);
   expect(winnerOf(s.run(1).units[0])?.diff).toBe(won?.diff);
 });
@@ -212,7 +212,6 @@ it.runIf(isolates)("corrects another's pull request without a brief or solvers",
     files,
     speed: 20,
     sandbox,
-    hasSetupAgent: true,
     agents,
     model,
   });

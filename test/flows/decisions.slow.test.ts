@@ -8,7 +8,7 @@ import { phrases } from "../pins/phrases.ts";
 import { expectRefused, inPhase, isReady, needsPerson, shown } from "./held.ts";
 import { mendingStage, oneUnit } from "./mending.ts";
 import { edit } from "./scripted.ts";
-import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
+import { alwaysVoting, name, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { minute } from "./virtual.ts";
 
 afterEach(tearDown);
@@ -65,12 +65,12 @@ it.each([
   const commit = await readCommit(s.forge.repositoryDir(name), head?.sha ?? "");
   expect(commit?.message).toContain(phrases.overrulingCommit);
   const roles = s.prompts.slice(asked).map(({ about }) => about.task.role);
-  expect(roles).toEqual(["examine", "vote", "vote"]);
+  expect(roles).toEqual(["examine", "vote"]);
   expect(s.read("vote")).toContain(other);
   expect([(await s.gate())?.conclusion, s.logged]).toEqual(["success", []]);
 });
 
-const intoBase = { files: { ".github/quorum.yml": `${settings}merge: {into: base}\n` } };
+const intoBase = { files: { ".github/quorum.yml": `${alwaysVoting}merge: {into: base}\n` } };
 
 it("merges a decision into the base branch if nobody disputes it", async () => {
   const s = await decided(intoBase);

@@ -17,7 +17,7 @@ import {
 import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { isUnitBlocked, phase } from "./held.ts";
-import { settings, stage, tearDown } from "./stage.ts";
+import { stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
 
@@ -70,7 +70,7 @@ it.skipIf(!isolates)(
         "towncrier.toml": '[tool.towncrier]\ndirectory = "changelog.d"\nfilename = "NEWS.md"\n',
         "pull_request_template.md": "- [ ] Tests added\n- [ ] Changelog updated\n- [ ] Benchmarked",
         ".github/quorum.yml":
-          settings.replace("testAuthors: 2, scripts: 2", "testAuthors: 1, scripts: 0") +
+          "vote: {testAuthors: 1, scripts: 0, replan: false}\n" +
           "test: node --test test/*.mjs\nlimits: {testRuns: 1}\n",
       },
     });

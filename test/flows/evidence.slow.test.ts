@@ -21,6 +21,7 @@ import { quorum } from "../cli/quorum.ts";
 import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { expectIn, needsPerson, shown } from "./held.ts";
+import { bookOf, halves } from "./scripted.ts";
 import { name, openForge, openServer, stage, tearDown, type Stage } from "./stage.ts";
 import { nodeTest } from "./thrift.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -178,7 +179,7 @@ it.runIf(isolates)("makes a dry run in a clone, without a request to GitHub", as
   await run("git", ["clone", "--quiet", forge.repositoryDir(name), clone]);
   await run("git", ["remote", "set-url", "origin", `${forge.url}/${name}.git`], { cwd: clone });
   writeFileSync(issue, text);
-  writeFileSync(answers, book([rightCode]));
+  writeFileSync(answers, bookOf(halves));
   const before = forge.admin.requests().length;
   const args = [
     "--repo",

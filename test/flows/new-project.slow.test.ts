@@ -19,6 +19,7 @@ function reply(prompt: Prompt): string {
   return replyTo(prompt)
     .replace(/must: It is easy[^]*/u, "sections: 1")
     .replace('"two"', '"two (spec 1a)"')
+    .replaceAll("conformance_1", "conformance_doubler_1")
     .replace("README.md new", "README.md append");
 }
 
@@ -55,7 +56,9 @@ it.skipIf(!isolates)(
     await expect.poll(() => s.evidence(last)).toContain("(spec 1a)");
     await s.told(issue, `1 ${phrases.citedByTest}`);
     const files = await s.files(final?.head.sha ?? "");
-    expect(files).toEqual(expect.arrayContaining(["package.json", "test/conformance_1.test.js"]));
+    expect(files).toEqual(
+      expect.arrayContaining(["package.json", "test/conformance_doubler_1.test.js"]),
+    );
     expect(files).not.toContain(".github/workflows/test.yml");
     expect(s.logged).toEqual([]);
   },

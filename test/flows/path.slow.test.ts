@@ -8,7 +8,7 @@ import { approvalProblem } from "../../src/features/new-packages/report.ts";
 import { until } from "../until.ts";
 import { done } from "./held.ts";
 import { readyMark } from "./reader.ts";
-import { name, settings, stage, tearDown, twoUnits, type Stage } from "./stage.ts";
+import { alwaysVoting, name, settings, stage, tearDown, twoUnits, type Stage } from "./stage.ts";
 import { talk } from "./talk.ts";
 
 afterEach(tearDown);
@@ -36,7 +36,7 @@ async function followed(s: Stage, issue: number): Promise<void> {
 
 describe("an issue labelled quorum:auto", () => {
   it("becomes units merged by the gate and a final pull request, told in one comment", async () => {
-    const s = await stage();
+    const s = await stage({ files: { ".github/quorum.yml": alwaysVoting } });
     const main = await s.head("main");
     const issue = await s.labelled();
     await done(s, issue);

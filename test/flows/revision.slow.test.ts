@@ -85,7 +85,6 @@ async function begin(story: Story) {
     files: textsOf(base),
     speed: 20,
     sandbox,
-    hasSetupAgent: true,
     agents: openAgents(await openSyntax(), machineTimeSlices(), ["scripted"]),
     model: {
       costMax: () => 0,

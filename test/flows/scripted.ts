@@ -12,7 +12,7 @@ import type { Model } from "../../src/engine/ports.ts";
 import { until } from "../until.ts";
 import { stage, type Scene } from "./stage.ts";
 
-export const quick = "vote: {scripts: 0, unanimous: 2, lead: 2, strataMin: 1, replan: false}\n";
+export const quick = "vote: {scripts: 0, replan: false}\n";
 export const request = "round(-2.5) should be -3.";
 export const rounding = "export function round(x) {\n  return Math.round(x);\n}\n";
 
@@ -32,7 +32,8 @@ export interface Script {
   readonly later?: string;
 }
 
-export async function scripted(script: Script, scene: Scene) {
+/** The text of an answer book that runs on today's rules. */
+export function bookOf(script: Script): string {
   const entry = (text: string) => ({ odds: { wrong: 0 }, right: [{ text }] });
   const brief =
     `kind: change\nunit: Round halves\ndoes: Round away from zero.\n${script.unit}\n` +
@@ -41,7 +42,21 @@ export async function scripted(script: Script, scene: Scene) {
   const units = [{ unit: "Round halves", code: entry(script.code), ...tests }];
   const choice = { right: 1, other: 0, none: 0 };
   const odds = { truncated: 0, overlong: 0, misformatted: 0, refusing: 0 };
-  const book = parseBook(JSON.stringify({ book: 2, choice, odds, brief: entry(brief), units }));
+  return JSON.stringify({ book: 3, choice, odds, brief: entry(brief), units });
+}
+
+/** Solves `request` in `src/round.js`, with a test. */
+export const halves: Script = {
+  unit: "files: src/round.js\ntests: test/halves.test.js",
+  code: fix("src/round.js"),
+  tests:
+    '@@ test/halves.test.js new\n```\nimport { equal } from "node:assert";\n' +
+    'import { it } from "node:test";\nimport { round } from "../src/round.js";\n\n' +
+    'it("halves", () => equal(round(-2.5), -3));\n```\n',
+};
+
+export async function scripted(script: Script, scene: Scene) {
+  const book = parseBook(bookOf(script));
   assert(book.ok, JSON.stringify(book));
   const syntax = await openSyntax();
   const answers = openBook({ book: book.value, seed: 1, syntax });

@@ -40,6 +40,7 @@ import { makeContract } from "../contract/openapi/watched.ts";
 import { planOf } from "../core/run/facts.ts";
 import { keys } from "../keys.ts";
 import { until } from "../until.ts";
+import { withEditor } from "./editor.ts";
 import { fastClock } from "./fast-clock.ts";
 import { makeReader, type Reader } from "./reader.ts";
 
@@ -47,10 +48,11 @@ export const name = "octo/hello";
 export const twoUnits = planOf(unit("u1"), unit("u2", ["u1"]));
 const secret = "a secret of good length";
 
-/** Two votes decide, and a unit that fails is put before a person at once. */
-export const settings =
-  "vote: {unanimous: 2, lead: 2, proposals: 1, strataMin: 1, replan: false, " +
-  "ballots: 3, testAuthors: 2, scripts: 2}\n";
+/** The default vote, except that a unit that fails is put before a person at once. */
+export const settings = "vote: {replan: false}\n";
+
+/** The same, but even a small fix on which the solutions agree gets two voters. */
+export const alwaysVoting = "vote: {replan: false, ballots: 3}\n";
 
 /** What the repository holds: CI on pull requests, and these settings. */
 const files = {
@@ -237,7 +239,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     sandbox: scene.sandbox ?? null,
     repository: (ref: Parameters<GithubEdge["repository"]>[0]) => edge.repository(ref),
   };
-  const agents = scene.agents ?? simulatedAgents({ plan: twoUnits, ...scene });
+  const agents = withEditor(scene.agents ?? simulatedAgents({ plan: twoUnits, ...scene }));
   const { engine, runs } = openRuns({
     ports,
     agents,

@@ -2,12 +2,13 @@
 import { expect, it } from "vitest";
 import { memoryJournal } from "../../lab/simulate/journal.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
+import { bookExceptions, currentRules } from "../../src/core/run/rules.ts";
 import { openRuns } from "../../src/service/runs.ts";
 
 const notAsked = (): never => {
   throw new Error("not asked");
 };
-const { runs } = openRuns({
+const parts = {
   ports: {
     clock: { now: () => 0, at: notAsked },
     journal: memoryJournal(() => Promise.resolve()),
@@ -20,10 +21,26 @@ const { runs } = openRuns({
   pace: { quietMs: 1, lookMs: 1, publishMs: 1 },
   models: ["m"],
   seed: null,
-});
+};
+const { runs } = openRuns(parts);
 
 it("gives the first run its models at full weight, and no cost history", () => {
   const terms = runs.terms(defaultConfig);
   expect(terms.models).toEqual([{ name: "m", weight: 1 }]);
   expect(terms).not.toHaveProperty("unitCosts");
+});
+
+const sandboxed = { ...parts, ports: { ...parts.ports, sandbox: { run: notAsked } } };
+
+it("gives a run all current rules, with or without a setup agent", () => {
+  const terms = openRuns(sandboxed).runs.terms(defaultConfig);
+  expect(terms).toMatchObject(currentRules);
+  expect(terms).not.toHaveProperty("hasSetupAgent");
+});
+
+it("leaves out the rules that are named, and one that needs a sandbox", () => {
+  const lacking = (terms: object) => Object.keys(currentRules).filter((rule) => !(rule in terms));
+  const withBook = openRuns({ ...sandboxed, withoutRules: bookExceptions }).runs;
+  expect(lacking(withBook.terms(defaultConfig))).toEqual(bookExceptions.toSorted());
+  expect(lacking(runs.terms(defaultConfig))).toEqual(["reviewsStructure"]);
 });

@@ -131,11 +131,7 @@ it.each([
 
   await s.tick("1b");
   expect(await s.answers()).toContain(`**1b** Upper. ${phrases.followUpAnnounced}`);
-  expect(s.prompts.slice(asked).map(({ about }) => about.task.role)).toEqual([
-    "examine",
-    "vote",
-    "vote",
-  ]);
+  expect(s.prompts.slice(asked).map(({ about }) => about.task.role)).toEqual(["examine", "vote"]);
   expect(s.read("examine")).not.toContain("EDITED");
   expect(s.run(1).started.base.head).toBe(head);
   const second = await s.newest();

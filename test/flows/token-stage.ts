@@ -16,6 +16,7 @@ import { openKeyedLock } from "../../src/engine/limits/queues.ts";
 import { openRuns } from "../../src/service/runs.ts";
 import { silence } from "../adapters/github/world.ts";
 import { quickFetch } from "../contract/openapi/quick-fetch.ts";
+import { withEditor } from "./editor.ts";
 import { fastClock } from "./fast-clock.ts";
 import { makeReader } from "./reader.ts";
 import { modelOf, name, openForge, twoUnits, type Scene } from "./stage.ts";
@@ -59,7 +60,7 @@ export async function tokenRepository(scene: TokenScene = {}) {
 export async function tokenStage(scene: TokenScene = {}) {
   const base = await tokenRepository(scene);
   const { admin, clock, ref, api, github } = base;
-  const agents = simulatedAgents({ plan: twoUnits, ...scene });
+  const agents = withEditor(simulatedAgents({ plan: twoUnits, ...scene }));
   const repository = () => github;
   const [journal, model] = [openJournal(":memory:"), modelOf(() => "right")];
   const ports = { clock, journal, model, sandbox: scene.sandbox ?? null, repository };

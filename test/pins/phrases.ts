@@ -98,7 +98,7 @@ export const phrases = {
   editsLackCode: "change only tests",
   casesShowNothingNew: "none shows new behaviour",
   checksFail: "checks fail with your edits",
-  existingTestsFail: "Existing tests fail with your edits",
+  existingTestsFail: "Existing tests fail with your code",
   followUpRequirement: "the issue is merged",
 
   // What GitHub refuses.

@@ -59,7 +59,7 @@ export function book(...all: readonly Proving[]): string {
     return { unit: `Prove ${n}`, code: { ...entry(...answers), ...errs } };
   });
   return JSON.stringify({
-    book: 2,
+    book: 3,
     choice: { right: 1, other: 0, none: 0 },
     odds: { truncated: 0, overlong: 0, misformatted: 0, refusing: 0 },
     brief: entry(`kind: change\n${lines.join("")}`),

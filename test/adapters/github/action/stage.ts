@@ -17,6 +17,7 @@ import type { Model } from "../../../../src/engine/ports.ts";
 import { wait } from "../../../../src/engine/wait.ts";
 import { githubPace, openRuns } from "../../../../src/service/runs.ts";
 import { makeContract } from "../../../contract/openapi/watched.ts";
+import { withEditor } from "../../../flows/editor.ts";
 import { makeReader } from "../../../flows/reader.ts";
 import { name, openForge, tearDown, twoUnits, type Scene } from "../../../flows/stage.ts";
 import { scopes } from "../../../flows/token-stage.ts";
@@ -105,7 +106,7 @@ export async function jobStage(scene: Scene = {}, memory?: ReturnType<typeof ope
       );
       if (!connected.ok) return connected.error;
       const github = connected.value;
-      const quick = scene.agents ?? simulatedAgents({ plan: twoUnits, ...scene });
+      const quick = withEditor(scene.agents ?? simulatedAgents({ plan: twoUnits, ...scene }));
       const agents: Agents = {
         ...quick,
         async sample(...all) {
