@@ -84,14 +84,22 @@ export function resolvePath(tree: Tree, text: string): Path | null {
   return parsePath(text);
 }
 
-/** The tree after the changes, in the order given. It shares all else with the tree before. */
-export function withChanges(tree: Tree, changes: readonly Change[]): Tree {
+/**
+ * The tree after the changes, in the order given. It shares all else with the tree before, so that
+ * must stay as it is.
+ */
+export function withChanges(tree: Tree, more: readonly Change[]): Tree {
   // Caches are keyed by a tree's identity, so an unchanged tree must stay the same object.
-  if (changes.length === 0) return tree;
-  return applyChanges(
-    tree,
-    changes.map(({ path, entry }) => [path, entry]),
-  );
+  if (more.length === 0) return tree;
+  const { base, changes: earlier } = layersOf(tree);
+  const changes = new Map(earlier);
+  for (const { path, entry } of more) {
+    if (entry === (base.get(path) ?? null)) changes.delete(path);
+    else changes.set(path, entry);
+  }
+  if (changes.size === 0) return base;
+  const layered = new Layered(base, changes);
+  return changes.size <= changesMax ? layered : new Map(layered);
 }
 
 /** The paths whose entries are not one and the same object in both trees. */
@@ -161,91 +169,70 @@ export function textAt(tree: Tree, path: Path): string | null {
   return typeof entry.content === "string" ? entry.content : null;
 }
 
-// Layers: a map with a few changes on top of a base, which is shared and not copied.
+// Layers: a tree with a few changes on top of a base, which is shared and not copied.
 
-/** Null stands for a deleted key. */
-type Changes<K, V> = ReadonlyMap<K, V | null>;
+/** Null stands for a deleted file. */
+type Changes = ReadonlyMap<Path, Entry | null>;
 
 /** Beyond so many changes, a copy is quicker to read and hardly slower to make. */
 const changesMax = 200;
 
 /** Iterates like a copy of the base to which the changes were applied. */
-class Layered<K, V extends object> implements ReadonlyMap<K, V> {
-  readonly base: ReadonlyMap<K, V>;
-  readonly changes: Changes<K, V>;
+class Layered implements Tree {
+  readonly base: Tree;
+  readonly changes: Changes;
   readonly size: number;
 
-  constructor(base: ReadonlyMap<K, V>, changes: Changes<K, V>) {
+  constructor(base: Tree, changes: Changes) {
     [this.base, this.changes, this.size] = [base, changes, base.size];
-    for (const [key, value] of changes) this.size += Number(value !== null) - Number(base.has(key));
+    for (const [path, entry] of changes)
+      this.size += Number(entry !== null) - Number(base.has(path));
   }
 
-  get(key: K): V | undefined {
-    const changed = this.changes.get(key);
-    return changed === undefined ? this.base.get(key) : (changed ?? undefined);
+  get(path: Path): Entry | undefined {
+    const changed = this.changes.get(path);
+    return changed === undefined ? this.base.get(path) : (changed ?? undefined);
   }
 
-  has(key: K): boolean {
-    return this.get(key) !== undefined;
+  has(path: Path): boolean {
+    return this.get(path) !== undefined;
   }
 
-  forEach(visit: (value: V, key: K, map: ReadonlyMap<K, V>) => void): void {
-    this.base.forEach((old, key) => {
-      const changed = this.changes.get(key);
-      if (changed !== null) visit(changed ?? old, key, this);
+  forEach(visit: (entry: Entry, path: Path, tree: Tree) => void): void {
+    this.base.forEach((old, path) => {
+      const changed = this.changes.get(path);
+      if (changed !== null) visit(changed ?? old, path, this);
     });
-    this.changes.forEach((value, key) => value && !this.base.has(key) && visit(value, key, this));
+    this.changes.forEach(
+      (entry, path) => entry && !this.base.has(path) && visit(entry, path, this),
+    );
   }
 
-  #list<T>(pick: (value: V, key: K) => T): ArrayIterator<T> {
+  #list<T>(pick: (entry: Entry, path: Path) => T): ArrayIterator<T> {
     const all: T[] = [];
-    this.forEach((value, key) => all.push(pick(value, key)));
+    this.forEach((entry, path) => all.push(pick(entry, path)));
     return all.values();
   }
 
-  keys(): MapIterator<K> {
-    return this.#list((_, key) => key);
+  keys(): MapIterator<Path> {
+    return this.#list((_, path) => path);
   }
 
-  values(): MapIterator<V> {
-    return this.#list((value) => value);
+  values(): MapIterator<Entry> {
+    return this.#list((entry) => entry);
   }
 
-  entries(): MapIterator<[K, V]> {
-    return this.#list((value, key): [K, V] => [key, value]);
+  entries(): MapIterator<[Path, Entry]> {
+    return this.#list((entry, path): [Path, Entry] => [path, entry]);
   }
 
-  [Symbol.iterator](): MapIterator<[K, V]> {
+  [Symbol.iterator](): MapIterator<[Path, Entry]> {
     return this.entries();
   }
 }
 
-const none: Changes<never, never> = new Map<never, never>();
+const none: Changes = new Map();
 
-/** The map as a base and the changes on top, so that results cached for the base can be reused. */
-export const layersOf = <K, V extends object>(
-  map: ReadonlyMap<K, V>,
-): { readonly base: ReadonlyMap<K, V>; readonly changes: Changes<K, V> } =>
-  map instanceof Layered ? (map as Layered<K, V>) : { base: map, changes: none };
-
-/**
- * The map after the changes, in the order given. The result shares `map`, so that must stay as it
- * is.
- */
-function applyChanges<K, V extends object>(
-  map: ReadonlyMap<K, V>,
-  more: readonly (readonly [K, V | null])[],
-): ReadonlyMap<K, V> {
-  const { base, changes: earlier } = layersOf(map);
-  const changes = new Map(earlier);
-  for (const [key, value] of more) {
-    if (value === (base.get(key) ?? null)) changes.delete(key);
-    else changes.set(key, value);
-  }
-  if (changes.size === 0) return base;
-  const layered = new Layered(base, changes);
-  if (changes.size <= changesMax) return layered;
-  const copy = new Map<K, V>();
-  layered.forEach((value, key) => copy.set(key, value));
-  return copy;
-}
+/** The tree as a base and the changes on top, so that results cached for the base can be reused. */
+export const layersOf = (tree: Tree): { readonly base: Tree; readonly changes: Changes } =>
+  tree instanceof Layered ? tree : { base: tree, changes: none };
