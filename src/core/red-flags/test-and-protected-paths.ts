@@ -3,8 +3,8 @@
 import { hasFile } from "../../languages/manifests.ts";
 import { anyOf, wordSet } from "../../languages/red-flags.ts";
 import { patternsOf, supportedLanguages } from "../../languages/table.ts";
-import { memoizeByText } from "../kernel.ts";
-import { parseStoredPath, selectPaths, textAt, type Tree } from "../tree.ts";
+import { memoizeByText, memoizeWeakly } from "../kernel.ts";
+import { parseStoredPath, selectPaths, textAt, type Path, type Tree } from "../tree.ts";
 
 const testFolders: readonly RegExp[] = [
   /^_{0,2}tests?_{0,2}$/i,
@@ -62,7 +62,7 @@ function isTestIn(path: string, tree?: Tree): boolean {
   if (tree && isCoqSpecification(path, tree)) return false;
   const inFolder = parts.some((part, n) => {
     if (!testFolders.some((shape) => shape.test(part))) return false;
-    return !tree || !/^specs?$/i.test(part) || holdsTests(tree, parts.slice(0, n + 1).join("/"));
+    return !tree || !/^specs?$/i.test(part) || holdsTestsIn(tree)(parts.slice(0, n + 1).join("/"));
   });
   if (inFolder) return true;
   if (!testNames.some((shape) => shape.test(name))) return false;
@@ -100,22 +100,15 @@ function isCoqSpecification(path: string, tree: Tree): boolean {
   return parsed !== null && /\b(?:Qed|Admitted)\./u.test(textAt(tree, parsed) ?? "");
 }
 
-const knownFolders = new WeakMap<Tree, Map<string, boolean>>();
-
 /** Whether a folder is new or any file in it is a test. */
-function holdsTests(tree: Tree, folder: string): boolean {
-  const known = knownFolders.get(tree) ?? new Map<string, boolean>();
-  knownFolders.set(tree, known);
-  if (!known.has(folder)) {
+const holdsTestsIn = memoizeWeakly((tree: Tree) =>
+  memoizeByText((folder) => {
     const inside = [...tree.keys()].filter((path) => path.startsWith(`${folder}/`));
-    const tests = inside.some(
-      (path) =>
-        testNames.some((shape) => shape.test(path)) || testWords.test(textAt(tree, path) ?? ""),
-    );
-    known.set(folder, tests || inside.length === 0);
-  }
-  return known.get(folder) === true;
-}
+    const isTest = (path: Path): boolean =>
+      testNames.some((shape) => shape.test(path)) || testWords.test(textAt(tree, path) ?? "");
+    return inside.length === 0 || inside.some(isTest);
+  }),
+);
 
 const folders = new Set([
   ".aider",

@@ -17,6 +17,7 @@ import { needsRaisedLimit, withRaisedLimit } from "../agents/temperature-and-rea
 import { recordWait } from "../limits/wait-reports.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
+import { wait } from "../wait.ts";
 import {
   callModel,
   maxCostOf,
@@ -175,12 +176,6 @@ function squeezePrompt(prompt: Prompt, { drawn, ports, loaded, unit }: Agent): P
 
 async function sleep(ms: number, { ports: { clock }, signal }: Agent): Promise<void> {
   signal.throwIfAborted();
-  const { promise, resolve } = Promise.withResolvers<void>();
-  const wake = (): void => resolve();
-  const cancel = clock.at(clock.now() + ms, wake);
-  signal.addEventListener("abort", wake);
-  await promise;
-  cancel();
-  signal.removeEventListener("abort", wake);
+  await wait(clock, ms, signal);
   signal.throwIfAborted();
 }

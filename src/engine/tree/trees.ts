@@ -2,7 +2,7 @@
 // edits and prepared files make of them.
 import { isChild } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/outcome.ts";
-import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
+import { assert, memoizeWeakly, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import { amendedMergeOf, type BaseMerge } from "../../core/pull-request/state.ts";
 import { isDeclarativeEdit, withoutDeclarativeEdits } from "../../core/red-flags/manifest-edits.ts";
@@ -186,15 +186,12 @@ export function preparedChanges(
 }
 
 /** Indexes are cached by the identity of a tree, so all samples of a unit get the same one. */
-const preparedTrees = new WeakMap<Tree, WeakMap<readonly PreparedFile[], Tree>>();
+const preparedTrees = memoizeWeakly((tree: Tree) =>
+  memoizeWeakly((files: readonly PreparedFile[]) => withChanges(tree, files)),
+);
 
-export function withFiles(tree: Tree, files: readonly PreparedFile[]): Tree {
-  if (files.length === 0) return tree;
-  const known = preparedTrees.get(tree) ?? new WeakMap<readonly PreparedFile[], Tree>();
-  const after = known.get(files) ?? withChanges(tree, files);
-  preparedTrees.set(tree, known.set(files, after));
-  return after;
-}
+export const withFiles = (tree: Tree, files: readonly PreparedFile[]): Tree =>
+  files.length === 0 ? tree : preparedTrees(tree)(files);
 
 const installTrees = new WeakMap<Tree, Tree>();
 

@@ -1,7 +1,7 @@
 // Runs a repository's generators on a change, so that the committed files which they write are
 // part of it. What a generator also changes on the untouched base is not the change's.
 import { ownsPath } from "../../core/brief/brief.ts";
-import { no, ok, type Result } from "../../core/kernel.ts";
+import { memoizeWeakly, no, ok, type Result } from "../../core/kernel.ts";
 import { changedLines } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { isMarkedGenerated, type Generation } from "../../core/patch/generated-files.ts";
@@ -89,15 +89,9 @@ interface GeneratorProbe {
   readonly drift: ReadonlyMap<string, Entry | null>;
 }
 
-const markedFiles = new WeakMap<Tree, readonly Path[]>();
-
-function markedFilesIn(tree: Tree): readonly Path[] {
-  const paths =
-    markedFiles.get(tree) ??
-    [...tree.keys()].filter((path) => isMarkedGenerated(tree, path) && !isProtectedPath(path));
-  markedFiles.set(tree, paths);
-  return paths;
-}
+const markedFilesIn = memoizeWeakly((tree: Tree): readonly Path[] =>
+  [...tree.keys()].filter((path) => isMarkedGenerated(tree, path) && !isProtectedPath(path)),
+);
 
 /** In a fresh copy all files are equally old, so `make` would take every output as up to date. */
 function touchCommand(old: readonly Path[], fresh: readonly Path[]): string {

@@ -2,7 +2,7 @@
 // its child run decided and overruled. So no journal holds it a second time.
 import { issueText } from "../../core/brief/issue.ts";
 import type { Overruling } from "../../core/election/examination.ts";
-import type { Sha } from "../../core/kernel.ts";
+import { memoizeWeakly, type Sha } from "../../core/kernel.ts";
 import type { IssueSnapshot } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
@@ -75,7 +75,7 @@ export const withAnswer = (
     : { ...point, by, says: answer === says ? says : `Instead of "${says}": ${answer}` };
 
 /** Each agent of each later issue needs these, and reading Markdown takes time. */
-const texts = new WeakMap<IssueSnapshot, string>();
+const textOfIssue = memoizeWeakly((issue: IssueSnapshot) => issueText(issue));
 
 /**
  * The issues of a backlog that are done, or those that a follow-up was given.
@@ -89,12 +89,10 @@ export function earlierIssuesOf(run: Run, lacked: readonly Sha[] = []): readonly
     const isDone = phase?.kind === "merged" && !lacked.includes(phase.commit);
     const issue = child?.text ?? listed.get(run.plan.units[i]?.issue ?? 0);
     if (!issue || !isDone || (omission && !omission.isDone)) return [];
-    const text = texts.get(issue) ?? issueText(issue);
-    texts.set(issue, text);
     const points = decisions.map((one) =>
       withAnswer({ id: one.id, says: one.says, call: one.call }, one),
     );
-    return { number: issue.number, text, points: [...points, ...settled] };
+    return { number: issue.number, text: textOfIssue(issue), points: [...points, ...settled] };
   });
 }
 

@@ -1,6 +1,6 @@
 // What a person should review first, and why. It orders reviews and never opens the gate.
 import type { Winner } from "../../core/election/outcome.ts";
-import { unreachable } from "../../core/kernel.ts";
+import { memoizeWeakly, unreachable } from "../../core/kernel.ts";
 import { isNewCodeRow, withNewCodeMarked } from "../../core/report/behaviour-changes.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -51,12 +51,9 @@ const hasParts = (run: Run): boolean => run.units.some(({ child }) => child !== 
 /**
  * Cached, because lists of runs are redrawn after every event, and a run has hundreds of winners.
  */
-const sizes = new WeakMap<Winner, number>();
+const addedLinesIn = memoizeWeakly((won: Winner) => addedLinesOf(won.code));
 
-function sizeOfWinner(won: Winner | null): number {
-  if (won && !sizes.has(won)) sizes.set(won, addedLinesOf(won.code));
-  return (won && sizes.get(won)) ?? 0;
-}
+const sizeOfWinner = (won: Winner | null): number => (won ? addedLinesIn(won) : 0);
 
 const sizeOfRun = (run: Run): number =>
   run.units.reduce((sum, state) => sum + sizeOfWinner(winnerOf(state)), 0);
