@@ -15,8 +15,6 @@ import {
 import type { Tree } from "../tree.ts";
 import type { SandboxOutcome } from "./sandbox-port.ts";
 
-export type { TestReport as Report, TestStatus as Status } from "../test-output/reader.ts";
-
 /** The test runners of all languages. Every output is offered to each of them. */
 export const runners: readonly Runner[] = supportedLanguages.flatMap(
   ({ testing }) => testing.runners,

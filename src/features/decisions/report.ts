@@ -13,13 +13,8 @@ import {
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { boxOf, showsBoxes, tickHint } from "./run/boxes.ts";
-import { optionLetter } from "./model.ts";
-import {
-  countUnlistedDecisions,
-  listedDecisions,
-  listsManyIssues,
-  type ListedDecision,
-} from "./run/listed.ts";
+import { optionLetter, type ListedDecision } from "./model.ts";
+import { countUnlistedDecisions, listedDecisions, listsManyIssues } from "./run/listed.ts";
 
 /** So many of the most doubtful are never folded, unless the list has a part for each issue. */
 const unfoldedMin = 2;

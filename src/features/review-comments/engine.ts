@@ -9,7 +9,8 @@ import { winnerOf } from "../../core/run/unit/state.ts";
 import type { ActionOutcome, GitHubContext } from "../../engine/actions/context.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import { OutsideError, type PullState, type SubmittedReview } from "../../engine/ports.ts";
-import { listedDecisions, type ListedDecision } from "../decisions/run/listed.ts";
+import type { ListedDecision } from "../decisions/model.ts";
+import { listedDecisions } from "../decisions/run/listed.ts";
 import {
   decisionsForm,
   decisionsText,

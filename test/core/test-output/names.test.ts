@@ -4,8 +4,8 @@ import {
   endsWithTestName,
   statusesOf,
   withoutRepeatNumber,
+  type TestStatus,
 } from "../../../src/core/test-output/reader.ts";
-import type { Status } from "../../../src/core/verify/test-report.ts";
 
 describe("a full name", () => {
   it.each([
@@ -36,7 +36,7 @@ describe("a full name", () => {
 });
 
 describe("the statuses of a test", () => {
-  const of = (tests: Readonly<Record<string, Status>>, name: string): readonly Status[] =>
+  const of = (tests: Readonly<Record<string, TestStatus>>, name: string): readonly TestStatus[] =>
     statusesOf(new Map(Object.entries(tests)), name);
 
   it("are those of its exact name, and of each time that it came again", () => {

@@ -1,27 +1,23 @@
 // Only named tests give a verdict: an exit code alone, or a report with tests missing, never does.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import type { TestReport, TestStatus } from "../../../src/core/test-output/reader.ts";
 import { judgeTestReport } from "../../../src/core/verify/compare-reports.ts";
 import { baselineOf, steadyBaseline } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
-import {
-  readReport,
-  runners,
-  type Report,
-  type Status,
-} from "../../../src/core/verify/test-report.ts";
+import { readReport, runners } from "../../../src/core/verify/test-report.ts";
 import { refusalOf, trialOf } from "../../../src/core/verify/usable-test-command.ts";
 
-const report = (tests: Record<string, Status>, more: Partial<Report> = {}): Report => ({
+const report = (tests: Record<string, TestStatus>, more: Partial<TestReport> = {}): TestReport => ({
   runner: "node-spec",
   complete: true,
   ...more,
   tests: new Map(Object.entries(tests)),
 });
-const ended = (tests: Record<string, Status>, code = 0, more: Partial<Report> = {}) => ({
+const ended = (tests: Record<string, TestStatus>, code = 0, more: Partial<TestReport> = {}) => ({
   ...report(tests, more),
   code,
 });
-const based = (tests: Record<string, Status>, more: Partial<Report> = {}) =>
+const based = (tests: Record<string, TestStatus>, more: Partial<TestReport> = {}) =>
   baselineOf(report(tests, more));
 const base = based({ a: "passed", "s > b": "passed", old: "failed", later: "skipped" });
 const all = { a: "passed", "s > b": "passed" } as const;
@@ -51,7 +47,7 @@ describe("verdict", () => {
     });
   });
 
-  it.each<[string, Record<string, Status>, readonly string[]]>([
+  it.each<[string, Record<string, TestStatus>, readonly string[]]>([
     ["a test that passed before fails", { a: "failed", "s > b": "passed" }, ["a"]],
     ["a test that passed before is skipped", { a: "skipped", "s > b": "passed" }, ["a"]],
     ["a test that passed before is gone", { "s > b": "passed" }, ["a"]],
@@ -141,7 +137,7 @@ describe("verdict", () => {
   });
 
   it("rejects a source file that ends the process with code 0", () => {
-    const read = (name: string): Report =>
+    const read = (name: string): TestReport =>
       readReport(readFileSync(new URL(`outputs/${name}.txt`, import.meta.url), "utf8"));
     for (const form of ["node-spec", "node-tap"]) {
       const after = { ...read(`${form}-exit`), code: 0 };

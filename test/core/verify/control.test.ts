@@ -1,12 +1,12 @@
 // The control adds a failing test to every test file, in the file's own words, and nowhere else.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import type { TestStatus } from "../../../src/core/test-output/reader.ts";
 import {
   controlTree,
   seesFailure,
   type ReportWithCode,
 } from "../../../src/core/verify/forged-reports.ts";
-import type { Status } from "../../../src/core/verify/test-report.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 
 const project = (path: string): string =>
@@ -143,7 +143,7 @@ describe("the control tree", () => {
 
 describe("a failing test is seen", () => {
   const ran = (
-    tests: Readonly<Record<string, Status>>,
+    tests: Readonly<Record<string, TestStatus>>,
     more: Partial<ReportWithCode> = {},
   ): ReportWithCode => ({
     runner: "tap",

@@ -1,6 +1,7 @@
 // A try beside the baseline: which cases are new, which files run, which type errors count.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import type { TestReport, TestStatus } from "../../../src/core/test-output/reader.ts";
 import { deletionsToNarrow } from "../../../src/core/verify/affected-tests.ts";
 import {
   baselineOf,
@@ -10,11 +11,11 @@ import {
   retiredIn,
   tailOf,
 } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
-import { readReport, type Report, type Status } from "../../../src/core/verify/test-report.ts";
+import { readReport } from "../../../src/core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../../src/core/verify/type-check.ts";
 import { treeOf } from "../patch/trees.ts";
 
-const report = (tests: Readonly<Record<string, Status>>): Report => ({
+const report = (tests: Readonly<Record<string, TestStatus>>): TestReport => ({
   runner: "tap",
   complete: true,
   tests: new Map(Object.entries(tests)),

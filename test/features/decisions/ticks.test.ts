@@ -1,8 +1,8 @@
 // What a history of ticks means.
 import { expect, it } from "vitest";
 import { withFinal } from "../../../src/core/pull-request/state.ts";
+import type { ListedDecision } from "../../../src/features/decisions/model.ts";
 import { boxesIn, boxName, boxOf, showsBoxes } from "../../../src/features/decisions/run/boxes.ts";
-import type { ListedDecision } from "../../../src/features/decisions/run/listed.ts";
 import { readTicks, seriesIn } from "../../../src/features/decisions/run/ticks.ts";
 import { decision } from "../../core/run/answers.ts";
 import { single } from "./facts.ts";

@@ -3,8 +3,7 @@ import { readingsOf, type Decision } from "../../../core/election/examination.ts
 import { digest } from "../../../core/kernel.ts";
 import { isSingle } from "../../../core/pull-request/state.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { optionLetter } from "../model.ts";
-import type { ListedDecision } from "./listed.ts";
+import { optionLetter, type ListedDecision } from "../model.ts";
 
 /** Whether a tick on the pull request of this unit, or on the final one, would be carried out. */
 export function showsBoxes(run: Run, unit?: number): boolean {

@@ -18,8 +18,9 @@ import {
   readAnswers,
   standingAnswer,
   type DecisionAnswer,
+  type ListedDecision,
 } from "../model.ts";
-import { decisionsOnPull, listedDecisions, type ListedDecision } from "./listed.ts";
+import { decisionsOnPull, listedDecisions } from "./listed.ts";
 
 type Choice = EventOf<"chosen">;
 

@@ -3,8 +3,7 @@ import { readingsOf } from "../../../core/election/examination.ts";
 import { digest, type Instant } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { boxName, type Boxes } from "./boxes.ts";
-import { optionLetter, standingAnswer } from "../model.ts";
-import type { ListedDecision } from "./listed.ts";
+import { optionLetter, standingAnswer, type ListedDecision } from "../model.ts";
 
 /** One edit of a description. */
 export interface BoxEdit {
