@@ -1,7 +1,8 @@
 // Red flags about whole files: their kind, place, origin, size and syntax.
 import { isInFolder } from "../../languages/manifests.ts";
+import { folderOf } from "../../languages/modules.ts";
 import { wordSet } from "../../languages/red-flags.ts";
-import { rulesOf } from "../../languages/table.ts";
+import { flagRulesOf, rulesOf } from "../../languages/table.ts";
 import { lfsPointer, resolveLinks } from "../checkout/files.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import { isScript, withMoves } from "../patch/apply.ts";
@@ -21,6 +22,7 @@ import {
   type Tree,
 } from "../tree.ts";
 import { codeAfter, codeBefore, firstNewMatch } from "./changed-code.ts";
+import { someOtherSource } from "./entry-points-and-examples.ts";
 import { atFirstChange, type FileReading, type RedFlag, type Switch } from "./flag.ts";
 import { findProtectedPart, findSplitExport, isDeclarativeEdit } from "./manifest-edits.ts";
 import { countMovedLines } from "./moved-code.ts";
@@ -28,10 +30,10 @@ import {
   isBuildFile,
   isOffLimits,
   isPartlyEditable,
+  isProtectedPath,
   isTestPath,
   runsScript,
 } from "./test-and-protected-paths.ts";
-import { onlyServesTests } from "./test-support.ts";
 import { outdatedIn } from "./weakened-tests.ts";
 
 const growthCharsMax = 512 * 1024;
@@ -442,4 +444,33 @@ export function newSyntaxError(before: ParsedText | null, after: ParsedText): st
   const { unclosed } = rulesOf(after.language);
   if (!unclosed || (before && unclosed(before.text) !== null)) return null;
   return unclosed(after.text);
+}
+
+// Build files that only serve the tests which ask for them, and do not steer a test run.
+
+const tasksAsData =
+  /(?:^|\/)(testdata|_*fixtures?_*)\/(?:.*\/)?(?:(?:make|just|rake)file|taskfile\.ya?ml|.+\.mk)$/i;
+
+/** Whether the change of a build file can do no more than that of any helper or data of tests. */
+function onlyServesTests(reading: FileReading): boolean {
+  const { role, path, before, base = before, after, oldParsed, newParsed } = reading;
+  if (role !== "tests") return false;
+  const folder = tasksAsData.exec(path)?.[1];
+  if (folder) return !isRunByBuild(folder, reading);
+  if (!newParsed || newParsed.errors.length > 0) return false;
+  const searchIn = (tree: Tree) => (holds: (text: string) => boolean) =>
+    someOtherSource(tree, path, holds);
+  const others = { someBefore: searchIn(base), someAfter: searchIn(after) };
+  const { hasPlainFixtures } = flagRulesOf(newParsed.language);
+  return hasPlainFixtures?.({ path, old: oldParsed, now: newParsed, ...others }) === true;
+}
+
+/** Whether the real build names a fixture's folder, or includes or enters all of them. */
+function isRunByBuild(fixtures: string, { path, after, testCommand }: FileReading): boolean {
+  const own = folderOf(path.slice(path.indexOf(`${fixtures}/`)));
+  const all = new RegExp(`(?:\\b(?:include|import|wildcard|find|for|cd)| -[Cf]) .*${fixtures}`);
+  const builds = [...after.keys()]
+    .filter((one) => (isBuildFile(one) || isProtectedPath(one)) && !tasksAsData.test(one))
+    .map((one) => textAt(after, one) ?? "");
+  return [testCommand ?? "", ...builds].some((text) => text.includes(own) || all.test(text));
 }

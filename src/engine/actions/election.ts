@@ -1,9 +1,12 @@
 // The actions of an election, which draw a sample, observe a version of the code or record the
 // outcome, and the paid model calls through which an agent works.
-import type { Answer } from "../../core/election/election.ts";
+import type { Answer, Solution } from "../../core/election/election.ts";
 import { isLeftOut, leftOutFlag } from "../../core/election/solutions.ts";
+import { memoizeWeakly } from "../../core/kernel.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { amendedMergeOf, baseReadingOf } from "../../core/pull-request/state.ts";
+import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Step } from "../../core/report/activity.ts";
 import { keyOf, type ActionOf, type AgentAction } from "../../core/run/action.ts";
 import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solutions.ts";
@@ -12,18 +15,24 @@ import { replacementsFor } from "../../core/run/models.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
+import { withChanges, type Tree } from "../../core/tree.ts";
 import { readBacklogSoFar } from "../../features/backlog/engine/examiner.ts";
 import { findLostLines } from "../../features/final-pull-request/engine.ts";
+import { combineEdits } from "../../features/generated-files/model.ts";
 import { recallIssues } from "../../features/memory/engine.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import { dutyOf } from "../../features/whole-program/run/closing-units.ts";
 import type { CallModel } from "../agents/agents.ts";
 import { drawFor } from "../agents/draws.ts";
 import { LeftOut, openPaidCalls } from "../budget/paid-calls.ts";
+import { openKeyedLock, type KeyedLock } from "../limits/queues.ts";
 import { reportWaits } from "../limits/wait-reports.ts";
+import { Aborted } from "../loop/loaded-run.ts";
 import { withFiles } from "../tree/trees.ts";
+import type { ActionSandbox } from "../verification/run-sandbox.ts";
+import { isAlone } from "../verification/sandbox.ts";
+import { judgeWithinLimit } from "../verification/verify-winner.ts";
 import type { ActionContext, ActionOutcome } from "./context.ts";
-import { testBesideVote } from "./tests-beside-vote.ts";
 
 /**
  * Draws one sample. Throws Aborted where the run or the process stopped, and OutsideError when the
@@ -156,4 +165,74 @@ export function openCalls(action: AgentAction, context: ActionContext, conversat
     saved: loaded.conversations.of(conversation ? `${key}/${conversation}` : savedAs),
     onStep,
   };
+}
+
+// The jobs of a patch's verification run while its last voter works. Nothing is judged here: if
+// the patch wins, its verification asks for the same jobs and finds their outcomes.
+
+type VoteContext = Pick<ActionContext, "run" | "agents" | "signal" | "sandboxUntil">;
+
+interface VotedPatch {
+  readonly unit: number;
+  readonly base: Tree;
+  readonly patch: Solution;
+}
+
+/** The jobs are stopped if the voter finds anything, since the patch will then change. */
+export async function testBesideVote(
+  voted: VotedPatch,
+  context: VoteContext,
+  vote: () => Promise<Answer>,
+): Promise<Answer> {
+  const objection = new AbortController();
+  const sandbox = context.sandboxUntil(AbortSignal.any([context.signal, objection.signal]));
+  let isVoting = true;
+  const background = inBackground(sandbox, lockOf(context.agents), () => isVoting);
+  // Whatever fails here fails again in the verification, which reports it.
+  runVerificationJobs(voted, background, context).catch(() => {});
+  const answer = await vote().finally(() => (isVoting = false));
+  const changes = answer.kind === "code" && answer.examination?.isCorrected;
+  if (changes || (answer.kind === "vote" && answer.objections.length > 0)) objection.abort();
+  return answer;
+}
+
+/** One for each engine. */
+const lockOf = memoizeWeakly((_agents: VoteContext["agents"]) => openKeyedLock());
+
+/** Agents need the sandbox too, so all runs together get one job, and none that must run alone. */
+function inBackground(
+  sandbox: ActionSandbox,
+  withLock: KeyedLock,
+  mayStart: () => boolean,
+): ActionSandbox {
+  const inTurn = <T>(start: () => Promise<T>, isExclusive = false): Promise<T> =>
+    withLock("", () => (mayStart() && !isExclusive ? start() : Promise.reject(new Aborted())));
+  return {
+    ...sandbox,
+    tests: (tree, time, scope, ...rest) =>
+      inTurn(() => sandbox.tests(tree, time, scope, ...rest), scope && isAlone(scope)),
+    step: (...job) => inTurn(() => sandbox.step(...job)),
+  };
+}
+
+async function runVerificationJobs(
+  { unit, base, patch }: VotedPatch,
+  sandbox: ActionSandbox,
+  { run, agents }: VoteContext,
+): Promise<void> {
+  const changes = applyEdits(base, combineEdits(patch.edits, patch.suite?.edits ?? []));
+  // An amendment that completes a merge is compared with another base.
+  if (!changes.ok || !run.findings || amendedMergeOf(run)) return;
+  const [tree, { script }] = [withChanges(base, changes.value), run.findings.test];
+  const paths = changes.value.map(({ path }) => path).filter((path) => isTestPath(path, base));
+  const candidate = {
+    base,
+    tree,
+    prepared: changes.value.filter(({ path }) => isBuildFile(path)),
+    elected: { paths, names: patch.newCases ?? patch.suite?.cases ?? [] },
+    outdated: [run.plan.units[unit], patch.suite ?? patch].flatMap((one) => one?.outdated ?? []),
+    runs: run.started.config.limits.testRuns,
+    script: script && { ...script, run: sandbox.step },
+  };
+  await judgeWithinLimit(run, candidate, sandbox, await agents.affected?.(base, tree));
 }

@@ -3,7 +3,7 @@ import { cautionsOf } from "../../core/checkout/files.ts";
 import { ok } from "../../core/kernel.ts";
 import { recipeWarnings } from "../../core/recipe/recipe.ts";
 import { withJunitFiles } from "../../core/test-output/junit.ts";
-import { withChanges } from "../../core/tree.ts";
+import { withChanges, type Path } from "../../core/tree.ts";
 import {
   charsIn,
   deletionsToNarrow,
@@ -39,6 +39,7 @@ import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time
 import {
   causeIn,
   countsSoFar,
+  isAborted,
   isCutShort,
   isRed,
   namesWith,
@@ -57,7 +58,6 @@ import { hasNoCode } from "../../features/new-project/model.ts";
 import { setupSource, shortfallIn } from "../../features/setup-agent/model.ts";
 import { inFolder, subtree } from "../../languages/manifests.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
-import { findBlockingFiles, mayBeBlocked, searchLimitMs } from "./blocking-tests.ts";
 import { runToEnd } from "./flaky-test-reruns.ts";
 import { withoutInstall, type TrialSandbox } from "./sandbox.ts";
 
@@ -630,4 +630,49 @@ function findingsOf(
     ],
     ...(test.build && { buildMs: Math.ceil(outcome.ms) }),
   };
+}
+
+// The test files that keep a suite from ending on the base: they hang, or crash the runner.
+
+const blockingMax = 3;
+const searchMsMin = 20_000;
+
+/** Whether single tests may be why a command is unusable. A slow suite prints until its limit. */
+function mayBeBlocked({ outcome, problem, test }: Trial): boolean {
+  if (problem === null || test.part || test.setAside || test.byExitCode) return false;
+  if (outcome.kind === "limit")
+    return outcome.which === "wall" && 2 * (outcome.silentMs ?? 0) > outcome.ms;
+  return isAborted(outcome);
+}
+
+/** The time for half of the suite: twice as long as the whole of it made progress. */
+function searchLimitMs({ outcome }: Trial): number {
+  const silentMs = outcome.kind === "limit" ? (outcome.silentMs ?? 0) : 0;
+  return Math.max(searchMsMin, 2 * (outcome.ms - silentMs));
+}
+
+/**
+ * Halves the files until those that block stand alone.
+ * @param ends whether a run of only these files comes to its end.
+ * @returns none where no file blocks by itself, or where so many do that the cause is elsewhere.
+ */
+async function findBlockingFiles(
+  files: readonly Path[],
+  ends: (files: readonly Path[]) => Promise<boolean>,
+): Promise<readonly Path[]> {
+  let groups = [files];
+  while (groups.some(({ length }) => length > 1)) {
+    const blocking: (readonly Path[])[] = [];
+    for (const group of groups) {
+      const middle = Math.ceil(group.length / 2);
+      if (group.length === 1) blocking.push(group);
+      else {
+        for (const half of [group.slice(0, middle), group.slice(middle)])
+          if (!(await ends(half))) blocking.push(half);
+      }
+      if (blocking.length > blockingMax) return [];
+    }
+    groups = blocking;
+  }
+  return groups.length < files.length ? groups.flat() : [];
 }

@@ -1,7 +1,6 @@
 // Which definition a name means: same file, then imports, then the sole one.
 import { describe, expect, it } from "vitest";
-import { definitionsOf } from "../../../src/core/context/definitions.ts";
-import { docLine } from "../../../src/core/context/excerpts-for-solutions.ts";
+import { definitionsOf, docLine } from "../../../src/core/context/excerpts-for-solutions.ts";
 import { rateImports, stemOf } from "../../../src/core/context/file.ts";
 import { named, pathOf, placeIn, repository, seenIn } from "./repository.ts";
 

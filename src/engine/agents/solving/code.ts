@@ -13,6 +13,7 @@ import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts"
 import { solvesWholeIssue } from "../../../core/run/early-solutions.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
+import { affectedTests, suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
 import { plantedFault } from "../../../core/verify/test-report.ts";
@@ -29,8 +30,10 @@ import { reviewedEdits } from "../../../features/review-comments/engine.ts";
 import { hasSpentShare } from "../../../features/setup-agent/engine/agent.ts";
 import { withSummary } from "../../../features/summary/engine.ts";
 import { tryDuty } from "../../../features/whole-program/engine/checks.ts";
+import { pathIn } from "../../../languages/manifests.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import { allEnded, requireRan, type RunSandbox } from "../../verification/sandbox.ts";
+import { testsNearIn } from "../../verification/verify-winner.ts";
 import {
   codeCharsFor,
   codeOf,
@@ -57,7 +60,6 @@ import {
   reportOf,
   tryTests,
 } from "./test-runs-in-tries.ts";
-import { testFilesFor } from "./tests-of-a-try.ts";
 import { startSuite, staysRed, trySuite, untriedSuite } from "./tests.ts";
 
 /** Jobs that a patch needs if it passes its try, and that can run beside it. */
@@ -394,4 +396,38 @@ async function showsInExitCode(
     edits.map(({ path }) => ({ path, entry })),
   );
   return (await reportOf(sandbox, broken, 1, "part", tree)).code !== 0;
+}
+
+/**
+ * The existing test files that a try runs: those near the change and those that agents name; null
+ * means all. All run once a winner has failed a test that its tries left out. Those that the author
+ * edits always run, because later runs see them only as edited.
+ */
+export async function testFilesFor(
+  after: Tree,
+  tests: Patch | undefined,
+  context: SandboxedContext,
+) {
+  const { run, index, tree, read, sandbox } = context;
+  const isLong = run.findings?.test.part !== undefined;
+  if (!isLong && run.units[index]?.missed) return null;
+  const changed = changesBetween(tree, after).map(({ path }) => path);
+  const affected = await read(tree, (sources) => affectedTests(sources.index, after, changed));
+  const named = namedTestFiles(context);
+  if (isLong) return named.length === 0 ? affected : [...new Set([...named, ...(affected ?? [])])];
+  const edited = (tests?.edits ?? []).map(({ path }) => path).filter((path) => tree.has(path));
+  const editsFixture = edited.some((path) => !suiteFilesIn(tree).includes(path));
+  const near = await testsNearIn(run, { base: tree, tree: after }, affected, sandbox, editsFixture);
+  return near && [...new Set([...near, ...named, ...edited])];
+}
+
+/** A name may start at the project's folder, and may go on with a case, as in `a.py::test_b`. */
+function namedTestFiles({ run, unit, tree, namedTests = [] }: SandboxedContext): readonly string[] {
+  const folder = run.started.project?.path ?? "";
+  const names = new Set(
+    [...unit.tests, ...namedTests].map((name) => name.replace(/^\.\/|(?:[#:]| > ).*$/gu, "")),
+  );
+  return suiteFilesIn(tree, folder).filter(
+    (path) => names.has(path) || names.has(pathIn(folder, path)),
+  );
 }

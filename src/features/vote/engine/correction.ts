@@ -8,6 +8,7 @@ import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-pr
 import { flat } from "../../../core/report/markdown.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
 import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { commandLimitMs } from "../../../core/verify/time-limits.ts";
 import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../../engine/agents/conversation.ts";
@@ -17,13 +18,16 @@ import { generatedSection, protectedSection } from "../../../engine/agents/worki
 import { openDraft } from "../../../engine/agents/workspace.ts";
 import { treeDigest } from "../../../engine/tree/digest.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
+import { requireRan } from "../../../engine/verification/sandbox.ts";
 import { findFlags } from "../../check/engine/check.ts";
+import type { CheckContext } from "../../check/engine/context.ts";
 import { failuresOf, runTestFiles } from "../../check/engine/tests.ts";
+import { applyStyle, probeStyle, type ExecuteStyleCommand } from "../../formatting/model.ts";
+import { regenerate, type GeneratorContext } from "../../generated-files/model.ts";
 import { readAccount } from "../../summary/prompts.ts";
 import { allCases } from "../model/standings.ts";
 import { voteTexts } from "../prompts.ts";
 import { ownTestFiles, patchOf, testWidely, type Admit, type Contender } from "./admit.ts";
-import { formatAndGenerate } from "./format-and-generate.ts";
 import type { LeftOut } from "./poll.ts";
 
 export type Tries = ReturnType<typeof openCorrectionTries>;
@@ -178,4 +182,33 @@ async function findProblem(tried: Contender, start: Contender, outdated: readonl
   const hasTests = tried.context.changes.tests.length + tried.broken.length > 0;
   const failed = hasTests ? (await runOwnTests(tried, tried.code)).failed : [];
   return failed[0] ? `Its own tests fail:\n${failuresText(failed)}` : null;
+}
+
+/**
+ * Runs the repository's formatters, linters and build on a correction, as a run does on its
+ * answers. What the patch's own author left unformatted stays as it is.
+ * @param written the patch with the corrector's edits.
+ */
+async function formatAndGenerate(written: Tree, { base, head, settings, sandbox }: CheckContext) {
+  const paths = changesBetween(head.tree, written).map(({ path }) => path);
+  if (paths.length === 0) return { tree: written, complaints: [] };
+  const terms = { ...head.terms, limitMs: commandLimitMs(settings.limits) + 2 * head.buildMs };
+  const execute: ExecuteStyleCommand = async (tree, command) =>
+    requireRan(await sandbox.run({ ...terms, setup: null, tree, command })).output;
+  const { tools } = await probeStyle(base.tree, settings, execute, causeIn);
+  const draft = { base: head.tree, tree: written, paths, isAhead: false };
+  const { edits, complaints } = await applyStyle(tools, draft, execute);
+  const styled = treeAfterEdits(written, edits);
+  if (!terms.setup) return { tree: styled, complaints };
+  const building: GeneratorContext = {
+    base: head.tree,
+    generators: [{ command: terms.setup, setup: null, origin: "build", isImprovised: false }],
+    planned: [],
+    isProtected: () => false,
+    execute: async ({ isBase: _base, time: _time, ...job }) =>
+      requireRan(await sandbox.run({ ...terms, ...job, workspace: { name: null } })),
+  };
+  // The tests report a build that fails.
+  const built = await regenerate(building, styled, false);
+  return { tree: built.ok ? built.value.tree : styled, complaints };
 }

@@ -1,9 +1,21 @@
 // A vote from its candidates to its result: their admission, and then an election or only tests.
 import { issueText } from "../../../core/brief/issue.ts";
-import { findProbeFailure, probeDoesNotRun } from "../../../core/comparison/given-probe.ts";
+import {
+  findProbeFailure,
+  probeDoesNotRun,
+  type GivenProbe,
+} from "../../../core/comparison/given-probe.ts";
+import { notReached, type ScriptRow } from "../../../core/comparison/script-output.ts";
 import { runProbe } from "../../../engine/agents/examining/run-probes.ts";
-import type { CheckMeans } from "../../check/engine/context.ts";
-import { undecided, type HeldVote } from "../model/result.ts";
+import { shareJobs } from "../../../engine/verification/job-outcomes.ts";
+import {
+  openCheckContext,
+  type CheckedChange,
+  type CheckMeans,
+} from "../../check/engine/context.ts";
+import { observeGivenProbe } from "../../check/engine/given-probe.ts";
+import { findSuitesOnce, probeWithoutSetup } from "../../check/engine/quick-probe.ts";
+import { undecided, type HeldVote, type VoteResult, type VoteRow } from "../model/result.ts";
 import { standingsOf } from "../model/standings.ts";
 import { notesOn, openAdmission, type Contender, type Field } from "./admit.ts";
 import { resultOfElection } from "./by-election.ts";
@@ -11,7 +23,6 @@ import { voteByTests } from "./by-tests.ts";
 import { electAmong } from "./election.ts";
 import { givenProbeOf } from "./evidence.ts";
 import { sidesOf } from "./examined-patches.ts";
-import { probeCandidates } from "./only-probe.ts";
 import type { LeftOut, Poll } from "./poll.ts";
 
 /** Of those with the same code, one with the fewest red flags, then with tests, stands for all. */
@@ -69,4 +80,53 @@ async function tryGivenProbe({ versions }: Field) {
     if (!findProbeFailure(runs, probe.harness)) return null;
   }
   return findProbeFailure(runs, probe.harness);
+}
+
+// A quick vote runs only the caller's probe on every candidate, and names no winner.
+
+async function runOn(change: CheckedChange, probe: GivenProbe, means: CheckMeans) {
+  const bare = await probeWithoutSetup(change, means);
+  if (bare) return bare;
+  const context = openCheckContext(change, means, await findSuitesOnce(change, means));
+  return { context, given: await observeGivenProbe(probe, context) };
+}
+
+/** Throws OutsideError where the sandbox fails. */
+async function probeCandidates(
+  poll: Poll,
+  probe: GivenProbe,
+  means: CheckMeans,
+): Promise<VoteResult> {
+  const { issue, entrants, ...terms } = poll;
+  const share = shareJobs();
+  const runs: (Awaited<ReturnType<typeof runOn>> | null)[] = [];
+  for (const one of entrants) {
+    const own = { ...terms, description: issueText(issue), trustsManifests: !one.isForeign };
+    const shared = { ...means, sandbox: share(means.sandbox) };
+    runs.push("tree" in one ? await runOn({ ...own, head: one.tree }, probe, shared) : null);
+  }
+  const ran = runs.flatMap((one) => one?.given ?? []);
+  const probeFailure = ran.every(({ failure }) => failure) && ran[0]?.failure;
+  if (probeFailure) return { ...undecided(probeDoesNotRun), probeFailure };
+  const inputs = new Set(ran.flatMap(({ after }) => after.rows.map(({ input }) => input)));
+  const rows = [...inputs].map((call): VoteRow => {
+    const resultIn = (some: readonly ScriptRow[] = []) =>
+      some.find(({ input }) => input === call)?.result ?? notReached;
+    const results = runs.map(
+      (one) => one && { text: resultIn(one.given.after.rows), isWrong: false },
+    );
+    return { setup: [], call, today: resultIn(ran[0]?.before.rows), results };
+  });
+  return {
+    ...undecided("Only the probe ran, so judge its rows yourself."),
+    candidates: entrants.map((one) => ({
+      name: one.name,
+      flags: [],
+      ...("tree" in one
+        ? { standing: "open", reasons: [] }
+        : { standing: "left out", reasons: [one.because] }),
+    })),
+    rows,
+    notes: [...new Set(runs.flatMap((one) => one?.context.notes ?? []))],
+  };
 }

@@ -4,7 +4,6 @@ import { codePathsOf, type Unit } from "../../../core/brief/brief.ts";
 import { readBrief } from "../../../core/brief/read.ts";
 import { signaturesText } from "../../../core/context/excerpts-for-solutions.ts";
 import { stemOf } from "../../../core/context/file.ts";
-import { isRefused } from "../model/ballot-verdicts.ts";
 import type { Patch, Task, TaskOf } from "../../../core/election/election.ts";
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
@@ -33,7 +32,7 @@ import { supportAt } from "../../../languages/table.ts";
 import { designSection } from "../../modules/run.ts";
 import { outlineText } from "../../specification/model/outline.ts";
 import { requirementsIn, sectionsText } from "../../specification/model/section.ts";
-import { readCaseBallot } from "../model/case-ballot.ts";
+import { isRefused, readCaseBallot } from "../model/case-ballot.ts";
 import { interfaceText, sourcePaths, withoutSource } from "../model/dead-code-and-exports.ts";
 import {
   ballotForm,

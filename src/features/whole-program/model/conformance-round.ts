@@ -1,7 +1,7 @@
 // One round of verifying the whole program. Each batch of the specification advances by itself:
 // its tests are written and run, ballots judge the failures, and wrong cases are corrected.
 import type { Unit } from "../../../core/brief/brief.ts";
-import { judgeFindings } from "./ballot-verdicts.ts";
+import { judgeFindings } from "./case-ballot.ts";
 import {
   awaitTasks,
   blockElection,
