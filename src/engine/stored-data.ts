@@ -1,7 +1,7 @@
 // All that the App stores, in a form that both stores can give and take.
 import { parseRunId } from "../core/run/names.ts";
 import type { StoredRun, StoredRuns } from "./journal/chain.ts";
-import { OutsideError } from "./ports.ts";
+import { lastingError, type OutsideError } from "./ports.ts";
 
 /** The tables beside the journal, with the columns that both stores have. The first is the key. */
 export const columns = {
@@ -53,4 +53,4 @@ export async function copyAll(source: StoreSource, target: StoreTarget): Promise
 }
 
 export const moveRefusedError = (because: string): OutsideError =>
-  new OutsideError(`nothing was moved: ${because}`, { outcome: "none", lasting: true });
+  lastingError(`nothing was moved: ${because}`);

@@ -11,7 +11,7 @@ import { deliverableOf, draftBaseOf, type Deliverable } from "../../core/run/del
 import type { DeliveredPart, PushedResult } from "../../core/run/event.ts";
 import { draftBranch } from "../../core/run/names.ts";
 import type { Delivery, Run } from "../../core/run/state.ts";
-import { OutsideError } from "../ports.ts";
+import { lastingError, OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { closeUntouchedPull } from "./cleanup.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
@@ -32,7 +32,7 @@ export async function pushResult(
   const pushed = await commitResult(contents, context);
   if (pushed.ok) return [{ kind: "resultPushed", at: now(), draft: pushed.value }];
   if (run.delivery) return [{ ...left, at: now() }];
-  throw new OutsideError(pushed.error, { outcome: "none", lasting: true });
+  throw lastingError(pushed.error);
 }
 
 /**
@@ -77,7 +77,7 @@ async function buildDraft(contents: Deliverable, context: TreeContext) {
   const earlier = first && (await applyResults(contents, first.onto, context));
   if (earlier?.parts.length) return earlier;
   const because = "its edits do not apply to the branch any more";
-  throw new OutsideError(because, { outcome: "none", lasting: true });
+  throw lastingError(because);
 }
 
 /** A result that conflicts with an earlier one is left out. */

@@ -16,7 +16,7 @@ import { runsWorkflows } from "../../core/run/unit/terms.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import type { PolledCi } from "../../features/red-ci/engine.ts";
 import { pollNewReviews } from "../../features/review-comments/engine.ts";
-import { OutsideError, type PullState } from "../ports.ts";
+import { lastingError, OutsideError, type PullState } from "../ports.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {
   adoptMerge,
@@ -170,7 +170,7 @@ async function changesOfFinal(
   const mayLag = now() < (final.ready?.wroteAt ?? 0) + started.pace.quietMs;
   if (state === "closed" && mayLag) throw lagError(number);
   if (state === "closed" && run.phase.kind === "closing" && isDraftGated(run))
-    throw new OutsideError(closedText(number), { outcome: "none", lasting: true });
+    throw lastingError(closedText(number));
   const readsCi = final.ready ? !isPushing(run) : isDraftGated(run);
   if (state !== "open" || !readsCi) return [stateEvent(pull, context)];
   // GitHub retargets it when its base is renamed, and a person may choose another.

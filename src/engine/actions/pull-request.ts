@@ -15,7 +15,7 @@ import type { UnitState } from "../../core/run/unit/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { commitsOfPush } from "../../features/editor/engine/actions.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
-import { OutsideError, type PullDraft } from "../ports.ts";
+import { lastingError, OutsideError, type PullDraft } from "../ports.ts";
 import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {
   adoptMerge,
@@ -143,7 +143,7 @@ export async function mergeUnit(
   const state = run.units[unit];
   if (!state || verdictOf(run, unit).kind !== "open") return [];
   if (github.usesWorkflowToken && !run.started.workflowToken && !isOwnBranch(pass.target)) {
-    throw new OutsideError(tokenChangedText, { outcome: "none", lasting: true });
+    throw lastingError(tokenChangedText);
   }
   const target = await github.head(run.branch.name);
   // A merge queue brings the pull request up to date itself, and its base is seldom still.

@@ -12,7 +12,7 @@ import { isFullyDescribed } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Tree } from "../../core/tree.ts";
 import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
-import { OutsideError } from "../ports.ts";
+import { lastingError, OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import { showVerdict } from "./gate.ts";
@@ -119,7 +119,4 @@ async function closeMergedUnits(action: ActionOf<"openFinal">, { run, github }: 
 }
 
 const branchGoneError = (branch: string): OutsideError =>
-  new OutsideError(`the branch ${branch} does not exist; create it again, then \`/quorum retry\``, {
-    outcome: "none",
-    lasting: true,
-  });
+  lastingError(`the branch ${branch} does not exist; create it again, then \`/quorum retry\``);

@@ -2,7 +2,7 @@
 import { orElse } from "../../core/kernel.ts";
 import { plain } from "../../core/report/markdown.ts";
 import type { Entry, Mode } from "../../core/tree.ts";
-import { OutsideError } from "../ports.ts";
+import { lastingError, type OutsideError } from "../ports.ts";
 
 export interface TreeLimits {
   readonly entriesMax: number;
@@ -54,9 +54,8 @@ function largestOf(files: Sizes): string {
 }
 
 export function treeTooLargeError(what: string, limits: TreeLimits): OutsideError {
-  return new OutsideError(
+  return lastingError(
     `The repository is too large for Quorum: ${what}; the limits are ${limits.entriesMax} files ` +
       `and ${mebibytes(limits.bytesMax)}. Files in Git LFS or in submodules do not count.`,
-    { outcome: "none", lasting: true },
   );
 }

@@ -3,7 +3,7 @@ import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { slowerMax, slowMachineFactor } from "../../core/verify/time-limits.ts";
 import { causeIn } from "../../core/verify/usable-test-command.ts";
-import { OutsideError } from "../ports.ts";
+import { lastingError, type OutsideError } from "../ports.ts";
 import type { EndedOutcome } from "./sandbox.ts";
 
 /** A run of the tests, and how to repeat it with no other job beside it. */
@@ -60,9 +60,8 @@ function strainIn(outcome: EndedOutcome, byExitCode: boolean): string | null {
 
 /** @param cause continues "the tests". */
 export const machineFault = (cause: string): OutsideError =>
-  new OutsideError(
+  lastingError(
     `even without any change, the tests ${cause}. No solution is at fault, and all are kept. ` +
       "Retry when the machine has more room, or start a new run with a higher " +
       "limits.testSeconds or a smaller `test:` in .github/quorum.yml",
-    { outcome: "none", lasting: true },
   );

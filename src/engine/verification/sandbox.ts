@@ -10,7 +10,7 @@ import type {
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import type { GeneratorJob } from "../../features/generated-files/model.ts";
-import { OutsideError } from "../ports.ts";
+import { lastingError, OutsideError } from "../ports.ts";
 import { treeDigest } from "../tree/digest.ts";
 
 /**
@@ -114,8 +114,7 @@ export async function allEnded<const T extends readonly unknown[]>(
 }
 
 /** What is thrown where something has to be run and nothing may be. */
-export const noSandboxError = (): OutsideError =>
-  new OutsideError("no sandbox is configured", { outcome: "none", lasting: true });
+export const noSandboxError = (): OutsideError => lastingError("no sandbox is configured");
 
 /** The outcome of a job that ran. Throws OutsideError where the sandbox could not run it. */
 export function requireRan(outcome: SandboxOutcome): EndedOutcome {
