@@ -1,15 +1,19 @@
 // Syntax trees as plain data, the helpers that read them, and what each language states about its
 // trees: rules for vote keys, declarations and markers of coverage.
 
-/** A node of a concrete syntax tree, offsets in UTF-16 code units of the parsed text. */
-export interface SyntaxNode {
+/** A stretch of a text, offsets in UTF-16 code units. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** A node of a concrete syntax tree. */
+export interface SyntaxNode extends Span {
   readonly type: string;
   /** False for punctuation and keywords. */
   readonly named: boolean;
   /** The field name under the parent, when the grammar gives one. */
   readonly field: string | null;
-  readonly start: number;
-  readonly end: number;
   readonly children: readonly SyntaxNode[];
 }
 

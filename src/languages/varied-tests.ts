@@ -1,7 +1,7 @@
 // What a language provides so that a repository's tests can be varied where they stand. A test file
 // is rewritten so that its assertions only report what they see, and each test can run many times,
 // with other arguments in one of its calls. Fixtures, mocks and clients thus stay as they are.
-import type { SyntaxNode, SyntaxTree } from "./syntax.ts";
+import type { Span, SyntaxNode, SyntaxTree } from "./syntax.ts";
 
 /** A value of a test, as far as it is plain data. */
 export type Term =
@@ -24,11 +24,6 @@ interface Member {
   readonly owner: string;
   readonly name: string;
   readonly names: readonly string[];
-}
-
-export interface Span {
-  readonly start: number;
-  readonly end: number;
 }
 
 /** A part of a test file that reports to the runtime under its number. */

@@ -1,11 +1,11 @@
 // Puts the text of a symbol and its imports into a file, as answer books of format 1 give them.
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { endingOf } from "../../core/patch/diff.ts";
-import { applySplices, withEnding, type Span, type Splice } from "../../core/patch/edit.ts";
+import { applySplices, withEnding, type Splice } from "../../core/patch/edit.ts";
 import { parsedAt, type ParsedText, type Syntax } from "../../core/patch/syntax-port.ts";
 import { canonicalOf } from "../../core/patch/vote-key.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
-import { partsOf, type ImportNode, type SyntaxNode } from "../../languages/syntax.ts";
+import { partsOf, type ImportNode, type Span, type SyntaxNode } from "../../languages/syntax.ts";
 import { rulesOf } from "../../languages/table.ts";
 
 /** A whole file, a new symbol, or an existing one; `ordinal` is 0 for the first of its name. */

@@ -1,6 +1,7 @@
 // One edit of one file, and splices of a text. An answer is a list of edits, applied in order.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
+import type { Span } from "../../languages/syntax.ts";
 import { toBase64, toBytes } from "../text/encoding.ts";
 import type { Entry, Mode, Path } from "../tree.ts";
 
@@ -37,12 +38,6 @@ export const putEntry = (path: Path, old: Entry | undefined, { mode, content }: 
   content: typeof content === "string" ? content : { base64: toBase64(content) },
   over: hashContent(old),
 });
-
-/** A stretch of a text, offsets in UTF-16 code units. */
-export interface Span {
-  readonly start: number;
-  readonly end: number;
-}
 
 /** Replaces a stretch of a text. */
 export interface Splice extends Span {

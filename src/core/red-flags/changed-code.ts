@@ -1,8 +1,7 @@
 // What is new in a changed file, and the views of its code that several red flags share.
 import type { NodeTypes } from "../../languages/red-flags.ts";
-import { textOf, type SyntaxNode } from "../../languages/syntax.ts";
+import { textOf, type Span, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, rulesOf } from "../../languages/table.ts";
-import type { Span } from "../patch/edit.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
 import type { FileReading } from "./flag.ts";
 import { movedBy, movedInPlaceBy, nodesAround, symbolAround, type Finder } from "./moved-code.ts";

@@ -1,9 +1,15 @@
 // Red flags for code that passes its tests without doing the work: it knows their inputs, counts
 // its calls, rigs comparisons or detects the test runner.
 import { anyOf, escapeRegExp, functionNameOf, variablePattern } from "../../languages/red-flags.ts";
-import { childAt, partsOf, textOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
+import {
+  childAt,
+  partsOf,
+  textOf,
+  visit,
+  type Span,
+  type SyntaxNode,
+} from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf } from "../../languages/table.ts";
-import type { Span } from "../patch/edit.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
 import { textAt } from "../tree.ts";
 import {

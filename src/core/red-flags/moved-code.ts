@@ -1,9 +1,8 @@
 // Tells code that moved between the files of a change from code that is new. What one file gains
 // has moved if the change as a whole has no more of it than before, so a copy is new.
-import { someNode, type SymbolSpan, type SyntaxNode } from "../../languages/syntax.ts";
+import { someNode, type Span, type SymbolSpan, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf } from "../../languages/table.ts";
 import { memoizeWeakly } from "../kernel.ts";
-import type { Span } from "../patch/edit.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { FileReading } from "./flag.ts";

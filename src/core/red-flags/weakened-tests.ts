@@ -13,10 +13,10 @@ import {
   someNode,
   textOf,
   visit,
+  type Span,
   type SyntaxNode,
 } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, supportAt, type Language } from "../../languages/table.ts";
-import type { Span } from "../patch/edit.ts";
 import { parsedAt, testNamesIn, type ParsedText, type Syntax } from "../patch/syntax-port.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import {

@@ -1,8 +1,8 @@
 // The code that a variant of a test stands for, so that a person can paste it into that test.
 import { setupFor } from "../pasteable-calls.ts";
 import { dedent } from "../../../languages/scripts.ts";
-import { partsOf, type SyntaxNode } from "../../../languages/syntax.ts";
-import type { Span, Term, Variation } from "../../../languages/varied-tests.ts";
+import { partsOf, type Span, type SyntaxNode } from "../../../languages/syntax.ts";
+import type { Term, Variation } from "../../../languages/varied-tests.ts";
 import { placeOfName, type Input, type Result } from "./results.ts";
 import { contains, type Place, type RewrittenTests, type Variant } from "./suite.ts";
 import { fieldsOf, isData, isNamed, keyOf, withFields, type Arguments } from "./terms.ts";
