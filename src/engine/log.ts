@@ -12,10 +12,8 @@ export interface Log {
   error(fields: Record<string, unknown>, message: string): void;
 }
 
-export interface Watcher {
-  /** Hears each new event once, never a replayed one. `before` is null for `started`. */
-  (event: Event, run: Run, before: Run | null): void;
-}
+/** Hears each new event once, never a replayed one. `before` is null for `started`. */
+export type Watcher = (event: Event, run: Run, before: Run | null) => void;
 
 /** Runs `work`, which performs the action, and passes on its result or error unchanged. */
 export type Around = <T>(run: Run, action: Action, work: () => Promise<T>) => Promise<T>;

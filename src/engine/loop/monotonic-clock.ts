@@ -2,16 +2,8 @@
 import type { Instant } from "../../core/kernel.ts";
 import type { Clock } from "../ports.ts";
 
-interface MonotonicClock extends Clock {
-  /** Ensures that the clock never returns a time before this one, which a journal recorded. */
-  notBefore(instant: Instant): void;
-}
-
-/**
- * Compensates for every backward jump: a machine's clock may be set back, and no wait may grow by
- * that.
- */
-export function monotonicClock(clock: Clock): MonotonicClock {
+/** Compensates for every backward jump. */
+export function monotonicClock(clock: Clock) {
   let ahead = 0;
   let last = Number.NEGATIVE_INFINITY;
 
@@ -24,8 +16,9 @@ export function monotonicClock(clock: Clock): MonotonicClock {
 
   return {
     now,
-    at: (when, wake) => clock.at(when - ahead, wake),
-    notBefore(instant) {
+    at: (when: Instant, wake: () => void) => clock.at(when - ahead, wake),
+    /** Ensures that the clock never returns a time before this one, which a journal recorded. */
+    notBefore(instant: Instant): void {
       if (now() >= instant) return;
       ahead += instant - last;
       last = instant;

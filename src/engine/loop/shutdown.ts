@@ -7,26 +7,18 @@ import type { Clock } from "../ports.ts";
 /** For GitHub to confirm a write. One that it does not is looked for later, as after a crash. */
 const waitMs = 5000;
 
-interface Running {
-  begin(action: Action, run: RunId, key: string): void;
-  end(action: Action): void;
-  /**
-   * Resolves with true when nothing is in progress; after 5 s with false, and logs what is left.
-   */
-  settled(): Promise<boolean>;
-}
-
-export function trackRunning(clock: Clock, log: Log): Running {
+export function trackRunning(clock: Clock, log: Log) {
   const all = new Map<Action, { readonly run: RunId; readonly key: string }>();
   let idle: (() => void) | null = null;
 
   return {
-    begin: (action, run, key) => void all.set(action, { run, key }),
-    end(action) {
+    begin: (action: Action, run: RunId, key: string): void => void all.set(action, { run, key }),
+    end(action: Action): void {
       all.delete(action);
       if (all.size === 0) idle?.();
     },
-    async settled() {
+    /** Resolves with true when nothing is in progress; after 5 s with false, and logs the rest. */
+    async settled(): Promise<boolean> {
       if (all.size === 0) return true;
       const done = Promise.withResolvers<void>();
       idle = done.resolve;
