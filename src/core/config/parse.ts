@@ -218,10 +218,10 @@ export const jsonSchema = (): JsonSchema =>
   z.toJSONSchema(configSchema, { io: "input", target: "draft-7" });
 
 /** The keys of the mapping at this path that have an effect; none where it is no fixed mapping. */
-export function keysAt(path: readonly (string | number)[], root = jsonSchema()): string[] {
+export function keysAt(path: readonly (string | number)[]): string[] {
   const found = path.reduce(
     (nodes, key) => nodes.flatMap((one) => schemasBelow(one, key)),
-    alternativesOf(root),
+    alternativesOf(jsonSchema()),
   );
   const keys = found.flatMap((one) => Object.keys(one.properties ?? {}));
   return keys.filter((key) => !retiredKeys.includes([...path, key].join(".")));

@@ -49,14 +49,13 @@ export const checkContracts = (
   sandbox: Pick<RunSandbox, "command">,
   tree: Tree,
   contracts: readonly Contract[],
-  seed = defaultSeed,
 ): Promise<readonly ContractResult[]> =>
   Promise.all(
     contracts.map(async (contract) => {
       const place = locateContract(tree, contract);
       if (!place.ok) return place.error;
       const { runner, path } = place.value;
-      const job = contractJob(tree, runner, { contract, path }, seed);
+      const job = contractJob(tree, runner, { contract, path }, defaultSeed);
       const resultOf = async (time: number) => {
         const outcome = requireRan(await sandbox.command(job, time));
         const isWhole = outcome.kind === "finished" && outcome.code === 0;
