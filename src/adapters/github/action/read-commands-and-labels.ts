@@ -3,9 +3,11 @@
 // pending jobs, and a stop must reach the job that is running.
 import { z } from "zod";
 import { startsRunIn } from "../../../core/command/parse.ts";
-import type { Instant } from "../../../core/kernel.ts";
+import { digest, type Instant } from "../../../core/kernel.ts";
+import { issueOf, runOfBranch } from "../../../core/run/names.ts";
+import { boxMarker } from "../../../features/decisions/run/boxes.ts";
 import type { Api } from "../api/request.ts";
-import type { GraphqlClient } from "../repository/pull-record.ts";
+import { readPullNow, type GraphqlClient } from "../repository/pull-record.ts";
 import { concernsQuorum } from "../trigger/message.ts";
 import { answerMarker } from "../trigger/reply.ts";
 import { readWebhook } from "../webhook/parse.ts";
@@ -21,8 +23,6 @@ import {
   type WebhookOutcome,
   type WebhookPayload,
 } from "../webhook/payload.ts";
-import { readNewest } from "./read-newest.ts";
-import { makeTickReader } from "./read-ticks.ts";
 
 /** A command, or a change to an issue that starts or stops a run. */
 export interface FeedItem {
@@ -342,4 +342,86 @@ export async function readEvents(api: Api, since: Instant, issue?: number): Prom
   const route = "GET /repos/{owner}/{repo}/issues/{issue_number}/events";
   const all = await api.list({ ...call, route, parameters: { issue_number: issue } });
   return all.filter(({ at }) => at >= since);
+}
+
+// The pull requests whose boxes may have been ticked. The job of a tick waits for the one that is
+// running, and GitHub starts none for a pull request with a conflict, so every job looks.
+
+const changedIssueShape = z
+  .object({
+    number: z.int(),
+    body: z.string().catch(""),
+    updated_at: z.string(),
+    pull_request: z.unknown().optional(),
+  })
+  .transform((one) => ({ ...one, at: Date.parse(one.updated_at) }));
+
+/** Includes pull requests. Their own list embeds the repository, so every push changes it. */
+const readChangedIssues = (api: Api, since: Instant) =>
+  readNewest(since, (page) =>
+    api.want({
+      route: "GET /repos/{owner}/{repo}/issues",
+      doing: "looking for ticked boxes",
+      parameters: { state: "all", sort: "updated", direction: "desc", ...page },
+      shape: z.array(changedIssueShape),
+    }),
+  );
+
+/**
+ * @param own what the job's own event means.
+ * @returns a function that reads items for the feed, and throws OutsideError.
+ */
+function makeTickReader(
+  { api, place }: { readonly api: Api; readonly place: RepositoryPlace },
+  own: WebhookOutcome,
+) {
+  const branches = new Map<number, string | null>();
+  return async (since: Instant) => {
+    const listed = [];
+    for (const { number: pull, body, at, pull_request } of await readChangedIssues(api, since)) {
+      if (!pull_request || !body.includes(boxMarker)) continue;
+      if (!branches.has(pull)) branches.set(pull, (await readPullNow(api, pull)).branch);
+      const run = runOfBranch(place.repository.id, branches.get(pull) ?? "");
+      if (run !== null) listed.push(itemOf({ kind: "ticked", place, run, pull, since }, at, body));
+    }
+    if (own.kind !== "ticked" || !own.edit) return listed;
+    // This job may have replaced that of an earlier tick, which the history did not show in time.
+    const wider = { ...own, since: Math.min(since, own.since) };
+    return [itemOf(wider, own.edit.at, JSON.stringify(own.edit)), ...listed];
+  };
+}
+
+const itemOf = (
+  ticked: Extract<WebhookOutcome, { kind: "ticked" }>,
+  at: Instant,
+  text: string,
+) => ({
+  key: `ticks:${ticked.pull}:${at}:${digest(text).slice(0, 6)}`,
+  at,
+  issue: issueOf(ticked.run),
+  isComment: false,
+  outcome: () => Promise.resolve(ticked),
+});
+
+// Reads the recent end of a list that a job polls. GitHub builds a page even to answer with 304,
+// so the usual poll asks for a short one.
+
+const [shortPage, fullPage, pagesMax] = [20, 100, 30];
+
+/** Oldest first; at most the newest 3,000. @param read gives a page of the list, newest first. */
+async function readNewest<T extends { readonly at: Instant }>(
+  since: Instant,
+  read: (page: { readonly per_page: number; readonly page: number }) => Promise<readonly T[]>,
+  timeOf = (one: T): Instant => one.at,
+): Promise<T[]> {
+  const readRecent = async (size: number, page: number) =>
+    (await read({ per_page: size, page })).filter((one) => timeOf(one) >= since);
+  const newest = await readRecent(shortPage, 1);
+  if (newest.length < shortPage) return newest.toReversed();
+  const all: T[] = [];
+  for (let page = 1; page <= pagesMax; page += 1) {
+    all.push(...(await readRecent(fullPage, page)));
+    if (all.length < page * fullPage) break;
+  }
+  return all.toReversed();
 }
