@@ -1,16 +1,17 @@
 // The Model port over a server's API: one call per sample, never retried here, never rejecting.
+import { hash } from "node:crypto";
 import { assert } from "../../core/kernel.ts";
 import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import type { DayLedger } from "../../engine/budget/daily-limits.ts";
 import { Headroom } from "../../engine/budget/reasoning-headroom.ts";
+import { imageTokensMax, messagesOf } from "../../engine/budget/tokens.ts";
 import { localLimits } from "../../engine/limits/local.ts";
 import type { Clock, Model } from "../../engine/ports.ts";
 import { anthropicWire } from "./anthropic.ts";
 import { flexShare, reasoningFactorOf, usageMax } from "./call-cost.ts";
 import { callModelServer, withinDayBudget, withSlot } from "./call.ts";
 import { chatWire } from "./chat-completions.ts";
-import { attachCount, dropForeignCount } from "./counted-input.ts";
 import { responsesWire } from "./openai-responses.ts";
 import type { Api } from "./providers.ts";
 import { disguiseSecrets } from "./secret-stand-ins.ts";
@@ -20,6 +21,7 @@ import {
   exchangeLearned,
   serverOf,
   usesFlex,
+  type CallOutcome,
   type ModelServer,
 } from "./server-state.ts";
 import type { ModelSettings } from "./settings.ts";
@@ -144,3 +146,33 @@ const fitToServer = (prompt: Prompt, server: ModelServer, draw: Draw): Prompt =>
   ...reasoningOf(server, draw),
   outputTokensMax: Math.min(prompt.outputTokensMax, server.outputTokensMax),
 });
+
+// Carries a server's count of input tokens from one call of a conversation to the next, whose
+// reservation starts from it.
+
+/** A count below either bound may be a gateway's placeholder. */
+const tokensMin = 1000;
+const charsPerTokenMax = 12;
+
+const digestOf = ({ system, user, tools, images = [] }: Prompt, server: ModelServer): string =>
+  hash(
+    "sha256",
+    JSON.stringify([server.setting.name, apiOf(server), system, user, tools, images.length]),
+  );
+
+/** Adds the count to an answer, if it is plausible. */
+function attachCount(outcome: CallOutcome, prompt: Prompt, server: ModelServer): CallOutcome {
+  const { sample, countedInput: tokens = 0 } = outcome;
+  if (sample.kind !== "answered") return outcome;
+  const chars = messagesOf(prompt).reduce((sum, { content }) => sum + content.length, 0);
+  if (tokens < Math.max(tokensMin, chars / charsPerTokenMax)) return outcome;
+  const unseen = sample.imagesLeftOut ? (prompt.images?.length ?? 0) * imageTokensMax : 0;
+  const counted = { tokens: tokens + unseen, of: digestOf(prompt, server) };
+  return { ...outcome, sample: { ...sample, counted } };
+}
+
+/** A count says nothing about another model's tokenizer, or about other first messages. */
+function dropForeignCount(prompt: Prompt, server: ModelServer): Prompt {
+  const { counted, ...uncounted } = prompt;
+  return counted && counted.of === digestOf(prompt, server) ? prompt : uncounted;
+}

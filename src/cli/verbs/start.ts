@@ -1,6 +1,6 @@
 // `start`: the GitHub App, or at first the page that creates it; SIGTERM and SIGINT drain it.
+import { setFlagsFromString } from "node:v8";
 import { openApp } from "../../app.ts";
-import { keepHeapSmall } from "../../service/heap.ts";
 import { dataFolder } from "../../service/settings.ts";
 import { offerAppSetup } from "../app-setup/offer.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
@@ -59,3 +59,16 @@ export const verb: Verb = {
     }
   },
 };
+
+/**
+ * Keeps the App's heap close to what it needs, since it runs for weeks and mostly waits.
+ * By default, V8 lets the heap grow to four times its live data, and unused buffers pile up to
+ * 64 MB. It reads these flags whenever it sets the next limit.
+ */
+function keepHeapSmall(): void {
+  setFlagsFromString("--heap-growing-percent=12");
+  // Other versions do not know this flag, and would say so on standard error.
+  if (process.versions.v8.startsWith("13.")) {
+    setFlagsFromString("--external-memory-accounted-in-global-limit");
+  }
+}
