@@ -134,17 +134,17 @@ function mayUpdate(last: Pick<answers.CheckRun, "conclusion">, draft: CheckDraft
 
 const keyOf = (draft: CheckDraft): string => `${draft.head}/${draft.name}/${draft.externalId}`;
 
-async function listOwnChecks(
-  api: Api,
-  appId: number,
-  head: Sha,
-): Promise<readonly answers.CheckRun[]> {
-  const runs = await api.list({
+const readCheckRuns = (api: Api, head: Sha, doing: string, query: object) =>
+  api.list({
     route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
-    doing: `reading Quorum's checks on ${shortSha(head)}`,
-    parameters: { ref: head, app_id: appId },
+    doing,
+    parameters: { ref: head, ...query },
     shape: answers.checkRuns,
   });
+
+async function listOwnChecks(api: Api, appId: number, head: Sha) {
+  const doing = `reading Quorum's checks on ${shortSha(head)}`;
+  const runs = await readCheckRuns(api, head, doing, { app_id: appId });
   const where = { appId, repositoryId: api.repository.id, head };
   return runs.filter((run) => run.app?.id === appId && isOwnCheck(run, where));
 }
@@ -202,12 +202,8 @@ function checkOfStatus(status: answers.Status): Check {
 
 /** The newest run, which is the one that GitHub shows. */
 async function findOwnCheck(api: Api, appId: number, draft: CheckDraft) {
-  const runs = await api.list({
-    route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
-    doing: `looking for the check ${draft.name}`,
-    parameters: { ref: draft.head, check_name: draft.name, filter: "all" },
-    shape: answers.checkRuns,
-  });
+  const query = { check_name: draft.name, filter: "all" };
+  const runs = await readCheckRuns(api, draft.head, `looking for the check ${draft.name}`, query);
   const own = runs.filter((run) => run.app?.id === appId && run.external_id === draft.externalId);
   return own.toSorted((a, b) => a.id - b.id).at(-1);
 }
@@ -341,13 +337,9 @@ export const listWorkflowRuns = (api: Api, head: Sha): Promise<readonly answers.
 
 /** The check runs of a commit, parted into Quorum's and others'. Throws OutsideError. */
 export async function listCheckRuns(api: Api, appId: number, head: Sha) {
-  const runs = await api.list({
-    route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
-    doing: `reading the checks of ${shortSha(head)}`,
-    // In a suite of CI, the gate would hide an older job of the same name.
-    parameters: { ref: head, ...(appId === actionsApp.id && { filter: "all" }) },
-    shape: answers.checkRuns,
-  });
+  // In a suite of CI, the gate would hide an older job of the same name.
+  const query = appId === actionsApp.id ? { filter: "all" } : {};
+  const runs = await readCheckRuns(api, head, `reading the checks of ${shortSha(head)}`, query);
   const where = { appId, repositoryId: api.repository.id, head };
   return {
     own: runs.filter((run) => isOwnCheck(run, where)),

@@ -5,7 +5,7 @@ import { issueOf, runOfBranch } from "../../../core/run/names.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import { isWrittenBy, type BotIdentity } from "./comments.ts";
+import { isWrittenBy, listIssueComments, type BotIdentity } from "./comments.ts";
 import { readEditHistory } from "./edit-history.ts";
 import { listPulls, readPull, type GraphqlClient, type PullRecord } from "./pull-record.ts";
 
@@ -65,7 +65,7 @@ export function makeThreads(
   return {
     async read(issue, thread) {
       const all = await (thread === undefined
-        ? readIssueComments(api, issue)
+        ? listIssueComments(api, issue, `looking for our last reply on #${issue}`, commentShape)
         : readThread(api, issue, thread));
       const self = await identity();
       return all.map((one) => ({
@@ -106,14 +106,6 @@ export function makeThreads(
     },
   };
 }
-
-const readIssueComments = (api: Api, issue: number) =>
-  api.list({
-    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
-    doing: `looking for our last reply on #${issue}`,
-    parameters: { issue_number: issue },
-    shape: z.array(commentShape),
-  });
 
 interface LinkedPull {
   readonly number: number;

@@ -81,18 +81,23 @@ function bodyWith(marker: string, text: string): string {
   return `${kept.includes(marker) ? kept : `${marker}\n${kept}`}\n\n(cut: too long for a comment)`;
 }
 
+/** Also of a pull request, without its review threads. Throws OutsideError. */
+export const listIssueComments = <T>(api: Api, issue: number, doing: string, one: z.ZodType<T>) =>
+  api.list({
+    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
+    doing,
+    parameters: { issue_number: issue },
+    shape: z.array(one),
+  });
+
 async function findOwnComments(
   api: Api,
   identity: BotIdentity,
   issue: number,
   marker: string,
 ): Promise<readonly answers.Comment[]> {
-  const all = await api.list({
-    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
-    doing: `looking for our comment on #${issue}`,
-    parameters: { issue_number: issue },
-    shape: answers.comments,
-  });
+  const doing = `looking for our comment on #${issue}`;
+  const all = await listIssueComments(api, issue, doing, answers.comments.element);
   const ours = all.filter((one) => isWrittenBy(identity, one));
   const byId = new Map(ours.map((one) => [one.id, one]));
   return [...byId.values()]

@@ -7,6 +7,7 @@ import type { Api } from "../api/request.ts";
 import { makeMayWrite } from "../api/user-access.ts";
 import type { Threads } from "./command-threads.ts";
 import { readMergeCommit, readPull, readPullNow } from "./pull-record.ts";
+import { listIssueEvents } from "./related-issues.ts";
 
 export interface CodeReaders {
   readonly api: Api;
@@ -27,12 +28,7 @@ export async function findCode(
   issue: number,
   head: Sha,
 ) {
-  const events = await api.list({
-    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
-    doing: `reading what closed #${issue}`,
-    parameters: { issue_number: issue },
-    shape: z.array(eventShape),
-  });
+  const events = await listIssueEvents(api, issue, `reading what closed #${issue}`, eventShape);
   const { actor = null, commit_id: closer } = events.findLast((e) => e.event === "closed") ?? {};
   const pulls = (await threads.linkedPulls(issue)).filter(({ place }) => !place);
   const commits = closer ? [parseSha(closer)] : [];

@@ -6,6 +6,7 @@ import { lastingError } from "../../../engine/ports.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
+import { listIssueEvents } from "./related-issues.ts";
 
 export type PullRecord = z.output<typeof answers.pull>;
 
@@ -29,12 +30,9 @@ export const listPulls = (api: Api, doing: string, parameters: Record<string, st
  */
 export async function readMergeCommit(api: Api, pull: PullRecord): Promise<Sha | null> {
   if (pull.merged_at === null) return null;
-  const events = await api.list({
-    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
-    doing: `looking for the merge commit of #${pull.number}`,
-    parameters: { issue_number: pull.number },
-    shape: z.array(z.object({ event: z.string(), commit_id: z.string().nullish() })),
-  });
+  const doing = `looking for the merge commit of #${pull.number}`;
+  const shape = z.object({ event: z.string(), commit_id: z.string().nullish() });
+  const events = await listIssueEvents(api, pull.number, doing, shape);
   const merged = events.findLast((one) => one.event === "merged");
   return merged ? (parseSha(merged.commit_id ?? "") ?? pull.head.sha) : null;
 }

@@ -1,4 +1,4 @@
-// Reads an issue, its sub-issues and its blockers, and tells how an issue was closed.
+// Reads an issue, its events, sub-issues and blockers, and tells how an issue was closed.
 // Source: GitHub docs, "REST API endpoints for sub-issues" and "… for issue dependencies".
 import { z } from "zod";
 import type { Result } from "../../../core/kernel.ts";
@@ -46,6 +46,15 @@ export const readIssue = (api: Api, number: number): Promise<Issue | null> =>
       expected: [301, 404, 410],
     }),
   );
+
+/** Also of a pull request. Throws OutsideError. */
+export const listIssueEvents = <T>(api: Api, issue: number, doing: string, one: z.ZodType<T>) =>
+  api.list({
+    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
+    doing,
+    parameters: { issue_number: issue },
+    shape: z.array(one),
+  });
 
 const routes = {
   "sub-issues": "GET /repos/{owner}/{repo}/issues/{issue_number}/sub_issues",

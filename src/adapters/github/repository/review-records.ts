@@ -2,6 +2,7 @@
 import { z } from "zod";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
+import { listIssueComments } from "./comments.ts";
 import type { GraphqlClient } from "./pull-record.ts";
 
 export const listReviews = (api: Api, pull: number) =>
@@ -22,12 +23,7 @@ const postShape = z.object({
 export type PostRecord = z.output<typeof postShape>;
 
 export const listOrdinaryComments = (api: Api, pull: number): Promise<readonly PostRecord[]> =>
-  api.list({
-    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
-    doing: `reading the comments of #${pull}`,
-    parameters: { issue_number: pull },
-    shape: z.array(postShape),
-  });
+  listIssueComments(api, pull, `reading the comments of #${pull}`, postShape);
 
 const commentShape = postShape.extend({
   pull_request_review_id: z.number().nullable(),

@@ -26,6 +26,7 @@ import type { Tree } from "../../../core/tree.ts";
 import { ifLasting, type Repository } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import { atLeast } from "../api/user-access.ts";
+import { listIssueEvents } from "../repository/related-issues.ts";
 import type { RepositoryPlace, WebhookIssue } from "../webhook/payload.ts";
 import * as refusals from "./refusal-texts.ts";
 
@@ -168,12 +169,8 @@ export const makeTargetReads = (
     return refs.map((one) => one.ref.slice("refs/heads/".length));
   },
   async labeller(ref, issue, label) {
-    const events = await api(ref).list({
-      route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
-      doing: `reading who labelled #${issue}`,
-      parameters: { issue_number: issue },
-      shape: z.array(eventShape),
-    });
+    const doing = `reading who labelled #${issue}`;
+    const events = await listIssueEvents(api(ref), issue, doing, eventShape);
     const last = events.findLast((one) => one.label?.name === label);
     return last?.event === "labeled" ? last.actor : null;
   },

@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { z } from "zod";
 import { parseCommands } from "../../../core/command/parse.ts";
+import { listIssueComments } from "../repository/comments.ts";
 import * as refusals from "./refusal-texts.ts";
 import { issueRefusal } from "../../../core/brief/issue.ts";
 import type { RunRules } from "../../../core/ci/branch-rules.ts";
@@ -484,12 +485,8 @@ export async function readDiscussion(
   until: Instant,
   writersUntil = until,
 ): Promise<Discussion> {
-  const all = await api.list({
-    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
-    doing: `reading the comments on #${issue.number}`,
-    parameters: { issue_number: issue.number },
-    shape: z.array(commentShape),
-  });
+  const doing = `reading the comments on #${issue.number}`;
+  const all = await listIssueComments(api, issue.number, doing, commentShape);
   const mayWrite = makeMayWrite(api);
   const kept: Discussion[number][] = [];
   for (const { user, body, created_at: created, updated_at: updated } of all) {

@@ -7,6 +7,7 @@ import type { Clock, Repository } from "../../../engine/ports.ts";
 import { soleShare, type RepositoryShare } from "../../../engine/stores.ts";
 import type { AsApp, InstalledRepository } from "../api/app.ts";
 import type { Api } from "../api/request.ts";
+import { listIssueEvents } from "../repository/related-issues.ts";
 import type { Runs } from "../runs-port.ts";
 import type { Takeovers } from "../takeover/watch.ts";
 import type { NeutralGates } from "../trigger/neutral-gate.ts";
@@ -180,12 +181,8 @@ async function findLastLabelling(
   issue: Issue,
   label: string,
 ) {
-  const events = await parts.api(repo).list({
-    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
-    doing: `reading who labelled #${issue.number}`,
-    parameters: { issue_number: issue.number },
-    shape: z.array(eventShape),
-  });
+  const doing = `reading who labelled #${issue.number}`;
+  const events = await listIssueEvents(parts.api(repo), issue.number, doing, eventShape);
   return (
     events
       .filter((one) => one.event === "labeled" && one.actor !== null)
