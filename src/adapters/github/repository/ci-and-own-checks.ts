@@ -44,7 +44,8 @@ export function makeChecks(api: Api, appId: number, hasButtons = true): CheckPor
         api.list(statusesOf(head)),
       ]);
       const statuses = all.filter(({ context }) => !isVerdictName(context));
-      return [...latestRuns(runs).map(checkOfRun), ...latestStatuses(statuses).map(checkOfStatus)];
+      const latest = latestOfEach(statuses, ({ context }) => context);
+      return [...latestRuns(runs).map(checkOfRun), ...latest.map(checkOfStatus)];
     },
     ...own,
     check: (draft) => own.check(hasButtons ? draft : { ...draft, buttons: [] }),
@@ -153,18 +154,13 @@ async function listOwnChecks(api: Api, appId: number, head: Sha) {
  * One run per app, suite and name, the newest: a re-run replaces what it repeats, while two
  * workflows with a job of the same name both count, so that a green one never hides a red one.
  */
-function latestRuns(runs: readonly answers.CheckRun[]): readonly answers.CheckRun[] {
-  const byKey = new Map<string, answers.CheckRun>();
-  for (const run of runs.toSorted((a, b) => a.id - b.id)) {
-    byKey.set(JSON.stringify([run.app?.id, run.check_suite?.id, run.name]), run);
-  }
-  return [...byKey.values()];
-}
+const latestRuns = (runs: readonly answers.CheckRun[]): readonly answers.CheckRun[] =>
+  latestOfEach(runs, (run) => JSON.stringify([run.app?.id, run.check_suite?.id, run.name]));
 
-function latestStatuses(statuses: readonly answers.Status[]): readonly answers.Status[] {
-  const byContext = new Map<string, answers.Status>();
-  for (const one of statuses.toSorted((a, b) => a.id - b.id)) byContext.set(one.context, one);
-  return [...byContext.values()];
+function latestOfEach<T extends { id: number }>(all: readonly T[], groupOf: (one: T) => string) {
+  const latest = new Map<string, T>();
+  for (const one of all.toSorted((a, b) => a.id - b.id)) latest.set(groupOf(one), one);
+  return [...latest.values()];
 }
 
 function checkOfRun(run: answers.CheckRun): Check {
