@@ -68,17 +68,16 @@ export function committedFiles({ path }: Checkout): readonly string[] {
 /** The last commit as git stores it, and the nearest tag. */
 export function originOf({ path, head }: Checkout) {
   const commit = git(path, "cat-file", "commit", head);
-  const tag = git(path, "describe", "--tags", "--abbrev=0", head);
-  return commit.ok ? { commit: commit.value, tag: tag.ok ? tag.value.trim() : null } : null;
+  const [tag = null] = gitFields(path, "describe", "--tags", "--abbrev=0", head);
+  return commit.ok ? { commit: commit.value, tag } : null;
 }
 
 /** Paths of the files that git ignores, without those in folders that hold nothing else. */
 export function ignoredFiles({ path }: Checkout): readonly string[] {
   const which = ["--others", "--ignored", "--exclude-standard", "--directory"];
-  const said = git(path, "ls-files", "-z", ...which);
-  const names = said.ok ? said.value.split("\0") : [];
+  const names = gitFields(path, "ls-files", "-z", ...which);
   const folders = names.filter((name) => name.endsWith("/"));
-  return names.filter((name) => name !== "" && !folders.some((one) => name.startsWith(one)));
+  return names.filter((name) => !folders.some((one) => name.startsWith(one)));
 }
 
 /** Comparing a commit with this makes a partial clone download all its files in one request. */
@@ -112,8 +111,7 @@ export function requireFilesOf(folder: string, commit: string): void {
 /** The copy needs every file of the last commit, with SHA-1 names as on GitHub. */
 function requireCopyable(folder: string): void {
   requireFilesOf(folder, "HEAD");
-  const format = git(folder, "rev-parse", "--show-object-format");
-  const hash = format.ok ? format.value.trim() : "sha1";
+  const [hash = "sha1"] = gitFields(folder, "rev-parse", "--show-object-format");
   if (hash !== "sha1") {
     throw new Refusal(
       `${folder} names its objects by ${hash.toUpperCase()}, which GitHub does not support and ` +

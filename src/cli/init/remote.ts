@@ -1,5 +1,5 @@
 // Where a checkout is on GitHub, read from its git remote.
-import { git } from "../checkout/checkout.ts";
+import { git, gitFields } from "../checkout/git.ts";
 
 export interface Remote {
   /** Scheme and host of the website, such as `https://github.com`. */
@@ -12,8 +12,7 @@ export const githubSite = "https://github.com";
 
 /** The remote `origin`, or else the only one. Null where there is none that could be on GitHub. */
 export function remoteOf(folder: string): Remote | null {
-  const listed = git(folder, "remote");
-  const names = listed.ok ? listed.value.split("\n").filter(Boolean) : [];
+  const names = gitFields(folder, "remote");
   const url = git(folder, "remote", "get-url", "--", names.length === 1 ? names.join() : "origin");
   return url.ok ? parseRemote(url.value.trim()) : null;
 }

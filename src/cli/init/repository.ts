@@ -6,7 +6,7 @@ import { otherSystems } from "../../core/ci/what-counts-as-ci.ts";
 import { readSettings, settingsPaths } from "../../core/config/file.ts";
 import type { Config } from "../../core/config/settings.ts";
 import type { Entry } from "../../core/tree.ts";
-import { git } from "../checkout/checkout.ts";
+import { git, gitFields } from "../checkout/git.ts";
 import { Refusal } from "../verb.ts";
 import { workflowPath } from "./workflow.ts";
 
@@ -40,12 +40,11 @@ export function configIn(top: string): Config {
 
 /** Names of the CI systems other than GitHub Actions that the files and settings show. */
 export function otherCiIn(top: string, { checks }: Config): readonly string[] {
-  const listed = git(top, "ls-files", "-z", "--cached", "--others", "--exclude-standard");
+  const listed = gitFields(top, "ls-files", "-z", "--cached", "--others", "--exclude-standard");
   const required = checks.required.flatMap(({ app }) =>
     app === "github-actions" ? [] : (app ?? []),
   );
-  const found = otherSystems([], listed.ok ? listed.value.split("\0") : []);
-  return [...new Set([...found, ...required])];
+  return [...new Set([...otherSystems([], listed), ...required])];
 }
 
 /** Null where there is none. Throws Refusal where a link or another kind of file is in its way. */
