@@ -128,7 +128,7 @@ export function hashProblem(run: RunId, verdict: Unchanged, expected: string | n
         "Its journal was rewritten or cut off, or the hash is that of another run.";
 }
 
-const isoTime = (at: number): string => new Date(at).toISOString();
+export const isoTime = (at: number): string => new Date(at).toISOString();
 const eventRangeText = (from: number, to: number): string =>
   from === to ? `Event ${to}` : `Events ${from} to ${to}`;
 

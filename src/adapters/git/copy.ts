@@ -3,7 +3,7 @@ import { existsSync, globSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { deserialize } from "node:v8";
 import { z } from "zod";
-import { OutsideError } from "../../engine/ports.ts";
+import { ifLasting } from "../../engine/ports.ts";
 import { copyCommit, git } from "./git.ts";
 import { hasRecords, readRecords, readSaved, writeRecords } from "./repository.ts";
 import { copyExternal } from "./trees.ts";
@@ -12,13 +12,10 @@ export const baseBranch = "main";
 
 /** Copies the history of `head` to the base branch of a new repository. Paths are absolute. */
 export async function createCopy(dir: string, from: string, head: string): Promise<void> {
-  try {
-    await copyCommit(dir, from, head, { branch: baseBranch });
-  } catch (error) {
-    if (!(error instanceof OutsideError && error.lasting)) throw error;
+  await copyCommit(dir, from, head, { branch: baseBranch }).catch(
     // A partial clone lacks the files of older commits, which a run does not need.
-    await copyCommit(dir, from, head, { branch: baseBranch, shallow: true });
-  }
+    ifLasting(() => copyCommit(dir, from, head, { branch: baseBranch, shallow: true })),
+  );
   await copyExternal(dir, from, head);
   writeRecords(dir, { pulls: [], issues: [] });
 }

@@ -1,8 +1,7 @@
 // What logs, metrics and traces share: how they attach to the engine and to GitHub's requests, and
 // their names for this service, a run and an outcome.
 import { hash } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { packageFile } from "../../core/package-files.ts";
+import { packageText } from "../../core/package-files.ts";
 import type { Sample } from "../../core/prompts/prompt.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { JobSignal, Sandbox, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
@@ -30,9 +29,7 @@ export function combineObservers(outer: Observer, inner: Observer | null): Obser
   };
 }
 
-export const version: string = JSON.parse(
-  readFileSync(packageFile("package.json"), "utf8"),
-).version;
+export const version: string = JSON.parse(packageText("package.json")).version;
 
 /** 32 hex digits. Derived from the run, so that every process arrives at the same. */
 export const traceIdOf = (run: string): string => hash("sha256", `trace ${run}`).slice(0, 32);

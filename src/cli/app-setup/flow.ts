@@ -194,8 +194,7 @@ async function answerTo(request: IncomingMessage, flow: Flow): Promise<Answer> {
   const isForm =
     request.method === "POST" && origin === `http://${host}` && Number(length) <= formBytesMax;
   if (!isOwn || url === null || (request.method !== "GET" && !isForm)) {
-    const page = messagePage("This request is refused", "Open the link that the terminal shows.");
-    return { status: 403, page };
+    return refusal(403, "This request is refused", "Open the link that the terminal shows.");
   }
   if (!isForm) return await flow(url, null);
   const fields = [...new URLSearchParams(await text(request))];

@@ -5,7 +5,7 @@ import { readLimited } from "../../adapters/read-limited.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { parseStoredPath } from "../../core/tree.ts";
 import { causeOf } from "../../engine/log.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { ifLasting } from "../../engine/ports.ts";
 import {
   sideOf,
   splitPatch,
@@ -117,15 +117,11 @@ function placingOf(files: readonly FilePatch[], paths: ReadonlySet<string>) {
 
 /** @returns git's reason if it changed nothing. */
 async function tryApply(dir: string, text: string, options: readonly string[]) {
-  try {
-    await git(dir, ["apply", "--cached", "--whitespace=nowarn", ...options], {
-      input: bytesOf(text),
-    });
-    return null;
-  } catch (error) {
-    if (!(error instanceof OutsideError && error.lasting)) throw error;
-    return /(?:error|fatal): (.*)/u.exec(error.message)?.[1] ?? "";
-  }
+  const args = ["apply", "--cached", "--whitespace=nowarn", ...options];
+  return await git(dir, args, { input: bytesOf(text) }).then(
+    () => null,
+    ifLasting(({ message }) => /(?:error|fatal): (.*)/u.exec(message)?.[1] ?? ""),
+  );
 }
 
 const leniencies = [[], ["--unidiff-zero"], ["--ignore-whitespace", "-C1"]];

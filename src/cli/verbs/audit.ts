@@ -1,8 +1,8 @@
 // `audit`: writes the evidence of one run as files that a person and a program can read.
-import { createHash } from "node:crypto";
 import { existsSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeFolder } from "../../adapters/make-folder.ts";
+import { digest } from "../../core/kernel.ts";
 import { auditFiles, type AuditStep } from "../../core/report/audit.ts";
 import { capitalize } from "../../core/report/numbers.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
@@ -14,6 +14,7 @@ import {
   expectedHash,
   hashOption,
   hashProblem,
+  isoTime,
   journalOption,
   lastHashOf,
   runOption,
@@ -42,7 +43,7 @@ export const verb: Verb = {
       if (stored === null) throw new Refusal(`There is no run ${id} in ${name}.`);
       return evidenceFiles(stored, hash);
     });
-    const sums = [...files].map(([name, content]) => `${sha256(content)}  ${name}\n`).join("");
+    const sums = [...files].map(([name, content]) => `${digest(content)}  ${name}\n`).join("");
     // The files quote the repository's code.
     makeFolder(out, 0o700);
     for (const [name, content] of files) writeFileSync(join(out, name), content);
@@ -51,9 +52,6 @@ export const verb: Verb = {
     return 0;
   },
 };
-
-const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
-const isoTime = (at: number): string => new Date(at).toISOString();
 
 function evidenceFiles(stored: StoredRun, hash: string | null): ReadonlyMap<string, string> {
   const [id, steps]: [StoredRun["run"], AuditStep[]] = [stored.run, []];
