@@ -8,7 +8,6 @@ import {
   withRows,
   type Examples,
   type Harness,
-  type ProbeJob,
   type PropertyRunner,
 } from "../scripts.ts";
 import { helperNode, superviseScript } from "../supervisor.ts";
@@ -34,14 +33,10 @@ export function javascriptHarness(path: Path, tree: Tree): Harness {
     language: /\.[cm]?tsx?$/u.test(path) ? "TypeScript" : "JavaScript",
     setupExample,
     instructions: prompts("instructions", { setupExample }),
-    job(on, script) {
-      const job: ProbeJob = superviseScript(
-        on,
-        { ".quorum-script": script },
-        javascriptProgram("show"),
-      );
-      return { ...job, programs: [...(job.programs ?? []), "javascript"] };
-    },
+    job: (on, script) => ({
+      ...superviseScript(on, { ".quorum-script": script }, javascriptProgram("show")),
+      programs: ["javascript"],
+    }),
     scriptOf: (setup, calls) =>
       [
         setup,

@@ -10,7 +10,6 @@ import {
   withRows,
   type Examples,
   type Harness,
-  type ProbeJob,
   type PropertyRunner,
 } from "../scripts.ts";
 import { superviseScript } from "../supervisor.ts";
@@ -32,8 +31,7 @@ export function pythonHarness(path: Path, tree: Tree): Harness {
     instructions: prompts("instructions", { setupExample }),
     job(on, script) {
       const files = { ".quorum-script": script, ".quorum-root": root };
-      const job: ProbeJob = superviseScript(on, files, pythonProgram("script"));
-      return { ...job, programs: [...(job.programs ?? []), "python"] };
+      return { ...superviseScript(on, files, pythonProgram("script")), programs: ["python"] };
     },
     scriptOf: (setup, calls) =>
       [setup, ...calls.map((call) => `show.source(${JSON.stringify(call)})`)].join("\n"),
