@@ -29,17 +29,11 @@ export function openDays(file: string): SqliteDays {
       throw new OutsideError(what, { outcome: "none", cause: error });
     }
   };
-  const { db, read, add, raise } = guarded(() => {
-    const opened = new DatabaseSync(file);
-    opened.exec(schema);
-    const select = opened.prepare("select micro from day where day = ?");
-    return {
-      db: opened,
-      read: select,
-      add: opened.prepare(upsert),
-      raise: opened.prepare(upsertHighest),
-    };
-  });
+  const db = guarded(() => new DatabaseSync(file));
+  guarded(() => db.exec(schema));
+  const read = guarded(() => db.prepare("select micro from day where day = ?"));
+  const add = guarded(() => db.prepare(upsert));
+  const raise = guarded(() => db.prepare(upsertHighest));
   const promised = <T>(job: () => T): Promise<T> => new Promise((resolve) => resolve(guarded(job)));
   const write = (day: string, microUsd: number, limit: number): boolean =>
     add.run(day, Math.round(microUsd), Math.floor(limit)).changes === 1;
