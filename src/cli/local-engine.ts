@@ -115,26 +115,22 @@ function withOverrides(runs: Facade, { test, budget }: LocalSettings): Facade {
 
 /** Reports journal failures to the caller, so that the command exits instead of waiting. */
 function withFailureReports(journal: SqliteJournal, broken: Listeners["broken"]): SqliteJournal {
+  const fail = (error: unknown): never => {
+    broken(error);
+    throw error;
+  };
   const tell = <T>(job: () => T): T => {
     try {
       return job();
     } catch (error) {
-      broken(error);
-      throw error;
+      return fail(error);
     }
   };
   return {
     ...journal,
     append: (...fact) => tell(() => journal.append(...fact)),
     end: (run) => tell(() => journal.end(run)),
-    async flush() {
-      try {
-        await journal.flush();
-      } catch (error) {
-        broken(error);
-        throw error;
-      }
-    },
+    flush: () => journal.flush().catch(fail),
   };
 }
 
