@@ -19,7 +19,7 @@ import {
 import { httpFetch } from "../http.ts";
 import { defaultPacing, makeRateLimit } from "./api/rate-limit.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
-import { makeMayWrite } from "./api/user-access.ts";
+import { askForIssue, makeMayWrite } from "./api/user-access.ts";
 import { isBareCommand, wasWrittenBefore } from "./trigger/start.ts";
 
 /** Permissions are asked live, once for each person in a thread. */
@@ -368,13 +368,7 @@ async function readThread(
 }
 
 async function readIssue(api: Api, number: number) {
-  const issue = await api.call({
-    route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
-    doing: `reading #${number}`,
-    parameters: { issue_number: number },
-    shape: issueShape,
-    expected: [301, 404, 410],
-  });
+  const issue = await askForIssue(api, number, `reading #${number}`, issueShape);
   if (!issue.ok) return no(noSuchThread);
   // GitHub redirects to an issue that was transferred.
   const { owner, name } = api.repository;

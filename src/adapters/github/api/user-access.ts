@@ -1,5 +1,6 @@
 // What GitHub says right now, where a webhook may be stale: what somebody may do in a repository,
 // matched by numeric id, and the state of an issue.
+import type { z } from "zod";
 import type { AccessLevel } from "../../../core/command/command.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import type { IssueNow } from "../webhook/payload.ts";
@@ -35,18 +36,22 @@ export async function readPermission(api: Api, actor: Actor): Promise<AccessLeve
   return "none";
 }
 
+/** Refused for an issue that was deleted or moved. Throws OutsideError. */
+export const askForIssue = <T>(api: Api, number: number, doing: string, shape: z.ZodType<T>) =>
+  api.call({
+    route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
+    doing,
+    parameters: { issue_number: number },
+    shape,
+    expected: [301, 404, 410],
+  });
+
 /**
  * @returns null when it was deleted, or moved to where the app may not look; an issue of another id
  * when it was moved elsewhere. Throws OutsideError when GitHub cannot say.
  */
 export async function readIssueNow(api: Api, number: number): Promise<IssueNow | null> {
-  const answer = await api.call({
-    route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
-    doing: `looking at #${number}`,
-    parameters: { issue_number: number },
-    shape: answers.issue,
-    expected: [301, 404, 410],
-  });
+  const answer = await askForIssue(api, number, `looking at #${number}`, answers.issue);
   return answer.ok ? answer.value : null;
 }
 

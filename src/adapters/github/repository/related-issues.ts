@@ -5,6 +5,7 @@ import type { Result } from "../../../core/kernel.ts";
 import type { LeftOut } from "../../../features/backlog/model.ts";
 import type { Omission } from "../../../features/backlog/run/event.ts";
 import type { Api } from "../api/request.ts";
+import { askForIssue } from "../api/user-access.ts";
 
 const issueShape = z.object({
   number: z.int(),
@@ -37,15 +38,7 @@ async function askTwice<T>(ask: () => Promise<Result<T, unknown>>): Promise<T | 
 }
 
 export const readIssue = (api: Api, number: number): Promise<Issue | null> =>
-  askTwice(() =>
-    api.call({
-      route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
-      doing: `reading #${number}`,
-      parameters: { issue_number: number },
-      shape: issueShape,
-      expected: [301, 404, 410],
-    }),
-  );
+  askTwice(() => askForIssue(api, number, `reading #${number}`, issueShape));
 
 /** Also of a pull request. Throws OutsideError. */
 export const listIssueEvents = <T>(api: Api, issue: number, doing: string, one: z.ZodType<T>) =>
