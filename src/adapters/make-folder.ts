@@ -1,6 +1,7 @@
-// Creates a folder and its parents, or fails immediately.
-import { existsSync, mkdirSync, statSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+// Creates folders: one with its parents, which fails immediately if it must, or a temporary one.
+import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, resolve } from "node:path";
 
 /**
  * One level after the other: `recursive` of node:fs never ends where the system answers ENOENT
@@ -17,4 +18,10 @@ export function makeFolder(path: string, mode = 0o777): void {
       if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) throw error;
     }
   }
+}
+
+/** Gives `work` a new folder, and removes it afterwards. */
+export async function withTemporaryFolder<T>(prefix: string, work: (dir: string) => Promise<T>) {
+  const dir = mkdtempSync(join(tmpdir(), prefix));
+  return await work(dir).finally(() => rmSync(dir, { recursive: true, force: true }));
 }

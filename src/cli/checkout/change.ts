@@ -1,9 +1,7 @@
 // The change in a checkout: its working tree beside the commit at which it left the base.
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { copyCommit } from "../../adapters/git/git.ts";
 import { copyExternal, readTree } from "../../adapters/git/trees.ts";
+import { withTemporaryFolder } from "../../adapters/make-folder.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
@@ -146,8 +144,7 @@ export async function readSides(
   { fetchInto, isCommitOnly = false, withSubmodules = false }: Reading = {},
 ) {
   if (!fetchInto) requireFilesOf(checkout.path, base);
-  const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
-  try {
+  return await withTemporaryFolder("quorum-copy-", async (dir) => {
     // HEAD comes first, so that a server sends only what the base has besides.
     await copyCommit(dir, checkout.path, checkout.head, { branch: "head", shallow: true });
     if (fetchInto) await fetchInto(dir);
@@ -163,7 +160,5 @@ export async function readSides(
       unread,
       notes: leftOut.length > 0 ? [`Left out until you \`git add\` it: ${shortList(leftOut)}`] : [],
     };
-  } finally {
-    rmSync(dir, { recursive: true, force: true });
-  }
+  });
 }

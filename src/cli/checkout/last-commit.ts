@@ -1,9 +1,7 @@
 // A checkout's last commit as the project that `run` would work on.
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { createCopy } from "../../adapters/git/copy.ts";
 import { gitRepository } from "../../adapters/git/repository.ts";
+import { withTemporaryFolder } from "../../adapters/make-folder.ts";
 import { misplacedNotes } from "../../core/config/file.ts";
 import { guideNotes } from "../../core/context/agents-md-instructions.ts";
 import { sha } from "../../core/kernel.ts";
@@ -18,18 +16,15 @@ import { chooseScope, localRef, type ProjectScope } from "./project.ts";
 /** Throws Refusal if the commit or its settings cannot be read. */
 export async function readProject(checkout: Checkout): Promise<SandboxProject> {
   const head = sha(checkout.head);
-  const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
-  try {
+  return await withTemporaryFolder("quorum-copy-", async (dir) => {
     await createCopy(dir, checkout.path, head);
     const tree = await gitRepository(dir).tree(head);
     return baseProject(localRef(checkout), { head, tree }, settingsOf(checkout));
-  } catch (error) {
+  }).catch((error: unknown) => {
     throw error instanceof OutsideError
       ? new Refusal(`Quorum started no run. ${error.message}`)
       : error;
-  } finally {
-    rmSync(dir, { recursive: true, force: true });
-  }
+  });
 }
 
 /**

@@ -1,9 +1,7 @@
 // The base of a change. A CI job's shallow checkout lacks it, so there it is fetched from the job's
 // repository into temporary folders, and the checkout is still only read.
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { git as gitInCopy } from "../../adapters/git/git.ts";
+import { withTemporaryFolder } from "../../adapters/make-folder.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { Environment } from "../../service/settings.ts";
 import { commitMessages, findMergeBase } from "../checkout/change.ts";
@@ -72,8 +70,7 @@ async function fetchBase(checkout: Checkout, target: string, fetch: Fetch, job: 
   // The server does not know commits that an earlier step has added.
   const head = name !== "HEAD" && hasCommit(checkout, job.commit) ? job.commit : checkout.head;
   const refspecs = [`${head}:refs/head`, `${name === "HEAD" ? head : ref}:refs/target`];
-  const dir = mkdtempSync(join(tmpdir(), "quorum-history-"));
-  try {
+  return await withTemporaryFolder("quorum-history-", async (dir) => {
     await gitInCopy(dir, ["init", "--bare", "--template="]);
     await fetch(dir, "--filter=tree:0", refspecs);
     const common = git(dir, "--git-dir=.", "merge-base", head, `refs/target${suffix}`);
@@ -87,9 +84,7 @@ async function fetchBase(checkout: Checkout, target: string, fetch: Fetch, job: 
       description: commitMessages({ ...checkout, path: dir, head }, commit),
       fetchInto: (copy: string) => fetch(copy, "--depth=1", [`${commit}:refs/heads/base`]),
     };
-  } finally {
-    rmSync(dir, { recursive: true, force: true });
-  }
+  });
 }
 
 /** How the job reaches its server. */
