@@ -1,6 +1,7 @@
 // The App's log: one line per event and action, without secrets at any level.
+import { hostname } from "node:os";
 import { pino } from "pino";
-import { ecsLine } from "../adapters/monitoring/ecs-log-format.ts";
+import { traceIdOf, version } from "../adapters/monitoring/observer.ts";
 import { visible } from "../core/report/markdown.ts";
 import type { Log } from "../engine/log.ts";
 import { redact, redactedJson } from "../engine/secrets.ts";
@@ -57,3 +58,38 @@ const pairsOf = (fields: object, prefix = ""): readonly string[] =>
       ? pairsOf(value, `${prefix}${key}.`)
       : `${prefix}${key}=${JSON.stringify(value)}`,
   );
+
+// Log lines in the Elastic Common Schema (ECS).
+
+const host = hostname();
+
+/**
+ * Quorum's own fields go below `quorum`, because ECS defines `event`, `host` and `url` as objects.
+ * @param fields and `message` are redacted already.
+ */
+function ecsLine(
+  level: string,
+  fields: Record<string, unknown>,
+  message: string,
+  role: string,
+): string {
+  const { logger = "quorum", stack, ...own } = fields;
+  const { run, because } = own;
+  const line = {
+    "@timestamp": new Date().toISOString(),
+    "log.level": level,
+    message,
+    "ecs.version": "8.10.0",
+    "log.logger": logger,
+    "service.name": "quorum",
+    "service.version": version,
+    "service.node.roles": [role],
+    "host.hostname": host,
+    "process.pid": process.pid,
+    "trace.id": typeof run === "string" ? traceIdOf(run) : undefined,
+    "error.message": level === "warn" || level === "error" ? because : undefined,
+    "error.stack_trace": stack,
+    quorum: own,
+  };
+  return `${JSON.stringify(line)}\n`;
+}

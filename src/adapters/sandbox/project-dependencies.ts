@@ -1,6 +1,8 @@
 // Gives each job what its project needs: the host's toolchains and the layers of its installs.
 import { no, ok } from "../../core/kernel.ts";
-import type { Tree } from "../../core/tree.ts";
+import { readManifest } from "../../core/red-flags/manifest-edits.ts";
+import { manifestFormatOf } from "../../core/red-flags/test-and-protected-paths.ts";
+import { isSameEntry, selectPaths, type Tree } from "../../core/tree.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
 import {
   dependencyRepositoriesOf,
@@ -14,8 +16,8 @@ import {
   type SandboxJob,
   type SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
+import { undoScript } from "../../languages/editable-manifests.ts";
 import type { Install } from "../../languages/tooling.ts";
-import { openManifestActivation } from "./edited-manifests.ts";
 import { holdFolder, layerIn } from "./install/cache.ts";
 import { environmentOf, runOnline, withoutProxySettings } from "./install/install.ts";
 import { cacheKey, openInstaller } from "./install/installer.ts";
@@ -37,6 +39,7 @@ import {
 import { openBrowser, type Browser } from "./services/browser.ts";
 import { openServices } from "./services/services.ts";
 import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
+import { remember } from "./snapshots/store.ts";
 import { abortedOutcome } from "./supervise.ts";
 
 function managerInstallOf(install: Install): readonly Install[] {
@@ -221,5 +224,33 @@ export function openProjects(
         for (const release of releases) release();
       }
     },
+  };
+}
+
+// Lets a job see the entry points and commands that its tree declares and its install lacks. They
+// are written inside the job, so an edit never causes an install, which would have a network.
+
+const manifestsIn = selectPaths((path) => manifestFormatOf(path) !== undefined);
+const undo = `[ ! -e ${undoScript} ] || tac ${undoScript} | sh; rm -f ${undoScript}`;
+
+const activationSteps = (base: Tree, tree: Tree): readonly string[] =>
+  manifestsIn(base).flatMap((path) => {
+    if (isSameEntry(base.get(path), tree.get(path))) return [];
+    const [old, now] = [readManifest(base, path), readManifest(tree, path)];
+    if (!old.ok || !now.ok) return [];
+    const folder = path.slice(0, path.lastIndexOf("/") + 1);
+    const edit = { tree, folder, installed: old.value, edited: now.value };
+    return manifestFormatOf(path)?.activate?.(edit) ?? [];
+  });
+
+function openManifestActivation(): (job: SandboxJob) => SandboxJob {
+  /** A workspace keeps its install, while an agent takes an edit back or tries another version. */
+  const changedWorkspaces = new Map<string, true>();
+  return (job) => {
+    const steps = job.project ? activationSteps(job.project.manifests, job.tree) : [];
+    const name = job.workspace?.name;
+    if (name && steps.length > 0) remember(changedWorkspaces, name, true);
+    const all = name && changedWorkspaces.has(name) ? [undo, ...steps] : steps;
+    return all.length === 0 ? job : { ...job, command: `(${all.join("\n")})\n${job.command}` };
   };
 }
