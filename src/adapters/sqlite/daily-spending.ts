@@ -1,7 +1,7 @@
 // Money spent on each UTC day, on node:sqlite: durable at once, shared by processes of one machine.
 import { DatabaseSync } from "node:sqlite";
-import { OutsideError } from "../../engine/ports.ts";
 import type { DayStore } from "../../engine/stores.ts";
+import { makeGuard } from "./guard.ts";
 
 export interface SqliteDays extends DayStore {
   close(): void;
@@ -20,15 +20,7 @@ const noLimit = Number.MAX_SAFE_INTEGER;
 
 /** Opens the file, or memory with ":memory:". Throws OutsideError, as every call does. */
 export function openDays(file: string): SqliteDays {
-  const guarded = <T>(job: () => T): T => {
-    try {
-      return job();
-    } catch (error) {
-      const because = error instanceof Error ? error.message : String(error);
-      const what = `the daily spending ledger, ${file}, cannot be used: ${because}`;
-      throw new OutsideError(what, { outcome: "none", cause: error });
-    }
-  };
+  const guarded = makeGuard(`the daily spending ledger, ${file}, cannot be used`);
   const db = guarded(() => new DatabaseSync(file));
   guarded(() => db.exec(schema));
   const read = guarded(() => db.prepare("select micro from day where day = ?"));

@@ -19,8 +19,8 @@ import type { Event } from "../../core/run/event.ts";
 import { parseRunId } from "../../core/run/names.ts";
 import { parseRecord, type Archive, type JournalHead } from "../../engine/journal/archive.ts";
 import type { StoredRuns } from "../../engine/journal/chain.ts";
-import { causeOf } from "../../engine/log.ts";
 import { lastingError, OutsideError, type Journal } from "../../engine/ports.ts";
+import { makeGuard } from "./guard.ts";
 import { storedRunsOf } from "./hash-chain.ts";
 
 interface JournalReader extends Pick<Journal, "read" | "all">, StoredRuns {
@@ -149,20 +149,13 @@ const selectRecords =
   "order by version";
 
 export function archiveOf(db: DatabaseSync): Archive {
-  const reading = async <T>(work: () => T): Promise<T> => {
-    try {
-      return work();
-    } catch (cause) {
-      const message = `the journal cannot be read: ${causeOf(cause)}`;
-      throw new OutsideError(message, { outcome: "none", cause });
-    }
-  };
+  const reading = makeGuard("the journal cannot be read");
   const rows = (sql: string, ...values: (string | number)[]) => db.prepare(sql).all(...values);
   return {
     async heads() {
       const all: JournalHead[] = [];
       for (let before = Number.MAX_SAFE_INTEGER; ; await setImmediate()) {
-        const page = await reading(() => rows(selectHeads, before));
+        const page = reading(() => rows(selectHeads, before));
         for (const row of page) {
           const run = parseRunId(String(row["id"]));
           if (run) all.push({ run, version: Number(row["version"]), ended: row["over"] === 1 });
@@ -171,7 +164,7 @@ export function archiveOf(db: DatabaseSync): Archive {
         if (page.length < pageRows) return all;
       }
     },
-    events: (run, after) =>
+    events: async (run, after) =>
       reading(() =>
         rows(selectRecords, run, after).flatMap((row) => parseRecord(String(row["body"]))),
       ),

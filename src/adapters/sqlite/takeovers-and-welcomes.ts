@@ -1,8 +1,7 @@
 // What node:sqlite keeps for each repository, durable at once: its takeover and its welcome.
 import { DatabaseSync } from "node:sqlite";
-import { causeOf } from "../../engine/log.ts";
-import { OutsideError } from "../../engine/ports.ts";
 import type { TakeoverStore, WelcomeStore } from "../../engine/stores.ts";
+import { makeGuard } from "./guard.ts";
 
 export interface SqliteTakeovers extends TakeoverStore {
   /** Deletes the texts of a repository. Its row stays, so that its runs are not imported again. */
@@ -20,14 +19,7 @@ const eraseTexts =
 
 /** Opens the file, or memory with ":memory:". Throws OutsideError, as every call does. */
 export function openTakeovers(file: string): SqliteTakeovers {
-  const guarded = <T>(job: () => T): T => {
-    try {
-      return job();
-    } catch (cause) {
-      const what = `the record of takeovers, ${file}, cannot be used: ${causeOf(cause)}`;
-      throw new OutsideError(what, { outcome: "none", cause });
-    }
-  };
+  const guarded = makeGuard(`the record of takeovers, ${file}, cannot be used`);
   const db = guarded(() => new DatabaseSync(file));
   guarded(() => db.exec(takeoverSchema));
   const select = db.prepare("select body from takeover where repository = ?");
