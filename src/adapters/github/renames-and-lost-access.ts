@@ -5,10 +5,10 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import { accessKey } from "../../core/run/failed-action-retries.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
-import { OutsideError, type Clock, type Repository } from "../../engine/ports.ts";
+import type { Clock, OutsideError, Repository } from "../../engine/ports.ts";
 import type { AsApp, InstalledRepository } from "./api/app.ts";
 import type { RepositoryAddresses } from "./api/clients.ts";
-import { Denied } from "./api/errors.ts";
+import { Denied, retryError } from "./api/errors.ts";
 import { makeSharedReads, type Api } from "./api/request.ts";
 import type { Runs } from "./runs-port.ts";
 
@@ -86,7 +86,9 @@ export function makeLifecycle(parts: Parts): Lifecycle {
       const { installation, owner, name } = found.value;
       if (installation === ref.installation && owner === ref.owner && name === ref.name)
         return null;
-      return retryError(`The repository is now ${owner}/${name} in installation ${installation}.`);
+      return restartError(
+        `The repository is now ${owner}/${name} in installation ${installation}.`,
+      );
     },
     following: (ref, repository) => ({
       ...repository,
@@ -94,18 +96,14 @@ export function makeLifecycle(parts: Parts): Lifecycle {
         const head = await repository.head(branch);
         const name = head === null ? await followRename(parts, ref, branch) : branch;
         if (name === branch) return head;
-        throw retryError(`The branch ${branch} was renamed to ${name}.`);
+        throw restartError(`The branch ${branch} was renamed to ${name}.`);
       },
     }),
   };
 }
 
 /** The whole action starts over, because what it has read may be about the old name. */
-const retryError = (what: string): OutsideError =>
-  new OutsideError(`${what} Quorum retries automatically.`, {
-    outcome: "none",
-    retryAfterMs: 1000,
-  });
+const restartError = (what: string): OutsideError => retryError(what, 1000);
 
 /** Without access, every run of the repository is blocked, so that none calls a model in vain. */
 async function locateOrBlock(

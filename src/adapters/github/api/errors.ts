@@ -155,6 +155,10 @@ function forbiddenAdvice({ message, headers }: RequestFailure, isWorkflow: boole
   return isWorkflow ? workflowLacks(needed) : appLacksText(needed);
 }
 
+/** For a cause that passes by itself, such as a read that lags. @param what a whole sentence. */
+export const retryError = (what: string, retryAfterMs: number | null = null): OutsideError =>
+  new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none", retryAfterMs });
+
 const rejectedText = "GitHub rejected the request: fix the cause, then comment `/quorum retry`.";
 
 /** GitHub's words without the link behind them, at most 300 characters. */

@@ -15,7 +15,7 @@ import {
   type Repository,
 } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
-import { shortMessage } from "../api/errors.ts";
+import { retryError, shortMessage } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
 import { earlierBots, type BotIdentity } from "./comments.ts";
 
@@ -60,8 +60,7 @@ export async function readHead(api: Api, branch: string): Promise<Sha | null> {
   const { status, message } = answer.error;
   if (status === 409 && !/empty/i.test(message)) {
     const said = shortMessage(message);
-    const what = `While reading the branch ${branch}, GitHub answered 409 (${said}).`;
-    throw new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
+    throw retryError(`While reading the branch ${branch}, GitHub answered 409 (${said}).`);
   }
   await requireRepository(api);
   return null;
@@ -155,7 +154,7 @@ function branchRefusedError(branch: string, { status, message }: ExpectedRefusal
   const words = shortMessage(message).replace(/\s+/g, " ").trim();
   const what = `While writing the branch ${branch}, GitHub refused (${words}).`;
   if (lagMessage.test(message) || (status === 409 && !ruleMessage.test(message))) {
-    return new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
+    return retryError(what);
   }
   // The token has `contents: write`, or GitHub would not have issued it.
   const isWorkflow = !ruleMessage.test(message) && (status === 403 || /workflow/i.test(message));

@@ -3,13 +3,8 @@
 import { hash } from "node:crypto";
 import { z } from "zod";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
-import {
-  lastingError,
-  OutsideError,
-  type IssueDraft,
-  type Repository,
-} from "../../../engine/ports.ts";
-import { workflowLacks } from "../api/errors.ts";
+import { lastingError, type IssueDraft, type Repository } from "../../../engine/ports.ts";
+import { retryError, workflowLacks } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 
@@ -55,10 +50,7 @@ export function makeCommenter(api: Api, identity: () => Promise<BotIdentity>): C
     for (const one of rest) await deleteComment(api, one.id);
     if (first === undefined) return how?.onlyRewrites ? 0 : await createComment(api, issue, body);
     if (first.body === body || (await rewriteComment(api, first.id, body))) return first.id;
-    throw new OutsideError(
-      `GitHub lists our comment on #${issue}, but does not find it. Quorum retries automatically.`,
-      { outcome: "none", retryAfterMs: 15_000 },
-    );
+    throw retryError(`GitHub lists our comment on #${issue}, but does not find it.`, 15_000);
   };
 
   return async (issue, marker, text, how) => {

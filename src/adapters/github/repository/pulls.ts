@@ -5,13 +5,13 @@ import { isOwnBranch, requireOwnBranch, runOfBranch } from "../../../core/run/na
 import { pullsSetting, usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import {
   lastingError,
-  OutsideError,
   type Leftovers,
+  type OutsideError,
   type PullDraft,
   type Repository,
   type WordingPort,
 } from "../../../engine/ports.ts";
-import { shortMessage, workflowLacks } from "../api/errors.ts";
+import { retryError, shortMessage, workflowLacks } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import type { ReviewReader } from "./approving-reviews.ts";
@@ -161,11 +161,8 @@ async function reopenPull(api: Api, pull: PullRecord, draft: PullDraft): Promise
 async function findExistingPull(api: Api, draft: PullDraft): Promise<Result<number, never>> {
   const there = await findPull(api, draft);
   if (there !== null) return ok(there.number);
-  throw new OutsideError(
-    `GitHub says that a pull request of ${draft.head} exists, but does not list it yet. ` +
-      "Quorum retries automatically.",
-    { outcome: "none", retryAfterMs: 15_000 },
-  );
+  const what = `GitHub says that a pull request of ${draft.head} exists, but does not list it yet.`;
+  throw retryError(what, 15_000);
 }
 
 async function postPull(api: Api, draft: PullDraft): Promise<Result<number, ExpectedRefusal>> {
