@@ -34,12 +34,12 @@ export function readFailure(error: unknown): RequestFailure {
   if (!read.success || read.data.response === undefined) {
     return { status: null, message, headers: {}, code: codeOf(error) };
   }
-  const headers: Record<string, string> = {};
-  for (const [name, value] of Object.entries(read.data.response.headers)) {
-    headers[name.toLowerCase()] = String(value);
-  }
+  const headers = normalizeHeaders(read.data.response.headers);
   return { status: read.data.status, message, headers, code: null, body: read.data.response.data };
 }
+
+export const normalizeHeaders = (headers: object): Record<string, string> =>
+  Object.fromEntries(Object.entries(headers).map(([k, v]) => [k.toLowerCase(), String(v)]));
 
 function codeOf(error: unknown): string | null {
   let at: unknown = error;

@@ -14,6 +14,7 @@ import {
   Denied,
   graphqlFailure,
   malformedResponseError,
+  normalizeHeaders,
   rateLimitMs,
   readFailure,
   resetMs,
@@ -349,10 +350,6 @@ async function readAllPages<T>(call: Api["call"], one: Call<readonly T[]>): Prom
     `While ${one.doing}, GitHub listed more than ${pagesMax * perPage} entries. ` +
       "Quorum needs the complete list: remove some entries, then comment `/quorum retry`.",
   );
-}
-
-function normalizeHeaders(headers: object): Record<string, string> {
-  return Object.fromEntries(Object.entries(headers).map(([k, v]) => [k.toLowerCase(), String(v)]));
 }
 
 // Conditional requests: a response is reused only after GitHub confirms it with a 304.
