@@ -159,7 +159,7 @@ export function openGithubEdge(
     revokeTokens: outside.revokeTokens,
     repository: (ref) => lifecycle.following(ref, outside.repository(ref)),
     sweep,
-    figures: () => figuresOf(outside.rateLimits()),
+    figures: () => ({ writes: outside.writes() }),
   };
 }
 
@@ -269,10 +269,6 @@ function makeOutside(
       !isPaused(settings.paused, installation) &&
       isAccountAllowed(settings.accounts, owner) &&
       rateLimitOf(installation).isIdle(),
-    rateLimits: () => [...rateLimits.values()],
+    writes: () => [...rateLimits.values()].reduce((sum, one) => sum + one.figures().writes, 0),
   };
-}
-
-function figuresOf(rateLimits: readonly RateLimit[]): ReturnType<RateLimit["figures"]> {
-  return { writes: rateLimits.reduce((sum, one) => sum + one.figures().writes, 0) };
 }
