@@ -9,7 +9,7 @@ import { parseStoredPath, type Mode, type Path } from "../../../core/tree.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { lastingError, OutsideError } from "../../../engine/ports.ts";
 import { treeTooLargeError, type TreeLimits } from "../../../engine/tree/size-limits.ts";
-import { shortMessage } from "../api/errors.ts";
+import { retryError, shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 
 interface FetchRequest {
@@ -314,10 +314,8 @@ export function listPackedFiles(
 }
 
 export const objectNotSentError = (id: string): OutsideError =>
-  new OutsideError(
-    `While reading the repository's files, GitHub did not send the object ${id.slice(0, 12)}. ` +
-      "Quorum retries automatically.",
-    { outcome: "none" },
+  retryError(
+    `While reading the repository's files, GitHub did not send the object ${id.slice(0, 12)}.`,
   );
 
 /** Each entry is an octal mode, a space, a name, a zero byte and an id of 20 bytes. */

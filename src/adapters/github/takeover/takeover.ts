@@ -4,7 +4,7 @@ import type { Instant, Sha } from "../../../core/kernel.ts";
 import { neutral } from "../../../core/report/markdown.ts";
 import { issueOf, shortName } from "../../../core/run/names.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
-import { lastingError, OutsideError } from "../../../engine/ports.ts";
+import { lastingError } from "../../../engine/ports.ts";
 import { wait } from "../../../engine/wait.ts";
 import { openRequests } from "../action/carry-out-commands.ts";
 import {
@@ -21,6 +21,7 @@ import {
 } from "../action/journal-ref.ts";
 import { makeFeed, type Feed, type FeedItem } from "../action/read-commands-and-labels.ts";
 import { jobTimes, leaseMs } from "../action/retry.ts";
+import { retryError } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import type { BotIdentity } from "../repository/comments.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
@@ -232,9 +233,7 @@ async function claimJournal(open: () => JournalRef, wish: Claim): Promise<Stored
     const written = await ref.write({ parent: snapshot, changed, at: wish.now() });
     if (written.ok) return { snapshot: written.value, state: claimed };
   }
-  throw new OutsideError(`A job keeps saving ${journalRef}. Quorum retries automatically.`, {
-    outcome: "none",
-  });
+  throw retryError(`A job keeps saving ${journalRef}.`);
 }
 
 const emptyState = ({ repository, now }: Claim): JournalState => ({
