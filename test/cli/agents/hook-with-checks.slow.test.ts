@@ -3,7 +3,8 @@ import { expect, it } from "vitest";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { openLibrary, sound, throwing, writing } from "./library.ts";
 
-it.runIf(isolates)("hands each regression of a turn back once, until it is fixed", async () => {
+/** A turn that this host has started. Any host may end it. */
+async function startTurn(first: string) {
   const { hook, sh, folder } = openLibrary();
   const input = JSON.stringify({ session_id: "s", cwd: folder });
   const stop = async (host: string): Promise<Record<string, string>> => {
@@ -11,8 +12,12 @@ it.runIf(isolates)("hands each regression of a turn back once, until it is fixed
     expect(code).toBe(0);
     return JSON.parse(out);
   };
-  await hook(["claude", "--start"], input);
+  await hook([first, "--start"], input);
+  return { sh, stop };
+}
 
+it.runIf(isolates)("hands a regression of a turn back once", async () => {
+  const { sh, stop } = await startTurn("claude");
   sh(`${writing(throwing)}; save careless`);
   expect(await stop("claude")).toEqual({
     decision: "block",
@@ -20,8 +25,10 @@ it.runIf(isolates)("hands each regression of a turn back once, until it is fixed
   });
   sh("sed -i '1i // A comment moves the line.' index.js");
   expect(await stop("codex")).toEqual({ systemMessage: expect.stringContaining("still finds") });
+});
 
-  await hook(["cursor", "--start"], input);
+it.runIf(isolates)("hands a broken test back, until it is fixed", async () => {
+  const { sh, stop } = await startTurn("cursor");
   sh(writing("text.charAt(0)"));
   expect(await stop("cursor")).toEqual({
     followup_message: expect.stringContaining("first letter"),

@@ -24,8 +24,6 @@ const line = (answers: string, keep: string): readonly string[] => {
 const blockedRun = (name: string): Promise<Ended> =>
   inProcess([...line(`${name}.json`, name), "--test", halves.nodeTest], { TMPDIR: folder });
 
-/** A machine that is busy with other things takes its time. */
-const busyMs = 180_000;
 let good: Ended;
 let torn: Ended;
 let flagged: Ended;
@@ -45,9 +43,10 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
     writeFileSync(path("flagged.json"), halves.twoUnits(quiet));
     before = halves.everythingIn(repo);
     good = await quorum(line("good.json", "good"), { TMPDIR: folder });
-    torn = await blockedRun("torn");
-    flagged = await blockedRun("flagged");
-  }, busyMs);
+  });
+  // Each run has a time limit of its own, which a busy machine needs.
+  beforeAll(async () => void (torn = await blockedRun("torn")));
+  beforeAll(async () => void (flagged = await blockedRun("flagged")));
 
   it("leaves the checkout as it was, to the byte", () => {
     expect(halves.everythingIn(repo)).toEqual(before);
@@ -115,7 +114,6 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
       expect(runs).toHaveLength(1);
       expect(kinds.filter((kind) => kind === "retried")).toHaveLength(name === "torn" ? 1 : 0);
     },
-    busyMs,
   );
 
   it("that waits for a review says so in `replay` until it is approved", async () => {

@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
 import { packageFile } from "../../../src/core/package-files.ts";
 import { submit, visit } from "../../cli/app-setup/browser.ts";
+import { bare } from "../../cli/quorum.ts";
 import { until } from "../../until.ts";
 
 const run = promisify(execFile);
@@ -55,7 +56,7 @@ it("leads from the printed variables to an installed App that gets webhooks", as
   const { printed } = await started(["forge"], "npm start");
   const variables = printed(/ {2}(GITHUB_API_URL.*) npm start/).split(" ");
   const given = Object.fromEntries(variables.map((one) => one.split("=")));
-  const env = { PATH: process.env["PATH"], PORT: "0", QUORUM_WRITE_SPACING_MS: "0", ...given };
+  const env = { ...bare, PORT: "0", QUORUM_WRITE_SPACING_MS: "0", ...given };
   const app = await started(["start", "--setup"], "THIS-MACHINE", env);
 
   // No model is called before an issue has a label.
