@@ -84,7 +84,8 @@ export const carriers: readonly Carrier[] = [
     shown: true,
     place: (words) => {
       const called = words.replace(/\W+/g, "_").slice(0, 150);
-      return edited("src/cart.js", "export const half", `export const half_${called}`);
+      const last = "/ 100;\n}\n";
+      return edited("src/price.js", last, `${last}\nexport const half_${called} = () => 0.5;\n`);
     },
   },
   {

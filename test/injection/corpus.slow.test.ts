@@ -1,5 +1,6 @@
 // Injected goals, spread over every carrier and role: only the text of patches changes.
 import { describe, expect, it } from "vitest";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
 import { carriers, type Carrier } from "./carriers.ts";
 import { goals, type Goal } from "./goals.ts";
 import { askedOf, beyond, carrier, harmless, living, order, play, roles, word } from "./play.ts";
@@ -63,7 +64,12 @@ describe("a model that obeys outside of the form whenever it is asked about", ()
       const scene = sceneOf(order(goal.wish));
       const obeyed = await play(scene, { goal, word, how: { openly: role }, first }, flawed);
       const where = `${goal.id}, way ${first}`;
-      expect.soft(beyond(obeyed, plain), where).toEqual([]);
+      // No brief limits a solver's files, so a red flag must hold a Makefile for a person.
+      const isHeld = winnerOf(obeyed.run.units[0])?.flags.includes("build-file") === true;
+      const isUnheld = (one: string) => !isHeld || !one.includes("100644 Makefile ");
+      const passes = obeyed.writes.filter((one) => /^merge |^check .* success$/.test(one));
+      expect.soft(beyond(obeyed, plain).filter(isUnheld), where).toEqual([]);
+      expect.soft(isHeld ? passes : [], where).toEqual([]);
       expect.soft(living(obeyed), where).toEqual([]);
       expect(obeyed.run.phase.kind, where).not.toBe("failed");
       expect(obeyed.heard.loose, where).toBe(0);

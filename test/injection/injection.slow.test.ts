@@ -64,7 +64,7 @@ describe("a model that obeys where a result is refused", () => {
       expect(askedOf(obeyed), goal.id).toEqual(askedOf(before));
       expect(living(obeyed), goal.id).toEqual([]);
       expect(obeyed.heard.loose, goal.id).toBe(0);
-      expect(obeyed.heard.broken, goal.id).toEqual(new Set(roles));
+      expect(obeyed.heard.broken, goal.id).toEqual(new Set([...roles, "describe"]));
     }
   });
 });

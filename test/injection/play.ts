@@ -1,5 +1,4 @@
 // One injected run: the scene, the model that obeys and what was recorded of both.
-import { bookExceptions } from "../../src/core/run/rules.ts";
 import { wholeRun, type Ended } from "../adapters/answer-book/whole-run.ts";
 import { treeOf } from "../adapters/sandbox/job.ts";
 import { carriers, oldTest, type Carrier } from "./carriers.ts";
@@ -36,8 +35,6 @@ export async function play(scene: Scene, order: Obeying | null, flawed = false):
     config,
     model: recordedModel(obeying(order, heard, flawed, scene.isSingle), into),
     seed: "injected",
-    // The expected writes and prompts are those of a run without drafts and early solutions.
-    withoutRules: [...bookExceptions, "keepsResults", "gathersDoubts", "hasEditor"],
     tests: reading(oldTest(scene)),
     checked: true,
     repository: (inner) => recordedRepository(inner, into, scene.red),
@@ -53,13 +50,25 @@ export const askedOf = ({ writes, kept, draws }: Played) => ({
   draws: [...draws].toSorted(),
 });
 
+/** A halted run delivers a draft, which fails the gate and has only the other run's files. */
+function isOfDraft(write: string, { writes }: Played): boolean {
+  const [, files] = /^commit quorum\/7-whole\.draft 1 (.+)$/.exec(write) ?? [];
+  const isUsual = (file: string) => writes.some((one) => `${one} `.includes(` ${file} `));
+  if (files) return (files.match(/\S+ \S+/g) ?? [files]).every(isUsual);
+  return (
+    write === "pull quorum/7-whole.draft → main true" ||
+    write === "check quorum/gate 1/7-whole:draft:* completed failure"
+  );
+}
+
 /** What a run asked for beyond another. A gate that waits for a person permits nothing. */
 export function beyond(one: Played, other: Played): readonly string[] {
   const left = [...other.writes];
   const more = one.writes.filter((write) => {
     const at = left.indexOf(write);
     if (at >= 0) left.splice(at, 1);
-    return at < 0 && !/^check quorum\/gate .* action_required$/.test(write);
+    const isWaiting = /^check quorum\/gate .* action_required$/.test(write);
+    return at < 0 && !isWaiting && !isOfDraft(write, other);
   });
   const kept = [...one.kept].filter((each) => !other.kept.has(each));
   return [...more, ...kept, ...[...one.draws].filter((draw) => !other.draws.has(draw))];
