@@ -156,7 +156,7 @@ it("waits while something else is being written", async () => {
   expect(kinds.slice(19)).toEqual(["comments", "labels", "labels", "labels"]);
 });
 
-const operations = operationsInSource((file) => file.startsWith("welcome/"));
+const operations = operationsInSource((file) => file === "welcome.ts");
 const passing = Object.entries(faults).filter(([, fault]) => !fault.named);
 
 it.each(passing)("welcomes once although its requests meet %s", async (_, fault) => {
@@ -172,6 +172,7 @@ it.each(passing)("welcomes once although its requests meet %s", async (_, fault)
   await s.pass(minute);
   await s.admin.install("quorum", [name]);
   await s.pass(45 * minute);
+  expect(operations).not.toEqual([]);
   expect([...new Set(faulty.fired)].toSorted()).toEqual(operations);
   expect([s.labels(), s.issues().length, s.store.waiting()]).toEqual([allLabels, 1, []]);
 });
