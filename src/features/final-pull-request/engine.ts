@@ -115,7 +115,9 @@ export async function pushFinal(
   const { head, merge, unit } = action;
   // A commit after the merge would reach nobody, although its reply says that the change is made.
   const pull = unit !== null && finalNumberOf(run);
-  if (pull && (await github.pull(pull)).state === "merged")
+  const seen = pull ? await github.pull(pull) : null;
+  // With another head, the merge may hold this very commit, whose push was not recorded.
+  if (pull && seen?.state === "merged" && seen.head === head)
     return [{ kind: "finalLooked", at: now(), pull, state: "merged", from: head }];
   const tree = await treeToPush(action, context);
   if (!tree.ok) {
