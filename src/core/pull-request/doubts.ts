@@ -1,6 +1,6 @@
 // What only a person can accept of a change: red flags and weak evidence, and which gate asks.
 import { childFlags } from "../../features/child-runs/run/parent.ts";
-import { linesToAccept } from "../../features/measurements/run/unit.ts";
+import { linesToAccept, outdatedMeasurements } from "../../features/measurements/run/unit.ts";
 import { advisoryFlags } from "../../features/new-packages/run.ts";
 import { hasProvers, isProofUnit } from "../../features/proofs/run.ts";
 import { isChild } from "../brief/brief.ts";
@@ -88,7 +88,7 @@ export const gatheredDoubts = (run: Run): readonly Doubts[] =>
     const lost = conflicts
       .filter((path) => edited?.every((edit) => edit.path !== path))
       .map((path) => `the change to ${path} was lost in a merge`);
-    return doubtsOfUnit(run, i, lost);
+    return doubtsOfUnit(run, i, [...lost, ...outdatedMeasurements(run, phase.head)]);
   });
 
 /** Those, or the doubts about the only unit as long as its commit is the head. */

@@ -183,6 +183,10 @@ interface WithFinal {
 /** Whether the run has one unit, whose pull request is the final one. */
 export const isSingle = ({ final }: WithFinal): boolean => final.isOfOnlyUnit;
 
+/** Whether it is ready, and was so before it got this commit of its branch. */
+export const isAfterReady = ({ final }: WithFinal, commit: Sha): boolean =>
+  final.ready !== undefined && final.ready.first !== commit;
+
 export const finalNumberOf = ({ final }: WithFinal): number | undefined => final.number;
 
 /** Whether it has been proposed for a merge, which may have happened since. */

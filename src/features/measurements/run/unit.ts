@@ -3,7 +3,7 @@ import { measureLine, type Measure, type Requirement } from "../../../core/brief
 import { isWrongGuess } from "../../../core/election/departures.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import type { Sha } from "../../../core/kernel.ts";
-import { isSingle, type MeasuredBar } from "../../../core/pull-request/state.ts";
+import { isAfterReady, isSingle, type MeasuredBar } from "../../../core/pull-request/state.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import { isPartOfPlan } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
@@ -60,6 +60,12 @@ export function plannedMeasurementOf(
   const command = measure && commandFor(run, measure);
   return measure && command !== null ? { requirement: id, measure, command } : null;
 }
+
+/** Nothing is measured after the pull request is ready, so a person must accept a later commit. */
+export const outdatedMeasurements = (run: Run, commit: Sha): readonly string[] =>
+  run.requirements
+    .filter((r) => isAfterReady(run, commit) && plannedMeasurementOf(run, r))
+    .map(({ id }) => `${id} was not measured again after this change`);
 
 /** A line for what only a person can see of a requirement: text, and measures without a command. */
 const linesForPerson = (run: Run, r: Requirement): readonly string[] => [
