@@ -2,6 +2,7 @@
 // another is closed, and the base branch moves.
 import type { Syntax } from "../../src/core/patch/syntax-port.ts";
 import { finalPull } from "../../src/core/report/pull-request.ts";
+import { currentRules } from "../../src/core/run/rules.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { backlogOf, fileParts } from "../simulate/backlog.ts";
 import { ancestry, standsAt } from "../simulate/hub.ts";
@@ -22,7 +23,7 @@ const storyOf = (issues: number): Story => ({
     }));
     const body = fileParts(github, 7, { units }).map(({ number }) => `- [ ] #${number}`);
     const issue = { number: 7, title: "Write the modules", body: body.join("\n") };
-    return { issue, ...backlogOf(github, 7), follows: true, solvesIndependently: true };
+    return { issue, ...backlogOf(github, 7), follows: true, ...currentRules };
   },
   merged({ github, time }, merges) {
     const [edited, closed] = github.issues.slice(-2);
