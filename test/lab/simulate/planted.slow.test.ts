@@ -63,7 +63,7 @@ const planted: readonly Planted[] = [
     bug: "a run for each delivery",
     seed: 13,
     shows: /^issue 7 has 2 (lines|branches)$/,
-    follows: /^two final pull|^issue 7 (u\d (was merged|has) 2|has 2 final pull)|never ended$/,
+    follows: /^two final pull requests for one issue$|^the run of issue 7 was lost or never ended$/,
   },
   {
     bug: "merge without expected head",
