@@ -37,7 +37,7 @@ const files = ["a", "b", "c", "d"].map((one) => `src/${one}.js`);
 const before = "export function half(n) {\n  return n / 2;\n}\n";
 const after = before.replace("n / 2", "n >> 1");
 
-/** The winner changes the file that the issue names. */
+/** The winner changes the file that the issue names, and brings a test of that name. */
 function agents(): Agents {
   const simulated = simulatedAgents({ plan: oneUnit });
   return {
@@ -45,12 +45,11 @@ function agents(): Agents {
     async sample(action, place, call) {
       const answer = await simulated.sample(action, place, call);
       const { body } = place.run.started.issue;
-      const path = parsePath(answer.kind === "code" ? body : `test/${body}`);
-      if (!path || (answer.kind !== "code" && answer.kind !== "tests")) return answer;
-      if (answer.kind === "tests")
-        return { ...answer, edits: [{ kind: "create", path, text: "" }] };
+      const [path, test] = [parsePath(body), parsePath(`test/${body}`)];
+      if (!path || !test || answer.kind !== "code" || !answer.suite) return answer;
       const edits = [{ kind: "replace", path, old: before, new: after }] as const;
-      return { ...answer, edits, diff: diffText(path, before, after) };
+      const suite = { ...answer.suite, edits: [{ kind: "create", path: test, text: "" }] } as const;
+      return { ...answer, edits, suite, diff: diffText(path, before, after) };
     },
   };
 }
