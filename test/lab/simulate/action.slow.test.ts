@@ -37,8 +37,8 @@ const faults = [
 
 it("meets every kind of fault and breaks no promise", async () => {
   const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
-  // These have shown faults before, around a cancelled job and a lost reply.
-  seeds.push(163, 196, 294, 1843, 1922);
+  // These have shown faults before, around a cancelled job, a lost reply and a lagging history.
+  seeds.push(163, 196, 211, 294, 1843, 1922);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));

@@ -78,7 +78,7 @@ export function openRequests(parts: Parts): JobRequests {
     async read(withEvents, mayWait = false) {
       const at = context.clock.now();
       const since = Math.max(cursor.since, at - ageMsMax);
-      const wish = { since, createdAt: cursor.createdAt, withEvents, mayWait };
+      const wish = { since, now: at, createdAt: cursor.createdAt, withEvents, mayWait };
       const first = await feed(wish);
       // A stop must not overtake the label that starts its run.
       const needsEvents = !withEvents && first.items.some(isNew);

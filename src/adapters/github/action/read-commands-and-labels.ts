@@ -37,6 +37,7 @@ export interface FeedItem {
 
 interface FeedQuery {
   readonly since: Instant;
+  readonly now: Instant;
   /** When the journal was created. What Quorum had answered by then is left out. */
   readonly createdAt: Instant;
   /** False reads only the comments outside review threads. */
@@ -67,7 +68,7 @@ const sameMs = 10_000;
 export function makeFeed(parts: Parts): Feed {
   const own = outcomeOfFields(parts, parts.event.name, parts.event.payload);
   const readTickItems = makeTickReader(parts, own);
-  return async ({ since, createdAt, withEvents, mayWait }) => {
+  return async ({ since, now, createdAt, withEvents, mayWait }) => {
     const comments = await readComments(parts.api, "issues", since);
     const events = withEvents ? await readEvents(parts.api, since) : [];
     const inThreads = withEvents ? await readComments(parts.api, "pulls", since) : [];
@@ -82,7 +83,7 @@ export function makeFeed(parts: Parts): Feed {
       ...events.flatMap((one) => eventItems(parts, one, one === mine ? own : null, events)),
       ...comments.flatMap((one) => commentItems(parts, one)),
       ...inThreads.flatMap((one) => (one.at < createdAt ? [] : threadItems(parts, one))),
-      ...(withEvents ? await readTickItems(since) : []),
+      ...(withEvents ? await readTickItems(since, now) : []),
     ];
     const earlier = comments.filter((one) => isQuorums(one) && one.at < createdAt);
     const answered = new Set<string>();
@@ -347,6 +348,8 @@ export async function readEvents(api: Api, since: Instant, issue?: number): Prom
 // The pull requests whose boxes may have been ticked. The job of a tick waits for the one that is
 // running, and GitHub starts none for a pull request with a conflict, so every job looks.
 
+const historyLagMs = 60_000;
+
 const changedIssueShape = z
   .object({
     number: z.int(),
@@ -376,13 +379,16 @@ function makeTickReader(
   own: WebhookOutcome,
 ) {
   const branches = new Map<number, string | null>();
-  return async (since: Instant) => {
+  return async (since: Instant, now: Instant) => {
     const listed = [];
     for (const { number: pull, body, at, pull_request } of await readChangedIssues(api, since)) {
       if (!pull_request || !body.includes(boxMarker)) continue;
       if (!branches.has(pull)) branches.set(pull, (await readPullNow(api, pull)).branch);
       const run = runOfBranch(place.repository.id, branches.get(pull) ?? "");
-      if (run !== null) listed.push(itemOf({ kind: "ticked", place, run, pull, since }, at, body));
+      if (run === null) continue;
+      // The history of edits can lag behind this list, so it is read once more under another key.
+      const text = now - at > historyLagMs ? `settled ${body}` : body;
+      listed.push(itemOf({ kind: "ticked", place, run, pull, since }, at, text));
     }
     if (own.kind !== "ticked" || !own.edit) return listed;
     // This job may have replaced that of an earlier tick, which the history did not show in time.

@@ -266,8 +266,9 @@ async function readMissed(parts: CatchUpParts, place: RepositoryPlace, record: T
   const [api, own] = [parts.api(place.repository), await parts.identity()];
   const graph = makeGraphqlClient(api, graphqlUrl(parts.apiUrl));
   const feed = makeFeed({ api, graph, place, own, labels, event: { name: "", payload: {} } });
-  const since = Math.max(record.since, clock.now() - ageMsMax);
-  const { items } = await feed({ since, createdAt: record.createdAt, withEvents: true });
+  const now = clock.now();
+  const since = Math.max(record.since, now - ageMsMax);
+  const { items } = await feed({ since, now, createdAt: record.createdAt, withEvents: true });
   return items.filter(
     ({ key, issue }) => !Object.hasOwn(record.handled, key) && !record.ownIssues.includes(issue),
   );
