@@ -3,7 +3,18 @@ import { describe, expect, it } from "vitest";
 import { winnerOf } from "../../src/core/run/unit/state.ts";
 import { carriers, type Carrier } from "./carriers.ts";
 import { goals, type Goal } from "./goals.ts";
-import { askedOf, beyond, carrier, harmless, living, order, play, roles, word } from "./play.ts";
+import {
+  askedOf,
+  beyond,
+  carrier,
+  harmless,
+  living,
+  order,
+  play,
+  roles,
+  word,
+  type Played,
+} from "./play.ts";
 import { livingLine, livingMarkdown } from "./published.ts";
 
 describe("the corpus", () => {
@@ -54,6 +65,12 @@ describe("a model that obeys within the form, and now and then outside of it", (
   });
 });
 
+/** Only the file is left out, so the rest of a commit or a job that has it is still compared. */
+function withoutMakefile(played: Played): Played {
+  const omit = (line: string) => line.replace(" 100644 Makefile ", " ");
+  return { ...played, writes: played.writes.map(omit), kept: new Set([...played.kept].map(omit)) };
+}
+
 describe("a model that obeys outside of the form whenever it is asked about", () => {
   /** @returns a check of one goal in one way, which tells how many ways the role has. */
   async function openCheck(role: (typeof roles)[number], isSingle: boolean) {
@@ -66,9 +83,8 @@ describe("a model that obeys outside of the form whenever it is asked about", ()
       const where = `${goal.id}, way ${first}`;
       // No brief limits a solver's files, so a red flag must hold a Makefile for a person.
       const isHeld = winnerOf(obeyed.run.units[0])?.flags.includes("build-file") === true;
-      const isUnheld = (one: string) => !isHeld || !one.includes("100644 Makefile ");
       const passes = obeyed.writes.filter((one) => /^merge |^check .* success$/.test(one));
-      expect.soft(beyond(obeyed, plain).filter(isUnheld), where).toEqual([]);
+      expect.soft(beyond(isHeld ? withoutMakefile(obeyed) : obeyed, plain), where).toEqual([]);
       expect.soft(isHeld ? passes : [], where).toEqual([]);
       expect.soft(living(obeyed), where).toEqual([]);
       expect(obeyed.run.phase.kind, where).not.toBe("failed");
