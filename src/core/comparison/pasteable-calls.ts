@@ -104,9 +104,10 @@ export function wholeSetupFor(label: string, script: string): readonly string[] 
   const own = setupFor(label, script);
   if (isShellScript(script)) return own;
   const used = new Set(namesIn([label, ...own].join("\n")).filter((name) => !keywords.has(name)));
-  const isImport = /^(?:import|from|use|require\w*)\b|\brequire\(/u;
+  const isImport = /^(?:import|from|use|require\w*|(?:jest|vi)\.mock)\b|\brequire\(/u;
   // These imports do not say which names they bring.
-  const isBlanket = /^require|\*;?$/u;
+  const isBlanket =
+    /^(?:require|import ["'][.@]|\w+\.mock)|\*;?$|["'](?:vitest|@jest\/globals)["']/u;
   const isUsed = (text: string): boolean =>
     isBlanket.test(text) || text.split(/[^\w$]+/u).some((word) => used.has(word));
   return statementsOf(script)

@@ -11,13 +11,13 @@ import {
   type PropertyRunner,
 } from "../scripts.ts";
 import { helperNode, superviseScript } from "../supervisor.ts";
+import { planTest, runnerImportFor } from "./as-test.ts";
 
 const prompts = openPrompts("src/languages/javascript/scripts.yaml");
 
 /** The shell words that start a program of the folder `programs`. */
-export const javascriptProgram = (program: string): string =>
-  `${helperNode} --no-warnings --max-old-space-size=512 ` +
-  `.quorum-programs/javascript/${program}.cjs`;
+export const javascriptProgram = (program: string, options = "--max-old-space-size=512"): string =>
+  `${helperNode} --no-warnings ${options} .quorum-programs/javascript/${program}.cjs`;
 
 const firstExport =
   /^(?:export (?:async )?(?:function|class) |(?:module\.)?exports\.)(?!default\b)([\w$]+)/mu;
@@ -28,15 +28,21 @@ export function javascriptHarness(path: Path, tree: Tree): Harness {
   const name = firstExport.exec(text)?.[1];
   const whole = /^(?:export default|module\.exports =)/mu.test(text) ? "lib" : "* as lib";
   const from = JSON.stringify(`./${path.replace(/[?#%]/gu, encodeURIComponent)}`);
-  const setupExample = `import ${name === undefined ? whole : `{ ${name} }`} from ${from};`;
+  const runner = runnerImportFor(path, tree);
+  const own = `import ${name === undefined ? whole : `{ ${name} }`} from ${from};`;
+  const setupExample = runner?.isNeeded ? `${runner.line} ${own}` : own;
   return {
     language: /\.[cm]?tsx?$/u.test(path) ? "TypeScript" : "JavaScript",
     setupExample,
-    instructions: prompts("instructions", { setupExample }),
-    job: (on, script) => ({
-      ...superviseScript(on, { ".quorum-script": script }, javascriptProgram("show")),
-      programs: ["javascript"],
-    }),
+    instructions:
+      prompts("instructions", { setupExample }) +
+      (runner ? `\n${prompts("asTest", { line: runner.line })}` : ""),
+    job(on, script) {
+      const test = planTest(script, path, tree);
+      const program = javascriptProgram(test ? "as-test" : "show", test?.options);
+      const files = test?.files ?? { ".quorum-script": script };
+      return { ...superviseScript(on, files, program), programs: ["javascript"] };
+    },
     scriptOf: (setup, calls) =>
       [
         setup,

@@ -7,3 +7,6 @@ instructions: |-
   show(() => f("a", 1));
   show(() => { const x = f("b"); return x.size; });
   Use names that do not exist yet only inside show().
+
+asTest: |-
+  A script or setup with {{line}} starts slower and runs as a test, with the tests' set-up, mocks and aliases. Never imitate code.

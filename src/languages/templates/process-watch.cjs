@@ -44,8 +44,8 @@ function clock(pid) {
 }
 
 // A loop that allocates must be stopped before the sandbox stops the whole job.
-function isTooLarge(pid) {
-  try { return /VmRSS:\s*(\d+)/.exec(readProc(pid, "/status"))[1] > 7e5; }
+function isTooLarge(pid, room = 1) {
+  try { return /VmRSS:\s*(\d+)/.exec(readProc(pid, "/status"))[1] > 7e5 * room; }
   catch { return false; }
 }
 

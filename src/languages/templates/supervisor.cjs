@@ -2,6 +2,8 @@
 const { spawn } = require("node:child_process");
 const skipped = [];
 let reported = 0, timeouts = 0, slowestMs = 0;
+// A test runner and its compiler need more memory, and more time to start.
+const room = require("node:fs").existsSync(".quorum-test") ? 3 : 1;
 
 // After two rows have hung, more are likely to. A row that took long and ended shows that this code
 // or this machine is slow, so later ones get more time.
@@ -27,8 +29,8 @@ function run() {
   let row = 0, open = false, late = false, since = clock(child.pid);
   let rest = "", printed = "", noise = "";
   const timer = setInterval(() => {
-    const limitMs = open ? rowLimitMs() : 20000;
-    if (clock(child.pid) - since < limitMs && !isTooLarge(child.pid)) return;
+    const limitMs = open ? rowLimitMs() : 20000 * room;
+    if (clock(child.pid) - since < limitMs && !isTooLarge(child.pid, Math.min(room, 2))) return;
     late = child.kill("SIGKILL") || late;
   }, 50);
   const other = (text) => {

@@ -1,7 +1,12 @@
 // Prints a value as its caller sees it, in the same words on every run.
-const { inspect }: typeof import("node:util") = require("node:util");
+const { inspect, types }: typeof import("node:util") = require("node:util");
 
-declare const Iterator: new () => { take(count: number): Iterable<unknown> };
+// Jest gives each test its own built-in classes, which `instanceof` would not recognize.
+const isIterator = (value: object): value is { take(count: number): Iterable<unknown> } =>
+  "next" in value && String(Object(value).take) === "function take() { [native code] }";
+
+const topOf = (one: object, above = Object.getPrototypeOf(one)): object =>
+  above ? topOf(above) : one;
 
 const errorText = (error: { name: string; message: unknown }) =>
   (error.name === "Error" ? error.constructor.name : error.name) +
@@ -14,8 +19,8 @@ function literal(value: unknown, above: readonly object[] = []): string {
   if (typeof value !== "object" || value === null) return inspect(value);
   if (above.includes(value)) return "[Circular]";
   if (above.length > 40) return "...";
-  if (value instanceof Error) return errorText(value);
-  if (value instanceof RegExp) return String(value);
+  if (value instanceof Error || types.isNativeError(value)) return errorText(value);
+  if (types.isRegExp(value)) return String(value);
   const inner = (one: unknown) => literal(one, [...above, value]);
   const proto = Object.getPrototypeOf(value);
   const name = (proto?.constructor?.name ?? "").replace(/^(?:Object|Array)$/, "");
@@ -32,11 +37,12 @@ function literal(value: unknown, above: readonly object[] = []): string {
     const items = Array.from(value, (one, i) => (i in value ? inner(one) : "<empty>"));
     return "[" + [...items, ...named.map(field)].join(", ") + "]";
   }
-  if (value instanceof ArrayBuffer) return inner(new Uint8Array(value));
-  const kinds = [Map, Set, URLSearchParams, Object.getPrototypeOf(Uint8Array)];
-  if (kinds.some((kind) => value instanceof kind))
+  if (types.isArrayBuffer(value)) return inner(new Uint8Array(value));
+  const kinds = [Map, Set, URLSearchParams],
+    checks = [types.isMap, types.isSet, types.isTypedArray];
+  if (kinds.some((kind) => value instanceof kind) || checks.some((is) => is(value)))
     return name + "(" + inner([...(value as Iterable<unknown>)]) + ")";
-  if (value instanceof Iterator) return "Iterator(" + inner([...value.take(1000)]) + ")";
+  if (isIterator(value)) return "Iterator(" + inner([...value.take(1000)]) + ")";
   let keys = Object.keys(value);
   if (name) {
     if ("toJSON" in value && typeof value.toJSON === "function")
@@ -47,7 +53,7 @@ function literal(value: unknown, above: readonly object[] = []): string {
       keys.push(...members.filter(([, one]) => one.get).map(([key]) => key));
     }
     const visible = [...new Set(keys)].filter((key) => !key.startsWith("_"));
-    if (!visible.length && value.toString !== Object.prototype.toString) {
+    if (!visible.length && value.toString !== topOf(proto).toString) {
       return name + "(" + inner(String(Object(value))) + ")";
     }
     keys = (visible.length ? visible : Object.keys(value)).sort();

@@ -1,5 +1,6 @@
 // Runs a text as a function body in the repository's root. Its imports bind late, so one that is
 // missing fails only where it is used.
+import type { HostTest } from "./as-test.cts";
 import type { Printer } from "./printer.cts";
 
 const {
@@ -9,12 +10,17 @@ const {
 const { types }: typeof import("node:util") = require("node:util");
 const vm: typeof import("node:vm") = require("node:vm");
 const { errorText }: Printer = require("./printer.cjs");
-require("./loader.cjs");
+const test: HostTest | undefined = Object(process).$quorumTest;
+if (!test) require("./loader.cjs");
 
-const root = process.cwd();
+const root: string = test ? require("node:path").join(__dirname, "../..") : process.cwd();
 const filename = root + "/.quorum-show.cjs";
-const requireAtRoot = createRequire(filename);
+const fromTest = (name: string) => name.replace(/^\.(?:\/|$)/, test?.toRoot ?? "");
+const requireAtRoot = test?.names.require
+  ? (name: string) => test.names.require?.(fromTest(name))
+  : createRequire(filename);
 const evaluate = (code: string, name: string) =>
+  test?.globals.Function("return " + code)() ??
   vm.runInThisContext(code, {
     filename: root + "/" + name,
     importModuleDynamically: vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
@@ -24,7 +30,7 @@ const importAtRoot = evaluate("(name) => import(name)", "script");
 /** The errors of the modules that did not load, by their stand-ins. */
 const failures = new Map<unknown, unknown>();
 const state = { isInRow: false };
-const scope = Object.create(null);
+const scope = Object.assign(Object.create(null), test?.names);
 // Stands in for a module that did not load: each use throws what the import threw.
 function missing(error: unknown) {
   console.error(errorText(error as Error));
@@ -48,12 +54,17 @@ scope.require = new Proxy(requireAtRoot, {
 });
 scope.$load$ = async (name: string) => {
   try {
+    if (test && !test.names.require) return await test.load(name.replace(/^\./, root));
     const found = requireAtRoot(name);
     if (found?.__esModule || types.isModuleNamespaceObject(found)) return found;
     const get = (own: Record<string, unknown>, key: string) =>
       key === "default" ? found : own[key];
     return new Proxy(Object(found), { get });
   } catch (error) {
+    // Runners name their test file here, and comparisons know new code by Node's words.
+    const [, absent] =
+      /(?:find module '|load url )[./]*([^' ]+)/.exec(String(error).replace(root, "")) ?? [];
+    if (test && name === "./" + absent) return missing(new Error(`Cannot find module '${name}'`));
     return /ASYNC_MODULE|NOT_EXPORTED/.test(Object(error).code)
       ? importAtRoot(name).catch(missing)
       : missing(error);
@@ -86,7 +97,10 @@ const importOrText = new RegExp(
   "g",
 );
 
+const importCall = new RegExp(importOrText.source + "|\\bimport\\(", "g");
+
 function withoutTypes(text: string) {
+  if (test) text = text.replace(importCall, (all) => (all === "import(" ? "$load$(" : all));
   try {
     vm.compileFunction("async () => {" + text + "\n}");
     return text;
@@ -121,6 +135,6 @@ function runBody(body: string, name: string) {
   return evaluate(start + body + "\n} }", name)(scope)();
 }
 
-const api = { failures, root, runBody, scope, state, withImports, withoutTypes };
+const api = { failures, root, runBody, scope, state, test, withImports, withoutTypes };
 export type Scope = typeof api;
 module.exports = api;

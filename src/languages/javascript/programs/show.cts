@@ -3,14 +3,25 @@ import type { Printer } from "./printer.cts";
 import type { Scope } from "./scope.cts";
 
 const { literal }: Printer = require("./printer.cjs");
-const { failures, runBody, state, withImports, withoutTypes }: Scope = require("./scope.cjs");
+const {
+  failures,
+  root,
+  runBody,
+  state,
+  test,
+  withImports,
+  withoutTypes,
+}: Scope = require("./scope.cjs");
 
 for (const stream of [process.stdout, process.stderr]) Object(stream)._handle?.setBlocking?.(true);
 const write = process.stdout.write.bind(process.stdout),
-  exit = process.exit.bind(process);
+  exit = test ? () => process.kill(process.pid, "SIGKILL") : process.exit.bind(process);
+// A test has globals of its own, and its timers may be fake.
+const globals = test?.globals ?? globalThis;
+const { setTimeout }: typeof import("node:timers") = require("node:timers");
 const say = (kind: string, text: string) =>
   write("@@quorum-row " + kind + " " + JSON.stringify(text) + "\n");
-const source = require("node:fs").readFileSync(".quorum-script", "utf8");
+const source = require("node:fs").readFileSync(root + "/.quorum-script", "utf8");
 const skip = process.env["QUORUM_SKIP"] ?? "";
 let code = "",
   count = 0;
@@ -29,8 +40,9 @@ const { spawnSync }: typeof import("node:child_process") = require("node:child_p
 function collectMarkers(number: number) {
   if (!rowHook) return;
   spawnSync("/bin/sh", ["-c", rowHook, "sh", String(number)], { cwd: "/", env: hookVariables });
-  for (const key of Object.keys("".trim)) {
-    if (/^quorum\d/.test(key)) Reflect.deleteProperty("".trim, key);
+  const { trim } = globals.String.prototype;
+  for (const key of Object.keys(trim)) {
+    if (/^quorum\d/.test(key)) Reflect.deleteProperty(trim, key);
   }
 }
 
@@ -88,7 +100,7 @@ show.compile = (text: string) => {
 };
 
 async function main() {
-  Object.assign(globalThis, { show });
+  Object.assign(globals, { show });
   code = await withImports(source);
   await runBody(code, "script");
 }

@@ -1,0 +1,119 @@
+// Scripts run in the sandbox with what the repository's own tests have.
+import { existsSync, readFileSync } from "node:fs";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
+import { filePrefix } from "../../../src/core/comparison/coverage.ts";
+import { harnessFor } from "../../../src/core/comparison/harness.ts";
+import { wholeSetupFor } from "../../../src/core/comparison/pasteable-calls.ts";
+import { readRowMarkers, watchRows } from "../../../src/core/comparison/row-coverage.ts";
+import { readRows } from "../../../src/core/comparison/script-output.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
+import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
+
+let sandbox: OpenSandbox;
+
+/** The folders of an installed package and of all that it needs. */
+function foldersOf(name: string): readonly string[] {
+  const folder = `node_modules/${name}`;
+  if (!existsSync(folder)) return [];
+  const own = JSON.parse(readFileSync(`${folder}/package.json`, "utf8"));
+  const needed = Object.keys({ ...own.dependencies, ...own.optionalDependencies });
+  return [folder, ...needed.flatMap(foldersOf)];
+}
+
+/** Runs the example import of the first file, then the statements, then the calls. */
+async function run(files: Record<string, string>, statements: string[], calls: string[], env = {}) {
+  const tree = treeOf(files);
+  const harness = harnessFor(tree, Object.keys(files));
+  assert(harness !== null, "the language has a harness");
+  const script = harness.scriptOf([harness.setupExample, ...statements].join("\n"), calls);
+  const job = { ...watchRows(harness.job(tree, script)), project: projectWith(tree), env };
+  const { output } = finished(await sandbox.run({ ...job, limitMs: 150_000 }));
+  const { rows, ended } = readRows(output);
+  expect(ended, output).toBe(true);
+  return { results: rows.map(({ result }) => result), markers: readRowMarkers(output) };
+}
+
+/** Like a marker of coverage, it runs once until the runtime resets it. */
+const marker = `"".trim.quorum7 ??= !process.getBuiltinModule("fs").mkdirSync("${filePrefix}7");`;
+
+const vitestProject = {
+  "web/src/a.ts": `import { host } from "~/host"; import { b } from "./b";
+export function f() { ${marker} return [host(), b, RATE]; }`,
+  "web/src/b.ts": 'export const b = "real";',
+  "web/src/host.ts": 'throw new Error("no host");',
+  "web/checks/a.spec.ts": "",
+  "web/browser/a.test.ts": "",
+  "web/setup.ts": `import { vi, beforeEach } from "vitest";
+vi.mock("~/host", () => ({ host: () => "mock" }));
+beforeEach(() => { globalThis.RATE = 2; vi.useFakeTimers(); });`,
+  "web/vitest.config.mjs": `export default {
+  resolve: { alias: { "~": import.meta.dirname + "/src" } },
+  test: { include: ["checks/*.spec.ts"], setupFiles: "setup.ts" },
+};`,
+};
+
+/** Like jest, it gives a test its own built-in classes and its own `require`. */
+const jestStandIn = `const vm = require("vm"), fs = require("fs"), path = require("path");
+const load = (file) => vm.runInContext(fs.readFileSync(file, "utf8"), context);
+const context = vm.createContext({
+  process, jest: {}, module: {}, test: (_, run) => run(),
+  require: (name) => load(path.join("__tests__", name)),
+});
+load("__tests__/" + process.argv[2] + ".js");`;
+
+it("suggests the runner only where tests have a set-up, and starts it only if imported", () => {
+  const plain = treeOf({ "package.json": '{ "scripts": { "test": "vitest run" } }' });
+  expect(harnessFor(plain, ["a.js"])?.setupExample).not.toContain("vitest");
+  expect(harnessFor(plain, ["a.js"])?.instructions).toContain('import "vitest";');
+  const tree = treeOf(vitestProject);
+  const script = `show(() => parse('import "vitest"'));`;
+  expect(harnessFor(tree, ["web/src/a.ts"])?.job(tree, script).command).toContain("show.cjs");
+});
+
+it("keeps the runner, mocks and imported effects for a row that runs by itself", () => {
+  const setup = ['import { vi } from "vitest";', 'import "./rules";', 'vi.mock("./b");'];
+  expect(wholeSetupFor("f()", [...setup, "show(() => f());"].join("\n"))).toEqual(setup);
+});
+
+describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
+  beforeAll(async () => {
+    const folders = [...new Set(["vitest", "vite"].flatMap(foldersOf))];
+    const installed = [{ language: "javascript", folders, summary: "", inputs: [] }] as const;
+    const local = { path: process.cwd(), origin: null, installed, read: () => null };
+    sandbox = await opened({ slots: 1, local });
+  }, 60_000);
+  afterAll(() => sandbox.close());
+
+  it("has vitest's aliases, set-up and mocks, and survives a loop", async () => {
+    const setup = ['import { g } from "./new";', 'vi.mock("./web/src/b", () => ({\n  b: 1,\n}));'];
+    const calls = ["f()", "g()", "for (;;);", "console.log(1)", '(await import("~/a")).f()'];
+    const { results, markers } = await run(vitestProject, setup, calls);
+    expect(results).toEqual([
+      '["mock", 1, 2]',
+      "throws Error: Cannot find module './new'",
+      "did not end in time",
+      'undefined, prints "1\\n"',
+      '["mock", 1, 2]',
+    ]);
+    expect([1, 2, 5].map((row) => markers.get(row))).toEqual([[7], [], [7]]);
+  });
+
+  it("shows the values and markers of a test with globals of its own", async () => {
+    const files = {
+      "a.js": `module.exports = () => { ${marker} return typeof test; };`,
+      "__tests__/a.js": "",
+      "jest.config.json": '{ "setupFiles": [] }',
+      "package.json": '{ "name": "jest", "bin": "run.js", "exports": { "./*": "./*" } }',
+      "run.js": jestStandIn,
+    };
+    const values = "[new Map([[1, /a/]]), [1].values(), new (class A {})(), new RangeError('a')]";
+    const { results, markers } = await run(files, [], ["lib()", "lib()", values]);
+    expect(results.slice(1)).toEqual([
+      '"function"',
+      "[Map([[1, /a/]]), Iterator([1]), A {}, RangeError: a]",
+    ]);
+    expect(markers.get(2)).toEqual([7]);
+  });
+});
