@@ -141,7 +141,9 @@ function launch(
   stop?: AbortSignal,
 ): Promise<ProcessEnd> {
   const plain = plainEnvironment(insidePath(provision.path), insideHome, "/tmp");
-  const env = { ...plain, ...provision.env, ...job.env };
+  // What Python has buffered is lost when an agent's command is killed at its limit.
+  const unbuffered = job.workspace && { PYTHONUNBUFFERED: "1" };
+  const env = { ...plain, ...unbuffered, ...provision.env, ...job.env };
   const cores = availableParallelism();
   const { servers } = provision;
   const bounds = {
@@ -174,6 +176,7 @@ function launch(
     reports: true,
     limitMs: job.limitMs,
     startLimitMs: servers?.startLimitMs,
+    drainsFilters: job.workspace !== undefined,
     memoryMaxBytes: limits.memoryMaxMb * 1024 * 1024,
     ends: [end, job.signal, stop],
   });

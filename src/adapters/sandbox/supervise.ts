@@ -21,6 +21,8 @@ interface Launch {
   readonly limitMs: number;
   /** If present, the limit until the first output; `limitMs` counts from then. */
   readonly startLimitMs?: number | undefined;
+  /** Whether filters such as `tail` may still print what they hold when the time is up. */
+  readonly drainsFilters?: boolean;
   readonly memoryMaxBytes: number;
   /** Kills the program when one of them is aborted. */
   readonly ends?: readonly (JobSignal | undefined)[];
@@ -62,15 +64,10 @@ const coverableMax = 1023;
 /** Keeps the first bytes of a stream and counts all of them. */
 function captureStream(stream: Readable | null, max: number, arrived?: (total: number) => void) {
   const chunks: Buffer[] = [];
-  let kept = 0;
   let total = 0;
   stream?.on("error", () => undefined);
   stream?.on("data", (chunk: Buffer) => {
-    if (kept < max) {
-      const part = chunk.subarray(0, max - kept);
-      chunks.push(part);
-      kept += part.length;
-    }
+    if (total < max) chunks.push(chunk.subarray(0, max - total));
     total += chunk.length;
     arrived?.(total);
   });
@@ -78,9 +75,9 @@ function captureStream(stream: Readable | null, max: number, arrived?: (total: n
 }
 
 /** Kills a process or, when negative, a group; one that is already gone is fine. */
-function kill(pid: number | undefined): void {
+function kill(pid: number | undefined, signal = "SIGKILL"): void {
   if (pid === undefined || pid === 0) return;
-  orElse(() => process.kill(pid, "SIGKILL"), false);
+  orElse(() => process.kill(pid, signal), false);
 }
 
 /** The process inside the sandbox's own namespace, once bubblewrap has told it. */
@@ -114,14 +111,15 @@ function watchChild(child: ChildProcess, launch: Launch) {
 export function supervise(launch: Launch): Promise<ProcessEnd> {
   const began = performance.now();
   const child = startChild(launch);
-  if (typeof child === "string") {
-    return Promise.resolve({ ...notStarted, complaint: child });
-  }
+  if (typeof child === "string") return Promise.resolve({ ...notStarted, complaint: child });
   return new Promise((resolve) => {
     let limit: ProcessEnd["limit"] = null;
     const stop = (which: Exclude<ProcessEnd["limit"], null>): void => {
+      const root = !limit && which === "wall" && launch.drainsFilters && childIn(status.text());
       limit ??= which;
-      killAll();
+      if (!root) return killAll();
+      killAllButFilters(root);
+      wall = stopAfter(drainMs);
     };
     let printedAt = began;
     const output = captureStream(child.stdout, outputMaxBytes, (total) => {
@@ -239,44 +237,44 @@ function reportOf(child: ChildProcess, launch: Launch): Readable | null {
   return stream && "read" in stream ? stream : null;
 }
 
-// The memory of a process and all its descendants is read from /proc.
+// The descendants of a process, and their memory, are read from /proc.
 
 /** A fork bomb is bounded elsewhere; this only bounds the time that one reading takes. */
 const processesMax = 2000;
+
+/** The process and its descendants: parents before their children, and older children first. */
+function processesUnder(root: number): readonly number[] {
+  const found = new Set([root]);
+  for (const pid of found) {
+    for (const task of listOrEmpty(`/proc/${pid}/task`)) {
+      const children = readOrEmpty(`/proc/${pid}/task/${task}/children`).match(/\d+/gu) ?? [];
+      for (const child of children) if (found.size < processesMax) found.add(Number(child));
+    }
+  }
+  return [...found];
+}
+
+const filterName = /^(?:tail|head|grep|rg|sed|[gm]?awk|cut|sort|uniq|tr|wc|tee|cat|jq)\n$/u;
+
+/** Filters print when their input ends. The shell is only paused, as the sandbox ends with it. */
+function killAllButFilters(root: number): void {
+  const [, shell, ...others] = processesUnder(root);
+  kill(shell, "SIGSTOP");
+  for (const pid of others) if (!filterName.test(readOrEmpty(`/proc/${pid}/comm`))) kill(pid);
+}
 
 /**
  * Anonymous and shared pages in bytes, summed over the tree under `root`. Pages of files do not
  * count: they are shared and can be dropped. Processes that end meanwhile count nothing.
  */
-function heldBytes(root: number): number {
-  const open = [root];
-  const seen = new Set<number>();
-  let kilobytes = 0;
-  for (let pid = open.pop(); pid !== undefined; pid = open.pop()) {
-    if (seen.has(pid) || seen.size >= processesMax) continue;
-    seen.add(pid);
-    const status = readOrEmpty(`/proc/${pid}/status`);
-    for (const [, amount] of status.matchAll(/^Rss(?:Anon|Shmem):\s+(\d+) kB$/gmu)) {
-      kilobytes += Number(amount);
-    }
-    for (const task of listOrEmpty(`/proc/${pid}/task`)) {
-      const children = readOrEmpty(`/proc/${pid}/task/${task}/children`);
-      open.push(
-        ...children
-          .split(" ")
-          .filter((text) => text !== "")
-          .map(Number),
-      );
-    }
-  }
-  return kilobytes * 1024;
-}
+const heldBytes = (root: number): number =>
+  processesUnder(root)
+    .map((pid) => readOrEmpty(`/proc/${pid}/status`))
+    .flatMap((status) => [...status.matchAll(/^Rss(?:Anon|Shmem):\s+(\d+) kB$/gmu)])
+    .reduce((sum, [, kilobytes]) => sum + Number(kilobytes) * 1024, 0);
 
 /** Whether this kernel tells the children of a process, without which nothing can be summed. */
 export const canReadChildren = (): boolean =>
-  listOrEmpty("/proc/self/task/").length > 0 &&
   listOrEmpty(`/proc/self/task/${process.pid}`).includes("children");
 
-function listOrEmpty(path: string): readonly string[] {
-  return orElse(() => readdirSync(path), []);
-}
+const listOrEmpty = (path: string): readonly string[] => orElse(() => readdirSync(path), []);

@@ -61,6 +61,17 @@ describe.skipIf(!isolates)(`a workspace${needsBubblewrap}`, { timeout: 180_000 }
     }
   });
 
+  it.each([
+    "(echo begun; sleep 600) 2>&1 | grep b | tail -5; echo later",
+    "echo begun; tail -f /dev/null | cat",
+    ...(existsSync("/usr/bin/python3")
+      ? ["python3 - <<E | head\nimport time\nprint('begun')\ntime.sleep(600)\nE"]
+      : []),
+  ])("returns the output so far at the time limit of %j", async (command) => {
+    const outcome = await agentIn(sandbox).run(command, { limitMs: 3000 });
+    expect(outcome).toMatchObject({ kind: "limit", which: "wall", output: "begun\n" });
+  });
+
   it("reports neither generated files nor changes to a submodule or an LFS file", async () => {
     const agent = agentIn(sandbox, {
       sub: { mode: "160000", content: "a".repeat(40), submodule: treeOf({ inner: "1" }) },
