@@ -114,8 +114,9 @@ function findGuides(tree: Tree) {
       const found = read.get(path);
       // A link or a copy makes one text known under both names, and it is shown once.
       if (!found || found.text === "" || whole.has(found.text)) return;
-      whole.add(found.text);
       const isDigested = depth === 0 && isForPeople(path);
+      if (isDigested && [...whole].some((other) => mostlyRepeats(found.text, other))) return;
+      whole.add(found.text);
       const text = isDigested ? rulesForCodeIn(found.text, found.path) : found.text;
       chain.push({ path: found.path, folder, text });
       if (depth < importDepthMax) found.imports.forEach((one) => add(one, folder, depth + 1));
@@ -125,6 +126,11 @@ function findGuides(tree: Tree) {
     return chain;
   }
   return { files, chainOf };
+}
+
+function mostlyRepeats(text: string, other: string): boolean {
+  const known = new Set(other.split("\n"));
+  return text.replace(/.+/gu, (line) => (known.has(line) ? "" : line)).length < text.length / 5;
 }
 
 /** A page of documentation may well be called claude.md, so that name must be exact. */

@@ -52,6 +52,15 @@ describe("the guides of a path", () => {
     expect(headings(named(...others, ...general), "vendor/x.ts")).toEqual(general.map(everywhere));
   });
 
+  it("hold one of two guides for people that are nearly the same", () => {
+    const text = "Indent with tabs, and name each test after the behaviour that it shows.\n";
+    const tree = treeOf({
+      "CONTRIBUTING.md": `${text}Old.`,
+      "docs/contributing.md": `${text}New.`,
+    });
+    expect(headings(tree)).toEqual([everywhere("CONTRIBUTING.md")]);
+  });
+
   it("leave out docs/AGENTS.md beside one at the top, except for documentation", () => {
     const tree = named("AGENTS.md", "docs/AGENTS.md");
     expect(headings(tree, "x.ts")).toEqual([everywhere("AGENTS.md")]);
