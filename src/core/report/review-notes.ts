@@ -92,21 +92,15 @@ export function factsIn(run: Run, i?: number): readonly Fact[] {
   const { unexplained, asked, added } = sortChangedCalls(run, i);
   const stated = (kind: Fact["kind"]) => (says: string) => ({ kind, key: factKey(says), says });
   const compared = (kind: Fact["kind"]) => (row: ChangedRow) => {
-    const { input, today, after } = row;
-    const isPlain = explainsItself({ ...row, result: "" });
-    const call = { input, isPlain, after, ...(!isNewCodeRow(row) && { before: today }) };
+    const { input, setup = [], today, after } = row;
+    const call = { input, setup, after, ...(!isNewCodeRow(row) && { before: today }) };
     return { kind, key: factKey(input), says: "", call };
   };
   return [
     ...surprisesIn(run, i).map(({ says, call, before }) => ({
       ...stated("change")(says),
       ...(call && {
-        call: {
-          input: call.input,
-          isPlain: explainsItself({ ...call, result: "" }),
-          before,
-          after: call.result,
-        },
+        call: { input: call.input, setup: call.setup ?? [], before, after: call.result },
       }),
     })),
     ...pickVariedRows(unexplained, 20).map(compared("change")),

@@ -1,4 +1,5 @@
 // The questions to the editor, and how its commits are read.
+import { sharedSetupText } from "../../core/comparison/shared-setup.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
@@ -74,7 +75,14 @@ export const describerQuestion = (
   wordsMax: number,
 ): AgentQuestion => ({
   task: prompts("describe"),
-  sections: [...about, ["facts", facts.map(factLine).join("\n") || "None."]],
+  sections: [
+    ...about,
+    ["facts", facts.map(factLine).join("\n") || "None."],
+    [
+      "what the calls rely on",
+      clipText(sharedSetupText(facts.flatMap((f) => f.call ?? [])), 12_000),
+    ],
+  ],
   form: prompts("describeForm", { words: Math.round(wordsMax * 0.09) * 10 }),
 });
 

@@ -279,7 +279,7 @@ describe("the editor", () => {
 
   it("describes the work, with a row for each call that Quorum has run", async () => {
     const facts = ["f(1).x", "f(1)"].map((input, n) => {
-      const call = { input, after: `${n}`, isPlain: true };
+      const call = { input, after: `${n}`, setup: [] };
       return { kind: "call", key: input, says: "", call } as const;
     });
     const question = {

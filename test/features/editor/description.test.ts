@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { inTerminal, onGitHub } from "../../../src/core/report/medium.ts";
 import { readDescription, type Fact } from "../../../src/features/editor/model/description.ts";
+import { describerQuestion } from "../../../src/features/editor/prompts.ts";
 import { descriptionText } from "../../../src/features/editor/report.ts";
 
 const facts: readonly Fact[] = [
@@ -9,15 +10,20 @@ const facts: readonly Fact[] = [
     kind: "change",
     key: "a",
     says: "",
-    call: { input: "run(1)", isPlain: false, before: "1", after: "a | b" },
+    call: { input: "run(1)", setup: ["const run = (n) => f(n);"], before: "1", after: "a | b" },
   },
   { kind: "limit", key: "b", says: "Days are refused." },
   { kind: "rare", key: "c", says: "Huge numbers overflow." },
-  { kind: "call", key: "d", says: "", call: { input: "g()", isPlain: true, after: "[]" } },
+  { kind: "call", key: "d", says: "", call: { input: "g()", setup: [], after: "[]" } },
 ];
 const read = (answer: string) => readDescription(answer, facts);
 const shown = (answer: string): string => descriptionText(read(answer).text, onGitHub);
 const noFlaws = { missing: [], repeated: [], unknown: [], hasOwnTable: false };
+
+it("shows the editor each helper of the calls once", () => {
+  const { sections } = describerQuestion([], [...facts, ...facts], 100);
+  expect(sections.at(-1)?.[1]).toBe("const run = (n) => f(n);");
+});
 
 it("takes the citations out, and knows which facts are told", () => {
   expect(read("It changes [F1, F2]. That is all.")).toEqual({

@@ -1,4 +1,5 @@
 // The editor's description, which cites numbered facts. Quorum checks it by those numbers.
+import { explainsItself } from "../../../core/comparison/pasteable-calls.ts";
 import { clipText } from "../../../core/text/clip.ts";
 
 /** A call's results as Quorum has seen them. New code has none from before. */
@@ -13,8 +14,8 @@ export interface Fact {
   /** Stays the same when other facts come and go. */
   readonly key: string;
   readonly says: string;
-  /** `isPlain`: people can read the input without its helpers. */
-  readonly call?: Results & { readonly input: string; readonly isPlain: boolean };
+  /** `setup` defines the helpers that the input uses. */
+  readonly call?: Results & { readonly input: string; readonly setup: readonly string[] };
 }
 
 /** A call beside Quorum's results. One that needs helpers stands in the editor's words. */
@@ -69,14 +70,14 @@ export function readDescription(answer: string, facts: readonly Fact[]) {
   let hasOwnTable = false;
   for (const { line, isCode } of markCodeLines(clipText(answer, charsMax))) {
     const [, number, label = ""] = rowLine.exec(line) ?? [];
-    const { input = "", isPlain, ...results } = facts[Number(number) - 1]?.call ?? {};
+    const { input = "", setup = [], ...results } = facts[Number(number) - 1]?.call ?? {};
     if (isCode) lines.push(line);
     else if (coveredLine.test(line)) covered.push(...numbersIn(line));
     else if (line.trim().startsWith("|")) hasOwnTable = true;
     else if (number === undefined) lines.push(withoutCitations(line, cited));
     else if ("after" in results && shown.length < rowsMax && !shown.includes(Number(number))) {
       shown.push(Number(number));
-      const isShown = isPlain && !input.includes("`");
+      const isShown = explainsItself({ input, setup, result: "" }) && !input.includes("`");
       lines.push({ label: isShown ? input : withoutCitations(label, []), ...results });
     }
   }
