@@ -92,6 +92,7 @@ const isChangelog = (path: string): boolean =>
  * The referenced code verbatim with its imports, then what it calls, in at most `charsMax`.
  * @param words decide which parts are shown of what doesn't fit.
  * @param around more references, for the room that the others leave. No line is shown twice.
+ * @param readsOn the agent will open the files anyway, so it gets only whole definitions.
  */
 export function codeExcerpts(
   refs: readonly string[],
@@ -99,18 +100,19 @@ export function codeExcerpts(
   words: string,
   charsMax: number,
   around: readonly string[] = [],
+  readsOn = false,
 ): string {
   const view = openView(charsMax);
   const groups = [refs, around].map((some) => targetsOf(some, sources, view));
   const files = new Map(groups.flat().map(({ file }) => [file.path, file]));
   const hasCode = [...files.keys()].some((path) => !isDocument(path));
-  for (const targets of groups) addTargets(view, targets, words, hasCode);
+  for (const targets of groups) addTargets(view, targets, words, { hasCode, readsOn });
   const shown = [...files.values()].flatMap((file) =>
     leavesOf(file).flatMap((symbol) =>
       view.has(file, { from: symbol.to, to: symbol.to }) ? [{ file, symbol }] : [],
     ),
   );
-  addCalled(view, shown, sources, Math.min(2500, view.room()));
+  if (!readsOn) addCalled(view, shown, sources, Math.min(2500, view.room()));
   return view.text();
 }
 
@@ -118,10 +120,11 @@ function addTargets(
   view: ExcerptView,
   targets: readonly Target[],
   words: string,
-  hasCode: boolean,
+  { hasCode, readsOn }: Readonly<Record<"hasCode" | "readsOn", boolean>>,
 ) {
   const charsMax = view.room();
-  for (const { file } of targets) addImports(view, file, charsMax / 5 / targets.length);
+  if (!readsOn)
+    for (const { file } of targets) addImports(view, file, charsMax / 5 / targets.length);
   const wanted = targets
     .flatMap(({ file, ranges }) =>
       (ranges.length > 0 ? ranges : [file]).map((range) => {
@@ -145,7 +148,12 @@ function addTargets(
       continue;
     }
     if (view.add(file, parts, share, range)) continue;
-    addRelevant(view, file, range, words, range === file ? share * 0.88 : share);
+    const inner = readsOn ? leavesOf(file).filter((one) => contains(range, one)) : [];
+    if (inner[0]) view.add(file, [], share, range);
+    else addRelevant(view, file, range, words, range === file ? share * 0.88 : share);
+    // The central definition is often the longest, so it may exceed the file's share.
+    for (const [i, one] of byRelevance(file, inner, words, 0.5).slice(0, 3).entries())
+      view.add(file, [one], share * (i === 0 ? 2 : 0.5), range);
     if (range === file) view.note(outlineOf(file, words, share * 0.12));
   }
 }

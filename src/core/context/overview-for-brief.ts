@@ -30,7 +30,8 @@ import { openView, takeFitting, type ExcerptView } from "./view.ts";
 const filesMax = 10;
 const wholeFilesMax = 4;
 const symbolsMax = 8;
-const guessedFilesMax = 5;
+/** A third guess is seldom a file that the solution changes. */
+const guessedFilesMax = 2;
 /** A short issue seldom needs many files, and each is paid for with every reply. */
 const issueCharsPerGuess = 200;
 /** Of a longer file that is only a guess, an author reads parts. */
@@ -42,8 +43,10 @@ const excerptCharsMin = 2400;
 const scoreShareMin = 0.4;
 /** How surely a word must name a symbol: as code or in the title, and defined in few files. */
 const namedMin = 0.5;
-/** The weight of a file outside the project. */
+/** The weight of a file outside the project, or in a wordy folder that the title does not name. */
 const outsideWeight = 0.1;
+/** Translations and test libraries have the words of every issue, but are seldom its subject. */
+const wordyFolder = /(?<=^|\/)(?:locale|translation|test(?=ify|ing|util))(?=\w*\/)/u;
 
 /**
  * @param words the issue, its title on the first line.
@@ -59,9 +62,11 @@ export function repositoryOverview(
   charsMax: number,
   { folder = "", hasShell = false, isForAuthor = false } = {},
 ): { readonly text: string; readonly paths: readonly Path[] } {
-  const query = withoutFillerWords(`${words.split("\n", 1).join("")}\n${words}`);
-  const weight = (path: string) =>
-    isInFolder(folder, path) || words.includes(path) ? 1 : outsideWeight;
+  const [title = ""] = words.split("\n", 1);
+  const query = withoutFillerWords(`${title}\n${words}`);
+  const isNear = (path: string) =>
+    isInFolder(folder, path) && title.toLowerCase().includes(wordyFolder.exec(path)?.[0] ?? "");
+  const weight = (path: string) => (isNear(path) || words.includes(path) ? 1 : outsideWeight);
   const scores = new Map(
     rankFiles(sources.index, query).map(({ path, score }) => [path, score * weight(path)]),
   );
@@ -75,31 +80,25 @@ export function repositoryOverview(
   const documents = namedDocuments(sources, words);
   const meant = hasShell ? [...filesMeant(files, symbols, words), ...documents] : [];
   const readsAll = hasShell && isForAuthor;
-  const wanted = readsAll ? [...filesToRead(sources, files, symbols, words), ...documents] : meant;
+  const strong = files.filter(({ score }) => score > (files[0]?.score ?? 0) / 2);
+  const likely = [...new Set([...symbols, ...strong].map(({ file }) => file))];
+  const guessed = readsAll ? filesToRead(sources, files, likely, words) : [];
+  const short = guessed.filter((file) => textIn(file, file).length <= guessedFileCharsMax);
+  const wanted = readsAll ? [...filesMeant(files, [], words), ...short, ...documents] : meant;
   // A tenth of the room is kept for outlines and the names of tests.
   const whole = wanted.filter((file) => view.add(file, [file], view.room() - charsMax * 0.1));
-  const outlined = new Set([
-    ...meant,
-    ...(symbols.length > 0 ? symbols.map(({ file }) => file) : ordered),
-  ]);
+  const outlined = new Set([...meant, ...(symbols[0] ? symbols : files).map(({ file }) => file)]);
   for (const file of [...outlined].filter((one) => !whole.includes(one)).slice(0, 4)) {
     view.note(outlineOf(file, query, (charsMax * 0.14) / Math.min(4, outlined.size + 1)));
   }
-  const others = files.filter(
-    ({ file, score }) =>
-      !outlined.has(file) && !whole.includes(file) && score > (files[0]?.score ?? 0) / 2,
-  );
-  const related = others
-    .slice(0, 4)
-    .map(({ file }) => file.path)
-    .join(", ");
+  const others = likely.filter((file) => !outlined.has(file) && !whole.includes(file)).slice(0, 4);
+  const related = others.map(({ path }) => path).join(", ");
   view.note(related && `Possibly related: ${related}`);
   const tests = likelyTests(sources, scores, symbols);
   for (const file of tests) view.note(testNames(file, query, charsMax * 0.035));
   if (readsAll) {
-    const isNamed = ({ symbol }: LikelySymbol) =>
-      (names.get(lastPart(symbol.name)) ?? 0) >= namedMin;
-    for (const { file, symbol } of symbols.filter(isNamed)) view.add(file, [symbol]);
+    for (const { file, symbol } of symbols)
+      if (guessed.includes(file) || wanted.includes(file)) view.add(file, [symbol]);
     if (tests[0]) view.addStart(tests[0], tests[0], testStartCharsMax);
   }
   if (!hasShell) {
@@ -127,11 +126,11 @@ function filesMeant(
   return [...new Set(all.map(({ file }) => file))].slice(0, wholeFilesMax);
 }
 
-/** What an author would open first: the files that are surely meant, and then the likely ones. */
+/** What an author would open first: the files that the issue hints at, and the likeliest ones. */
 function filesToRead(
   sources: Sources,
   files: readonly ScoredFile[],
-  symbols: readonly LikelySymbol[],
+  likely: readonly SourceFile[],
   words: string,
 ): readonly SourceFile[] {
   // New code, such as `cart.discount`, is in no file yet, but its owner often has one.
@@ -142,15 +141,8 @@ function filesToRead(
     .filter((path) => folders.some((folder) => isInFolder(folder, path)))
     .slice(0, wholeFilesMax)
     .flatMap((path) => fileAt(path, sources) ?? []);
-  const likely = files
-    .slice(0, guessedFilesMax)
-    .filter(({ score }) => score > (files[0]?.score ?? 0) / 2);
-  const ranked = [...new Set([...symbols, ...likely].map(({ file }) => file))];
-  const best = ranked.slice(0, Math.ceil(words.length / issueCharsPerGuess));
-  const guessed = [...filesNamedInWords(sources, words), ...owning, ...best].filter(
-    (file) => textIn(file, file).length <= guessedFileCharsMax,
-  );
-  return [...filesMeant(files, [], words), ...guessed];
+  const count = Math.min(guessedFilesMax, Math.ceil(words.length / issueCharsPerGuess));
+  return [...filesNamedInWords(sources, words), ...owning, ...likely.slice(0, count)];
 }
 
 const plainWords = (text: string): string =>
@@ -232,10 +224,8 @@ function likelyFiles(sources: Sources, words: string, clues: Clues): ScoredFile[
       defines.set(path, Math.max(weight, defines.get(path) ?? 0));
     }
   }
-  const titled = scoreRelevance(
-    paths.map((text) => ({ name: "", text })),
-    words.split("\n", 1).join(""),
-  );
+  const pathTexts = paths.map((text) => ({ name: "", text }));
+  const titled = scoreRelevance(pathTexts, words.split("\n", 1).join(""));
   return paths
     .map((path, i) => {
       const named =

@@ -115,3 +115,13 @@ it("shows only the top of a changelog beside code", () => {
   expect(text).toContain("## 1.200");
   expect(text).not.toContain("- total");
 });
+
+it("shows an agent that reads on the central definition whole, and no imports", () => {
+  const refund = `function refund() {\n${rows(200, (i) => `  pay(${i});`)}}\n`;
+  const long = `import "./tax.js";\n${files["src/long.js"]}`;
+  const texts = { "a.js": long + refund, "b.js": long + long, "c.js": long + long };
+  const text = codeExcerpts(Object.keys(texts), repository(texts), "refund", 6000, [], true);
+  expect(text).toContain(refund);
+  expect(text).toContain("not shown: b.js");
+  expect(text).not.toContain("import");
+});

@@ -107,5 +107,22 @@ it("guesses fewer files for a short issue than for a long one", () => {
   );
   const shown = (times: number) =>
     forAuthor(files, "A refund is lost. ".repeat(times)).match(/\+ 17/g)?.length;
-  expect([shown(1), shown(30)]).toEqual([1, 3]);
+  expect([shown(1), shown(30)]).toEqual([1, 2]);
+});
+
+const refund = "function settle() {\n  return refund + voucher + receipt;\n}\n";
+const lostRefund = `Lost money\n${"A refund by voucher has no receipt. ".repeat(30)}`;
+
+it("shows the central body of a long file, and no short file that shares a word", () => {
+  const long = refund + rows(1500, (i) => `const r${i} = ${i};`);
+  const files = { "src/a.js": long, "src/b.js": "function mail() {\n  return receipt + 17;\n}\n" };
+  expect(forAuthor(files, lostRefund)).toContain(refund.trim());
+  expect(forAuthor(files, lostRefund)).not.toContain("+ 17");
+});
+
+it.each(["testify", "locales"])("prefers other code to %s/, unless the title names it", (name) => {
+  const wordy = `lib/${name}/a.js`;
+  const sources = repository({ [wordy]: refund, "lib/b.js": refund.replace(" + receipt", "") });
+  const likeliest = (issue: string) => repositoryOverview(sources, issue, 9000).paths[0];
+  expect([lostRefund, `${name}: ${lostRefund}`].map(likeliest)).toEqual(["lib/b.js", wordy]);
 });

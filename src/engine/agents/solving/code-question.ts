@@ -1,6 +1,7 @@
 // What an author of code is asked and shown: the issue, its unit, the code, and what earlier work
 // of its own or earlier failures have taught.
 import { centralFilesText } from "../../../core/context/central-files.ts";
+import { codeExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import { fileAt, type Sources } from "../../../core/context/file.ts";
 import { parseRef, rangesOf } from "../../../core/context/parts.ts";
 import { repositoryOverview } from "../../../core/context/overview-for-brief.ts";
@@ -33,7 +34,6 @@ import { dutySections } from "../../../features/whole-program/engine/checks.ts";
 import { isInFolder } from "../../../languages/manifests.ts";
 import {
   codeCharsFor,
-  codeOf,
   evidenceSections,
   isLargeUnit,
   issueOf,
@@ -123,13 +123,15 @@ export async function codeQuestion(
 async function codeFor(context: UnitContext, tree: Tree): Promise<string> {
   const { run, unit, index } = context;
   if (run.units[index] === undefined) return (await overviewOf(context, tree)).text;
-  const wanted = !isLargeUnit(unit) ? 20_000 : searchesItself(context) ? 32_000 : 62_000;
+  const readsOn = isLargeUnit(unit) && searchesItself(context);
+  const chars = codeCharsFor(context, readsOn ? 32_000 : isLargeUnit(unit) ? 62_000 : 20_000);
+  const words = unitWithRequirements(context);
   const named = refsWithTheorems(withNamedDocuments(unit, context.tree), context);
   return context.read(tree, (sources) => {
     const refs = solvesWholeIssue(run, index)
       ? { files: existingOf(named.files, sources), context: existingOf(named.context, sources) }
       : named;
-    return codeOf(refs, sources, unitWithRequirements(context), codeCharsFor(context, wanted));
+    return codeExcerpts(refs.files, sources, words, chars, refs.context, readsOn);
   });
 }
 
