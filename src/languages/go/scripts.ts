@@ -29,6 +29,8 @@ export function goHarness(path: Path, tree: Tree): Harness | null {
     setupExample,
     instructions: prompts("instructions", { visible, setupExample }),
     job(on, script) {
+      const own = /^package (?!main\b)(\w+)/mu.exec(script)?.[1];
+      const isTest = own !== undefined && (own.endsWith("_test") || !script.includes(`"${name}"`));
       const copies = commandSources(on, folder).map((text, i): [string, string] => [
         `${home}/c${i}.go`,
         text.replace(mainFunction, "func commandMain()"),
@@ -39,6 +41,7 @@ export function goHarness(path: Path, tree: Tree): Harness | null {
         [`${home}/show.go`]: runtime,
         ".quorum-root": home,
         ".quorum-build.cjs": builder,
+        ...(isTest && { ".quorum-package": own }),
       };
       const job = superviseScript(on, files, "./.quorum-program");
       return { tree: job.tree, command: `${helperNode} .quorum-build.cjs && ${job.command}` };

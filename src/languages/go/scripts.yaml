@@ -8,3 +8,4 @@ instructions: |-
   }
   show (one row: value or panic) and values (for several results) are predefined.
   Use names that do not exist yet only inside show, not in a helper: then only that row fails.
+  Begin with the package's own `package` line, without importing it, to see its unexported names, test helpers and t.

@@ -7,3 +7,4 @@ instructions: |-
   show(lambda: f("a", 1))
   show.source('x = f("b"); x.add(1); x.size')
   Names that do not exist yet fail only the rows that use them.
+  With `import pytest` it runs as a test, with conftest.py and fixture("name").

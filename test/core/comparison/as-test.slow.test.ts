@@ -1,4 +1,5 @@
 // Scripts run in the sandbox with what the repository's own tests have.
+import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
@@ -10,8 +11,11 @@ import { readRows } from "../../../src/core/comparison/script-output.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
+import { quickGo } from "./quick-go.ts";
 
 let sandbox: OpenSandbox;
+
+const fails = (command: string): boolean => spawnSync("sh", ["-c", command]).status !== 0;
 
 /** The folders of an installed package and of all that it needs. */
 function foldersOf(name: string): readonly string[] {
@@ -27,7 +31,8 @@ async function run(files: Record<string, string>, statements: string[], calls: s
   const tree = treeOf(files);
   const harness = harnessFor(tree, Object.keys(files));
   assert(harness !== null, "the language has a harness");
-  const script = harness.scriptOf([harness.setupExample, ...statements].join("\n"), calls);
+  const example = harness.language === "Go" ? "" : harness.setupExample;
+  const script = harness.scriptOf([example, ...statements].join("\n"), calls);
   const job = { ...watchRows(harness.job(tree, script)), project: projectWith(tree), env };
   const { output } = finished(await sandbox.run({ ...job, limitMs: 150_000 }));
   const { rows, ended } = readRows(output);
@@ -115,5 +120,33 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
       "[Map([[1, /a/]]), Iterator([1]), A {}, RangeError: a]",
     ]);
     expect(markers.get(2)).toEqual([7]);
+  });
+
+  it.skipIf(fails("python3 -c 'import pytest'"))("has pytest's paths and fixtures", async () => {
+    const files = {
+      "a.py": "import host, extra\ndef f(n): return host.rate * n",
+      "vendor/extra.py": "",
+      "pytest.ini": "[pytest]\npythonpath = vendor",
+      "tests/test_a.py": "",
+      "tests/helpers.py": "three = 3",
+      "tests/conftest.py": `import sys, types, pytest
+sys.modules["host"] = types.SimpleNamespace(rate=2)
+@pytest.fixture
+def five(): return 5`,
+    };
+    const calls = ["a.f(helpers.three)", "a.f(fixture('five'))", "print(1)"];
+    const { results } = await run(files, ["import pytest, helpers"], calls);
+    expect(results).toEqual(["6", "10", 'None, prints "1\\n"']);
+  });
+
+  it.skipIf(fails("go version"))("sees a Go package as its tests do", async () => {
+    const files = {
+      "a/a.go": "package a\nfunc double(n int) int { return 2 * n }",
+      "a/a_test.go": 'package a\nimport "testing"\nfunc three(t *testing.T) int { return 3 }',
+      "go.mod": "module example.test/m\ngo 1.12",
+    };
+    const calls = ["double(three(t))", "g()", "os.Getwd()"];
+    const { results } = await run(files, ["package a"], calls, quickGo);
+    expect(results).toEqual(["6", "does not compile: undefined: g", '("/w/a", nil)']);
   });
 });

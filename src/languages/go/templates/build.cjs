@@ -57,14 +57,29 @@ function editFor(line, column, message) {
   }
 }
 
+// A script that names its package becomes a test of it. The function gives the arguments of `go`.
+function writeTest(name) {
+  const [release] = /go1\.\d+/.exec(spawnSync("go", ["version"], { cwd }).stdout);
+  const write = (to, text) => fs.writeFileSync(`${cwd}/../quorum_${to}_test.go`,
+    `//go:build ${release}\n\npackage ${name}; import quorumT "testing";${text}`, "latin1");
+  write("script", source.replace("package main;", "/*line script.go:1:14*/") + "var t *quorumT.T");
+  write("show", fs.readFileSync(cwd + "/show.go", "latin1").replace("package main", "")
+    .replace("main() {", "TestQuorumScript(own *quorumT.T) { t = own;"));
+  const start = 'cd "$(cat .quorum-root)/.." && exec quorumscript/test -test.run=TestQuorumScript';
+  fs.writeFileSync(".quorum-program", "#!/bin/sh\n" + start, { mode: 0o755 });
+  return ["test", "-c", "-vet=off", "-gcflags=-e", "-o", "test", ".."];
+}
+
+const own = fs.existsSync(".quorum-package") && fs.readFileSync(".quorum-package", "utf8");
 for (let round = 0; ; round += 1) {
   fs.writeFileSync(file, source, "latin1");
   // An empty -lang lets the script use "any" where go.mod names an older version.
   const flags = ["-gcflags=-e -lang=", "-ldflags=-s -w", "-o", __dirname + "/.quorum-program"];
-  const built = spawnSync("go", ["build", ...flags], { cwd, encoding: "latin1" });
+  const words = own ? writeTest(own) : ["build", ...flags];
+  const built = spawnSync("go", words, { cwd, encoding: "latin1" });
   if (built.status === 0) break;
   const errors = built.stderr ?? "go could not be started: " + built.error.message;
-  const found = [...errors.matchAll(/^(?:\S*quorumscript\/|\.\/)?script\.go:(\d+):(\d*):? (.*)/gm)];
+  const found = [...errors.matchAll(/^(?:\S*quorumscript\/|\.\.?\/)?script\.go:(\d+):(\d*):? (.*)/gm)];
   // Errors after a syntax error may only be its consequences.
   const edits = found.slice(0, /syntax error/.test(errors) ? 1 : undefined)
     .map(([, line, column, message]) => editFor(+line, +column, message)).filter(Boolean);

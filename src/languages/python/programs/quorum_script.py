@@ -5,6 +5,7 @@ import itertools
 import json
 import os
 import posix
+import re
 import sys
 import traceback
 import types
@@ -86,10 +87,27 @@ def main():
         say("end", "")
 
 
+def run_as_test():
+    """Runs the script beside most of the tests, where their conftest.py and fixtures apply."""
+    import glob, importlib.util, statistics, pytest
+
+    tests = sorted(glob.glob("**/test_*.py", recursive=True)) or [""]
+    file = os.path.join(statistics.mode(map(os.path.dirname, tests)), "test_quorum_probe.py")
+    with open(file, "w") as test:
+        test.write("def test(request): __import__('__main__').show.run(request)")
+    show.run = lambda request: scope.update(fixture=request.getfixturevalue) or end(main())
+    # Inside a worker, pytest-xdist would lose the script.
+    alone = ["-n0"] if importlib.util.find_spec("xdist") else []
+    pytest.main([file, "-sq", "-k", "test_quorum_probe", *alone])
+
+
+def end(_):
+    out.flush()
+    os._exit(0)
+
+
 show.source = lambda text: show(text, lambda: evaluate(text, scope))
 runtime, sys.modules["__main__"] = sys.modules["__main__"], types.ModuleType("__main__")
 scope = vars(sys.modules["__main__"])
 scope.update(show=show, __file__=os.path.abspath("script"))
-main()
-out.flush()
-os._exit(0)
+end(run_as_test() if re.search(r"^import pytest\b", source, re.M) else main())
