@@ -1,7 +1,6 @@
 // Results that differ from what the brief's examples expect, and whether the brief only guessed.
 import type { Example } from "../brief/brief.ts";
-import { isQuoted, issueText } from "../brief/issue.ts";
-import { unsteady } from "../comparison/script-output.ts";
+import { isWorkingResult, unsteady } from "../comparison/script-output.ts";
 import type { ChangedRow, Departure } from "./examination.ts";
 
 /** Inside strings every character counts; outside, layout and the kind of brackets do not. */
@@ -30,15 +29,8 @@ export function departuresOf(
 }
 
 /**
- * Whether the brief only guessed an example's result, such as the wording of an error, and the
- * winner changes it in a way that nobody objected to.
+ * Whether a person must see it: a working call that was to stay has changed, or one that was to
+ * change has not. The brief only guesses how a new result is spelled, so voters judge that one.
  */
-export function isWrongGuess(
-  { today, result, expected, isDoubted }: Departure,
-  issue: Parameters<typeof issueText>[0],
-): boolean {
-  if (expected === "" || result === today || isDoubted) return false;
-  const value = expected.replace(/^throws [\w.]+: /u, "").replace(/^(["'])(.*)\1$/su, "$2");
-  const words = issueText(issue);
-  return !words.includes(value) && !isQuoted(value, words);
-}
+export const contradictsPlan = ({ today, result, expected, isDoubted }: Departure): boolean =>
+  isDoubted ?? (expected === "" ? isWorkingResult(today) : result === today);

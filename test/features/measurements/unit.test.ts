@@ -163,7 +163,13 @@ describe("a result other than the brief's example", () => {
   });
 
   it.each<[string, Partial<Departure>]>([
-    ["the issue names the result", { expected: '"Body"' }],
+    ["the issue's word is spelled otherwise", { expected: '"Body"', result: '("Body", nil)' }],
+    ["a call that fails today has no stated result", { today: "throws TypeError", expected: "" }],
+  ])("needs none where %s", (_, more) => {
+    expect(holdsGate(more)).toBe(false);
+  });
+
+  it.each<[string, Partial<Departure>]>([
     ["the result was to stay", { expected: "" }],
     ["nothing has changed", { result: "1" }],
     ["a ballot objected", { isDoubted: true }],
