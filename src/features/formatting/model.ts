@@ -297,6 +297,10 @@ const hasComplained = ({ code, output }: Section): boolean =>
 /** Numbers in a message change when code moves or grows. */
 const kindOf = ({ path, message }: Complaint): string => `${path} ${message.replace(/\d+/gu, "")}`;
 
+/** A code such as `E501`, a cop of RuboCop, or the name that ends an error of ESLint. */
+const ruleOf = ({ message }: Complaint): string | undefined =>
+  /^\[?[A-Z]+\d+|\b[A-Z]\w+\/\w+:/u.exec(message)?.[0] ?? /^error .* (\S+)$/u.exec(message)?.[1];
+
 const sourceOf = ({ path, line }: Complaint, { texts }: LinterRun): string =>
   texts.get(path)?.split("\n")[line - 1]?.trim().slice(0, 200) ?? "";
 
@@ -328,7 +332,11 @@ export function newComplaints(
   );
   const isWritten = ({ path, line }: Complaint): boolean => written.get(path)?.has(line) === true;
   const known = Map.groupBy(complaintsIn(base.output), kindOf);
-  const counted = all.filter(({ printed }) => !ignored || !new RegExp(ignored, "u").test(printed));
+  // The repository does not enforce a rule that its own code breaks.
+  const broken = new Set(complaintsIn(base.output).map(ruleOf).filter(Boolean));
+  const counted = all
+    .filter(({ printed }) => !ignored || !new RegExp(ignored, "u").test(printed))
+    .filter((one) => !broken.has(ruleOf(one)));
   return [...Map.groupBy(counted, kindOf)].flatMap(([kind, same]) =>
     same
       .toSorted((a, b) => Number(isWritten(a)) - Number(isWritten(b)))

@@ -457,6 +457,19 @@ export const style: readonly StyleRow[] = [
       probe: "flake8 --version",
     }),
   },
+  {
+    name: "mypy",
+    scripts: toxCommands,
+    extensions,
+    // It checks what the repository names, since other files, such as tests, often have no types.
+    call: /^mypy (?:.* )?[\w.]/u,
+    options: /(?!--install-types|--non-interactive)[\w./=,-]+/u,
+    configuredIn: (tree) => fileWith(tree, ["mypy.ini", ...projectFiles], /mypy\][^[]*\nfiles ?=/u),
+    commands: (options) => ({
+      lint: `timeout 90 mypy${options} --no-pretty --python-executable=python3 | sed /:.note:/d`,
+      probe: "mypy --version",
+    }),
+  },
 ];
 
 /** The tools as requirements, at the versions that pre-commit or a project's file pins. */

@@ -45,3 +45,14 @@ it("leaves out a line that was not written, unless the change made its name unus
     },
   ]);
 });
+
+it.each([
+  ["[UP006] Use `list`", "[UP006] Use `dict`", 0],
+  ["error 'a' is shadowed no-shadow", "error 'b' is shadowed no-shadow", 0],
+  ["C: Style/For: Prefer a", "C: Style/For: Prefer b", 0],
+  ["[UP006] Use `list`", "[UP007] Use `list`", 1],
+  ['error: "f" takes int [arg-type]', 'error: "g" takes str [arg-type]', 1],
+])("where the base has %j, reports %j %i times", (old, now, count) => {
+  const base = linted(`b.x:1: ${old}`, "old");
+  expect(newComplaints(linted(`a.x:2: ${now}`), base)).toHaveLength(count);
+});

@@ -23,6 +23,9 @@ it.each([
   [{ "tox.ini": "deps =\n  black\ncommands = flake8 src\n" }, "flake8"],
   [step("uv run ruff format --check"), "ruff format"],
   [step("pip install black"), ""],
+  [step("python -m mypy --strict src"), "mypy"],
+  [{ "mypy.ini": "[mypy]\nfiles = src\n" }, "mypy"],
+  [{ "mypy.ini": "[mypy]\n", ...hooks("id: mypy") }, ""],
   [{ "go.mod": "", Makefile: "lint:\n\t@go vet ./...\n" }, "gofmt,go vet"],
   [step("cargo +nightly fmt --check && cargo clippy"), "rustfmt,clippy"],
   [{ ".rubocop.yml": "", ".clang-format": "" }, "clang-format,rubocop"],
@@ -38,6 +41,12 @@ it.each([
 it("keeps the options that decide the style, and no others", () => {
   const [tool] = toolsIn(script(`prettier -c --no-semi --config "a/b.json" --tab-width $N src`));
   expect(tool?.format).toContain(') --no-semi --config a/b.json --write "$@"');
+});
+
+it("runs mypy on what the repository checks, which may leave out the tests", () => {
+  const [tool] = toolsIn(step("mypy --install-types --non-interactive --strict -p shop"));
+  expect(tool?.lint).toContain("mypy --strict -p shop ");
+  expect(tool?.lint).not.toContain("$@");
 });
 
 it("lets the settings replace either kind or turn it off", () => {
