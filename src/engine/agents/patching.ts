@@ -38,7 +38,11 @@ import { isSameEntry, withChanges, type Change, type Path, type Tree } from "../
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
 import { applyStyle, formattersOf, type StyleResult } from "../../features/formatting/model.ts";
-import { regenerateEdits, showGenerated } from "../../features/generated-files/engine.ts";
+import {
+  regenerateEdits,
+  showGenerated,
+  withGeneratedTests,
+} from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { allowancesOf } from "../../features/modules/engine.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
@@ -377,8 +381,10 @@ async function patchOf(
 ): Promise<Patch | CheckedAnswer> {
   const applies = applyEdits(context.tree, written);
   if (!applies.ok) return failTry(spoilSample("format", applies.error), applies.error);
-  if (role === "tests" && !context.unit.onlyTests)
-    return flagEdits(context, role, { edits: written });
+  if (role === "tests" && !context.unit.onlyTests) {
+    const edits = await withGeneratedTests(context, context.beside ?? [], written);
+    return flagEdits(context, role, { edits });
+  }
   const made = await regenerateEdits(context, written);
   return made.ok
     ? flagEdits(context, role, made.value)

@@ -30,6 +30,7 @@ import {
   probeGenerator,
   regenerate,
   regeneratedIn,
+  regenerateTests,
   type Generator,
   type GeneratorContext,
 } from "./model.ts";
@@ -106,7 +107,7 @@ export async function regenerateEdits(
   }
   const { tree: after, undone, ...generation } = result.value;
   // Beside other output, such an edit is left from an earlier run of the generator.
-  if (undone.length > 0 && generation.regenerated.length === 0) {
+  if (undone.length > 0 && regeneratedIn(generation).length === 0) {
     const advice = ". Change what it is generated from, or take that edit back.";
     return refuse(`the generator undoes the edit of ${shortList(undone)}`, advice);
   }
@@ -120,6 +121,21 @@ export async function regenerateEdits(
   }
   const paths = shortList(regeneratedIn(generation));
   return refuse(`the generated changes have more than ${editCharsMax} characters`, `: ${paths}`);
+}
+
+/** The edits of tests with their generated copies, which count as the author's own. */
+export async function withGeneratedTests(
+  { run, unit, tree, sandbox, generators: named }: UnitContext,
+  code: readonly Edit[],
+  tests: readonly Edit[],
+): Promise<readonly Edit[]> {
+  const given = sandbox && generatorContextOf(run, unit, tree, sandbox, named?.commands);
+  if (!given?.generators.length || code.length === 0) return tests;
+  const written = treeAfterEdits(tree, [...code, ...tests]);
+  const added = editsBetween(written, await regenerateTests(given, written)).filter(
+    ({ path }) => isTestPath(path, tree) && !code.some((one) => one.path === path),
+  );
+  return JSON.stringify(added).length <= editCharsMax ? [...tests, ...added] : tests;
 }
 
 const nothingGenerated: Generation = { regenerated: [], stale: [], drifting: [] };
@@ -137,8 +153,8 @@ export function showGenerated(
   generation?: Generation,
 ): string {
   if (made.length + built.length === 0) return "";
-  const heads = (generation?.regenerated ?? []).map(
-    ({ command, paths }) => `# Written by \`${command}\`: ${shortList(paths)}`,
+  const heads = (generation?.regenerated ?? []).flatMap(({ command, paths }) =>
+    paths[0] ? `# Written by \`${command}\`: ${shortList(paths)}` : [],
   );
   if (built.length > 0) {
     const paths = shortList(built.map(({ path }) => path));

@@ -239,6 +239,9 @@ export async function regenerate(
     .map(([path]) => path)
     .sort();
   const groups = Map.groupBy(paths, (path) => writers.get(path)?.generator.command ?? "");
+  // Whoever continues the patch needs these for its tests, even if they made nothing of the code.
+  for (const { generator } of probes.filter(writesTests))
+    groups.set(generator.command, groups.get(generator.command) ?? []);
   return ok({
     tree,
     regenerated: [...groups].map(([command, group]) => ({ command, paths: group })),
@@ -246,6 +249,16 @@ export async function regenerate(
     drifting,
     undone: byHand.filter((path) => !differs(path)),
   });
+}
+
+const writesTests = ({ outputs }: GeneratorProbe) => [...outputs].some((path) => isTestPath(path));
+
+/** A tree with code and tests, after the generators that may derive tests from tests. */
+export async function regenerateTests(given: GeneratorContext, tree: Tree): Promise<Tree> {
+  const probes = (await probeAll(given)).filter(writesTests);
+  const changed = changedPaths(given.base, tree);
+  const pass = await runGenerators(given, probes, tree, { inputs: changed, changed });
+  return pass.ok ? pass.value.tree : tree;
 }
 
 /**

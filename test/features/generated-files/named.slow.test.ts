@@ -120,6 +120,23 @@ describe.skipIf(!isolates)(`a generator that an author names${needsBubblewrap}`,
     }
   });
 
+  it.each(["old", "new"])("copies what a voter adds to the %s file of tests", async (name) => {
+    const [source, copy] = [`test/${name}.txt`, `test/copies/${name}.txt`];
+    const place = repository({
+      "docs.sh": "cp test/*.txt test/copies\n",
+      "test/old.txt": "one\n",
+      "test/copies/old.txt": "one\n",
+    });
+    const stands = "ANSWER as it is";
+    const replies = [adding(rules), adding(source), naming, stands];
+    const solved = await ask(place, { ...coding, withTests: true }, ...replies);
+    const { patch } = read(place, solved.answer);
+    const correction = `ANSWER\n${swap("spaces", "tabs", source)}`;
+    const { answer } = await ask(place, votingOn(patch), correction, stands);
+    const after = treeAfterEdits(place.tree, read(place, answer).patch.suite?.edits ?? []);
+    expect(textAt(after, pathAt(copy))).toContain("spaces");
+  });
+
   it("fails a verification once its page is out of date", async () => {
     const place = repository();
     const { patch, after } = await solve(place, adding(rules), naming);
