@@ -74,8 +74,8 @@ export interface FlagRules {
   readonly hasOptionalParentheses?: true;
   /** A signature that omits its empty list of parameters. */
   readonly bareSignature?: RegExp;
-  /** Removes a body that the grammar does not separate from the signature. */
-  readonly withoutBody?: (signature: string) => string;
+  /** Removes from a signature what no caller can notice. */
+  readonly forCallers?: (signature: string) => string;
   /** A symbol can move between the files of a folder without breaking callers. */
   readonly exportsByFolder?: true;
   /** Statements, with their strings, that offer all names of another file. It has the flag `g`. */

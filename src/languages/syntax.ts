@@ -86,7 +86,7 @@ export function splitList(
 ): { readonly pieces: readonly string[]; readonly end: number } {
   const pieces: string[] = [];
   let [depth, from, end] = [0, 0, text.length];
-  const tokens = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[=-]>| [<>]+ |\W/g;
+  const tokens = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[=-]>|<-(?=chan| )| [<>]+ |\W/g;
   for (const { 0: token, index } of text.matchAll(tokens)) {
     if ("([{<".includes(token)) depth += 1;
     else if (")]}>".includes(token)) depth -= 1;

@@ -183,7 +183,7 @@ function breaksCallers(
     const other = matches[n];
     if (!other || (one.optional && !other.optional)) return true;
     if (other.rest) return false;
-    if (dynamicCalls.byAnyName) return one.name !== other.name;
+    if (dynamicCalls.byAnyName) return one.name !== other.name && n >= was.parameters.indexOf("/");
     return dynamicCalls.narrows?.(one.type, other.type) === true;
   });
   const result = ({ tail }: SignatureParts): string => tail.replace(/^\s*:|=>\s*$/g, "").trim();
@@ -239,7 +239,7 @@ function parametersOf({ parameters }: SignatureParts, language: Language): reado
 /** The canonical form of a signature, parsed with a dummy body and, for a member, a dummy class. */
 function signatureForm(symbol: SymbolSpan, language: Language, syntax: Syntax): string {
   const { name } = symbol;
-  const written = flagRulesOf(language).withoutBody?.(symbol.signature) ?? symbol.signature;
+  const written = flagRulesOf(language).forCallers?.(symbol.signature) ?? symbol.signature;
   const { top, member } = rulesOf(language).frames;
   // Where calls are not checked by a compiler, a caller may pass a parameter by its name.
   const formOf = flagRulesOf(language).dynamicCalls ? canonicalOf : formWithoutParameterNames;

@@ -12,7 +12,7 @@ import {
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
-import { childAt, textOf, type SyntaxNode } from "../syntax.ts";
+import { childAt, splitList, textOf, type SyntaxNode } from "../syntax.ts";
 
 const builtIns = wordSet([
   "any append bool byte cap clear close comparable complex complex128 complex64 copy delete",
@@ -73,8 +73,22 @@ const nodes: NodeTypes = {
 
 const logs = /^(?:fmt\.(?:Print|Fprint)\w*|slog)\b/;
 
+/** Writes the lists of a signature as types alone: `(a, b int)` becomes `(int, int)`. */
+function withoutNames(text: string): string {
+  const start = text.indexOf("(") + 1;
+  if (start === 0) return text;
+  const { pieces, end } = splitList(text.slice(start), ",");
+  const named = pieces.map((one) => /^(?!chan )\w+ ([^{].*)/s.exec(one)?.[1]);
+  const types = pieces.map((one, i) => withoutNames(named.slice(i).find(Boolean) ?? one));
+  const head = text.slice(0, start - 1);
+  const isLoneResult = head === " " && types.length === 1;
+  const list = isLoneResult ? types.join() : `(${types.join()})`;
+  return head + list + withoutNames(text.slice(start + end + 1));
+}
+
 export const redFlags: FlagRules = {
   nodes,
+  forCallers: (text) => withoutNames(text.replace(/\/\/.*/g, "").replaceAll("interface{}", "any")),
   protectedFiles: wordSet(["go.mod go.sum go.work go.work.sum .golangci.yml .golangci.yaml"]),
   assertsWithIf: true,
   exportsByFolder: true,

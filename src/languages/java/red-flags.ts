@@ -67,6 +67,8 @@ export const redFlags: FlagRules = {
   ]),
   builtIns,
   sinks,
+  forCallers: (text) =>
+    text.replace(/@\w+(?:\([^()]*\))?|\bsynchronized\b/g, "").replace(/([(,]\s*)final /g, "$1"),
   mainFunction: /\bstatic void main\(/,
   manifests: /^(?:pom\.xml|build\.gradle(?:\.kts)?)$/,
   isProgram: (file) =>

@@ -86,7 +86,10 @@ export const redFlags: FlagRules = {
   functionFrame: "fn f() {\n§\n}",
   jumps: /^(?:return\b|panic!)/,
   hasUnseenNames: (text) => unseenNames.test(text),
-  withoutBody: (signature) => signature.replace(/(\bmacro_rules!\s*\w+)[\s\S]*$/, "$1"),
+  forCallers: (text) =>
+    text
+      .replace(/(\bmacro_rules!\s*\w+)[\s\S]*$/, "$1")
+      .replace(/([(,]\s*)(?:mut )?[a-z_]\w*: /g, "$1_: "),
   mocks: [/\b(?<of>\w+)\s*\.\s*expect_(?<name>\w+)\s*\(\s*\)/],
   ignoredPart,
   dropsError,
