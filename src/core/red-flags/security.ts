@@ -1,5 +1,6 @@
 // Red flags about security: secrets, new capabilities, and characters that deceive a reader.
 import { anyOf, type Sink } from "../../languages/red-flags.ts";
+import { textOf, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf } from "../../languages/table.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
 import { redactShapes } from "../text/redact.ts";
@@ -200,7 +201,15 @@ function findNewSink(reading: FileReading, { kind, shows, ambiguous }: Sink): Fl
   return findFirstUse(reading, kind, (parsed) => matchesIn(parsed, shows), counts);
 }
 
-const sqlIn = (parsed: ParsedText) => matchesIn(parsed, rawSql, "with strings");
+const isDocstring = ({ type, children: [only, next] }: SyntaxNode, { text }: ParsedText) =>
+  type === "expression_statement" &&
+  only?.type === "string" &&
+  !next &&
+  /^r?["']/.test(textOf(only, text));
+const sqlIn = (parsed: ParsedText) =>
+  matchesIn(parsed, rawSql, "with strings").filter(
+    (sql) => !nodesAround(parsed, sql).some((node) => isDocstring(node, parsed)),
+  );
 const findNewSql = (reading: FileReading, counts: Counts) =>
   findFirstUse(reading, "builds SQL from values", sqlIn, counts);
 

@@ -7,6 +7,7 @@ const had = (old: string): Readonly<Record<string, string>> => ({ "src/a.js": ol
 
 examples("capability", {
   raised: [
+    file("a.py", 'f"""{run("SELECT * FROM t WHERE id = " + a)}"""\n'),
     body("return execSync(a);"),
     body("return eval(a);"),
     body('return new Function("a", a)(1);'),
@@ -55,6 +56,7 @@ examples("capability", {
     file("a.c", "int system(char *);\nint f(char *a) { return system(a); }\n"),
   ],
   quiet: [
+    file("a.py", '"""Finds run("SELECT * FROM t WHERE id = " + a)."""\n'),
     body("a.world.spawn(1).unlink(2);"),
     file("a.ts", "type A = { spawn(a: B): C };\nconst a = { spawn(b) {}, fetch(b) {} };\n"),
     file("a.py", "def compile(a):\n    requests.append(compile(a.left))\n"),
