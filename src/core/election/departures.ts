@@ -1,5 +1,6 @@
 // Results that differ from what the brief's examples expect, and whether the brief only guessed.
 import type { Example } from "../brief/brief.ts";
+import { isQuoted, issueText } from "../brief/issue.ts";
 import { isWorkingResult, unsteady } from "../comparison/script-output.ts";
 import type { ChangedRow, Departure } from "./examination.ts";
 
@@ -29,8 +30,24 @@ export function departuresOf(
 }
 
 /**
- * Whether a person must see it: a working call that was to stay has changed, or one that was to
- * change has not. The brief only guesses how a new result is spelled, so voters judge that one.
+ * Whether the brief only guessed an example's result, such as the wording of an error, and the
+ * winner changes it in a way that nobody objected to.
  */
-export const contradictsPlan = ({ today, result, expected, isDoubted }: Departure): boolean =>
-  isDoubted ?? (expected === "" ? isWorkingResult(today) : result === today);
+export function isWrongGuess(
+  { today, result, expected, isDoubted }: Departure,
+  issue: Parameters<typeof issueText>[0],
+): boolean {
+  if (result === today || isDoubted) return false;
+  if (expected === "") return !isWorkingResult(today);
+  // A brief often leaves out what wraps a successful result, such as Go's nil error.
+  const wrapped = [
+    `(${expected}, nil)`,
+    `(${expected}, true)`,
+    `Ok(${expected})`,
+    `Some(${expected})`,
+  ];
+  if (wrapped.some((one) => isAsStated(result, one))) return true;
+  const value = expected.replace(/^throws [\w.]+: /u, "").replace(/^(["'])(.*)\1$/su, "$2");
+  const words = issueText(issue);
+  return !words.includes(value) && !isQuoted(value, words);
+}

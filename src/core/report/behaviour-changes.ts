@@ -8,7 +8,7 @@ import {
 import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
 import { absentCodeResult } from "../comparison/script-output.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
-import { contradictsPlan } from "../election/departures.ts";
+import { isWrongGuess } from "../election/departures.ts";
 import type { Behaviour, ChangedRow, Departure, OpenResult, Winner } from "../election/outcome.ts";
 import type { Run } from "../run/state.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
@@ -147,7 +147,8 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   const fresh = new Set(rows.filter((row) => isNewCodeRow(row) && isAccepted(row)));
   const of = (kind: ChangedRow["kind"]) => rows.filter((r) => r.kind === kind && !fresh.has(r));
   const unasked = of("also").filter((row) => !isOpen(row));
-  const contradicted = winners.flatMap((won) => won.departures ?? []).filter(contradictsPlan);
+  const departures = winners.flatMap((won) => won.departures ?? []);
+  const contradicted = departures.filter((one) => !isWrongGuess(one, run.started.issue));
   const unchanged = winners.reduce((sum, won) => sum + won.unchanged, 0);
   const { read = [], later = [] } = Object.groupBy(
     units.filter(({ won }) => won?.read),

@@ -214,7 +214,8 @@ it("lists what the issue left open as a choice, and not as a change that nobody 
 
 it.each([
   ["a guess", "throws Error: bad at column 7", "throws Error: bad at column 8", false],
-  ["another spelling", '"join two tables"', '("join two tables", nil)', false],
+  ["the issue's words", '"join two tables"', '"join"', true],
+  ["no nil error", '"join two tables"', '("join two tables", nil)', false],
   ["a change that did not come", "2", "1", true],
   ["that it stays", "", "2", true],
 ])("where an example expected %s, asks for a check: %s", (_, expected, result, isChecked) => {

@@ -162,14 +162,12 @@ describe("a result other than the brief's example", () => {
     expect([holdsGate({}), holdsGate({}, {})]).toEqual([false, true]);
   });
 
-  it.each<[string, Partial<Departure>]>([
-    ["the issue's word is spelled otherwise", { expected: '"Body"', result: '("Body", nil)' }],
-    ["a call that fails today has no stated result", { today: "throws TypeError", expected: "" }],
-  ])("needs none where %s", (_, more) => {
-    expect(holdsGate(more)).toBe(false);
+  it("needs none where a call that fails today has no stated result", () => {
+    expect(holdsGate({ today: "throws TypeError", expected: "" })).toBe(false);
   });
 
   it.each<[string, Partial<Departure>]>([
+    ["the issue names the result", { expected: '"Body"' }],
     ["the result was to stay", { expected: "" }],
     ["nothing has changed", { result: "1" }],
     ["a ballot objected", { isDoubted: true }],

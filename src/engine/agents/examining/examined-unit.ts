@@ -74,7 +74,9 @@ export function examinedWorkOf(context: UnitContext): ExaminedWork {
       examples:
         unit.duty || answersIn(run).length > 0 || planAnswersIn(run).length > 0
           ? []
-          : requirements.flatMap(({ example }) => example ?? []),
+          : requirements.flatMap(({ kind, example }) =>
+              example && (example.expected || kind === "stays") ? example : [],
+            ),
       comparable: (cells) => comparableCells(cells, run, unit),
     },
     shown: {

@@ -1,6 +1,6 @@
 // What a requirement needs beyond tests: measurements, or acceptance by a person.
 import { measureLine, type Measure, type Requirement } from "../../../core/brief/brief.ts";
-import { contradictsPlan } from "../../../core/election/departures.ts";
+import { isWrongGuess } from "../../../core/election/departures.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import { isAfterReady, isSingle, type MeasuredBar } from "../../../core/pull-request/state.ts";
@@ -104,7 +104,8 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
 }
 
 function contradictsBrief({ departs, departures = [] }: Winner, { started }: Run): boolean {
-  return started.acceptsGuesses ? departures.some(contradictsPlan) : departs;
+  if (!started.acceptsGuesses) return departs;
+  return departures.some((one) => !isWrongGuess(one, started.issue));
 }
 
 /** The numbers of unit `i` as measured on the commit that it is built onto. */
