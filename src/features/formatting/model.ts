@@ -332,11 +332,11 @@ export function newComplaints(
   );
   const isWritten = ({ path, line }: Complaint): boolean => written.get(path)?.has(line) === true;
   const known = Map.groupBy(complaintsIn(base.output), kindOf);
-  // The repository does not enforce a rule that its own code breaks.
-  const broken = new Set(complaintsIn(base.output).map(ruleOf).filter(Boolean));
+  // The repository does not enforce a rule that its own code breaks often.
+  const broken = Map.groupBy(complaintsIn(base.output).filter(ruleOf), ruleOf);
   const counted = all
     .filter(({ printed }) => !ignored || !new RegExp(ignored, "u").test(printed))
-    .filter((one) => !broken.has(ruleOf(one)));
+    .filter((one) => (broken.get(ruleOf(one))?.length ?? 0) < 3);
   return [...Map.groupBy(counted, kindOf)].flatMap(([kind, same]) =>
     same
       .toSorted((a, b) => Number(isWritten(a)) - Number(isWritten(b)))

@@ -52,7 +52,11 @@ it.each([
   ["C: Style/For: Prefer a", "C: Style/For: Prefer b", 0],
   ["[UP006] Use `list`", "[UP007] Use `list`", 1],
   ['error: "f" takes int [arg-type]', 'error: "g" takes str [arg-type]', 1],
-])("where the base has %j, reports %j %i times", (old, now, count) => {
-  const base = linted(`b.x:1: ${old}`, "old");
-  expect(newComplaints(linted(`a.x:2: ${now}`), base)).toHaveLength(count);
+])("where the base often has %j, reports %j %i times", (old, now, count) => {
+  const after = (times: number) =>
+    newComplaints(
+      linted(`a.x:2: ${now}`),
+      linted(Array.from({ length: times }, (_, i) => `b.x:${i + 1}: ${old}`).join("\n"), "old"),
+    );
+  expect([after(3).length, after(2).length]).toEqual([count, 1]);
 });
