@@ -42,6 +42,10 @@ export function plainLines(output: string): readonly string[] {
 export const shortLines = (lines: readonly string[]): readonly string[] =>
   lines.map((text) => (text.length > lineMax ? "…" : text));
 
+/** A parameter that prints as `<Foo at 0x7f0c>` would rename its test in every run. */
+export const withoutAddresses = (name: string): string =>
+  name.replace(/ at 0x[\da-f]{6,16}>/gu, ">");
+
 /** Collects statuses by name and counts them. */
 export function collectTests() {
   const tests = new Map<string, TestStatus>();
@@ -51,7 +55,7 @@ export function collectTests() {
     tests,
     counts,
     add(path: readonly string[], status: TestStatus): void {
-      const name = withoutCodes(path.join(nameSeparator));
+      const name = withoutAddresses(withoutCodes(path.join(nameSeparator)));
       const time = (times.get(name) ?? 0) + 1;
       times.set(name, time);
       tests.set(time === 1 ? name : `${name} #${time}`, status);

@@ -9,6 +9,7 @@ import {
   plainLines,
   shortLines,
   sumReports,
+  withoutAddresses,
   type TestFailure,
   type TestReport,
 } from "../test-output/reader.ts";
@@ -74,7 +75,8 @@ export function readFailures({ runner }: TestReport, output: string): readonly T
   return runners
     .filter(({ id }) => runner.split("+").includes(id))
     .flatMap(({ why }) => why(lines, whole))
-    .slice(0, failuresMax);
+    .slice(0, failuresMax)
+    .map((one) => ({ ...one, test: withoutAddresses(one.test) }));
 }
 
 // Evidence from a test command that names no tests: its exit code counts as one test.

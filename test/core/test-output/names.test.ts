@@ -1,6 +1,7 @@
 // Tests named in a text are found among full names, and no others with them.
 import { describe, expect, it } from "vitest";
 import {
+  collectTests,
   endsWithTestName,
   statusesOf,
   withoutRepeatNumber,
@@ -52,4 +53,11 @@ describe("the statuses of a test", () => {
     expect(of(tests, "x")).toEqual(["passed", "failed"]);
     expect(of(tests, "z")).toEqual([]);
   });
+});
+
+it("names a test alike in every run, whatever the address of its parameter", () => {
+  const collected = collectTests();
+  for (const address of ["0x7f0cdaaa0200", "0x7f0cdaaa0300"])
+    collected.add([`t[<A at ${address}>]`], "passed");
+  expect([...collected.tests.keys()]).toEqual(["t[<A>]", "t[<A>] #2"]);
 });
