@@ -179,8 +179,17 @@ export function exportsOf(tree: Tree, path: Path, syntax: Syntax): readonly Publ
   const has = (symbol: SymbolSpan): boolean =>
     supportAt(path)?.examples?.isDocumented?.(parsed.text, symbol) ??
     leadingComment.test(parsed.text.slice(symbol.start, symbol.end));
+  // In Go, a private type can have exported methods, which only serve an interface.
+  const hasPrivateOwner = ({ name }: SymbolSpan): boolean =>
+    parsed.symbols.some(
+      (one) => one.kind === "type" && !one.exported && name.startsWith(`${one.name}.`),
+    );
   const symbols = parsed.symbols.filter(
-    (one) => isPublic(one) && one.kind !== "variable" && !/\.(?:__|constructor$)/u.test(one.name),
+    (one) =>
+      isPublic(one) &&
+      !hasPrivateOwner(one) &&
+      one.kind !== "variable" &&
+      !/\.(?:__|constructor$)/u.test(one.name),
   );
   return [...Map.groupBy(symbols, ({ name }) => name)].flatMap(([name, all]) => {
     const signature = all.map((one) => one.signature.replace(/\s+|,(?=\s*\))/gu, "")).join();
