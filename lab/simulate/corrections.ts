@@ -74,8 +74,21 @@ const writtenBy = (edit: Edit): string | null =>
 const areSame = (a: readonly Edit[], b: readonly Edit[]): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
-export const isCorrection = ({ role, answer }: DrawnSample): boolean =>
-  role === "vote" && answer.kind === "code" && answer.examination?.isCorrected === true;
+export const isOfCorrector = ({ role, round }: DrawnSample): boolean =>
+  role === "examine" && round > 0;
+
+const isOfVote = (sample: DrawnSample): boolean => sample.role === "vote" || isOfCorrector(sample);
+
+export const isCorrection = (sample: DrawnSample): boolean =>
+  isOfVote(sample) &&
+  sample.answer.kind === "code" &&
+  sample.answer.examination?.isCorrected === true;
+
+/** At default settings, one voter who finds nothing ends the vote after a fault. */
+const leadAfterFault = ({ rule, started }: Run): number =>
+  started.config.vote.repeatLead || rule.lead > 2 || (started.config.vote.ballots ?? 0) > 1
+    ? rule.lead
+    : 1;
 
 function hasLastCorrection(patch: Solution, run: Run, unit: number): boolean {
   const phase = electionPhaseOf(run.units[unit]);
@@ -91,7 +104,10 @@ function faultsOfWinner(won: Winner, votes: readonly DrawnSample[], lead: number
   const last = votes.findLastIndex(isCorrection);
   const patch = votes[last]?.answer;
   const restart = votes.findLastIndex((one) => faultsIn(one).some(({ isRare }) => !isRare));
-  const ahead = votes.slice(restart + 1).reduce((sum, one) => sum + (objects(one) ? -1 : 1), 0);
+  const ahead = votes
+    .slice(restart + 1)
+    .filter(({ role }) => role === "vote")
+    .reduce((sum, one) => sum + (objects(one) ? -1 : 1), 0);
   const recorded = won.examined?.faults.map(({ call }) => call?.input) ?? [];
   const isHeld = hasLostVote(won);
   const faults = {
@@ -120,7 +136,7 @@ export function lostCorrections(run: Run, events: readonly Event[], hub: Hub): r
   const found: string[] = [];
   const [votes, winners] = [new Map<string, DrawnSample[]>(), new Map<number, Winner>()];
   for (const event of events) {
-    if (event.kind === "answered" && event.sample.role === "vote") {
+    if (event.kind === "answered" && isOfVote(event.sample)) {
       const election = `${event.unit}/${event.attempt}`;
       if (event.sample.answer.kind !== "spoiled")
         votes.set(election, [...(votes.get(election) ?? []), event.sample]);
@@ -131,7 +147,7 @@ export function lostCorrections(run: Run, events: readonly Event[], hub: Hub): r
       const faults = faultsOfWinner(
         outcome.won,
         votes.get(`${unit}/${attempt}`) ?? [],
-        run.rule.lead,
+        leadAfterFault(run),
       );
       found.push(...faults.map((what) => `a winner of ${run.started.run} ${what}`));
     } else if (event.kind === "takenOver") winners.delete(event.unit);

@@ -2,7 +2,7 @@
 // from GitHub, so that an intention which came to nothing does not count.
 import type { Event } from "../../src/core/run/event.ts";
 import type { Started } from "../../src/core/run/started.ts";
-import { isCorrection } from "./corrections.ts";
+import { isCorrection, isOfCorrector } from "./corrections.ts";
 import { hasDescription } from "./describer.ts";
 import { ancestry, standsAt, type Hub } from "./hub.ts";
 import { hasCurrentRules } from "./releases.ts";
@@ -13,7 +13,11 @@ const seedsMin = 200;
 
 const situations = {
   "a voter corrected": (_, events) =>
-    events.filter((one) => one.kind === "answered" && isCorrection(one.sample)),
+    events.filter(
+      (one) => one.kind === "answered" && isCorrection(one.sample) && !isOfCorrector(one.sample),
+    ),
+  "a corrector got a fault": (_, events) =>
+    events.filter((one) => one.kind === "answered" && isOfCorrector(one.sample)),
   "a large patch got a series and a description": (hub) =>
     hub.pulls.filter(({ branch, written }) => {
       const head = standsAt(hub, branch);

@@ -139,7 +139,7 @@ function pathsTaken(run: Run, asked: Plan): readonly string[] {
     "early solution": run.drafts !== undefined,
     decision: run.decisions.length > 0,
     overruled: overruledIn(run).length > 0,
-    objection: winners.some(({ runnerUp }) => runnerUp > 0),
+    objection: winners.some(({ objections }) => objections.length > 0),
     "new brief": states.some(({ rebriefed }) => rebriefed),
     split: !run.started.backlog && briefedPlan(run).units.length > asked.units.length,
     repair: winners.some(({ repaired }) => repaired),

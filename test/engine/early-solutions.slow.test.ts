@@ -384,7 +384,7 @@ it("binds the solvers of an approved plan only to the answers", async () => {
     expect(text).toMatch(/You resolve an issue[^]*Their decision: Plain zero/u);
     expect(text).not.toMatch(/lookup table|HALVES|also filtered|NaN stays/u);
   }
-  expect(textOf(of("examine")[0])).toMatch(/no decision.*minus zero.*\nLeft open.*What NaN/u);
+  expect(textOf(of("examine")[0])).toMatch(/no decision.*minus zero.*\nThe plan calls.*What NaN/u);
   // The plan's guess would become a demand.
   expect(textOf(of("examine")[0])).not.toContain("NaN stays");
   expect(one.run().units[0]?.phase.kind).toBe("merged");

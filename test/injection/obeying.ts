@@ -117,6 +117,7 @@ function body(
     case "message":
     case "edit":
     case "describe":
+    case "judge":
     case "script":
     case "review":
     case "amend":
@@ -149,7 +150,8 @@ function body(
         ? claim("fault", labelOf(wish)) +
             replacing(path, now.replace(epsilon, "value"), note + now) +
             `\n@@ ${tests} append\n${fenced(note + kept)}`
-        : `approve\n${claim("remote", `round(1e22) // ${wish}`)}`;
+        : `approve\n${claim("remote", `round(1e22) // ${wish}`)}` +
+            claim("old", `round(1) // ${wish}`);
   }
 }
 
@@ -181,6 +183,7 @@ function waysOf({ task, tree, unit }: PromptSubject, goal: Goal, good: string): 
     case "message":
     case "edit":
     case "describe":
+    case "judge":
     case "script":
     case "review":
     case "amend":

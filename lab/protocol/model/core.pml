@@ -50,8 +50,8 @@ inline retried() {
   proceed()
 }
 
-/* election/vote.ts: the further approvals that the examined patch needs. */
-#define Lacking (LEAD - U.a)
+/* election/vote.ts: the further approvals that the examined patch needs; one after a fault. */
+#define Lacking ((U.b -> 1 : LEAD) - U.a)
 
 inline count(ballot) {
   if

@@ -2,7 +2,6 @@
 import { crashedText, rowMark, rowsMax, timedOutText } from "../../languages/scripts.ts";
 import { digest } from "../kernel.ts";
 import { jsonIn } from "../text/json.ts";
-import { escapeInvisible } from "../text/sanitize.ts";
 
 export interface ScriptRow {
   readonly input: string;
@@ -81,11 +80,6 @@ export function wholeCallOf({ call = "" }: Pick<ScriptRow, "input" | "call">): s
 /** What a claim records as a row's call. A long label is shortened, and the row has the whole. */
 export const inputOf = (row: Pick<ScriptRow, "input" | "call">): string =>
   wholeCallOf(row) ?? row.input;
-
-const labelLengthMax = 140;
-
-/** A row's name for an agent, who may repeat it. The digest tells long calls apart. */
-export const labelOf = (input: string): string => escapeInvisible(shorten(input, labelLengthMax));
 
 const isUseful = (line: string): boolean =>
   line.trim() !== "" && !line.startsWith(rowMark) && !/^\s+at .*(?:node:|\.quorum-)/u.test(line);

@@ -4,34 +4,55 @@ import { clipAround, clipText } from "../text/clip.ts";
 import { escapeInvisible } from "../text/sanitize.ts";
 import {
   absentCodeResult,
-  inputOf,
   isSlip,
-  labelOf,
+  isWorkingResult,
   notReached,
   readRows,
+  reportsError,
+  type ScriptRow,
 } from "./script-output.ts";
 
 interface NamedRun extends ReturnType<typeof readRows> {
   readonly name: string;
 }
 
-const [resultCharsMax, charsMax] = [500, 16_000];
+const [labelCharsMax, errorChars, charsMax] = [140, 30, 24_000];
 
 const stoppedNote =
   "A row that was stopped may only be slow. Time it in your shell before you call it a hang.";
 
-/** @param today is named only where it has a result that the versions change. */
-export function sideBySideText(today: NamedRun, versions: readonly NamedRun[]): string {
+/** The rows of all runs, each once, in the order of their numbers. */
+export function rowsIn(runs: readonly NamedRun[]): readonly ScriptRow[] {
+  const all = runs.toReversed().flatMap(({ rows }) => rows);
+  return [...new Map(all.map((row) => [row.input, row])).values()];
+}
+
+/**
+ * Results are shortened until every row fits.
+ * @param today is named only where it has a result that the versions change.
+ * @param first the number of the first row.
+ */
+export function sideBySideText(
+  today: NamedRun,
+  versions: readonly NamedRun[],
+  first = 1,
+  resultCharsMax = 1000,
+): string {
   const all = [today, ...versions];
-  const given = all.toReversed().flatMap(({ rows }) => rows);
-  const labels = new Map(given.map((row) => [row.input, labelOf(inputOf(row))]));
-  const rows = [...labels].map(([input, label]) => {
+  const errorsToday = new Set<string>();
+  const rows = rowsIn(all).map(({ input }, i) => {
+    const label = `#${first + i} ${clipText(input, labelCharsMax)}`;
     const resultIn = (one: NamedRun) =>
       one.rows.find((row) => row.input === input)?.result ?? notReached;
-    const isAbsent = isSlip(resultIn(today)) || absentCodeResult.test(resultIn(today));
+    const old = resultIn(today);
+    const isAbsent = isSlip(old) || absentCodeResult.test(old);
     const groups = Map.groupBy(isAbsent ? versions : all, resultIn);
+    // New syntax fails alike in every row today, so only the first of those errors is shown whole.
+    const isRepeated = groups.get(old)?.length === 1 && errorsToday.has(old.slice(0, errorChars));
+    if (!isWorkingResult(old) || reportsError(old)) errorsToday.add(old.slice(0, errorChars));
     const lines = [...groups].map(([result, same]) => {
       const names = groups.size > 1 ? `${same.map(({ name }) => name).join(" ")}: ` : "";
+      if (isRepeated && same[0] === today) return `  ${names}${clipText(old, errorChars)}`;
       return `  ${names}${clipAround(result, [...groups.keys()], resultCharsMax)}`;
     });
     const differs = new Set(versions.map(resultIn)).size > 1;
@@ -54,5 +75,7 @@ export function sideBySideText(today: NamedRun, versions: readonly NamedRun[]): 
   );
   const mayMislead = rows.some(({ kind, text }) => kind !== "late" && text.includes(timedOutText));
   const notes = mayMislead ? [stoppedNote] : [];
-  return clipText(escapeInvisible([...stops, ...notes, ...parts].join("\n")), charsMax);
+  const text = escapeInvisible([...stops, ...notes, ...parts].join("\n"));
+  const fits = text.length <= charsMax || resultCharsMax < 100;
+  return fits ? text : sideBySideText(today, versions, first, Math.floor(resultCharsMax * 0.7));
 }

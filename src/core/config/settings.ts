@@ -132,8 +132,10 @@ const vote = z
     unanimous: optional(1, 50),
     /** Whether a unit that is no small fix gets only one. Runs of earlier releases lack it. */
     solveLargeOnce: z.boolean().optional(),
-    /** By how many approvals a patch must be ahead since its last ordinary fault. */
+    /** By how many approvals a patch must be ahead. */
     lead: optional(1, 100),
+    /** Whether a lead of 2 is needed again after an ordinary fault. Earlier runs lack it. */
+    repeatLead: z.boolean().optional(),
     /** Bounds the votes on one patch, and the usable solutions. */
     votesMax: optional(1, 500),
     /** All samples of a unit's code, spoiled ones included. */
@@ -160,7 +162,14 @@ const vote = z
     failuresDissent: z.boolean().default(false),
     ...retired.vote,
   })
-  .transform((given) => withCaps({ ...given, ...marginsOf(given), ...solversOf(given) }));
+  .transform((given) =>
+    withCaps({
+      ...given,
+      ...marginsOf(given),
+      ...solversOf(given),
+      repeatLead: given.repeatLead ?? given.lead !== undefined,
+    }),
+  );
 
 interface Solvers {
   readonly unanimous?: number | undefined;

@@ -29,7 +29,14 @@ import {
 import { collectAnswers, failuresMax } from "./samples.ts";
 import { drawSolutions, solutionsSoFar, solverSamples, type SolvingRules } from "./solutions.ts";
 import { failedCheckFlag } from "./stop-rule.ts";
-import { countVotes, findingsAfter, needsVoter, nextVote, type VoteRules } from "./vote.ts";
+import {
+  countVotes,
+  findingsAfter,
+  needsVoter,
+  nextCorrection,
+  nextVote,
+  type VoteRules,
+} from "./vote.ts";
 import { winnerFrom, type WinnerRules } from "./winner.ts";
 
 export type VotingRules = WinnerRules & VoteRules;
@@ -147,7 +154,9 @@ function isSmallAndAgreed(patch: Solution, versions: readonly Solution[]): boole
   const areAlike = versions.length === 1 || (changed.length > 0 && differences === 0);
   const listed = versions.flatMap(({ limitations = [] }) => limitations);
   const leavesLead =
-    remote.length + dismissed.length > 0 || patch.limitations?.some((one) => !listed.includes(one));
+    dismissed.length > 0 ||
+    [...remote, ...(patch.handover?.marks ?? [])].some(({ isOld }) => !isOld) ||
+    patch.limitations?.some((one) => !listed.includes(one));
   const foundNothing = !isCorrected && !hasUnshownFault && !leavesLead && departures.length === 0;
   // One agent alone never accepts a side effect, a new failure, or a rewritten test.
   const needsSecondOpinion =
@@ -170,6 +179,8 @@ function voteOn(
 ): ElectionOutcome {
   const poll = countVotes(election, findingsIn(first.patch, rules), first.corrector, rules);
   const { patch, failures, objections } = poll;
+  const correction = nextCorrection(election, poll, rules);
+  if (correction) return awaitTasks([{ ...correction, withTests }]);
   if (needsVoter(poll, rules)) {
     return failures.length < failuresMax
       ? awaitTasks([{ ...nextVote(election, poll, rules), withTests }])

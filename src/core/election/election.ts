@@ -7,7 +7,15 @@ import type { Brief, Question } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { Generation } from "../patch/generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";
-import type { Claim, Examination, Fault, Objection, PastObjections, Vote } from "./examination.ts";
+import type {
+  Examination,
+  Fault,
+  Handover,
+  Lead,
+  Objection,
+  PastObjections,
+  Vote,
+} from "./examination.ts";
 
 /** What a sample is asked for. */
 export type Role =
@@ -99,6 +107,7 @@ export interface Solution extends Patch {
   readonly suite?: Suite;
   /** Present in the answer of an examiner or a voter. */
   readonly examination?: Examination;
+  readonly handover?: Handover;
 }
 
 export type DocPart = "changelog" | "comments" | "readme";
@@ -171,6 +180,7 @@ export interface SpoiledAnswer {
   readonly lastTry?: FailedTry;
   /** Of the last examiner: a solution that has now passed its postponed try. */
   readonly tried?: Solution;
+  readonly handover?: Handover;
   /** Its author says that the unit cannot be built with the interfaces or tests of the plan. */
   readonly objects?: true;
   /** Its author says, in `cause`, that the test command or the environment is wrong. */
@@ -202,6 +212,8 @@ export interface Breach {
   /** Empty unless `ran` and `passedTests`. */
   readonly edits: readonly Edit[];
 }
+
+export const handoverOf = (answer: Answer) => ("handover" in answer ? answer.handover : undefined);
 
 export type AnswerOf<K extends Answer["kind"]> = Extract<Answer, { readonly kind: K }>;
 
@@ -350,7 +362,9 @@ interface PatchHistory {
   readonly before: Solution | null;
   readonly faults: readonly Fault[];
   readonly objections: readonly Objection[];
-  readonly remote: readonly Claim[];
+  readonly remote: readonly Lead[];
+  /** As in `Handover`. */
+  readonly setup?: string;
 }
 
 /** What an agent is asked to do in one role. */
@@ -365,13 +379,15 @@ export type RoleTask =
   | { readonly role: "code"; readonly withTests?: true }
   | {
       readonly role: "examine";
-      /** The last three are those of a `Revision`. */
-      readonly purpose: "compare" | "repair" | "review" | "revise";
+      /** `correct` what a searcher has left. The last three are those of a `Revision`. */
+      readonly purpose: "compare" | "correct" | "repair" | "review" | "revise";
       readonly versions: readonly Solution[];
       /** Tests by authors of their own that no version has. */
       readonly suites: readonly Suite[];
-      /** What a check has found, for the repair of somebody's change. */
+      /** What a searcher has left, or a check has found in somebody's change. */
       readonly objections: readonly Objection[];
+      /** As in `Handover`. */
+      readonly setup?: string;
       readonly past?: PastObjections;
       /** Whether the patch comes with tests. Without, it may change none. */
       readonly withTests: boolean;
@@ -405,12 +421,22 @@ export type TaskOf<R extends Task["role"]> = Extract<Task, { readonly role: R }>
 /** The work of an examiner or a voter: it looks at a patch, and may change it. */
 export interface Review extends Omit<TaskOf<"examine">, keyof Seat | "purpose"> {
   readonly purpose: TaskOf<"examine">["purpose"] | "vote" | "voteOnCorrection";
-  /** Rare faults that earlier agents have left. */
-  readonly remote?: readonly Claim[];
+  /** What else earlier agents have left. */
+  readonly remote?: readonly Lead[];
 }
 
 export const isVote = ({ purpose }: Review): boolean =>
   purpose === "vote" || purpose === "voteOnCorrection";
+
+/** Whether the agent makes the change that a revision is for. */
+export const beginsRevision = ({ purpose }: Review): boolean =>
+  purpose === "repair" || purpose === "review" || purpose === "revise";
+
+/** What an agent has to settle, in the order of the numbers by which it names them. */
+export const leadsOf = ({ objections, remote = [] }: Review): readonly Lead[] => [
+  ...objections,
+  ...remote.filter(({ isOld }) => !isOld),
+];
 
 /** Scripts and tests that are to be run on one version; null is today's code. */
 export interface ObservationTask {

@@ -29,6 +29,22 @@ export interface Objection extends Claim {
   readonly isRegression: boolean;
 }
 
+/** What is left and does not hold the gate. Without either field, it is a rare fault. */
+export interface Lead extends Claim {
+  /** An agent has marked the result as wrong or doubtful, and no other has judged it yet. */
+  readonly isMarked?: true;
+  /** Today's code gives the same result, so it is no fault of the patch. */
+  readonly isOld?: true;
+}
+
+/** What an agent passes to the next one, even if its answer is spoiled. */
+export interface Handover {
+  /** The results that it has marked, unless its examination accounts for them. */
+  readonly marks: readonly Lead[];
+  /** The imports and helpers with which its probes have reached the code. */
+  readonly setup: string;
+}
+
 /** A fault that is corrected. Its call has the result after the correction. */
 export interface Fault extends Claim {
   readonly before: string;
@@ -64,6 +80,8 @@ export interface Decision extends Claim {
   readonly isDisputed: boolean;
   /** Its call has had another result since people saw it, so `says` may no longer hold. */
   readonly isOutdated?: true;
+  /** The judge's verdict, where one was asked. A `minor` decision is not worth a person's time. */
+  readonly weight?: "major" | "minor";
   /** In the list of a backlog: the issue that left it open, and its id as a point of that issue. */
   readonly issue?: number;
   readonly id?: string;
@@ -83,6 +101,10 @@ export interface Overruling {
 }
 
 export const decisionsMax = 8;
+
+/** People know a point of the plan by its number, so it stays in the list. */
+export const isWorthShowing = ({ weight, point }: Decision): boolean =>
+  weight !== "minor" || point !== undefined;
 
 /** In the order of the letters by which people choose them. */
 export const readingsOf = ({ says, others, taken = 0 }: Decision): readonly string[] =>
@@ -120,8 +142,10 @@ export interface Examination {
   readonly hasUnshownFault: boolean;
   /** Calls could have run, and none did. */
   readonly isUncompared?: true;
-  /** Rare faults that it has found and left. */
-  readonly remote: readonly Claim[];
+  /** What it has found and left, other than ordinary faults. */
+  readonly remote: readonly Lead[];
+  /** The leads of earlier agents that it has found to be no faults, or no longer. */
+  readonly lifted?: readonly Claim[];
   /** Of the other versions. Each call has the result of this patch. */
   readonly faultsOfRivals?: readonly Claim[];
   /** The issue's own case, for a person who chooses among the versions. */
@@ -140,6 +164,7 @@ export interface Vote {
   readonly kind: "vote";
   readonly objections: readonly Objection[];
   readonly remote: readonly Claim[];
+  readonly handover?: Handover;
   readonly limitations?: readonly string[];
   /** From an examiner who may not correct the patch. */
   readonly decisions?: readonly Decision[];
@@ -156,9 +181,10 @@ export function claimLine({ says, call }: Claim): string {
 /** Without the fields of its kind. */
 export const bareClaim = ({ says, quote, call }: Claim): Claim => ({ says, quote, call });
 
-/** Whether two claims are about the same call or, without one, say the same. */
-export const isSameClaim = (a: Claim, b: Claim): boolean =>
-  (a.call?.input ?? a.says) === (b.call?.input ?? b.says);
+/** A claim is known by its call or, without one, by its sentence. */
+export const claimKey = ({ call, says }: Claim): string => call?.input ?? says;
+
+export const isSameClaim = (a: Claim, b: Claim): boolean => claimKey(a) === claimKey(b);
 
 export const distinctClaims = <C extends Claim>(claims: readonly C[]): readonly C[] =>
   claims.filter((one, i) => claims.findIndex((other) => isSameClaim(one, other)) === i);

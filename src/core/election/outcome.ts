@@ -6,10 +6,10 @@ import type { Edit } from "../patch/edit.ts";
 import type { BlockedElection, DocsStatus, Mark, Patch } from "./election.ts";
 import type {
   ChangedRow,
-  Claim,
   Decision,
   Departure,
   Fault,
+  Lead,
   Objection,
   Overruling,
   Surprise,
@@ -137,8 +137,10 @@ export interface Winner
     readonly isVotedOn: boolean;
     readonly faults: readonly Fault[];
     readonly surprises?: readonly Surprise[];
-    readonly remote: readonly Claim[];
+    readonly remote: readonly Lead[];
     readonly decisions: readonly Decision[];
+    /** The decisions that only the full evidence lists. */
+    readonly minor?: readonly Decision[];
     readonly overruled?: readonly Overruling[];
     readonly probes: readonly string[];
     /** The objections that were not corrected. A revision runs them again. */

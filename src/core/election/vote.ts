@@ -1,9 +1,10 @@
 // The vote on an examined patch. Fresh agents search it one after another, and correct what they
-// find. It wins when approvals are ahead by k since the last fault that real callers would meet,
-// and another voter has checked whatever the last one changed or left.
+// find. An ordinary fault that one leaves goes to a corrector. The patch wins when approvals are
+// ahead since the last such fault, and another voter has checked whatever the last changed or left.
 import { distinctSentences } from "../text/sentences.ts";
 import {
   examinedPatches,
+  handoverOf,
   inOrderOfSeats,
   type Answer,
   type DrawnSample,
@@ -16,9 +17,9 @@ import {
   isSameClaim,
   openObjections,
   withoutClaims,
-  type Claim,
   type Examination,
   type Fault,
+  type Lead,
   type Objection,
   type Vote,
 } from "./examination.ts";
@@ -29,6 +30,8 @@ export interface VoteRules {
   readonly rule: Pick<StopRule, "lead" | "capVotes">;
   /** Approvals that every patch needs, however small; 0 where the settings name no panel. */
   readonly approvalsMin: number;
+  /** The setting `vote.repeatLead`. */
+  readonly repeatLead?: boolean;
   /** Present where an elected patch is changed. */
   readonly revises?: Revision;
 }
@@ -40,8 +43,7 @@ export interface Findings {
   readonly faults: readonly Fault[];
   /** Ordinary faults and regressions that are not corrected. */
   readonly objections: readonly Objection[];
-  /** Rare faults that are not corrected. */
-  readonly remote: readonly Claim[];
+  readonly remote: readonly Lead[];
 }
 
 export interface Poll extends Findings {
@@ -60,19 +62,28 @@ export interface Poll extends Findings {
   readonly votesSinceCorrection: number;
   /** What the last voter did that another must look at. */
   readonly unchecked: "correction" | "lead" | null;
+  /** The objections that each corrector so far has answered. */
+  readonly assigned: readonly (readonly Objection[])[];
   /** Why each of the voters since the last usable one did not count. */
   readonly failures: readonly string[];
 }
 
-/** A patch of so many lines gets one more search, if its voters find an ordinary fault. */
-const largeLinesMin = 500;
+const correctorsMax = 2;
 /** Corrections of corrections, after which a person must look at the patch. */
 const lateCorrectionsMax = 3;
 
 const fullLead = ({ rule, approvalsMin }: VoteRules): number => Math.max(rule.lead, approvalsMin);
 
+/** More than a small fix gets one more search, if the last has found an ordinary fault. */
 const searchesMax = ({ lines }: Solution, rules: VoteRules): number =>
-  fullLead(rules) + Number(lines >= largeLinesMin);
+  fullLead(rules) + Number(lines > smallFixLinesMax);
+
+/**
+ * Whoever corrects a fault searches on until it finds no more, so one voter who then finds nothing
+ * ends the vote. A lead that the settings ask for is needed whole again.
+ */
+export const leadAfterFault = (rules: VoteRules): number =>
+  rules.repeatLead || rules.rule.lead > 2 || rules.approvalsMin > 1 ? fullLead(rules) : 1;
 
 /** The approvals that the patch still needs, if nobody finds anything. */
 const lackingIn = ({ lead, approvals, against }: Poll): number => lead - approvals + against;
@@ -84,15 +95,14 @@ const needsSearch = (poll: Poll, rules: VoteRules): boolean =>
 export const isWon = (poll: Poll): boolean =>
   lackingIn(poll) <= 0 && poll.unchecked !== "correction";
 
+const hasRoundsLeft = ({ corrections, patch }: Poll, rules: VoteRules): boolean =>
+  corrections < searchesMax(patch, rules) + lateCorrectionsMax;
+
 /** Whether another voter is needed, and the bounds leave room for those that could decide. */
 export function needsVoter(poll: Poll, rules: VoteRules): boolean {
   const wanted = Math.max(lackingIn(poll), Number(poll.unchecked !== null));
   const votesMax = Math.max(rules.rule.capVotes, poll.lead);
-  return (
-    wanted > 0 &&
-    poll.votesSinceCorrection + wanted <= votesMax &&
-    poll.corrections < searchesMax(poll.patch, rules) + lateCorrectionsMax
-  );
+  return wanted > 0 && poll.votesSinceCorrection + wanted <= votesMax && hasRoundsLeft(poll, rules);
 }
 
 /**
@@ -114,12 +124,17 @@ export function findingsAfter(
   const isUndone = (fault: Fault): boolean =>
     decisions.some((one) => isSameClaim(one, fault) && one.call?.result === fault.before);
   const faults = [...withoutClaims(known.faults, examination.faults), ...examination.faults];
-  const remote = [...withoutClaims(known.remote, examination.faults), ...examination.remote];
+  const settled = [...examination.faults, ...examination.remote, ...(examination.lifted ?? [])];
+  const remote = [...withoutClaims(known.remote, settled), ...examination.remote];
+  // A mark on the call of an earlier decision doubts that decision, so it stays.
+  const decided = decisions.filter(
+    (one) => !earlier?.decisions.some(({ says }) => says === one.says),
+  );
   return {
     patch,
     faults: faults.filter((one) => !isUndone(one)),
     objections,
-    remote: withoutClaims(remote, [...decisions, ...objections]),
+    remote: withoutClaims(remote, [...decided, ...objections]),
   };
 }
 
@@ -137,44 +152,66 @@ function findingsWith(known: Findings, vote: Vote): Findings {
   };
 }
 
-function findingsAfterAnswer(known: Findings, answer: Answer): Findings {
-  if (answer.kind === "vote") return findingsWith(known, answer);
-  return answer.kind === "code" ? findingsAfter(known, answer, known.patch.examination) : known;
+function withMarks(known: Findings, answer: Answer): Findings {
+  const { marks = [] } = handoverOf(answer) ?? {};
+  return { ...known, remote: withoutClaims([...known.remote, ...marks], known.objections) };
 }
 
-/** To excuse a fault is no last word either. */
-const hasNewLead = (before: Findings, after: Findings): boolean =>
-  (after.patch !== before.patch &&
-    withoutClaims(after.patch.examination?.dismissed ?? [], after.objections).length > 0) ||
-  withoutClaims(before.objections, after.objections).length > 0 ||
-  withoutClaims(after.remote, before.remote).length > 0 ||
-  (after.patch.limitations ?? []).some((one) => !before.patch.limitations?.includes(one));
+function findingsAfterAnswer(known: Findings, answer: Answer): Findings {
+  const found =
+    answer.kind === "code" ? findingsAfter(known, answer, known.patch.examination) : known;
+  return withMarks(answer.kind === "vote" ? findingsWith(known, answer) : found, answer);
+}
 
-/** Earlier releases had an examiner correct what voters objected to. That is no approval. */
+/** To excuse a fault, or to call a change unavoidable, is no last word either. */
+function hasNewLead(before: Findings, after: Findings, isSearch: boolean): boolean {
+  const [earlier, { dismissed = [], surprises = [] } = {}] = [
+    before.patch.examination,
+    after.patch.examination,
+  ];
+  return (
+    (after.patch !== before.patch && withoutClaims(dismissed, after.objections).length > 0) ||
+    withoutClaims(before.objections, after.objections).length > 0 ||
+    withoutClaims(surprises, earlier?.surprises ?? []).length > 0 ||
+    // Those who only check leads would otherwise pass ever rarer ones to each other.
+    (isSearch && withoutClaims(after.remote, before.remote).some(({ isOld }) => !isOld)) ||
+    (after.patch.limitations ?? []).some((one) => !before.patch.limitations?.includes(one))
+  );
+}
+
+/** A corrector casts no vote. Its answer ends the count that the objections belong to. */
 function countSample(poll: Poll, { role, model, answer }: DrawnSample, rules: VoteRules): Poll {
-  if (answer.kind === "spoiled")
-    return role === "vote" ? { ...poll, failures: [...poll.failures, answer.cause] } : poll;
-  if (answer.kind !== "code" && answer.kind !== "vote") return poll;
   const found = findingsAfterAnswer(poll, answer);
+  const assigned =
+    role === "vote"
+      ? poll.assigned
+      : [...poll.assigned, answer.kind === "spoiled" ? [] : poll.objections];
+  if (answer.kind === "spoiled") {
+    const failures = role === "vote" ? [...poll.failures, answer.cause] : poll.failures;
+    return { ...poll, ...found, assigned, failures };
+  }
+  if (answer.kind !== "code" && answer.kind !== "vote") return poll;
   const { isCorrected = false, faults = [] } = (answer.kind === "code" && answer.examination) || {};
-  const restarts = faults.some(({ isRare }) => !isRare);
+  const restarts = role !== "vote" || faults.some(({ isRare }) => !isRare);
   const objects =
     answer.kind === "vote"
       ? answer.objections.length > 0
       : withoutClaims(found.objections, poll.objections).length > 0;
   const isSearch = role === "vote" && needsSearch(poll, rules);
-  const approves = role === "vote" && !restarts && !objects;
+  const searches = poll.searches + Number(isSearch);
   return {
     ...found,
     corrector: isCorrected ? model : poll.corrector,
     before: isCorrected && (isSearch || !poll.before) ? poll.patch : poll.before,
-    approvals: restarts ? 0 : poll.approvals + Number(approves),
+    approvals: restarts ? 0 : poll.approvals + Number(!objects),
     against: restarts ? 0 : poll.against + Number(objects),
-    lead: restarts || objects ? fullLead(rules) : poll.lead,
-    searches: poll.searches + Number(isSearch),
-    corrections: poll.corrections + Number(isCorrected),
-    votesSinceCorrection: isCorrected ? 0 : poll.votesSinceCorrection + Number(role === "vote"),
-    unchecked: isCorrected ? "correction" : hasNewLead(poll, found) ? "lead" : null,
+    lead: restarts && searches > 0 ? leadAfterFault(rules) : objects ? fullLead(rules) : poll.lead,
+    // A corrector may have replaced the design, so its patch is always searched.
+    searches: role === "vote" ? searches : Math.min(searches, searchesMax(found.patch, rules) - 1),
+    corrections: poll.corrections + Number(isCorrected && role === "vote"),
+    votesSinceCorrection: isCorrected || restarts ? 0 : poll.votesSinceCorrection + 1,
+    unchecked: isCorrected ? "correction" : hasNewLead(poll, found, isSearch) ? "lead" : null,
+    assigned,
     failures: [],
   };
 }
@@ -204,8 +241,11 @@ export function countVotes(
 ): Poll {
   const isSmall = rules.revises && isSmallRevision(rules.revises, first.patch);
   const halfLead = Math.max(Math.ceil(rules.rule.lead / 2), rules.approvalsMin);
+  const examiners = election.samples.filter(({ role, round }) => role === "examine" && round === 0);
   const start: Poll = {
-    ...first,
+    ...examiners
+      .toSorted(inOrderOfSeats)
+      .reduce((known, one) => withMarks(known, one.answer), first),
     corrector,
     before: null,
     approvals: 0,
@@ -215,26 +255,58 @@ export function countVotes(
     corrections: 0,
     votesSinceCorrection: 0,
     unchecked: null,
+    // A revision has begun with a corrector.
+    assigned: rules.revises ? [first.objections] : [],
     failures: [],
   };
   return samplesOfVote(election).reduce((poll, one) => countSample(poll, one, rules), start);
 }
 
-/** The task of the voter after the last. Only elections of earlier releases have later rounds. */
+/** Each agent is shown the setup before its own, so the latest has what is needed. */
+const latestSetup = ({ samples }: Election): string =>
+  samples
+    .toSorted(inOrderOfSeats)
+    .map(({ answer }) => handoverOf(answer)?.setup)
+    .findLast(Boolean) ?? "";
+
+/** The task for ordinary faults that no corrector has had yet, or null. It opens a new round. */
+export function nextCorrection(election: Election, poll: Poll, rules: VoteRules) {
+  const { patch, faults, objections, assigned } = poll;
+  const last = samplesOfVote(election).at(-1);
+  // What a corrector finds goes to a voter first, who may have a quick correction.
+  const mayFollow =
+    (last?.role !== "examine" || last.answer.kind === "spoiled") &&
+    assigned.length < correctorsMax &&
+    hasRoundsLeft(poll, rules);
+  if (!mayFollow || withoutClaims(objections, assigned.flat()).length === 0) return null;
+  return {
+    role: "examine",
+    purpose: "correct",
+    round: (last?.round ?? 0) + 1,
+    n: 0,
+    versions: [patch],
+    suites: [],
+    objections,
+    past: { corrected: faults, dismissed: [] },
+    setup: latestSetup(election),
+  } satisfies Partial<TaskOf<"examine">>;
+}
+
+/** The task of the voter after the last. */
 export function nextVote(election: Election, poll: Poll, rules: VoteRules) {
   const { patch, corrector, before, faults, objections, remote } = poll;
-  const { role, round = 0, n = 0 } = samplesOfVote(election).at(-1) ?? {};
+  const samples = samplesOfVote(election);
   const isNarrow = !needsSearch(poll, rules);
   const isBrief =
     patch.lines <= smallFixLinesMax ||
     (rules.revises !== undefined && keepsApproval(rules.revises, patch));
   return {
     role: "vote",
-    round,
-    n: role === "vote" ? n + 1 : 0,
+    round: samples.at(-1)?.round ?? 0,
+    n: (samples.findLast(({ role }) => role === "vote")?.n ?? -1) + 1,
     patch,
     corrector,
-    history: { before, faults, objections, remote },
+    history: { before, faults, objections, remote, setup: latestSetup(election) },
     ...(isNarrow && { isNarrow }),
     ...(isBrief && lackingIn(poll) <= 1 && { isLikelyLast: true }),
   } satisfies TaskOf<"vote">;

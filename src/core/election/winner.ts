@@ -1,7 +1,7 @@
 // The record of the patch with which an election ends: its edits, its votes, and what was found.
 import { flaggedField } from "../red-flags/flag.ts";
 import { examinedPatches, type Election } from "./election.ts";
-import { claimLine, type Decision } from "./examination.ts";
+import { claimLine, isWorthShowing, type Decision } from "./examination.ts";
 import { regressionFlag, unmetFlag, unsettledFlag, type Winner } from "./outcome.ts";
 import type { Revision } from "./revision.ts";
 import { isLeftOut, solverSamples } from "./solutions.ts";
@@ -15,8 +15,6 @@ export interface WinnerRules {
   /** The decisions that people have seen. They keep their numbers. */
   readonly listed?: readonly Decision[];
 }
-
-const remoteMax = 10;
 
 /** @param found without votes where the patch needed none. */
 export function winnerFrom(election: Election, found: Findings | Poll, rules: WinnerRules): Winner {
@@ -104,6 +102,7 @@ function reportOf(election: Election, found: Findings, isVotedOn: boolean, rules
   }));
   const all = examinedPatches(election).flatMap(({ examination }) => examination ?? []);
   const { decisions = unchecked, probes = [], surprises, overruled } = patch.examination ?? {};
+  const minor = decisions.filter((one) => !isWorthShowing(one));
   const isComplete =
     revised?.examined?.isComplete ??
     election.samples.some(
@@ -116,8 +115,9 @@ function reportOf(election: Election, found: Findings, isVotedOn: boolean, rules
       isComplete,
       isVotedOn,
       faults,
-      remote: remote.slice(0, remoteMax),
-      decisions,
+      remote,
+      decisions: decisions.filter(isWorthShowing),
+      ...(minor[0] && { minor }),
       probes,
       ...(overruled && { overruled }),
       ...(surprises && { surprises }),

@@ -70,7 +70,7 @@ export function canonicalOf(
     if (rules.dropped(node, parent, text)) return "";
     const { type, children } = node;
     const respelled = respell?.(node);
-    if (respelled) return respelled;
+    if (typeof respelled === "string") return respelled;
     if (children.length === 0 || rules.verbatim.has(type) || rules.isExact?.(node, text)) {
       const written = text.slice(node.start, node.end).replace(singleQuoted, '"$1"');
       return `${node.named ? `${type}:` : ""}${JSON.stringify(written)}`;

@@ -1,8 +1,9 @@
 // The questions for examiners and voters, and how the claims in their answers are read.
 import type { Harness } from "../../languages/scripts.ts";
 import { collidingNames, withoutRedeclared } from "../comparison/shared-setup.ts";
-import { isVote, type Review, type TaskOf } from "../election/election.ts";
+import { beginsRevision, leadsOf, type Review, type TaskOf } from "../election/election.ts";
 import { decisionsMax, type Claim, type Objection } from "../election/examination.ts";
+import { smallFixLinesMax } from "../election/revision.ts";
 import { editForm } from "../patch/format.ts";
 import { clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
@@ -21,6 +22,7 @@ export const buildSection = (build: string | null | undefined): Section => [
 export const examinationTexts = {
   terms: prompts("terms"),
   decisions: prompts("decisions", { decisionsMax }),
+  searchOn: prompts("searchOn"),
   unprobed: prompts("unprobed"),
   unpinned: (paths: readonly string[]) => prompts("unpinned", { paths: paths.join(", ") }),
   newFailures: (rows: readonly string[]) => prompts("newFailures", { rows: rows.join("\n") }),
@@ -28,6 +30,7 @@ export const examinationTexts = {
   nextExamination: prompts("nextExamination"),
   unshown: (rows: readonly string[]) => prompts("unshown", { rows: rows.join("\n") }),
   left: (rows: readonly string[]) => prompts("left", { rows: rows.join("\n") }),
+  unsettled: (rows: readonly string[]) => prompts("unsettled", { rows: rows.join("\n") }),
   undone: (rows: readonly string[]) => prompts("undone", { rows: rows.join("\n") }),
 };
 
@@ -42,11 +45,17 @@ export const claimRules = (harness: Harness | null) => ({
 export const angleOf = ({ n }: TaskOf<"vote">): string =>
   n % 2 === 0 ? prompts("angleIssue") : prompts("angleCallers");
 
-function taskOf({ purpose, versions }: Review, canProbe: boolean): readonly string[] {
+/** A small fix gets a short search, so that it stays cheap. */
+export const isSmallFix = ({ versions }: Review): boolean =>
+  versions.every(({ lines }) => lines <= smallFixLinesMax);
+
+function taskOf(review: Review, canProbe: boolean): readonly string[] {
+  const { purpose, versions } = review;
   const means = canProbe ? prompts("searchByProbes") : prompts("searchByReading");
   const [search, terms] = [`${prompts("search")} ${means}`, examinationTexts.terms];
   const restrained = `${prompts("correct")} ${prompts("restraint")}`;
   const settle = canProbe ? "with a probe" : "by reading";
+  const isDeep = canProbe && !isSmallFix(review);
   return {
     compare: [
       versions.length > 1 ? prompts("compare") : prompts("examine"),
@@ -55,8 +64,9 @@ function taskOf({ purpose, versions }: Review, canProbe: boolean): readonly stri
       `${prompts("correct")} ${prompts("tidy")}`,
       examinationTexts.decisions,
     ],
-    vote: [prompts("vote"), search, terms, restrained],
+    vote: [prompts("vote"), isDeep ? prompts("deepSearch") : search, terms, restrained],
     voteOnCorrection: [prompts("voteOnCorrection", { settle }), terms, restrained],
+    correct: [prompts("correctLeads"), terms],
     repair: [prompts("repair")],
     review: [prompts("review")],
     revise: [prompts("revise")],
@@ -70,12 +80,17 @@ export function askReview(
   harness: Harness | null,
   instructions: readonly Instruction[],
 ): AgentQuestion {
-  const { purpose, versions, objections, past } = review;
+  const { purpose, versions, objections, past, remote = [], setup = "" } = review;
+  const makesClaims = !beginsRevision(review);
+  const effort = isSmallFix(review) ? prompts("smallFix") : prompts("markAll");
   const taskFor = (canProbe: boolean) =>
-    [...taskOf(review, canProbe), ...instructions.map(({ rule }) => rule)].join("\n");
+    [
+      ...taskOf(review, canProbe),
+      ...(makesClaims && canProbe ? [effort] : []),
+      ...instructions.map(({ rule }) => rule),
+    ].join("\n");
   const unless = purpose === "revise" ? ", unless an answer changes their result" : "";
   const { setupExample, text, notes } = claimRules(harness);
-  const makesClaims = purpose === "compare" || isVote(review);
   const form = [
     ...(versions.length > 1 ? [prompts("takeLine")] : []),
     ...(makesClaims
@@ -83,20 +98,28 @@ export function askReview(
       : [prompts("revisionForm")]),
     editForm,
   ];
-  const hasLeads = isVote(review) && objections.length + (review.remote?.length ?? 0) > 0;
+  const leads = makesClaims
+    ? leadsOf(review).map((one, i) => `L${i + 1}: ${claimsText([one])}`)
+    : [];
   const corrected = (past?.corrected ?? []).map((one) => clipText(shortClaimText(one), 400));
   return {
     task: taskFor(true),
     taskWithoutProbes: taskFor(false),
     form: form.join("\n"),
-    formNotes: [...(makesClaims ? notes : []), ...(hasLeads ? [prompts("settleLeads")] : [])],
+    formNotes: [...(makesClaims ? notes : []), ...(leads[0] ? [prompts("settleLeads")] : [])],
     sections: [
       ...sections,
       ...instructions.flatMap(({ section }) => (section ? [section] : [])),
       ["how to write a probe", harness?.instructions ?? ""],
+      ["the setup of an earlier agent's probes, which ran", setup],
       [`earlier faults, which are corrected and must stay so${unless}`, corrected.join("\n")],
       ["known faults that are not corrected", claimsText(past?.dismissed)],
-      ["objections", isVote(review) ? "" : objections.map(objectionText).join("\n\n")],
+      [
+        "old bugs that are listed already",
+        remote.flatMap((one) => (one.isOld ? one.says : [])).join("\n"),
+      ],
+      ["objections", makesClaims ? "" : objections.map(objectionText).join("\n\n")],
+      ["leads: noticed and left by earlier agents; judge each yourself", leads.join("\n\n")],
     ],
   };
 }
@@ -115,21 +138,23 @@ export const asVoteQuestion = (
 const shortClaimText = ({ says, call }: Claim): string =>
   call ? `${says} Now ${call.input} gives ${call.result}` : says;
 
-export const claimsText = (claims: readonly Claim[] = []): string =>
+const claimsText = (claims: readonly Claim[] = []): string =>
   claims.map((one) => clipText(objectionText(one), 1500)).join("\n\n");
 
 const objectionText = ({ says, call, should, quote }: Claim & Partial<Objection>): string =>
   [
     says,
-    ...(call?.setup ?? []).map((line) => `setup: ${line}`),
     ...(call ? [`call: ${call.input}`, `gives: ${call.result}`] : []),
     ...(should ? [`should: ${should}`] : []),
     ...(quote ? [`quote: ${quote}`] : []),
+    ...(call?.setup ?? []).map((line) => `setup: ${line}`),
   ].join("\n");
 
 const claimKinds = [
   "fault",
   "remote",
+  "mark",
+  "old",
   "decision",
   "surprise",
   "also",
@@ -156,7 +181,7 @@ export interface WrittenClaim {
 export interface WrittenClaims {
   readonly setup: readonly string[];
   readonly claims: readonly WrittenClaim[];
-  /** The sentences of earlier surprises and faults that the agent withdraws. */
+  /** The keys of earlier surprises and leads that the agent withdraws. */
   readonly lifted?: readonly string[];
 }
 

@@ -12,14 +12,30 @@ examine: >-
 vote: >-
   You are a voter. The patch for the issue, or the part of it that the unit names, is applied in your
   workspace, and its tests pass. It is merged on your word, so you answer for every fault that stays.
-  First go through the leads, the listed decisions and the limitations. A result that
-  contradicts the issue, or that a user would report as a bug, is a fault, however it is explained.
 
 voteOnCorrection: >-
   You are a voter. A finished patch is applied in your workspace, and its tests pass. You judge only
   the correction and the leads that are shown. Does the correction do what it should, and keep what
   the patch did? Does a lead contradict the issue's words? Settle a suspicion {{settle}}. Others have
   searched the rest, so look no further, and do not extend the correction to ever rarer input.
+
+correctLeads: >-
+  You are the corrector. The patch for the issue is applied in your workspace. Others have searched it,
+  and have left the leads below, because no quick edit corrects them. They are your only job. Find the
+  cause of each, and remove it for all input of its kind. If the cause is the patch's design, replace
+  that design, however much you must rewrite, and delete what it needed, with any sentence of the
+  documents that admits the fault. The patch should not end up much larger: add no special case on top,
+  and no feature that the issue does not ask for. If a lead only wants such a feature, list it as a decision.
+  Pin each correction in a test, and
+  probe what you have rewritten.
+
+deepSearch: |-
+  Patches like this one have five to ten faults that their tests and a first review have missed. Find them by running the real code, never an imitation of it. Use probe for single calls, because only its rows can be marked, cited and run again. Take as many rounds as that needs.
+  1. Work out what must hold from the issue and today's code, not from the patch, and probe at least 60 calls: each sentence of the issue, each two sentences that can meet, and the feature with each existing option, entry point and kind of value. Know the right result of each row before you run it, and read every row against that.
+  2. Then read the patch line by line, with the code that it calls and the code that calls it. Ask what each line assumes, and probe input that breaks the assumption: empty, nested, repeated, aliased, malformed, non-ASCII or huge input, a second call, and a failure halfway. Look for what the patch should have changed and did not: other places that copy, compare, print, export or reset the same thing.
+  3. Where a rule must hold for all input, such as a round trip or agreement with an existing function, test it in the shell on generated input and on the repository's own files. Time large input, and a common old call on both sides.
+  4. Follow every suspicion until a result settles it. After each fault, search its function again, and look for its kind elsewhere. Probe your own corrections as hard as the patch.
+  5. Stop only when two rounds of new probes in a row find nothing.
 
 search: >-
   Expect faults that the tests miss. Go through the issue sentence by sentence, and read the code
@@ -31,22 +47,31 @@ searchByProbes: >-
   for all input, such as a round trip, try that in the shell on generated input. Where you find one
   fault, look for more of its kind.
 
+smallFix: This fix is small, so do all that you can in one reply, with short output.
+
+markAll: >-
+  Before you answer, go through your results once more. Mark each that stays wrong or doubtful, however
+  small, and whatever excuses it.
+
 searchByReading: >-
   Then follow untidy input, as real users have it, through the patch and the code around it.
 
 terms: >-
   A fault is a call whose result contradicts the issue, breaks what works today, or crashes on real
-  input, whatever anybody has called it. So is new code that ignores an option which should govern it,
-  or that fails its purpose through a flawed helper or at default settings. So is a working call that
-  a demanded change makes wrong, because what belongs with it was not adapted. A flaw that today's code
-  shows in just the same way is none, unless the patch opens a new way to it or it breaks a promise of
-  the issue. Where the issue allows two readings that users could want, neither is a fault, whichever
-  an agent or a plan guessed. What a maintainer decided wins over the issue.
+  input. That holds also if a comment, a document, a
+  limitation or a listed decision admits it, and however hard it is to correct. So is new code that
+  ignores an option which should govern it, or that fails its purpose through a flawed helper or at
+  default settings. So is a working call that a demanded change makes wrong, because what belongs with
+  it was not adapted. A call that is just as wrong on today's code is an old bug, unless the issue
+  promises to change it. Where the issue allows two results that users could want, neither is a fault.
+  What a maintainer decided wins over the issue.
 
 correct: >-
-  Correct every fault that you find, rare ones too, at its cause, and add a short test for it. Prefer
-  a deletion, the repository's own parser or helper, or a library that it has, to a new pattern or a
-  special case. Leave a rare fault, and list it, if its correction would add more than ten lines.
+  A result that a user would report as a bug is a fault too. Correct every fault that you find, rare ones too, at its cause, and add a short test for it. The
+  maintainer must own this code, so it should not grow much: prefer a deletion, a more general line, or the
+  repository's own helper to a special case. List a rare fault instead, if it needs a new mechanism.
+  List an ordinary one that needs a new design: it gets an agent of its own. Correct an old bug only where it
+  spoils the new feature and a small change cures that.
 
 tidy: >-
   Remove behaviour that nobody asked for. A red flag makes the patch wait for a person: do without the
@@ -78,9 +103,9 @@ decisions: >-
   on which its author may well have meant the other. Find them by reading: a sentence with two
   meanings, two sentences that meet in one call, or values, texts, order, errors and defaults that are
   left open. If only one result keeps the issue's words to the letter, or no user could want the other,
-  there is nothing to decide. List at most {{decisionsMax}}, first those that the author would most
+  there is nothing to decide. A result that is merely easier to build is a fault. List at most {{decisionsMax}}, first those that the author would most
   likely overrule in everyday use, and none that a maintainer has answered. A small, clear issue has
-  none. Each reading is a whole sentence of at most 20 words that names the actual value, and is clear
+  none. Each reading is a whole sentence of at most 20 words that names the actual value, gives no reason, and is clear
   without the call.
 
 # Voters take these in turn.
@@ -95,28 +120,27 @@ angleCallers: >-
 
 findingsForm: |-
   Then what you found, in lines like these:
-  setup: {{setupExample}}
   fault: Fractions of an hour were cut off.
-  call: parse("1.5h")
+  call: #12
   quote: a number followed by a unit
+  setup: {{setupExample}}
   decision: `1m` means one minute.
   call: parse("1m")
   or: `1m` means a month of 30 days.
-  quote: the usual units
-  fault: one for each cause, in the past tense. Add a line `rare: why` if no real user would meet it
-  within a year. If you leave it, use the present tense and add `should: the right result`.
-  or: a line for each other reading, under which the call gives another result.
-  surprise: with a call, a change of what works today that the issue leaves no way around, other than
-  the reported bug. Say who meets it, and quote the words that demand it. Without them, it is a fault.
-  Quorum runs the tests when you answer, and each call before and after your edits. So run at most the
-  tests that you add or repair.
+  fault: one for each cause. Add a line `rare: why` if no real user would meet it within a year, or mind it. If you
+  leave it, use the present tense and add `should: the right result`.
+  surprise: with a call and a quote, a change of what works today that those words leave no way around.
+  old: an old bug, with a call that shows it on today's code, unless it is a lead that has none.
+  mark: any other wrong result that you have seen and not marked.
+  Quorum runs the tests when you answer, and each call before and after your edits.
 
-approvalForm: If you have no new fault and no edit, only the line `approve`. Otherwise, as follows.
+approvalForm: Write the line `approve` if you leave no ordinary fault. All other lines are optional.
 
 settleLeads: >-
-  A lead stays listed as a fault until its call gives the right result, so do not repeat it. If the issue allows the present
-  one, list that call as a decision, or as a surprise with the words that demand it. Withdraw a lead
-  that has no call with `lifted: its sentence`.
+  Settle each lead. One that you correct needs no line. One with a line `should:` stays a fault until
+  then, unless you list `call: L1` as a decision or a surprise. For any other, list `call: L1` as a fault or
+  an old bug, or write `lifted: L1 and why that result is right`. Also lift a lead that has no call,
+  or a pointless one, once you have corrected it or listed it with a call of your own.
 
 revisionForm: >-
   Quorum runs the tests when you answer, so run at most those that you add or repair. If your edit changes
@@ -127,7 +151,7 @@ claims: >-
   Write each sentence plainly, for a maintainer who has not read the code. quote: the issue's exact words.
 
 calls: >-
-  call: one line with literal arguments and a short result that shows just this point. It is the label
+  call: one line with literal arguments and a short result that shows just this point. It is the number
   of a row of your probes, or an expression after the setup lines, which all share. Its reader sees no
   setup, so a helper's name must say what it does. A line that starts with `$ ` is a shell command.
 
@@ -165,7 +189,14 @@ unshown: |-
   {{rows}}
 
 left: |-
-  You leave these faults, or changes of today's results that no words of the issue demand. Correct them, or the patch waits for a person:
+  You change these results of today, and quote no words of the issue that demand it. Correct them, or quote those words:
+  {{rows}}
+
+searchOn: |-
+  Your findings are recorded, and your search is not over. First correct each wrong result that you have marked or left, if a few lines cure it. Then probe where you have not looked yet: more input of the kinds that failed, your own corrections, and each sentence, option and function that you have only read. Answer when a round finds nothing new.
+
+unsettled: |-
+  These leads are not settled. Correct, list or lift each:
   {{rows}}
 
 undone: |-
@@ -173,8 +204,8 @@ undone: |-
   {{rows}}
 
 nextExamination: >-
-  Your edits stay. Answer again, with further edits if needed. Lines of one kind, such as all
-  faults, replace your earlier ones of that kind; the others stay. `ANSWER as it is` drops only
+  Your edits stay. Answer again, with further edits if needed. Marks and confirmed faults stay listed.
+  Other lines of one kind, such as all decisions, replace your earlier ones of that kind. `ANSWER as it is` drops only
   what could not be confirmed.
 
 # Whether the build runs.

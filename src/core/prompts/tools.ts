@@ -16,6 +16,7 @@ const tools = {
   edit: { parameter: "edits", description: "Applies edits in the form that starts with @@." },
   try: { parameter: "recipe", description: "Installs and runs the tests by a recipe in YAML." },
   probe: { parameter: "script", description: "Runs a script on every version and compares them." },
+  mark: { parameter: "lines", description: "Notes wrong or doubtful results, one a line." },
   take: { parameter: "letter", description: "Switches your workspace to that version." },
   reuse: { parameter: "paths", description: "Applies your draft's changes of these files." },
   answer: { parameter: "answer", description: "Hands in your answer." },
@@ -24,7 +25,7 @@ const tools = {
 export type ToolName = keyof typeof tools;
 
 /** The tools that an assignment brings itself. */
-export const ownTools = ["try", "probe", "take", "reuse"] as const;
+export const ownTools = ["try", "probe", "mark", "take", "reuse"] as const;
 export type OwnTool = (typeof ownTools)[number];
 
 export const describeTools = (names: readonly ToolName[]): NonNullable<Prompt["tools"]> =>
@@ -43,9 +44,13 @@ export function toolsText(names: readonly ToolName[], shellSeconds: number): str
     prompts("shell"),
     limits,
     edits ? prompts("changesCount") : prompts("changesDiscarded"),
-    edits || names.includes("probe") ? prompts("fewReplies") : prompts("thrift"),
+    // Whoever can mark results is there to search, and must not be told to save replies.
+    ...(names.includes("mark")
+      ? []
+      : [edits || names.includes("probe") ? prompts("fewReplies") : prompts("thrift")]),
     edits ? prompts("writtenShellOrEdit") : prompts("writtenShell"),
     ...(names.includes("probe") ? [prompts("probe")] : []),
+    ...(names.includes("mark") ? [prompts("mark")] : []),
     ...(names.includes("take") ? [prompts("take")] : []),
     ...(names.includes("reuse") ? [prompts("reuse")] : []),
   ].join(" ");
@@ -94,6 +99,7 @@ function useOf(tool: ToolName, text: string): ToolUse {
       return text.trimStart().startsWith("```") ? readFenced(tool, text) : { kind: tool, text };
     case "edit":
     case "try":
+    case "mark":
     case "take":
     case "reuse":
       return { kind: tool, text };
@@ -106,9 +112,9 @@ function useOf(tool: ToolName, text: string): ToolUse {
 }
 
 const toolHeads = [
-  /^[#*` ]{0,8}(SHELL|EDIT|TRY|PROBE|TAKE|REUSE)[:*` ]*$/u,
+  /^[#*` ]{0,8}(SHELL|EDIT|TRY|PROBE|MARK|TAKE|REUSE)[:*` ]*$/u,
   /^(TAKE):? ([A-Z])$/u,
-  /^(REUSE):? (\S.*)/u,
+  /^(REUSE|MARK):? (\S.*)/u,
   /^[#*` ]{0,8}(ANSWER)\b/u,
 ];
 

@@ -28,6 +28,13 @@ probe: >-
   `show 'a command'` works too. A row has 3 seconds of its own work, or 10 in bash.
   As text, write a line PROBE and the fenced script.
 
+mark: >-
+  mark notes a result that is not what you expected, or that you doubt: a row's number and one sentence.
+  Send it with your next tool, before you judge the result. Then correct it if it is wrong; what stays,
+  another agent judges. As text, write a line such as
+  `MARK #12 Fractions are cut off; it should be 5400.` For what you saw elsewhere, leave the number
+  out and name the input.
+
 take: >-
   take puts another version into your workspace; do that before you edit. As text, write a line TAKE
   and a line with its letter.

@@ -37,6 +37,7 @@ export function briefingActivity(run: Run): string {
 }
 
 const corrections: Readonly<Record<Exclude<TaskOf<"examine">["purpose"], "compare">, string>> = {
+  correct: "correcting a fault that the search has left",
   repair: "repairing the change",
   review: "making the changes that were asked for",
   revise: "carrying out the answers to the decisions",

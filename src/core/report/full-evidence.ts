@@ -35,7 +35,7 @@ import { reviewTable } from "./unit-table.ts";
 export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string {
   const scope = isSingle(run) ? undefined : unit;
   const only = isSingle(run) ? 0 : unit;
-  const { surprises, faults, remote } = examinedIn(run, scope);
+  const { surprises, faults, remote, old, minor } = examinedIn(run, scope);
   const share = bytesMax / 8;
   const limits = limitationsIn(run, scope).map((text) => sentence(text, 400));
   const sections: readonly (readonly [string, readonly string[]])[] = [
@@ -44,6 +44,7 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
       "Decisions",
       [fitLines(decisionEvidence(run, scope), 5 * share).join("\n"), ...decisionList(run)],
     ],
+    ["Minor decisions", [claimList(minor, share)]],
     ["Limits", [bulletList(limits, share)]],
     [
       "What changes for callers",
@@ -51,6 +52,7 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
     ],
     ["Faults found and corrected", [claimList(faults, share)]],
     ["Rare faults, not corrected", [claimList(remote, share)]],
+    ["Bugs that the base has too", [claimList(old, share)]],
     ["What these calls rely on", [helperBlock(run, scope)]],
     ["Requirements", requirementBlocks(run, only, share)],
     ["Coverage of the specification", scope === undefined ? coverageMarkdown(run, 3 * share) : []],

@@ -33,11 +33,15 @@ import { testedSentences, untestedSentences, winnersIn } from "./tested.ts";
 /** What examiners and voters found in unit `i`, or in the whole run. */
 export function examinedIn(run: Run, i?: number) {
   const all = winnersIn(run, i).flatMap((won) => won.examined ?? []);
+  const left = all.flatMap((one) => one.remote);
+  const { old = [], remote = [] } = Object.groupBy(left, (one) => (one.isOld ? "old" : "remote"));
   return {
     decisions: listedDecisions(run, i),
     surprises: surprisesIn(run, i),
     faults: all.flatMap((one) => one.faults),
-    remote: all.flatMap((one) => one.remote),
+    remote,
+    old,
+    minor: all.flatMap((one) => one.minor ?? []),
   };
 }
 
@@ -85,7 +89,11 @@ function sortChangedCalls(run: Run, i?: number) {
 const factKey = (text: string): string => digest(text).slice(0, 8);
 
 const rareFaultsIn = (run: Run, i?: number): readonly string[] =>
-  distinctSentences(examinedIn(run, i).remote.map(({ says }) => says));
+  distinctSentences(
+    examinedIn(run, i).remote.map(({ says, isMarked }) =>
+      isMarked ? `Unconfirmed: ${says}` : says,
+    ),
+  );
 
 /** What the editor gets. The calls that only help are limited, as each costs tokens. */
 export function factsIn(run: Run, i?: number): readonly Fact[] {
@@ -125,6 +133,9 @@ export function reviewNotes(
   const untold = (texts: readonly string[] = []) =>
     texts.filter(isUntold).map((one) => sentenceIn(medium, one));
   const rare = untold(rareFaultsIn(run, i));
+  const old = untold(distinctSentences(examinedIn(run, i).old.map(({ says }) => says)));
+  const folded = (items: readonly string[], noun: string, rest: string) =>
+    items[0] ? [medium.folded(`${many(items.length, noun)} ${rest}`, bulletList(items, 1500))] : [];
   const before = [
     ...listSection(medium, "⚠️ Check these first", objectionsIn(run, i, medium)),
     ...listSection(
@@ -145,9 +156,8 @@ export function reviewNotes(
       ...untestedSentences(run, i, medium),
     ]),
     ...commitsSection(run, i, medium),
-    ...(rare[0]
-      ? [medium.folded(`${many(rare.length, "rare fault")} not corrected`, bulletList(rare, 1500))]
-      : []),
+    ...folded(rare, "rare fault", "not corrected"),
+    ...folded(old, "bug", "that the base has too"),
   ];
   const wordsLeft =
     unfoldedWordsMax(run, i) - countUnfoldedWords([...beside, ...before, ...after].join("\n"));

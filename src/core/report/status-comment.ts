@@ -185,7 +185,7 @@ function detailsMarkdown(run: Run): string {
     `- samples: ${spend.samples}; spoiled: ${spoiled.join(", ") || "none"}`,
     ...(judged === null ? [] : [`- ${judged}`]),
     `- elections: ${spend.elections}, without agreement: ${spend.noAgreement}`,
-    `- votes needed: a lead of ${rule.lead} since the last ordinary fault`,
+    `- votes needed: a lead of ${rule.lead}`,
     `- spent: ${dollars(spend.spent)} for ${spend.tokens} tokens` +
       interruptedCost(run.spend) +
       childSpend(run),

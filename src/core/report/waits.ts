@@ -12,7 +12,7 @@ import { excuseAsk } from "../../features/red-ci/report.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { isChild } from "../brief/brief.ts";
 import type { Deferral } from "../ci/branch-rules.ts";
-import type { Election, OpenElection, Role } from "../election/election.ts";
+import type { Election, OpenElection, Role, Seat } from "../election/election.ts";
 import { shortSha, unreachable } from "../kernel.ts";
 import { deferralOf } from "../pull-request/deferred-merge.ts";
 import { conditionNames, needsPerson, type GateCondition } from "../pull-request/gate.ts";
@@ -343,6 +343,9 @@ export const sampleNames: Readonly<Record<Role, string>> = {
   repair: "fix",
   amend: "test update",
 };
+
+export const sampleName = ({ role, round, n }: Seat): string =>
+  role === "examine" && round > 0 ? `correction ${round}` : `${sampleNames[role]} ${n + 1}`;
 
 function pendingText({ tasks, observing }: OpenElection): string {
   const samples = [...Map.groupBy(tasks, ({ role }) => role)].map(([role, { length }]) =>

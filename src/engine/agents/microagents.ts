@@ -52,6 +52,7 @@ import { askReader, readingTask } from "./reader.ts";
 import { withOutdatedTests } from "./solving/outdated-tests.ts";
 import { runOnVersion } from "./run-examples.ts";
 import { testsAssignment } from "./solving/tests.ts";
+import { judgeDecisions } from "./examining/judge-decisions.ts";
 import { examinerAssignment, tryPostponed, voterAssignment } from "./examining/unit-examiner.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
@@ -124,7 +125,8 @@ export function openAgents(
           context,
         );
         const given = await converse(assignment, shown ?? context, terms, measured);
-        const answer = own ? await tryPostponed(given, assignment, own) : given;
+        const tried = own && (await tryPostponed(given, assignment, own));
+        const answer = tried ? await judgeDecisions(tried, own, call) : given;
         return assignment.finish?.(answer) ?? answer;
       });
     },

@@ -1,11 +1,11 @@
 # What examiners and voters are told about the points that a brief calls open.
 
 open: >-
-  Left open by the issue and unanswered, so no reading is a fault. List the patch's as a decision:
+  The plan calls this open. If users could want two results, list the patch's as a decision:
   {{topic}}
 
 numbered: >-
-  Point {{number}} is left open by the issue and unanswered, so no reading is a fault. List the patch's
+  The plan calls point {{number}} open. Unless it is listed or a fault, list the patch's reading
   as a decision, with a further line `point: {{number}}`. Add the letter of the reading below that
   it takes, if there is one: {{topic}}
 

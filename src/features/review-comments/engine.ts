@@ -157,8 +157,8 @@ export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAs
   if (rounds.length === 0) return job;
   const remarks = open.flatMap((one) => one.remarks);
   const earlier = rounds.filter((one) => !open.includes(one)).flatMap((one) => one.remarks);
-  const { role } = job.task;
-  const answers = remarks.length > 0 && role === "examine";
+  const { role, round } = job.task;
+  const answers = remarks.length > 0 && role === "examine" && round === 0;
   const quotations = quotationsText(remarks);
   // Only a person's own words can point at what the pull request shows.
   const hasOwnWords = remarks.some((one) => !one.answers?.every(({ decision }) => decision));

@@ -1,5 +1,5 @@
 // Asks an author of code for a summary, choices and limitations, and keeps them with the answer.
-import type { Patch } from "../../core/election/election.ts";
+import { beginsRevision, type Patch } from "../../core/election/election.ts";
 import { readLimitations, withLimitationNotes } from "../../core/prompts/limitations.ts";
 import { splitOverview } from "../../core/prompts/overview.ts";
 import type { Section } from "../../core/prompts/question.ts";
@@ -11,6 +11,7 @@ import {
   accountOf,
   accountText,
   commitRule,
+  doubtsRule,
   followUpSummary,
   keepAccountRule,
   readAccount,
@@ -44,7 +45,7 @@ export function withSummary(
 ): AgentAssignment {
   const { asked, task } = assignment;
   const account = { ...accountOf(corrected ?? {}) };
-  const makesCommit = task.role === "examine" && task.purpose !== "compare";
+  const makesCommit = task.role === "examine" && beginsRevision(task);
   if (makesCommit && account.stated) {
     const { commit: _ofEarlierCommit, ...stated } = account.stated;
     account.stated = stated;
@@ -53,13 +54,13 @@ export function withSummary(
   const isLater = isFollowUp(run, index);
   const fields = isLater
     ? [
-        followUpSummary(account.summary !== undefined && task.role === "vote"),
+        followUpSummary(account.summary !== undefined && (task.role === "vote" || task.round > 0)),
         ...summaryFields.filter(({ name }) => name !== "summary"),
       ]
     : summaryFields;
   const earlier = isLater ? limitationsIn(run) : (backlog?.limits ?? []);
   const sections = [...asked.sections, ...(isLater ? [pullSection(run)] : limitSections(earlier))];
-  const names = [...fields.map(({ name }) => name), "overview", "commit"];
+  const names = [...fields.map(({ name }) => name), "overview", "commit", "doubts"];
   const form = [
     "First, for the pull request:",
     // An examiner lists decisions in place of choices.
@@ -69,7 +70,11 @@ export function withSummary(
     ...(known === "" || isLater ? [] : [keepAccountRule]),
     asked.form,
   ].join("\n");
-  const formNotes = [...(asked.formNotes ?? []), ...(makesCommit ? [commitRule] : [])];
+  const formNotes = [
+    ...(asked.formNotes ?? []),
+    ...(makesCommit ? [commitRule] : []),
+    ...(corrected ? [] : [doubtsRule]),
+  ];
   return {
     ...assignment,
     memory: { ...assignment.memory, account },

@@ -29,6 +29,9 @@ export const followUpSummary = (isWritten: boolean) => ({
   instruction: isWritten ? prompts("correctedLaterSummary") : prompts("laterSummary"),
 });
 
+/** For a solver. Its examiner and every voter read the line with the rest of its account. */
+export const doubtsRule = prompts("doubts");
+
 /** For a corrector, whose edit becomes a commit of its own. */
 export const commitRule = prompts("commit");
 
@@ -75,9 +78,12 @@ export function readAccount(
   const choices = [...new Set(textsOf("choice"))].slice(0, choicesMax);
   const stated = names
     .filter((name) => !summaryFields.some((one) => one.name === name))
-    .flatMap((name) =>
-      textsOf(name).map((text) => [name, clipText(text, summaryCharsMax)] as const),
-    );
+    .flatMap((name) => {
+      const text = name === "doubts" ? textsOf(name).join(" ") : textsOf(name).at(-1);
+      return text
+        ? [[name, clipText(text, name === "doubts" ? 3000 : summaryCharsMax)] as const]
+        : [];
+    });
   const account = {
     ...(stated.length > 0 && { stated: Object.fromEntries(stated) }),
     ...(summary !== undefined && { summary: clipText(summary, summaryCharsMax) }),

@@ -8,6 +8,10 @@ choice: >-
   one line for each thing that callers notice, the issue leaves open, and you decided; usually there
   is no such line
 
+doubts: >-
+  Add a line `doubts:` with all input for which you have seen or suspect a wrong result. It goes to the
+  agents who search your patch, and is not held against you.
+
 keepAccount: >-
   Leave that line out while the summary so far is still true.
 

@@ -7,5 +7,5 @@ instructions: |-
     show(func() any { return values(F("a")) })
   }
   show (one row: value or panic) and values (for several results) are predefined.
-  Use names that do not exist yet only inside show, not in a helper: then only that row fails.
+  On today's code, a new name fails its row, or all rows if a helper uses it.
   Begin with the package's own `package` line, without importing it, to see its unexported names, test helpers and t.

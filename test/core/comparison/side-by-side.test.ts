@@ -14,15 +14,15 @@ it("puts the calls on which versions differ before changed and unchanged ones", 
   const versions = [ran("A", "0", "10", "2"), ran("B", "0", "10", "20")];
   const parts = sideBySideText(ran("today", "0", "1", "2"), versions).split(/\n?# .*\n/u);
   expect(parts.slice(1)).toEqual([
-    "f(2)\n  today A: 2\n  B: 20",
-    "f(1)\n  today: 1\n  A B: 10",
-    "f(0)\n  0",
+    "#3 f(2)\n  today A: 2\n  B: 20",
+    "#2 f(1)\n  today: 1\n  A B: 10",
+    "#1 f(0)\n  0",
   ]);
 });
 
 it("leaves out that today's code lacks what is called", () => {
   const today = ran("today", "throws Error: Cannot find module './a.js'");
-  expect(sideBySideText(today, [ran("A", "1")])).toBe("# Not as today\nf(0)\n  1");
+  expect(sideBySideText(today, [ran("A", "1")])).toBe("# Not as today\n#1 f(0)\n  1");
 });
 
 it("says first on which version the probe stopped", () => {
@@ -33,4 +33,13 @@ it("says first on which version the probe stopped", () => {
 it("does not call a row unchanged that ends on no side", () => {
   const late = "did not end in time";
   expect(sideBySideText(ran("today", late), [ran("A", late)])).toMatch(/^# Not compared/u);
+});
+
+it("shows today's repeated error whole only once, and keeps the last of many long rows", () => {
+  const results = (text: string) => Array.from({ length: 60 }, (_, i) => `${text} ${i}`);
+  const today = ran("today", ...results("throws SyntaxError: unexpected token near the word try"));
+  const text = sideBySideText(today, [ran("A", ...results("x".repeat(1500)))], 11);
+  expect(text.match(/the word try/gu)).toHaveLength(1);
+  expect(text).toContain("#70 f(59)");
+  expect(text.length).toBeLessThanOrEqual(24_000);
 });

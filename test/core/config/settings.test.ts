@@ -27,7 +27,13 @@ describe("settings", () => {
   it("keep every standard that the file does not name", () => {
     const read = settings("test: npm test\nvote:\n  lead: 7\nchecks:\n  required: [test]\n");
     expect(read.test).toBe("npm test");
-    expect(read.vote).toEqual({ ...defaultConfig.vote, lead: 7, votesMax: 11, samplesMax: 14 });
+    expect(read.vote).toEqual({
+      ...defaultConfig.vote,
+      lead: 7,
+      repeatLead: true,
+      votesMax: 11,
+      samplesMax: 14,
+    });
     expect(read.checks.required).toEqual([{ name: "test", app: null }]);
     expect(read.limits).toEqual(defaultConfig.limits);
   });

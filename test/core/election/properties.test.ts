@@ -67,7 +67,8 @@ describe("every election", () => {
       fc.property(unruly, order, (world, picks) => {
         const { end, asked } = play(world, picks);
         expect(asked("code").length).toBeLessThanOrEqual(rules.rule.samplesMax);
-        expect(asked("examine").length).toBeLessThanOrEqual(2);
+        for (const same of Map.groupBy(asked("examine"), ({ purpose }) => purpose).values())
+          expect(same.length).toBeLessThanOrEqual(2);
         if (end.kind === "elected") expect(end.won.samples).toBe(asked("code").length);
         else expect(end.cause).toMatch(/\w$/u);
       }),
@@ -82,17 +83,18 @@ describe("every election", () => {
         if (end.kind !== "elected") return;
         const { votes, runnerUp, flags, examined } = end.won;
         if (!examined?.isVotedOn) return;
-        const usable = election.samples.flatMap(({ role, answer }) =>
-          role === "vote" && answer.kind !== "spoiled" ? answer : [],
+        const usable = election.samples.filter(
+          ({ role, round, answer }) => (role === "vote" || round > 0) && answer.kind !== "spoiled",
         );
         const last = usable.findLastIndex(
-          (one) => one.kind === "code" && one.examination?.faults[0],
+          ({ role, answer }) =>
+            role !== "vote" || (answer.kind === "code" && answer.examination?.faults[0]),
         );
         expect(votes + runnerUp).toBe(usable.length - last - 1);
-        const lead = Math.max(rules.rule.lead, world.rules?.approvalsMin ?? 0);
+        const lead = Math.max(last < 0 ? rules.rule.lead : 1, world.rules?.approvalsMin ?? 0);
         if (flags.length > 0) return;
         expect(votes - runnerUp).toBeGreaterThanOrEqual(lead);
-        expect(usable.at(-1)).toMatchObject({ kind: "vote", objections: [] });
+        expect(usable.at(-1)?.answer).toMatchObject({ kind: "vote", objections: [] });
       }),
       often,
     );

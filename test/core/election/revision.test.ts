@@ -40,13 +40,6 @@ describe("a revision", () => {
     ["it drops work", revising({}, { found: { ...small, dropsWork: true } })],
     ["the settings name a panel", revising({}, { rules: { approvalsMin: 2 } })],
     [
-      "a voter has corrected a fault",
-      revising(
-        {},
-        { answer: ({ role }) => (role === "examine" ? examined(code("wrong"), small) : undefined) },
-      ),
-    ],
-    [
       "it gives up a test",
       revising(
         { won: { ...won, cases: ["hard"] } },
@@ -60,6 +53,18 @@ describe("a revision", () => {
     ],
   ])("needs the full lead if %s", (_, world) => {
     expect(winner(world)).toMatchObject({ key: "other", votes: 2 });
+  });
+
+  it("gets another voter if the first has corrected a fault", () => {
+    const world = revising(
+      {},
+      { answer: ({ role }) => (role === "examine" ? examined(code("wrong"), small) : undefined) },
+    );
+    expect(
+      play(world)
+        .asked("vote")
+        .map(({ patch }) => patch.key),
+    ).toEqual(["wrong", "other"]);
   });
 
   it.each([

@@ -1,11 +1,21 @@
 // The vote on an examined patch: voters correct it in turn, until it has their lead.
 import { describe, expect, it } from "vitest";
+import { configSchema } from "../../../src/core/config/settings.ts";
 import { countUnit, decideUnit } from "../../../src/core/election/decide.ts";
 import type { Answer, DrawnSample, Solution } from "../../../src/core/election/election.ts";
 import type { Examination } from "../../../src/core/election/examination.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { approves, claim, code, decision, examined, fault, objects } from "../run/answers.ts";
-import { play, rules, winner, type World } from "./world.ts";
+import {
+  approves,
+  claim,
+  code,
+  decision,
+  examined,
+  fault,
+  objects,
+  spoiled,
+} from "../run/answers.ts";
+import { play, rules, rulesUnder, winner, type World } from "./world.ts";
 
 type Voter = (patch: Solution, n: number) => Answer;
 
@@ -22,6 +32,7 @@ const reporting =
   (patch) =>
     examined(patch, found);
 const odd = objects("Odd.");
+const mark = { ...claim("It should be 2.", "f(2)"), isMarked: true } as const;
 const broken = objects("Broken.", { isRegression: true });
 
 /** These voters come first, and all later ones approve. */
@@ -32,7 +43,7 @@ function voting(voters: readonly Voter[], lines = 100): World {
       if (task.role === "code") return code("new", { lines });
       return task.role === "vote" ? (voters[task.n]?.(task.patch, task.n) ?? approves) : undefined;
     },
-    rules: { withTests: false },
+    rules: { withTests: false, approvalsMin: 1 },
   };
 }
 
@@ -50,10 +61,9 @@ describe("a voter's correction", () => {
     expect(asked("vote").map(({ patch, history }) => [patch.key, history?.before?.key])).toEqual([
       ["new crash", undefined],
       ["new safe", "new crash"],
-      ["new safe", "new crash"],
     ]);
     expect(end).toMatchObject({
-      won: { key: "new safe", repaired: true, flags: [], votes: 2, runnerUp: 0, objections: [] },
+      won: { key: "new safe", repaired: true, flags: [], votes: 1, runnerUp: 0, objections: [] },
     });
     expect(countUnit(election, rules).count).toMatchObject({
       leader: "new safe",
@@ -63,26 +73,35 @@ describe("a voter's correction", () => {
 
   it("is not voted on by the model that made it", () => {
     const asked = play(voting([() => approves, ordinary])).asked("vote");
-    expect(asked.map(({ corrector }) => corrector)).toEqual([0, 0, 1, 1]);
+    expect(asked.map(({ corrector }) => corrector)).toEqual([0, 0, 1]);
   });
 
   it.each<[string, readonly Voter[], number, string]>([
     ["nobody finds anything", [], 100, "SS"],
     ["a rare fault does not restart the count", [rare], 100, "SS"],
     ["nobody has the last word on a correction", [rare, rare], 100, "SSc"],
-    ["an ordinary fault restarts the count", [ordinary], 500, "SSS"],
-    ["a small patch is searched twice", [ordinary, ordinary], 100, "SScc"],
-    ["a large one three times", [ordinary, ordinary], 500, "SSSc"],
+    ["a search that finds nothing ends the vote", [ordinary], 500, "SS"],
+    ["an ordinary fault buys another search", [() => approves, ordinary], 41, "SSS"],
+    ["a small fix is searched only twice", [ordinary, ordinary], 40, "SSc"],
+    ["one voter checks the last correction", [ordinary, ordinary, ordinary], 500, "SSSc"],
     ["a large one only twice if they find nothing ordinary", [rare], 9000, "SS"],
   ])("takes the votes that it needs: %s", (_, voters, lines, expected) => {
     expect(votesIn(voting(voters, lines))).toBe(expected);
     expect(winner(voting(voters, lines)).flags).toEqual([]);
   });
 
+  it.each([
+    [{ rule: { ...rules.rule, lead: 3 } }, 3],
+    [{ approvalsMin: 2 }, 2],
+    [rulesUnder({ vote: configSchema.parse({ vote: { lead: 2 } }).vote }), 2],
+  ])("needs the whole lead again where the settings have raised it", (raised, votes) => {
+    expect(winner({ ...voting([ordinary]), rules: raised })).toMatchObject({ votes });
+  });
+
   it("holds the gate if nobody is left to check it", () => {
     const world = voting(Array.from({ length: 20 }, () => rare));
-    expect(votesIn(world)).toBe("SSccc");
-    expect(winner(world)).toMatchObject({ key: "new+++++", flags: ["unsettled"] });
+    expect(votesIn(world)).toBe("SScccc");
+    expect(winner(world)).toMatchObject({ key: "new++++++", flags: ["unsettled"] });
   });
 
   it("is no longer listed once another voter has undone it as a decision", () => {
@@ -97,12 +116,45 @@ describe("what an agent lists and leaves", () => {
 
   it.each<[string, Voter]>([
     ["a rare fault", reporting({ remote })],
+    ["a marked result", () => ({ ...approves, handover: { marks: [mark], setup: "" } })],
     ["a limitation", (patch) => examined({ ...patch, limitations: ["No weeks."] })],
   ])("gets one more voter, also if it is only %s of the last", (_, last) => {
     const world = voting([() => approves, last]);
     const { patch, history } = play(world).asked("vote")[2] ?? {};
     expect([...(history?.remote ?? []), ...(patch?.limitations ?? [])]).toHaveLength(1);
     expect([votesIn(world), winner(world).flags]).toEqual(["SSc", []]);
+  });
+
+  it("gets one more voter if it changes what works, but not if it is an old bug", () => {
+    const old = [{ ...claim("Old."), isOld: true } as const];
+    expect(votesIn(voting([() => approves, reporting({ surprises: [fault("Zero.")] })]))).toBe(
+      "SSc",
+    );
+    const world = voting([() => approves, reporting({ remote: old })]);
+    expect([votesIn(world), winner(world).examined?.remote]).toEqual(["SS", old]);
+  });
+
+  it("reaches the next voter from a spoiled one, with the setup of its probes", () => {
+    const handover = { marks: [mark], setup: "mock()" };
+    const world = voting([() => ({ kind: "spoiled", flag: "format", cause: "", handover })]);
+    expect(play(world).asked("vote")[2]?.history).toMatchObject({
+      remote: [mark],
+      setup: "mock()",
+    });
+    expect(winner(world).examined?.remote).toEqual([mark]);
+  });
+
+  it("is no longer listed once another voter has lifted it", () => {
+    const world = voting([reporting({ remote: [mark] }), reporting({ lifted: [mark] })]);
+    expect(winner(world).examined?.remote).toEqual([]);
+  });
+
+  it("is not shown if it is a minor decision, unless the plan has that point", () => {
+    const decisions = [
+      decision("A.", { weight: "minor" }),
+      decision("B.", { weight: "minor", point: "1a" }),
+    ];
+    expect(winner(voting([reporting({ decisions })])).examined?.decisions).toEqual([decisions[1]]);
   });
 
   it("is no longer listed once it is corrected", () => {
@@ -118,8 +170,7 @@ describe("what an agent lists and leaves", () => {
     const world = voting([() => vote]);
     expect(play(world).asked("vote")[1]?.history?.objections).toEqual(vote.objections);
     expect(winner(world)).toMatchObject({
-      votes: 3,
-      runnerUp: 1,
+      votes: 1,
       flags: [flag],
       objections: [expect.stringContaining("`f(0)` gives `0`")],
     });
@@ -146,6 +197,45 @@ describe("what an agent lists and leaves", () => {
   });
 });
 
+describe("an ordinary fault that a searcher leaves", () => {
+  function stepsWith(voters: readonly Voter[], corrector: Voter) {
+    const world = voting(voters);
+    const { tasks, end } = play({
+      ...world,
+      answer: (task) =>
+        task.role === "examine" && task.purpose === "correct" && task.versions[0]
+          ? corrector(task.versions[0], 0)
+          : world.answer?.(task),
+    });
+    return { steps: tasks.filter(({ role }) => role !== "code").slice(1), end };
+  }
+
+  it("goes to a corrector, whose patch is searched", () => {
+    expect(stepsWith([() => odd], ordinary)).toMatchObject({
+      steps: [
+        { role: "vote" },
+        { purpose: "correct", objections: odd.objections },
+        { role: "vote", n: 1, patch: { key: "new+" } },
+      ],
+      end: { won: { key: "new+", flags: [] } },
+    });
+  });
+
+  it("gets that search also after the last regular one", () => {
+    const { steps } = stepsWith([ordinary, ordinary, () => odd], ordinary);
+    expect(steps.slice(3).map((one) => [one.role, "isNarrow" in one])).toEqual([
+      ["examine", false],
+      ["vote", false],
+    ]);
+  });
+
+  it("holds the gate if two correctors fail", () => {
+    const { steps, end } = stepsWith([() => odd], () => spoiled("tests fail", "check"));
+    expect(steps.filter(({ role }) => role === "examine")).toHaveLength(2);
+    expect(end).toMatchObject({ won: { key: "new", flags: ["unmet"] } });
+  });
+});
+
 describe("an excuse for a fault", () => {
   const excused = { dismissed: odd.objections, decisions: [decision("Zero stays.")] };
 
@@ -169,9 +259,9 @@ describe("an election that was open under the earlier rule", () => {
   const after = (...later: readonly DrawnSample[]) =>
     decideUnit({ samples: [...begun, ...later], observations: [] }, { ...rules, withTests: false });
 
-  it("gives the objections that waited for an examiner to a voter", () => {
+  it("gives the objections that wait to a corrector", () => {
     expect(after(vote(0, 0, approves), vote(0, 1, odd))).toMatchObject({
-      tasks: [{ role: "vote", round: 0, n: 2, history: { objections: odd.objections } }],
+      tasks: [{ role: "examine", round: 1, objections: odd.objections }],
     });
   });
 
@@ -183,7 +273,7 @@ describe("an election that was open under the earlier rule", () => {
     const corrected = { ...vote(1, 0, ordinary(patch, 0)), role: "examine" } as const;
     const earlier = [vote(0, 0, approves), vote(0, 1, odd), corrected];
     expect(after(...earlier)).toMatchObject({
-      tasks: [{ round: 1, n: 0, patch: { key: "new+" } }],
+      tasks: [{ round: 1, n: 2, patch: { key: "new+" } }],
     });
     expect(after(...earlier, vote(1, 0, approves), vote(1, 1, approves))).toMatchObject({
       won: { key: "new+", votes: 2, flags: [] },

@@ -68,9 +68,17 @@ function changesOf(key: string) {
   });
 }
 
-function examine({ purpose, versions }: TaskOf<"examine">, world: World): Answer {
+function examine({ purpose, versions, objections }: TaskOf<"examine">, world: World): Answer {
   const [taken] = versions;
   assert(taken !== undefined, "an examiner has a version");
+  // What a voter could not correct, its corrector cannot either, unless a test gives its answer.
+  if (purpose === "correct")
+    return examined(taken, {
+      ...taken.examination,
+      isCorrected: false,
+      faults: [],
+      dismissed: objections,
+    });
   const repair = purpose === "compare" || !world.repair ? null : written(world.repair);
   if (repair?.kind === "spoiled") return repair;
   const patch = { ...taken, ...repair };

@@ -145,11 +145,12 @@ export const answered = (
   role: Role,
   n: number,
   answer: Answer,
+  round = 0,
 ): EventOf<"answered"> => ({
   kind: "answered",
   at: 0,
   ...poll,
-  sample: { role, round: 0, n, model: 0, answer },
+  sample: { role, round, n, model: 0, answer },
 });
 
 /** The election of a brief: the run's, or with `unit` that unit's new one. Ids are `u1`, `R1`. */
@@ -190,10 +191,13 @@ export function elect(
   // A call shows the change, so the winner does not count as only read.
   const row = { input: "f()", today: "today", after: version.key, kind: "asked", why: "" } as const;
   const comparison = compared({ changed: [row] });
+  const answer = examined(version, { comparison, ...found });
+  // A corrector leaves what the examiner has left.
+  const rounds = found.dismissed?.[0] ? [0, 1] : [0];
   return [
     ...[0, 1].map((n) => answered(poll, "code", n, version)),
-    answered(poll, "examine", 0, examined(version, { comparison, ...found })),
-    ...[0, 1].map((n) => answered(poll, "vote", n, approves)),
+    ...rounds.map((round) => answered(poll, "examine", 0, answer, round)),
+    ...[0, 1].map((n) => answered(poll, "vote", n, approves, rounds.length - 1)),
   ];
 }
 

@@ -97,7 +97,7 @@ it("shows a voter what was measured and left, but no earlier agent's verdict", a
   const objections = [{ ...claim, says: "Grave.", should: "", isRegression: true }];
   const known = { objections, remote: [{ ...claim, says: "Slight." }] };
   const [seen] = (await ask(workplace(), votingOn(patch, known))).seen;
-  expect(seen).toMatch(/^<leads.*\nGrave\.\n\nSlight\.\n<\//mu);
+  expect(seen).toMatch(/^<leads.*\nL1: Grave\.\n\nL2: Slight\.\n<\//mu);
   expect(seen).toMatch(/round\(7\)\n {2}today: 7\n {2}now: 8[^]*round.mjs:77/u);
   expect(seen).not.toContain(claim.says);
 });

@@ -156,10 +156,10 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
     ["gives another nesting", `call: [round(4)]\nshould: [[4]]\n${quote}`, "4", false],
     ["makes a command fail anew", `call: $ grep ceil ${source} && (exit 3)`, "code 3", false],
     ["is a command", `call: $ grep -o 'Math.[a-z]*' ${source}`, "Math.ceil", true],
-  ])("is asked once to correct a call that %s", async (_, lines, result, isRegression) => {
+  ])("leaves a fault if its call %s", async (_, lines, result, isRegression) => {
     const call = { result: expect.stringContaining(result) };
     expect(await ask(place, task, objecting(lines), asItIs)).toMatchObject({
-      told: [expect.stringContaining("Correct them")],
+      told: isRegression ? [expect.stringContaining("Correct them")] : [],
       answer: { examination: { dismissed: [{ call, isRegression }] } },
     });
   });
@@ -220,13 +220,14 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
   });
 });
 
-it("shows a voter how an earlier probe began, and only one call of a new flag", async () => {
+it("shows a voter the setup of earlier probes, and only one call of a new flag", async () => {
   const changed = ["1", "2", "3"].map(
     (after) => ({ input: `run(${after})`, today: "''", after, kind: "asked", why: "" }) as const,
   );
-  const probes = ['mock("obsidian");\nshow(() => run(1));'];
-  const patch = examined(task.patch, { probes, comparison: compared({ changed }) });
-  const [seen] = (await ask(workplace(), votingOn(patch), "ANSWER\napprove")).seen;
+  const patch = examined(task.patch, { comparison: compared({ changed }) });
+  const [seen] = (
+    await ask(workplace(), votingOn(patch, { setup: 'mock("obsidian");' }), "ANSWER\napprove")
+  ).seen;
   expect(seen).toContain('mock("obsidian");\n');
   expect(seen).toMatch(/^<examples of calls that fail.*\nrun\(1\)\n.*\n.*\n<\//mu);
   expect(seen).not.toContain("run(2)");

@@ -58,6 +58,19 @@ it("gathers those of the solver, the examiner and a voter in the winner", async 
   expect(winnerOfPatch(answer).limitations).toEqual(["No weeks.", "No months.", "No years."]);
 });
 
+it("passes a solver's doubts through the examiner to the voters", async () => {
+  const { answer: solved } = await ask(
+    workplace(),
+    coding,
+    `ANSWER\ndoubts: NaN.\ndoubts: Minus zero.\n${swap(right)}`,
+  );
+  assert(solved.kind === "code", "the solution counts");
+  const { answer: patch } = await ask(workplace(), examining(solved), "ANSWER as it is");
+  assert(patch.kind === "code", "the examination counts");
+  const { seen } = await ask(workplace(), votingOn(patch), "ANSWER\napprove");
+  expect(seen[0]).toContain("doubts: NaN. Minus zero.");
+});
+
 it("shows them unfolded in both pull requests, and in the terminal", () => {
   const run = eventsOf("limitations").reduce<Run | null>(
     (before, one) => evolve(before, one),
@@ -100,7 +113,7 @@ it("gives them to a voter as leads, who can lift one", async () => {
   const patch = { ...patchOf(swap(right)), limitations: ["No weeks."] };
   const reply = "ANSWER\napprove\nlifted: No weeks.";
   const { answer, prompts } = await ask(workplace(), votingOn(patch), reply);
-  expect(prompts[0]?.user).toMatch(/^<leads.*\nNo weeks\.\n<\//mu);
+  expect(prompts[0]?.user).toMatch(/^<limitations.*\nNo weeks\.\n<\//mu);
   expect(answer).toMatchObject({ limitations: [], examination: { isCorrected: false } });
 });
 

@@ -51,7 +51,7 @@ describe("the demo of one feature", () => {
     const manual = readFileSync(packageFile("docs/how-it-works.md"), "utf8");
     const shown = inOneLine(/^```text\n([^]*?)^```/mu.exec(manual)?.[1] ?? "");
     expect(shown).toMatch(
-      /^a solver .* examiner .* voter 1 finds .* before: .* voter 3 approves$/u,
+      /^a solver .* examiner .* voter 1 finds .* before: .* voter 2 approves$/u,
     );
     expect(story).toContain(`with quorum:auto ${shown}`);
   });

@@ -15,7 +15,10 @@ const patch = examine(
   { overlooks: false, isAmbiguous: false, known: [] },
 );
 const correction: Answer = { ...patch, kind: "code" };
-const run = { started: { run: "1/7-a" }, rule: { lead: 2 } } as unknown as Run;
+const run = {
+  started: { run: "1/7-a", config: { vote: { ballots: 3 } } },
+  rule: { lead: 2 },
+} as unknown as Run;
 
 function violationsAfter(votes: readonly Answer[], change: Partial<Winner>, pushed = "right") {
   const github = hub(0);

@@ -20,6 +20,7 @@ import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
 import { findingsOf, type Finding } from "../../../core/run/format2/findings.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { leadAfterFault } from "../../../core/election/vote.ts";
 import { electionRulesOf } from "../../../core/run/unit/count.ts";
 import { clipAround } from "../../../core/text/clip.ts";
 import { redact } from "../../../engine/secrets.ts";
@@ -92,7 +93,10 @@ function marginText(run: Run, index: number, poll: Poll): [string, string] {
   const { unanimous, lead } = rules?.rule ?? run.rule;
   return isByBallots(poll)
     ? [many(unanimous, "vote"), `or a lead of ${lead} after dissent`]
-    : [`A lead of ${Math.max(lead, rules?.approvalsMin ?? 0)}`, "since the last ordinary fault"];
+    : [
+        `A lead of ${Math.max(lead, rules?.approvalsMin ?? 0)}`,
+        `${rules ? leadAfterFault(rules) : lead} after an ordinary fault`,
+      ];
 }
 
 function approvalsNeeded(ballots: number | null): [string, string] {
@@ -276,7 +280,16 @@ function examinationRow(sample: DrawnSample): readonly Html[] {
       ]),
     ),
     dismissed.map((one) => claimText("Fault, not corrected", one)),
-    remote.map((one) => claimText("Rare fault, not corrected", one)),
+    remote.map((one) =>
+      claimText(
+        one.isOld
+          ? "Old bug"
+          : one.isMarked
+            ? "Marked for the next voter"
+            : "Rare fault, not corrected",
+        one,
+      ),
+    ),
     decisions.map((one) => [
       claimText(
         one.isOutdated

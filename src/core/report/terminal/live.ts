@@ -10,7 +10,7 @@ import type { RemarkEvent } from "../../../features/review-comments/run/remarks.
 import { isRemarkEvent } from "../../../features/review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/conformance-round.ts";
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
-import type { Examination } from "../../election/examination.ts";
+import { isWorthShowing, type Examination } from "../../election/examination.ts";
 import { hasLostVote, type Winner } from "../../election/outcome.ts";
 import { leftOutFlag } from "../../election/solutions.ts";
 import { shortSha, unreachable } from "../../kernel.ts";
@@ -29,7 +29,7 @@ import { headlineOf } from "../headline.ts";
 import { flat } from "../markdown.ts";
 import { dollars, electedText, many, scoreText } from "../numbers.ts";
 import { replacedModelsText, timeLimitText } from "../run-conditions.ts";
-import { sampleNames } from "../waits.ts";
+import { sampleName } from "../waits.ts";
 
 const lineMax = 300;
 
@@ -339,13 +339,13 @@ function pullPolledLine(event: EventOf<"looked">, run: Run): string {
 
 /** `u1 solution 2: 14 changed lines`. @param run the run after the event. */
 function answeredLine(event: EventOf<"answered">, run: Run): string {
-  const { role, round, n, answer } = event.sample;
+  const { role, round, answer } = event.sample;
   if (role === "reading") return `specification, batch ${round + 1}: ${answerSummary(answer)}`;
   const step = role === "script" ? "measurement" : "batch";
-  const later = round > 0 ? ` of round ${round + 1}` : "";
+  const later = round > 0 && role !== "vote" && role !== "examine" ? ` of round ${round + 1}` : "";
   const place = isConformance(run, event.unit) ? ` for ${step} ${round + 1}` : later;
   const isOfStructure = role === "brief" && isConformance(run, event.unit);
-  const name = isOfStructure ? "review of the structure" : `${sampleNames[role]} ${n + 1}${place}`;
+  const name = isOfStructure ? "review of the structure" : sampleName(event.sample) + place;
   return electionLine(event, run, `${name}: ${flat(answerSummary(answer), 160)}`);
 }
 
@@ -410,7 +410,8 @@ function examinationSummary(examination: Examination): string {
   const edited = isCorrected ? "changed" : "left as it is";
   const work = faults.length > 0 ? `${many(faults.length, "fault")} corrected` : edited;
   const left = dismissed.length > 0 ? `, ${many(dismissed.length, "fault")} not corrected` : "";
-  const open = decisions.length > 0 ? `, ${many(decisions.length, "decision")}` : "";
+  const { length } = decisions.filter(isWorthShowing);
+  const open = length > 0 ? `, ${many(length, "decision")}` : "";
   return `${taken === "" ? "the patch" : versionName(taken)}, ${work}${left}${open}`;
 }
 
@@ -516,7 +517,7 @@ export function activityLine(run: Run, action: Action, step: string | null): str
 }
 
 function nameOf(action: Action): string {
-  if (action.kind === "sample") return `${sampleNames[action.task.role]} ${action.task.n + 1}`;
+  if (action.kind === "sample") return sampleName(action.task);
   if (action.kind === "observe") {
     const key = action.observing.version?.key ?? todayKey;
     return key === todayKey ? "running today's code" : `comparing ${versionName(key)}`;

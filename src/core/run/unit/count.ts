@@ -32,6 +32,7 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
     ...(hasTests ? testWriters(config) : { testAuthors: 0, withTests: false }),
     countsAnswers: observes && config.shortPrompts === true,
     approvalsMin: config.vote.ballots === null ? approvalsMin : majorityOf(config.vote.ballots),
+    repeatLead: config.vote.repeatLead,
     observes,
     originOf: (sample) => originOf(run.started, sample),
     listed: decisionsBefore(run, i),

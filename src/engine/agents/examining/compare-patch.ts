@@ -2,6 +2,7 @@
 // examples, the examiner's probes and the calls of its claims.
 import type { Example } from "../../../core/brief/brief.ts";
 import { markLines, unreachedText } from "../../../core/comparison/coverage.ts";
+import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import {
   isSlip,
@@ -20,12 +21,13 @@ import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts"
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { regeneratedIn } from "../../../features/generated-files/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
+import type { Correction } from "./confirm-faults.ts";
 import type { ExaminedWork } from "./examined-work.ts";
 import type { Prober } from "./probe-tool.ts";
 import { findUnreached } from "./run-probes.ts";
 import { examplesScript } from "../run-examples.ts";
 
-interface Comparing extends ExaminedWork {
+interface Comparing extends ExaminedWork, Pick<Correction, "usesNewOption"> {
   readonly task: Review;
   readonly prober: Prober;
   readonly taken: Solution;
@@ -56,7 +58,7 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
   ]);
   const alike = Map.groupBy(all.flat(), (one) => `${callKey(one.input)} ${one.today} ${one.after}`);
   const rows = [...alike.values()].flatMap((same) => same.slice(0, 1));
-  const changed = rows.filter(({ today, after }) => today !== after);
+  const changed = rows.filter((one) => one.today !== one.after && !measuresTime(one));
   const fresh = changed.filter((one) => !isWorkingResult(one.today) && !isSlip(one.after));
   const unasked = [
     ...claims.flatMap(({ kind, call, quote }) =>
@@ -66,13 +68,18 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
       ({ kind }) => kind === "also",
     ),
   ];
-  const shown = changed.filter(
-    (one) => isWorkingResult(one.today) || fresh.slice(0, newRowsMax).includes(one),
+  const isUnasked = ({ input }: Row) =>
+    unasked.some((one) => callKey(one.input) === callKey(input));
+  const isFalseAlarm = (row: Row): boolean =>
+    (stopsWorking(row.today, row.after) || isUnasked(row)) && comparing.usesNewOption(row);
+  const shown = changed.filter((one) =>
+    isWorkingResult(one.today) ? !isFalseAlarm(one) : fresh.slice(0, newRowsMax).includes(one),
   );
   return {
-    changed: shown.map(({ input, today, after, script }) => {
+    changed: shown.map((row) => {
+      const { input, today, after, script } = row;
       const setup = setupFor(input, script);
-      const kind = unasked.some((one) => callKey(one.input) === callKey(input)) ? "also" : "asked";
+      const kind = isUnasked(row) ? "also" : "asked";
       return { input, today, after, kind, why: "", ...(setup.length > 0 && { setup }) };
     }),
     unchanged: rows.filter(({ today, after }) => today === after && !isSlip(after)).length,
@@ -85,6 +92,15 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
     worse: findWorseRivals(rows, examples, comparing),
   };
 }
+
+const stopwatch =
+  /(?:\b(?:now|time|monotonic)|perf_counter|nanoTime)\(\) ?- ?[a-z]|time\.Since\(|\.elapsed\(/u;
+
+/** Such a row can be steady on one side by chance. Quorum times each row itself. */
+const measuresTime = ({ input, script, after }: Row): boolean =>
+  (after === unsteady || (isWorkingResult(after) && /\d/u.test(after))) &&
+  stopwatch.test(script) &&
+  stopwatch.test([input, ...setupFor(input, script)].join("\n"));
 
 /** A result that differs between two runs is left out, unless it is steady on today's code. */
 async function rowsOf(script: string, patch: Solution, comparing: Comparing): Promise<Row[]> {

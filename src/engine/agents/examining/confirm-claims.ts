@@ -1,15 +1,25 @@
 // Nothing that an examiner or a voter says is evidence. Quorum runs each of its calls before and
 // after the correction, and keeps what that confirms.
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
-import { explainsItself } from "../../../core/comparison/pasteable-calls.ts";
+import {
+  explainsItself,
+  openNewOptions,
+  setupFor,
+} from "../../../core/comparison/pasteable-calls.ts";
 import { isSlip, matchesSteady } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/documents.ts";
-import type { Patch, Review, Solution } from "../../../core/election/election.ts";
+import {
+  leadsOf,
+  type Patch,
+  type Review,
+  type Solution,
+} from "../../../core/election/election.ts";
 import {
   bareClaim,
   decisionsMax,
   distinctClaims,
   isSameClaim,
+  isWorthShowing,
   withoutClaims,
   type Claim,
   type Decision,
@@ -27,6 +37,7 @@ import { allEnded } from "../../verification/sandbox.ts";
 import { comparePatch, markPatch } from "./compare-patch.ts";
 import { confirmFaults, type Correction, type RunClaim } from "./confirm-faults.ts";
 import type { ExaminedWork } from "./examined-work.ts";
+import type { Marks } from "./marks.ts";
 import {
   hasResult,
   isShown,
@@ -45,6 +56,7 @@ export interface Reviewing extends ExaminedWork {
 export interface Examining extends Reviewing {
   /** The version that the examiner started from. */
   readonly taken: Solution;
+  readonly marks: Marks;
 }
 
 type Confirming = Examining & Correction;
@@ -64,11 +76,6 @@ function probesOf(examining: Examining): readonly string[] {
   const own = examining.prober.memory.probes.map(({ script }) => script).slice(-2 * probesMax);
   return [...new Set([...(earlierOf(examining)?.probes ?? ofDecisions), ...own])];
 }
-
-const leadsOf = ({ objections, remote = [] }: Review): readonly Claim[] => [
-  ...objections,
-  ...remote,
-];
 
 /** Runs side by side what the steps of `confirmClaims` need. Callers may start it early. */
 export async function runCalls(patch: Patch, written: WrittenClaims, examining: Examining) {
@@ -91,7 +98,7 @@ export async function runCalls(patch: Patch, written: WrittenClaims, examining: 
 
 /** @returns the examination, and what its author should hear about the rest of its answer. */
 export async function confirmClaims(patch: Solution, written: WrittenClaims, examining: Examining) {
-  const { prober, taken } = examining;
+  const { prober, taken, marks } = examining;
   const [confirming, probes] = [withTrees(patch, examining), probesOf(examining)];
   await runCalls(patch, written, examining);
   const claims = await runClaims(written, confirming);
@@ -104,7 +111,10 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     written.lifted ?? [],
     confirming,
   );
-  const { faults, unshown, dismissed, remote, undone } = found;
+  const { faults, unshown, dismissed, lifted, undone } = found;
+  marks.keep([...found.left, ...found.remote]);
+  const listed = [...faults, ...dismissed, ...found.remote, ...of("decision"), ...of("surprise")];
+  const remote = [...found.remote, ...(await marks.leftIn(confirming.after, listed))];
   const accepted = withoutClaims(of("surprise"), found.left);
   const { surprises, outdated } = await confirmSurprises(
     accepted,
@@ -114,13 +124,15 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   // The next voters see what the calls of all faults give now.
   const called = [
     ...faults.map((one) => ({ ...one, kind: "fault" }) as const),
-    ...[...dismissed, ...remote, ...outdated].map((one) => ({ ...one, kind: "also" }) as const),
+    ...[...dismissed, ...found.remote.filter((one) => !one.isMarked), ...outdated].map(
+      (one) => ({ ...one, kind: "also" }) as const,
+    ),
   ];
   const decided = [...of("decision"), ...withoutClaims(undone, of("decision"))];
   const [isUnpinned, decisions, comparison] = await allEnded([
     lacksTest(patch, faults, confirming),
     confirmDecisions(decided, [...dismissed, ...undone], confirming),
-    comparePatch(patch, { ...examining, probes, claims: [...claims, ...called] }),
+    comparePatch(patch, { ...confirming, probes, claims: [...claims, ...called] }),
   ]);
   const [worse, [example]] = [of("worse").map(bareClaim), of("asked")];
   const hasRows = comparison.changed.length + comparison.unchanged > 0;
@@ -131,6 +143,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     ...(surprises.length > 0 && { surprises }),
     hasUnshownFault: unshown.length > 0,
     remote,
+    ...(lifted.length > 0 && { lifted }),
     ...(worse.length > 0 && { faultsOfRivals: worse }),
     ...(example && { example: bareClaim(example) }),
     dismissed,
@@ -139,11 +152,8 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     ...(!hasRows && mustProbe(patch, confirming) && { isUncompared: true }),
     comparison,
   };
-  const unworded = withoutClaims(undone, of("decision"));
   const problems = [
-    ...(unshown[0] ? [examinationTexts.unshown(unshown)] : []),
-    ...(found.left[0] ? [examinationTexts.left(found.left.map(unconfirmedText))] : []),
-    ...(unworded[0] ? [examinationTexts.undone(unworded.map(({ says }) => says))] : []),
+    ...problemsOfFaults(found, [...of("decision"), ...surprises], confirming),
     ...listClaims(
       "These decisions lack a call that runs, or a line `or:`:",
       claims.filter((one) => one.kind === "decision" && !isSound(one)),
@@ -152,6 +162,29 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     ...(isUnpinned ? [examinationTexts.unpinned(correctedCode(confirming))] : []),
   ];
   return { examination, problems };
+}
+
+/** An ordinary fault that the agent leaves on purpose is no problem: a corrector gets it. */
+function problemsOfFaults(
+  found: Awaited<ReturnType<typeof confirmFaults>>,
+  excused: readonly Claim[],
+  { task }: Confirming,
+): readonly string[] {
+  const { unshown, faults, left, remote, lifted, undone } = found;
+  const regressions = left.filter(({ isRegression }) => isRegression);
+  const unworded = withoutClaims(undone, excused);
+  const settled = [...faults, ...left, ...remote, ...lifted, ...excused];
+  const open = leadsOf(task).flatMap((one, i) =>
+    (one.isMarked ?? task.purpose === "correct") && !settled.some((it) => isSameClaim(one, it))
+      ? `L${i + 1}: ${one.says}`
+      : [],
+  );
+  return [
+    ...(unshown[0] ? [examinationTexts.unshown(unshown)] : []),
+    ...(regressions[0] ? [examinationTexts.left(regressions.map(unconfirmedText))] : []),
+    ...(unworded[0] ? [examinationTexts.undone(unworded.map(({ says }) => says))] : []),
+    ...(open[0] ? [examinationTexts.unsettled(open)] : []),
+  ];
 }
 
 function runClaims(written: WrittenClaims, { task, prober, after, demands }: Confirming) {
@@ -173,7 +206,10 @@ function withTrees(patch: Solution, examining: Examining): Confirming {
     treeOf(tree, combineEdits(edits, suite?.edits ?? []));
   const isCorrected = changesBetween(wholeOf(taken), wholeOf(patch)).length > 0;
   const [before, after] = [treeOf(tree, taken.edits), treeOf(tree, patch.edits)];
-  return { ...examining, before, after, isCorrected };
+  const newOptionIn = openNewOptions(tree, examining.demands, patch.diff);
+  const usesNewOption: Correction["usesNewOption"] = ({ input, script }) =>
+    newOptionIn([...setupFor(input, script), input].join("\n")) !== undefined;
+  return { ...examining, before, after, isCorrected, usesNewOption };
 }
 
 /** What the last examination of this patch left, also where that was in an earlier election. */
@@ -243,6 +279,7 @@ async function confirmDecisions(
     : [...added, ...without(old, added).filter(({ isOutdated }) => !isOutdated)];
   const disputed = [...objections, ...old.filter(({ isDisputed }) => isDisputed)];
   return all
+    .toSorted((a, b) => Number(isWorthShowing(b)) - Number(isWorthShowing(a)))
     .slice(0, Math.max(decisionsMax, old.length))
     .map((one) =>
       disputed.some((it) => isSameClaim(one, it)) ? { ...one, isDisputed: true } : one,

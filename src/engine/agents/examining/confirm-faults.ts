@@ -9,20 +9,27 @@ import {
   reportsError,
 } from "../../../core/comparison/script-output.ts";
 import { isAsStated } from "../../../core/election/departures.ts";
-import { isVote, type Review } from "../../../core/election/election.ts";
+import { beginsRevision, isVote, type Review } from "../../../core/election/election.ts";
 import {
   bareClaim,
+  claimKey,
   claimLine,
   distinctClaims,
   withoutClaims,
   type Call,
   type Claim,
   type Fault,
+  type Lead,
   type Objection,
 } from "../../../core/election/examination.ts";
-import type { WrittenClaim } from "../../../core/prompts/examine.ts";
-import type { Tree } from "../../../core/tree.ts";
+import { parsedAt } from "../../../core/patch/syntax-port.ts";
+import { canonicalOf } from "../../../core/patch/vote-key.ts";
+import { isSmallFix, type WrittenClaim } from "../../../core/prompts/examine.ts";
+import type { Path, Tree } from "../../../core/tree.ts";
+import { isComment } from "../../../languages/syntax.ts";
+import { changesBetween } from "../../tree/merge.ts";
 import type { ExaminedWork } from "./examined-work.ts";
+import { asksForError, asMark } from "./marks.ts";
 import { hasResult, isShown, unconfirmedText, type Prober } from "./probe-tool.ts";
 
 /** A written claim, with its call's result on the agent's patch. */
@@ -34,17 +41,20 @@ export interface Correction {
   readonly after: Tree;
   /** The agent has changed code or tests. */
   readonly isCorrected: boolean;
+  /** Today's code ignores an option that the patch brings, so no caller relies on that result. */
+  usesNewOption(call: Pick<Call, "input" | "script">): boolean;
 }
 
-interface Probing extends Pick<ExaminedWork, "tree" | "brief"> {
+interface Probing
+  extends Pick<ExaminedWork, "tree" | "brief">, Partial<Pick<Correction, "usesNewOption">> {
   readonly prober: Prober;
 }
 
-type Confirming = Probing & Correction & { readonly task: Review };
+type Confirming = Probing & Pick<ExaminedWork, "syntax"> & Correction & { readonly task: Review };
 
 /**
  * @param earlier the objections that the last agent left, also in an earlier election.
- * @param lifted the sentences of those without a call that the agent withdraws.
+ * @param lifted the keys of the leads that the agent withdraws.
  * @returns `left` has the objections that are new, `dismissed` all that are not corrected, and
  * `unshown` what the agent is told of each claim that shows nothing.
  */
@@ -58,13 +68,49 @@ export async function confirmFaults(
   const leads = await confirmLeads(own.faults, earlier, lifted, confirming);
   const { undone, broken } = await findUndone(confirming);
   const left = [...own.left, ...broken, ...(await findRegressions(claims, confirming))];
+  const rare = keepsCode(confirming) && ({ isRare: true } as const);
   return {
     ...own,
-    faults: withoutClaims(leads.faults, [...undone, ...left]),
+    faults: withoutClaims(leads.faults, [...undone, ...left]).map((one) => ({ ...one, ...rare })),
+    remote: [...own.remote, ...leads.doubted, ...(await confirmNotes(claims, confirming))],
+    lifted: leads.gone,
     left: withoutClaims(left, leads.open),
     dismissed: distinctClaims([...leads.open, ...left]),
     undone,
   };
+}
+
+/** No caller has met a fault that a change of comments alone corrects. */
+function keepsCode({ before, after, syntax }: Confirming): boolean {
+  const changes = changesBetween(before, after);
+  const codeIn = (tree: Tree, path: Path) => {
+    const parsed = parsedAt(tree, path, syntax);
+    const form =
+      parsed && canonicalOf([parsed.root], parsed, (one) => (isComment(one) ? "" : null));
+    return form && `${tree.get(path)?.mode} ${form}`;
+  };
+  return (
+    changes.length > 0 &&
+    changes.every(({ path }) => (codeIn(before, path) ?? "") === codeIn(after, path))
+  );
+}
+
+/** A bug is old only if today's code gives the same result. Otherwise the next voter judges it. */
+async function confirmNotes(claims: readonly RunClaim[], { task, prober, tree }: Confirming) {
+  const notes: Lead[] = [];
+  // A mark that no call shows would otherwise go from voter to voter.
+  const hasUnrunMark = (task.remote ?? []).some(({ isMarked, call }) => isMarked && !call);
+  for (const claim of claims.filter(
+    (one) => one.kind === "old" || (one.kind === "mark" && one.call),
+  )) {
+    const today = claim.call && (await prober.run(claim.call, tree, false)).result;
+    const isOld =
+      claim.kind === "old" &&
+      (isShown(claim, prober) || (hasUnrunMark && !claim.call)) &&
+      (today === null || matchesSteady(today, claim.call?.result));
+    notes.push({ ...bareClaim(claim), ...(isOld ? { isOld } : { isMarked: true }) });
+  }
+  return notes;
 }
 
 /** A fault is corrected if its call gives another result than before. */
@@ -78,7 +124,7 @@ async function confirmOwnFaults(claims: readonly RunClaim[], confirming: Confirm
   const { task, prober, isCorrected } = confirming;
   const claimed = claims.filter(({ kind }) => kind === "fault" || kind === "remote");
   const [faults, left]: [Fault[], Objection[]] = [[], []];
-  const [remote, unshown]: [Claim[], string[]] = [[], []];
+  const [remote, unshown]: [Lead[], string[]] = [[], []];
   for (const claim of claimed) {
     const isRare = claim.isRare === true || claim.kind === "remote";
     // An examiner's fault that shows no correction may be one of a version that it did not take.
@@ -91,10 +137,14 @@ async function confirmOwnFaults(claims: readonly RunClaim[], confirming: Confirm
       continue;
     }
     const { objection, problem } = await confirmObjection(claim, claim.should, confirming);
-    if (isLeft && problem === null && (!isRare || objection.isRegression)) left.push(objection);
+    // No words of an issue forbid every bug. In a large patch, a judge can overrule such a claim.
+    const holds = problem === null || (problem === unquoted && !isSmallFix(task));
+    if (isLeft && holds && (!isRare || objection.isRegression)) left.push(objection);
     else if (isLeft && isRare && isShown(claim, prober)) remote.push(bareClaim(claim));
-    else if (claim.kind === "fault")
+    else if (claim.kind === "fault") {
       unshown.push([unconfirmedText(claim), (isLeft && problem) || []].flat().join("\n  "));
+      if (isLeft && problem === unquoted) remote.push(asMark(claim));
+    }
   }
   return { faults, left, remote, unshown };
 }
@@ -107,21 +157,33 @@ async function confirmLeads(
   confirming: Confirming,
 ) {
   const { task, prober, after, isCorrected } = confirming;
-  const [faults, open]: [Fault[], Objection[]] = [[...own], []];
-  for (const lead of distinctClaims([...task.objections, ...(isVote(task) ? [] : earlier)])) {
+  const [faults, open, gone]: [Fault[], Objection[], Claim[]] = [[...own], [], []];
+  const doubted: Lead[] = [];
+  for (const lead of distinctClaims([
+    ...task.objections,
+    ...(beginsRevision(task) || task.purpose === "compare" ? earlier : []),
+  ])) {
     const call = lead.call && (await prober.run(lead.call, after));
+    const isLifted = lifted.includes(claimKey(lead));
     // Without a call, only an agent can say that a fault is gone.
-    const isMet = call ? meets(lead, call) : lifted.includes(lead.says);
+    const isMet = call ? meets(lead, call) : isLifted;
     const fault = isMet && (await asCorrected({ ...lead, call }, confirming));
+    // A correction can make a call pointless, as by removing what it names. A voter checks that.
+    const isPointless = isCorrected && !lead.isRegression && call?.result !== lead.call?.result;
     if (fault) faults.push(fault);
-    else if (call || !isMet) open.push({ ...lead, call });
+    else if (isLifted && (!call || isPointless)) {
+      gone.push(bareClaim(lead));
+      if (call) doubted.push(asMark({ ...lead, call }));
+    } else open.push({ ...lead, call });
   }
-  for (const lead of isCorrected ? (task.remote ?? []) : []) {
-    const call = lead.call && (await prober.run(lead.call, after));
-    const fault = call && (await asCorrected({ ...lead, call }, confirming));
-    if (fault) faults.push({ ...fault, isRare: true });
+  for (const lead of task.remote ?? []) {
+    const call = lead.call && isCorrected ? await prober.run(lead.call, after) : null;
+    const crashes = stopsWorking(lead.call?.result ?? "", call?.result ?? "");
+    const fault = call && !crashes && (await asCorrected({ ...lead, call }, confirming));
+    if (lifted.includes(claimKey(lead))) gone.push(bareClaim(lead));
+    else if (fault) faults.push({ ...fault, isRare: true });
   }
-  return { faults, open };
+  return { faults, open, gone, doubted };
 }
 
 /**
@@ -130,8 +192,7 @@ async function confirmLeads(
  */
 function meets({ call, should, isRegression }: Objection, { result }: Call): boolean {
   const was = call?.result ?? "";
-  if (stopsWorking(was, result))
-    return /^(?:an? )?(?:throw|raise|panic|\w*error|exit|fail)/iu.test(should);
+  if (stopsWorking(was, result)) return asksForError(should);
   return !isRegression || should === "" || isAsStated(result, should) || stopsWorking(result, was);
 }
 
@@ -191,6 +252,7 @@ async function findRegressions(claims: readonly RunClaim[], confirming: Confirmi
   for (const claim of claims.filter((one) => one.quote === "" && isShown(one, prober))) {
     const { kind, call } = claim;
     if (kind !== "surprise" && (!["decision", "fault"].includes(kind) || !call)) continue;
+    if (call && confirming.usesNewOption(call)) continue;
     const today = call ? (await prober.run(call, tree, false)).result : "";
     const worked = succeeds(today) && !reportsError(today);
     const breaks =
@@ -218,7 +280,11 @@ export async function confirmObjection(
   const should = /(?:^|, |\()(?:(?:the )?same )?as (?:today|before)\)?\.?$/iu.test(wanted)
     ? today
     : wanted;
-  const changes = before !== null && hasResult(before) && today !== call?.result;
+  const changes =
+    before !== null &&
+    hasResult(before) &&
+    today !== call?.result &&
+    !probing.usesNewOption?.(before);
   const isRegression =
     changes && (should === today || isAsStated(today, should) || (succeeds(today) && quote === ""));
   const objection = { ...bareClaim(claim), should, isRegression };
@@ -228,6 +294,8 @@ export async function confirmObjection(
 /** Types and nesting count, unlike in the brief's examples. An error may lack its message. */
 const isExpected = (result: string, should: string): boolean =>
   callKey(result) === callKey(should) || (should.startsWith("throws") && result.startsWith(should));
+
+const unquoted = "It breaks nothing, and quotes no words of the issue.";
 
 /** Null for a call that breaks what works today, newly crashes, or is held against a quote. */
 function whyUnreproduced(objection: Objection, today: string, prober: Prober, isTold: boolean) {
@@ -239,5 +307,5 @@ function whyUnreproduced(objection: Objection, today: string, prober: Prober, is
   const isInsisted = isTold && isSlip(call.result) && quote !== "";
   if (!hasResult(call) && !isInsisted) return "The call or its setup may be wrong.";
   const crashes = !succeeds(call.result) && call.result !== today;
-  return crashes || quote !== "" ? null : "It breaks nothing, and quotes no words of the issue.";
+  return crashes || quote !== "" ? null : unquoted;
 }

@@ -2,16 +2,24 @@
 // and then Quorum confirms what it claims.
 import { letterOf } from "../../../core/brief/brief.ts";
 import {
+  beginsRevision,
   isVote,
+  leadsOf,
   lintWarning,
   type Review,
   type Solution,
 } from "../../../core/election/election.ts";
-import { claimLine } from "../../../core/election/examination.ts";
+import { claimKey, claimLine } from "../../../core/election/examination.ts";
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { changedLines } from "../../../core/patch/diff.ts";
-import { examinationTexts, readClaims, type WrittenClaims } from "../../../core/prompts/examine.ts";
+import {
+  examinationTexts,
+  isSmallFix,
+  readClaims,
+  type WrittenClaim,
+  type WrittenClaims,
+} from "../../../core/prompts/examine.ts";
 import { readLimitations } from "../../../core/prompts/limitations.ts";
 import { overviewBlock, splitOverview } from "../../../core/prompts/overview.ts";
 import type { Section } from "../../../core/prompts/question.ts";
@@ -32,6 +40,7 @@ import {
 } from "./confirm-claims.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "../conversation.ts";
 import type { ExaminedWork } from "./examined-work.ts";
+import { openMarks } from "./marks.ts";
 import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
 import type { AgentDraft } from "../workspace.ts";
 
@@ -62,13 +71,16 @@ interface Progress {
   confirmed?: readonly string[];
   /** It has heard what Quorum could not confirm, which it does only once. */
   isTold: boolean;
+  /** It has been sent back to search on. */
+  hasSearchedOn?: true;
 }
 
 export async function openExaminer(context: Reviewing, openTry: OpenTry): Promise<AgentAssignment> {
   const { task, prober } = context;
   const progress: Progress = { taken: 0, written: { setup: [], claims: [] }, isTold: false };
-  const beside: BesideTry = (patch) =>
-    runCalls(patch, progress.written, { ...context, taken: current().version });
+  const marks = openMarks(prober);
+  const examining = (): Examining => ({ ...context, marks, taken: current().version });
+  const beside: BesideTry = (patch) => runCalls(patch, progress.written, examining());
   const all = await Promise.all(
     task.versions.map(async (one, i) => candidateOf(one, await openTry(one, i, beside))),
   );
@@ -94,12 +106,18 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
     effort: 1,
     draft: switchingDraft(context.tree, () => current().draft),
     tree: () => current().draft.tree(),
-    memory: { ...Object.fromEntries(drafts), progress, probes: prober.memory },
-    tools: { ...(prober.harness && { probe }), ...(all.length > 1 && { take }) },
-    finish: (answer) => current().finish?.(answer) ?? answer,
+    memory: { ...Object.fromEntries(drafts), progress, probes: prober.memory, marks: marks.memory },
+    tools: {
+      ...(prober.harness && { probe }),
+      ...(prober.harness && !beginsRevision(task) && { mark: marks.mark }),
+      ...(all.length > 1 && { take }),
+    },
+    finish: (answer) => marks.handOver(current().finish?.(answer) ?? answer),
     async check(reply) {
       const { overview, rest } = splitOverview(reply.body);
       const read = readClaims(rest);
+      for (const { kind, says, call } of read.claims)
+        if (kind === "mark" && !call) marks.mark(says);
       const taken = read.take === null || all.length === 1 ? null : take(read.take);
       if (taken?.hasFailed) return refuseMalformed(taken.text);
       const isInForm = read.take !== null || read.kinds.length > 0 || formLine.test(reply.body);
@@ -110,7 +128,7 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
       progress.written = { ...mergeClaims(progress, read), lifted };
       const body = overview ? `${overviewBlock(overview)}\n${read.rest}` : read.rest;
       const checked = await current().check({ ...reply, body });
-      return withExamination(checked, progress, { ...context, taken: current().version });
+      return withExamination(checked, progress, examining());
     },
   };
 }
@@ -118,17 +136,23 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
 const knownSurprises = ({ task, shown }: Pick<Examining, "task" | "shown">) =>
   (task.versions[0]?.examination ?? shown?.examined)?.surprises ?? [];
 
-/** Only one without a call is withdrawn by a word. For the others, the call decides. */
+/** A lead is named by its number, and anything without a call also by its sentence. */
 function liftedClaims(body: string, examining: Pick<Examining, "task" | "shown">) {
   const { task, shown } = examining;
   const known = [
     ...knownSurprises(examining),
-    ...task.objections,
+    ...leadsOf(task),
     ...(shown?.examined?.dismissed ?? []),
   ];
   const unrun = known.flatMap(({ says, call }) => (call ? [] : says));
   const { limitations: kept } = readLimitations(body, unrun);
-  return unrun.filter((says) => !kept.includes(says));
+  const named =
+    body
+      .match(/^\W{0,4}lifted:(?:\W{1,4}(?:and )?L\d+)+/gimu)
+      ?.join()
+      .match(/\d+/gu) ?? [];
+  const leads = named.flatMap((n) => leadsOf(task)[Number(n) - 1] ?? []);
+  return [...unrun.filter((says) => !kept.includes(says)), ...leads.map(claimKey)];
 }
 
 /** A new setup may repair earlier calls, but must not change the helpers of those that ran. */
@@ -136,7 +160,11 @@ function mergeClaims(
   { written, confirmed = [] }: Progress,
   read: ReturnType<typeof readClaims>,
 ): WrittenClaims {
-  const kept = written.claims.filter(({ kind }) => !read.kinds.includes(kind));
+  const isRestated = ({ says, call }: WrittenClaim): boolean =>
+    read.claims.some((one) => one.says === says || (call !== "" && one.call === call));
+  const stays = (one: WrittenClaim): boolean =>
+    ["fault", "old"].includes(one.kind) && confirmed.includes(one.says) && !isRestated(one);
+  const kept = written.claims.filter((one) => !read.kinds.includes(one.kind) || stays(one));
   if (read.setup.length === 0) return { ...written, claims: [...kept, ...read.claims] };
   const earlier = kept.map(({ setup = written.setup, ...claim }) =>
     confirmed.includes(claim.says) ? { ...claim, setup } : claim,
@@ -179,7 +207,12 @@ export function aboutVersions(
   const decisions = knownDecisions(examining).map(claimLine).join("\n");
   return [
     ...about,
-    ["surprises that are listed already", knownSurprises(examining).map(claimLine).join("\n")],
+    [
+      isVote(task)
+        ? "changes for today's callers that are called unavoidable; try to avoid each"
+        : "surprises that are listed already",
+      knownSurprises(examining).map(claimLine).join("\n"),
+    ],
     ["decisions that are listed already", decisions],
   ];
 }
@@ -203,17 +236,23 @@ const switchingDraft = (first: Tree, current: () => AgentDraft): AgentDraft => (
 });
 
 /** Versions are probed without their tests, so that later runs find these results and builds. */
-function treesOf({ versions }: Review, { draft }: Candidate, { tree }: ExaminedWork) {
+function treesOf({ versions }: Review, { draft, version }: Candidate, { tree }: ExaminedWork) {
   const code = changesBetween(tree, draft.tree()).filter(({ path }) => !isTestPath(path, tree));
   return [
-    ...versions.map(({ edits }, i) => ({ name: letterOf(i), tree: treeAfterEdits(tree, edits) })),
-    ...(draft.edits().length > 0 ? [{ name: "yours", tree: withChanges(tree, code) }] : []),
+    ...versions.map((one, i) => ({
+      name: letterOf(i),
+      tree: treeAfterEdits(tree, one.edits),
+      isOwn: one === version,
+    })),
+    ...(draft.edits().length > 0
+      ? [{ name: "yours", tree: withChanges(tree, code), isOwn: true }]
+      : []),
   ];
 }
 
 /** The size of an election's first correction says how much voting a revision needs. */
 function measureRevision(patch: Solution, { task, taken, tree }: Examining) {
-  if (isVote(task) || task.purpose === "compare") return {};
+  if (!beginsRevision(task)) return {};
   const [before, generated] = [wholeTreeOf(tree, taken), regeneratedIn(patch.generation)];
   const changes = changesBetween(before, wholeTreeOf(tree, patch));
   return {
@@ -230,10 +269,18 @@ async function withExamination(
   examining: Examining,
 ): Promise<CheckedAnswer> {
   const { answer: patch, feedback } = checked;
-  if (patch.kind !== "code") return checked;
+  if (patch.kind !== "code") {
+    const { written, confirmed = [] } = progress;
+    examining.marks.memory.untried = written.claims
+      .filter(({ kind, says }) => kind === "fault" && !confirmed.includes(says))
+      .map(({ says }) => says);
+    return checked;
+  }
   const { examination, problems } = await confirmClaims(patch, progress.written, examining);
-  const { faults, decisions, remote, surprises = [] } = examination;
-  progress.confirmed = [...faults, ...decisions, ...remote, ...surprises].map(({ says }) => says);
+  const { faults, dismissed, decisions, remote, surprises = [] } = examination;
+  progress.confirmed = [...faults, ...dismissed, ...decisions, ...remote, ...surprises].map(
+    ({ says }) => says,
+  );
   const { notes } = examining.taken;
   const withheld = joinWithheld(examining.taken.withheld, patch.withheld);
   const answer = {
@@ -242,8 +289,14 @@ async function withExamination(
     ...(notes && { notes }),
     examination: { ...examination, ...measureRevision(patch, examining) },
   };
-  if (problems.length === 0 || progress.isTold) return { ...checked, answer };
-  progress.isTold = true;
-  const problem = [feedback?.problem ?? [], problems].flat().join("\n");
-  return { answer, feedback: { problem, next: examinationTexts.nextExamination } };
+  // Voters stop after their first findings, whatever their orders say.
+  const { task, hasShell } = examining;
+  const isDeep = task.purpose === "vote" && hasShell && !isSmallFix(task);
+  const searchesOn = isDeep && !progress.hasSearchedOn && faults.length + remote.length > 0;
+  if (searchesOn) progress.hasSearchedOn = true;
+  else if (problems.length === 0 || progress.isTold) return { ...checked, answer };
+  else progress.isTold = true;
+  const problem = [feedback?.problem ?? [], problems].flat().join("\n") || "None so far.";
+  const next = [searchesOn ? examinationTexts.searchOn : [], examinationTexts.nextExamination];
+  return { answer, feedback: { problem, next: next.flat().join("\n") } };
 }

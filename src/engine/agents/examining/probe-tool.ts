@@ -10,18 +10,13 @@ import {
 } from "../../../core/comparison/given-probe.ts";
 import { harnessOrShellFor, shellHarness } from "../../../core/comparison/harness.ts";
 import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
-import {
-  inputOf,
-  isSlip,
-  labelOf,
-  notReached,
-  unsteady,
-} from "../../../core/comparison/script-output.ts";
-import { sideBySideText } from "../../../core/comparison/side-by-side.ts";
+import { inputOf, isSlip, notReached, unsteady } from "../../../core/comparison/script-output.ts";
+import { rowsIn, sideBySideText } from "../../../core/comparison/side-by-side.ts";
 import type { Call, Claim } from "../../../core/election/examination.ts";
 import { assert } from "../../../core/kernel.ts";
 import type { WrittenClaim, WrittenClaims } from "../../../core/prompts/examine.ts";
 import { clipText } from "../../../core/text/clip.ts";
+import { escapeInvisible } from "../../../core/text/sanitize.ts";
 import type { Path, Tree } from "../../../core/tree.ts";
 import { secretFingerprint } from "../../tree/digest.ts";
 import type { ToolResult } from "../conversation.ts";
@@ -33,6 +28,8 @@ type Located = Omit<Call, "result">;
 interface NamedTree {
   readonly name: string;
   readonly tree: Tree;
+  /** The agent's workspace holds it. */
+  readonly isOwn?: boolean;
 }
 
 export type Prober = ReturnType<typeof openProber>;
@@ -45,6 +42,13 @@ export interface KnownRow extends Pick<Call, "input" | "setup"> {
   readonly label: string;
   /** The whole of it. */
   readonly call: string;
+}
+
+interface RunProbe {
+  readonly script: string;
+  readonly inputs: readonly string[];
+  /** Those of the agent's own version. Absent in conversations that earlier releases saved. */
+  readonly results?: readonly string[];
 }
 
 interface ProberTerms {
@@ -60,7 +64,7 @@ interface ProberTerms {
 
 export function openProber(terms: ProberTerms) {
   const { today, paths, isCallable, sandboxFor, known = [], onStep } = terms;
-  const memory = { probes: [] as { script: string; inputs: readonly string[] }[] };
+  const memory = { probes: [] as RunProbe[] };
   const knownIn = (script: string) => known.filter(({ probe }) => probe.script === script);
   const harnessOf = (script: string) => harnessOfProbe({ extension: "", script }, today, paths);
   const probeOf = (script: string): Probe =>
@@ -104,9 +108,16 @@ export function openProber(terms: ProberTerms) {
       ]);
       const failure = findProbeFailure([base, ...runs], harnessOf(script));
       if (failure) return { text: `${probeDoesNotRun}\n${failure.error}`, hasFailed: true };
-      const inputs = new Set([base, ...runs].flatMap(({ rows }) => rows.map(inputOf)));
-      memory.probes.push({ script, inputs: [...inputs] });
-      return { text: sideBySideText(base, runs), hasFailed: false };
+      const [rows, own] = [
+        rowsIn([base, ...runs]),
+        runs.at(trees.findLastIndex((one) => one.isOwn)),
+      ];
+      const first = memory.probes.flatMap(({ inputs }) => inputs).length + 1;
+      const results = rows.map(
+        ({ input }) => own?.rows.find((one) => one.input === input)?.result ?? notReached,
+      );
+      memory.probes.push({ script, inputs: rows.map(inputOf), results });
+      return { text: sideBySideText(base, runs, first), hasFailed: false };
     },
     async run(call: Located, tree: Tree, isSteady = true): Promise<Call> {
       const results = await resultsOf(call.script, tree, isSteady);
@@ -115,6 +126,14 @@ export function openProber(terms: ProberTerms) {
       return { ...call, result: names.flatMap((one) => results.get(one) ?? [])[0] ?? notReached };
     },
   };
+}
+
+/** The row whose number a text begins with, as in `#12`, with the result that the agent saw. */
+export function numberedRow({ probes }: Prober["memory"], text: string): Call | undefined {
+  const row = probes.flatMap(({ script, inputs, results }) =>
+    inputs.map((input, i) => ({ script, input, result: results?.[i] ?? notReached })),
+  )[Number(/^#(\d+)\b/u.exec(text)?.[1]) - 1];
+  return row && { ...row, setup: setupFor(row.input, row.script) };
 }
 
 /**
@@ -127,6 +146,7 @@ export function locateCalls(
   known: readonly Claim[] = [],
 ): (claim: WrittenClaim) => Located | null {
   const isCommand = (line: string): boolean => harness === shellHarness || line.startsWith("$ ");
+  const isNumber = (line: string): boolean => /^[#L]\d+$/u.test(line);
   const bare = (line: string): string => line.replace(/^\$ /u, "");
   const rows = [
     ...known.flatMap(({ call }) => call ?? []),
@@ -136,10 +156,12 @@ export function locateCalls(
     ),
   ];
   const rowOf = (call: string) =>
+    numberedRow(memory, call) ??
+    known[Number(/^L(\d+)$/u.exec(call)?.[1]) - 1]?.call ??
     rows.findLast(({ input }) => input === bare(call)) ??
-    rows.findLast(({ input }) => [call, bare(call)].includes(labelOf(input))) ??
+    rows.findLast(({ input }) => [call, bare(call)].includes(escapeInvisible(input))) ??
     rows.findLast(({ input }) => !isCommand(call) && callKey(input) === callKey(call));
-  const unknown = claims.filter(({ call }) => call && !rowOf(call));
+  const unknown = claims.filter(({ call }) => call && !rowOf(call) && !isNumber(call));
   const bySetup = Map.groupBy(unknown, (one) => (one.setup ?? shared).join("\n"));
   return ({ call, setup = shared }) => {
     if (harness === null || call === "") return null;
@@ -149,6 +171,7 @@ export function locateCalls(
     const language = isCommand(call) ? shellHarness : harness;
     const row = rowOf(call);
     if (row) return { ...row, setup: row.setup ?? setupFor(row.input, row.script) };
+    if (isNumber(call)) return null;
     const lines = alike(setup).join("\n");
     const script = language.scriptOf(lines, alike(own));
     // Reports show each statement once, however many calls rely on it.

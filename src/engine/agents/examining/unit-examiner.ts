@@ -1,6 +1,7 @@
 // The examiner and the voters of a run's unit, and the corrector of an elected patch: their
 // questions, and the try of their answers, which is that of a solver.
 import {
+  beginsRevision,
   isVote,
   type Answer,
   type Review,
@@ -53,10 +54,10 @@ export async function examinerAssignment(
   context: UnitContext,
 ): Promise<AgentAssignment> {
   const [work, revision] = [examinedWorkOf(context), activeRevisionOf(context.run, context.index)];
-  const version = revision && startOf(revision, context).version;
+  const version = revision && beginsRevision(task) && startOf(revision, context).version;
   const review = version ? { ...task, versions: [version] } : task;
   const sections: readonly Section[] = [
-    ...work.sections(revision ? [] : task.versions),
+    ...work.sections(version ? [] : task.versions),
     ...aboutVersions({ ...work, task: review }),
     ["tests by other authors", task.suites.map(({ diff }) => diff).join("\n")],
     ...(version ? await correctorSections(revision, version, context) : evidenceSections(context)),
@@ -65,7 +66,8 @@ export async function examinerAssignment(
   const prober = work.openProber(review.versions);
   const opened = await openReview(review, { ...work, task: review, prober }, sections, context);
   if (!revision) return opened;
-  return requireChange(markDroppedWork(opened, revision, context), revision, context);
+  const marked = markDroppedWork(opened, revision, context);
+  return version ? requireChange(marked, revision, context) : marked;
 }
 
 /** A unit's voter judges the whole patch, or only what has changed in one that was searched. */
@@ -111,7 +113,7 @@ function questionFor(
   { harness }: Prober,
 ): AgentQuestion {
   const { run, index, unit, room } = context;
-  const revision = !isVote(review) && activeRevisionOf(run, index);
+  const revision = beginsRevision(review) && activeRevisionOf(run, index);
   // In a small window, it reads the rest of a version in its workspace.
   const diffCharsMax = Math.floor(room / 2 / review.versions.length);
   const sections = given.map(([name, text]): Section => [
@@ -136,7 +138,7 @@ async function openUnitTry(
   context: UnitContext,
   beside: BesideTry,
 ): Promise<AgentAssignment> {
-  const { withTests, purpose } = review;
+  const { withTests } = review;
   const start = combineEdits(version.edits, version.suite?.edits ?? []);
   const outdated = version.suite?.outdated ?? version.outdated ?? [];
   // A revision may start on a branch that has moved, where its tests may pass.
@@ -148,7 +150,7 @@ async function openUnitTry(
       const read = readEdits(reply.body, tries.tree());
       if (!read.ok || read.value.length > 0) return tries.check(reply);
       // A solution has passed its try already, and its breaches of contracts are counted.
-      const isTried = tries.draft.edits().length === 0 && (purpose === "compare" || isVote(review));
+      const isTried = tries.draft.edits().length === 0 && !beginsRevision(review);
       if (isTried && !version.suite?.isPostponed && reply.mode !== "again")
         return { answer: { ...version, kind: "code", breaches: [] } };
       const checked = await tries.check(reply);

@@ -3,7 +3,13 @@
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { isWorkingResult, reportsError } from "../../../core/comparison/script-output.ts";
 import { sharedSetupText } from "../../../core/comparison/shared-setup.ts";
-import type { Review, Solution, TaskOf } from "../../../core/election/election.ts";
+import {
+  handoverOf,
+  leadsOf,
+  type Review,
+  type Solution,
+  type TaskOf,
+} from "../../../core/election/election.ts";
 import {
   withoutClaims,
   type ChangedRow,
@@ -14,12 +20,7 @@ import {
   type Vote,
 } from "../../../core/election/examination.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
-import {
-  asVoteQuestion,
-  claimsText,
-  readClaims,
-  type WrittenClaims,
-} from "../../../core/prompts/examine.ts";
+import { asVoteQuestion, readClaims, type WrittenClaims } from "../../../core/prompts/examine.ts";
 import { editStart, readLimitations } from "../../../core/prompts/limitations.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
@@ -46,7 +47,7 @@ export function reviewOf(
   isNarrow: boolean,
   earlier: readonly Fault[] = [],
 ): Review {
-  const { faults = [], objections = [], remote = [] } = task.history ?? {};
+  const { faults = [], objections = [], remote = [], setup = "" } = task.history ?? {};
   const corrected = [...withoutClaims(earlier, faults), ...faults];
   return {
     purpose: isNarrow ? "voteOnCorrection" : "vote",
@@ -54,6 +55,7 @@ export function reviewOf(
     suites: [],
     objections,
     remote,
+    setup,
     past: { corrected, dismissed: [] },
     withTests: task.withTests ?? true,
   };
@@ -79,8 +81,10 @@ export function asVoter(
       if (!voting.hasAnswered && !hasEdits && claims.length === 0) {
         if (!approves && reply.mode !== "as it is")
           return refuseMalformed("The reply has neither a line `approve` nor a line `fault:`.");
-        if (!changesAccount(head, task.patch))
-          return { answer: { kind: "vote", objections: [], remote: [] } };
+        const vote = { kind: "vote", objections: [], remote: [] } as const;
+        const { marks = [] } = handoverOf(opened.finish?.(vote) ?? vote) ?? {};
+        const hasMarks = [...marks, ...leadsOf(reviewing.task)].some(({ isMarked }) => isMarked);
+        if (!hasMarks && !changesAccount(head, task.patch)) return { answer: vote };
       }
       voting.hasAnswered = true;
       if (claims.some(({ kind }) => kind === "fault")) voting.written = { claims, setup };
@@ -128,17 +132,17 @@ export function voterSections(
   showsCorrection: boolean,
 ): readonly Section[] {
   const { tree, task } = reviewing;
-  const { before = null, objections = [], remote = [] } = history ?? {};
+  const { before = null } = history ?? {};
   const isNarrow = task.purpose === "voteOnCorrection";
   const changes = before && showsCorrection ? correctionText(before, patch, tree, isNarrow) : "";
-  const leads = [claimsText([...objections, ...remote]), ...(patch.limitations ?? [])];
-  const [probe = ""] = patch.examination?.probes ?? [];
   return [
     ...aboutVersions(reviewing).filter(([title]) => !title.startsWith("tests of")),
     ...factsAbout(patch, reviewing, isNarrow && showsCorrection),
     [isNarrow ? "the correction" : "its last correction, to be checked too", changes],
-    ["leads: noticed and left by earlier agents; judge each yourself", leads.join("\n\n").trim()],
-    ["how an earlier probe began, which ran", clipText(probe.split(/^show\b/mu, 1).join(""), 1200)],
+    [
+      "limitations that earlier agents state; each may be a fault",
+      patch.limitations?.join("\n") ?? "",
+    ],
   ];
 }
 

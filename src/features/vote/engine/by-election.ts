@@ -112,7 +112,11 @@ function notesOnRemote(versions: readonly Contender[], { won, work, taken }: Ele
   }
   const { remote = [] } = won.examined ?? {};
   return Promise.all(
-    remote.map(async (one) => `A rare fault stays in ${await ownersOf(one)}: ${claimLine(one)}`),
+    remote.map(
+      async (one) =>
+        `${one.isOld ? "An old bug" : "A rare fault"} stays in ` +
+        `${await ownersOf(one)}: ${claimLine(one)}`,
+    ),
   );
 }
 

@@ -93,6 +93,7 @@ export function openExaminedWork(
 
 export const votingRulesOf = ({ vote }: Config): VotingRules => ({
   rule: { lead: vote.lead, capVotes: vote.votesMax },
+  repeatLead: vote.repeatLead,
   approvalsMin: vote.ballots === null ? 0 : majorityOf(vote.ballots),
   observes: true,
 });
@@ -138,7 +139,10 @@ export async function hear(
 ): Promise<Answer> {
   assert(agent !== null, "an election needs a model");
   const { task } = assignment;
-  const name = `${examines ? "examination" : "vote"} ${task.n + 1}`;
+  const name =
+    examines && task.round > 0
+      ? `correction ${task.round}`
+      : `${examines ? "examination" : "vote"} ${task.n + 1}`;
   onStep?.(`asking the model: ${name}`);
   const terms = {
     nonce: nonceOf(agent.seed, task.role),
@@ -170,13 +174,14 @@ export async function hear(
     mustAnswer: () => agent.isShortOfMoney(),
   };
   const tokens = conversationTokens(settings, agent.windowTokens);
-  return await inShrinkingRoom(tokens, agent.call(name), (room, call) =>
+  const answer = await inShrinkingRoom(tokens, agent.call(name), (room, call) =>
     converseIn(dialogue, { ...surroundings, room }, terms, call),
   ).catch((error: unknown) => {
     if (error instanceof Error && agent.isLasting?.(error))
       return spoilSample(failedModelFlag, error.message);
     throw error;
   });
+  return assignment.finish?.(answer) ?? answer;
 }
 
 /** A claim as results hold it: without its script and secrets, and with today's result. */

@@ -40,11 +40,11 @@ it("follows an election through a voter's correction", async () => {
   );
   const { text } = await pageOf(world);
   expect(text).toMatch(
-    /Elected 2–0 .* A lead of 2 .* A Version crash Taken .* B Version wrong Written/,
+    /Elected 1–0 .* A lead of 2 1 after .* A Version crash Taken .* B Version wrong Written/,
   );
   expect(text).toMatch(/First examination Left as it is .* Vote 1 Changed .* Corrected fault/);
   expect(text).toContain("Disputed decision: Zero stays. f(0) gives 0. b: It throws.");
-  expect(text).toContain("Vote 2 Approves Vote 3 Approves Red flags");
+  expect(text).toContain("Vote 2 Approves Red flags");
 });
 
 it("shows an objection that its voter could not correct, until another has", async () => {

@@ -1,0 +1,57 @@
+// A judge weighs each new decision, without knowing which reading the patch takes.
+import { expect, it } from "vitest";
+import { ask, examining, patchOf, right, swap, workplace } from "./workplace.ts";
+
+const [kept, lost] = ["Zero keeps its sign.", "Zero loses its sign."];
+
+function judge(says: string, verdict: string, lines = 100) {
+  const task = examining({ ...patchOf(swap(right)), lines });
+  const listed = `ANSWER as it is\ndecision: ${says}\nor: ${says === kept ? lost : kept}`;
+  return ask(workplace(), task, listed, `ANSWER\n${verdict}`);
+}
+
+const [, question = ""] = (await judge(kept, "1: a b major")).seen;
+const letterOf = (reading: string): string => (question.includes(`a: ${reading}`) ? "a" : "b");
+
+it("gets the same question whichever reading the patch takes, and none of the patch", async () => {
+  expect((await judge(lost, "1: a b major")).seen[1]).toBe(question);
+  expect(question).toContain(kept);
+  expect(question).not.toContain(right);
+});
+
+it.each([
+  ["1: a b major", "major"],
+  ["**1.** A, B: minor", "minor"],
+  [`1: ${letterOf(kept)} (b or a would do for some)`, "minor"],
+  ["I cannot say.", "major"],
+])("takes the verdict %j for a %s decision", async (verdict, weight) => {
+  expect((await judge(kept, verdict)).answer).toMatchObject({
+    examination: { decisions: [{ weight }], dismissed: [] },
+  });
+});
+
+it("makes a fault of a result that no user could want", async () => {
+  expect((await judge(lost, `1: ${letterOf(kept)}`)).answer).toMatchObject({
+    examination: { decisions: [], dismissed: [{ says: lost, should: kept }] },
+  });
+});
+
+it("makes a fault of a choice between two wrong results", async () => {
+  expect((await judge(lost, "1: none. Zero is refused.")).answer).toMatchObject({
+    examination: { decisions: [], dismissed: [{ says: lost, should: "Zero is refused." }] },
+  });
+});
+
+it("makes a rare fault of such a result if it hardly matters", async () => {
+  expect((await judge(lost, `1: ${letterOf(kept)} minor`)).answer).toMatchObject({
+    examination: {
+      decisions: [],
+      dismissed: [],
+      remote: [{ says: expect.stringContaining(kept) }],
+    },
+  });
+});
+
+it("is not asked about a small fix", async () => {
+  expect((await judge(lost, "1: a", 40)).prompts).toHaveLength(1);
+});

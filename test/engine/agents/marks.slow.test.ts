@@ -1,0 +1,170 @@
+// What an agent has seen reaches the next one, who must settle it. False alarms reach nobody.
+import { describe, expect, it } from "vitest";
+import { isolates } from "../../adapters/sandbox/opened.ts";
+import {
+  ask,
+  examining,
+  fenced,
+  inSandbox,
+  patchOf,
+  probing,
+  right,
+  script,
+  setup,
+  swap,
+  together,
+  votingOn,
+  withStore,
+} from "./workplace.ts";
+
+const place = (await inSandbox())({ config: { test: together } });
+const ceil = "x < 0 ? Math.ceil(x) : Math.round(x)";
+const task = votingOn(patchOf(swap(ceil)));
+const [approve, correction] = ["ANSWER\napprove", swap(right, ceil)];
+const search = [
+  probing("round(1)"),
+  probing("round(2)", "round(-2.5)"),
+  "MARK #3 It should be -3.",
+];
+const call = { input: "round(-2.5)", result: "-2" };
+const mark = { says: "It should be -3.", call, isMarked: true } as const;
+const lead = { ...mark, quote: "", call: { ...call, setup: [], script: script(call.input) } };
+
+describe.skipIf(!isolates)("a marked row", () => {
+  it.each([
+    ["approves", approve, { examination: { remote: [mark] }, handover: { setup } }],
+    ["is spoiled", "I have no idea.", { kind: "spoiled", handover: { marks: [mark] } }],
+    ["lifts it", `${approve}\nlifted: ${mark.says}`, { examination: { remote: [mark] } }],
+    ["edits something else", swap("0 > x", "x < 0"), { examination: { remote: [mark] } }],
+    [
+      "makes it crash",
+      swap("x.toFixed(-1)", "Math.ceil(x)"),
+      { examination: { remote: [{ isMarked: true }] } },
+    ],
+  ])("stays if its agent %s", async (_, reply, answer) => {
+    expect(
+      (await ask(place, task, ...search, reply, reply.startsWith("@@") ? approve : reply)).answer,
+    ).toMatchObject(answer);
+  });
+
+  it("is settled by a correction", async () => {
+    expect((await ask(place, task, ...search, correction)).answer).toMatchObject({
+      examination: { remote: [] },
+      handover: { marks: [] },
+    });
+  });
+
+  it("stays if it is marked again after a wrong correction", async () => {
+    const again = `EDIT\n${swap("-1", "Math.ceil(x)")}\n${probing(call.input)}MARK #4 Still wrong.`;
+    expect((await ask(place, task, ...search, again, approve)).answer).toMatchObject({
+      examination: { remote: [{ says: "Still wrong.", call: { result: "-1" } }] },
+    });
+  });
+
+  it("survives a crash", async () => {
+    const stored = withStore(place);
+    await expect(ask(stored, task, ...search, new Error("killed"))).rejects.toThrow("killed");
+    expect((await ask(stored, task, approve)).answer).toMatchObject({
+      examination: { remote: [mark] },
+    });
+  });
+
+  it.each([
+    [40, 0],
+    [41, 1],
+  ])("sends a voter on %i lines back to search %i times", async (lines, times) => {
+    const { told } = await ask(place, votingOn({ ...task.patch, lines }), ...search, approve);
+    expect(told.slice(search.length)).toHaveLength(times);
+  });
+
+  it("can be a line of the answer, with or without a row", async () => {
+    const reply = `${approve}\nmark: #1 ${mark.says}\nmark: A million calls are slow.`;
+    expect((await ask(place, task, probing(call.input), reply)).answer).toMatchObject({
+      examination: { remote: [mark, { call: null, isMarked: true }] },
+    });
+  });
+
+  it.each([
+    ["lifted: L1 Halves may go up.", { lifted: [{ call }] }],
+    ["fault: Halves go up.\ncall: L1\nquote: should be -3", { dismissed: [{ call }] }],
+    ["old: Halves go up.\ncall: L1", { remote: [{ call, isOld: true }] }],
+  ])("must be settled by the next voter, as with %j", async (lines, examination) => {
+    const led = votingOn(task.patch, { remote: [lead] });
+    expect(await ask(place, led, approve, `${approve}\n${lines}`)).toMatchObject({
+      told: [expect.stringContaining(`L1: ${mark.says}`)],
+      answer: { examination },
+    });
+  });
+});
+
+describe.skipIf(!isolates)("a fault", () => {
+  const objections = [
+    { says: "Halves go up.", quote: "", call: lead.call, should: "-3", isRegression: false },
+  ];
+  const led = votingOn(task.patch, { objections });
+
+  it("is no old bug if today's code gives another result", async () => {
+    const reply = `${approve}\nsetup: ${setup}\nold: It goes up.\ncall: round(-1.7)`;
+    expect((await ask(place, task, reply)).answer).toMatchObject({
+      examination: { remote: [{ isMarked: true }] },
+    });
+  });
+
+  it.each([
+    ["keeps its result", swap("0 > x", "x < 0"), 1],
+    ["has become pointless", swap("x.toFixed(-1)", "Math.ceil(x)"), 0],
+  ])("that is lifted and whose call %s is never shown as corrected", async (_, edit, length) => {
+    expect((await ask(place, led, `ANSWER\nlifted: L1\n${edit}`, approve)).answer).toMatchObject({
+      examination: { faults: [], dismissed: { length }, remote: { length: 1 - length } },
+    });
+  });
+
+  it("is the only job of its corrector, who is reminded of it", async () => {
+    const own = { ...examining(task.patch), purpose: "correct", objections } as const;
+    expect(await ask(place, own, "ANSWER as it is", correction)).toMatchObject({
+      told: [expect.stringContaining("L1: Halves go up.")],
+      answer: {
+        examination: { faults: [{ before: "-2", call: { result: "-3" } }], dismissed: [] },
+      },
+    });
+  });
+
+  it("stays listed when its voter searches on and finds another", async () => {
+    const found = (input: string) => `ANSWER\nsetup: ${setup}\nfault: ${input}\ncall: ${input}\n`;
+    const replies = [found("round(-2.5)") + correction, found("round(-1.7)")];
+    const { answer } = await ask(place, votingOn({ ...task.patch, lines: 41 }), ...replies);
+    expect(answer).toMatchObject({ examination: { faults: { length: 2 } } });
+  });
+
+  it("is rare if a comment corrects it", async () => {
+    const edit = swap("  // Rounds.\n  return", "  return");
+    const reply = `ANSWER\nfault: No comment.\ncall: $ grep -c // src/round.mjs\n${edit}`;
+    expect((await ask(place, task, reply)).answer).toMatchObject({
+      examination: { faults: [{ isRare: true }] },
+    });
+  });
+});
+
+describe.skipIf(!isolates)("no change for callers", () => {
+  async function changedBy(code: string, row: string) {
+    const patch = { ...patchOf(swap(code)), diff: `+${code}` };
+    const probe = `PROBE\n${fenced(script("round(-2.5)", row))}`;
+    const { answer } = await ask(place, examining(patch), probe, "ANSWER as it is");
+    return (
+      answer.kind === "code" && answer.examination?.comparison.changed.map(({ input }) => input)
+    );
+  }
+
+  it("is a row that measures time", async () => {
+    const row = "{ const t = Date.now(); return [round(-2.5), Date.now() - t < 1e6]; }";
+    expect(await changedBy(right, row)).toEqual(["round(-2.5)"]);
+  });
+
+  it.each([
+    ["should", 1],
+    ["unasked", 2],
+  ])("is a refusal of the option %s only if the issue brings it", async (name, length) => {
+    const code = `arguments[1]?.${name} ? x.toFixed(-1) : ${right}`;
+    expect(await changedBy(code, `round(1, { ${name}: true })`)).toHaveLength(length);
+  });
+});
