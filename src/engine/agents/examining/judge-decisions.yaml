@@ -8,7 +8,8 @@ task: >-
   covers each call. If its plain words fit only one result, the others are out, however rare the call
   is, and whatever reason they give. How hard a result is to build does not count. Otherwise keep each
   result that some user would prefer to the others, as for its likeness to the rest of the repository.
-  One that is merely tolerable is out, unless all that it lacks is a further feature which the issue does not ask for.
+  One that is merely tolerable is out, unless it follows the issue to the letter, or only lacks a
+  further feature which the issue does not ask for.
 
   Then say whether the point matters. It does only if users meet it in everyday use, and the wrong
   result would hurt them. Most points are minor.
