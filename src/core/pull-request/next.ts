@@ -47,7 +47,9 @@ export function pullRequestActions(run: Run, place: PullPlace): TimedAction[] {
     action.kind === "openFinal"
       ? !action.draft || !run.final.number
       : action.kind === "open" || action.kind === "gateFinal";
-  return [...actions.filter(([action]) => !showsText(action)), [describe, 0]];
+  const others = actions.filter(([action]) => !showsText(action));
+  // A stopped run asks no model, so its new head waits for the retry.
+  return run.phase.kind === "stopped" ? others : [...others, [describe, 0]];
 }
 
 function lifeActions(run: Run, place: PullPlace): TimedAction[] {

@@ -5,6 +5,7 @@ import { linesOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import {
   finalDescriptionOf,
+  hasBecomeReady,
   isAmendment,
   isSingle,
   withFinalDescription,
@@ -18,6 +19,7 @@ import type { Run } from "../../core/run/state.ts";
 import { withUnit } from "../../core/run/unit/plan.ts";
 import { winnerOf, type UnitState } from "../../core/run/unit/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
+import { offersFinishedParts } from "../backlog/run/offer.ts";
 import type { Description } from "./model/description.ts";
 import { commitLinesMax, type PlannedCommit } from "./model/series.ts";
 
@@ -90,9 +92,14 @@ export function descriptionOf(run: Run, i: number | undefined): Description | un
 /** Only a pull request that people are to read is worth the editor's time. */
 export function describeAction(run: Run, place: PullPlace): Action | undefined {
   const { started, phase, branch } = run;
+  // A stop can come between a change of the ready pull request and its new description.
+  const isInterrupted =
+    phase.kind === "stopped" && hasBecomeReady(run) && !offersFinishedParts(run);
   const isRead =
     place === "final"
-      ? phase.kind === "review" || (phase.kind === "closing" && isOwnBranch(branch.name))
+      ? phase.kind === "review" ||
+        isInterrupted ||
+        (phase.kind === "closing" && isOwnBranch(branch.name))
       : !isAmendment(run, place) && (isSingle(run) || !isOwnBranch(branch.name));
   if (!started.hasEditor || !isRead || isPartOfPlan(started)) return undefined;
   const unit = place === "final" ? null : place;

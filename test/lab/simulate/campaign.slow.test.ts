@@ -107,6 +107,10 @@ describe("a campaign of 24 worlds", () => {
     expect((await campaign([547, 619, 699], null, () => 0)).violations).toEqual([]);
   });
 
+  it("passes no head whose description a stop has interrupted", async () => {
+    expect((await campaign([1548, 1947], null, () => 0)).violations).toEqual([]);
+  });
+
   it("declines an answer that meets a person's commit, and does not call it needless", async () => {
     expect((await campaign([723], null, () => 0)).violations).toEqual([]);
   });
