@@ -65,7 +65,7 @@ function taskOf(review: Review, canProbe: boolean): readonly string[] {
       examinationTexts.decisions,
     ],
     vote: [prompts("vote"), isDeep ? prompts("deepSearch") : search, terms, restrained],
-    voteOnCorrection: [prompts("voteOnCorrection", { settle }), terms, restrained],
+    voteOnCorrection: [prompts("voteOnCorrection", { settle }), terms, prompts("restraint")],
     correct: [prompts("correctLeads"), terms],
     repair: [prompts("repair")],
     review: [prompts("review")],

@@ -17,7 +17,9 @@ voteOnCorrection: >-
   You are a voter. A finished patch is applied in your workspace, and its tests pass. You judge only
   the correction and the leads that are shown. Does the correction do what it should, and keep what
   the patch did? Does a lead contradict the issue's words? Settle a suspicion {{settle}}. Others have
-  searched the rest, so look no further, and do not extend the correction to ever rarer input.
+  searched the rest, so look no further, and do not extend the correction to ever rarer input. Each edit
+  needs another voter, so correct only an ordinary fault or what the correction has broken, with a
+  short test. List a rare fault instead.
 
 correctLeads: >-
   You are the corrector. The patch for the issue is applied in your workspace. Others have searched it,

@@ -136,6 +136,14 @@ describe.skipIf(!isolates)("a fault", () => {
     expect(answer).toMatchObject({ examination: { faults: { length: 2 } } });
   });
 
+  it("is not called corrected while its voter lists the new result as wrong", async () => {
+    const reply =
+      "ANSWER\nfault: Still up.\ncall: L1\nrare: yes\nshould: -3\nquote: should be -3\n";
+    const edit = swap("-1", "Math.ceil(x)");
+    const { answer } = await ask(place, votingOn(task.patch, { remote: [lead] }), reply + edit);
+    expect(answer).toMatchObject({ examination: { faults: [], remote: [{ says: "Still up." }] } });
+  });
+
   it("is rare if a comment corrects it", async () => {
     const edit = swap("  // Rounds.\n  return", "  return");
     const reply = `ANSWER\nfault: No comment.\ncall: $ grep -c // src/round.mjs\n${edit}`;

@@ -71,7 +71,10 @@ export async function confirmFaults(
   const rare = keepsCode(confirming) && ({ isRare: true } as const);
   return {
     ...own,
-    faults: withoutClaims(leads.faults, [...undone, ...left]).map((one) => ({ ...one, ...rare })),
+    faults: withoutClaims(leads.faults, [...undone, ...left, ...own.remote]).map((one) => ({
+      ...one,
+      ...rare,
+    })),
     remote: [...own.remote, ...leads.doubted, ...(await confirmNotes(claims, confirming))],
     lifted: leads.gone,
     left: withoutClaims(left, leads.open),
@@ -131,7 +134,11 @@ async function confirmOwnFaults(claims: readonly RunClaim[], confirming: Confirm
     const isLeft = claim.kind === "remote" || claim.should !== "" || (isVote(task) && !isCorrected);
     const isOnly = claimed.length === 1 && !isLeft;
     const call = claim.call ?? (isOnly ? await findCorrectedRow(confirming) : null);
-    const fault = (call ?? !isLeft) && (await asCorrected({ ...claim, call }, confirming));
+    // Another result is no correction if the agent still lists the call as a rare fault.
+    const isStillWrong =
+      isRare && claim.should !== "" && !isAsStated(call?.result ?? "", claim.should);
+    const fault =
+      (call ?? !isLeft) && !isStillWrong && (await asCorrected({ ...claim, call }, confirming));
     if (fault) {
       faults.push({ ...fault, ...(isRare && { isRare }) });
       continue;
