@@ -244,14 +244,14 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     });
   });
 
-  it("offers what a voter has corrected, once two more approve", async () => {
+  it("offers what a voter has corrected, once another approves", async () => {
     const { agent, prompts } = scripted({
       "examination 1": [probe, "summary: It is short."],
       "vote 1": [`${objection}\n${correction()}`],
     });
     const { offer } = await vote({ narrow, right }, agent);
     expect(offer).toMatchObject({ on: "narrow", repairs: ["Other halves still round up."] });
-    expect(prompts.filter(({ about }) => about.task.role === "vote")).toHaveLength(3);
+    expect(prompts.filter(({ about }) => about.task.role === "vote")).toHaveLength(2);
   });
 
   it("refuses all if none solves the issue, and still offers a branch", async () => {
