@@ -8,7 +8,7 @@ import { readings } from "./readings.ts";
 const usual = await readings();
 
 it.each([
-  ["no correction restarts the count", "election/vote.ts", "=> !isRare", "=> false"],
+  ["no correction restarts the count", "election/vote.ts", '= role !== "vote" ||', "= false &&"],
   ["a winner needs a further approval", "election/vote.ts", "+ against;", "+ against + 1;"],
   ["a further solution is needed", "election/stop-rule.ts", "lacking <= 0", "lacking <= -1"],
   [
