@@ -220,6 +220,8 @@ export interface ChangedRow {
   readonly kind: "asked" | "also" | "doubted" | "refused";
   /** The objection, for `doubted` and `refused`. */
   readonly why: string;
+  /** It looks like a break, but uses an option that the patch brings, and today's code ignores. */
+  readonly isNew?: true;
   /** The statements of its script that the call relies on; absent where it needs none. */
   readonly setup?: readonly string[];
 }

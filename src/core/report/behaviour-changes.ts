@@ -208,7 +208,10 @@ export function withNewCodeMarked(won: Winner, run: Run, i: number): Winner {
   const isNew = ({ input, setup = [], today }: ChangedRow): boolean =>
     (creates && absentCodeResult.test(today)) ||
     callsNewCode([...setup, input].join("\n"), today, won.diff);
-  return { ...won, changed: won.changed.map((r) => (isNew(r) ? { ...r, today: noToday } : r)) };
+  return {
+    ...won,
+    changed: won.changed.map((r) => (r.isNew || isNew(r) ? { ...r, today: noToday } : r)),
+  };
 }
 
 const idsText = (all: readonly { readonly id: string }[]): string =>

@@ -159,7 +159,8 @@ describe.skipIf(!isolates)("no change for callers", () => {
     const probe = `PROBE\n${fenced(script("round(-2.5)", row))}`;
     const { answer } = await ask(place, examining(patch), probe, "ANSWER as it is");
     return (
-      answer.kind === "code" && answer.examination?.comparison.changed.map(({ input }) => input)
+      answer.kind === "code" &&
+      answer.examination?.comparison.changed.flatMap(({ input, isNew }) => (isNew ? [] : input))
     );
   }
 

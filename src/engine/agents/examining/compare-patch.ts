@@ -70,17 +70,24 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
   ];
   const isUnasked = ({ input }: Row) =>
     unasked.some((one) => callKey(one.input) === callKey(input));
-  const isFalseAlarm = (row: Row): boolean =>
-    (stopsWorking(row.today, row.after) || isUnasked(row)) && comparing.usesNewOption(row);
-  const shown = changed.filter((one) =>
-    isWorkingResult(one.today) ? !isFalseAlarm(one) : fresh.slice(0, newRowsMax).includes(one),
+  const shown = changed.filter(
+    (one) => isWorkingResult(one.today) || fresh.slice(0, newRowsMax).includes(one),
   );
   return {
     changed: shown.map((row) => {
       const { input, today, after, script } = row;
       const setup = setupFor(input, script);
       const kind = isUnasked(row) ? "also" : "asked";
-      return { input, today, after, kind, why: "", ...(setup.length > 0 && { setup }) };
+      const isNew = (stopsWorking(today, after) || kind === "also") && comparing.usesNewOption(row);
+      return {
+        input,
+        today,
+        after,
+        kind,
+        why: "",
+        ...(setup.length > 0 && { setup }),
+        ...(isNew && { isNew }),
+      };
     }),
     unchanged: rows.filter(({ today, after }) => today === after && !isSlip(after)).length,
     departures: departuresOf(

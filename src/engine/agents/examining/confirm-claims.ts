@@ -290,7 +290,9 @@ async function confirmDecisions(
 async function findOmissions(patch: Solution, examination: Examination, confirming: Confirming) {
   const { prober } = confirming;
   const { probes, comparison } = examination;
-  const failing = comparison.changed.filter(({ today, after }) => stopsWorking(today, after));
+  const failing = comparison.changed.filter(
+    (one) => !one.isNew && stopsWorking(one.today, one.after),
+  );
   const seen = await Promise.all(
     (failing[0] ? probes : []).map((one) => prober.resultsOf(one, confirming.before, false)),
   );
