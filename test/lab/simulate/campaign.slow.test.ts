@@ -74,16 +74,16 @@ const kinds = [
   "wording corrected",
 ];
 
-describe("a campaign of 24 worlds", () => {
+describe("a campaign of 25 worlds", () => {
   it("meets every kind of fault and breaks no promise", async () => {
-    // The last four bring what is rare, such as a waived measurement and a mere question.
-    const seeds = [...Array.from({ length: 20 }, (_, i) => i + 1), 33, 41, 56, 84];
+    // The last five bring what is rare, such as a waived measurement and a mere question.
+    const seeds = [...Array.from({ length: 20 }, (_, i) => i + 1), 33, 41, 56, 84, 44];
     const report = await campaign(seeds, null, () => performance.now());
     expect(report.violations).toEqual([]);
     expect(Object.keys(report.faults).filter((kind) => !kinds.includes(kind))).toEqual([]);
     for (const kind of kinds) expect(report.faults[kind] ?? 0, kind).toBeGreaterThan(0);
-    expect(report).toMatchObject({ seeds: 24, crashes: report.faults["crash"] });
-    expect(report.units).toBeGreaterThanOrEqual(24 * 5);
+    expect(report).toMatchObject({ seeds: 25, crashes: report.faults["crash"] });
+    expect(report.units).toBeGreaterThanOrEqual(25 * 5);
     expect(Object.keys(report.paths).toSorted()).toEqual(paths);
     expect(Object.values(report.reached)).not.toContain(0);
     expect(report.currentRulesShare).toBeGreaterThan(0.9);
