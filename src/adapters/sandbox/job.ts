@@ -141,9 +141,7 @@ function launch(
   stop?: AbortSignal,
 ): Promise<ProcessEnd> {
   const plain = plainEnvironment(insidePath(provision.path), insideHome, "/tmp");
-  // What Python has buffered is lost when an agent's command is killed at its limit.
-  const unbuffered = job.workspace && { PYTHONUNBUFFERED: "1" };
-  const env = { ...plain, ...unbuffered, ...provision.env, ...job.env };
+  const env = { ...plain, ...provision.env, ...job.env };
   const cores = availableParallelism();
   const { servers } = provision;
   const bounds = {

@@ -65,7 +65,7 @@ describe.skipIf(!isolates)(`a workspace${needsBubblewrap}`, { timeout: 180_000 }
     "(echo begun; sleep 600) 2>&1 | grep b | tail -5; echo later",
     "echo begun; tail -f /dev/null | cat",
     ...(existsSync("/usr/bin/python3")
-      ? ["python3 - <<E | head\nimport time\nprint('begun')\ntime.sleep(600)\nE"]
+      ? ["python3 -u - <<E | head\nimport time\nprint('begun')\ntime.sleep(600)\nE"]
       : []),
   ])("returns the output so far at the time limit of %j", async (command) => {
     const outcome = await agentIn(sandbox).run(command, { limitMs: 3000 });
