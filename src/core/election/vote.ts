@@ -31,7 +31,9 @@ export interface VoteRules {
   /** Approvals that every patch needs, however small; 0 where the settings name no panel. */
   readonly approvalsMin: number;
   /** The setting `vote.repeatLead`. */
-  readonly repeatLead?: boolean;
+  readonly repeatLead?: boolean | undefined;
+  /** The examiner of more than a small fix can search it as a voter does. */
+  readonly examinesDeeply?: boolean;
   /** Present where an elected patch is changed. */
   readonly revises?: Revision;
 }
@@ -71,12 +73,10 @@ export interface Poll extends Findings {
 const correctorsMax = 2;
 /** Corrections of corrections, after which a person must look at the patch. */
 const lateCorrectionsMax = 3;
+/** Where one voter corrects so many rare faults, more are likely, as after an ordinary one. */
+const manyFaults = 3;
 
 const fullLead = ({ rule, approvalsMin }: VoteRules): number => Math.max(rule.lead, approvalsMin);
-
-/** More than a small fix gets one more search, if the last has found an ordinary fault. */
-const searchesMax = ({ lines }: Solution, rules: VoteRules): number =>
-  fullLead(rules) + Number(lines > smallFixLinesMax);
 
 /**
  * Whoever corrects a fault searches on until it finds no more, so one voter who then finds nothing
@@ -84,6 +84,16 @@ const searchesMax = ({ lines }: Solution, rules: VoteRules): number =>
  */
 export const leadAfterFault = (rules: VoteRules): number =>
   rules.repeatLead || rules.rule.lead > 2 || rules.approvalsMin > 1 ? fullLead(rules) : 1;
+
+/** A deep examination is such a search too. In runs that lack `repeatLead`, it was not deep. */
+export const leadAfterExamination = ({ lines }: Pick<Solution, "lines">, rules: VoteRules) =>
+  rules.examinesDeeply && rules.repeatLead === false && !rules.revises && lines > smallFixLinesMax
+    ? leadAfterFault(rules)
+    : fullLead(rules);
+
+/** More than a small fix gets one more search, if the last has found something that matters. */
+const searchesMax = (patch: Solution, rules: VoteRules): number =>
+  leadAfterExamination(patch, rules) + Number(patch.lines > smallFixLinesMax);
 
 /** The approvals that the patch still needs, if nobody finds anything. */
 const lackingIn = ({ lead, approvals, against }: Poll): number => lead - approvals + against;
@@ -192,12 +202,15 @@ function countSample(poll: Poll, { role, model, answer }: DrawnSample, rules: Vo
   }
   if (answer.kind !== "code" && answer.kind !== "vote") return poll;
   const { isCorrected = false, faults = [] } = (answer.kind === "code" && answer.examination) || {};
-  const restarts = role !== "vote" || faults.some(({ isRare }) => !isRare);
+  const isSearch = role === "vote" && needsSearch(poll, rules);
+  const restarts =
+    role !== "vote" ||
+    faults.some(({ isRare }) => !isRare) ||
+    (isSearch && faults.length >= manyFaults);
   const objects =
     answer.kind === "vote"
       ? answer.objections.length > 0
       : withoutClaims(found.objections, poll.objections).length > 0;
-  const isSearch = role === "vote" && needsSearch(poll, rules);
   const searches = poll.searches + Number(isSearch);
   return {
     ...found,
@@ -205,7 +218,7 @@ function countSample(poll: Poll, { role, model, answer }: DrawnSample, rules: Vo
     before: isCorrected && (isSearch || !poll.before) ? poll.patch : poll.before,
     approvals: restarts ? 0 : poll.approvals + Number(!objects),
     against: restarts ? 0 : poll.against + Number(objects),
-    lead: restarts && searches > 0 ? leadAfterFault(rules) : objects ? fullLead(rules) : poll.lead,
+    lead: (restarts && searches > 0) || objects ? leadAfterFault(rules) : poll.lead,
     // A corrector may have replaced the design, so its patch is always searched.
     searches: role === "vote" ? searches : Math.min(searches, searchesMax(found.patch, rules) - 1),
     corrections: poll.corrections + Number(isCorrected && role === "vote"),
@@ -241,6 +254,7 @@ export function countVotes(
 ): Poll {
   const isSmall = rules.revises && isSmallRevision(rules.revises, first.patch);
   const halfLead = Math.max(Math.ceil(rules.rule.lead / 2), rules.approvalsMin);
+  const lead = first.patch.examination ? leadAfterExamination(first.patch, rules) : fullLead(rules);
   const examiners = election.samples.filter(({ role, round }) => role === "examine" && round === 0);
   const start: Poll = {
     ...examiners
@@ -250,7 +264,7 @@ export function countVotes(
     before: null,
     approvals: 0,
     against: 0,
-    lead: isSmall ? halfLead : fullLead(rules),
+    lead: isSmall ? halfLead : lead,
     searches: 0,
     corrections: 0,
     votesSinceCorrection: 0,

@@ -14,7 +14,7 @@ solveIssue: >-
 codeRules: >-
   Be thorough. Read the code that you change and its callers, and carry out every sentence, for all
   real input and together with the features that exist. Remove a cause where it arises, and reuse
-  what the repository has. Import no package that the repository neither lists nor imports, even if
+  what the repository has: of two designs that do all this, take the one with less new code. Import no package that the repository neither lists nor imports, even if
   it is installed. What works today must keep its result, also with unusual input and other options.
   That wins over what the unit says; only a result that the issue itself asks for wins over that.
   Update comments, types and documents that describe what you change. If you have a shell, run the

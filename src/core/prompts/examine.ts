@@ -42,7 +42,7 @@ export const claimRules = (harness: Harness | null) => ({
 });
 
 /** Voters take turns, so that they overlook different faults. */
-export const angleOf = ({ n }: TaskOf<"vote">): string =>
+export const angleOf = ({ n }: { readonly n: number }): string =>
   n % 2 === 0 ? prompts("angleIssue") : prompts("angleCallers");
 
 /** A small fix gets a short search, so that it stays cheap. */
@@ -52,10 +52,11 @@ export const isSmallFix = ({ versions }: Review): boolean =>
 function taskOf(review: Review, canProbe: boolean): readonly string[] {
   const { purpose, versions } = review;
   const means = canProbe ? prompts("searchByProbes") : prompts("searchByReading");
-  const [search, terms] = [`${prompts("search")} ${means}`, examinationTexts.terms];
+  const isDeep = canProbe && !isSmallFix(review);
+  const search = isDeep ? prompts("deepSearch") : `${prompts("search")} ${means}`;
+  const { terms } = examinationTexts;
   const restrained = `${prompts("correct")} ${prompts("restraint")}`;
   const settle = canProbe ? "with a probe" : "by reading";
-  const isDeep = canProbe && !isSmallFix(review);
   return {
     compare: [
       versions.length > 1 ? prompts("compare") : prompts("examine"),
@@ -64,7 +65,7 @@ function taskOf(review: Review, canProbe: boolean): readonly string[] {
       `${prompts("correct")} ${prompts("tidy")}`,
       examinationTexts.decisions,
     ],
-    vote: [prompts("vote"), isDeep ? prompts("deepSearch") : search, terms, restrained],
+    vote: [prompts("vote"), search, terms, restrained],
     voteOnCorrection: [prompts("voteOnCorrection", { settle }), terms, prompts("restraint")],
     correct: [prompts("correctLeads"), terms],
     repair: [prompts("repair")],
@@ -124,13 +125,13 @@ export function askReview(
   };
 }
 
-/** @param search the task of a voter who searches the whole patch, and so gets an angle. */
+/** @param search the task of a voter who searches the whole patch, and so gets the next angle. */
 export const asVoteQuestion = (
   asked: AgentQuestion,
   search: TaskOf<"vote"> | null,
 ): AgentQuestion => ({
   ...asked,
-  ...(search && { angle: angleOf(search) }),
+  ...(search && { angle: angleOf({ n: search.n + 1 }) }),
   form: `${prompts("approvalForm")}\n${asked.form}`,
 });
 

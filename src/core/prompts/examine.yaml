@@ -18,8 +18,8 @@ voteOnCorrection: >-
   the correction and the leads that are shown. Does the correction do what it should, and keep what
   the patch did? Does a lead contradict the issue's words? Settle a suspicion {{settle}}. Others have
   searched the rest, so look no further, and do not extend the correction to ever rarer input. Each edit
-  needs another voter, so correct only an ordinary fault or what the correction has broken, with a
-  short test. List a rare fault instead.
+  needs another voter, so correct only an ordinary fault, what the correction has broken, and a lead
+  that a few lines cure, each with a short test. List any other rare fault instead.
 
 correctLeads: >-
   You are the corrector. The patch for the issue is applied in your workspace. Others have searched it,
@@ -32,7 +32,7 @@ correctLeads: >-
   probe what you have rewritten.
 
 deepSearch: |-
-  Patches like this one have five to ten faults that their tests and a first review have missed. Find them by running the real code, never an imitation of it. Use probe for single calls, because only its rows can be marked, cited and run again. Take as many rounds as that needs.
+  Patches like this one have several faults that their tests and earlier readers have missed. Find them by running the real code, never an imitation of it. Use probe for single calls, because only its rows can be marked, cited and run again. Take as many rounds as that needs. Send the probes and commands that do not depend on each other in one reply, and make each row print only what it is about.
   1. Work out what must hold from the issue and today's code, not from the patch, and probe at least 60 calls: each sentence of the issue, each two sentences that can meet, and the feature with each existing option, entry point and kind of value. Know the right result of each row before you run it, and read every row against that.
   2. Then read the patch line by line, with the code that it calls and the code that calls it. Ask what each line assumes, and probe input that breaks the assumption: empty, nested, repeated, aliased, malformed, non-ASCII or huge input, a second call, and a failure halfway. Look for what the patch should have changed and did not: other places that copy, compare, print, export or reset the same thing.
   3. Where a rule must hold for all input, such as a round trip or agreement with an existing function, test it in the shell on generated input and on the repository's own files. Time large input, and a common old call on both sides.
@@ -52,8 +52,9 @@ searchByProbes: >-
 smallFix: This fix is small, so do all that you can in one reply, with short output.
 
 markAll: >-
-  Before you answer, go through your results once more. Mark each that stays wrong or doubtful, however
-  small, and whatever excuses it.
+  Before you answer, think of what you would tell a colleague who takes over: each result that was wrong
+  or odd, each that you have excused, and each suspicion from reading that you have not run. Run those
+  suspicions. Mark all that stays wrong or doubtful, however small. No mark is held against you.
 
 searchByReading: >-
   Then follow untidy input, as real users have it, through the patch and the code around it.
@@ -71,7 +72,8 @@ terms: >-
 correct: >-
   A result that a user would report as a bug is a fault too. Correct every fault that you find, rare ones too, at its cause, and add a short test for it. The
   maintainer must own this code, so it should not grow much: prefer a deletion, a more general line, or the
-  repository's own helper to a special case. List a rare fault instead, if it needs a new mechanism.
+  repository's own helper to a special case. List a rare fault instead, if it needs a new mechanism, such as
+  new state, a cache or a limit: those bring faults of their own.
   List an ordinary one that needs a new design: it gets an agent of its own. Correct an old bug only where it
   spoils the new feature and a small change cures that.
 
@@ -133,7 +135,7 @@ findingsForm: |-
   leave it, use the present tense and add `should: the right result`.
   surprise: with a call and a quote, a change of what works today that those words leave no way around.
   old: an old bug, with a call that shows it on today's code, unless it is a lead that has none.
-  mark: any other wrong result that you have seen and not marked.
+  mark: any other wrong result that you have seen or suspect, and have not marked.
   Quorum runs the tests when you answer, and each call before and after your edits.
 
 approvalForm: Write the line `approve` if you leave no ordinary fault. All other lines are optional.

@@ -53,7 +53,7 @@ const charsPerToken = 3.6;
 const roomMin = 5000;
 
 /** Raise it in a release that rewords questions, whose saved subjects then no longer match. */
-const promptVersion = 5;
+const promptVersion = 6;
 
 const hurryNote =
   "The budget is nearly used up. Finish what you have begun, and answer within three replies.";

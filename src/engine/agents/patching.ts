@@ -125,6 +125,7 @@ function refuseProtectedPart(base: Tree, after: Tree, path: Path): string | null
  * The parts of an assignment whose answer is edits.
  * @param start edits that are applied before the agent's own.
  * @param attempt tries a patch that applies and carries no spoiling red flag.
+ * @param knownFlags the red flags that an earlier agent has been told, and has kept.
  */
 export function openPatching(
   context: UnitContext,
@@ -132,6 +133,7 @@ export function openPatching(
   start: readonly Edit[],
   attempt: Attempt,
   postpones: Postpones = () => false,
+  knownFlags: readonly string[] = [],
 ): Required<Pick<AgentAssignment, "tree" | "check" | "draft" | "memory">> {
   const { tree, run } = context;
   const forbidden = (path: Path, after?: Tree) =>
@@ -175,7 +177,7 @@ export function openPatching(
       const edits = [...start, ...own];
       const checked = await tryEdits({ ...context, start }, role, edits, attemptWith, postpones);
       latest.tried = checked.answer;
-      return stands ? checked : withFlagsTold(checked, isModular(run));
+      return stands ? checked : withFlagsTold(checked, isModular(run), knownFlags);
     },
   };
 }
@@ -275,7 +277,11 @@ function splitEdits(tree: Tree, edits: readonly Edit[], isTest: (path: Path) => 
  * person's review. The answer counts in any case.
  * @param tellsAll also those without a usual fix, because other units would wait for the review.
  */
-function withFlagsTold(checked: CheckedAnswer, tellsAll: boolean): CheckedAnswer {
+function withFlagsTold(
+  checked: CheckedAnswer,
+  tellsAll: boolean,
+  known: readonly string[],
+): CheckedAnswer {
   const { answer, feedback } = checked;
   if (feedback || !("flags" in answer)) return checked;
   // The work decides these, so the author is not asked for a shorter version or a detour.
@@ -288,7 +294,7 @@ function withFlagsTold(checked: CheckedAnswer, tellsAll: boolean): CheckedAnswer
     ...(answer.kind === "code" && answer.suite ? [answer.suite] : []),
   ].flatMap(({ flags, flagged }) =>
     told
-      .filter(({ id }) => flags.includes(id))
+      .filter(({ id }) => flags.includes(id) && !known.includes(id))
       .map(
         ({ id, rule, fix }) => `${id}: ${rule}${fix ? `. ${fix}` : ""}${linesText(id, flagged)}`,
       ),

@@ -27,6 +27,11 @@ const correcting =
       { isCorrected: true, faults: [{ ...fault(`Fault ${n}.`, `f(${n})`), ...more }] },
     );
 const [ordinary, rare] = [correcting(), correcting({ isRare: true })];
+const threeRare: Voter = (patch) =>
+  examined(patch, {
+    isCorrected: true,
+    faults: [1, 2, 3].map((n) => ({ ...fault(`Fault ${n}.`, `f(${n})`), isRare: true })),
+  });
 const reporting =
   (found: Partial<Examination>): Voter =>
   (patch) =>
@@ -72,19 +77,19 @@ describe("a voter's correction", () => {
   });
 
   it("is not voted on by the model that made it", () => {
-    const asked = play(voting([() => approves, ordinary])).asked("vote");
+    const asked = play(voting([() => approves, ordinary], 40)).asked("vote");
     expect(asked.map(({ corrector }) => corrector)).toEqual([0, 0, 1]);
   });
 
   it.each<[string, readonly Voter[], number, string]>([
-    ["nobody finds anything", [], 100, "SS"],
-    ["a rare fault does not restart the count", [rare], 100, "SS"],
-    ["nobody has the last word on a correction", [rare, rare], 100, "SSc"],
-    ["a search that finds nothing ends the vote", [ordinary], 500, "SS"],
-    ["an ordinary fault buys another search", [() => approves, ordinary], 41, "SSS"],
+    ["a search that finds nothing ends the vote", [], 41, "S"],
+    ["a small fix is searched briefly, and so twice", [], 40, "SS"],
+    ["a rare fault buys no search", [rare], 9000, "Sc"],
+    ["nobody has the last word on a correction", [rare, rare], 100, "Scc"],
+    ["an ordinary fault buys another search", [ordinary], 500, "SS"],
+    ["so do three rare ones", [threeRare], 500, "SS"],
     ["a small fix is searched only twice", [ordinary, ordinary], 40, "SSc"],
-    ["one voter checks the last correction", [ordinary, ordinary, ordinary], 500, "SSSc"],
-    ["a large one only twice if they find nothing ordinary", [rare], 9000, "SS"],
+    ["one voter checks the last correction", [ordinary, ordinary], 500, "SSc"],
   ])("takes the votes that it needs: %s", (_, voters, lines, expected) => {
     expect(votesIn(voting(voters, lines))).toBe(expected);
     expect(winner(voting(voters, lines)).flags).toEqual([]);
@@ -96,12 +101,20 @@ describe("a voter's correction", () => {
     [rulesUnder({ vote: configSchema.parse({ vote: { lead: 2 } }).vote }), 2],
   ])("needs the whole lead again where the settings have raised it", (raised, votes) => {
     expect(winner({ ...voting([ordinary]), rules: raised })).toMatchObject({ votes });
+    expect(winner({ ...voting([]), rules: raised })).toMatchObject({ votes });
+  });
+
+  it.each<[string, Partial<World>]>([
+    ["has had no shell", { rules: { examinesDeeply: false } }],
+    ["may be one of an earlier release", { rules: { repeatLead: undefined } }],
+  ])("needs two searches if the examiner %s", (_, world) => {
+    expect(votesIn({ ...voting([]), ...world })).toBe("SS");
   });
 
   it("holds the gate if nobody is left to check it", () => {
     const world = voting(Array.from({ length: 20 }, () => rare));
-    expect(votesIn(world)).toBe("SScccc");
-    expect(winner(world)).toMatchObject({ key: "new++++++", flags: ["unsettled"] });
+    expect(votesIn(world)).toBe("Scccc");
+    expect(winner(world)).toMatchObject({ key: "new+++++", flags: ["unsettled"] });
   });
 
   it("is no longer listed once another voter has undone it as a decision", () => {
@@ -119,25 +132,23 @@ describe("what an agent lists and leaves", () => {
     ["a marked result", () => ({ ...approves, handover: { marks: [mark], setup: "" } })],
     ["a limitation", (patch) => examined({ ...patch, limitations: ["No weeks."] })],
   ])("gets one more voter, also if it is only %s of the last", (_, last) => {
-    const world = voting([() => approves, last]);
-    const { patch, history } = play(world).asked("vote")[2] ?? {};
+    const world = voting([last]);
+    const { patch, history } = play(world).asked("vote")[1] ?? {};
     expect([...(history?.remote ?? []), ...(patch?.limitations ?? [])]).toHaveLength(1);
-    expect([votesIn(world), winner(world).flags]).toEqual(["SSc", []]);
+    expect([votesIn(world), winner(world).flags]).toEqual(["Sc", []]);
   });
 
   it("gets one more voter if it changes what works, but not if it is an old bug", () => {
     const old = [{ ...claim("Old."), isOld: true } as const];
-    expect(votesIn(voting([() => approves, reporting({ surprises: [fault("Zero.")] })]))).toBe(
-      "SSc",
-    );
-    const world = voting([() => approves, reporting({ remote: old })]);
-    expect([votesIn(world), winner(world).examined?.remote]).toEqual(["SS", old]);
+    expect(votesIn(voting([reporting({ surprises: [fault("Zero.")] })]))).toBe("Sc");
+    const world = voting([reporting({ remote: old })]);
+    expect([votesIn(world), winner(world).examined?.remote]).toEqual(["S", old]);
   });
 
   it("reaches the next voter from a spoiled one, with the setup of its probes", () => {
     const handover = { marks: [mark], setup: "mock()" };
     const world = voting([() => ({ kind: "spoiled", flag: "format", cause: "", handover })]);
-    expect(play(world).asked("vote")[2]?.history).toMatchObject({
+    expect(play(world).asked("vote")[1]?.history).toMatchObject({
       remote: [mark],
       setup: "mock()",
     });
@@ -222,8 +233,8 @@ describe("an ordinary fault that a searcher leaves", () => {
   });
 
   it("gets that search also after the last regular one", () => {
-    const { steps } = stepsWith([ordinary, ordinary, () => odd], ordinary);
-    expect(steps.slice(3).map((one) => [one.role, "isNarrow" in one])).toEqual([
+    const { steps } = stepsWith([ordinary, () => odd], ordinary);
+    expect(steps.slice(2).map((one) => [one.role, "isNarrow" in one])).toEqual([
       ["examine", false],
       ["vote", false],
     ]);
@@ -240,11 +251,11 @@ describe("an excuse for a fault", () => {
   const excused = { dismissed: odd.objections, decisions: [decision("Zero stays.")] };
 
   it("is not the last word", () => {
-    expect(votesIn(voting([() => approves, reporting(excused)]))).toBe("SSc");
+    expect(votesIn(voting([reporting(excused)]))).toBe("Sc");
   });
 
   it("must be newer than the fault", () => {
-    const world = voting([reporting({ decisions: excused.decisions }), reporting(excused)]);
+    const world = voting([reporting({ decisions: excused.decisions }), reporting(excused)], 40);
     expect(winner(world).flags).toEqual(["unmet"]);
   });
 });
@@ -257,7 +268,10 @@ describe("an election that was open under the earlier rule", () => {
   const vote = (round: number, n: number, answer: Answer) =>
     ({ role: "vote", round, n, model: 0, answer }) as const;
   const after = (...later: readonly DrawnSample[]) =>
-    decideUnit({ samples: [...begun, ...later], observations: [] }, { ...rules, withTests: false });
+    decideUnit(
+      { samples: [...begun, ...later], observations: [] },
+      { ...rules, withTests: false, repeatLead: undefined },
+    );
 
   it("gives the objections that wait to a corrector", () => {
     expect(after(vote(0, 0, approves), vote(0, 1, odd))).toMatchObject({

@@ -20,7 +20,7 @@ import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
 import { findingsOf, type Finding } from "../../../core/run/format2/findings.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { leadAfterFault } from "../../../core/election/vote.ts";
+import { leadAfterExamination, leadAfterFault } from "../../../core/election/vote.ts";
 import { electionRulesOf } from "../../../core/run/unit/count.ts";
 import { clipAround } from "../../../core/text/clip.ts";
 import { redact } from "../../../engine/secrets.ts";
@@ -91,10 +91,11 @@ function marginText(run: Run, index: number, poll: Poll): [string, string] {
   if (poll.of === "brief") return approvalsNeeded(run.started.config.vote.ballots);
   const rules = index < 0 ? null : electionRulesOf(run, index);
   const { unanimous, lead } = rules?.rule ?? run.rule;
+  const [patch] = examinedPatches(poll.election ?? emptyElection);
   return isByBallots(poll)
     ? [many(unanimous, "vote"), `or a lead of ${lead} after dissent`]
     : [
-        `A lead of ${Math.max(lead, rules?.approvalsMin ?? 0)}`,
+        `A lead of ${rules ? leadAfterExamination(patch ?? { lines: 0 }, rules) : lead}`,
         `${rules ? leadAfterFault(rules) : lead} after an ordinary fault`,
       ];
 }

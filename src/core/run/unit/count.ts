@@ -33,6 +33,7 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
     countsAnswers: observes && config.shortPrompts === true,
     approvalsMin: config.vote.ballots === null ? approvalsMin : majorityOf(config.vote.ballots),
     repeatLead: config.vote.repeatLead,
+    examinesDeeply: observes && !config.shortPrompts && !run.spend.wasExaminerHurried,
     observes,
     originOf: (sample) => originOf(run.started, sample),
     listed: decisionsBefore(run, i),

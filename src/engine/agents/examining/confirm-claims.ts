@@ -42,6 +42,7 @@ import {
   hasResult,
   isShown,
   locateCalls,
+  numberedLead,
   runClaim,
   unconfirmedText,
   type Prober,
@@ -190,10 +191,12 @@ function problemsOfFaults(
 function runClaims(written: WrittenClaims, { task, prober, after, demands }: Confirming) {
   const locate = locateCalls(prober, written, leadsOf(task));
   return Promise.all(
-    written.claims.map(async (one): Promise<RunClaim> => ({
-      ...one,
-      ...(await runClaim(one, locate(one), { prober, tree: after, demands })),
-    })),
+    written.claims.map(async (one): Promise<RunClaim> => {
+      // Only a fault inherits the quote of its lead, because a quote would excuse anything else.
+      const lead = one.kind === "fault" ? numberedLead(leadsOf(task), one.call) : undefined;
+      const quoted = { ...one, quote: one.quote || (lead?.quote ?? "") };
+      return { ...one, ...(await runClaim(quoted, locate(one), { prober, tree: after, demands })) };
+    }),
   );
 }
 

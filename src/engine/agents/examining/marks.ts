@@ -17,7 +17,7 @@ import { hasResult, numberedRow, type Prober } from "./probe-tool.ts";
 
 export type Marks = ReturnType<typeof openMarks>;
 
-const [marksMax, setupCharsMax] = [60, 6000];
+const [marksMax, setupCharsMax] = [60, 8000];
 
 export const asMark = (claim: Claim): Lead => ({ ...bareClaim(claim), isMarked: true });
 
@@ -98,5 +98,7 @@ function longestSetup({ memory }: Prober): string {
       )
       .join("\n"),
   );
-  return clipText(setups.toSorted((a, b) => b.length - a.length)[0] ?? "", setupCharsMax);
+  // A setup that is cut off would not run.
+  const whole = setups.filter(({ length }) => length <= setupCharsMax);
+  return whole.toSorted((a, b) => b.length - a.length)[0] ?? "";
 }

@@ -136,6 +136,10 @@ export function numberedRow({ probes }: Prober["memory"], text: string): Call | 
   return row && { ...row, setup: setupFor(row.input, row.script) };
 }
 
+/** The lead that a call such as `L2` names. */
+export const numberedLead = (leads: readonly Claim[], call: string): Claim | undefined =>
+  leads[Number(/^L(\d+)$/u.exec(call)?.[1]) - 1];
+
 /**
  * Finds each claim's call in the agent's probes or among known calls. The others become one script
  * in the unit's language, and one in bash, for each setup.
@@ -157,7 +161,7 @@ export function locateCalls(
   ];
   const rowOf = (call: string) =>
     numberedRow(memory, call) ??
-    known[Number(/^L(\d+)$/u.exec(call)?.[1]) - 1]?.call ??
+    numberedLead(known, call)?.call ??
     rows.findLast(({ input }) => input === bare(call)) ??
     rows.findLast(({ input }) => [call, bare(call)].includes(escapeInvisible(input))) ??
     rows.findLast(({ input }) => !isCommand(call) && callKey(input) === callKey(call));

@@ -143,9 +143,11 @@ async function openUnitTry(
   const outdated = version.suite?.outdated ?? version.outdated ?? [];
   // A revision may start on a branch that has moved, where its tests may pass.
   const known = isVote(review) ? version.suite : undefined;
+  // The examiner has been sent back for these, and has kept them.
+  const knownFlags = version.examination ? [...version.flags, ...(version.suite?.flags ?? [])] : [];
   const named = { withTests, outdated, affects: version.suite?.affects ?? [] };
   const assignment = await withOutdatedTests(named, context, async (own) => {
-    const tries = openTries(own, start, withTests, { beside, known });
+    const tries = openTries(own, start, withTests, { beside, known, knownFlags });
     const check: AgentAssignment["check"] = async (reply) => {
       const read = readEdits(reply.body, tries.tree());
       if (!read.ok || read.value.length > 0) return tries.check(reply);

@@ -113,6 +113,8 @@ interface TryTerms {
   readonly beside?: BesideTry;
   /** The tests that the agent continues, if they have been tried. */
   readonly known?: Suite | undefined;
+  /** The red flags of the patch that the agent continues. */
+  readonly knownFlags?: readonly string[];
 }
 
 /** The draft of a solver or an examiner, and the try of each answer that it hands in. */
@@ -120,7 +122,7 @@ export function openTries(
   context: UnitContext,
   start: readonly Edit[],
   withTests: boolean,
-  { mayPostpone = false, beside, known }: TryTerms = {},
+  { mayPostpone = false, beside, known, knownFlags }: TryTerms = {},
 ): ReturnType<typeof openPatching> & Pick<AgentAssignment, "finish"> {
   const { unit } = context;
   if (unit.onlyTests) {
@@ -161,7 +163,7 @@ export function openTries(
     for (const check of checks) checked = await check(checked, context);
     return checked;
   }
-  const patches = openPatching(context, writes, start, attempt, postpones);
+  const patches = openPatching(context, writes, start, attempt, postpones, knownFlags);
   return { ...patches, memory: { ...patches.memory, found }, finish };
 }
 

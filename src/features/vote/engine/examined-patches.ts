@@ -94,6 +94,7 @@ export function openExaminedWork(
 export const votingRulesOf = ({ vote }: Config): VotingRules => ({
   rule: { lead: vote.lead, capVotes: vote.votesMax },
   repeatLead: vote.repeatLead,
+  examinesDeeply: true,
   approvalsMin: vote.ballots === null ? 0 : majorityOf(vote.ballots),
   observes: true,
 });
