@@ -172,7 +172,7 @@ const outdatedRecipeText =
 const isBeyondRecipes = ({ result, lacksServices }: TriedRecipe): boolean =>
   lacksServices || (result.kind === "unusable" && result.isSlow === true);
 
-const isUsable = (result: Inspection): boolean =>
+export const isUsable = (result: Inspection): boolean =>
   result.kind === "found" && result.findings.counts.passed > 0 && !result.findings.test.isBuildOnly;
 
 const budgetText = ({ runUsd, runTokens }: Budget): string => `${runUsd} ${runTokens}`;

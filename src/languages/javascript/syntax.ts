@@ -57,7 +57,7 @@ function importKind(node: SyntaxNode, text: string): string | null {
   if (node.type !== "lexical_declaration" && node.type !== "variable_declaration") return null;
   const each = node.children.filter((child) => child.type === "variable_declarator");
   const required = each.every((declarator) => {
-    const value = declarator.children.find((child) => child.field === "value");
+    const value = childAt(declarator, "value");
     const written = textOf(value, text);
     return /^require\s*\(\s*(?:"[^"\n]*"|'[^'\n]*')\s*\)(?:\.[\w$]+)?$/.test(written);
   });
@@ -394,8 +394,8 @@ interface TestCall {
 }
 
 function callOf(node: SyntaxNode, text: string): TestCall | null {
-  const callee = node.children.find((child) => child.field === "function");
-  const list = node.children.find((child) => child.field === "arguments");
+  const callee = childAt(node, "function");
+  const list = childAt(node, "arguments");
   if (!callee || list?.type !== "arguments") return null;
   const written = textOf(callee, text);
   const kind = kindOf(/^[\w$]+(?:\s*\.\s*[\w$]+)*/.exec(written)?.[0].split(/\s*\.\s*/) ?? []);

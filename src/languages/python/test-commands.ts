@@ -1,6 +1,7 @@
 // The commands that may run a Python repository's tests.
 import type { Tree } from "../../core/tree.ts";
-import { hasFile, readText, shellWord } from "../manifests.ts";
+import { hasFile, shellWord } from "../manifests.ts";
+import { fileWith } from "../style.ts";
 import type { FoundCommand, TestCandidate } from "../tooling.ts";
 import {
   extensionBuild,
@@ -25,17 +26,15 @@ const settingsFiles = [
 ];
 
 const fileSaying = (tree: Tree, pattern: RegExp): string | undefined =>
-  [...settingsFiles, ...requirementsOf(tree).files].find((name) =>
-    pattern.test(readText(tree, name) ?? ""),
-  );
+  fileWith(tree, [...settingsFiles, ...requirementsOf(tree).files], pattern);
 
 /** The file that shows that the tests need pytest. */
 export const pytestSource = (tree: Tree): string | undefined =>
   fileSaying(tree, /\bpy\.?test\b/) ??
-  testFilesOf(tree).find((path) =>
-    /^(?:(?:import|from) pytest|(?:async )?def test_(?!suite\b|main\b)|class Test\w*:)/m.test(
-      readText(tree, path) ?? "",
-    ),
+  fileWith(
+    tree,
+    testFilesOf(tree),
+    /^(?:(?:import|from) pytest|(?:async )?def test_(?!suite\b|main\b)|class Test\w*:)/m,
   );
 
 export function testCandidates(

@@ -8,7 +8,7 @@ import type { Sandbox, SandboxJob, SandboxProject } from "../../../core/verify/s
 import { testCandidates, type TestCommand } from "../../../core/verify/test-command-order.ts";
 import { shortCommandText, type Trial } from "../../../core/verify/usable-test-command.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { findTests, type SetupMeans } from "../../../engine/verification/find-tests.ts";
+import { findTests, isUsable, type SetupMeans } from "../../../engine/verification/find-tests.ts";
 import type { Inspection } from "../../../engine/verification/try-test-commands.ts";
 import {
   nearTestsOf,
@@ -148,11 +148,7 @@ async function searchTests(
   for (const files of parts.filter(({ length }) => length > 0 && length < all.length)) {
     const found = await search(files, setup && readOnly(setup));
     const needsAgent = found.shortfall !== undefined && setup?.agent !== undefined;
-    const hasTests =
-      found.kind === "found" &&
-      found.findings.counts.passed > 0 &&
-      !found.findings.test.isBuildOnly;
-    if (hasTests && !needsAgent) return found;
+    if (isUsable(found) && !needsAgent) return found;
     // More test files do not help where the install fails, and cost too much where a few are slow.
     const isHopeless = !isInstalled || spentMs > partsMsMax;
     if (isHopeless && found.kind !== "found" && !needsAgent) return found;
