@@ -35,12 +35,7 @@ interface Lease {
   lost(): "moved" | OutsideError | null;
 }
 
-interface Parts {
-  readonly ref: JournalRef;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly times: JobTimes;
-  readonly job: string;
+interface Parts extends Pick<SessionParts, "ref" | "clock" | "log" | "times" | "job"> {
   readonly snapshot: JournalSnapshot | null;
   readonly files: Pick<RunFiles, "takeUnsaved" | "hasUnsaved">;
   readonly state: () => Omit<JournalState, "lease">;

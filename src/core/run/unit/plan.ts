@@ -54,12 +54,10 @@ export function startUnit(run: Run, i: number, target: Sha): Run {
   return { ...run, units, active };
 }
 
+type UnitMove = (state: UnitState, context: TransitionContext) => UnitState;
+
 /** Applies a transition to one unit, and marks the status as stale if that changed anything. */
-export function withUnitAndStatus(
-  run: Run,
-  i: number,
-  move: (state: UnitState, context: TransitionContext) => UnitState,
-): Run {
+export function withUnitAndStatus(run: Run, i: number, move: UnitMove): Run {
   const after = withUnit(run, i, move);
   return after === run ? run : markStatusStale(after);
 }
@@ -68,12 +66,7 @@ export function withUnitAndStatus(
  * Applies a transition to one unit without making an update of the status due.
  * @param count of the election that the transition ends.
  */
-export function withUnit(
-  run: Run,
-  i: number,
-  move: (state: UnitState, context: TransitionContext) => UnitState,
-  count: Count = emptyCount,
-): Run {
+export function withUnit(run: Run, i: number, move: UnitMove, count: Count = emptyCount): Run {
   const state = run.units[i];
   if (!state) return run;
   const context = unitContext(run, i);
