@@ -1,5 +1,4 @@
 // Connections to PostgreSQL: queries with a time limit, transactions and notifications.
-import type pg from "pg";
 import {
   Client,
   DatabaseError,
@@ -186,10 +185,10 @@ type Hear = (payload: string | null) => void;
 
 const checkMs = 1000;
 
-function openListener(newClient: () => pg.Client) {
+function openListener(newClient: () => Client) {
   const channels = new Map<string, Set<Hear>>();
   const subscribed = new Set<string>();
-  let client: pg.Client | null = null;
+  let client: Client | null = null;
   let timer: NodeJS.Timeout | undefined;
   let lastCheck = Promise.resolve();
   let isClosed = false;

@@ -22,7 +22,6 @@ import {
 } from "../tooling.ts";
 
 export const berryProxy = "YARN_HTTP_PROXY=$HTTP_PROXY YARN_HTTPS_PROXY=$HTTPS_PROXY";
-export const npmRegistry = npmRegistryUrl;
 const managerHome = "~/.package-manager";
 const settingsFiles =
   /^(?:\.npmrc|bunfig\.toml|\.yarnrc(?:\.yml)?|pnpm-workspace\.yaml|\.pnpmfile\.\w+)$/u;
@@ -127,13 +126,13 @@ const managerSteps = (spec: string): readonly string[] => [
 
 /** Yarn's default registry is an alias of npm's. With npm's, operators have one to configure. */
 function yarnRegistry(tree: Tree, { isBerry, lockfile }: PackageManager): readonly string[] {
-  if (isBerry) return [`echo 'npmRegistryServer: ${npmRegistry}' > ~/.yarnrc.yml`];
+  if (isBerry) return [`echo 'npmRegistryServer: ${npmRegistryUrl}' > ~/.yarnrc.yml`];
   const hasOwn = /^registry\b/mu.test(readText(tree, ".npmrc") ?? "");
   return [
     "printf 'disable-self-update-check true\\nignore-engines true\\n' > ~/.yarnrc",
     yarnPatience,
-    ...(hasOwn ? [] : [`echo 'registry "${npmRegistry}"' >> ~/.yarnrc`]),
-    ...(lockfile ? [`sed -i 's#https://registry.yarnpkg.com#${npmRegistry}#' yarn.lock`] : []),
+    ...(hasOwn ? [] : [`echo 'registry "${npmRegistryUrl}"' >> ~/.yarnrc`]),
+    ...(lockfile ? [`sed -i 's#https://registry.yarnpkg.com#${npmRegistryUrl}#' yarn.lock`] : []),
   ];
 }
 

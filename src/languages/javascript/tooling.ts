@@ -17,6 +17,7 @@ import {
 import { manifestFolderOf, type Packaging } from "../packages.ts";
 import { fileLike, type StyleRow } from "../style.ts";
 import {
+  npmRegistryUrl,
   registriesOf,
   type Install,
   type InstallOptions,
@@ -33,7 +34,6 @@ import {
   localHeaders,
   managerOf,
   managerSetup,
-  npmRegistry,
   planNodeInstalls,
   workspaceOf,
   yarnPatience,
@@ -220,7 +220,7 @@ function rangeOf(text: string): string | null {
 /** Puts back the URLs that `managerSetup` changed. */
 const restoreHosts =
   `awk 'NR == FNR { k = $0; sub("https://registry.yarnpkg.com", ` +
-  `"${npmRegistry}", k); was[k] = $0; ` +
+  `"${npmRegistryUrl}", k); was[k] = $0; ` +
   "next } { print (($0 in was) ? was[$0] : $0) }' /tmp/old.lock yarn.lock >/tmp/new.lock && " +
   "cp /tmp/new.lock yarn.lock";
 
@@ -256,7 +256,7 @@ export const packaging: Packaging = {
       command: (hasUrls ? ["cp yarn.lock /tmp/old.lock", ...steps, restoreHosts] : steps).join(
         " && ",
       ),
-      registries: [`${npmRegistry}/`],
+      registries: [`${npmRegistryUrl}/`],
       lockfiles: [manager.lockfile ?? [], "pnpm-workspace.yaml"].flat(),
     });
   },
