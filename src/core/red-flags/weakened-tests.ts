@@ -87,7 +87,9 @@ const skipsIf = anyOf(patternsOf("conditionalSkips")).source;
 const conditional = new RegExp(
   [
     `\\b(?:${skipsIf})\\((?!\\s*(?:[tT]rue|[fF]alse|\\d)\\b)`,
-    "\\b(?:if|except)\\b[^\\n]{0,200}[:{]\\s*(?:raise\\s+(?:\\w+\\.)?|\\w+\\.)[sS]kip\\w*",
+    // A condition that begins a line may go on over further ones.
+    "(?:\\b(?:if|elif|except)\\b[^\\n]{0,200}|\\n[\\t ]{0,40}(?:el)?if\\b[^:{};]{0,400})" +
+      "[:{]\\s*(?:raise\\s+(?:\\w+\\.)?|\\w+\\.)[sS]kip\\w*",
     "[{,]\\s*skip\\s*:\\s*(?!true\\b)[!a-zA-Z(]",
   ].join("|"),
   "g",
