@@ -47,17 +47,18 @@ export function sideBySideText(
     const old = resultIn(today);
     const isAbsent = isSlip(old) || absentCodeResult.test(old);
     const groups = Map.groupBy(isAbsent ? versions : all, resultIn);
-    // New syntax fails alike in every row today, so only the first of those errors is shown whole.
-    const isRepeated = groups.get(old)?.length === 1 && errorsToday.has(old.slice(0, errorChars));
+    // New syntax fails alike in every row today, so only the first of those errors is shown.
+    const isRepeated =
+      !isAbsent && groups.get(old)?.length === 1 && errorsToday.has(old.slice(0, errorChars));
+    if (isRepeated) groups.delete(old);
     if (!isWorkingResult(old) || reportsError(old)) errorsToday.add(old.slice(0, errorChars));
     const lines = [...groups].map(([result, same]) => {
       const names = groups.size > 1 ? `${same.map(({ name }) => name).join(" ")}: ` : "";
-      if (isRepeated && same[0] === today) return `  ${names}${clipText(old, errorChars)}`;
       return `  ${names}${clipAround(result, [...groups.keys()], resultCharsMax)}`;
     });
     const differs = new Set(versions.map(resultIn)).size > 1;
     const alike = groups.has(timedOutText) ? "late" : "kept";
-    const kind = differs ? "differ" : isAbsent || groups.size > 1 ? "changed" : alike;
+    const kind = differs ? "differ" : isAbsent || isRepeated || groups.size > 1 ? "changed" : alike;
     return { kind, text: [label, ...lines].join("\n") };
   });
   const headings = {

@@ -117,7 +117,7 @@ export function askReview(
       ["known faults that are not corrected", claimsText(past?.dismissed)],
       [
         "old bugs that are listed already",
-        remote.flatMap((one) => (one.isOld ? one.says : [])).join("\n"),
+        [...new Set(remote.flatMap((one) => (one.isOld ? one.says : [])))].join("\n"),
       ],
       ["objections", makesClaims ? "" : objections.map(objectionText).join("\n\n")],
       ["leads: noticed and left by earlier agents; judge each yourself", leads.join("\n\n")],

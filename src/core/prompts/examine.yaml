@@ -134,7 +134,7 @@ findingsForm: |-
   fault: one for each cause. Add a line `rare: why` if no real user would meet it within a year, or mind it. If you
   leave it, use the present tense and add `should: the right result`.
   surprise: with a call and a quote, a change of what works today that those words leave no way around.
-  old: an old bug, with a call that shows it on today's code, unless it is a lead that has none.
+  old: an old bug, with a call of old code that shows it today, unless it is a lead that has none.
   mark: any other wrong result that you have seen or suspect, and have not marked.
   Quorum runs the tests when you answer, and each call before and after your edits.
 
@@ -152,10 +152,10 @@ revisionForm: >-
   show it, and a line `quote:` with the words that demand it.
 
 claims: >-
-  Write each sentence plainly, for a maintainer who has not read the code. quote: the issue's exact words.
+  Write each sentence plainly, for a maintainer who has seen neither the code nor the numbers of rows and leads. quote: the issue's exact words.
 
 calls: >-
-  call: one line with literal arguments and a short result that shows just this point. It is the number
+  call: one line with literal arguments and a short result that shows just this point, alike in every run. It is the number
   of a row of your probes, or an expression after the setup lines, which all share. Its reader sees no
   setup, so a helper's name must say what it does. A line that starts with `$ ` is a shell command.
 
@@ -197,7 +197,7 @@ left: |-
   {{rows}}
 
 searchOn: |-
-  Your findings are recorded, and your search is not over. First correct each wrong result that you have marked or left, if a few lines cure it. Then probe where you have not looked yet: more input of the kinds that failed, your own corrections, and each sentence, option and function that you have only read. Answer when a round finds nothing new.
+  Your findings are recorded. First correct each wrong result that you have marked or left, if a few lines cure it. Then probe where you have not looked yet: more input of the kinds that failed, your own corrections, and each sentence, option and function that you have only read. Answer when a round finds nothing new.
 
 unsettled: |-
   These leads are not settled. Correct, list or lift each:

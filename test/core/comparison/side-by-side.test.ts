@@ -35,11 +35,12 @@ it("does not call a row unchanged that ends on no side", () => {
   expect(sideBySideText(ran("today", late), [ran("A", late)])).toMatch(/^# Not compared/u);
 });
 
-it("shows today's repeated error whole only once, and keeps the last of many long rows", () => {
+it("shows today's repeated error only once, and keeps the last of many long rows", () => {
   const results = (text: string) => Array.from({ length: 60 }, (_, i) => `${text} ${i}`);
   const today = ran("today", ...results("throws SyntaxError: unexpected token near the word try"));
   const text = sideBySideText(today, [ran("A", ...results("x".repeat(1500)))], 11);
-  expect(text.match(/the word try/gu)).toHaveLength(1);
+  expect(text.match(/SyntaxError/gu)).toHaveLength(1);
+  expect(text).not.toContain("# As today");
   expect(text).toContain("#70 f(59)");
   expect(text.length).toBeLessThanOrEqual(24_000);
 });

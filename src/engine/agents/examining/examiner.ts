@@ -296,7 +296,8 @@ async function withExamination(
   if (searchesOn) progress.hasSearchedOn = true;
   else if (problems.length === 0 || progress.isTold) return { ...checked, answer };
   else progress.isTold = true;
-  const problem = [feedback?.problem ?? [], problems].flat().join("\n") || "None so far.";
+  const problem =
+    [feedback?.problem ?? [], problems].flat().join("\n") || "Your search is not over.";
   const next = [searchesOn ? examinationTexts.searchOn : [], examinationTexts.nextExamination];
   return { answer, feedback: { problem, next: next.flat().join("\n") } };
 }
