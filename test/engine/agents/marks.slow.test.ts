@@ -1,5 +1,6 @@
 // What an agent has seen reaches the next one, who must settle it. False alarms reach nobody.
 import { describe, expect, it } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
   ask,
@@ -17,7 +18,8 @@ import {
   withStore,
 } from "./workplace.ts";
 
-const place = (await inSandbox())({ config: { test: together } });
+const placeOf = await inSandbox();
+const place = placeOf({ config: { test: together } });
 const ceil = "x < 0 ? Math.ceil(x) : Math.round(x)";
 const task = votingOn(patchOf(swap(ceil)));
 const [approve, correction] = ["ANSWER\napprove", swap(right, ceil)];
@@ -119,6 +121,15 @@ describe.skipIf(!isolates)("a fault", () => {
     });
   });
 
+  it.each([
+    ["fault", { dismissed: [{ quote: "should be -3" }] }],
+    ["decision", { decisions: [{ quote: "" }] }],
+  ])("lends its quote only to a fault, as a %s shows", async (kind, examination) => {
+    const quoted = votingOn(task.patch, { remote: [{ ...lead, quote: "should be -3" }] });
+    const reply = `ANSWER\n${kind}: Halves go up.\ncall: L1\nor: They go down.`;
+    expect((await ask(place, quoted, reply)).answer).toMatchObject({ examination });
+  });
+
   it("is the only job of its corrector, who is reminded of it", async () => {
     const own = { ...examining(task.patch), purpose: "correct", objections } as const;
     expect(await ask(place, own, "ANSWER as it is", correction)).toMatchObject({
@@ -150,6 +161,28 @@ describe.skipIf(!isolates)("a fault", () => {
     expect((await ask(place, task, reply)).answer).toMatchObject({
       examination: { faults: [{ isRare: true }] },
     });
+  });
+});
+
+describe.skipIf(!isolates)("an examiner", () => {
+  it.each([
+    [40, false],
+    [41, true],
+  ])("of %i lines is told to search deeply: %s", async (lines, isDeep) => {
+    const own = examining({ ...task.patch, lines });
+    const { seen } = await ask(place, own, probing("round(1)"), "ANSWER as it is");
+    expect(seen[0]?.includes("at least 60 calls")).toBe(isDeep);
+  });
+
+  it("is the last agent to be sent back for a red flag that it keeps", async () => {
+    const config = { test: together, redFlags: { invisible: "person" } } as const;
+    const flagging = placeOf({ config });
+    const hidden = swap('"\u200B" && Math.ceil(x)', "Math.ceil(x)");
+    const first = await ask(flagging, examining(task.patch), hidden, "ANSWER as it is");
+    assert(first.answer.kind === "code", "the patch is examined");
+    const second = await ask(flagging, votingOn(first.answer), swap("0 > x", "x < 0"), approve);
+    expect(first.told.join()).toContain("invisible:");
+    expect(second).toMatchObject({ told: [], answer: { flags: ["invisible"] } });
   });
 });
 
