@@ -1,4 +1,5 @@
 // Gives each job a slot, a folder and a uid, and uses overlays where this machine supports them.
+import { channel } from "node:diagnostics_channel";
 import { mkdirSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -31,6 +32,9 @@ const overlayTest = {
   limitMs: 30_000,
 };
 
+/** Benchmarks subscribe to it, and hear of each job with the time for which it held a slot. */
+const endedJobs = channel("quorum:job");
+
 export function openRunner(
   machine: SandboxMachine,
   stage: Stage,
@@ -45,6 +49,7 @@ export function openRunner(
     storage: Placement["storage"] | KeptFolders,
   ): Promise<SandboxOutcome> {
     const slot = await slots.take(job.project?.id, job.isExclusive);
+    const began = performance.now();
     let folder: string | null = null;
     try {
       if (job.signal?.aborted) return abortedOutcome;
@@ -62,6 +67,7 @@ export function openRunner(
     } finally {
       if (folder !== null) await rm(folder, { recursive: true, force: true });
       slots.give(slot);
+      endedJobs.publish({ job, ms: performance.now() - began });
     }
   }
 
