@@ -77,6 +77,7 @@ async function runCommand(
     files: [],
     reports: false,
     limitMs: job.limitMs,
+    reportMark: job.printsReport ? "\0" : undefined,
     memoryMaxBytes,
     ends: [job.signal, stop],
   });

@@ -56,12 +56,22 @@ export interface Testing {
   };
   /** For languages whose test runs do not check types. */
   readonly typeCheck?: TypeCheck;
+  /** What one of several programs has printed, if the line is an event that says so. */
+  readonly unwrap?: (line: string) => PrintedEvent | null;
   /** Turns a line of a machine-readable report into text, and leaves other lines as they are. */
   readonly readable?: (line: string) => string;
   /** A line of output that explains no failure: a passed test, or a runner's own stack frame. */
   readonly noise?: RegExp;
   /** The same for several lines, such as a report for machines. It has the flag `g`. */
   readonly noiseBlock?: RegExp;
+}
+
+export interface PrintedEvent {
+  /** The name of the program. */
+  readonly of: string;
+  readonly output: string;
+  /** It is the runner's own line, which may follow output without a line end. */
+  readonly startsLine: boolean;
 }
 
 /** How GitHub's workflows set up and test the language. */
@@ -110,6 +120,8 @@ export interface Runner {
   readonly read: ReportReader;
   /** Reads why tests failed. */
   readonly why: FailureReader;
+  /** Matches each line that `read` needs, outside XML and JSON. A loud suite keeps those. */
+  readonly reportLine?: RegExp;
   /** The line by which it says that there are no tests, where it prints no summary then. */
   readonly none?: RegExp;
   /** Ids of runners whose readers would count the same tests again. */

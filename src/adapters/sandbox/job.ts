@@ -175,6 +175,7 @@ function launch(
     limitMs: job.limitMs,
     startLimitMs: servers?.startLimitMs,
     drainsFilters: job.workspace !== undefined,
+    reportMark: job.printsReport ? job.mark : undefined,
     memoryMaxBytes: limits.memoryMaxMb * 1024 * 1024,
     ends: [end, job.signal, stop],
   });

@@ -3,8 +3,10 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { closeSync, openSync, readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Readable } from "node:stream";
+import { StringDecoder } from "node:string_decoder";
 import { setTimeout as sleep } from "node:timers/promises";
 import { orElse } from "../../core/kernel.ts";
+import { openCondenser } from "../../core/verify/long-output.ts";
 import type { JobSignal, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOrEmpty } from "../read-limited.ts";
 import { inheritedDescriptors } from "./bubblewrap.ts";
@@ -23,6 +25,8 @@ interface Launch {
   readonly startLimitMs?: number | undefined;
   /** Whether filters such as `tail` may still print what they hold when the time is up. */
   readonly drainsFilters?: boolean;
+  /** If present, long output is condensed to a report of tests, and the lines with this word. */
+  readonly reportMark?: string | undefined;
   readonly memoryMaxBytes: number;
   /** Kills the program when one of them is aborted. */
   readonly ends?: readonly (JobSignal | undefined)[];
@@ -50,6 +54,8 @@ export interface ProcessEnd {
 
 /** JSON reports of large suites take several MiB. */
 const outputMaxBytes = 32 * 1024 * 1024;
+/** What a suite may print in all, of which `outputMaxBytes` are kept. */
+const printedMaxBytes = 1024 * 1024 * 1024;
 const complaintKeptBytes = 4096;
 const statusKeptBytes = 4096;
 const memoryPollMs = 100;
@@ -72,6 +78,29 @@ function captureStream(stream: Readable | null, max: number, arrived?: (total: n
     arrived?.(total);
   });
   return { text: (): string => Buffer.concat(chunks).toString("utf8"), stream };
+}
+
+/** @param arrived is told whether the output is now too long. */
+function captureOutput(
+  stream: Readable | null,
+  reportMark: string | undefined,
+  arrived: (isTooLong: boolean) => void,
+) {
+  if (reportMark === undefined)
+    return captureStream(stream, outputMaxBytes, (total) => arrived(total > outputMaxBytes));
+  const [chunks, decoder] = [[] as Buffer[], new StringDecoder()];
+  const condenser = openCondenser(reportMark, outputMaxBytes);
+  let [total, kept] = [0, 0];
+  stream?.on("error", () => undefined);
+  stream?.on("data", (chunk: Buffer) => {
+    total += chunk.length;
+    if (kept <= outputMaxBytes) chunks.push(chunk);
+    if (total > outputMaxBytes)
+      for (const one of chunks.splice(0)) kept = condenser.add(decoder.write(one));
+    arrived(kept > outputMaxBytes || total > printedMaxBytes);
+  });
+  const text = () => (total > outputMaxBytes ? condenser.end() : Buffer.concat(chunks).toString());
+  return { text, stream };
 }
 
 /** Kills a process or, when negative, a group; one that is already gone is fine. */
@@ -122,9 +151,9 @@ export function supervise(launch: Launch): Promise<ProcessEnd> {
       wall = stopAfter(drainMs);
     };
     let printedAt = began;
-    const output = captureStream(child.stdout, outputMaxBytes, (total) => {
+    const output = captureOutput(child.stdout, launch.reportMark, (isTooLong) => {
       printedAt = performance.now();
-      if (total > outputMaxBytes) stop("output");
+      if (isTooLong) stop("output");
     });
     const complaint = captureStream(child.stderr, complaintKeptBytes);
     const { status, killAll } = watchChild(child, launch);

@@ -41,6 +41,8 @@ export interface SandboxJob {
   readonly mayReuseOutcome?: boolean;
   /** Its limit only asks whether it is quick, so an outcome that reached it may be reused too. */
   readonly isTimeBoxed?: boolean;
+  /** It runs tests. Of more than 32 MiB of output, only their report and failures are kept. */
+  readonly printsReport?: boolean;
   /** Wall time for setup and command together, in milliseconds. */
   readonly limitMs: number;
   /** Additional CI-like variables; never secrets. Names that could hold one are refused. */

@@ -224,7 +224,8 @@ function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): stri
   if (outcome.kind === "limit") {
     if (outcome.which === "memory")
       return `Raise QUORUM_SANDBOX_MEMORY_MB, or set ${setting} to a part of the tests`;
-    if (outcome.which === "output") return `Set ${setting} to a part of the tests`;
+    if (outcome.which === "output")
+      return `Tests may print 1 GiB, with a report of 32 MiB. Set ${setting} to a part of them`;
     if (report.complete) {
       return (
         `Close what the tests leave open, or set ${setting} to a command that exits; ` +

@@ -163,6 +163,7 @@ export function openRunSandboxes(
             withoutSetAside(isPart(scope) ? one : withSampledSuite(one, run), test),
           )),
           command,
+          printsReport: true,
           limitMs: test?.time?.limitMs ?? testMs,
           // If the suite is too long, no run of the whole follows to show a broken build.
           ...(scope === "part" && !test?.part && { buildsOnDemand: true }),
@@ -192,7 +193,11 @@ export function openRunSandboxes(
         const terms = isBuilt
           ? { command: command.slice(start.length), limitMs }
           : { command, setup: run.started.config.setup, limitMs };
-        const jobOn = async (one: Tree) => ({ ...(await shared(one)), ...terms });
+        const jobOn = async (one: Tree) => ({
+          ...(await shared(one)),
+          ...terms,
+          printsReport: true,
+        });
         if (!base) return runOnce(await jobOn(tree), time, of("part"));
         const suite = {
           job: await jobOn(tree),

@@ -219,6 +219,7 @@ function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
     ...(settings.testFiles && { buildsOnDemand: true }),
     project,
     command: withJunitFiles(test.command),
+    printsReport: true,
     setup: setupWith(settings.setup, test.build),
     limitMs: settings.isChildRun
       ? (test.time?.limitMs ?? testLimitMs(settings.limits, test))

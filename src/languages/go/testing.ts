@@ -13,7 +13,7 @@ import {
 } from "../../core/test-output/reader.ts";
 import { jsonIn } from "../../core/text/json.ts";
 import { field, stringsOf } from "../manifests.ts";
-import { appendLines, type Testing } from "../testing.ts";
+import { appendLines, type PrintedEvent, type Testing } from "../testing.ts";
 
 // Reads `go test -v`, as text or as JSON: the starts and results of tests, package by package.
 
@@ -93,18 +93,15 @@ function agreesWithClosing(one: Package, word: string, text: string, unbuilt: bo
   return named && passed && !failed && open.size === 0;
 }
 
-interface Event {
-  readonly of: string;
-  readonly output: string;
-}
-
 /** What one line of -json says that a package printed; null when the line is no such event. */
-function parseEvent(text: string): Event | null {
+function parseEvent(text: string): PrintedEvent | null {
   if (!text.startsWith("{") || !text.includes('"Action":')) return null;
   const value = jsonIn(text);
   // The compiler's output has an ImportPath instead.
   const [of] = stringsOf(field(value, "Package") ?? field(value, "ImportPath"));
-  return of === undefined ? null : { of, output: stringsOf(field(value, "Output")).join("") };
+  const output = stringsOf(field(value, "Output")).join("");
+  const startsLine = marker.test(output) || output === "PASS\n";
+  return of === undefined ? null : { of, output, startsLine };
 }
 
 /** A line of -json as the text that it stands for; any other line as it is. */
@@ -132,9 +129,7 @@ function linesByPackage(lines: readonly string[]): readonly string[] {
     if (!one) continue;
     const chunks = packages.get(one.of) ?? [];
     packages.set(one.of, chunks);
-    // Go starts a new event for its own lines, also after output without a line end.
-    const isOwn = marker.test(one.output) || one.output === "PASS\n";
-    if (isOwn && chunks.at(-1)?.endsWith("\n") === false) chunks.push("\n");
+    if (one.startsLine && chunks.at(-1)?.endsWith("\n") === false) chunks.push("\n");
     if (one.output !== "") chunks.push(one.output);
   }
   return [...packages.values()].flatMap((chunks) => chunks.join("").split("\n"));
@@ -190,6 +185,7 @@ export const testing: Testing = {
       command: "go test -v ./...",
       read: readGo,
       why: whyGo,
+      reportLine: /^=== RUN |--- (?:PASS|FAIL|SKIP): |^PASS$|^(?:ok {2}|FAIL|\? {3})\t/u,
       isExample: true,
     },
   ],
@@ -197,6 +193,7 @@ export const testing: Testing = {
   compiledTests: { paths: /^(?!(?:.*\/)?testdata\/).*_test\.go$/u, sharesFolder: true },
   cases: { separableIn: separableCasesIn, helpersIn, disable: disableCases, slowIn: slowCasesIn },
   withFailingTest,
+  unwrap: parseEvent,
   readable: readableGo,
   noise: /^\s*(?:=== (?:RUN|PAUSE|CONT)|--- PASS)/u,
 };

@@ -89,6 +89,7 @@ export const testing: Testing = {
       command: "node --test",
       read: readNodeSpec,
       why: whyNodeSpec,
+      reportLine: /[✔✖﹣⚠▶ℹ] /u,
       isExample: true,
     },
     {
@@ -97,6 +98,11 @@ export const testing: Testing = {
       command: "node --test --test-reporter=tap",
       read: readTap,
       why: whyTap,
+      reportLine: new RegExp(
+        String.raw`\bok \d|^ *(?:ok$|1\.\.\d|---$|\.\.\.$|# Subtest: )|` +
+          String.raw`^(?:TAP version|# (?:tests|pass|fail|duration_ms) |# time=)`,
+        "u",
+      ),
     },
     {
       id: "vitest",
@@ -113,6 +119,8 @@ export const testing: Testing = {
       command: "jest --verbose",
       read: readJest,
       why: whyJest,
+      // Vitest writes the same report.
+      reportLine: /\{"num\w+TestSuites":/u,
       none: /^No tests found, exiting with code \d$/u,
     },
     {

@@ -26,6 +26,8 @@ export const testing: Testing = {
       command: "pytest -v",
       read: readPytest,
       why: whyPytest,
+      reportLine:
+        /^\S+\.py::|PASSED|FAILED|SKIPPED|XFAIL|XPASS|ERROR \S+\.py|ERROR +\[|^=+ .* =+$/u,
       replaces: ["junit"],
       isExample: true,
     },
@@ -35,6 +37,11 @@ export const testing: Testing = {
       command: "python3 -m unittest -v",
       read: readUnittest,
       why: whyUnittest,
+      reportLine: new RegExp(
+        String.raw` \.\.\.(?: |$)|^ *\w+ \([\w.]+\)|(?:ok|FAIL|ERROR)$|` +
+          String.raw`^(?:Ran \d|OK|FAILED|(?:FAIL|ERROR): \w+ \(|[=-]{70}$)`,
+        "u",
+      ),
     },
   ],
   withFailingTest,

@@ -31,6 +31,7 @@ export const testing: Testing = {
       command: "rake test TESTOPTS=-v",
       read: readMinitest,
       why: whyMinitest,
+      reportLine: /#test_.* = |\d s = [.FES]$|^(?:# Running:|Finished in |\d+ runs, )/u,
     },
     {
       id: "test-unit",

@@ -189,6 +189,8 @@ export const testing: Testing = {
       command: "cargo test --no-fail-fast",
       read: readCargo,
       why: whyCargo,
+      reportLine:
+        /test \S.* \.\.\. |^(?:running \d|test result: |error: test| +(?:Running|Doc-tests) )/u,
       isExample: true,
     },
   ],

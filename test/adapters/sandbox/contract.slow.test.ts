@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { openPlain } from "../../../lab/demo/no-sandbox.ts";
 import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
-import { readReport } from "../../../src/core/verify/test-report.ts";
+import { readOutcome, readReport } from "../../../src/core/verify/test-report.ts";
 import { workspaceContract } from "../../contract/workspace.ts";
 import { inFolder, processesWith } from "./host.ts";
 import { file, job, treeOf } from "./job.ts";
@@ -119,6 +119,18 @@ describe.each(kinds)("$name", ({ here, open }) => {
     expect(outcome).toMatchObject({ kind: "limit", which: "output" });
     expect(outcome.kind === "limit" && outcome.output.length).toBeGreaterThan(32_000_000);
     expect(outcome.kind === "limit" && outcome.output.length).toBeLessThanOrEqual(32 * 1024 * 1024);
+  });
+
+  suite("keeps the report of a suite that prints more", async () => {
+    const tests = `echo '=== RUN   TestA'; yes ${"noise".repeat(40)} | head -n 200000`;
+    const end = String.raw`printf -- '--- PASS: TestA (0.00s)\nPASS\nok  \ta\t0.1s\n'`;
+    const loud = job(`${tests}; ${end}`, { setup: "echo built", printsReport: true });
+    const outcome = finished(await sandbox.run(loud));
+    expect(outcome.output.length).toBeLessThan(100_000);
+    expect(readOutcome(outcome)).toMatchObject({
+      complete: true,
+      tests: new Map([["a > TestA", "passed"]]),
+    });
   });
 
   suite("runs as many jobs at once as it has places, and the others after", async () => {

@@ -149,7 +149,14 @@ function openSuite(name: "base" | "head", found: FoundTests, context: CheckConte
   async function run(tree: Tree, more: Partial<SandboxJob> = {}): Promise<Trial> {
     const side = name === "head" ? "change" : name;
     onWork?.(testingText(side, test, filesIn(tree).length, all.length));
-    const job = { ...terms, tree, command: found.job.command, limitMs, ...more };
+    const job = {
+      ...terms,
+      tree,
+      command: found.job.command,
+      printsReport: true,
+      limitMs,
+      ...more,
+    };
     return withNewNames(trialOf(test, requireRan(await sandbox.run(job))));
   }
   /** The search for the command may have run these very files. */
