@@ -3,29 +3,33 @@
 import { supportedLanguages } from "../../languages/table.ts";
 import { lineMax, linesMax } from "../test-output/reader.ts";
 import { withoutCodes } from "../text/sanitize.ts";
-import { runners } from "./test-report.ts";
+import { condensedNote, runners } from "./test-report.ts";
 
+/** Any runner's sums are kept, so that a report without its other lines shows as incomplete. */
+const sums = /\d (?:passing|failing|examples?|tests?|passed|failed)\b|Tests run: |^Test Suites: /u;
+const ofJunit = /^--- JUnit XML|\f|<\/?testsuite/u;
 const reportLine = new RegExp(
-  [
-    "^--- JUnit XML|\\f|<\\/?testsuite",
-    ...runners.flatMap((one) => one.reportLine?.source ?? []),
-  ].join("|"),
+  [sums, ofJunit, ...runners.flatMap((one) => one.reportLine ?? [])]
+    .map(({ source }) => source)
+    .join("|"),
   "mu",
 );
 const unwrappers = supportedLanguages.flatMap(({ testing }) => testing.unwrap ?? []);
 
 /** Reports in XML or JSON, of which every line is kept but what tests have printed. */
-const documentStart = /^\s{0,8}<(?:\?xml|testsuites?[\s>])|^\{$|^ {2}"stats": \{$/u;
+const documentStart = /(?:^\s{0,8}|\?>)<testsuites?[\s>]|^ {2}"(?:stats|numTotalTestSuites)": /u;
 const documentEnd = /^\}|^<\/testsuite>$|<\/testsuites>$/mu;
 const failure = /FAIL|ERROR|not ok|panic|[✖✘●]/u;
 /** What is kept around failures in all. */
 const contextCharsMax = 2_000_000;
+/** The longest line of a lane, which is also what each lane counts as before it keeps any. */
+const laneChars = 10_000;
 
 /** The text of one program, which a runner may interleave with that of others. */
 interface Lane {
   readonly kept: string[];
-  /** The pieces of a line that has not ended. */
-  open: string[];
+  /** A line that has not ended. */
+  open: string;
   /** The latest lines that were left out. */
   before: string[];
   /** The latest comment among all that were left out. Tape names its results by that. */
@@ -37,7 +41,7 @@ interface Lane {
 
 const newLane = (): Lane => ({
   kept: [],
-  open: [],
+  open: "",
   before: [],
   title: [],
   after: linesMax,
@@ -59,7 +63,7 @@ function readDocumentLine(lane: Lane, line: string, seen: string): readonly stri
  * @param charsMax the longest line that is kept.
  */
 export function openCondenser(mark: string, charsMax: number) {
-  const [lanes, outer] = [new Map<string, Lane>(), { open: [] as string[] }];
+  const [lanes, outer] = [new Map<string, Lane>(), { open: "" }];
   let [keptChars, contextChars] = [0, 0];
 
   /** @returns the lines to keep. */
@@ -87,9 +91,10 @@ export function openCondenser(mark: string, charsMax: number) {
     const inner = unwrappers.map((unwrap) => unwrap(printed)).find((one) => one !== null);
     const { of, output, startsLine } = inner ?? { of: "", output: `${printed}\n` };
     const lane = lanes.get(of) ?? newLane();
+    if (!lanes.has(of)) keptChars += laneChars;
     lanes.set(of, lane);
     const text = startsLine && lane.open.length > 0 ? `\n${output}` : output;
-    for (const line of endedLines(lane, text, charsMax)) {
+    for (const line of endedLines(lane, text, laneChars)) {
       // Joining copies the text. A slice would keep the whole chunk that it came with in memory.
       const kept = [...readLine(lane, line), ""].join("\n");
       if (kept !== "") lane.kept.push(kept);
@@ -105,23 +110,19 @@ export function openCondenser(mark: string, charsMax: number) {
     },
     /** Call it once, after the last text. */
     end(): string {
-      if (outer.open.length > 0) route(outer.open.join(""));
-      return [...lanes.values()]
-        .flatMap(({ kept, before, open }) => [kept.join(""), [...before, open.join("")].join("\n")])
-        .join("");
+      if (outer.open.length > 0) route(outer.open);
+      const texts = [...lanes.values()].map(
+        ({ kept, before, open }) => kept.join("") + [...before, open].join("\n"),
+      );
+      return `${texts.join("")}\n${condensedNote}\n`;
     },
   };
 }
 
 /** The lines that a text completes. Of a line that never ends, only the latest part is kept. */
 function endedLines(reading: Pick<Lane, "open">, text: string, charsMax: number): string[] {
-  const lines = text.split("\n");
-  const rest = lines.pop() ?? "";
-  if (lines.length > 0) lines[0] = reading.open.splice(0).join("") + lines[0];
-  if (rest !== "") reading.open.push(rest);
-  const isEndless =
-    reading.open.length % 256 === 0 &&
-    reading.open.reduce((sum, one) => sum + one.length, 0) > charsMax;
-  if (isEndless) reading.open = reading.open.slice(-1);
+  const [first = "", ...others] = text.split("\n");
+  const lines = [(reading.open.length > charsMax ? "" : reading.open) + first, ...others];
+  reading.open = lines.pop() ?? "";
   return lines;
 }

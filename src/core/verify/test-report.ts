@@ -21,6 +21,10 @@ export const runners: readonly Runner[] = supportedLanguages.flatMap(
   ({ testing }) => testing.runners,
 );
 
+/** The last line of an output that `long-output.ts` has shortened. */
+export const condensedNote =
+  "[Only the report of this output, and the text of its failures, is kept.]";
+
 const unknownReport: TestReport = { runner: "unknown", tests: new Map(), complete: false };
 
 function reportLines(output: string): readonly string[] {
@@ -58,7 +62,9 @@ function readText(output: string): TestReport {
     all.some(({ runner, tests }) => runner === id && tests.size > 0) ? replaces : [],
   );
   const read = all.filter(({ runner }) => !replaced.includes(runner));
-  const telling = read.filter((report) => report.tests.size > 0 || report.complete);
+  // In a shortened output, a summary without tests may be that of tests which were left out.
+  const isCondensed = output.endsWith(`${condensedNote}\n`);
+  const telling = read.filter((one) => isCondensed || one.tests.size > 0 || one.complete);
   if (telling.length > 1) return sumReports(telling) ?? unknownReport;
   const [report] = telling.length > 0 ? telling : read;
   return report && (telling.length === 1 || read.length === 1) ? report : unknownReport;

@@ -24,6 +24,7 @@ export const testing: Testing = {
       command: "rspec --format documentation",
       read: readRspec,
       why: whyRspec,
+      reportLine: /\{"version":"/u,
     },
     {
       id: "minitest",

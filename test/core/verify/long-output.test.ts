@@ -12,7 +12,7 @@ const noise = "connecting to the database, attempt 7\n".repeat(1000);
 const failures = `ERROR ${"refused ".repeat(60)}\n`.repeat(4500);
 
 function condense(output: string, chunkChars = 1000): string {
-  const condenser = openCondenser("c0ffee", 10_000);
+  const condenser = openCondenser("c0ffee", 20_000);
   for (let at = 0; at < output.length; at += chunkChars)
     condenser.add(output.slice(at, at + chunkChars));
   return condenser.end();
@@ -40,6 +40,7 @@ describe("a condensed output", () => {
     "pytest",
     "pytest-9-xml",
     "pytest-xdist",
+    "rspec-json",
     "unittest",
   ])("has the report of %s, also where no line around a failure is kept", (name) => {
     const report = readReport(recorded(name));
@@ -69,6 +70,24 @@ describe("a condensed output", () => {
     expect(short).toContain("got 1, want 2\n--- FAIL: TestB");
     expect(readFailures(readReport(short), short)).toMatchObject([{ test: "TestB" }]);
     expect(short.length).toBeLessThan(output.length / 10);
+  });
+
+  it.each(["mocha", "jest-verbose", "rspec", "test-unit", "vitest-verbose", "ctest", "surefire"])(
+    "is incomplete if it lacks the tests of %s, beside another runner's",
+    (name) => {
+      const short = condense(failures + noise + recorded(name) + noise + recorded("cargo-green"));
+      expect(readReport(short).complete).toBe(false);
+    },
+  );
+
+  it("takes no XML or JSON in a log for a report", () => {
+    const short = condense(`${noise}<?xml version="1.0"?><a/>\n{\n  a: 1 }\n${noise}`);
+    expect(short.length).toBeLessThan(noise.length / 4);
+  });
+
+  it("counts each package against the limit", () => {
+    const events = Array.from({ length: 4000 }, (_, i) => event(`p${i}`, "x"));
+    expect(openCondenser("c0ffee", 10_000).add(events.join(""))).toBeGreaterThan(32 * 2 ** 20);
   });
 
   it("leaves out what tests have printed into JUnit's XML", () => {
