@@ -102,6 +102,7 @@ export function examine(task: Review, examiner: Examiner): Solution {
     taken: taken.key,
     isCorrected: correctsCode || wrongTests !== null || revisedLines !== undefined,
     ...(revisedLines !== undefined && { revisedLines }),
+    ...(task.purpose === "compare" && taken.lines > 40 && ({ isDeep: true } as const)),
     faults: correctsCode ? [{ ...faultIn(patch), before: taken.key }] : [],
     hasUnshownFault: false,
     remote: [],

@@ -134,7 +134,7 @@ const vote = z
     solveLargeOnce: z.boolean().optional(),
     /** By how many approvals a patch must be ahead. */
     lead: optional(1, 100),
-    /** Whether a lead of 2 is needed again after an ordinary fault. Earlier runs lack it. */
+    /** Whether a lead of 2 is also needed after a deep search or a fault. Earlier runs lack it. */
     repeatLead: z.boolean().optional(),
     /** Bounds the votes on one patch, and the usable solutions. */
     votesMax: optional(1, 500),

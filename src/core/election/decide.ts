@@ -179,7 +179,7 @@ function voteOn(
 ): ElectionOutcome {
   const poll = countVotes(election, findingsIn(first.patch, rules), first.corrector, rules);
   const { patch, failures, objections } = poll;
-  const correction = nextCorrection(election, poll, rules);
+  const correction = nextCorrection(election, poll);
   if (correction) return awaitTasks([{ ...correction, withTests }]);
   if (needsVoter(poll, rules)) {
     return failures.length < failuresMax

@@ -131,6 +131,8 @@ export interface Examination {
   readonly taken: string;
   /** It changed that version's code or tests. */
   readonly isCorrected: boolean;
+  /** It is a first examination, which has searched the patch as deeply as a voter does. */
+  readonly isDeep?: true;
   /** In a revision: the lines of code and tests that it changed. */
   readonly revisedLines?: number;
   /** In a revision: an assertion or a conflicting edit is gone, though nobody asked. */

@@ -31,9 +31,7 @@ export interface VoteRules {
   /** Approvals that every patch needs, however small; 0 where the settings name no panel. */
   readonly approvalsMin: number;
   /** The setting `vote.repeatLead`. */
-  readonly repeatLead?: boolean | undefined;
-  /** The examiner of more than a small fix can search it as a voter does. */
-  readonly examinesDeeply?: boolean;
+  readonly repeatLead?: boolean;
   /** Present where an elected patch is changed. */
   readonly revises?: Revision;
 }
@@ -58,6 +56,8 @@ export interface Poll extends Findings {
   readonly against: number;
   /** The lead that the patch needs. */
   readonly lead: number;
+  /** The lead that its examination has left it to need. */
+  readonly firstLead: number;
   /** Voters who have searched the whole patch, and voters who have changed it. */
   readonly searches: number;
   readonly corrections: number;
@@ -85,34 +85,32 @@ const fullLead = ({ rule, approvalsMin }: VoteRules): number => Math.max(rule.le
 export const leadAfterFault = (rules: VoteRules): number =>
   rules.repeatLead || rules.rule.lead > 2 || rules.approvalsMin > 1 ? fullLead(rules) : 1;
 
-/** A deep examination is such a search too. In runs that lack `repeatLead`, it was not deep. */
-export const leadAfterExamination = ({ lines }: Pick<Solution, "lines">, rules: VoteRules) =>
-  rules.examinesDeeply && rules.repeatLead === false && !rules.revises && lines > smallFixLinesMax
-    ? leadAfterFault(rules)
-    : fullLead(rules);
+/** A deep examination is such a search too. */
+export const leadAfterExamination = (patch: Solution | undefined, rules: VoteRules): number =>
+  patch?.examination?.isDeep ? leadAfterFault(rules) : fullLead(rules);
 
 /** More than a small fix gets one more search, if the last has found something that matters. */
-const searchesMax = (patch: Solution, rules: VoteRules): number =>
-  leadAfterExamination(patch, rules) + Number(patch.lines > smallFixLinesMax);
+const searchesMax = ({ firstLead, patch }: Pick<Poll, "firstLead" | "patch">): number =>
+  firstLead + Number(patch.lines > smallFixLinesMax);
 
 /** The approvals that the patch still needs, if nobody finds anything. */
 const lackingIn = ({ lead, approvals, against }: Poll): number => lead - approvals + against;
 
 /** Otherwise the next voter judges only the latest corrections, and the leads. */
-const needsSearch = (poll: Poll, rules: VoteRules): boolean =>
-  lackingIn(poll) > 0 && poll.searches < searchesMax(poll.patch, rules);
+const needsSearch = (poll: Poll): boolean =>
+  lackingIn(poll) > 0 && poll.searches < searchesMax(poll);
 
 export const isWon = (poll: Poll): boolean =>
   lackingIn(poll) <= 0 && poll.unchecked !== "correction";
 
-const hasRoundsLeft = ({ corrections, patch }: Poll, rules: VoteRules): boolean =>
-  corrections < searchesMax(patch, rules) + lateCorrectionsMax;
+const hasRoundsLeft = (poll: Poll): boolean =>
+  poll.corrections < searchesMax(poll) + lateCorrectionsMax;
 
 /** Whether another voter is needed, and the bounds leave room for those that could decide. */
 export function needsVoter(poll: Poll, rules: VoteRules): boolean {
   const wanted = Math.max(lackingIn(poll), Number(poll.unchecked !== null));
   const votesMax = Math.max(rules.rule.capVotes, poll.lead);
-  return wanted > 0 && poll.votesSinceCorrection + wanted <= votesMax && hasRoundsLeft(poll, rules);
+  return wanted > 0 && poll.votesSinceCorrection + wanted <= votesMax && hasRoundsLeft(poll);
 }
 
 /**
@@ -202,7 +200,7 @@ function countSample(poll: Poll, { role, model, answer }: DrawnSample, rules: Vo
   }
   if (answer.kind !== "code" && answer.kind !== "vote") return poll;
   const { isCorrected = false, faults = [] } = (answer.kind === "code" && answer.examination) || {};
-  const isSearch = role === "vote" && needsSearch(poll, rules);
+  const isSearch = role === "vote" && needsSearch(poll);
   const restarts =
     role !== "vote" ||
     faults.some(({ isRare }) => !isRare) ||
@@ -213,6 +211,7 @@ function countSample(poll: Poll, { role, model, answer }: DrawnSample, rules: Vo
       : withoutClaims(found.objections, poll.objections).length > 0;
   const searches = poll.searches + Number(isSearch);
   return {
+    ...poll,
     ...found,
     corrector: isCorrected ? model : poll.corrector,
     before: isCorrected && (isSearch || !poll.before) ? poll.patch : poll.before,
@@ -220,7 +219,8 @@ function countSample(poll: Poll, { role, model, answer }: DrawnSample, rules: Vo
     against: restarts ? 0 : poll.against + Number(objects),
     lead: (restarts && searches > 0) || objects ? leadAfterFault(rules) : poll.lead,
     // A corrector may have replaced the design, so its patch is always searched.
-    searches: role === "vote" ? searches : Math.min(searches, searchesMax(found.patch, rules) - 1),
+    searches:
+      role === "vote" ? searches : Math.min(searches, searchesMax({ ...poll, ...found }) - 1),
     corrections: poll.corrections + Number(isCorrected && role === "vote"),
     votesSinceCorrection: isCorrected || restarts ? 0 : poll.votesSinceCorrection + 1,
     unchecked: isCorrected ? "correction" : hasNewLead(poll, found, isSearch) ? "lead" : null,
@@ -254,7 +254,7 @@ export function countVotes(
 ): Poll {
   const isSmall = rules.revises && isSmallRevision(rules.revises, first.patch);
   const halfLead = Math.max(Math.ceil(rules.rule.lead / 2), rules.approvalsMin);
-  const lead = first.patch.examination ? leadAfterExamination(first.patch, rules) : fullLead(rules);
+  const firstLead = leadAfterExamination(first.patch, rules);
   const examiners = election.samples.filter(({ role, round }) => role === "examine" && round === 0);
   const start: Poll = {
     ...examiners
@@ -264,7 +264,8 @@ export function countVotes(
     before: null,
     approvals: 0,
     against: 0,
-    lead: isSmall ? halfLead : lead,
+    lead: isSmall ? halfLead : firstLead,
+    firstLead,
     searches: 0,
     corrections: 0,
     votesSinceCorrection: 0,
@@ -284,14 +285,14 @@ const latestSetup = ({ samples }: Election): string =>
     .findLast(Boolean) ?? "";
 
 /** The task for ordinary faults that no corrector has had yet, or null. It opens a new round. */
-export function nextCorrection(election: Election, poll: Poll, rules: VoteRules) {
+export function nextCorrection(election: Election, poll: Poll) {
   const { patch, faults, objections, assigned } = poll;
   const last = samplesOfVote(election).at(-1);
   // What a corrector finds goes to a voter first, who may have a quick correction.
   const mayFollow =
     (last?.role !== "examine" || last.answer.kind === "spoiled") &&
     assigned.length < correctorsMax &&
-    hasRoundsLeft(poll, rules);
+    hasRoundsLeft(poll);
   if (!mayFollow || withoutClaims(objections, assigned.flat()).length === 0) return null;
   return {
     role: "examine",
@@ -310,7 +311,7 @@ export function nextCorrection(election: Election, poll: Poll, rules: VoteRules)
 export function nextVote(election: Election, poll: Poll, rules: VoteRules) {
   const { patch, corrector, before, faults, objections, remote } = poll;
   const samples = samplesOfVote(election);
-  const isNarrow = !needsSearch(poll, rules);
+  const isNarrow = !needsSearch(poll);
   const isBrief =
     patch.lines <= smallFixLinesMax ||
     (rules.revises !== undefined && keepsApproval(rules.revises, patch));

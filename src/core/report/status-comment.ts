@@ -9,6 +9,8 @@ import { planningNotes } from "../../features/plan-edits/report.ts";
 import { ciNotes } from "../../features/red-ci/report.ts";
 import { remarkList } from "../../features/review-comments/report.ts";
 import { coverageMarkdown } from "../../features/specification/report.ts";
+import { majorityOf } from "../election/samples.ts";
+import { leadAfterFault } from "../election/vote.ts";
 import { digest } from "../kernel.ts";
 import { flagLine } from "../pull-request/report.ts";
 import { statusMarker } from "../run/names.ts";
@@ -180,12 +182,14 @@ function detailsMarkdown(run: Run): string {
   const flags = Object.entries(spend.spoiled).toSorted(([, a], [, b]) => b - a);
   const spoiled = flags.slice(0, 20).map(([flag, times]) => `${neutral(flag, 40)} ×${times}`);
   const judged = flagLine(run);
+  const { repeatLead, ballots } = started.config.vote;
+  const later = leadAfterFault({ rule, repeatLead, approvalsMin: majorityOf(ballots ?? 1) });
   return [
     `- ${usageText(spend)}`,
     `- samples: ${spend.samples}; spoiled: ${spoiled.join(", ") || "none"}`,
     ...(judged === null ? [] : [`- ${judged}`]),
     `- elections: ${spend.elections}, without agreement: ${spend.noAgreement}`,
-    `- votes needed: a lead of ${rule.lead}`,
+    `- votes needed: a lead of ${rule.lead}${later < rule.lead ? ", or 1 after a deep search" : ""}`,
     `- spent: ${dollars(spend.spent)} for ${spend.tokens} tokens` +
       interruptedCost(run.spend) +
       childSpend(run),

@@ -62,7 +62,7 @@ describe("a small fix", () => {
     ["its code rewrites a test", writing({ outdated })],
     ["its suite rewrites a test", writing({ suite: tests("own", { outdated }) })],
   ])("is voted on if %s", (_, world) => {
-    expect(rolesIn({ code: ["new"], ...world })).toMatch(/ examine(?: vote){1,2}$/u);
+    expect(rolesIn({ code: ["new"], ...world })).toMatch(/ examine vote vote$/u);
   });
 
   it.each([

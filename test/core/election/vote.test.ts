@@ -48,6 +48,7 @@ function voting(voters: readonly Voter[], lines = 100): World {
       if (task.role === "code") return code("new", { lines });
       return task.role === "vote" ? (voters[task.n]?.(task.patch, task.n) ?? approves) : undefined;
     },
+    ...(lines > 40 && { found: { isDeep: true } }),
     rules: { withTests: false, approvalsMin: 1 },
   };
 }
@@ -104,11 +105,9 @@ describe("a voter's correction", () => {
     expect(winner({ ...voting([]), rules: raised })).toMatchObject({ votes });
   });
 
-  it.each<[string, Partial<World>]>([
-    ["has had no shell", { rules: { examinesDeeply: false } }],
-    ["may be one of an earlier release", { rules: { repeatLead: undefined } }],
-  ])("needs two searches if the examiner %s", (_, world) => {
-    expect(votesIn({ ...voting([]), ...world })).toBe("SS");
+  it("gets two searches, and a third after a fault, if its examination was not deep", () => {
+    expect(votesIn({ ...voting([]), found: {} })).toBe("SS");
+    expect(votesIn({ ...voting([() => approves, ordinary]), found: {} })).toBe("SSS");
   });
 
   it("holds the gate if nobody is left to check it", () => {
@@ -261,17 +260,14 @@ describe("an excuse for a fault", () => {
 });
 
 describe("an election that was open under the earlier rule", () => {
-  const { samples } = play(voting([])).election;
+  const { samples } = play({ ...voting([]), found: {} }).election;
   const begun = samples.filter(({ role }) => role !== "vote");
   const patch = begun.at(-1)?.answer;
   assert(patch?.kind === "code", "the patch is examined");
   const vote = (round: number, n: number, answer: Answer) =>
     ({ role: "vote", round, n, model: 0, answer }) as const;
   const after = (...later: readonly DrawnSample[]) =>
-    decideUnit(
-      { samples: [...begun, ...later], observations: [] },
-      { ...rules, withTests: false, repeatLead: undefined },
-    );
+    decideUnit({ samples: [...begun, ...later], observations: [] }, { ...rules, withTests: false });
 
   it("gives the objections that wait to a corrector", () => {
     expect(after(vote(0, 0, approves), vote(0, 1, odd))).toMatchObject({

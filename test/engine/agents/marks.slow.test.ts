@@ -170,8 +170,9 @@ describe.skipIf(!isolates)("an examiner", () => {
     [41, true],
   ])("of %i lines is told to search deeply: %s", async (lines, isDeep) => {
     const own = examining({ ...task.patch, lines });
-    const { seen } = await ask(place, own, probing("round(1)"), "ANSWER as it is");
+    const { seen, answer } = await ask(place, own, probing("round(1)"), "ANSWER as it is");
     expect(seen[0]?.includes("at least 60 calls")).toBe(isDeep);
+    expect(answer.kind === "code" && answer.examination?.isDeep).toBe(isDeep || undefined);
   });
 
   it("is the last agent to be sent back for a red flag that it keeps", async () => {

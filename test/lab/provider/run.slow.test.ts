@@ -74,7 +74,7 @@ it("backs off from a server whose refusals name a wait of zero", async () => {
 });
 
 it("outlasts any number of broken streams between replies", async () => {
-  const long = { steps: 40, readTokens: 10, outputTokens: 10 };
+  const long = { steps: 50, readTokens: 10, outputTokens: 10 };
   const { run, failures } = await play({ workload: long, breakShare: 0.3, budgetUsd: 100 });
   expect(failures.length).toBeGreaterThan(60);
   expect(run.phase.kind).toBe("done");
@@ -148,7 +148,7 @@ describe("the budget", () => {
   it("costs no solution where only the estimate was too high", async () => {
     const { run, terminal } = await play({ api: "anthropic", budgetUsd: 5 });
     expect(terminal).toContain("solution 2: waits for another solver");
-    expect(run.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 2 } });
+    expect(run.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 1 } });
   });
 
   it("gives a draft if it covers no whole solution, and both after a raise", async () => {
@@ -161,7 +161,7 @@ describe("the budget", () => {
     const raise = { kind: "budgetRaised", limit: "runUsd", amount: 8 } as const;
     await one.engine.tell(run.started.run, { ...raise, at: run.at, by: maintainer, key: "raise" });
     const { run: after } = await one.play();
-    expect(after.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 2 } });
+    expect(after.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 1 } });
   });
 
   it("in tokens goes to one examined solution too", async () => {
@@ -199,7 +199,7 @@ describe("a solver who waits for another", () => {
   it("goes on after a raise", async () => {
     const { run, engine, play: goOn } = await play(scenario);
     await engine.tell(run.started.run, { ...raise, at: run.at, by: maintainer });
-    expect((await goOn()).run.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 2 } });
+    expect((await goOn()).run.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 1 } });
   });
 
   it("ends its wait at a stop, and is not left out for that", async () => {
@@ -211,6 +211,6 @@ describe("a solver who waits for another", () => {
     expect(engine.working().flatMap(({ activities }) => activities)).toEqual([]);
     await engine.tell(id, { ...raise, at, by });
     await engine.tell(id, { kind: "retried", at, by, key: "retry" });
-    expect((await goOn()).run.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 2 } });
+    expect((await goOn()).run.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 1 } });
   });
 });

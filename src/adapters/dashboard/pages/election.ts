@@ -95,7 +95,7 @@ function marginText(run: Run, index: number, poll: Poll): [string, string] {
   return isByBallots(poll)
     ? [many(unanimous, "vote"), `or a lead of ${lead} after dissent`]
     : [
-        `A lead of ${rules ? leadAfterExamination(patch ?? { lines: 0 }, rules) : lead}`,
+        `A lead of ${rules ? leadAfterExamination(patch, rules) : lead}`,
         `${rules ? leadAfterFault(rules) : lead} after an ordinary fault`,
       ];
 }

@@ -32,8 +32,8 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
     ...(hasTests ? testWriters(config) : { testAuthors: 0, withTests: false }),
     countsAnswers: observes && config.shortPrompts === true,
     approvalsMin: config.vote.ballots === null ? approvalsMin : majorityOf(config.vote.ballots),
-    repeatLead: config.vote.repeatLead,
-    examinesDeeply: observes && !config.shortPrompts && !run.spend.wasExaminerHurried,
+    // An examiner who was hurried has not searched deeply.
+    repeatLead: config.vote.repeatLead || run.spend.wasExaminerHurried === true,
     observes,
     originOf: (sample) => originOf(run.started, sample),
     listed: decisionsBefore(run, i),

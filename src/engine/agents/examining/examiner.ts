@@ -283,16 +283,18 @@ async function withExamination(
   );
   const { notes } = examining.taken;
   const withheld = joinWithheld(examining.taken.withheld, patch.withheld);
+  const { task, hasShell, prober } = examining;
+  const isDeep = hasShell && !isSmallFix(task);
+  const depth = isDeep && task.purpose === "compare" && prober.harness && ({ isDeep } as const);
   const answer = {
     ...patch,
     ...(withheld && { withheld }),
     ...(notes && { notes }),
-    examination: { ...examination, ...measureRevision(patch, examining) },
+    examination: { ...examination, ...depth, ...measureRevision(patch, examining) },
   };
-  // Voters stop after their first findings, whatever their orders say.
-  const { task, hasShell } = examining;
-  const isDeep = task.purpose === "vote" && hasShell && !isSmallFix(task);
-  const searchesOn = isDeep && !progress.hasSearchedOn && faults.length + remote.length > 0;
+  // Agents stop after their first findings, whatever their orders say. A voter may be the last.
+  const mayBeLast = isDeep && task.purpose === "vote";
+  const searchesOn = mayBeLast && !progress.hasSearchedOn && faults.length + remote.length > 0;
   if (searchesOn) progress.hasSearchedOn = true;
   else if (problems.length === 0 || progress.isTold) return { ...checked, answer };
   else progress.isTold = true;

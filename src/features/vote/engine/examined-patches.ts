@@ -94,7 +94,6 @@ export function openExaminedWork(
 export const votingRulesOf = ({ vote }: Config): VotingRules => ({
   rule: { lead: vote.lead, capVotes: vote.votesMax },
   repeatLead: vote.repeatLead,
-  examinesDeeply: true,
   approvalsMin: vote.ballots === null ? 0 : majorityOf(vote.ballots),
   observes: true,
 });
