@@ -20,8 +20,12 @@ const runners = [
     header: 'const names = typeof jest === "undefined" ? {} : { jest, require };',
   },
 ];
-const testEnding =
-  /[._-](?:test|spec)\.[cm]?[jt]sx?$|(?<=\b(?:__tests__|tests?)\/[\w-]+)\.[jt]sx?$/u;
+/** With the word before it, because a runner may collect only files such as `a.unit.test.ts`. */
+const namedEnding = /(?:\.[a-z]{1,12})?[._-](?:test|spec)\.[cm]?[jt]sx?$/u;
+const testEnding = new RegExp(
+  String.raw`${namedEnding.source}|(?<=\b(?:__tests__|tests?)\/[\w-]+)\.[jt]sx?$`,
+  "u",
+);
 const mockCall = /^(?:jest|vi)\.mock\(.*(?:\n+[ \t)\]}].*)*/gmu;
 
 /** The nearest first, each empty or with its final slash. */
