@@ -184,12 +184,13 @@ function detailsMarkdown(run: Run): string {
   const judged = flagLine(run);
   const { repeatLead, ballots } = started.config.vote;
   const later = leadAfterFault({ rule, repeatLead, approvalsMin: majorityOf(ballots ?? 1) });
+  const orLess = later < rule.lead ? ", or 1 after a deep search" : "";
   return [
     `- ${usageText(spend)}`,
     `- samples: ${spend.samples}; spoiled: ${spoiled.join(", ") || "none"}`,
     ...(judged === null ? [] : [`- ${judged}`]),
     `- elections: ${spend.elections}, without agreement: ${spend.noAgreement}`,
-    `- votes needed: a lead of ${rule.lead}${later < rule.lead ? ", or 1 after a deep search" : ""}`,
+    `- votes needed: a lead of ${rule.lead}${orLess}`,
     `- spent: ${dollars(spend.spent)} for ${spend.tokens} tokens` +
       interruptedCost(run.spend) +
       childSpend(run),

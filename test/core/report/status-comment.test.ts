@@ -143,7 +143,7 @@ describe("the status comment", () => {
       - 1 model call · 1,800 input tokens · 0 full test runs
       - samples: 8; spoiled: none
       - elections: 2, without agreement: 0
-      - votes needed: a lead of 2
+      - votes needed: a lead of 2, or 1 after a deep search
       - spent: $0.04 for 1800 tokens
       - target branch: quorum/7-k3fa at cccccccccccccccccccccccccccccccccccccccc
       - base: main at aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
