@@ -201,10 +201,8 @@ function countSample(poll: Poll, { role, model, answer }: DrawnSample, rules: Vo
   if (answer.kind !== "code" && answer.kind !== "vote") return poll;
   const { isCorrected = false, faults = [] } = (answer.kind === "code" && answer.examination) || {};
   const isSearch = role === "vote" && needsSearch(poll);
-  const restarts =
-    role !== "vote" ||
-    faults.some(({ isRare }) => !isRare) ||
-    (isSearch && faults.length >= manyFaults);
+  const matters = faults.some(({ isRare }) => !isRare) || (isSearch && faults.length >= manyFaults);
+  const restarts = role !== "vote" || matters;
   const objects =
     answer.kind === "vote"
       ? answer.objections.length > 0
