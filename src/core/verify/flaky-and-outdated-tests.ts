@@ -4,7 +4,7 @@ import { supportedLanguages } from "../../languages/table.ts";
 import { failuresOf, withoutRepeatNumber, type TestReport } from "../test-output/reader.ts";
 import { clipText } from "../text/clip.ts";
 import { readFailures } from "./test-report.ts";
-import { readableLines } from "./usable-test-command.ts";
+import { namesWith, readableLines } from "./usable-test-command.ts";
 
 /** What the base's own tests say before a change: their statuses, and which are flaky. */
 export interface Baseline extends TestReport {
@@ -77,6 +77,16 @@ export function retiredIn(
   const arrived = Map.groupBy(fresh, ([name]) => withoutFile(name));
   const moved = (name: string): boolean => arrived.get(withoutFile(name))?.pop() !== undefined;
   return absent.filter((name) => isOutdated(name, outdated) || grown(name) || moved(name));
+}
+
+/** The passing tests that differ from these absent ones only in numbers, such as the time. */
+export function renamedIn(base: TestReport, after: TestReport, names: readonly string[]) {
+  const shapeOf = (name: string): string => name.replace(/\d+/gu, "0");
+  const shapes = new Set(names.filter((name) => !after.tests.has(name)).map(shapeOf));
+  if (shapes.size === 0) return [];
+  return namesWith(after, "passed").filter(
+    (name) => !base.tests.has(name) && shapes.has(shapeOf(name)),
+  );
 }
 
 export interface CaseChanges {

@@ -1,6 +1,7 @@
 // Which files of a long pytest suite run in a try, and which for the winner.
 import { expect, it } from "vitest";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
+import { editsBetween } from "../../../src/core/patch/between.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { tryTests } from "../../../src/engine/agents/solving/test-runs-in-tries.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
@@ -22,11 +23,11 @@ function casesOf(path: string, text: string): readonly string[] {
 }
 
 function repository(baseMs: number) {
-  let farRuns = 0;
+  let [farRuns, now] = [0, 0];
   async function runTests(job: SandboxJob) {
     farRuns += Number(job.tree.has(far));
     const cases = [...job.tree].flatMap(([path, { content }]) => casesOf(path, String(content)));
-    const body = cases.map((one) => `${one}</testcase>`).join("");
+    const body = cases.map((one) => `${one.replace("NOW", `${(now += 1)}`)}</testcase>`).join("");
     const totals = `tests="${cases.length}" failures="${body.split("/>").length - 1}"`;
     const suite = `<testsuite name="pytest" ${totals}>${body}</testsuite>`;
     const output = `<?xml version="1.0" encoding="utf-8"?><testsuites>${suite}</testsuites>`;
@@ -76,4 +77,16 @@ it("says so when only the whole of a long suite can tell", async () => {
   expect(steps).toEqual([]);
   await tryTests(place, unit, code, create("tests/rows.json", "[]"));
   expect(steps).toEqual(["waits for the whole test suite, which takes minutes"]);
+});
+
+it.each([
+  ["holds the time is neither lost nor new", "test_at_NOW", "test_at_NOW", []],
+  ["gets another number by an edit is lost", "test_at_1", "test_at_2", ["test_at_1"]],
+])("a test whose name %s", async (_, before, after, lost) => {
+  const path = pathAt("tests/test_a.py");
+  const place = { ...repository(1000), tree: treeOf({ [path]: `def ${before}(): pass\n` }) };
+  const edits = editsBetween(place.tree, treeOf({ [path]: `def ${after}(): pass\n${plain}` }));
+  const tried = await tryTests(place, unit, code, edits);
+  expect(tried.lost).toEqual(lost.map((name) => `${path} > ${name}`));
+  expect(tried.fresh.filter((name) => name.includes("test_at"))).toHaveLength(lost.length);
 });

@@ -21,6 +21,7 @@ import {
   errorsOf,
   isOutdated,
   newlyUnbuilt,
+  renamedIn,
   retiredIn,
   tailOf,
   withTestsSetAside,
@@ -256,7 +257,8 @@ async function compareRuns(
   const byExitCode = run.findings?.test.byExitCode === true;
   const retired = tests.length === 0 ? [] : retiredIn(before, after, outdated);
   const excused = await findExcused(trying, repeat, before, after);
-  const cases = casesOf(withTestsSetAside(baselineOf(before), excused), after, retired);
+  const aside = [...excused, ...renamedIn(before, after, excused)];
+  const cases = casesOf(withTestsSetAside(baselineOf(before), aside), after, retired);
   const failing = namesWith(after, "failed");
   // Runners report a file that does not load as one failed test of that name, or by exit code.
   const named = tests.map(({ path }) => pathIn(run.started.project?.path ?? "", path));
@@ -285,12 +287,14 @@ async function compareRuns(
   };
 }
 
-/** The existing tests that fail, and are not broken by the edits. */
+/** The existing tests that fail or have another name, and are not broken by the edits. */
 function findExcused(trying: Trying, all: RunTests, before: SuiteReport, after: SuiteReport) {
   const { run, base, changed: tree, outdated, code, tests, whole } = trying;
   // Where one result stands for all tests, new tests are meant to turn it red.
   if (after.limit !== null || (run.findings?.test.byExitCode && code.length === 0)) return [];
-  const names = casesOf(baselineOf(before), after).failed.filter(
+  const { failed, lost } = casesOf(baselineOf(before), after);
+  const renamed = lost.slice(0, failedMax).filter((name) => renamedIn(before, after, [name])[0]);
+  const names = [...failed, ...renamed].filter(
     (name) => (tests.length === 0 || before.tests.has(name)) && !isOutdated(name, outdated),
   );
   const own = testsWithout(whole, narrowingOf(run, { base, tree })([], names));
