@@ -11,7 +11,7 @@ import { assert } from "../../src/core/kernel.ts";
 import { packageText } from "../../src/core/package-files.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
-import { textAt, withChanges, type Tree } from "../../src/core/tree.ts";
+import { textAt, type Tree } from "../../src/core/tree.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import { readFolder } from "../../lab/demo/folder.ts";
 import { bookOf, sample } from "../adapters/answer-book/stage.ts";
@@ -24,10 +24,7 @@ import { name, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
 
-const settings = pathAt(".github/quorum.yml");
-/** A revision's cost is held against that of an election with two voters. */
-const content = `${textAt(sample.tree, settings)}vote: { lead: 2 }\n`;
-const base = withChanges(sample.tree, [{ path: settings, entry: { mode: "100644", content } }]);
+const base = sample.tree;
 const { units } = bookOf(packageText("sample/answers.yaml"));
 const [decision] = units[1]?.decisions ?? [];
 const probe = probeText(units[1]?.scripts[0] ?? "");

@@ -75,6 +75,8 @@ export type SandboxedContext = UnitContext & { readonly sandbox: RunSandbox };
 export interface AgentAssignment extends Omit<Dialogue<Answer>, "mustAnswer"> {
   /** With briefs, versions and findings in the order in which they are shown. */
   readonly task: Task;
+  /** It changes a few lines at most, so it hears of manifests and generators only if it must. */
+  readonly editsLittle?: boolean;
   /** Adds what the whole conversation showed to the answer that stands. */
   readonly finish?: (answer: Answer) => Answer;
 }
@@ -323,7 +325,7 @@ export async function converse(
     images: assignment.opening || assignment.task.role === "reading" ? [] : images,
     lookUp: (lines, files, charsMax) => serveRequests(lines, files, context, charsMax),
   };
-  const { draft, task, opening } = assignment;
+  const { draft, task, opening, editsLittle } = assignment;
   const earlier = (task.role !== "reading" && context.earlier) || [];
   const asked = earlier[0]
     ? withEarlierIssues(assignment.asked, earlier, {
@@ -331,7 +333,7 @@ export async function converse(
         isFinished: !run.started.parent,
       })
     : assignment.asked;
-  const conditions = draft && !opening ? await conditionSections(context, draft) : [];
+  const conditions = draft && !opening ? await conditionSections(context, draft, editsLittle) : [];
   const sections = [...asked.sections, ...conditions];
   // An early solution is saved in the seat of the first unit's solver, who may get other work.
   const isFirstSolver =

@@ -36,7 +36,7 @@ function protectedList(paths: readonly string[]): string {
   return listText(names.toSorted((a, b) => rankOf(a) - rankOf(b)));
 }
 
-/** For a correction of somebody else's change, which edits no manifest. */
+/** For a small correction, or one of somebody else's change, which edits no manifest. */
 export function protectedSection(all: readonly string[]): Section {
   const paths = protectedList(all);
   return [
@@ -126,15 +126,18 @@ async function missingText({ tree, sandbox }: Workplace): Promise<string> {
   return names && prompts("missing", { names });
 }
 
-/** @param draft absent for an agent that edits nothing. */
 export async function conditionSections(
   place: Workplace,
-  draft: AgentDraft | undefined,
+  draft: AgentDraft,
+  editsLittle = false,
 ): Promise<readonly Section[]> {
+  const mayGenerate = !editsLittle || Boolean(place.generators?.commands[0]);
   return [
-    ["protected files", draft ? writingRules(place, draft) : ""],
-    ["formatting", draft ? styleText(place) : ""],
-    ["generated files", generatorsText(place)],
+    editsLittle
+      ? protectedSection(draft.protectedPaths())
+      : ["protected files", writingRules(place, draft)],
+    ["formatting", styleText(place)],
+    ["generated files", mayGenerate ? generatorsText(place) : ""],
     ["tests that fail already", failingTestsText(place)],
     ["missing packages", await missingText(place)],
   ];

@@ -72,6 +72,7 @@ export function asVoter(
   return {
     ...opened,
     asked: asVoteQuestion(opened.asked, reviewing.task.purpose === "vote" ? task : null),
+    editsLittle: reviewing.task.purpose === "voteOnCorrection",
     memory: { ...opened.memory, voting },
     async check(reply) {
       const { claims, setup, rest } = readClaims(reply.body);
@@ -137,7 +138,9 @@ export function voterSections(
   const changes = before && showsCorrection ? correctionText(before, patch, tree, isNarrow) : "";
   return [
     ...aboutVersions(reviewing).filter(([title]) => !title.startsWith("tests of")),
-    ...factsAbout(patch, reviewing, isNarrow && showsCorrection),
+    ...factsAbout(patch, reviewing, isNarrow && showsCorrection).filter(
+      ([, text]) => text !== testFilesText(patch),
+    ),
     [isNarrow ? "the correction" : "its last correction, to be checked too", changes],
     [
       "limitations that earlier agents state; each may be a fault",
