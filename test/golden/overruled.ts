@@ -1,4 +1,4 @@
-// A story with a voter's objection, its correction, and a decision that a maintainer overrules.
+// Stories of the vote: a deep search, an objection, and a decision that a maintainer overrules.
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { currentRules } from "../../src/core/run/rules.ts";
@@ -29,6 +29,25 @@ export async function overruled(): Promise<Stage> {
   const read = readOverruling(one.run(), choice("1b", { at: one.time.now() }));
   assert(read?.ok === true, "the final pull request lists a decision");
   void one.engine().tell(one.started.run, read.value);
+  await one.play(20 * minute);
+  return one;
+}
+
+/** After an examiner who has searched deeply, one approval ends the vote. */
+export async function searchedDeeply(): Promise<Stage> {
+  const one = stage({
+    plan: planOf(unit("u1")),
+    config: { vote: defaultConfig.vote },
+    terms: currentRules,
+    agents: (usual) => ({
+      ...usual,
+      async sample(action, place, call) {
+        const [{ task }, answer] = [action, await usual.sample(action, place, call)];
+        const version = task.role === "examine" && task.versions[0];
+        return version ? examined({ ...version, lines: 200 }, { isDeep: true }) : answer;
+      },
+    }),
+  });
   await one.play(20 * minute);
   return one;
 }

@@ -35,7 +35,7 @@ import { contracts } from "./contracts.ts";
 import { followed } from "./followed.ts";
 import { eventsOf } from "./golden.ts";
 import { mended } from "./mended.ts";
-import { followedUp, overruled } from "./overruled.ts";
+import { followedUp, overruled, searchedDeeply } from "./overruled.ts";
 import { proofs } from "./proofs.ts";
 import { takenUp } from "./taken-up.ts";
 import { tidied } from "./tidied.ts";
@@ -436,6 +436,7 @@ export const stories: Readonly<Record<string, Story>> = {
   notes: () => played({ terms: { notes: ["`.github/quorum.YML` is not read."] } }),
   followed,
   overruled,
+  "searched-deeply": searchedDeeply,
   async messages() {
     const one = stage({ terms: { follows: true } });
     await until(one, ({ phase }) => phase.kind === "review");
