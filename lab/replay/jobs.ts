@@ -12,6 +12,7 @@ export interface TimedJob {
 export function kindOf(job: SandboxJob): string {
   if (job.workspace?.name) return "agents' commands";
   if (job.command.includes("quorum-contained")) return "builds";
+  if (job.setup?.includes("/checkout/. .")) return "filling caches";
   if (job.registries) return "installs";
   if (job.command.includes(".quorum-run.cjs")) return "probes";
   if (job.command.includes("/tmp/formatted")) return "formatters and linters";

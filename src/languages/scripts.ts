@@ -2,6 +2,7 @@
 // examples in documentation, and contracts.
 import type { Path, Tree } from "../core/tree.ts";
 import type { SymbolSpan } from "./syntax.ts";
+import type { ToolCache } from "./testing.ts";
 import type { Install } from "./tooling.ts";
 
 export interface Harness {
@@ -168,6 +169,7 @@ export interface ProbeJob {
   readonly command: string;
   readonly library?: Library;
   readonly programs?: readonly string[];
+  readonly cache?: ToolCache | undefined;
 }
 
 export interface ComparedChange {

@@ -13,6 +13,8 @@ export interface StyleCommands {
   readonly probe: string;
   /** A pattern for complaints about missing code, which tests cause before their unit is built. */
   readonly unresolved?: string;
+  /** The folder in which `lint` keeps its work, if it checks the whole project each time. */
+  readonly cache?: string;
 }
 
 export interface StyleRow {

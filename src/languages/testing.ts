@@ -150,6 +150,8 @@ export interface BuildCache {
   readonly paths: readonly string[];
   /** Fills it after the build, and runs no test. It is allowed to fail. */
   readonly fill?: string;
+  /** Adds to it what all probes and tests of a changed tree share. Only without `sources`. */
+  readonly fillForVersion?: string;
   /**
    * The files whose edits the tool notices. A tree that differs from the base in any other way does
    * not get the cache. Absent if the tool looks entries up by the content of all their inputs.
@@ -171,6 +173,12 @@ export interface BuildCache {
   readonly isOnlyWithoutBuild?: true;
   /** Variables without which the tool does not use it. */
   readonly env?: Readonly<Record<string, string>>;
+}
+
+/** A cache that only some jobs want. Its tool must find entries by the content of their inputs. */
+export interface ToolCache extends Required<Pick<BuildCache, "paths" | "fill">> {
+  /** Many jobs run on one version, so it is filled again for each. */
+  readonly isForEachVersion?: true;
 }
 
 /** The folders of the files with such a name, each empty or with its final slash. */

@@ -46,6 +46,8 @@ export interface Provision {
   readonly servers?: Servers | undefined;
   /** The parts of the built base that the job gets. */
   readonly snapshot?: SnapshotParts | undefined;
+  /** The job's own cache. It lies above all others, and decides no build. */
+  readonly warm?: readonly Layer[] | undefined;
   /** The job has no way to read a file that leaves its access time as it is. */
   readonly recordsReads?: boolean;
 }
@@ -60,7 +62,7 @@ interface SnapshotParts {
 /** Puts the layers of a snapshot above the others. */
 export const withSnapshot = (provision: Provision, snapshot?: SnapshotParts): Provision => ({
   ...provision,
-  layers: [...provision.layers, ...(snapshot?.layers ?? [])],
+  layers: [...provision.layers, ...(snapshot?.layers ?? []), ...(provision.warm ?? [])],
   snapshot,
 });
 
@@ -82,6 +84,7 @@ export const combineProvisions = (...all: readonly Partial<Provision>[]): Provis
   layers: all.flatMap((one) => one.layers ?? []),
   servers: all.findLast((one) => one.servers !== undefined)?.servers,
   snapshot: all.findLast((one) => one.snapshot !== undefined)?.snapshot,
+  warm: all.findLast((one) => one.warm !== undefined)?.warm,
   recordsReads: all.some((one) => one.recordsReads),
 });
 

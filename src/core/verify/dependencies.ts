@@ -3,7 +3,7 @@
 import { packagingOf } from "../../features/new-packages/model.ts";
 import { foldersUpFrom, inFolder, isInFolder, pathIn, subtree } from "../../languages/manifests.ts";
 import { languageOf, supportAt, supportedLanguages } from "../../languages/table.ts";
-import type { BuildCache } from "../../languages/testing.ts";
+import type { BuildCache, ToolCache } from "../../languages/testing.ts";
 import {
   offlineVariables,
   publicRegistries,
@@ -240,11 +240,12 @@ export function cachesOf(project: SandboxProject): readonly BuildCache[] {
 function cacheInFolder(cache: BuildCache, folder: string): BuildCache {
   if (folder === "") return cache;
   const moved = (path: string): string => (path.startsWith("~/") ? path : `${folder}/${path}`);
-  const { paths, fill, volatile } = cache;
+  const { paths, fill, fillForVersion, volatile } = cache;
   return {
     ...cache,
     paths: paths.map(moved),
     ...(fill !== undefined && { fill: inFolder(folder, fill) }),
+    ...(fillForVersion && { fillForVersion: inFolder(folder, fillForVersion) }),
     ...(volatile && { volatile: volatile.map(moved) }),
   };
 }
@@ -253,6 +254,14 @@ function cacheInFolder(cache: BuildCache, folder: string): BuildCache {
 const isUntracked = (tree: Tree, path: string): boolean =>
   path.startsWith("~/") ||
   (parsePath(path) === path && ![...tree.keys()].some((one) => `${one}/`.startsWith(`${path}/`)));
+
+/** The cache that a job names, or else the one that its project's probes and tests share. */
+export function toolCacheOf(job: SandboxJob, project: SandboxProject): ToolCache | undefined {
+  const runsCode = job.printsReport === true || job.buildsOnDemand === true;
+  if (job.cache || !runsCode || job.isExclusive) return job.cache;
+  const { paths, fillForVersion: fill } = cachesOf(project).find((one) => one.fillForVersion) ?? {};
+  return paths && fill ? { paths, fill, isForEachVersion: true } : undefined;
+}
 
 const enteringFolder = /^cd '?[\w./@ -]+'? \|\| exit; /u;
 

@@ -1,5 +1,6 @@
 // The Sandbox port: jobs that run a command on a tree, and their outcomes.
 import type { Library } from "../../languages/scripts.ts";
+import type { ToolCache } from "../../languages/testing.ts";
 import type { InstallOptions } from "../../languages/tooling.ts";
 import type { Result, Sha } from "../kernel.ts";
 import type { Recipe, Service } from "../recipe/recipe.ts";
@@ -29,6 +30,8 @@ export interface SandboxJob {
    * kept or can be, the variable QUORUM_BUILT names a folder with all files that it wrote.
    */
   readonly wantsBuild?: string;
+  /** Makes the command quicker, where the sandbox can keep it. */
+  readonly cache?: ToolCache | undefined;
   /**
    * It starts once no other job runs on its machine, and none starts until it ends. It runs `setup`
    * itself, even where a build is kept.

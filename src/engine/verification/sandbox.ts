@@ -46,7 +46,10 @@ export interface RunSandbox {
    * @param isPatient gives it several times as long.
    */
   command(
-    job: Pick<SandboxJob, "tree" | "command" | "library" | "programs" | "isDispensable"> & {
+    job: Pick<
+      SandboxJob,
+      "tree" | "command" | "library" | "programs" | "isDispensable" | "cache"
+    > & {
       readonly isUnbuilt?: boolean;
     },
     time: number,

@@ -146,12 +146,20 @@ function toolsRunByTests(tree: Tree): readonly string[] {
   return [...new Set(names)];
 }
 
+/** In a larger module, a probe needs only few of the packages that a change makes stale. */
+const sharedCharsMax = 3_000_000;
+
 export function caches(tree: Tree): readonly BuildCache[] {
   if (manifestOf(tree) === undefined) return [];
   // Go does not notice a change of C code outside a package's folder.
   const limits = hasC(tree) && { sources: /\.go$/u, standalone: /\.go$/u };
+  const chars = [...tree]
+    .filter(([path]) => /^(?!vendor\/).*(?<!_test)\.go$/u.test(path))
+    .reduce((sum, [, { content }]) => sum + content.length, 0);
+  const isShared = !limits && chars <= sharedCharsMax;
+  const fillForVersion = "go list -e -export -deps ./... >/dev/null";
   const fill = [compile, ...toolsRunByTests(tree).map((name) => `go tool -n ${name}`)].join("; ");
-  return [{ paths: ["~/.cache/go-build"], fill, ...limits }];
+  return [{ paths: ["~/.cache/go-build"], fill, ...limits, ...(isShared && { fillForVersion }) }];
 }
 
 /** Adds a module with `go get`. */

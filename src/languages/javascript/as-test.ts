@@ -29,7 +29,7 @@ const testEnding = new RegExp(
 const mockCall = /^(?:jest|vi)\.mock\(.*(?:\n+[ \t)\]}].*)*/gmu;
 
 /** The nearest first, each empty or with its final slash. */
-const foldersAbove = (path: string): readonly string[] =>
+export const foldersAbove = (path: string): readonly string[] =>
   [...path.matchAll(/^|(?<=\/)/gu)].map(({ index }) => path.slice(0, index)).toReversed();
 
 /** Where the runner starts for a file: at its nearest settings, or a script that calls it. */

@@ -2,6 +2,7 @@
 // contracts. The programs that do this in the sandbox are in the folder `programs`.
 import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
+import { hasFile, shellWord } from "../manifests.ts";
 import {
   dedent,
   fencesIn,
@@ -11,7 +12,8 @@ import {
   type PropertyRunner,
 } from "../scripts.ts";
 import { helperNode, superviseScript } from "../supervisor.ts";
-import { planTest, runnerImportFor } from "./as-test.ts";
+import type { ToolCache } from "../testing.ts";
+import { foldersAbove, planTest, runnerImportFor } from "./as-test.ts";
 
 const prompts = openPrompts("src/languages/javascript/scripts.yaml");
 
@@ -21,6 +23,14 @@ export const javascriptProgram = (program: string, options = "--max-old-space-si
 
 const firstExport =
   /^(?:export (?:async )?(?:function|class) |(?:module\.)?exports\.)(?!default\b)([\w$]+)/mu;
+
+/** With it, a script loads the package of a TypeScript file without starting the compiler. */
+function compiledSources(path: Path, tree: Tree): ToolCache | undefined {
+  const folder = foldersAbove(path).find((one) => hasFile(tree, `${one}package.json`)) ?? "";
+  const fill = `timeout 60 ${javascriptProgram("precompile")} ${shellWord(`./${folder}`)}`;
+  const isTyped = /\.[cm]?tsx?$/u.test(path);
+  return isTyped ? { paths: ["~/.cache/quorum-loader"], fill, isForEachVersion: true } : undefined;
+}
 
 /** A script runs as the body of a function, and its imports are bound only when they are used. */
 export function javascriptHarness(path: Path, tree: Tree): Harness {
@@ -41,7 +51,8 @@ export function javascriptHarness(path: Path, tree: Tree): Harness {
       const test = planTest(script, path, tree);
       const program = javascriptProgram(test ? "as-test" : "show", test?.options);
       const files = test?.files ?? { ".quorum-script": script };
-      return { ...superviseScript(on, files, program), programs: ["javascript"] };
+      const cache = test ? undefined : compiledSources(path, tree);
+      return { ...superviseScript(on, files, program), programs: ["javascript"], cache };
     },
     scriptOf: (setup, calls) =>
       [

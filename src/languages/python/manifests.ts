@@ -468,6 +468,7 @@ export const style: readonly StyleRow[] = [
     commands: (options) => ({
       lint: `timeout 90 mypy${options} --no-pretty --python-executable=python3 | sed /:.note:/d`,
       probe: "mypy --version",
+      cache: ".mypy_cache",
     }),
   },
 ];

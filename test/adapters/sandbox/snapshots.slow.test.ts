@@ -7,7 +7,9 @@ import { readInstallSettings } from "../../../src/adapters/sandbox/install/regis
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import { javascriptHarness } from "../../../src/languages/javascript/scripts.ts";
 import { agentIn } from "../../contract/workspace.ts";
+import { pathAt } from "../../core/patch/trees.ts";
 import { projectWith, treeOf } from "./job.ts";
 import { finished, isolates, needsBubblewrap, opened } from "./opened.ts";
 
@@ -261,6 +263,24 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed("cat stamp", { ...edit, "test/c.test.ts": "" })).not.toBe(ofCode);
     });
 
+    it("serves every try of code that the build does not read, but no verification", async () => {
+      const { printed } = repository({ ...base, "lib/x.py": "1" }, `${slowOnBase}; ${copying}`);
+      const ofBase = await printed("cat stamp");
+      const command = "cat lib/x.py stamp";
+      expect(await printed(command, { "lib/x.py": "2" }, onDemand)).toBe(`2${ofBase}`);
+      expect(await printed(command, { "lib/x.py": "2" })).not.toBe(`2${ofBase}`);
+    });
+
+    it("knows the names of new files, and their text once the build reads it", async () => {
+      const listing = `${slowOnBase}; ${stamp}; ls lib >names; cat lib/*.txt >texts 2>&1; :`;
+      const { printed } = repository({ ...base, "lib/x.py": "" }, listing);
+      await printed("true");
+      const first = await printed("cat names stamp", { "lib/y.py": "1" }, onDemand);
+      expect(first).toMatch(/^x\.py\ny\.py\n/u);
+      expect(await printed("cat names stamp", { "lib/y.py": "2" }, onDemand)).toBe(first);
+      expect(await printed("cat texts", { "lib/z.txt": "new" }, onDemand)).toMatch(/new$/u);
+    });
+
     it("is not built for a dispensable job if that takes long", async () => {
       const { run, printed } = repository(base, `sleep 3; ${copying}`);
       const dispensable = { ...onDemand, isDispensable: true };
@@ -365,6 +385,37 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     it("is built again when a source was deleted", async () => {
       expect(await printed("ls out", { "src/b.js": null }, onDemand)).toBe("built\na.js\n");
     });
+  });
+});
+
+describe.skipIf(!isolates || !hasOverlays)("the cache of a job's tool", () => {
+  const fill = "mkdir -p ~/made; touch ~/made/$(cat src/a.js)";
+  const list = "echo $(ls ~/made); touch ~/made/forged";
+
+  it.each([
+    [{}, "a\n"],
+    [{ isForEachVersion: true } as const, "a new\n"],
+  ])("with %j holds only what was filled in for that code", async (more, wanted) => {
+    const { printed } = repository({ "src/a.js": "a" }, null);
+    const terms = { cache: { paths: ["~/made"], fill, ...more } };
+    await printed(list, { "src/a.js": "rival" }, terms);
+    await printed(list, { "src/a.js": "new" }, terms);
+    expect(await printed(list, { "src/a.js": "new" }, terms)).toBe(wanted);
+    expect(await printed(list, {}, terms)).toBe("a\n");
+  });
+
+  it("lets a probe of changed TypeScript run without the compiler", async () => {
+    const compiler = `console.log("compiler loaded"); exports.JsxEmit = {};
+      exports.transpileModule = (text) => ({ outputText: text.replace(": number", "") });`;
+    const source = (value: number) => `const n: number = ${value}; exports.f = () => n;`;
+    const base = { "node_modules/typescript/index.js": compiler, "src/a.ts": source(1) };
+    const { project } = repository(base, null);
+    const harness = javascriptHarness(pathAt("src/a.ts"), treeOf(base));
+    const script = harness.scriptOf('import { f } from "./src/a.ts";', ["f()"]);
+    const job = harness.job(treeOf({ ...base, "src/a.ts": source(2) }), script);
+    const { output } = finished(await sandbox.run({ ...job, project, limitMs: 60_000 }));
+    expect(output).toContain('result "2"');
+    expect(output).not.toContain("compiler loaded");
   });
 });
 

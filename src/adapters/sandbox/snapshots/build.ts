@@ -7,7 +7,6 @@ import { z } from "zod";
 import { checkOutFiles } from "../../../core/checkout/files.ts";
 import { orElse } from "../../../core/kernel.ts";
 import { packageText } from "../../../core/package-files.ts";
-import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { fillTemplate } from "../../../core/text/templates.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
@@ -45,12 +44,10 @@ export const builtBaseShape = z.object({
   caches: z.array(z.number()),
   /** It has a list of its output's files, by which a job can tell whether it read one. */
   isListed: z.boolean(),
-  /** The test files that `setup` read or wrote; null if its reads could not be seen. */
-  usedTests: z.array(z.string()).nullable().default(null),
+  /** The tree's files that `setup` read or wrote; null if its reads could not be seen. */
+  used: z.array(z.string()).nullable().default(null),
   /** Some output is named like a test. Otherwise `setup` at most checks the tests that it reads. */
   emitsTests: z.boolean().default(true),
-  /** The top folders in which `setup` was seen to leave every file alone. */
-  unusedFolders: z.array(z.string()).default([]),
 });
 export type BuiltBase = Readonly<z.output<typeof builtBaseShape>>;
 
@@ -133,20 +130,10 @@ export async function buildBase(
     isWhole,
     rewritten: [...rewritten],
     caches: kept,
-    ...findUses(read, rewritten, tree),
+    used: read.length === 0 ? null : [...new Set([...read, ...rewritten])],
     emitsTests: await holdsTests(output.tree),
     isListed: isWhole && (await listOutput(draft)),
   };
-}
-
-export const topFolderOf = (path: string): string => path.slice(0, path.indexOf("/") + 1);
-
-function findUses(read: readonly string[], rewritten: ReadonlySet<string>, tree: Tree) {
-  if (read.length === 0) return { usedTests: null, unusedFolders: [] };
-  const used = [...read, ...rewritten];
-  const folders = new Set([...tree.keys()].map(topFolderOf));
-  for (const path of ["", ...used]) folders.delete(topFolderOf(path));
-  return { usedTests: used.filter((path) => isTestPath(path, tree)), unusedFolders: [...folders] };
 }
 
 /** Caches, and the declarations of types. */

@@ -2,12 +2,16 @@
 // skip `setup`. Where compilers have caches, only the base gets a snapshot: a changed tree runs
 // `setup` with the caches that are valid for it. Without a snapshot, a job does the whole build.
 import { hash } from "node:crypto";
-import { basename, dirname, join } from "node:path";
+import { join } from "node:path";
 import { isDocument } from "../../../core/context/documents.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
-import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
-import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
-import { cachesOf, isRenewedIn, isValidAfter } from "../../../core/verify/dependencies.ts";
+import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
+import {
+  cachesOf,
+  isRenewedIn,
+  isValidAfter,
+  toolCacheOf,
+} from "../../../core/verify/dependencies.ts";
 import type {
   SandboxJob,
   SandboxOutcome,
@@ -15,14 +19,23 @@ import type {
 } from "../../../core/verify/sandbox-port.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { shellWord } from "../../../languages/manifests.ts";
+import type { ToolCache } from "../../../languages/testing.ts";
 import { insideTree } from "../bubblewrap.ts";
 import { holdFolder, layerIn } from "../install/cache.ts";
 import type { InstallSettings } from "../install/registries.ts";
 import { combineProvisions, type Provision } from "../provision.ts";
 import { abortedOutcome } from "../supervise.ts";
-import { cacheLayerIn, isPresent, topFolderOf, type Builder } from "./build.ts";
+import { cacheLayerIn, isPresent, type Builder } from "./build.ts";
 import { listMount, runUnbuilt } from "./skip-unread-build.ts";
-import { isWholeBuild, openStore, remember, type Request, type Snapshot } from "./store.ts";
+import {
+  isWholeBuild,
+  openStore,
+  remember,
+  type Request,
+  type Snapshot,
+  type Store,
+} from "./store.ts";
+import { openVersions, type Versions } from "./versions.ts";
 
 /** Keeping or skipping a shorter build would cost more than it saves. */
 const slowBuildMs = 1000;
@@ -50,8 +63,7 @@ export type RunFromSnapshot = (
 export function openSnapshots(builder: Builder, settings: InstallSettings): RunFromSnapshot {
   const store = openStore(builder, settings);
   const runOnDemand = openOnDemand(builder);
-  /** The bases whose build fails without the test files that a job leaves out. */
-  const needAllTests = new Map<string, true>();
+  const versions = openVersions(store);
 
   /** Runs a job whose tree differs from the snapshot's in nothing that the build reads. */
   async function runBuilt(request: Request, snapshot: Snapshot): Promise<SandboxOutcome> {
@@ -67,23 +79,8 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
 
   /** @returns null if no such version has a snapshot, or can be built. */
   async function runOnVersion(request: Request, ofBase: Snapshot, mayBuild: boolean) {
-    const versions = versionsOf(request, ofBase, needAllTests.has(ofBase.folder));
-    for (const [i, changes] of versions.entries()) {
-      const base = withChanges(request.base, changes);
-      const own = {
-        ...request,
-        base,
-        changes: request.changes.filter((c) => !changes.includes(c)),
-      };
-      const found = changes.length === 0 ? ofBase : await store(own, mayBuild);
-      if (isWholeBuild(found)) {
-        if (own.changes.some((one) => mayNeed(found, one, request))) return null;
-        if (i > 0) remember(needAllTests, ofBase.folder, true);
-        return runBuilt(own, found);
-      }
-      if (!mayBuild) break;
-    }
-    return null;
+    const found = await versions(request, ofBase, mayBuild);
+    return found && runBuilt(found.request, found.snapshot);
   }
 
   /** Runs a job without a build, beside that of its code if one is kept, or else of the base. */
@@ -91,11 +88,12 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     const { code = [], tests = [] } = Object.groupBy(request.changes, ({ path }) =>
       isTestPath(path, request.base) ? "tests" : "code",
     );
+    const mayBeKept = code.length > 0 && request.caches.length === 0;
+    const found = mayBeKept ? await versions({ ...request, changes: code }, ofBase, false) : null;
+    if (!found) return runOnDemand(request, ofBase);
     const own = { ...request, base: withChanges(request.base, code), changes: tests };
-    const found = code.length > 0 && request.caches.length === 0 ? await store(own, false) : null;
-    if (!isWholeBuild(found)) return runOnDemand(request, ofBase);
-    const release = holdFolder(found.folder);
-    return runOnDemand(own, found).finally(release);
+    const release = holdFolder(found.snapshot.folder);
+    return runOnDemand(own, found.snapshot).finally(release);
   }
 
   async function runFrom(request: Request, snapshot: Snapshot): Promise<SandboxOutcome> {
@@ -117,9 +115,9 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     );
   }
 
-  return async (job, provision, scope) => {
+  const run: RunFromSnapshot = async (job, provision, scope) => {
     const { project } = job;
-    if (job.wantsBuild) return runBesideBuild(builder, store, job, provision, scope);
+    if (job.wantsBuild) return runBesideBuild({ builder, store, versions }, job, provision, scope);
     if (!project || !mayUseSnapshot(job, project)) return builder.run(job, provision);
     const request = requestOf(job, project, provision, scope);
     const { caches, changes } = request;
@@ -139,6 +137,52 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     const isSpoiled = outcome.kind === "unavailable" && !job.signal?.aborted;
     return isSpoiled ? builder.run(job, provision) : outcome;
   };
+
+  return async (job, provision, scope) => {
+    const { project } = job;
+    const cache = project && mayUseSnapshot(job, project) && toolCacheOf(job, project);
+    if (!project || !cache) return run(job, provision, scope);
+    const filled = await fillToolCache(store, cache, requestOf(job, project, provision, scope));
+    const held = filled.map(({ folder }) => holdFolder(folder));
+    const warm = filled.map(({ folder }) => cacheLayerIn(folder, 0));
+    return run(job, { ...provision, warm }, scope).finally(() => held.map((release) => release()));
+  };
+}
+
+/**
+ * Only `fill` writes such a cache: on the base, and then on top of that for the job's version. So
+ * nothing that one version's code does reaches another's jobs.
+ * @returns the snapshots that hold it, the lowest first.
+ */
+async function fillToolCache(store: Store, cache: ToolCache, request: Request) {
+  const { job, provision, base, changes } = request;
+  // The project's own cache of the same tool has most of the work done.
+  const index = request.caches.findIndex(({ paths }) => paths.join() === cache.paths.join());
+  const shared = index < 0 ? null : await store(request, true);
+  const below = shared && "folder" in shared ? [cacheLayerIn(shared.folder, index)] : [];
+  const own = [...job.tree].filter(([path]) => path.startsWith(".quorum-programs/"));
+  const code = changes.filter(({ path }) => !isTestPath(path, base) && !isDocument(path));
+  const filled: Snapshot[] = [];
+  const versions = [
+    ...(below[0] ? [] : [[]]),
+    ...(cache.isForEachVersion && code[0] ? [code] : []),
+  ];
+  for (const some of versions) {
+    const layers = [...below, ...filled.map(({ folder }) => cacheLayerIn(folder, 0))];
+    const found = await store(
+      {
+        ...request,
+        job: { ...job, setup: null },
+        provision: combineProvisions(provision, { layers }),
+        caches: [cache],
+        base: new Map([...withChanges(base, some), ...own]),
+      },
+      true,
+    );
+    if (found === null || "kind" in found) return [];
+    if (found.caches.length > 0) filled.push(found);
+  }
+  return filled;
 }
 
 function requestOf(
@@ -158,18 +202,27 @@ function requestOf(
 
 /** Shows a generator's job the build that the tests of the same tree start from. */
 async function runBesideBuild(
-  builder: Builder,
-  store: ReturnType<typeof openStore>,
+  { builder, store, versions }: { builder: Builder; store: Store; versions: Versions },
   ...[job, provision, scope]: Parameters<RunFromSnapshot>
 ): Promise<SandboxOutcome> {
-  const { project, workspace: _, wantsBuild: setup = null, ...rest } = job;
-  const building = { ...rest, setup, ...(project && { project }) };
+  const { project, workspace: _, ...rest } = job;
+  const building = { ...rest, setup: job.wantsBuild ?? null, ...(project && { project }) };
   if (!project || job.setup || provision.servers || !mayUseSnapshot(building, project)) {
     return builder.run(job, provision);
   }
   const request = requestOf(building, project, provision, scope);
   const ofBase = request.caches.length === 0 ? await store(request, true) : null;
-  const found = isWholeBuild(ofBase) ? await buildForGenerator(store, request, ofBase) : null;
+  if (!isWholeBuild(ofBase)) return builder.run(job, provision);
+  // Make goes by the times of files, which only a run of its own can set.
+  const paths = ofBase.used ?? [...request.base.keys()];
+  if (paths.some((path) => /(?:^|\/)(?:gnu)?makefile$/iu.test(path)))
+    return builder.run(job, provision);
+  // A build that writes committed code gets all files, because it may only list their names.
+  const shared = ofBase.rewritten.every((path) => isDocument(path))
+    ? await versions(request, ofBase, true)
+    : null;
+  const whole = { ...request, base: withChanges(request.base, request.changes), changes: [] };
+  const found = shared?.snapshot ?? (await store(whole, true));
   if (!isWholeBuild(found)) return builder.run(job, provision);
   const release = holdFolder(found.folder);
   const from = layerIn(found.folder).tree;
@@ -177,65 +230,6 @@ async function runBesideBuild(
   const isComplete = found.rewritten.every((path) => isPresent(join(from, path)));
   const shown = { mounts: [{ from, at: insideBuilt }], env: { QUORUM_BUILT: insideBuilt } };
   return builder.run(job, combineProvisions(provision, isComplete ? shown : {})).finally(release);
-}
-
-/** A build that writes committed code gets all test files, because it may only list their names. */
-async function buildForGenerator(
-  store: ReturnType<typeof openStore>,
-  request: Request,
-  ofBase: Snapshot,
-) {
-  const { base, changes } = request;
-  const build = (some: readonly Change[]) =>
-    store({ ...request, base: withChanges(base, some), changes: [] }, true);
-  const [read = changes] = ofBase.rewritten.every((path) => isDocument(path))
-    ? versionsOf(request, ofBase, false)
-    : [];
-  const shared = await build(read);
-  const fits =
-    isWholeBuild(shared) &&
-    changes.every((one) => read.includes(one) || !mayNeed(shared, one, request));
-  return fits ? shared : build(changes);
-}
-
-/**
- * The changes with which a job's version is built, in the order in which to try them. Jobs of one
- * version differ in their test files, and share a build that does not use those. If it does use
- * them, it may fail for the lack of those that the job leaves out.
- */
-function versionsOf(
-  { job, base, changes }: Request,
-  ofBase: Snapshot,
-  needsAllTests: boolean,
-): readonly (readonly Change[])[] {
-  const { usedTests, emitsTests } = ofBase;
-  // That the tests pass a type check in the build is left to the verification.
-  const used = new Set(job.buildsOnDemand && !emitsTests ? [] : usedTests);
-  // A new file may be the first test that the build finds, which only the verification must show.
-  const mayTakeNew = used.size > 0 || !job.buildsOnDemand;
-  const isUsed = (path: Path): boolean =>
-    base.has(path) ? used.has(path) : mayTakeNew && mayFindNewTest(ofBase, path, base);
-  const read = changes.filter(({ path }) => !usedTests || !isTestPath(path, base) || isUsed(path));
-  if (!job.buildsOnDemand) return [read];
-  const withAllTests = read.filter(({ path, entry }) => entry || !isTestPath(path, base));
-  return needsAllTests || withAllTests.length === read.length
-    ? [withAllTests]
-    : [read, withAllTests];
-}
-
-/** A change may make the build use a test file that the base's build did not. */
-function mayNeed(version: Snapshot, { path, entry }: Change, { job, base }: Request): boolean {
-  const isUsed = version.usedTests?.includes(path) === true;
-  if (job.buildsOnDemand) return isUsed && entry !== null && version.emitsTests;
-  return base.has(path) ? isUsed : mayFindNewTest(version, path, base);
-}
-
-/** Not if the build leaves its whole top folder alone, or the tests of the same kind beside it. */
-function mayFindNewTest({ unusedFolders, usedTests }: Snapshot, path: Path, base: Tree): boolean {
-  if (unusedFolders.includes(topFolderOf(path))) return false;
-  const kindOf = (one: string): string => `${dirname(one)}/${basename(one).replace(/^[^.]*/u, "")}`;
-  const isAlike = (one: string): boolean => kindOf(one) === kindOf(path);
-  return usedTests === null || usedTests.some(isAlike) || !suiteFilesIn(base).some(isAlike);
 }
 
 /** @returns a function that runs a job without a build, or gives null if it cannot. */

@@ -49,6 +49,8 @@ export function remember<T>(known: Map<string, T>, key: string, value: T): void 
   known.set(key, value);
 }
 
+export type Store = ReturnType<typeof openStore>;
+
 /** @returns a function that finds or builds the snapshot for a job. It never rejects. */
 export function openStore(builder: Builder, settings: InstallSettings) {
   const share = openSharedWork<SnapshotLookup>();
@@ -59,7 +61,7 @@ export function openStore(builder: Builder, settings: InstallSettings) {
     const { job, base, caches } = request;
     const { workspace: _, ...plain } = job;
     const provision = combineProvisions(
-      request.provision,
+      { ...request.provision, warm: undefined },
       ...caches.map(({ env = {} }) => ({ env })),
     );
     const tree = new Map([...builder.generated, ...base]);

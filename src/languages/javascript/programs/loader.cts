@@ -7,6 +7,7 @@ const {
   registerHooks,
   stripTypeScriptTypes,
 }: typeof import("node:module") = require("node:module");
+const { createHash }: typeof import("node:crypto") = require("node:crypto");
 const fs: typeof import("node:fs") = require("node:fs");
 const path: typeof import("node:path") = require("node:path");
 const { fileURLToPath, pathToFileURL }: typeof import("node:url") = require("node:url");
@@ -62,13 +63,30 @@ function nearest(file: string, name: string): string | undefined {
     found = path.join(folder, name);
   return isFile(found) ? found : folder === file ? undefined : nearest(folder, name);
 }
-const optionsAt = memo((file) => {
+
+const cache = process.env["HOME"] + "/.cache/quorum-loader/";
+let fillsCache = false;
+/** What `precompile` has made of the same input, or else a new result. */
+function cached<T>(input: readonly unknown[], make: () => T, isRenewed = false): T {
+  const file = cache + createHash("sha256").update(JSON.stringify(input)).digest("hex");
+  const known = attempt(() => JSON.parse(fs.readFileSync(file, "utf8")));
+  if (known !== undefined && !isRenewed) return known;
+  const made = make();
+  if (fillsCache) fs.writeFileSync(file, JSON.stringify(made ?? null));
+  return made;
+}
+
+// Settings may extend others, so they are read again for each version.
+const optionsAt = memo((file) =>
+  cached([file, fs.readFileSync(file, "utf8")], () => readOptions(file), fillsCache),
+);
+function readOptions(file: string) {
   const ts = file && tool("typescript", file);
   if (!ts?.sys) return json(file).compilerOptions;
   const host = { ...ts.sys, readDirectory: () => [] };
   const { config } = ts.readConfigFile(file, ts.sys.readFile);
   return ts.parseJsonConfigFileContent(config, host, path.dirname(file)).options;
-});
+}
 
 const endings = [".js", ".ts", ".tsx", ".mts", ".cts", ".mjs", ".cjs", ".jsx", ".json"];
 const sourceAt = (base: string) =>
@@ -139,14 +157,27 @@ function typeExports(text: string, code: string) {
     .join("");
 }
 
-function compile(file: string, text: string): [isModule: boolean, code: string] {
+function compiled(file: string) {
+  const text = fs.readFileSync(file, "utf8");
+  const type = json(nearest(file, "package.json"))?.type;
+  const options = optionsAt(nearest(file, "tsconfig.json")) ?? {};
+  return cached([file, text, type, options], () => {
+    const [isModule, code] = compile(file, text, type, options);
+    const source = isModule ? code + typeExports(text, code) : code;
+    return { format: isModule ? "module" : "commonjs", source };
+  });
+}
+
+function compile(
+  file: string,
+  text: string,
+  type: string | undefined,
+  options: ReturnType<typeof readOptions>,
+): [isModule: boolean, code: string] {
   const isModule =
     !file.endsWith(".cts") &&
-    (file.endsWith(".mts") ||
-      json(nearest(file, "package.json"))?.type === "module" ||
-      /\bimport\.meta\b/.test(text));
-  const options = optionsAt(nearest(file, "tsconfig.json")) ?? {},
-    ts = tool("typescript", file);
+    (file.endsWith(".mts") || type === "module" || /\bimport\.meta\b/.test(text));
+  const ts = tool("typescript", file);
   const { experimentalDecorators, useDefineForClassFields, jsxFactory, jsxImportSource } = options;
   const kept = { experimentalDecorators, useDefineForClassFields, jsxFactory, jsxImportSource };
   if (ts?.transpileModule) {
@@ -199,15 +230,22 @@ function load(...[url, context, next]: Loading) {
     return next(url, { ...context, importAttributes: { type: "json" } });
   }
   if (!/\.(?:[cm]?ts|[jt]sx)$/.test(file)) return next(url, context);
-  const text = fs.readFileSync(file, "utf8"),
-    [isModule, code] = compile(file, text);
-  const source = isModule ? code + typeExports(text, code) : code;
-  return { format: isModule ? "module" : "commonjs", source, shortCircuit: true };
+  return { ...compiled(file), shortCircuit: true };
+}
+
+/** Compiles the sources in a folder, and runs none of them. */
+function precompile(folder: string) {
+  fillsCache = true;
+  fs.mkdirSync(cache, { recursive: true });
+  const cwd = path.resolve(folder);
+  const exclude = (name: string) => /(?:^|\/)node_modules$|\.(?:d|test|spec)\.\w+$/.test(name);
+  for (const name of fs.globSync("**/*.{ts,tsx,mts,cts}", { cwd, exclude }))
+    attempt(() => compiled(path.join(cwd, name)));
 }
 
 if (pnp) registerHooks({ resolve: resolveZipped, load: loadZipped });
 registerHooks({ resolve, load });
 
-const api = { attempt, entryOf, json, nearest, sourceAt };
+const api = { attempt, entryOf, json, nearest, precompile, sourceAt };
 export type Loader = typeof api;
 module.exports = api;
