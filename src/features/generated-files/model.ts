@@ -1,6 +1,7 @@
 // Runs a repository's generators on a change, so that the committed files which they write are
 // part of it. What a generator also changes on the untouched base is not the change's.
 import { ownsPath } from "../../core/brief/brief.ts";
+import { isDocument } from "../../core/context/documents.ts";
 import { memoizeWeakly, no, ok, type Result } from "../../core/kernel.ts";
 import { changedLines } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
@@ -35,6 +36,7 @@ export interface GeneratorJob extends Pick<Generator, "command" | "setup"> {
   /** Its outcome is the same for all answers, and is kept longer. */
   readonly isBase?: true;
   readonly wantsBuild?: string;
+  readonly buildsOnDemand?: boolean;
   /** Counts the runs of the same job from 1. */
   readonly time?: number;
 }
@@ -87,6 +89,10 @@ interface GeneratorProbe {
   readonly outputs: ReadonlySet<string>;
   /** What it makes of the files that it changes. */
   readonly drift: ReadonlyMap<string, Entry | null>;
+  /** All that it writes, and all that the first of its commands writes, as sorted lines. */
+  readonly written: { readonly all: string; readonly first: string };
+  /** What is left of its command, if that begins with the repository's build. */
+  readonly afterBuild?: string;
 }
 
 const markedFilesIn = memoizeWeakly((tree: Tree): readonly Path[] =>
@@ -105,19 +111,25 @@ function touchCommand(old: readonly Path[], fresh: readonly Path[]): string {
 }
 
 /**
- * The tests need the repository's build anyway, so its files are copied from that one. Make and
- * the writers of marked files go by times and differences, which only a run of their own can set.
+ * The tests need the repository's build anyway, so its files are copied from that one. The writers
+ * of marked files go by differences, which only a run of their own can set.
  */
-function stepOf({ command, origin }: Generator, base: Tree, time = 1) {
-  const hasMake = [...base.keys()].some((path) => /(?:^|\/)(?:gnu)?makefile$/iu.test(path));
-  if (origin !== "build" || time > 1 || hasMake || markedFilesIn(base).length > 0)
-    return { command };
+function stepOf({ command, setup, origin }: Generator, base: Tree, time = 1, own = command) {
+  const build = origin === "build" ? command : setup;
+  if (build === null || time > 1 || markedFilesIn(base).length > 0) return { command, setup };
   const copy = 'cp -RP --preserve=mode --remove-destination "$QUORUM_BUILT/." .';
-  return {
-    command: `if [ -n "$QUORUM_BUILT" ]; then ${copy}; else (${command}\n); fi`,
-    wantsBuild: command,
-  };
+  // Bash takes two brackets in a row for arithmetic.
+  const building = `if [ -n "$QUORUM_BUILT" ]; then ${copy}; else ( ${build}\n); fi`;
+  return origin === "build"
+    ? { command: building, setup: null, wantsBuild: build }
+    : { before: building, command: own, setup: null, wantsBuild: build };
 }
+
+const listWritten =
+  "find . -name .git -prune -o -name node_modules -prune " +
+  "-o -type f -newer /tmp/quorum-start -print";
+
+const isPlainChain = ({ command }: Generator): boolean => /^(?:[\w ./:=@-]|&&)+$/u.test(command);
 
 /** Costs one job for each base. */
 export async function probeGenerator(
@@ -130,16 +142,19 @@ export async function probeGenerator(
     const [entry, text] = [base.get(path), textAt(base, path)];
     return entry && text !== null ? [{ path, entry: { ...entry, content: `${text}\n` } }] : [];
   });
-  const step = stepOf(generator, base);
+  const noting = `&& (cd "$top" && ${listWritten} >/tmp/quorum-first; :) &&`;
+  const noted = generator.command.replace("&&", (all) => (isPlainChain(generator) ? noting : all));
+  const { before = ":", ...step } = stepOf(generator, base, 1, noted);
   const command = inSections([
-    `${touchCommand(marked, [])}; touch /tmp/quorum-start; sleep 0.05`,
-    step.command,
-    "find . -name .git -prune -o -name node_modules -prune " +
-      "-o -type f -newer /tmp/quorum-start -print; :",
+    `${before} || exit; ${touchCommand(marked, [])}; touch /tmp/quorum-start; sleep 0.05`,
+    `top=$PWD; ${step.command}`,
+    `${listWritten} | sort`,
+    `sort /tmp/quorum-first 2>/dev/null || ${listWritten} | sort`,
   ]);
   const tree = withChanges(base, altered);
-  const outcome = await execute({ ...step, tree, command, setup: generator.setup, isBase: true });
-  const [, own, found] = readSections(outcome.output, 3) ?? [];
+  const outcome = await execute({ ...step, tree, command, isBase: true });
+  const [start, ran, found, first] = readSections(outcome.output, 4) ?? [];
+  const own = start?.code === 0 ? ran : start;
   const written = (found?.output.split("\n") ?? []).map((line) => line.slice("./".length));
   const changes = outcome.files?.changes ?? [];
   const drift = changes.filter(
@@ -148,6 +163,7 @@ export async function probeGenerator(
   const committed: ReadonlyMap<string, Entry> = base;
   return {
     generator,
+    written: { all: found?.output ?? "", first: first?.output ?? "" },
     failure:
       own?.code === 0 ? null : { ...generator, output: tailOf(own?.output ?? outcome.output) },
     outputs: new Set(
@@ -175,7 +191,13 @@ async function probeAll(given: GeneratorContext): Promise<readonly GeneratorProb
     generator.isImprovised &&
     outputs.size > 0 &&
     [...outputs].every((path) => named.some((one) => one.outputs.has(path)));
-  return usable.filter((one) => !isReplaced(one));
+  const built = usable.find(({ generator }) => generator.origin === "build")?.written.all;
+  return usable
+    .filter((one) => !isReplaced(one))
+    .map((one) => {
+      if (!built || !isPlainChain(one.generator) || one.written.first !== built) return one;
+      return { ...one, afterBuild: one.generator.command.split("&&").slice(1).join("&&") || ":" };
+    });
 }
 
 const changedPaths = (before: Tree, after: Tree): readonly Path[] =>
@@ -257,8 +279,14 @@ const writesTests = ({ outputs }: GeneratorProbe) => [...outputs].some((path) =>
 export async function regenerateTests(given: GeneratorContext, tree: Tree): Promise<Tree> {
   const probes = (await probeAll(given)).filter(writesTests);
   const changed = changedPaths(given.base, tree);
-  const pass = await runGenerators(given, probes, tree, { inputs: changed, changed });
-  return pass.ok ? pass.value.tree : tree;
+  // Without the documents that generators have written, the build of the code serves again.
+  const documents = changed.filter(
+    (path) => isDocument(path) && probes.some(({ outputs }) => outputs.has(path)),
+  );
+  const from = (one: Tree) => documents.map((path) => ({ path, entry: one.get(path) ?? null }));
+  const start = withChanges(tree, from(given.base));
+  const pass = await runGenerators(given, probes, start, { inputs: changed, changed });
+  return pass.ok ? withChanges(pass.value.tree, from(tree)) : tree;
 }
 
 /**
@@ -310,9 +338,10 @@ async function runGenerators(
   for (const probe of probes) {
     const { generator } = probe;
     const times = touchCommand(markedFilesIn(given.base), inputs);
-    const step = stepOf(generator, given.base, time);
-    const command = `${times}; (${step.command}\n) </dev/null`;
-    const outcome = await given.execute({ ...step, tree, command, setup: generator.setup, time });
+    const { before = ":", ...step } = stepOf(generator, given.base, time, probe.afterBuild);
+    const command = `${before} || exit; ${times}; ( ${step.command}\n) </dev/null`;
+    const buildsOnDemand = step.wantsBuild !== undefined && changed.length > 0;
+    const outcome = await given.execute({ ...step, tree, command, time, buildsOnDemand });
     if (outcome.kind === "limit" || outcome.code !== 0) {
       const limit =
         outcome.kind === "limit" ? `\nIt was stopped at its ${outcome.which} limit.` : "";

@@ -92,9 +92,23 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     },
   );
 
-  it("take the output of the build that the tests use, and build no second time", async () => {
-    const config = { test: passing, setup: "echo building; cp limit.txt limit.copy" };
-    const usual = workplace({ config, files: { "limit.txt": "20\n", "limit.copy": "20\n" } });
+  it.each([
+    ["the build", "(sh build.sh)", "", /limit\.copy[^]*\+64/u, 0],
+    [
+      "one that begins with it",
+      "sh build.sh",
+      "sh build.sh && sh docs.sh",
+      /docs\.txt[^]*\+64/u,
+      1,
+    ],
+  ])("take the output of %s from the build that the tests use", async (...row) => {
+    const [, setup, named, diff, builds] = row;
+    const files = {
+      "build.sh": "echo building; cp limit.txt limit.copy\n",
+      "docs.sh": "cp limit.copy docs.txt\n",
+      ...Object.fromEntries(["limit.txt", "limit.copy", "docs.txt"].map((one) => [one, "20\n"])),
+    };
+    const usual = workplace({ config: { test: passing, setup }, files });
     const project = { ...projectWith(usual.tree), recipe: { source: "the settings" } };
     const cache = mkdtempSync(join(tmpdir(), "generators-"));
     chmodSync(cache, 0o711);
@@ -109,12 +123,12 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
       outputs.push(requireRan(outcome).output);
       return outcome;
     };
-    const done = await ask({ ...usual, sandbox: { ...own, generate: watched } }, coding, raise);
-    expect(done.answer).toMatchObject({
-      diff: expect.stringMatching(/limit\.copy[^]*\+64/u),
-      generation: { regenerated: [{ paths: ["limit.copy"] }] },
-    });
-    expect(outputs.map((output) => output.includes("building"))).toEqual([false, false]);
+    const reply = named ? `ANSWER\ngenerate: ${named}\n${raise}` : raise;
+    const done = await ask({ ...usual, sandbox: { ...own, generate: watched } }, coding, reply);
+    expect(done.answer).toMatchObject({ diff: expect.stringMatching(diff) });
+    expect(done.answer).toMatchObject({ diff: expect.stringContaining("# Written by") });
+    // A named command runs whole once, on the base.
+    expect(outputs.filter((output) => output.includes("building"))).toHaveLength(builds);
   });
 
   it("run even if they skip an output that seems fresh", async () => {
