@@ -429,18 +429,20 @@ interface ChangedTree {
   readonly changed: readonly Path[];
 }
 
-interface TimedSuite {
+export interface TimedSuite {
   readonly baseMs?: number | undefined;
   readonly folder?: string | undefined;
   /** Of its tests on the base. Where they start with a file, they show how much that file runs. */
   readonly names?: readonly string[];
   /** The change edits a fixture or helper, which the whole suite will see only as edited. */
   readonly editsFixture?: boolean;
+  /** So many changes are tested in the time of one. */
+  readonly sharedBy?: number;
 }
 
 /** Tests that take this long are worth running in every try. */
 const tryMs = 5000;
-/** Agents wait for each try, while the whole suite runs beside the vote. */
+/** Agents wait for each try. */
 const tryMsMax = 20_000;
 const [tryShareMin, tryShareMax] = [1 / 5, 1 / 2];
 /** A part of a quick suite with so few files would take as long as all of it. */
@@ -456,7 +458,7 @@ const undividedFilesMax = 4;
 export function testsNear(
   change: ChangedTree,
   affected: readonly string[] | null,
-  { baseMs, folder, names = [], editsFixture }: TimedSuite,
+  { baseMs, folder, names = [], editsFixture, sharedBy = 1 }: TimedSuite,
 ): readonly string[] | null {
   if (baseMs === undefined) return affected;
   const { tree } = change;
@@ -483,7 +485,7 @@ export function testsNear(
   return firstThatFit(
     editsFixture ? ranked : inChangedPackages(ranked, change),
     [],
-    { all: inseparable, tree, charsMax },
+    { all: inseparable, tree, charsMax: charsMax / sharedBy },
     sizeOf,
   );
 }

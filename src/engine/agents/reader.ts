@@ -29,7 +29,7 @@ export interface ReaderTask<T> extends Pick<Dialogue, "asked" | "memory"> {
   /** The error tells the agent why its answer is not in the form. */
   parse(body: string): ParsedAnswer<T> | Promise<ParsedAnswer<T>>;
   /** What an answer that got feedback gave. It is paid for, so it stands if no other follows. */
-  earlier?(): T | undefined;
+  earlier?(): T | undefined | Promise<T | undefined>;
   /** What people are told if there is no usable answer; by default, the last one's flaw. */
   readonly failure?: string;
 }
@@ -82,10 +82,10 @@ export async function askReader<T>(
       converseIn(dialogue, { ...surroundings, room }, terms, measured),
     );
     if (answer.kind === "read") return ok(answer.reading);
-    const earlier = task.earlier?.();
+    const earlier = await task.earlier?.();
     return earlier ? ok(earlier) : no(task.failure ?? answer.cause);
   } catch (error) {
-    const earlier = error instanceof OutsideError && task.earlier?.();
+    const earlier = error instanceof OutsideError && (await task.earlier?.());
     if (!earlier) throw error;
     return ok(earlier);
   }

@@ -1,5 +1,5 @@
 // Enforces the parts of a test script and of a build that the detected commands leave out.
-import type { Tree } from "../../core/tree.ts";
+import type { Change, Tree } from "../../core/tree.ts";
 import { tailOf } from "../../core/verify/flaky-and-outdated-tests.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { shortCommandText } from "../../core/verify/usable-test-command.ts";
@@ -30,17 +30,19 @@ export async function findBrokenStep(
   // The whole script runs the suite, and cannot count against a change if it fails on the base.
   const isWholeUseless =
     isBaseRed && whole && !hasSucceeded(requireRan(await run(whole.command, base, 1)));
-  const changes = changesBetween(base, tree);
-  // The folders start at the project, which may lie below the top of the tree.
-  const steps = (builds?.steps ?? []).filter(({ folder }) =>
-    changes.some(({ path }) => `/${path}`.includes(`/${folder}`)),
-  );
+  const steps = buildsFor(script, changesBetween(base, tree));
   const [ofScript, ofBuild] = await allEnded([
     findFirstBroken(isWholeUseless ? { ...script, whole: null } : script, base, tree),
     builds ? findFirstBroken({ whole: builds.whole, steps, run }, base, tree) : null,
   ]);
   return ofScript ?? ofBuild;
 }
+
+/** Of the changed workspaces. Folders start at the project, which may lie below the top. */
+export const buildsFor = ({ builds }: TestScript, changes: readonly Change[]) =>
+  (builds?.steps ?? []).filter(({ folder }) =>
+    changes.some(({ path }) => `/${path}`.includes(`/${folder}`)),
+  );
 
 /** The whole decides if it passes on either tree; otherwise each step does. */
 async function findFirstBroken({ whole, steps, run }: ScriptCheck, base: Tree, tree: Tree) {

@@ -14,6 +14,7 @@ import {
   withoutCases,
   type Omission,
   type SuitePart,
+  type TimedSuite,
 } from "../../core/verify/affected-tests.ts";
 import {
   judgeTestReport,
@@ -315,7 +316,7 @@ export async function testsNearIn(
   { base, tree }: TreeChange,
   affected: readonly string[] | null,
   sandbox: RunSandbox,
-  editsFixture = false,
+  terms: Pick<TimedSuite, "editsFixture" | "sharedBy"> = {},
 ) {
   if (findings?.test.byExitCode) return null;
   const baseMs = findings?.test.time?.baseMs;
@@ -326,7 +327,7 @@ export async function testsNearIn(
     baseMs,
     folder: started.project?.path,
     names,
-    editsFixture,
+    ...terms,
   });
 }
 

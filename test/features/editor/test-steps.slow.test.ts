@@ -1,6 +1,8 @@
-// One step of a series in the sandbox.
+// One step of a series in the sandbox, and which steps are tested.
 import { afterAll, describe, expect, it } from "vitest";
-import { explainFailedStep } from "../../../src/features/editor/engine/test-steps.ts";
+import { explainFailedStep, testSeries } from "../../../src/features/editor/engine/test-steps.ts";
+import { numberLines } from "../../../src/features/editor/model/numbered-patch.ts";
+import type { TestStep } from "../../../src/features/editor/model/series.ts";
 import { changesBetween } from "../../../src/engine/tree/merge.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
@@ -31,11 +33,37 @@ describe.skipIf(!isolates).each([
       affected: undefined,
       outdated: [],
     };
-    return explainFailedStep(changesBetween(tree, after), bench);
+    const changes = changesBetween(tree, after);
+    return explainFailedStep({ changes, added: changes.map(({ path }) => path), of: 1 }, bench);
   }
 
   it("passes only if the import follows the file", async () => {
     expect(await explain(to)).toBeNull();
     expect(await explain(from)).toContain(from);
+  });
+});
+
+describe("a series", () => {
+  const parts = ["a.js", "b.js", "c.js", "d.js", "e.js"];
+  const files = treeOf(Object.fromEntries(parts.map((name) => [name, "line\n".repeat(250)])));
+  const patch = numberLines(new Map(), changesBetween(new Map(), files), []);
+  const planned = parts.map((subject, i) => ({
+    subject,
+    body: "",
+    lines: [[250 * i + 1, 250 * i + 250] as const],
+  }));
+
+  it.each([
+    [false, ["a.js", "b.js", "c.js", "b.js,c.js", "d.js"]],
+    [true, ["a.js", "b.js", "c.js"]],
+  ])("tests what is new since the last good step; stops early: %s", async (stops, wanted) => {
+    const tested = new Set<string>();
+    const test: TestStep = ({ changes, added }) => {
+      tested.add(added.join());
+      return Promise.resolve(changes.length === 2 ? "it fails" : null);
+    };
+    const { failures } = await testSeries(patch, planned, test, stops);
+    expect(failures).toEqual([{ subject: "b.js", failure: "it fails" }]);
+    expect(tested).toEqual(new Set(wanted));
   });
 });

@@ -419,7 +419,9 @@ export async function testFilesFor(
   if (isLong) return named.length === 0 ? affected : [...new Set([...named, ...(affected ?? [])])];
   const edited = (tests?.edits ?? []).map(({ path }) => path).filter((path) => tree.has(path));
   const editsFixture = edited.some((path) => !suiteFilesIn(tree).includes(path));
-  const near = await testsNearIn(run, { base: tree, tree: after }, affected, sandbox, editsFixture);
+  const near = await testsNearIn(run, { base: tree, tree: after }, affected, sandbox, {
+    editsFixture,
+  });
   return near && [...new Set([...near, ...named, ...edited])];
 }
 

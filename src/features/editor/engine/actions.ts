@@ -1,4 +1,4 @@
-// Orders a verified patch into commits, and makes their drafts. Whatever fails, the patch is
+// Orders an elected patch into commits, and makes their drafts. Whatever fails, the patch is
 // still delivered, as one commit.
 import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
 import { isMarkedGenerated } from "../../../core/patch/generated-files.ts";
@@ -119,8 +119,8 @@ async function openStepTests(
       (one) => one?.outdated ?? [],
     ),
   };
-  return (changes) =>
-    explainFailedStep(changes, bench).catch((error: unknown) => {
+  return (step) =>
+    explainFailedStep(step, bench).catch((error: unknown) => {
       if (signal.aborted) throw error;
       return "the tests could not be run.";
     });

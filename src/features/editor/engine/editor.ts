@@ -17,8 +17,13 @@ export function editorTaskFor(
   { unit, patch, test, isLate }: Editing,
   { run, tree }: Workplace,
 ): ReaderTask<readonly PlannedCommit[]> {
-  const first: { commits?: readonly PlannedCommit[] } = {};
+  const first: Partial<Record<"commits" | "planned", readonly PlannedCommit[]>> = {};
   const largestOf = (commits: readonly PlannedCommit[]) => Math.max(...sizesOf(patch, commits));
+  /** The test of the first plan has stopped at a failure, so its later steps are still open. */
+  const finishFirst = async () =>
+    first.planned && !isLate()
+      ? (await testSeries(patch, first.planned, test)).commits
+      : first.commits;
   const about = [
     editorGuide({ run, tree }),
     ["issue", issueOf(run)],
@@ -29,17 +34,19 @@ export function editorTaskFor(
     about: { task: editTask, unit: run.plan.units[unit] ?? null },
     asked: editorQuestion(about, patch),
     memory: { first },
-    earlier: () => first.commits,
+    earlier: finishFirst,
     failure: "the editor gave no usable answer",
     async parse(body) {
       const planned = readCommits(body);
       if (planned.length === 0) return no("The reply has no line `commit:`.");
-      const { commits, failures } = await testSeries(patch, planned, test);
+      const { commits, failures } = await testSeries(patch, planned, test, !first.commits);
       if (first.commits) {
-        const isWorse = largestOf(commits) > largestOf(first.commits);
-        return ok({ value: isWorse ? first.commits : commits });
+        const earlier = largestOf(commits) > commitLinesMax && (await finishFirst());
+        return ok({
+          value: earlier && largestOf(earlier) < largestOf(commits) ? earlier : commits,
+        });
       }
-      first.commits = commits;
+      Object.assign(first, { commits, planned });
       if (isLate() || largestOf(commits) <= commitLinesMax) return ok({ value: commits });
       const problems = [
         ...sizesOf(patch, planned).flatMap((count, at) =>

@@ -1,4 +1,5 @@
-// Builds and tests the tree after each commit of a series, and joins those that fail.
+// Tests each commit of a series for what it adds, and joins those that fail with the next.
+import { isDocument } from "../../../core/context/documents.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
@@ -10,15 +11,16 @@ import {
   tryTests,
 } from "../../../engine/agents/solving/test-runs-in-tries.ts";
 import type { ActionSandbox } from "../../../engine/verification/run-sandbox.ts";
-import { allEnded } from "../../../engine/verification/sandbox.ts";
-import { findBrokenStep } from "../../../engine/verification/test-script.ts";
+import { buildsFor, findBrokenStep } from "../../../engine/verification/test-script.ts";
 import { testsNearIn } from "../../../engine/verification/verify-winner.ts";
 import { changesWith, countLines, pathsWith, type NumberedPatch } from "../model/numbered-patch.ts";
 import {
+  commitLinesMax,
   joinCommits,
   linesOfCommit,
   linesUpToCommit,
   type PlannedCommit,
+  type Step,
   type TestStep,
 } from "../model/series.ts";
 
@@ -30,8 +32,10 @@ interface StepBench extends Pick<Workplace, "run" | "tree"> {
   readonly outdated: readonly string[];
 }
 
-export async function explainFailedStep(changes: readonly Change[], bench: StepBench) {
+export async function explainFailedStep({ changes, added, of }: Step, bench: StepBench) {
   const { run, tree: base, sandbox, outdated } = bench;
+  const news = changes.filter(({ path }) => added.includes(path));
+  if (news.every(({ path }) => isDocument(path) && !isTestPath(path, base))) return null;
   const tree: Tree = withChanges(base, changes);
   // Code and tests are applied apart, so no edit may move a file from one to the other.
   const editsOf = (areTests: boolean) =>
@@ -43,37 +47,66 @@ export async function explainFailedStep(changes: readonly Change[], bench: StepB
       ),
     );
   const [code, tests] = [editsOf(false), editsOf(true)];
-  const affected = (await bench.affected?.(base, tree)) ?? null;
+  const change = { base, tree: withChanges(base, news) };
+  const affected = (await bench.affected?.(base, change.tree)) ?? null;
   const near = run.findings?.test.part
     ? affected
-    : await testsNearIn(run, { base, tree }, affected, sandbox);
-  const own = tests.map(({ path }) => path).filter((path) => tree.has(path));
-  const tried = await tryTests(bench, { outdated }, code, tests, near ? [...near, ...own] : []);
+    : await testsNearIn(run, change, affected, sandbox, { sharedBy: of });
+  // Earlier tests of the patch run again only if no other test is near.
+  const pathsOf = (some: readonly Change[]) =>
+    some.flatMap(({ path, entry }) => (entry && isTestPath(path, base) ? path : []));
+  const wanted = near && [...near, ...pathsOf(pathsOf(news)[0] || near[0] ? news : changes)];
+  const tried = await tryTests(bench, { outdated }, code, tests, wanted ?? []);
   if (tried.broken !== null) return brokenRunText(tried);
   if (tried.failed[0]) return `these tests fail:\n${failuresText(leavesIn(tried.failed))}`;
   if (tried.objects) return `the test command fails:\n${tried.tail}`;
   const script = run.findings?.test.script;
-  // The whole script would run the whole suite, so only its other steps run.
-  return script
-    ? await findBrokenStep({ ...script, whole: null, run: sandbox.step }, base, tree)
-    : null;
+  if (!script) return null;
+  // The whole script and the whole build are left to the verification, as is the style.
+  const steps = [
+    ...script.steps.filter(({ shown = "" }) => !checksStyle.test(shown)),
+    ...buildsFor(script, news),
+  ];
+  return findBrokenStep({ whole: null, steps, run: sandbox.step }, base, tree);
 }
+
+const checksStyle = /lint|prettier|format|\b(?:biome|xo|standard|knip|cspell)\b/u;
 
 export const sizesOf = (patch: NumberedPatch, commits: readonly PlannedCommit[]) =>
   commits.map((_, at) => countLines(patch, linesOfCommit(commits, at)));
 
-/** The last tree is the elected one, which is verified already. */
+/**
+ * The last tree is the elected one, which has a verification of its own.
+ * @param stopsEarly joins all that follows a failure which makes a commit too large.
+ */
 export async function testSeries(
   patch: NumberedPatch,
   planned: readonly PlannedCommit[],
   test: TestStep,
+  stopsEarly = false,
 ) {
   const commits = planned.filter((_, at) => pathsWith(patch, linesOfCommit(planned, at))[0]);
-  const results = await allEnded(
-    commits.slice(0, -1).map((_, at) => test(changesWith(patch, linesUpToCommit(commits, at)))),
-  );
+  const [sizes, last] = [sizesOf(patch, commits), commits.length - 1];
+  const testFrom = (from: number, at: number) =>
+    test({
+      changes: changesWith(patch, linesUpToCommit(commits, at)),
+      added: commits
+        .slice(from, at + 1)
+        .flatMap((_, i) => pathsWith(patch, linesOfCommit(commits, from + i))),
+      of: last,
+    });
+  const results: (string | null)[] = [];
+  for (let [at, from] = [0, 0]; at < last; at += 1) {
+    // Most steps pass, so the next one starts beside this one. No job runs twice.
+    const ahead = at + 1 < last ? testFrom(at + 1, at + 1).catch(() => null) : null;
+    results.push(await testFrom(from, at));
+    if (results[at] === null) from = at + 1;
+    else await ahead;
+    const joined = sizes.slice(from, at + 2).reduce((sum, lines) => sum + lines, 0);
+    if (stopsEarly && results[at] !== null && joined > commitLinesMax) break;
+  }
   return {
-    commits: joinCommits(commits, sizesOf(patch, commits), (at) => results[at] === null),
+    commits: joinCommits(commits, sizes, (at) => results[at] === null),
     failures: results.flatMap((failure, at) =>
       failure === null ? [] : { subject: commits[at]?.subject ?? "", failure },
     ),

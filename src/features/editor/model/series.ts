@@ -28,8 +28,18 @@ export interface Series {
   readonly because?: string;
 }
 
-/** Says why the base with these changes is no good commit; null if it is. */
-export type TestStep = (changes: readonly Change[]) => Promise<string | null>;
+/** The tree after a commit. */
+export interface Step {
+  /** Against the base. */
+  readonly changes: readonly Change[];
+  /** The files that have changed since the last commit that passed. */
+  readonly added: readonly string[];
+  /** How many steps share the time for tests. */
+  readonly of: number;
+}
+
+/** Says why a step is no good commit; null if it is. */
+export type TestStep = (step: Step) => Promise<string | null>;
 
 /** The editor's work. */
 export interface Editing {
