@@ -188,6 +188,10 @@ export interface HandedAnswer {
    * are thrown away.
    */
   readonly mode: "as it is" | "again" | "anew" | null;
+  /** Its agent has replies and money left for more work. */
+  readonly mayGoOn?: boolean;
+  /** Its agent will be asked to go on, so its edits are applied and not tried. */
+  readonly isInterim?: boolean;
 }
 
 type Reply =

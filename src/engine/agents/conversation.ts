@@ -438,7 +438,9 @@ async function useTools(uses: readonly ToolUse[], talk: Conversation) {
     progress.results = results;
     if (others.length > 0) await saveProgress(talk);
     context.onStep?.("has its answer tested");
-    return { results, checked: await assignment.check(answer) };
+    const isHurried = progress.pending?.kind === "answered" && progress.pending.isHurried;
+    const mayGoOn = !isHurried && Math.min(progress.repliesLeft, progress.answersLeft) > 2;
+    return { results, checked: await assignment.check({ ...answer, mayGoOn }) };
   }
   if (answer) results.push("The answer was not taken, because a step before it failed.");
   progress.used = [...progress.used, used];

@@ -70,6 +70,9 @@ const prompts = openPrompts("src/engine/agents/patching.yaml");
 const unchangedProblem =
   "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
 
+/** What stands if an agent who was asked to go on never answers again. */
+export const untriedAnswer = spoilSample("check", "it ended before its edits were tried");
+
 /** An answer that failed its try. @param offer when the agent may let it stand as it is. */
 export function failTry(answer: Answer, problem: string, offer?: string): CheckedAnswer {
   const further = prompts("furtherEdits");
@@ -152,7 +155,7 @@ export function openPatching(
     draft,
     memory: { draft: draft.memory, latest },
     tree: () => draft.tree(),
-    async check({ body, mode }) {
+    async check({ body, mode, isInterim }) {
       const hasNewWork = draft.toolUses() > latest.toolUses;
       const hasEdits = draft.edits().length + start.length > 0;
       const stands = mode === "as it is" && (hasEdits || isRevision(context));
@@ -173,6 +176,7 @@ export function openPatching(
         const flag = flags[0] ?? (hasRefusedPart ? "protected" : undefined);
         return refuseUnapplied(errors, flag, draft);
       }
+      if (isInterim) return { answer: untriedAnswer };
       const own = draft.solution(issueWithMaterial(run), pathsOf(context.unit));
       const edits = [...start, ...own];
       const checked = await tryEdits({ ...context, start }, role, edits, attemptWith, postpones);
@@ -221,7 +225,7 @@ interface FlaggingContext extends UnitContext {
 const withoutGenerated = (tests: readonly Edit[], generated: readonly string[]) =>
   tests.filter(({ path }) => !generated.includes(path));
 
-/** Code and tests of one answer are flagged and formatted apart, as if each had its own author. */
+/** Code and tests of one answer are flagged apart, as if each had its own author. */
 async function tryEdits(
   context: FlaggingContext,
   role: Writes,
@@ -229,7 +233,7 @@ async function tryEdits(
   attempt: Attempt,
   postpones: Postpones,
 ): Promise<CheckedAnswer> {
-  const isTest = (path: Path): boolean => role === "both" && isTestPath(path, context.tree);
+  const isTest = (path: string): boolean => role === "both" && isTestPath(path, context.tree);
   const { main, tests } = splitEdits(context.tree, edits, isTest);
   if (
     main.length === 0 &&
@@ -245,18 +249,23 @@ async function tryEdits(
   const patch = await patchOf(coding, mainRole, main);
   if ("answer" in patch) return patch;
   const written = withoutGenerated(tests, regeneratedIn(patch.generation));
-  if (written.length === 0)
-    return tryStyled(await styleEdits(coding, mainRole, patch), (styled) => attempt(styled));
+  const own = { context: coding, role: mainRole, patch } as const;
+  if (written.length === 0) {
+    const style = await findStyle(own, undefined, false);
+    return tryStyled(await withStyle(own, style), (styled) => attempt(styled));
+  }
   const testing = { ...context, beside: patch.edits };
   const suite = await patchOf(testing, "tests", written);
   if ("answer" in suite) return patch.edits.length > 0 ? withLastTry(context, suite, patch) : suite;
   const isPostponed = postpones(patch);
+  const style = await findStyle(own, suite, isPostponed);
+  const ofTests = { context: testing, role: "tests", patch: suite } as const;
   const [styledCode, styledTests] = await allEnded([
-    styleEdits(coding, "code", patch, isPostponed),
-    styleEdits(testing, "tests", suite, isPostponed),
+    withStyle(own, style, (path) => !isTest(path)),
+    withStyle(ofTests, style, isTest),
   ]);
   return tryStyled(styledCode, (code) =>
-    tryStyled(styledTests, (own) => attempt(code, own, isPostponed)),
+    tryStyled(styledTests, (styled) => attempt(code, styled, isPostponed)),
   );
 }
 
@@ -307,73 +316,78 @@ function withFlagsTold(
   );
 }
 
-interface StyledPatch extends Pick<StyleResult, "complaints" | "lines"> {
-  readonly patch: Patch | CheckedAnswer;
+/** The code or the tests of an answer. */
+interface Half {
+  readonly context: FlaggingContext;
+  readonly role: "code" | "tests";
+  readonly patch: Patch;
 }
 
-/** The formatted text is what is flagged, tried and recorded. */
-async function styleEdits(
-  context: FlaggingContext,
-  role: "code" | "tests",
-  written: Patch,
-  onlyFormats = false,
-): Promise<StyledPatch> {
+/** One job formats and lints both halves, because a linter may read the whole project each time. */
+async function findStyle(
+  { context, role, patch }: Half,
+  tests: Patch | undefined,
+  onlyFormats: boolean,
+): Promise<StyleResult> {
   const { sandbox, tree: base, run } = context;
   const { style = [] } = run.findings ?? {};
   const tools = onlyFormats ? formattersOf(style) : style;
-  if (!sandbox || tools.length === 0) return { patch: written, complaints: [] };
-  const made = regeneratedIn(written.generation);
-  const { own = [], generated = [] } = Object.groupBy(written.edits, ({ path }) =>
-    made.includes(path) ? "generated" : "own",
-  );
-  const paths = own.map(({ path }) => path);
-  // A linter that resolves names would miss those of the answer's other half.
-  const beside = withoutGenerated(context.beside ?? [], made);
-  const draft = {
-    base,
-    tree: treeAfterEdits(base, [...beside, ...written.edits]),
-    paths,
-    isAhead: role === "tests" && beside.length === 0,
-  };
+  if (!sandbox || tools.length === 0) return { edits: [], complaints: [] };
+  const edits = [...(tests?.edits ?? []), ...patch.edits];
+  const paths = withoutGenerated(edits, regeneratedIn(patch.generation)).map(({ path }) => path);
+  const draft = { base, tree: treeAfterEdits(base, edits), paths, isAhead: role === "tests" };
   const styled = (isUnbuilt: boolean) =>
     applyStyle(
       tools,
       draft,
-      async (tree, command) =>
-        requireRan(await sandbox.command({ tree, command, isUnbuilt }, 1)).output,
+      async (tree, command, cache) =>
+        requireRan(await sandbox.command({ tree, command, isUnbuilt, cache }, 1)).output,
     );
   // The tools were probed without the build, which is often slow. It may settle a complaint.
   const quick = await styled(true);
-  const needsBuild = quick.complaints.length > 0 && Boolean(run.findings?.test.build);
-  const { edits, ...found } = needsBuild ? await styled(false) : quick;
-  const all = [...own, ...edits, ...generated];
-  const patch =
-    edits.length === 0
-      ? written
-      : {
-          ...(await patchOf(context, role, all)),
-          written: Math.min(own.length, written.written ?? own.length),
-        };
-  return { patch, ...found };
+  return quick.complaints.length > 0 && run.findings?.test.build ? styled(false) : quick;
+}
+
+interface StyledPatch extends Pick<StyleResult, "complaints"> {
+  readonly patch: Patch | CheckedAnswer;
+}
+
+/** The formatted text is what is flagged, tried and recorded. */
+async function withStyle(
+  { context, role, patch: written }: Half,
+  style: StyleResult,
+  owns = (_path: string) => true,
+): Promise<StyledPatch> {
+  const edits = style.edits.filter(({ path }) => owns(path));
+  const complaints = style.complaints.filter(({ place }) => owns(place?.path ?? ""));
+  if (edits.length === 0) return { patch: written, complaints };
+  const made = regeneratedIn(written.generation);
+  const { own = [], generated = [] } = Object.groupBy(written.edits, ({ path }) =>
+    made.includes(path) ? "generated" : "own",
+  );
+  const patch = await patchOf(context, role, [...own, ...edits, ...generated]);
+  const count = Math.min(own.length, written.written ?? own.length);
+  return { patch: { ...patch, written: count }, complaints };
 }
 
 /** Complaints never spoil an answer. */
 async function tryStyled(
-  { patch, complaints, lines }: StyledPatch,
+  { patch, complaints }: StyledPatch,
   attempt: (patch: Patch) => Promise<CheckedAnswer>,
 ): Promise<CheckedAnswer> {
   if ("answer" in patch) return patch;
   if (complaints.length === 0) return attempt(patch);
   const flagged = flaggedField(
     patch.flagged,
-    lines?.map((one) => ({ id: lintWarning, ...one })),
+    complaints.flatMap(({ place }) => (place ? { id: lintWarning, ...place } : [])),
   );
   const { answer, feedback } = await attempt({
     ...patch,
     warned: [...patch.warned, lintWarning],
     ...flagged,
   });
-  const listed = clipText(complaints.slice(0, 12).join("\n"), 4000);
+  const said = complaints.slice(0, 12).map((one) => one.said);
+  const listed = clipText(said.join("\n"), 4000);
   const problem = `New complaints of the linter (lines are quoted after formatting):\n${listed}`;
   if (!feedback) return failTry(answer, problem, "If they cannot be avoided");
   return { answer, feedback: { ...feedback, problem: `${feedback.problem}\n${problem}` } };

@@ -19,6 +19,7 @@ import {
 } from "../../languages/manifests.ts";
 import { usedTools, type StyleCommands } from "../../languages/style.ts";
 import { supportAt, supportedLanguages } from "../../languages/table.ts";
+import type { ToolCache } from "../../languages/testing.ts";
 
 interface Draft {
   readonly base: Tree;
@@ -31,9 +32,7 @@ interface Draft {
 export interface StyleResult {
   /** What the tools changed, as edits to the draft's tree. */
   readonly edits: readonly Edit[];
-  readonly complaints: readonly string[];
-  /** The lines that they are about; absent without any. */
-  readonly lines?: readonly NonNullable<NewComplaint["place"]>[];
+  readonly complaints: readonly NewComplaint[];
 }
 
 const untouched: StyleResult = { edits: [], complaints: [] };
@@ -70,12 +69,7 @@ export async function applyStyle(
     const own = now && old ? newComplaints(now, old, isAhead ? unresolved : undefined) : [];
     return own.map((one) => ({ ...one, said: `${name}: ${one.said}` }));
   });
-  const lines = found.flatMap(({ place }) => place ?? []);
-  return {
-    edits: edits.filter(({ path }) => !unformatted.includes(path)),
-    complaints: found.map(({ said }) => said),
-    ...(lines.length > 0 && { lines }),
-  };
+  return { edits: edits.filter(({ path }) => !unformatted.includes(path)), complaints: found };
 }
 
 /**
@@ -91,6 +85,12 @@ function counterpartsOf(paths: readonly Path[], base: Tree): readonly Path[] {
     return alike.find((one) => folderOf(one) === folderOf(path)) ?? alike[0] ?? [];
   });
   return [...new Set(found)];
+}
+
+function cacheOf(tools: readonly StyleTool[]): ToolCache | undefined {
+  const { cache, lint, folder = "" } = tools.find((one) => one.cache && one.lint) ?? {};
+  if (!cache || !lint) return undefined;
+  return { paths: [folder ? `${folder}/${cache}` : cache], fill: inFolder(folder, lint) };
 }
 
 async function runTools(
@@ -121,7 +121,8 @@ async function runTools(
     ...calls("lint").map((call) => `test ! -e /tmp/fixed || ${call}`),
     ...paths.map((path) => `cat ${word(path)}`),
   ];
-  const sections = readSections(await execute(tree, inSections(commands)), commands.length);
+  const output = await execute(tree, inSections(commands), cacheOf(tools));
+  const sections = readSections(output, commands.length);
   if (sections === null) return null;
   const texts = new Map(
     paths.flatMap((path, i) => {
@@ -163,7 +164,11 @@ interface StyleSettings {
 type Step = "format" | "lint";
 
 /** Runs a command in the sandbox and returns its output. */
-export type ExecuteStyleCommand = (tree: Tree, command: string) => Promise<string>;
+export type ExecuteStyleCommand = (
+  tree: Tree,
+  command: string,
+  cache?: ToolCache,
+) => Promise<string>;
 
 const styleRows = () => supportedLanguages.flatMap(({ style = [] }) => style);
 

@@ -1,6 +1,7 @@
 // What an agent has seen reaches the next one, who must settle it. False alarms reach nobody.
 import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
+import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
   ask,
@@ -145,6 +146,31 @@ describe.skipIf(!isolates)("a fault", () => {
     const replies = [found("round(-2.5)") + correction, found("round(-1.7)")];
     const { answer } = await ask(place, votingOn({ ...task.patch, lines: 41 }), ...replies);
     expect(answer).toMatchObject({ examination: { faults: { length: 2 } } });
+  });
+
+  it("is tried once, after its voter has searched on", async () => {
+    const steps: string[] = [];
+    const tests: RunSandbox["tests"] = (...job) => {
+      steps.push("tests");
+      assert(place.sandbox !== null, "there is a sandbox");
+      return place.sandbox.tests(...job);
+    };
+    const sandbox = place.sandbox && { ...place.sandbox, tests };
+    const watched = { ...place, sandbox, onStep: (step: string) => void steps.push(step) };
+    const reply = `ANSWER\nsetup: ${setup}\nfault: Up.\ncall: round(-2.5)\n${correction}`;
+    const large = votingOn({ ...task.patch, lines: 41 });
+    const { answer } = await ask(watched, large, reply, "ANSWER as it is");
+    expect(answer).toMatchObject({ examination: { faults: [{ before: "-2" }] } });
+    expect(steps.indexOf("tests")).toBeGreaterThan(steps.lastIndexOf("thinks"));
+  });
+
+  it("becomes a lead if its voter searches on and then breaks the patch", async () => {
+    const found = (input: string) =>
+      `ANSWER\nsetup: ${setup}\nfault: ${input}\ncall: ${input}\nquote: should be -3\n`;
+    const replies = [found("round(-2.5)") + correction, found("round(-1.7)") + swap("0", right)];
+    const large = votingOn({ ...task.patch, lines: 41 });
+    const { answer } = await ask(place, large, ...replies, "ANSWER as it is");
+    expect(answer).toMatchObject({ kind: "vote", objections: { length: 2 } });
   });
 
   it("is not called corrected while its voter lists the new result as wrong", async () => {

@@ -39,6 +39,7 @@ import {
   type Reviewing,
 } from "./confirm-claims.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "../conversation.ts";
+import { untriedAnswer } from "../patching.ts";
 import type { ExaminedWork } from "./examined-work.ts";
 import { openMarks } from "./marks.ts";
 import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
@@ -69,6 +70,8 @@ interface Progress {
   written: WrittenClaims;
   /** The sentences of the claims that Quorum has confirmed. */
   confirmed?: readonly string[];
+  /** Those of an answer that was sent back untried. */
+  pending?: readonly string[];
   /** It has heard what Quorum could not confirm, which it does only once. */
   isTold: boolean;
   /** It has been sent back to search on. */
@@ -127,7 +130,8 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
       const lifted = [...(progress.written.lifted ?? []), ...liftedClaims(rest, context)];
       progress.written = { ...mergeClaims(progress, read), lifted };
       const body = overview ? `${overviewBlock(overview)}\n${read.rest}` : read.rest;
-      const checked = await current().check({ ...reply, body });
+      const isInterim = reply.mayGoOn === true && owesSearch(progress, context);
+      const checked = await current().check({ ...reply, body, isInterim });
       return withExamination(checked, progress, examining());
     },
   };
@@ -157,9 +161,10 @@ function liftedClaims(body: string, examining: Pick<Examining, "task" | "shown">
 
 /** A new setup may repair earlier calls, but must not change the helpers of those that ran. */
 function mergeClaims(
-  { written, confirmed = [] }: Progress,
+  { written, confirmed: shown = [], pending = [] }: Progress,
   read: ReturnType<typeof readClaims>,
 ): WrittenClaims {
+  const confirmed = [...shown, ...pending];
   const isRestated = ({ says, call }: WrittenClaim): boolean =>
     read.claims.some((one) => one.says === says || (call !== "" && one.call === call));
   const stays = (one: WrittenClaim): boolean =>
@@ -263,6 +268,20 @@ function measureRevision(patch: Solution, { task, taken, tree }: Examining) {
   };
 }
 
+/** Agents stop after their first findings, whatever their orders say. A voter may be the last. */
+const owesSearch = ({ hasSearchedOn }: Progress, { task, hasShell }: Reviewing): boolean =>
+  !hasSearchedOn && hasShell && task.purpose === "vote" && !isSmallFix(task);
+
+/** Its corrections are tried once, with those that the further search brings. */
+function sendBack({ answer }: CheckedAnswer, progress: Progress): CheckedAnswer {
+  progress.hasSearchedOn = true;
+  progress.pending = progress.written.claims.map(({ says }) => says);
+  const next = `${examinationTexts.searchOn}\n${examinationTexts.nextExamination}`;
+  return { answer, feedback: { problem: searchIsNotOver, next } };
+}
+
+const searchIsNotOver = "Your search is not over.";
+
 async function withExamination(
   checked: CheckedAnswer,
   progress: Progress,
@@ -274,13 +293,14 @@ async function withExamination(
     examining.marks.memory.untried = written.claims
       .filter(({ kind, says }) => kind === "fault" && !confirmed.includes(says))
       .map(({ says }) => says);
-    return checked;
+    return patch === untriedAnswer ? sendBack(checked, progress) : checked;
   }
   const { examination, problems } = await confirmClaims(patch, progress.written, examining);
   const { faults, dismissed, decisions, remote, surprises = [] } = examination;
   progress.confirmed = [...faults, ...dismissed, ...decisions, ...remote, ...surprises].map(
     ({ says }) => says,
   );
+  progress.pending = [];
   const { notes } = examining.taken;
   const withheld = joinWithheld(examining.taken.withheld, patch.withheld);
   const { task, hasShell, prober } = examining;
@@ -292,14 +312,11 @@ async function withExamination(
     ...(notes && { notes }),
     examination: { ...examination, ...depth, ...measureRevision(patch, examining) },
   };
-  // Agents stop after their first findings, whatever their orders say. A voter may be the last.
-  const mayBeLast = isDeep && task.purpose === "vote";
-  const searchesOn = mayBeLast && !progress.hasSearchedOn && faults.length + remote.length > 0;
+  const searchesOn = owesSearch(progress, examining) && faults.length + remote.length > 0;
   if (searchesOn) progress.hasSearchedOn = true;
   else if (problems.length === 0 || progress.isTold) return { ...checked, answer };
   else progress.isTold = true;
-  const problem =
-    [feedback?.problem ?? [], problems].flat().join("\n") || "Your search is not over.";
+  const problem = [feedback?.problem ?? [], problems].flat().join("\n") || searchIsNotOver;
   const next = [searchesOn ? examinationTexts.searchOn : [], examinationTexts.nextExamination];
   return { answer, feedback: { problem, next: next.flat().join("\n") } };
 }

@@ -197,7 +197,8 @@ async function formatAndGenerate(written: Tree, { base, head, settings, sandbox 
     requireRan(await sandbox.run({ ...terms, setup: null, tree, command })).output;
   const { tools } = await probeStyle(base.tree, settings, execute, causeIn);
   const draft = { base: head.tree, tree: written, paths, isAhead: false };
-  const { edits, complaints } = await applyStyle(tools, draft, execute);
+  const { edits, complaints: found } = await applyStyle(tools, draft, execute);
+  const complaints = found.map(({ said }) => said);
   const styled = treeAfterEdits(written, edits);
   if (!terms.setup) return { tree: styled, complaints };
   const building: GeneratorContext = {
