@@ -98,11 +98,7 @@ function unitSteps(run: Run, unit: number): Steps {
   if (push === null || (isStale && (nextToMerge(run) === unit || verifiedOnto === onto))) {
     if (push === null && !mayOpenPull(run, unit)) return before();
     const kind = awaitsEditor(run, state, onto) ? "edit" : "push";
-    const next = { kind, unit, attempt, onto } as const;
-    if (!isUnverified) return before(measure ?? next);
-    // Nearly every winner passes, so its first series is planned meanwhile.
-    const isEarly = kind === "edit" && !state.phase.series && !inconclusive;
-    return isEarly ? { ...verify, first: [...(verify.first ?? []), [next, 0]] } : verify;
+    return isUnverified ? verify : before(measure ?? { kind, unit, attempt, onto });
   }
   // The work of a child run arrives pushed, without a report on the whole of it.
   const lacksReport = hasProvers(run.started) && proof === null;

@@ -258,7 +258,7 @@ const isUntracked = (tree: Tree, path: string): boolean =>
 /** The cache that a job names, or else the one that its project's probes and tests share. */
 export function toolCacheOf(job: SandboxJob, project: SandboxProject): ToolCache | undefined {
   const runsCode = job.printsReport === true || job.buildsOnDemand === true;
-  if (job.cache || !runsCode || job.isExclusive) return job.cache;
+  if (job.cache !== undefined || !runsCode || job.isExclusive) return job.cache ?? undefined;
   const { paths, fillForVersion: fill } = cachesOf(project).find((one) => one.fillForVersion) ?? {};
   return paths && fill ? { paths, fill, isForEachVersion: true } : undefined;
 }

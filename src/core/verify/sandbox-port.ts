@@ -27,11 +27,12 @@ export interface SandboxJob {
   readonly isDispensable?: boolean;
   /**
    * The `setup` of other jobs, which the command would otherwise run. If a build of this tree is
-   * kept or can be, the variable QUORUM_BUILT names a folder with all files that it wrote.
+   * kept or can be, the variable QUORUM_BUILT names a folder with all files that it wrote in the
+   * tree, and QUORUM_BUILT_HOME one with those in HOME.
    */
   readonly wantsBuild?: string;
-  /** Makes the command quicker, where the sandbox can keep it. */
-  readonly cache?: ToolCache | undefined;
+  /** Makes the command quicker, where the sandbox can keep it. Null: its tree serves only once. */
+  readonly cache?: ToolCache | null | undefined;
   /**
    * It starts once no other job runs on its machine, and none starts until it ends. It runs `setup`
    * itself, even where a build is kept.

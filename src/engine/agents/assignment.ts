@@ -77,6 +77,8 @@ export interface AgentAssignment extends Omit<Dialogue<Answer>, "mustAnswer"> {
   readonly task: Task;
   /** It changes a few lines at most, so it hears of manifests and generators only if it must. */
   readonly editsLittle?: boolean;
+  /** Puts back the edits of an answer that was never tried. @returns whether there was one. */
+  readonly restoreInterim?: () => boolean;
   /** Adds what the whole conversation showed to the answer that stands. */
   readonly finish?: (answer: Answer) => Answer;
 }
@@ -339,7 +341,7 @@ export async function converse(
   const isFirstSolver =
     task.role === "code" && !context.index && (run.units[0]?.attempt ?? 1) === 1;
   const survivesRewording = !(isFirstSolver && writesEarlySolutions(run));
-  return converseIn<Answer>(
+  const last = await converseIn<Answer>(
     {
       ...assignment,
       asked: { ...asked, sections },
@@ -349,6 +351,10 @@ export async function converse(
     terms,
     call,
   );
+  // A further search that ends badly must not cost the corrections of the first.
+  if (last.kind === "code" || !assignment.restoreInterim?.()) return last;
+  const { answer } = await assignment.check({ kind: "answer", body: "", mode: "again" });
+  return answer.kind === "code" ? answer : last;
 }
 
 const charsPerRequest = 5000;

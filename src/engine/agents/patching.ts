@@ -70,7 +70,7 @@ const prompts = openPrompts("src/engine/agents/patching.yaml");
 const unchangedProblem =
   "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
 
-/** What stands if an agent who was asked to go on never answers again. */
+/** Stands for edits whose agent is asked to go on. */
 export const untriedAnswer = spoilSample("check", "it ended before its edits were tried");
 
 /** An answer that failed its try. @param offer when the agent may let it stand as it is. */
@@ -150,7 +150,7 @@ export function openPatching(
     const hasFailed = checked.answer.kind === "spoiled" && checked.answer.flag === "check";
     return hasFailed ? withLastTry(context, checked, patch, tests) : checked;
   };
-  const latest = { tried: null as Answer | null, toolUses: 0 };
+  const latest = { tried: null as Answer | null, toolUses: 0, isUntried: false };
   return {
     draft,
     memory: { draft: draft.memory, latest },
@@ -176,12 +176,14 @@ export function openPatching(
         const flag = flags[0] ?? (hasRefusedPart ? "protected" : undefined);
         return refuseUnapplied(errors, flag, draft);
       }
+      const hasHeardFlags = stands && !latest.isUntried;
+      latest.isUntried = isInterim === true;
       if (isInterim) return { answer: untriedAnswer };
       const own = draft.solution(issueWithMaterial(run), pathsOf(context.unit));
       const edits = [...start, ...own];
       const checked = await tryEdits({ ...context, start }, role, edits, attemptWith, postpones);
       latest.tried = checked.answer;
-      return stands ? checked : withFlagsTold(checked, isModular(run), knownFlags);
+      return hasHeardFlags ? checked : withFlagsTold(checked, isModular(run), knownFlags);
     },
   };
 }
@@ -219,6 +221,8 @@ interface FlaggingContext extends UnitContext {
   readonly start: readonly Edit[];
   /** The answer's other half. Code must not special-case its tests, and those may import it. */
   readonly beside?: readonly Edit[];
+  /** The files of that half which generators wrote. */
+  readonly generated?: readonly Path[];
 }
 
 /** A snapshot that a generator writes belongs to the code, whoever else has edited it. */
@@ -254,7 +258,7 @@ async function tryEdits(
     const style = await findStyle(own, undefined, false);
     return tryStyled(await withStyle(own, style), (styled) => attempt(styled));
   }
-  const testing = { ...context, beside: patch.edits };
+  const testing = { ...context, beside: patch.edits, generated: regeneratedIn(patch.generation) };
   const suite = await patchOf(testing, "tests", written);
   if ("answer" in suite) return patch.edits.length > 0 ? withLastTry(context, suite, patch) : suite;
   const isPostponed = postpones(patch);
@@ -402,7 +406,12 @@ async function patchOf(
   const applies = applyEdits(context.tree, written);
   if (!applies.ok) return failTry(spoilSample("format", applies.error), applies.error);
   if (role === "tests" && !context.unit.onlyTests) {
-    const edits = await withGeneratedTests(context, context.beside ?? [], written);
+    const edits = await withGeneratedTests(
+      context,
+      context.beside ?? [],
+      written,
+      context.generated,
+    );
     return flagEdits(context, role, { edits });
   }
   const made = await regenerateEdits(context, written);

@@ -104,7 +104,7 @@ export function jobKey(job: SandboxJob, identify = treeDigest): string {
     project.recipe,
     identify(project.manifests),
   ];
-  const maySkipSetup = Boolean(setup && job.buildsOnDemand);
+  const maySkipSetup = Boolean((setup || job.wantsBuild) && job.buildsOnDemand);
   return JSON.stringify([command, setup, maySkipSetup, limitMs, identify(tree), given]);
 }
 

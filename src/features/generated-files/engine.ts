@@ -17,7 +17,7 @@ import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { clipText } from "../../core/text/clip.ts";
-import { isSameEntry, type Change, type Tree } from "../../core/tree.ts";
+import { isSameEntry, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
@@ -128,11 +128,12 @@ export async function withGeneratedTests(
   { run, unit, tree, sandbox, generators: named }: UnitContext,
   code: readonly Edit[],
   tests: readonly Edit[],
+  generated: readonly Path[] = [],
 ): Promise<readonly Edit[]> {
   const given = sandbox && generatorContextOf(run, unit, tree, sandbox, named?.commands);
   if (!given?.generators.length || code.length === 0) return tests;
   const written = treeAfterEdits(tree, [...code, ...tests]);
-  const added = editsBetween(written, await regenerateTests(given, written)).filter(
+  const added = editsBetween(written, await regenerateTests(given, written, generated)).filter(
     ({ path }) => isTestPath(path, tree) && !code.some((one) => one.path === path),
   );
   return JSON.stringify(added).length <= editCharsMax ? [...tests, ...added] : tests;

@@ -89,8 +89,8 @@ interface GeneratorProbe {
   readonly outputs: ReadonlySet<string>;
   /** What it makes of the files that it changes. */
   readonly drift: ReadonlyMap<string, Entry | null>;
-  /** All that it writes, and all that the first of its commands writes, as sorted lines. */
-  readonly written: { readonly all: string; readonly first: string };
+  /** The names and checksums of what it writes up to its first `&&`, or as the whole build. */
+  readonly firstWritten: string;
   /** What is left of its command, if that begins with the repository's build. */
   readonly afterBuild?: string;
 }
@@ -117,7 +117,9 @@ function touchCommand(old: readonly Path[], fresh: readonly Path[]): string {
 function stepOf({ command, setup, origin }: Generator, base: Tree, time = 1, own = command) {
   const build = origin === "build" ? command : setup;
   if (build === null || time > 1 || markedFilesIn(base).length > 0) return { command, setup };
-  const copy = 'cp -RP --preserve=mode --remove-destination "$QUORUM_BUILT/." .';
+  const cp = "cp -RP --preserve=mode --remove-destination";
+  const home = origin === "build" ? "" : ` && ${cp} "$QUORUM_BUILT_HOME/." ~`;
+  const copy = `${cp} "$QUORUM_BUILT/." .${home}`;
   // Bash takes two brackets in a row for arithmetic.
   const building = `if [ -n "$QUORUM_BUILT" ]; then ${copy}; else ( ${build}\n); fi`;
   return origin === "build"
@@ -131,6 +133,8 @@ const listWritten =
 
 const isPlainChain = ({ command }: Generator): boolean => /^(?:[\w ./:=@-]|&&)+$/u.test(command);
 
+const sumWritten = `${listWritten.replace("-print", "-exec cksum {} +")} | sort`;
+
 /** Costs one job for each base. */
 export async function probeGenerator(
   { base, execute }: Pick<GeneratorContext, "base" | "execute">,
@@ -142,14 +146,14 @@ export async function probeGenerator(
     const [entry, text] = [base.get(path), textAt(base, path)];
     return entry && text !== null ? [{ path, entry: { ...entry, content: `${text}\n` } }] : [];
   });
-  const noting = `&& (cd "$top" && ${listWritten} >/tmp/quorum-first; :) &&`;
+  const noting = `&& (cd "$top" && ${sumWritten} >/tmp/quorum-first; :) &&`;
   const noted = generator.command.replace("&&", (all) => (isPlainChain(generator) ? noting : all));
   const { before = ":", ...step } = stepOf(generator, base, 1, noted);
   const command = inSections([
     `${before} || exit; ${touchCommand(marked, [])}; touch /tmp/quorum-start; sleep 0.05`,
     `top=$PWD; ${step.command}`,
-    `${listWritten} | sort`,
-    `sort /tmp/quorum-first 2>/dev/null || ${listWritten} | sort`,
+    `${listWritten}; :`,
+    `cat /tmp/quorum-first 2>/dev/null || ${sumWritten}`,
   ]);
   const tree = withChanges(base, altered);
   const outcome = await execute({ ...step, tree, command, isBase: true });
@@ -163,7 +167,7 @@ export async function probeGenerator(
   const committed: ReadonlyMap<string, Entry> = base;
   return {
     generator,
-    written: { all: found?.output ?? "", first: first?.output ?? "" },
+    firstWritten: first?.output ?? "",
     failure:
       own?.code === 0 ? null : { ...generator, output: tailOf(own?.output ?? outcome.output) },
     outputs: new Set(
@@ -191,11 +195,11 @@ async function probeAll(given: GeneratorContext): Promise<readonly GeneratorProb
     generator.isImprovised &&
     outputs.size > 0 &&
     [...outputs].every((path) => named.some((one) => one.outputs.has(path)));
-  const built = usable.find(({ generator }) => generator.origin === "build")?.written.all;
+  const built = usable.find(({ generator }) => generator.origin === "build")?.firstWritten;
   return usable
     .filter((one) => !isReplaced(one))
     .map((one) => {
-      if (!built || !isPlainChain(one.generator) || one.written.first !== built) return one;
+      if (!built || !isPlainChain(one.generator) || one.firstWritten !== built) return one;
       return { ...one, afterBuild: one.generator.command.split("&&").slice(1).join("&&") || ":" };
     });
 }
@@ -275,14 +279,19 @@ export async function regenerate(
 
 const writesTests = ({ outputs }: GeneratorProbe) => [...outputs].some((path) => isTestPath(path));
 
-/** A tree with code and tests, after the generators that may derive tests from tests. */
-export async function regenerateTests(given: GeneratorContext, tree: Tree): Promise<Tree> {
+/**
+ * A tree with code and tests, after the generators that may derive tests from tests.
+ * @param generated the files that they have made of the code alone.
+ */
+export async function regenerateTests(
+  given: GeneratorContext,
+  tree: Tree,
+  generated: readonly Path[],
+) {
   const probes = (await probeAll(given)).filter(writesTests);
   const changed = changedPaths(given.base, tree);
-  // Without the documents that generators have written, the build of the code serves again.
-  const documents = changed.filter(
-    (path) => isDocument(path) && probes.some(({ outputs }) => outputs.has(path)),
-  );
+  // Without the documents that will be written again, the build of the code serves once more.
+  const documents = generated.filter((path) => isDocument(path) && !isTestPath(path, tree));
   const from = (one: Tree) => documents.map((path) => ({ path, entry: one.get(path) ?? null }));
   const start = withChanges(tree, from(given.base));
   const pass = await runGenerators(given, probes, start, { inputs: changed, changed });
@@ -338,9 +347,12 @@ async function runGenerators(
   for (const probe of probes) {
     const { generator } = probe;
     const times = touchCommand(markedFilesIn(given.base), inputs);
-    const { before = ":", ...step } = stepOf(generator, given.base, time, probe.afterBuild);
+    // Only a try takes shortcuts. A verification runs the whole command.
+    const isTry = changed.length > 0;
+    const own = isTry ? probe.afterBuild : undefined;
+    const { before = ":", ...step } = stepOf(generator, given.base, time, own);
     const command = `${before} || exit; ${times}; ( ${step.command}\n) </dev/null`;
-    const buildsOnDemand = step.wantsBuild !== undefined && changed.length > 0;
+    const buildsOnDemand = isTry && step.wantsBuild !== undefined;
     const outcome = await given.execute({ ...step, tree, command, time, buildsOnDemand });
     if (outcome.kind === "limit" || outcome.code !== 0) {
       const limit =

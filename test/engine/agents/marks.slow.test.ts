@@ -164,13 +164,22 @@ describe.skipIf(!isolates)("a fault", () => {
     expect(steps.indexOf("tests")).toBeGreaterThan(steps.lastIndexOf("thinks"));
   });
 
-  it("becomes a lead if its voter searches on and then breaks the patch", async () => {
+  it("stays corrected if its voter searches on and then breaks the patch", async () => {
     const found = (input: string) =>
       `ANSWER\nsetup: ${setup}\nfault: ${input}\ncall: ${input}\nquote: should be -3\n`;
     const replies = [found("round(-2.5)") + correction, found("round(-1.7)") + swap("0", right)];
     const large = votingOn({ ...task.patch, lines: 41 });
     const { answer } = await ask(place, large, ...replies, "ANSWER as it is");
-    expect(answer).toMatchObject({ kind: "vote", objections: { length: 2 } });
+    expect(answer).toMatchObject({ examination: { faults: [{ call: { result: "-3" } }] } });
+  });
+
+  it("has its red flags told, though its voter ends with an approval", async () => {
+    const flagging = placeOf({ config: { test: together, redFlags: { invisible: "person" } } });
+    const edit = swap(`"\u200B" && ${right}`, ceil);
+    const reply = `ANSWER\nsetup: ${setup}\nfault: Up.\ncall: round(-2.5)\n${edit}`;
+    const large = votingOn({ ...task.patch, lines: 41 });
+    const { told } = await ask(flagging, large, reply, approve, "ANSWER as it is");
+    expect(told.join()).toContain("invisible:");
   });
 
   it("is not called corrected while its voter lists the new result as wrong", async () => {

@@ -88,7 +88,7 @@ it("joins a commit whose tests do not end in time", async () => {
     sandbox: (usual) => ({
       run(job) {
         const paths = [...job.tree.keys()].join();
-        if (!paths.includes("src/b") || paths.includes("src/c")) return usual.run(job);
+        if (!paths.includes("src/a") || paths.includes("src/b")) return usual.run(job);
         return new Promise((resolve) =>
           job.signal?.addEventListener("abort", () =>
             resolve({ kind: "unavailable", because: "it was stopped" }),
@@ -97,7 +97,7 @@ it("joins a commit whose tests do not end in time", async () => {
       },
     }),
   });
-  expect([filesByCommit(one), one.prompts.length]).toEqual([["a", "a b c"], 1]);
+  expect([filesByCommit(one), one.prompts.length]).toEqual([["a b", "a b c"], 1]);
 });
 
 it("asks no editor if the repository wants one commit, or the patch is small", async () => {

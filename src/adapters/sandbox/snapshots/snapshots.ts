@@ -179,7 +179,7 @@ async function fillToolCache(store: Store, cache: ToolCache, request: Request) {
       },
       true,
     );
-    if (found === null || "kind" in found) return [];
+    if (found === null || "kind" in found) break;
     if (found.caches.length > 0) filled.push(found);
   }
   return filled;
@@ -225,10 +225,15 @@ async function runBesideBuild(
   const found = shared?.snapshot ?? (await store(whole, true));
   if (!isWholeBuild(found)) return builder.run(job, provision);
   const release = holdFolder(found.folder);
-  const from = layerIn(found.folder).tree;
+  const { tree: from, home } = layerIn(found.folder);
   // A folder cannot show that a file was deleted.
   const isComplete = found.rewritten.every((path) => isPresent(join(from, path)));
-  const shown = { mounts: [{ from, at: insideBuilt }], env: { QUORUM_BUILT: insideBuilt } };
+  const env = { QUORUM_BUILT: insideBuilt, QUORUM_BUILT_HOME: `${insideBuilt}-home` };
+  const mounts = [
+    { from, at: env.QUORUM_BUILT },
+    { from: home, at: env.QUORUM_BUILT_HOME },
+  ];
+  const shown = { mounts, env };
   return builder.run(job, combineProvisions(provision, isComplete ? shown : {})).finally(release);
 }
 

@@ -43,11 +43,12 @@ export function openVersions(store: Store) {
     const code = isExact ? all : codeToBuild(all, ofBase, request);
     const leavesOut = all.some((one) => !code.includes(one));
     // A build that holds no line of the change will serve its corrections too.
-    const isLasting = leavesOut && code.every(({ entry }) => (entry?.content ?? blank) === blank);
+    const isBlank = code.every(({ entry }) => (entry?.content ?? blank) === blank);
+    const isLasting = leavesOut && isBlank && !request.job.isDispensable;
     const found = await find(request, ofBase, code, mayBuild || isLasting);
     if (found || !leavesOut || !(mayBuild || isLasting)) return found;
     const whole = await find(request, ofBase, all, mayBuild);
-    if (whole) remember(needAllCode, ofBase.folder, true);
+    if (whole || isLasting) remember(needAllCode, ofBase.folder, true);
     return whole;
   };
 }
@@ -63,9 +64,14 @@ const hasOwnCopy = ({ rewritten }: Snapshot, path: Path, { job }: Request): bool
 function codeToBuild(code: readonly Change[], ofBase: Snapshot, request: Request): Change[] {
   const { used } = ofBase;
   const others = code.filter(({ path }) => !hasOwnCopy(ofBase, path, request));
-  const endings = new Set(
-    others.flatMap(({ path }) => (used === null || used.includes(path) ? extname(path) : [])),
-  );
+  const kindOf = (path: string): string => `${dirname(path)}/${extname(path)}`;
+  const [read, byKind] = [new Set(used), Map.groupBy(request.base.keys(), kindOf)];
+  // A new file is taken to be read if all like it in its folder are.
+  const isRead = (path: Path): boolean =>
+    used === null ||
+    read.has(path) ||
+    (!request.base.has(path) && byKind.get(kindOf(path))?.every((one) => read.has(one)) === true);
+  const endings = new Set(others.flatMap(({ path }) => (isRead(path) ? extname(path) : [])));
   return others.flatMap((change): Change[] => {
     const { path, entry } = change;
     if (endings.has(extname(path)) || !entry?.mode.startsWith("100")) return [change];

@@ -13,6 +13,7 @@ import { claimKey, claimLine } from "../../../core/election/examination.ts";
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { changedLines } from "../../../core/patch/diff.ts";
+import type { Edit } from "../../../core/patch/edit.ts";
 import {
   examinationTexts,
   isSmallFix,
@@ -70,8 +71,8 @@ interface Progress {
   written: WrittenClaims;
   /** The sentences of the claims that Quorum has confirmed. */
   confirmed?: readonly string[];
-  /** Those of an answer that was sent back untried. */
-  pending?: readonly string[];
+  /** The answer that was sent back untried, until a later one passes. */
+  interim?: { readonly written: WrittenClaims; readonly edits: readonly Edit[] } | undefined;
   /** It has heard what Quorum could not confirm, which it does only once. */
   isTold: boolean;
   /** It has been sent back to search on. */
@@ -116,6 +117,7 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
       ...(all.length > 1 && { take }),
     },
     finish: (answer) => marks.handOver(current().finish?.(answer) ?? answer),
+    restoreInterim: () => restoreInterim(progress, current().draft),
     async check(reply) {
       const { overview, rest } = splitOverview(reply.body);
       const read = readClaims(rest);
@@ -130,8 +132,11 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
       const lifted = [...(progress.written.lifted ?? []), ...liftedClaims(rest, context)];
       progress.written = { ...mergeClaims(progress, read), lifted };
       const body = overview ? `${overviewBlock(overview)}\n${read.rest}` : read.rest;
-      const isInterim = reply.mayGoOn === true && owesSearch(progress, context);
+      const hasFound = read.kinds.includes("fault") || marks.memory.all.length > 0;
+      const isInterim = reply.mayGoOn === true && hasFound && owesSearch(progress, context);
       const checked = await current().check({ ...reply, body, isInterim });
+      if (checked.answer === untriedAnswer)
+        progress.interim = { written: progress.written, edits: current().draft.edits() };
       return withExamination(checked, progress, examining());
     },
   };
@@ -161,10 +166,10 @@ function liftedClaims(body: string, examining: Pick<Examining, "task" | "shown">
 
 /** A new setup may repair earlier calls, but must not change the helpers of those that ran. */
 function mergeClaims(
-  { written, confirmed: shown = [], pending = [] }: Progress,
+  { written, confirmed: shown = [], interim }: Progress,
   read: ReturnType<typeof readClaims>,
 ): WrittenClaims {
-  const confirmed = [...shown, ...pending];
+  const confirmed = [...shown, ...(interim?.written.claims.map(({ says }) => says) ?? [])];
   const isRestated = ({ says, call }: WrittenClaim): boolean =>
     read.claims.some((one) => one.says === says || (call !== "" && one.call === call));
   const stays = (one: WrittenClaim): boolean =>
@@ -275,9 +280,15 @@ const owesSearch = ({ hasSearchedOn }: Progress, { task, hasShell }: Reviewing):
 /** Its corrections are tried once, with those that the further search brings. */
 function sendBack({ answer }: CheckedAnswer, progress: Progress): CheckedAnswer {
   progress.hasSearchedOn = true;
-  progress.pending = progress.written.claims.map(({ says }) => says);
   const next = `${examinationTexts.searchOn}\n${examinationTexts.nextExamination}`;
   return { answer, feedback: { problem: searchIsNotOver, next } };
+}
+
+function restoreInterim(progress: Progress, draft: AgentDraft): boolean {
+  if (!progress.interim) return false;
+  progress.written = progress.interim.written;
+  draft.clear();
+  return draft.apply(progress.interim.edits).length === 0;
 }
 
 const searchIsNotOver = "Your search is not over.";
@@ -300,7 +311,7 @@ async function withExamination(
   progress.confirmed = [...faults, ...dismissed, ...decisions, ...remote, ...surprises].map(
     ({ says }) => says,
   );
-  progress.pending = [];
+  progress.interim = undefined;
   const { notes } = examining.taken;
   const withheld = joinWithheld(examining.taken.withheld, patch.withheld);
   const { task, hasShell, prober } = examining;

@@ -134,12 +134,15 @@ export async function findCauses(
   searchMsMax: number,
 ): Promise<ReadonlyMap<Difference, Hunk>> {
   const causes = new Map<Difference, Hunk>();
+  const sandbox: Side["sandbox"] = {
+    command: (job, ...rest) => head.sandbox.command({ ...job, cache: null }, ...rest),
+  };
   let spentMs = 0;
   for (const hunk of hunks) {
     const open = differences.filter((one) => !causes.has(one));
     for (const [probe, own] of Map.groupBy(open, (one) => one.probe)) {
       if (spentMs > searchMsMax) return causes;
-      const { rows, ms } = await runProbe(probe, { ...head, tree: undoHunk(head.tree, hunk) });
+      const { rows, ms } = await runProbe(probe, { sandbox, tree: undoHunk(head.tree, hunk) });
       spentMs += ms;
       for (const one of own) if (isRestored(rows, one)) causes.set(one, hunk);
     }

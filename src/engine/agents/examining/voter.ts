@@ -32,7 +32,6 @@ import type { AgentAssignment } from "../assignment.ts";
 import type { Reviewing } from "./confirm-claims.ts";
 import { confirmObjection } from "./confirm-faults.ts";
 import { refuseMalformed } from "../conversation.ts";
-import { untriedAnswer } from "../patching.ts";
 import { aboutVersions } from "./examiner.ts";
 import type { ExaminedWork } from "./examined-work.ts";
 import { isShown, locateCalls, runClaim, unconfirmedText, type Prober } from "./probe-tool.ts";
@@ -68,13 +67,7 @@ export function asVoter(
   task: TaskOf<"vote">,
   reviewing: Reviewing,
 ): AgentAssignment {
-  const voting = {
-    hasAnswered: false,
-    hasPatch: false,
-    written: null as WrittenClaims | null,
-    /** The claims of an answer that was sent back for a further search. */
-    untried: [] as WrittenClaims["claims"],
-  };
+  const voting = { hasAnswered: false, hasPatch: false, written: null as WrittenClaims | null };
   const code = treeAfterEdits(reviewing.tree, task.patch.edits);
   return {
     ...opened,
@@ -95,10 +88,7 @@ export function asVoter(
         if (!hasMarks && !changesAccount(head, task.patch)) return { answer: vote };
       }
       voting.hasAnswered = true;
-      if (claims.some(({ kind }) => kind === "fault")) {
-        const earlier = voting.untried.filter(({ says }) => claims.every((it) => it.says !== says));
-        voting.written = { claims: [...earlier, ...claims], setup };
-      }
+      if (claims.some(({ kind }) => kind === "fault")) voting.written = { claims, setup };
       const body = reply.body.replace(/^\W{0,4}approved?\W*$\n?/imu, (line) =>
         approves ? "" : line,
       );
@@ -108,7 +98,6 @@ export function asVoter(
         mode: reply.mode ?? (body.trim() ? null : "as it is"),
       });
       const { answer } = checked;
-      if (answer === untriedAnswer) voting.untried = claims.map((one) => ({ setup, ...one }));
       if (answer.kind === "code" && !approves && isUnproved(answer, task))
         return { ...checked, answer: spoilSample("check", "its objection did not reproduce") };
       voting.hasPatch ||= answer.kind === "code";

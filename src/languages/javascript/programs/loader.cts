@@ -85,7 +85,11 @@ function readOptions(file: string) {
   if (!ts?.sys) return json(file).compilerOptions;
   const host = { ...ts.sys, readDirectory: () => [] };
   const { config } = ts.readConfigFile(file, ts.sys.readFile);
-  return ts.parseJsonConfigFileContent(config, host, path.dirname(file)).options;
+  const { options, errors } = ts.parseJsonConfigFileContent(config, host, path.dirname(file));
+  // A file that these settings extend may be written by the build, which a probe will have.
+  const isMissing = ({ code }: { code: number }) => code === 5083 || code === 6053;
+  if (fillsCache && errors.some(isMissing)) throw new Error("the settings are not complete");
+  return options;
 }
 
 const endings = [".js", ".ts", ".tsx", ".mts", ".cts", ".mjs", ".cjs", ".jsx", ".json"];
