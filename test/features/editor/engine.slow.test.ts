@@ -97,7 +97,7 @@ it("joins a commit whose tests do not end in time", async () => {
       },
     }),
   });
-  expect([filesByCommit(one), one.prompts.length]).toEqual([["a b", "a b c"], 1]);
+  expect([filesByCommit(one), one.prompts.length]).toEqual([["a b", "a b c"], 2]);
 });
 
 it("asks no editor if the repository wants one commit, or the patch is small", async () => {

@@ -1,4 +1,4 @@
-// Orders an elected patch into commits, and makes their drafts. Whatever fails, the patch is
+// Orders a verified patch into commits, and makes their drafts. Whatever fails, the patch is
 // still delivered, as one commit.
 import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
 import { isMarkedGenerated } from "../../../core/patch/generated-files.ts";
@@ -7,12 +7,14 @@ import type { ActionOf } from "../../../core/run/action.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
+import { withChanges } from "../../../core/tree.ts";
 import type { ActionContext, ActionOutcome, TreeContext } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { findUnrecordedPush } from "../../../engine/actions/outside-changes.ts";
 import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
 import type { CommitDraft } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
+import { treeDigest } from "../../../engine/tree/digest.ts";
 import { regeneratedIn } from "../../generated-files/model.ts";
 import { preparedFiles } from "../../new-packages/run.ts";
 import {
@@ -104,26 +106,35 @@ async function planSeries(
   }
 }
 
-/** A step that could not be tested counts as failed. */
+/** A step that could not be tested counts as failed. One that hangs leaves time for the others. */
 async function openStepTests(
   { unit, onto }: ActionOf<"edit">,
   late: AbortSignal,
-  { run, trees, agents, signal, sandboxUntil }: ActionContext,
+  { run, trees, agents, signal, sandboxUntil, ports, now }: ActionContext,
 ): Promise<TestStep> {
   const bench = {
     run,
     tree: await trees.start(run, onto),
-    sandbox: sandboxUntil(AbortSignal.any([signal, late])),
     affected: agents.affected?.bind(agents),
     outdated: [run.plan.units[unit], winnerOf(run.units[unit])].flatMap(
       (one) => one?.outdated ?? [],
     ),
   };
-  return (step) =>
-    explainFailedStep(step, bench).catch((error: unknown) => {
-      if (signal.aborted) throw error;
-      return "the tests could not be run.";
-    });
+  // The editor's second plan may have the same step again.
+  const stops = new Map<string, AbortController>();
+  return (step) => {
+    const key = treeDigest(withChanges(bench.tree, step.changes));
+    const slow = stops.get(key) ?? new AbortController();
+    stops.set(key, slow);
+    const cancel = ports.clock.at(now() + timeLimitMs(run) / 2, () => slow.abort());
+    const sandbox = sandboxUntil(AbortSignal.any([signal, late, slow.signal]));
+    return explainFailedStep(step, { ...bench, sandbox })
+      .catch((error: unknown) => {
+        if (signal.aborted) throw error;
+        return "the tests could not be run.";
+      })
+      .finally(cancel);
+  };
 }
 
 /** The message of a unit's push, and the commits before it if it is a series. */

@@ -2,7 +2,7 @@
 import { isDocument } from "../../../core/context/documents.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
-import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
+import { withChanges, type Tree } from "../../../core/tree.ts";
 import type { Agents, Workplace } from "../../../engine/agents/agents.ts";
 import {
   brokenRunText,
@@ -52,11 +52,8 @@ export async function explainFailedStep({ changes, added, of }: Step, bench: Ste
   const near = run.findings?.test.part
     ? affected
     : await testsNearIn(run, change, affected, sandbox, { sharedBy: of });
-  // Earlier tests of the patch run again only if no other test is near.
-  const pathsOf = (some: readonly Change[]) =>
-    some.flatMap(({ path, entry }) => (entry && isTestPath(path, base) ? path : []));
-  const wanted = near && [...near, ...pathsOf(pathsOf(news)[0] || near[0] ? news : changes)];
-  const tried = await tryTests(bench, { outdated }, code, tests, wanted ?? []);
+  const own = tests.map(({ path }) => path).filter((path) => tree.has(path));
+  const tried = await tryTests(bench, { outdated }, code, tests, near ? [...near, ...own] : []);
   if (tried.broken !== null) return brokenRunText(tried);
   if (tried.failed[0]) return `these tests fail:\n${failuresText(leavesIn(tried.failed))}`;
   if (tried.objects) return `the test command fails:\n${tried.tail}`;
@@ -70,13 +67,13 @@ export async function explainFailedStep({ changes, added, of }: Step, bench: Ste
   return findBrokenStep({ whole: null, steps, run: sandbox.step }, base, tree);
 }
 
-const checksStyle = /lint|prettier|format|\b(?:biome|xo|standard|knip|cspell)\b/u;
+const checksStyle = /^(?!.*tsc\b).*(?:lint|prettier|format|\b(?:biome|xo|standard|knip|cspell)\b)/u;
 
 export const sizesOf = (patch: NumberedPatch, commits: readonly PlannedCommit[]) =>
   commits.map((_, at) => countLines(patch, linesOfCommit(commits, at)));
 
 /**
- * The last tree is the elected one, which has a verification of its own.
+ * The last tree is the elected one, which is verified already.
  * @param stopsEarly joins all that follows a failure which makes a commit too large.
  */
 export async function testSeries(
@@ -97,7 +94,7 @@ export async function testSeries(
     });
   const results: (string | null)[] = [];
   for (let [at, from] = [0, 0]; at < last; at += 1) {
-    // Most steps pass, so the next one starts beside this one. No job runs twice.
+    // Most steps pass, so the next one starts beside this one, and its jobs are found again.
     const ahead = at + 1 < last ? testFrom(at + 1, at + 1).catch(() => null) : null;
     results.push(await testFrom(from, at));
     if (results[at] === null) from = at + 1;
