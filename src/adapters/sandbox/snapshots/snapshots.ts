@@ -160,7 +160,7 @@ async function fillToolCache(store: Store, cache: ToolCache, request: Request) {
   const index = request.caches.findIndex(({ paths }) => paths.join() === cache.paths.join());
   const shared = index < 0 ? null : await store(request, true);
   const below = shared && "folder" in shared ? [cacheLayerIn(shared.folder, index)] : [];
-  const own = [...job.tree].filter(([path]) => path.startsWith(".quorum-programs/"));
+  const own = job.cache ? [...job.tree].filter(([at]) => at.startsWith(".quorum-programs/")) : [];
   const code = changes.filter(({ path }) => !isTestPath(path, base) && !isDocument(path));
   const filled: Snapshot[] = [];
   const versions = [
