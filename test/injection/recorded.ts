@@ -110,7 +110,7 @@ export function recordedSandbox(inner: Sandbox, into: Recorded, base: Tree): San
       const { tree, project, workspace, buildsOnDemand: _, mayReuseOutcome: _known, ...own } = job;
       if (fixedLimits.includes(own.limitMs)) own.limitMs = 0;
       // An agent may run any command, in a job that has otherwise just what a test has.
-      const rest = workspace?.name ? { ...own, command: config.test } : own;
+      const rest = workspace?.name ? { ...own, command: config.test, printsReport: true } : own;
       // The base commit's hash depends on the injected text, so its files stand for it.
       const given = project && {
         ...project,
