@@ -5,9 +5,10 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { packageFile } from "../../src/core/package-files.ts";
 import { recordTo, replayFrom, serve } from "./recording.ts";
 
-const own = join(import.meta.dirname, "../..");
+const own = packageFile(".");
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
@@ -38,7 +39,7 @@ function openServer(recording: string) {
 const server = values.recording ? await openServer(values.recording) : null;
 const options = server ? ["--model", "openai", ...positionals] : sampleOptions();
 const quorum = [
-  [process.execPath, "--import", join(import.meta.dirname, "watch.ts")],
+  [process.execPath, "--import", packageFile("lab/replay/watch.ts")],
   [join(values.checkout, "bin/quorum.js"), "run", "--timing", "--keep", join(scratch, "run")],
   options,
 ].flat();
