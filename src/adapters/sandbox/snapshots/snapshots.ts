@@ -19,7 +19,6 @@ import type {
 } from "../../../core/verify/sandbox-port.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { shellWord } from "../../../languages/manifests.ts";
-import type { ToolCache } from "../../../languages/testing.ts";
 import { insideTree } from "../bubblewrap.ts";
 import { holdFolder, layerIn } from "../install/cache.ts";
 import type { InstallSettings } from "../install/registries.ts";
@@ -35,6 +34,7 @@ import {
   type Snapshot,
   type Store,
 } from "./store.ts";
+import { fillToolCache } from "./tool-cache.ts";
 import { openVersions, type Versions } from "./versions.ts";
 
 /** Keeping or skipping a shorter build would cost more than it saves. */
@@ -147,42 +147,6 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     const warm = filled.map(({ folder }) => cacheLayerIn(folder, 0));
     return run(job, { ...provision, warm }, scope).finally(() => held.map((release) => release()));
   };
-}
-
-/**
- * Only `fill` writes such a cache: on the base, and then on top of that for the job's version. So
- * nothing that one version's code does reaches another's jobs.
- * @returns the snapshots that hold it, the lowest first.
- */
-async function fillToolCache(store: Store, cache: ToolCache, request: Request) {
-  const { job, provision, base, changes } = request;
-  // The project's own cache of the same tool has most of the work done.
-  const index = request.caches.findIndex(({ paths }) => paths.join() === cache.paths.join());
-  const shared = index < 0 ? null : await store(request, true);
-  const below = shared && "folder" in shared ? [cacheLayerIn(shared.folder, index)] : [];
-  const own = job.cache ? [...job.tree].filter(([at]) => at.startsWith(".quorum-programs/")) : [];
-  const code = changes.filter(({ path }) => !isTestPath(path, base) && !isDocument(path));
-  const filled: Snapshot[] = [];
-  const versions = [
-    ...(below[0] ? [] : [[]]),
-    ...(cache.isForEachVersion && code[0] ? [code] : []),
-  ];
-  for (const some of versions) {
-    const layers = [...below, ...filled.map(({ folder }) => cacheLayerIn(folder, 0))];
-    const found = await store(
-      {
-        ...request,
-        job: { ...job, setup: null },
-        provision: combineProvisions(provision, { layers }),
-        caches: [cache],
-        base: new Map([...withChanges(base, some), ...own]),
-      },
-      true,
-    );
-    if (found === null || "kind" in found) break;
-    if (found.caches.length > 0) filled.push(found);
-  }
-  return filled;
 }
 
 function requestOf(
