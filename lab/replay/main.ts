@@ -3,12 +3,12 @@ import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { packageFile } from "../../src/core/package-files.ts";
 import { recordTo, replayFrom, serve } from "./recording.ts";
 
-const own = packageFile(".");
+const own = dirname(packageFile("package.json"));
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
