@@ -267,6 +267,8 @@ export interface PullState {
   readonly changesRequestedBy: readonly string[];
   /** Logins of people whose latest review approves exactly this head. */
   readonly approvedBy: readonly string[];
+  /** When the newest of those reviews was submitted. */
+  readonly approvedAt?: Instant;
   readonly reviews?: readonly SubmittedReview[];
 }
 
@@ -481,6 +483,8 @@ export interface RemarkPort {
     writtenAt: Instant,
     isIssue?: boolean,
   ): Promise<readonly Quotation[]>;
+  /** Those remarks whose comment was deleted, or whose thread has been resolved since. */
+  withdrawn?(pull: number, remarks: readonly Remark[]): Promise<readonly Remark[]>;
   /** Reacts to a comment on a line, unless it was deleted. */
   acknowledge?(comment: number): Promise<void>;
   /** Creates or rewrites the one reply with this marker, unless its thread was deleted. */

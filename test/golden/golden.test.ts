@@ -92,6 +92,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   jobsRerun: true,
   pullReworded: true,
   reviewsSeen: true,
+  requestsEnded: true,
   remarksRead: true,
   remarksAcknowledged: true,
   remarkAnswered: true,

@@ -21,6 +21,14 @@ export interface BranchRules {
   readonly mergeQueue: boolean;
   /** The repository deletes the branches of merged pull requests. */
   readonly deletesMerged?: true;
+  readonly messagePatterns?: readonly MessagePattern[];
+}
+
+/** What the message of each commit must match or, with `negate`, must not. */
+export interface MessagePattern {
+  readonly operator: "starts_with" | "ends_with" | "contains" | "regex";
+  readonly pattern: string;
+  readonly negate: boolean;
 }
 
 /** As they were when a run started. They inform people; a merge reads the rules again. */
@@ -50,6 +58,7 @@ export function strictestRules(layers: readonly Partial<BranchRules>[]): BranchR
   const all = layers.map((layer) => ({ ...noRules, ...layer }));
   const any = (key: keyof BranchRules): boolean => all.some((one) => one[key] === true);
   const names = (key: "checks" | "deployments") => [...new Set(all.flatMap((one) => one[key]))];
+  const messagePatterns = all.flatMap((one) => one.messagePatterns ?? []);
   // GitHub cannot sign the commits of a rebase merge.
   const excluded = [any("linearHistory") && "merge", any("signatures") && "rebase"];
   return {
@@ -68,6 +77,7 @@ export function strictestRules(layers: readonly Partial<BranchRules>[]): BranchR
     deployments: names("deployments"),
     mergeQueue: any("mergeQueue"),
     ...(any("deletesMerged") && { deletesMerged: true }),
+    ...(messagePatterns[0] && { messagePatterns }),
   };
 }
 

@@ -54,7 +54,11 @@ function editFile(path: Path, old: Entry | undefined, now: Entry): readonly Edit
 }
 
 /** The old path of each added file that shares at least half of its text with a removed one. */
-function findMoves(before: Tree, removed: readonly Path[], added: Tree): ReadonlyMap<Path, Path> {
+export function findMoves(
+  before: Tree,
+  removed: readonly Path[],
+  added: Tree,
+): ReadonlyMap<Path, Path> {
   const comparesLines = removed.length * added.size <= comparedPairsMax;
   const lines = (tree: Tree, path: Path) =>
     new Set(comparesLines ? linesOf(textAt(tree, path) ?? "") : []);

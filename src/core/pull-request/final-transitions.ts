@@ -199,6 +199,22 @@ export function acceptPushToFinal(run: Run, head: Sha, at: Instant): Run {
   return markStatusStale(resetFinalAttempts(after));
 }
 
+/** The files are the same, so what the sandbox has found holds. CI and approvals are read anew. */
+export function acceptRewording(before: Run, head: Sha, at: Instant): Run {
+  const { problem, ready } = before.final;
+  const verified = ready?.verified.head === before.branch.head && { ...ready.verified, head };
+  const moved = withFinal(
+    { ...before, branch: withBranchHead(before.branch, head) },
+    { polled: { at: 0, since: at }, problem: problem && { ...problem, head } },
+  );
+  const run = withReadyFinal(moved, {
+    update: null,
+    approvedBy: [],
+    ...(verified && { verified }),
+  });
+  return markStatusStale(problem?.kind === "ci" ? clearProblem(run, "a person pushed") : run);
+}
+
 function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run {
   const { ready } = before.final;
   const merge = unit === null ? ready?.update : amendedMergeOf(before);

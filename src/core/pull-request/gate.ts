@@ -17,6 +17,7 @@ export const conditionNames = {
   proofs: "the prover's report",
   ci: "CI on the exact head",
   reviews: "no changes requested",
+  requests: "every request is met",
   approval: "a person's approval",
   measures: "measured numbers",
   acceptance: "acceptance by a person",
@@ -52,7 +53,7 @@ export function evaluateGate(pull: PullRequest): GateVerdict {
 }
 
 function conditionsOf(pull: PullRequest): readonly GateCondition[] {
-  const { problem, awaits, sandbox, needsCi, doubt } = pull;
+  const { problem, awaits, sandbox, needsCi, doubt, unmetFor = [] } = pull;
   return [
     problem !== undefined && condition("problem", "fails", problem),
     awaits !== null && condition("work", "waits", awaits),
@@ -61,6 +62,8 @@ function conditionsOf(pull: PullRequest): readonly GateCondition[] {
     sandbox.hasProvers && proofsCondition(pull),
     needsCi && ciCondition(pull),
     reviewsCondition(pull),
+    unmetFor.length > 0 &&
+      condition("requests", "asks", `what ${unmetFor.join(", ")} asked for is not done`),
     (pull.flags.length > 0 || pull.approvalsMin > 0) && approvalCondition(pull),
     pull.measures.length > 0 && measuresCondition(pull),
     pull.toAccept.length > 0 && acceptanceCondition(pull),
@@ -158,9 +161,9 @@ function acceptanceCondition({ toAccept, approvedBy }: PullRequest): GateConditi
 
 export const needsPerson = ({ state }: GateCondition): boolean => state === "asks";
 
-/** A request for changes is its author's to withdraw, and CI starts with a button of its own. */
+/** Requests are settled in reviews, and CI starts with a button of its own. */
 export const needsApproval = (one: GateCondition): boolean =>
-  needsPerson(one) && one.kind !== "reviews" && one.kind !== "ci";
+  needsPerson(one) && !["reviews", "requests", "ci"].includes(one.kind);
 
 /** Nobody is asked about a head that is going to change. */
 const awaitsWork = (conditions: readonly GateCondition[]): boolean =>
@@ -177,7 +180,7 @@ export function conclusionOf({ kind, conditions }: GateVerdict) {
  * What a verdict waits for first. Journals store these words.
  * - waiting: for the sandbox, CI or more work
  * - unapproved: for a person to let CI start
- * - opposed: for a review that requests changes
+ * - opposed: for a review that requests changes, or a request that is unmet
  * - unreviewed: for an approval
  */
 export type Standing =
@@ -189,5 +192,5 @@ export function standingOf({ kind, conditions }: GateVerdict): Standing {
   const asked = conditions.filter(needsPerson).map((one) => one.kind);
   if (asked.includes("ci") && !awaitsWork(conditions)) return "unapproved";
   if (asked.length === 0 || conditions.some(({ state }) => state === "waits")) return "waiting";
-  return asked.includes("reviews") ? "opposed" : "unreviewed";
+  return asked.includes("reviews") || asked.includes("requests") ? "opposed" : "unreviewed";
 }

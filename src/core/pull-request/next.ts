@@ -25,7 +25,7 @@ import { gatheredDoubts } from "./doubts.ts";
 import { conclusionOf, evaluateGate, standingOf } from "./gate.ts";
 import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
 import { watchedPull } from "./ready-for-review.ts";
-import { finalStandingOf, pullRequestOf, verdictOf } from "./record.ts";
+import { digestOfChanges, finalStandingOf, pullRequestOf, verdictOf } from "./record.ts";
 import {
   amendedMergeOf,
   finalCiOf,
@@ -186,9 +186,10 @@ function gateActions(run: Run, place: PullPlace): TimedAction[] {
     const isNews = isShown && postedGate !== `${head}:${conclusion}`;
     return isNews ? [[{ kind: "postGate", unit: place, head, conclusion }, 0]] : [];
   }
-  const gate = `${head}:${standingOf(verdict)}`;
+  const gate = [head, standingOf(verdict), digestOfChanges(run)].filter(Boolean).join(":");
   // It got its first gate when it was opened. After a retry, a gate stays until CI is read again.
-  const isUnread = run.final.ci === null && postedGate?.startsWith(`${head}:`) && !pull.awaits;
+  const isAsked = pull.awaits !== null || pull.unmetFor !== undefined;
+  const isUnread = run.final.ci === null && postedGate?.startsWith(`${head}:`) && !isAsked;
   const stays = verdict.kind !== "shut" && (pull.restsOnUnits || isUnread);
   const isNews = gate !== postedGate && !stays && !awaitsFirstPoll(run);
   return isNews ? [[{ kind: "gateFinal", pull: number, head, gate }, 0]] : [];

@@ -1,6 +1,6 @@
 // Every pull request of a run as one record, which is all that the gate, the poll and the check run
 // know of it.
-import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
+import { calledOffReasons, offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
 import { isCiLate } from "../../features/final-pull-request/run/updates-from-base.ts";
@@ -16,7 +16,14 @@ import {
   lacksProverReport,
   onlyProves,
 } from "../../features/proofs/run.ts";
-import { awaitsRound, hasReceipts } from "../../features/review-comments/run/remarks.ts";
+import {
+  awaitsRound,
+  hasReceipts,
+  isUnmet,
+  openRounds,
+  unmetRounds,
+} from "../../features/review-comments/run/remarks.ts";
+import { digest } from "../kernel.ts";
 import { reasonsOf } from "../red-flags/doubts.ts";
 import { runBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
@@ -25,6 +32,7 @@ import { withoutShellSyntax } from "../text/sanitize.ts";
 import { approvalReasons, defersDoubts, finalDoubtsOf } from "./doubts.ts";
 import { evaluateGate, standingOf, type GateVerdict, type Standing } from "./gate.ts";
 import {
+  baseReadingOf,
   finalCiOf,
   isAmendment,
   plannedUnitCount,
@@ -57,6 +65,7 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
     merge: onto && { onto, ...mergeCommitOf(run, i) },
     isBehind: onto !== run.branch.head,
     awaits: awaitsRound(run, number) ? requestedChange : unread,
+    ...unmetField(run, number),
     sandbox: sandboxTermsOf(run),
     isVerified: onto !== null && phase?.verifiedOnto === onto,
     provers: (phase?.proof?.provers ?? []).map(({ tool }) => tool),
@@ -70,6 +79,11 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
     toAccept: isDeferred ? [] : linesToAccept(run, i),
     postedGate: state?.gatePosted ?? null,
   };
+}
+
+function unmetField(run: Run, pull: number | null) {
+  const authors = unmetRounds(run, pull).flatMap(({ remarks }) => remarks.map(({ by }) => by));
+  return authors[0] !== undefined && { unmetFor: [...new Set(authors)] };
 }
 
 function mergeCommitOf(run: Run, i: number) {
@@ -97,6 +111,7 @@ function finalPullRequestOf(run: Run): PullRequest {
     merge: null,
     isBehind: false,
     awaits: workBeforeFinal(run),
+    ...unmetField(run, number),
     ...(problem?.head === branch.head && { problem: problem.because }),
     isAbandoned: ready !== undefined && run.phase.kind === "stopped",
     // Where the sandbox has not judged this head, the gate says why instead.
@@ -113,7 +128,7 @@ function finalPullRequestOf(run: Run): PullRequest {
     changesRequestedBy: (ready ?? run.final.ci)?.changesRequestedBy ?? [],
     // A child run's pull request is approved at its parent's gate.
     approvalsMin: started.parent ? 0 : (started.config.merge.approvals ?? 0),
-    flags: started.parent ? [] : reasonsOf(finalDoubtsOf(run)),
+    flags: started.parent ? [] : [...reasonsOf(finalDoubtsOf(run)), ...calledOffReasons(run)],
     measures: [],
     toAccept: [],
     postedGate: ready ? ready.gate : draftGate,
@@ -124,7 +139,10 @@ function workBeforeFinal(run: Run): string | null {
   const { parent } = run.started;
   if (run.merged < plannedUnitCount(run) && !offersFinishedParts(run)) return "the remaining units";
   if (parent) return `the gate of the run in #${parent.issue}`;
-  return hasPendingDemand(run) ? requestedChange : null;
+  const isRetried = run.active.some(
+    (i) => run.units[i]?.phase.kind !== "blocked" && openRounds(run, i).some(isUnmet),
+  );
+  return hasPendingDemand(run) || isRetried ? requestedChange : null;
 }
 
 const isSandboxSilent = ({ final: { ready }, branch }: Run): boolean =>
@@ -153,9 +171,28 @@ function keepsFirstGate(run: Run): boolean {
   if (ready?.gate !== null || ready.first !== run.branch.head || lacksProverReport(run))
     return false;
   if (lateDemandsOf(run).length > 0 || hasReceipts(run, number)) return false;
+  if (run.lateChanges?.isAfterReady || unmetRounds(run, number)[0]) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
-  const needsApproval = !!run.started.config.merge.approvals || finalDoubtsOf(run).length > 0;
+  const doubts = [...finalDoubtsOf(run), ...calledOffReasons(run)];
+  const needsApproval = !!run.started.config.merge.approvals || doubts.length > 0;
   return !ready.changesRequestedBy && !(needsApproval && ready.base);
+}
+
+/**
+ * Changes with what people have done that the ready pull request has to tell: their pushes, their
+ * unmet requests and their changes to the backlog. Empty while there is none of these.
+ */
+export function digestOfChanges(run: Run): string {
+  const { added = [], edited = [], calledOff = [] } = run.lateChanges ?? {};
+  const all = [
+    run.branch.foreign.length > 0 ? (baseReadingOf(run)?.commits ?? []).map(({ sha }) => sha) : [],
+    unmetRounds(run, run.final.number).flatMap(({ remarks }) => remarks.map(({ key }) => key)),
+    added,
+    edited,
+    calledOff,
+  ];
+  const wasChanged = run.lateChanges?.isAfterReady || all.some((one) => one.length > 0);
+  return wasChanged ? digest(JSON.stringify(all)).slice(0, 8) : "";
 }
 
 export const finalStandingOf = (run: Run): Standing => standingOf(verdictOf(run, "final"));

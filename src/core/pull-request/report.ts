@@ -1,6 +1,8 @@
 // The check run `quorum/gate` in words: the verdict as a title, every condition as a line, the
 // meaning of red flags, and the buttons.
 import { advisoryList } from "../../features/new-packages/report.ts";
+import { unmetAsk } from "../../features/review-comments/report.ts";
+import { unmetRounds } from "../../features/review-comments/run/remarks.ts";
 import type { Winner } from "../election/outcome.ts";
 import { reasonsOf } from "../red-flags/doubts.ts";
 import { canRetry } from "../report/command-replies.ts";
@@ -142,6 +144,7 @@ function titleOf({ kind, conditions }: GateVerdict, won: Winner | null): string 
 
 function awaitedText({ kind, state, detail }: GateCondition): string {
   if (kind === "reviews") return state === "asks" ? "a review requests changes" : "the reviews";
+  if (kind === "requests") return "a requested change is not made";
   return kind === "work" ? detail : kind === "verified" ? "the sandbox" : conditionNames[kind];
 }
 
@@ -155,6 +158,8 @@ function fixOf({ kind, state }: GateCondition, { number, ci }: PullRequest, run:
     return "Set `test:` in .github/quorum.yml where a sandbox runs, or add a CI workflow.";
   if (state !== "asks") return null;
   if (kind === "reviews") return `Dismiss the review, or approve.${withoutJobHint(run)}`;
+  const [unmet] = unmetRounds(run, number);
+  if (kind === "requests" && unmet) return unmetAsk(run, unmet);
   if (kind === "proofs") return "Comment `/quorum retry`.";
   return `Approve the pull request${kind === "measures" ? " to accept the result" : ""}.`;
 }

@@ -30,6 +30,8 @@ export interface PullRequest extends Reviews {
   readonly isBehind: boolean;
   /** The work that has yet to reach it, in words. */
   readonly awaits: string | null;
+  /** Those whose requests are neither met, withdrawn nor waived. */
+  readonly unmetFor?: readonly string[];
   /** What is wrong with this head. */
   readonly problem?: string;
   /** Quorum has stopped working on it, and people may still merge it. */

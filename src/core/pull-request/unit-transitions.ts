@@ -34,7 +34,12 @@ export function recordUnitPush(before: UnitState, event: EventOf<"pushed">): Uni
   const [state, branch] = [noteCommits(before, event.onto), event.head];
   if (state.phase.kind !== "elected" || event.attempt !== state.attempt)
     return { ...state, branch };
-  const push = { head: event.head, onto: event.onto, at: event.at };
+  const isRepeated =
+    before.branch === branch &&
+    !before.manual &&
+    before.describedAttempt > 0 &&
+    ({ isRepeated: true } as const);
+  const push = { head: event.head, onto: event.onto, at: event.at, ...isRepeated };
   const phase = { ...state.phase, push, status: null };
   // Older journals have a push without a `takenOver` before it, so the request is cleared here.
   const { takeover: _skipped, ...rest } = state;
@@ -78,7 +83,8 @@ function applyPoll(
     );
     const cause = `CI was red on ${shortSha(event.head)}: ${tails.join(" · ")}`;
     const replaceable = isChild(context.unit) && !hasManualCommits(state);
-    if (replaceable) return handleRedChildCi(state, cause);
+    const isRepaired = context.keepsRequests && context.unit.issue !== undefined;
+    if (replaceable && !isRepaired) return handleRedChildCi(state, cause);
     const { ciLog: _earlier, ...rest } = state;
     const ciLog = ciLogsOf(event.failed);
     const ciEvidence = [...(state.ciEvidence ?? []), cause].slice(-evidenceMax);

@@ -135,7 +135,10 @@ export function remedyOf(run: Run, i: number): string | null {
   if (state.phase.cause.startsWith("CI did not report"))
     return "Find out on its pull request why the checks do not finish.";
   const evidence = state.best?.evidence ?? (state.phase.draft === null ? null : "unknown");
-  return evidence && remedies[evidence];
+  const remedy = evidence && remedies[evidence];
+  // A unit with a pull request, or one that changes the final one, gets no draft.
+  const hasNoDraft = run.started.keepsResults && (state.pull !== null || isAmendment(run, i));
+  return hasNoDraft && evidence !== "elected" ? null : remedy;
 }
 
 const remedies: Readonly<Record<Evidence | "unknown", string | null>> = {

@@ -9,7 +9,7 @@ import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { summaryOf } from "../../features/summary/report.ts";
 import type { Unit } from "../brief/brief.ts";
 import type { Winner } from "../election/outcome.ts";
-import { smallFixLinesMax } from "../election/revision.ts";
+import { pathsChanged, smallFixLinesMax } from "../election/revision.ts";
 import { assert } from "../kernel.ts";
 import { amendedMergeOf, isAmendment } from "../pull-request/state.ts";
 import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
@@ -46,7 +46,7 @@ export function commitMessage(run: Run, i: number, step?: Step): string {
     : purposeOf(run, unit, i);
   const titleOf = (max: number) => plainIn(run, title, max) || `Unit ${id}`;
   const subject =
-    conventionalTitleOf(run, titleOf(120), i, "", describeCommit(run, i, step)) ??
+    conventionalTitleOf(run, titleOf(120), i, "", describeCommit(run, i, title, step)) ??
     withoutCutWord(titleOf(subjectCharsMax));
   const trailers = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${id}`, ...creditsOf(run)];
   const isSmall = (winnerOf(run.units[i]) ?? unit).lines <= smallFixLinesMax;
@@ -58,24 +58,33 @@ export function commitMessage(run: Run, i: number, step?: Step): string {
   return [subject, ...body, trailers.join("\n")].join("\n\n");
 }
 
-/** A step has the type of the whole change, unless its subject or its files say otherwise. */
-function describeCommit(run: Run, i: number, step?: Step): ChangeDescription {
-  const whole = describeChange(run, i);
-  if (!step) return whole;
-  const own = withoutType(step.subject) === step.subject ? [] : [step.subject];
-  const code = step.paths.filter((path) => !isTestPath(path));
-  return { ...whole, titles: [...own, ...whole.titles], refs: code[0] ? code : whole.refs };
+/** A later commit has a type of its own. A step has the whole change's, unless its own differs. */
+function describeCommit(run: Run, i: number, title: string, step?: Step): ChangeDescription {
+  const [whole, state] = [describeChange(run, i), run.units[i]];
+  const won = winnerOf(state);
+  const isLater = won !== null && isCorrection(run, i);
+  const paths = step?.paths ?? (isLater ? pathsChanged(state?.pushedWon ?? null, won) : []);
+  const code = paths.filter((path) => !isTestPath(path));
+  const refs = code[0] ? code : paths[0] ? paths : whole.refs;
+  if (isLater && !step) return { titles: [title], refs, adds: false };
+  const own = step && withoutType(step.subject) !== step.subject ? [step.subject] : [];
+  return { ...whole, titles: [...own, ...whole.titles], refs };
+}
+
+function isCorrection(run: Run, i: number): boolean {
+  const [won, { pushedWon } = {}] = [winnerOf(run.units[i]), run.units[i]];
+  const isRevised = won && pushedWon && !isSamePatch(won, pushedWon);
+  return !!isRevised || isFollowUp(run, i) || !!run.started.followsUp;
 }
 
 const withoutCutWord = (subject: string): string => subject.replace(/,? \S{0,20}…$/u, "…");
 
 /** The first commit says what the unit does, and a later one what was asked or what failed. */
 function purposeOf(run: Run, unit: Unit, i: number) {
-  const { pushedWon, evidence, ciEvidence, conflicts = [] } = run.units[i] ?? {};
+  const { evidence, ciEvidence, conflicts = [] } = run.units[i] ?? {};
   const won = winnerOf(run.units[i]);
   const first = { title: unit.title, reasons: [summaryOf(unit, won)] };
-  const isRevised = won && pushedWon && !isSamePatch(won, pushedWon);
-  if (!isRevised && !isFollowUp(run, i) && !run.started.followsUp) return first;
+  if (!isCorrection(run, i)) return first;
 
   const later = (title: string, reasons: readonly string[]) => ({
     title: won?.stated?.["commit"] ?? (isAmendment(run, i) ? unit.title : title),

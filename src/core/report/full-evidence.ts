@@ -12,7 +12,7 @@ import { wholeSetupFor } from "../comparison/pasteable-calls.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
 import type { Call, Claim, Fault } from "../election/examination.ts";
 import { shortSha } from "../kernel.ts";
-import { isSingle } from "../pull-request/state.ts";
+import { hasBecomeReady, isAmendment, isSingle } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { requirementsOf, unitContext } from "../run/unit/terms.ts";
@@ -61,7 +61,9 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
     const [first, ...rest] = parts.filter((part) => part !== "");
     return first === undefined ? [] : [`## ${title}\n\n${first}`, ...rest];
   });
-  return fitBlocks(blocks, bytesMax).join("\n\n");
+  const isPushedTo = hasBecomeReady(run) && run.branch.foreign.length > 0;
+  const note = "**Somebody has pushed to this branch.** What follows does not cover their commits.";
+  return fitBlocks([...(isPushedTo ? [note] : []), ...blocks], bytesMax).join("\n\n");
 }
 
 const claimList = (claims: readonly (Claim & Partial<Fault>)[], charsMax: number): string =>
@@ -97,7 +99,7 @@ function checkBlocks(run: Run, scope: number | undefined, only: number | undefin
   const outdated = winnersIn(run, scope).flatMap((won) => won.outdated ?? []);
   const skipped = winnersIn(run, scope).flatMap((won) => won.skipped ?? []);
   const lines = [
-    ...(only === undefined ? [] : [...voteLines(run, only), ...testLines(run, only)]),
+    ...(only === undefined ? [] : [...voteLines(run, only), ...laterLines(run, only, scope)]),
     ...evidenceLines(run),
     ...outdated.map((name) => `- Rewritten as outdated: ${code(name)}`),
     ...skipped.map((name) => `- Skipped: ${code(name)}`),
@@ -123,6 +125,22 @@ function requirementBlocks(run: Run, only: number | undefined, charsMax: number)
     unit ? unitLines({ ...unit, does: "" }).join("\n") : "",
     ...requirementLists(run, requirements, charsMax),
     ids.length > 0 ? `**Results by requirement**\n\n${traceTable(run, ids, 4000)}` : "",
+  ];
+}
+
+/** The votes on the corrections of the final pull request, and the tests of the last commit. */
+function laterLines(run: Run, only: number, scope: number | undefined): readonly string[] {
+  const corrections = run.units.flatMap((state, i) => {
+    const { phase } = state;
+    const isPushed = scope === undefined && isAmendment(run, i) && phase.kind === "merged";
+    return isPushed && phase.won ? { i, won: phase.won, head: phase.head } : [];
+  });
+  return [
+    ...corrections.map(
+      ({ won, head }) =>
+        `- Fresh agents voted ${scoreText(won)} on the correction ${shortSha(head)}.`,
+    ),
+    ...testLines(run, corrections.at(-1)?.i ?? only),
   ];
 }
 

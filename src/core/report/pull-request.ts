@@ -3,6 +3,7 @@ import { leavesPartsOpen } from "../../features/backlog/report.ts";
 import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { documentationFaults, templateAbove } from "../../features/conventions/report.ts";
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
+import { describedCommitNote } from "../../features/editor/report.ts";
 import { descriptionOf } from "../../features/editor/run.ts";
 import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
@@ -91,8 +92,10 @@ function describe(run: Run, opening: string, i?: number): string {
     : "";
   // A filled-in template may hold the summary already.
   const head = template.includes(summary) ? template : `${template}${summary}\n\n`;
+  const note = describedCommitNote(run, scope);
   const isOpened = template.split("\n").some((line) => `${line}.` === opening);
-  return head + fitBlocks(parts.slice(isOpened ? 1 : 0), bodyBytesMax - head.length).join("\n\n");
+  const rest = fitBlocks(parts.slice(isOpened ? 1 : 0), bodyBytesMax - head.length).join("\n\n");
+  return (note && `${note}\n\n`) + head + rest;
 }
 
 /** A person may have accepted a missed target, which whoever merges must see. */

@@ -9,6 +9,8 @@ import {
   unapprovedPackages,
 } from "../../features/new-packages/run.ts";
 import { excuseAsk } from "../../features/red-ci/report.ts";
+import { isOpenPull, unmetAsk } from "../../features/review-comments/report.ts";
+import { openRounds, unmetRounds } from "../../features/review-comments/run/remarks.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { isChild } from "../brief/brief.ts";
 import type { Deferral } from "../ci/branch-rules.ts";
@@ -130,6 +132,8 @@ function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): 
     return `${budgetAsk(run, phase.paused.budget)} \`/quorum retry\` renews the budget.`;
   }
   if (state.branch !== null && (state.takeover || hasManualCommits(state))) return manualAsk;
+  const [request] = openRounds(run, i);
+  if (request && isOpenPull(run, request.pull)) return unmetAsk(run, request);
   if (!planned || !isChild(planned)) {
     const remedy = remedyOf(run, i);
     return remedy === null ? blockedAsk : `${remedy} ${phase.resumes ? resumeAsk : retryAsk}`;
@@ -137,7 +141,7 @@ function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): 
   const ask = blockedAsk.slice(0, -1);
   return state.child?.spent === false
     ? `${ask}: the child run's changes are reapplied to the run branch.`
-    : `${ask}: it starts another child run.`;
+    : `${ask}: ${state.repairs ? "its finished work is corrected" : "it starts another child run"}.`;
 }
 
 function childWait(run: Run, i: number, { child, omission }: UnitState): Wait {
@@ -320,6 +324,9 @@ function conditionWait(
     const ask = `On ${pull}, dismiss the review or approve; or comment \`/quorum stop\`.`;
     return wait("person", `is waiting because changes were ${open.detail}`, ask);
   }
+  const [unmet] = unmetRounds(run, state.pull);
+  if (open.kind === "requests" && unmet)
+    return wait("person", `is waiting because ${open.detail}`, unmetAsk(run, unmet));
   if (open.kind === "work") return wait("agents", `is waiting for ${open.detail}`);
   const name = conditionNames[open.kind];
   if (open.state === "waits")

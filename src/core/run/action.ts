@@ -207,7 +207,16 @@ const table = {
   pollPull: {
     key: (a) => `look/${a.unit}/${a.head}`,
     access: "poll",
-    events: ["looked", "pushed", "merged", "mergeResumed", "displaced", "lineMoved", "reviewsSeen"],
+    events: [
+      "looked",
+      "pushed",
+      "merged",
+      "mergeResumed",
+      "displaced",
+      "lineMoved",
+      "reviewsSeen",
+      "requestsEnded",
+    ],
   },
   /** Posts the gate's verdict as a check run. */
   postGate: {
@@ -311,7 +320,15 @@ const table = {
     key: () => "pollFinal",
     lane: () => "final",
     access: "poll",
-    events: ["finalLooked", "lineLooked", "lineMoved", "baseRenamed", "reviewsSeen"],
+    events: [
+      "finalLooked",
+      "lineLooked",
+      "lineMoved",
+      "baseRenamed",
+      "reviewsSeen",
+      "requestsEnded",
+      "backlogCompared",
+    ],
   },
   /** Verifies the final pull request, merged with a commit of its base. */
   verifyFinal: {

@@ -50,6 +50,7 @@ export const startsEarly = (run: Run): boolean =>
   !followsPlan(run) &&
   !run.started.backlog &&
   !run.started.corrects &&
+  !run.started.repairs &&
   !run.started.followsUp &&
   usesSandbox(run) &&
   testWriters(run.started.config).withTests &&

@@ -1,4 +1,5 @@
 // How an elected brief enters the run: the run's own, or a new one for a unit that failed.
+import { withWorkToRepair } from "../../features/backlog/run/repair.ts";
 import { forecastOf } from "../../features/cost-estimate/run/forecast.ts";
 import { addDesign, withRevisions } from "../../features/modules/run.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
@@ -88,7 +89,7 @@ function adoptBrief(
   // The design notes of a rejected brief are dropped, unless merged code already follows them.
   const { design: _rejected, ...bare } = run.plan;
   const plan = { ...addDesign(run.merged > 0 ? run.plan : bare, design), ...(entry && { entry }) };
-  const after = withUnits({ ...run, plan }, units, requirements);
+  const after = withWorkToRepair(withUnits({ ...run, plan }, units, requirements));
   // The approval of a backlog covers a starter, though not its packages.
   const waits = isGated(run) || (units[0]?.starter && !run.started.parent?.isBacklog);
   const next = deriveFromPlan(run.planning ? markBriefReplaced(after, null) : after);

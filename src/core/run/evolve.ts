@@ -1,4 +1,5 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
+import { beginRepair } from "../../features/backlog/run/repair.ts";
 import {
   advanceBacklog,
   applyBacklogEvent,
@@ -34,6 +35,7 @@ import { unitAt } from "../pull-request/approve-button.ts";
 import { recordDeferral } from "../pull-request/deferred-merge.ts";
 import {
   acceptPushToFinal,
+  acceptRewording,
   applyFinalPullEvent,
   isFinalPullEvent,
   markFinalOpened,
@@ -102,6 +104,7 @@ function applyEvent(run: Run | null, event: Event): Run {
   }
   if (run === null) {
     assert(event.kind === "started", `a run begins with started, not ${event.kind}`);
+    if (event.repairs) return beginRepair(beginRun(event), event.repairs);
     return event.followsUp ? beginFollowUp(beginRun(event), event.followsUp) : beginRun(event);
   }
   if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
@@ -324,6 +327,7 @@ function renameBaseBranch(run: Run, { at, to }: EventOf<"baseRenamed">): Run {
 }
 
 function recordBranchMove(run: Run, { at, head, own }: EventOf<"lineMoved">): Run {
+  if (own && head !== null && hasBecomeReady(run)) return acceptRewording(run, head, at);
   if (own && head !== null)
     return markStatusStale({ ...run, branch: withBranchHead(run.branch, head) });
   if (head !== null && (hasBecomeReady(run) || isAmendment(run, run.units.length)))

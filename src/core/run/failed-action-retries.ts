@@ -189,6 +189,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   commandRefused: null,
   baseRenamed: null,
   reviewsSeen: null,
+  requestsEnded: null,
   fixRequested: null,
   messageHeard: null,
   faltered: null,

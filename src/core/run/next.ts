@@ -1,5 +1,6 @@
 // The actions that are due, computed from the run's state alone.
 import { briefOfBacklog } from "../../features/backlog/run/parts.ts";
+import { briefToRepair } from "../../features/backlog/run/repair.ts";
 import { checkActions } from "../../features/check/run.ts";
 import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
 import { briefToFollowUp } from "../../features/decisions/run/follow-up.ts";
@@ -87,7 +88,9 @@ function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
   const ref = { unit: null, attempt };
   const corrected = correctedPullOf(run);
   const given =
-    briefOfBacklog(run) ?? (corrected ? briefToCorrect(corrected, run) : briefToFollowUp(run));
+    briefOfBacklog(run) ??
+    briefToRepair(run) ??
+    (corrected ? briefToCorrect(corrected, run) : briefToFollowUp(run));
   if (given && run.baseTests === "due") return [];
   const outcome = given ?? countBrief(run, election);
   if (outcome.kind !== "open") return [[{ kind: "decide", ...ref, of: "brief", outcome }, 0]];

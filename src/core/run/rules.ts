@@ -28,6 +28,11 @@ export const currentRules = {
    * issue by issue.
    */
   hasEditor: true,
+  /**
+   * A request that is declined holds the gate like one that has failed, and a finished issue of a
+   * backlog is corrected where it no longer fits.
+   */
+  keepsRequests: true,
 } as const;
 
 export type Rules = Partial<typeof currentRules>;

@@ -2,6 +2,7 @@
 // GitHub concern it. A snapshot is derived from the run alone, so one that is missing or outdated
 // is made again from the journal. It does not hold the run's state, which would have to be migrated
 // with every change of `evolve`.
+import { listedNumbers } from "../../features/backlog/model.ts";
 import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { costOfReadyRun, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
@@ -24,7 +25,7 @@ import { isOver, type Phase, type Run } from "./state.ts";
 import type { UnitState } from "./unit/state.ts";
 
 /** Raise it when a field changes, or what is due in a run. Stored snapshots are then made again. */
-const format = 7;
+const format = 8;
 
 export interface RunSnapshot {
   readonly format: typeof format;
@@ -169,8 +170,14 @@ export function placesOf(run: Run, { head, branch, pull, ci }: GitHubNews): read
   const isOfBase =
     run.phase.kind === "review" && pull === undefined && branch === run.started.base.branch;
   const isOfReview = hasBecomeReady(run) && (branch === run.branch.name || isOfBase);
-  const isWatched = watched !== null && (watched === pull || isOfReview);
+  const isWatched = watchedNumbers(run).includes(pull ?? 0) || (watched !== null && isOfReview);
   return isWatched || (ci && run.branch.head === head) ? ["run", ...units] : units;
+}
+
+/** The final pull request, and the issues of a backlog that it follows. They share one series. */
+function watchedNumbers(run: Run): readonly number[] {
+  const [pull, { backlog, issue }] = [watchedPull(run), run.started];
+  return pull === null ? [] : [pull, ...(backlog ? [issue.number, ...listedNumbers(backlog)] : [])];
 }
 
 /** All that `placesOf` looks at: news about anything else concerns no place of the run. */
@@ -191,7 +198,9 @@ function subjectsOf(run: Run): Subjects {
   return {
     heads: [run.branch.head, ...pushed.map(({ head }) => head)].flatMap((head) => head ?? []),
     branches: [...own, ...pushed.map(({ branch }) => branch)],
-    pulls: [watched, ...pushed.map(({ pull }) => pull)].flatMap((pull) => pull ?? []),
+    pulls: [...watchedNumbers(run), ...pushed.map(({ pull }) => pull)].flatMap(
+      (pull) => pull ?? [],
+    ),
   };
 }
 

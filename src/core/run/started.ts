@@ -1,5 +1,6 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
 import type { Backlog } from "../../features/backlog/model.ts";
+import type { Repair } from "../../features/backlog/run/repair.ts";
 import type { BlockerWait } from "../../features/blockers/model.ts";
 import type { WrittenProbe } from "../../features/check/model.ts";
 import type { ParentRun } from "../../features/child-runs/run/event.ts";
@@ -130,6 +131,8 @@ export interface Started extends Rules {
   readonly corrects?: CorrectedPull;
   /** Present if the run only carries out answers to the decisions of merged work. */
   readonly followsUp?: FollowUp;
+  /** The finished work of an earlier child run, which this one corrects. */
+  readonly repairs?: Repair;
   /** Present if the run works through the parts of its issue. */
   readonly backlog?: Backlog;
   /** Present until the issues that block this one are done. All else is read again then. */

@@ -145,7 +145,7 @@ export interface Run {
   readonly solverSpend?: SolverSpend;
   readonly planning?: Planning;
   /** Present once a backlog was read again for its final pull request. */
-  readonly lateChanges?: LateChanges;
+  readonly lateChanges?: LateChanges & { readonly isAfterReady?: true };
   /** Since when the latest brief could be approved. */
   readonly briefAt?: Instant;
   /**

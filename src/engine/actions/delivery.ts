@@ -11,6 +11,7 @@ import { deliverableOf, draftBaseOf, type Deliverable } from "../../core/run/del
 import type { DeliveredPart, PushedResult } from "../../core/run/event.ts";
 import { draftBranch } from "../../core/run/names.ts";
 import type { Delivery, Run } from "../../core/run/state.ts";
+import { commitByRules } from "../../features/conventions/engine.ts";
 import { lastingError, OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { closeUntouchedPull } from "./cleanup.ts";
@@ -57,14 +58,17 @@ export async function commitResult(
   if (head && hasOnto && changesBetween(await trees.at(run, head), tree).length === 0) {
     return ok({ ...draft, head });
   }
-  const pushed = await github.commit({
-    branch,
-    parents: head === null ? [onto] : hasOnto ? [head] : [head, onto],
-    onto,
-    changes: changesBetween(await trees.at(run, onto), tree),
-    message: draftCommitMessage(run),
-    expected: head,
-  });
+  const pushed = await commitByRules(
+    {
+      branch,
+      parents: head === null ? [onto] : hasOnto ? [head] : [head, onto],
+      onto,
+      changes: changesBetween(await trees.at(run, onto), tree),
+      message: draftCommitMessage(run),
+      expected: head,
+    },
+    context,
+  );
   if (pushed.ok) return ok({ ...draft, head: pushed.value });
   throw new OutsideError(`GitHub does not show yet where ${branch} moved`, { outcome: "none" });
 }

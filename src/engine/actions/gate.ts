@@ -34,8 +34,9 @@ export async function gateFinal(
   const { run, github, now } = context;
   const [from, described] = [run.final.ready?.described ?? 0, run.merged];
   const isAmended = run.units.slice(from, described).some(({ skipped }) => !skipped);
+  const [changes, before] = [gate, run.final.ready?.gate].map((one) => one?.split(":")[2]);
   // Only a person can have made it a draft by now, so it is not marked ready.
-  if (isAmended)
+  if (isAmended || changes !== before || run.branch.foreign.length > 0)
     await github.describe(pull, { ...(await pullDraft(context, "final")), draft: true });
   await showVerdict(context, "final", head);
   return [{ kind: "finalGated", at: now(), gate, described }];

@@ -143,6 +143,10 @@ export async function recognizeOwnPush(
   return { kind: "pushed", at: now(), unit, attempt: state.attempt, head, onto: found.base };
 }
 
+/** Whether two commits have the same files, as after somebody has reworded or squashed commits. */
+export const haveSameTree = async (a: Sha, b: Sha, { run, trees }: TreeContext) =>
+  changesBetween(await trees.at(run, a), await trees.at(run, b)).length === 0;
+
 /** Call it before an attempt is given up: the next one would not recognize this one's commit. */
 export const findUnrecordedPush = async (unit: number, context: TreeContext) =>
   await recognizeOwnPush(unit, await context.github.head(branchOf(context.run, unit)), context);

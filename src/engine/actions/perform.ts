@@ -2,7 +2,7 @@
 import { assert, type Instant } from "../../core/kernel.ts";
 import { actions, type Action, type ActionKind, type ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
-import { compareBacklog, findNeeds } from "../../features/backlog/engine.ts";
+import { compareBacklog, findNeeds, pollFinalWithBacklog } from "../../features/backlog/engine.ts";
 import { checkPull } from "../../features/check/engine/pull-request.ts";
 import {
   closeChild,
@@ -80,7 +80,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   takeOver: readManualCommits,
   openBranch,
   openFinal,
-  pollFinal: (action, context) => pollPullRequest(action, context),
+  pollFinal: pollFinalWithBacklog,
   verifyFinal,
   pushFinal,
   gateFinal,

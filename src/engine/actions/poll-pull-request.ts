@@ -15,7 +15,7 @@ import type { Run } from "../../core/run/state.ts";
 import { runsWorkflows } from "../../core/run/unit/terms.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import type { PolledCi } from "../../features/red-ci/engine.ts";
-import { pollNewReviews } from "../../features/review-comments/engine.ts";
+import { pollNewReviews, pollUnmetRequests } from "../../features/review-comments/engine.ts";
 import { lastingError, OutsideError, type PullState } from "../ports.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {
@@ -23,6 +23,7 @@ import {
   detectBranchMove,
   diagnoseDisplacement,
   foreignPushEvent,
+  haveSameTree,
   isJustPushed,
   recognizeOwnPush,
   requireSecondLook,
@@ -50,8 +51,10 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
   const unit = run.units[place === "final" ? onlyUnitOf(run) : place];
   // The child run of a single unit has answered the reviews of this pull request.
   const isAnswered = unit?.child?.view?.result && unit.child.view.units === 1;
-  const seen =
-    shown.state === "closed" || isAnswered ? [] : await pollNewReviews(number, shown, context);
+  const seen = [
+    ...(shown.state === "closed" || isAnswered ? [] : await pollNewReviews(number, shown, context)),
+    ...(await pollUnmetRequests(number, shown, context)),
+  ];
   const pressed = unit ? approversOf(unit, shown.head) : [];
   const found = { ...shown, number, approvedBy: [...new Set([...shown.approvedBy, ...pressed])] };
   const changes = await (action.kind === "pollPull"
@@ -110,7 +113,20 @@ async function changesOfUnit(
   const isBehind = (await github.head(branchOf(run, unit))) === head;
   if (isBehind || isJustPushed(context, state)) throw lagError(pull.number);
   const own = await recognizeOwnPush(unit, pull.head, context);
-  return [own ?? (await foreignPushEvent(unit, pull.head, context))];
+  const reworded = own ?? (await recognizeRewording(unit, pull.head, context));
+  return [reworded ?? (await foreignPushEvent(unit, pull.head, context))];
+}
+
+/** The verification holds for any commit with the same files on the same base. */
+async function recognizeRewording(unit: number, head: Sha, context: TreeContext) {
+  const { run, github, now } = context;
+  const { phase, attempt = 1, manual } = run.units[unit] ?? {};
+  const push = phase?.kind === "elected" && !manual ? phase.push : null;
+  if (!push || !(await haveSameTree(push.head, head, context))) return null;
+  const isOnBase = (await github.compare(push.onto, head)).base === push.onto;
+  return isOnBase
+    ? ({ kind: "pushed", at: now(), unit, attempt, head, onto: push.onto } as const)
+    : null;
 }
 
 async function unitEvents(
@@ -162,7 +178,7 @@ const stateEvent = ({ number, state }: FoundPull, { run, now }: GitHubContext) =
 /** Null if its CI is to be read. Once it is ready, that may be on a person's commit. */
 async function changesOfFinal(
   pull: FoundPull,
-  context: GitHubContext,
+  context: TreeContext,
 ): Promise<Awaited<Outcome> | null> {
   const { run, github, now } = context;
   const { number, state, head, base } = pull;
@@ -179,6 +195,9 @@ async function changesOfFinal(
   if (head === branch.head) return null;
   const isOld = branch.heads.includes(head) && (mayLag || !final.ready);
   if (isOld || (await github.head(branch.name)) !== head) throw lagError(number);
+  const isOwn = branch.head !== null && branch.foreign[0] !== branch.head;
+  if (isOwn && (await haveSameTree(branch.head, head, context)))
+    return [{ kind: "lineMoved", at: now(), head, own: true }];
   return final.ready ? null : [{ kind: "lineMoved", at: now(), head }];
 }
 

@@ -13,9 +13,11 @@ import { isOwnBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
+import { commitByRules } from "../../features/conventions/engine.ts";
 import { commitsOfPush } from "../../features/editor/engine/actions.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
 import { lastingError, OutsideError, type PullDraft } from "../ports.ts";
+import { changesBetween } from "../tree/merge.ts";
 import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {
   adoptMerge,
@@ -31,7 +33,7 @@ import { pollPullRequest } from "./poll-pull-request.ts";
 
 export async function pushUnit(
   action: ActionOf<"push">,
-  context: TreeContext,
+  context: ActionContext,
 ): ActionOutcome<"push"> {
   const { run, github, trees, now } = context;
   const { unit, attempt, onto } = action;
@@ -54,14 +56,16 @@ export async function pushUnit(
     return [{ kind: "pushed", at: now(), unit, attempt, head: state.branch, onto }];
   }
   const branch = branchOf(run, unit);
-  const pushed = await github.commit({
-    branch,
-    parents: await parentsOf(state, onto, context),
-    onto,
-    changes: built.value.changes,
-    ...(await commitsOfPush(action, context)),
-    expected: state.branch,
-  });
+  const parents = await parentsOf(state, onto, context);
+  // No empty commit: it would not cure what failed, and its message may be refused again.
+  const same = state.branch && !parents[1] && (await trees.at(run, state.branch));
+  if (state.branch && same && changesBetween(same, built.value.tree).length === 0)
+    return [{ kind: "pushed", at: now(), unit, attempt, head: state.branch, onto }];
+  const draft = { branch, parents, onto, changes: built.value.changes, expected: state.branch };
+  const pushed = await commitByRules(
+    { ...draft, ...(await commitsOfPush(action, context)) },
+    context,
+  );
   if (pushed.ok) return [{ kind: "pushed", at: now(), unit, attempt, head: pushed.value, onto }];
   const head = await github.head(branch);
   if (head === state.branch) {
@@ -190,7 +194,9 @@ async function findMovedBranch(
   const { run, github, now } = context;
   const { unit, pass } = action;
   const events = await pollPullRequest({ kind: "pollPull", unit, head: pass.head }, context);
-  const changes = events.filter((event) => event.kind !== "looked" && event.kind !== "reviewsSeen");
+  const changes = events.filter(
+    (one) => one.kind !== "looked" && one.kind !== "reviewsSeen" && one.kind !== "requestsEnded",
+  );
   if (changes.length > 0) return changes;
   const target = await github.head(run.branch.name);
   if (target === null || !run.branch.heads.includes(target)) {

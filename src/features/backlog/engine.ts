@@ -10,6 +10,7 @@ import { isOver, type Run } from "../../core/run/state.ts";
 import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../engine/actions/election.ts";
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
+import { pollPullRequest } from "../../engine/actions/poll-pull-request.ts";
 import { askWithoutBlocking } from "../../engine/actions/reading.ts";
 import { childView } from "../child-runs/report.ts";
 import { keptGrantOf } from "../child-runs/run/budget.ts";
@@ -20,7 +21,7 @@ import { knownIssueOf, standingDemandsOf } from "../messages/run/state.ts";
 import { partName, type BacklogIssue } from "./model.ts";
 import type { Omission } from "./run/event.ts";
 import { editsBaseTests, narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
-import { isHaltedView, issueOfPart, nextPart } from "./run/parts.ts";
+import { isHaltedView, issueOfPart, listedPart, nextPart } from "./run/parts.ts";
 import { resultOfPart } from "./run/result.ts";
 
 /** People rarely mark what the order of their list implies. Without an answer, the marks decide. */
@@ -161,9 +162,20 @@ async function takeBackBudget(unit: number, child: Run, { run, runs, now }: Acti
   return grant && { grant };
 }
 
-/** Before the final pull request says what it closes, the list is read once more. */
+/** Each poll of an open final pull request also reads its backlog. */
+export async function pollFinalWithBacklog(
+  action: ActionOf<"pollFinal">,
+  context: ActionContext,
+): ActionOutcome<"pollFinal"> {
+  const events = await pollPullRequest(action, context);
+  const isOpen = events.some((one) => one.kind === "finalLooked" && one.state === "open");
+  const isListed = isOpen && context.run.started.backlog;
+  return [...(isListed ? await compareBacklog(action, context) : []), ...events];
+}
+
+/** What the final pull request says and closes follows the list as it is now. Empty without news. */
 export async function compareBacklog(
-  _action: ActionOf<"compareBacklog">,
+  _action: ActionOf<"compareBacklog" | "pollFinal">,
   { run, github, runs, now }: ActionContext,
 ): ActionOutcome<"compareBacklog"> {
   const known = [
@@ -185,5 +197,19 @@ export async function compareBacklog(
     return worked && isTrivialEdit(knownIssueOf(worked), latest) ? [] : used.number;
   });
   const added = open.filter((part) => !known.includes(part)).map(partName);
-  return [{ kind: "backlogCompared", at: now(), added, edited }];
+  const calledOff = [];
+  for (const [i, { phase, skipped }] of run.units.entries()) {
+    const part = listedPart(run, i);
+    const isFinished = phase.kind === "merged" && !skipped;
+    if (!found || !part || !isFinished || open.includes(part.issue.number)) continue;
+    const read = await github.backlog?.readPart(part, run.started.at);
+    const because = read?.ok ? "it was taken out of the parent issue" : read?.error.because;
+    if (because && (read?.ok || !read?.error.isDone))
+      calledOff.push({ part: part.issue.number, because });
+  }
+  const changes = { added, edited, ...(calledOff[0] && { calledOff }) };
+  const { isAfterReady: _when, ...before } = run.lateChanges ?? {};
+  return JSON.stringify(changes) === JSON.stringify(before)
+    ? []
+    : [{ kind: "backlogCompared", at: now(), ...changes }];
 }

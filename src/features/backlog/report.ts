@@ -8,12 +8,12 @@ import {
   isFinalOffered,
 } from "../../core/pull-request/state.ts";
 import { code, fitLines, folded, neutral, prose } from "../../core/report/markdown.ts";
-import { dollars, many } from "../../core/report/numbers.ts";
+import { capitalize, dollars, many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import type { Feature } from "../feature.ts";
 import { partName, type LeftOut } from "./model.ts";
-import { offersFinishedParts } from "./run/offer.ts";
+import { calledOffReasons, offersFinishedParts } from "./run/offer.ts";
 import { listedPart, partsAtWork } from "./run/parts.ts";
 
 /** Escapes a clause of ours, in which the numbers of issues stay links. */
@@ -62,7 +62,16 @@ function leftOutBlocks(run: Run): readonly string[] {
   });
   const edited = (run.lateChanges?.edited ?? []).map(partName).join(", ");
   const note = `**Note:** The work does not include the later edits of ${edited}.`;
-  return [...listBlock("Left out", rows, 8000), ...(edited ? [note] : [])];
+  const unwanted = calledOffReasons(run).map(
+    (reason) =>
+      `**Check this first:** ${capitalize(withIssueLinks(reason))}. ` +
+      "Have it taken out with `/quorum fix`, and approve the pull request once it is as you want it.",
+  );
+  return [
+    ...fitLines(unwanted, 4000),
+    ...listBlock("Left out", rows, 8000),
+    ...(edited ? [note] : []),
+  ];
 }
 
 /** The whole list, for the person who approves it. */
@@ -127,7 +136,9 @@ export function backlogStatus(run: Run): readonly string[] {
 
 /** Whether a part stays open, so that the parent has to as well. */
 export const leavesPartsOpen = (run: Run): boolean =>
-  unfinishedParts(run).length > 0 || allLeftOut(run).some(({ standing }) => standing !== "closed");
+  unfinishedParts(run).length > 0 ||
+  !!run.lateChanges?.edited[0] ||
+  allLeftOut(run).some(({ standing }) => standing !== "closed");
 
 const unfinishedParts = (run: Run) =>
   partsOf(run).filter(({ state }) => state.phase.kind !== "merged" && !state.omission);
@@ -144,12 +155,21 @@ export function issueSummaries(run: Run, countMax = rowsUnfoldedMax): readonly s
 function deliveredBlocks(run: Run): readonly string[] {
   const merged = partsOf(run).filter(({ state }) => isMerged(state));
   const hasRoom = merged.map(({ name }) => name).join().length < 8000;
-  const rows = merged.map(({ issue, name, state: { pull, child } }) => {
+  const { edited = [], calledOff = [] } = run.lateChanges ?? {};
+  const closed = merged.filter(
+    ({ issue }) => !edited.includes(issue) && !calledOff.some(({ part }) => part === issue),
+  );
+  const rows = merged.map((one) => {
+    const {
+      issue,
+      name,
+      state: { pull, child },
+    } = one;
     const inner = (child?.view?.issues ?? []).map((one) => `, fixes #${one}`).join("");
-    return `- Fixes ${hasRoom ? name : `#${issue}`} (#${pull})${inner}`;
+    return `- ${closed.includes(one) ? "Fixes" : "Work for"} ${hasRoom ? name : `#${issue}`} (#${pull})${inner}`;
   });
   const list = issueSummaries(run)[0]
-    ? [folded(`Closes ${many(rows.length, "issue")}`, rows.join("\n"))]
+    ? [folded(`Closes ${many(closed.length, "issue")}`, rows.join("\n"))]
     : listBlock("Issues", rows, Infinity);
   const rest = unfinishedParts(run).map(({ name }) => `- ${name}`);
   const unfinished = listBlock("Not finished, and left for a new run if you merge now", rest, 8000);

@@ -6,8 +6,10 @@ import type { Event } from "../../core/run/event.ts";
 import { budgetLimits } from "../../core/run/spend.ts";
 import { budgetOf, type Run } from "../../core/run/state.ts";
 import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { completePartPoll, openPart, readPartMaterial, steerPart } from "../backlog/engine.ts";
 import { issueOfPart, listedPart } from "../backlog/run/parts.ts";
+import { repairOf } from "../backlog/run/repair.ts";
 import { childClosing, childIssue, childView } from "./report.ts";
 import { childBudget } from "./run/budget.ts";
 import type { ChildRun, ChildView } from "./run/event.ts";
@@ -40,7 +42,14 @@ export async function startChild(
   const part = listedPart(run, unit);
   const issue = issueOfPart(run, unit) ?? plannedIssueOf(run, unit, state.child.issue);
   const material = part && (await readPartMaterial(part, issue, context));
-  const started = { ...childStart(run, unit, issue, now()), ...material };
+  const { run: earlier, cause = "" } = state.repairs ?? {};
+  const finished = earlier && (await retryUntilLoaded(() => runs.read(earlier)));
+  const repairs = finished && repairOf(finished, cause);
+  const started = {
+    ...childStart(run, unit, issue, now()),
+    ...material,
+    ...(repairs && { repairs }),
+  };
   await runs.start(started);
   // It may have started before, on an earlier head of the run branch.
   const { base } = runs.read(started.run)?.started ?? started;

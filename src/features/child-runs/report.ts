@@ -86,9 +86,12 @@ export function childClosing(
   const { issue, run: id } = run.started;
   const unit = neutral(run.plan.units[i]?.id ?? "", 12);
   const marker = `<!-- quorum:dropped ${id} ${unit} ${attempt} -->`;
+  const { repairs, phase } = run.units[i] ?? {};
   const retry =
-    ` \`/quorum retry\` on #${issue.number} starts another child run, which opens a pull ` +
-    "request of its own.";
+    repairs && phase?.kind !== "blocked"
+      ? " Its work is corrected, and gets a new pull request."
+      : ` \`/quorum retry\` on #${issue.number} starts another child run, which opens a pull ` +
+        "request of its own.";
   const body =
     `${marker}\n\nQuorum closed this pull request: ${unit} of #${issue.number} cannot use it. ` +
     `${sentence(because, 600)} Its branch is kept.${run.units[i]?.skipped ? "" : retry}`;

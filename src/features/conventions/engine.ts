@@ -1,4 +1,5 @@
-// What authors of code are told about documentation, and its part of their try.
+// What authors of code are told about documentation, and its part of their try; and the check of
+// commit messages before a push.
 import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { isDocument } from "../../core/context/documents.ts";
@@ -9,15 +10,19 @@ import { isAmendment } from "../../core/pull-request/state.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
-import { requirementsOf } from "../../core/run/unit/terms.ts";
+import { requirementsOf, usesSandbox } from "../../core/run/unit/terms.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
+import type { ActionContext, TreeContext } from "../../engine/actions/context.ts";
 import type { UnitContext } from "../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../engine/agents/conversation.ts";
 import { failTry } from "../../engine/agents/patching.ts";
 import { runProbe } from "../../engine/agents/examining/run-probes.ts";
+import type { CommitDraft } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { supportAt } from "../../languages/table.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
+import { knownIssueOf } from "../messages/run/state.ts";
+import { ticketOf } from "../red-ci/model/titles.ts";
 import { entryFaultOn } from "./model/changelog.ts";
 import {
   assessDocumentation,
@@ -30,7 +35,8 @@ import {
   type DocumentationContext,
   type ExampleFault,
 } from "./model/documentation.ts";
-import { changeTypeOf } from "./model/titles-and-scopes.ts";
+import { acceptedIn, lintCommandFor, meetsPattern, wordingsOf } from "./model/message-rules.ts";
+import { changeTypeOf, formatTitle, usualForm } from "./model/titles-and-scopes.ts";
 import { documentationRule } from "./prompts.ts";
 import { describeChange } from "./run.ts";
 
@@ -195,3 +201,39 @@ async function runExample(
 /** Files at the top are often programs, such as a build's settings. */
 const isImportable = (path: Path, tree: Tree): boolean =>
   /^(?!\.|docs?\/|scripts\/).*\//u.test(path) && !isTestPath(path, tree);
+
+/** A local run that is interrupted delivers its draft without a sandbox. */
+type PushContext = TreeContext & Partial<Pick<ActionContext, "sandbox">>;
+
+/** Pushes the draft, with each message in the first wording that the repository's rules accept. */
+export async function commitByRules(draft: CommitDraft, context: PushContext) {
+  const earlier = [];
+  for (const one of draft.earlier ?? [])
+    earlier.push({ ...one, message: await chooseWording(one.message, context) });
+  const message = await chooseWording(draft.message, context);
+  return await context.github.commit({ ...draft, message, ...(earlier[0] && { earlier }) });
+}
+
+/** Each costs a start of the repository's linter. */
+const lintedMax = 12;
+
+/** Where no wording is accepted, the message stays, and GitHub or CI tells a person why. */
+async function chooseWording(message: string, { run, trees, sandbox }: PushContext) {
+  const { rules, base, issue, conventions } = run.started;
+  const patterns = [rules?.own, rules?.base].flatMap((one) => one?.messagePatterns ?? []);
+  const [subject = ""] = message.split("\n");
+  const typed = conventions?.titles
+    ? subject
+    : formatTitle(usualForm, subject, describeChange(run));
+  const references = [!conventions?.local && `#${issue.number}`, ticketOf(knownIssueOf(run))];
+  const allowed = wordingsOf(
+    message,
+    subject.startsWith("Merge ") ? `chore: m${subject.slice(1)}` : typed,
+    references.filter((one) => typeof one === "string"),
+  ).filter((one) => patterns.every((pattern) => meetsPattern(one, pattern)));
+  // The linter and its rules are the base's, which no agent has touched.
+  const tree = await trees.at(run, base.head);
+  const command = usesSandbox(run) && lintCommandFor(tree, allowed.slice(0, lintedMax));
+  const outcome = command && allowed[1] ? await sandbox?.step(command, tree, 1) : null;
+  return allowed[outcome?.kind === "finished" ? acceptedIn(outcome.output) : 0] ?? message;
+}

@@ -1,11 +1,13 @@
 // What people read of the editor's work: its description, and the series of commits.
 import { onGitHub, type Medium } from "../../core/report/medium.ts";
 import { capitalize } from "../../core/report/numbers.ts";
-import { isSingle } from "../../core/pull-request/state.ts";
+import { shortSha } from "../../core/kernel.ts";
+import { hasBecomeReady, isSingle } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { clipAround } from "../../core/text/clip.ts";
 import type { ResultRow, Text } from "./model/description.ts";
 import type { Series } from "./model/series.ts";
+import { descriptionOf } from "./run.ts";
 
 /** The editor marks a refactoring for repositories whose subjects have a type. */
 export const withoutType = (subject: string): string =>
@@ -35,6 +37,20 @@ function tableOf(rows: readonly ResultRow[], medium: Medium): string {
   ]);
   const head = hasBefore ? ["Call", "Before", "After"] : ["Call", "Result"];
   return [head, head.map(() => "---"), ...lines].map((one) => `| ${one.join(" | ")} |`).join("\n");
+}
+
+/** Says which commit a description is about, if that is not the head. Empty otherwise. */
+export function describedCommitNote(run: Run, i: number | undefined): string {
+  const { writtenFor } = descriptionOf(run, i) ?? {};
+  const { heads, foreign, head } = run.branch;
+  const isPushedTo = i === undefined && hasBecomeReady(run) && foreign[0] === head;
+  if (writtenFor === undefined && !isPushedTo) return "";
+  const own = writtenFor === undefined ? heads.find((one) => !foreign.includes(one)) : writtenFor;
+  const commit = own ? `commit ${shortSha(own)}` : "an earlier commit";
+  const cause = isPushedTo
+    ? "Somebody has pushed since"
+    : "It could not be rewritten after a correction";
+  return `> **This describes ${commit}.** ${cause}, so it may be out of date.`;
 }
 
 export const descriptionText = ({ parts }: Text, medium: Medium): string =>

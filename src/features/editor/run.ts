@@ -58,6 +58,8 @@ export function noteCommits(state: UnitState, onto: Sha): UnitState {
     const subjects = commitsToPush(state, onto).map(({ subject }) => subject);
     return subjects.length > 0 ? { ...rest, subjects } : rest;
   }
+  // Somebody has reworded the commits that were pushed.
+  if (state.phase.kind === "elected" && state.phase.push?.onto === onto) return rest;
   const won = winnerOf(state);
   if (!earlier || !won || won.key === state.pushedWon?.key) return state;
   return { ...rest, subjects: [...earlier, won.stated?.["commit"] ?? "A later correction"] };

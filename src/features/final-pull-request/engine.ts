@@ -18,7 +18,7 @@ import { withFiles } from "../../engine/tree/trees.ts";
 import { judgeWithinLimit, type Judgement } from "../../engine/verification/verify-winner.ts";
 import { startContracts } from "../contracts/engine.ts";
 import { hasContract } from "../contracts/run/record.ts";
-import { explainBrokenConvention } from "../conventions/engine.ts";
+import { commitByRules, explainBrokenConvention } from "../conventions/engine.ts";
 import { preparedFiles } from "../new-packages/run.ts";
 import { starterIn } from "../new-project/run.ts";
 import { judgeWithProofs } from "../proofs/engine.ts";
@@ -109,7 +109,7 @@ export async function findLostLines(head: Sha, { run, trees }: Pick<TreeContext,
 
 export async function pushFinal(
   action: ActionOf<"pushFinal">,
-  context: TreeContext,
+  context: ActionContext,
 ): ActionOutcome<"pushFinal"> {
   const { run, github, trees, now } = context;
   const { head, merge, unit } = action;
@@ -126,19 +126,19 @@ export async function pushFinal(
     return [{ kind: "displaced", at: now(), because: "stale", ...what }];
   }
   const onto = merge?.base ?? head;
-  const pushed = await github
-    .commit({
-      branch: run.branch.name,
-      parents: merge ? [head, merge.base] : [head],
-      onto,
-      changes: changesBetween(await trees.at(run, onto), tree.value),
-      message: unit === null ? updateMessage(run) : commitMessage(run, unit),
-      expected: head,
-    })
-    .catch((error: unknown) => {
+  const changes = changesBetween(await trees.at(run, onto), tree.value);
+  if (!merge && changes.length === 0) return [{ kind: "finalPushed", at: now(), head, unit }];
+  const draft = {
+    branch: run.branch.name,
+    parents: merge ? ([head, merge.base] as const) : ([head] as const),
+    message: unit === null ? updateMessage(run) : commitMessage(run, unit),
+  };
+  const pushed = await commitByRules({ ...draft, onto, changes, expected: head }, context).catch(
+    (error: unknown) => {
       if (merge && error instanceof WorkflowRefused) return null;
       throw error;
-    });
+    },
+  );
   if (pushed === null) return [{ kind: "updateRefused", at: now(), head, base: onto }];
   if (pushed.ok) return [{ kind: "finalPushed", at: now(), head: pushed.value, unit }];
   const stands = await github.head(run.branch.name);

@@ -26,6 +26,8 @@ import { winnerOf } from "../../core/run/unit/state.ts";
 import { creditsOf } from "../conventions/run.ts";
 import type { Feature } from "../feature.ts";
 import { finalExcuseAsks } from "../red-ci/report.ts";
+import { unmetAsk } from "../review-comments/report.ts";
+import { unmetRounds } from "../review-comments/run/remarks.ts";
 import { isUpdating } from "./run/updates-from-base.ts";
 
 const pullOf = (run: Run): string => `#${finalNumberOf(run) ?? ""}`;
@@ -36,6 +38,11 @@ export function finalHeadline(run: Run) {
   if (isFinalClosed(run)) return { state: "working", doing: `reopening ${pull}` } as const;
   const [excuse] = finalExcuseAsks(run);
   if (excuse) return { state: "needs a person", doing: `on ${pull}, ${excuse.because}` } as const;
+  if (finalStandingOf(run) !== "waiting" && unmetRounds(run, finalNumberOf(run))[0])
+    return {
+      state: "needs a person",
+      doing: `on ${pull}, a requested change is not made`,
+    } as const;
   if (baseReadingOf(run)?.blocksMerge && isUpdating(run))
     return { state: "working", doing: `merging ${run.started.base.branch} into ${pull}` } as const;
   if (finalStandingOf(run) === "waiting") {
@@ -67,6 +74,8 @@ export function finalAsks(
 ): readonly { because?: string; ask: string; heldPull?: number }[] {
   if (finalHeadline(run).state === "working") return [];
   if (finalExcuseAsks(run).length > 0) return finalExcuseAsks(run);
+  const [unmet] = unmetRounds(run, finalNumberOf(run));
+  if (unmet) return [{ because: "The reply to the request says why.", ask: unmetAsk(run, unmet) }];
   const unapproved = finalCiOf(run)?.unapproved;
   const stack = baseReadingOf(run)?.stack;
   const because = [

@@ -6,7 +6,8 @@ import type { Run } from "../../core/run/state.ts";
 import type { Feature } from "../feature.ts";
 import { manualCommits } from "./run.ts";
 
-const title = "**Manual commits** (votes and behavior comparisons do not cover them)";
+const title =
+  "**Manual commits** (the description, the votes and the compared calls do not cover them)";
 
 /** One block of Markdown for the run or for unit `only`; none without such commits. */
 export function manualCommitList(run: Run, only?: number): readonly string[] {
@@ -18,7 +19,8 @@ export function manualCommitList(run: Run, only?: number): readonly string[] {
   );
   // The final pull request also contains the manual commits of its units, which are listed already.
   const known = new Set(run.units.flatMap(manualCommits).map(({ sha }) => sha));
-  for (const { sha, by, subject } of baseReadingOf(run)?.commits ?? []) {
+  // Commits that a person has only reworded change nothing.
+  for (const { sha, by, subject } of (run.branch.foreign[0] && baseReadingOf(run)?.commits) || []) {
     if (!known.has(sha))
       lines.push(`- ${shortSha(sha)} by ${neutral(by, 60)}: ${neutral(subject, 100)}`);
   }

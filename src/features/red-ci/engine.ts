@@ -19,10 +19,11 @@ import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
-import type { ActionOutcome, GitHubContext, TreeContext } from "../../engine/actions/context.ts";
+import type { ActionContext, ActionOutcome, GitHubContext } from "../../engine/actions/context.ts";
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
+import { commitByRules } from "../conventions/engine.ts";
 import { findBrokenConvention } from "../final-pull-request/engine.ts";
 import { updateMessage } from "../final-pull-request/report.ts";
 import { readJobLog } from "./model/failure-logs.ts";
@@ -125,12 +126,21 @@ export async function triageRedCi(
   const rerun = await planRerun(own.length > 0 ? own : judged, red, context);
   if (rerun) return rerun;
   if (wasBase) return excused("interrupted", `${said} failed while it was broken on ${branch}`);
+  if (own.length > 0 && hasStood(context.run, red.head))
+    return excused("interrupted", `${said} failed, and the agents found nothing to change`);
   if (own.length > 0) {
     return { ci: "red", because: ciSummary({ kind: "red", failed: own }), failed: own };
   }
   const ends = explained.map(({ check }) => `${check.name} (${endOf(check)})`);
   return excused("interrupted", `CI did not get to test the change: ${ends.join(", ")}`);
 }
+
+/** Whether an attempt after red CI has left this commit as it is. Another would do the same. */
+const hasStood = ({ units }: Run, head: Sha): boolean =>
+  units.some(({ phase, ciEvidence }) => {
+    const push = phase.kind === "elected" ? phase.push : null;
+    return ciEvidence !== undefined && push?.head === head && push.isRepeated;
+  });
 
 /** Corrects the title or the description, or else waits for a person. The code stays as it is. */
 async function triageFormalities(
@@ -265,7 +275,7 @@ export async function rewordPull(
 
 export async function mergeBase(
   { head, base }: ActionOf<"mergeBase">,
-  context: TreeContext,
+  context: ActionContext,
 ): ActionOutcome<"mergeBase"> {
   const { run, github, trees, now } = context;
   const [branch, from] = [run.branch.name, topBranchOf(run.started)];
@@ -280,14 +290,17 @@ export async function mergeBase(
     (await findBrokenConvention(tree, head, { base, common }, context));
   const pushed = mustAsk
     ? null
-    : await github.commit({
-        branch,
-        parents: [head, base],
-        onto: base,
-        changes: changesBetween(await trees.at(run, base), tree),
-        message: updateMessage(run),
-        expected: head,
-      });
+    : await commitByRules(
+        {
+          branch,
+          parents: [head, base],
+          onto: base,
+          changes: changesBetween(await trees.at(run, base), tree),
+          message: updateMessage(run),
+          expected: head,
+        },
+        context,
+      );
   if (pushed?.ok) return [{ kind: "lineMoved", at: now(), head: pushed.value, own: true }];
   const moved = await detectBranchMove(context);
   if (moved) return [moved];

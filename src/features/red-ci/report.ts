@@ -53,7 +53,7 @@ const remedies: Readonly<Record<Formality, string>> = {
   checklist: "Tick what you can vouch for in the checklist of",
   label: "Set the label or milestone that the check asks for on",
   signOff: "Quorum signs nothing for a person: sign, or exempt its account from the check on",
-  commits: "Quorum rewrites no commits: reword them, or waive the check on",
+  commits: "Quorum rewrites no commits: reword them and force-push, or waive the check on",
 };
 
 /** What a person can do about a failure that is not the change's own; null if Quorum does it. */

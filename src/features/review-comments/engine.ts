@@ -25,7 +25,7 @@ import {
   type Remark,
 } from "./prompts.ts";
 import { receiptText, remarkReply, replyMarker, requestedWording } from "./report.ts";
-import { isUnread, openRounds, receiptOf, receiptsDue } from "./run/remarks.ts";
+import { isUnread, openRounds, receiptOf, receiptsDue, unmetRounds } from "./run/remarks.ts";
 
 export async function readRemarks(
   { pull }: ActionOf<"readRemarks">,
@@ -135,6 +135,37 @@ export async function pollNewReviews(
     ...receiptsFor(remarks),
   };
   return [{ kind: "reviewsSeen", at: now(), pull, ...seen, asks: remarks.length > 0 || mayLag }];
+}
+
+/** The part of a poll that notices when people waive or withdraw what is unmet. */
+export async function pollUnmetRequests(
+  pull: number,
+  { approvedAt = -1, approvedBy, state }: PullState,
+  { run, github, now }: GitHubContext,
+): Promise<EventOf<"requestsEnded">[]> {
+  const rounds = state === "open" ? unmetRounds(run, pull) : [];
+  const remarksOf = (some: typeof rounds) =>
+    some.flatMap(({ remarks }) => remarks).filter(({ key }) => !run.remarks?.ended?.includes(key));
+  const end = (remarks: readonly Remark[], because: string) =>
+    remarks[0]
+      ? [
+          {
+            kind: "requestsEnded",
+            at: now(),
+            keys: remarks.map(({ key }) => key),
+            because,
+          } as const,
+        ]
+      : [];
+  // Only who could see the failure can waive it. GitHub's times are whole seconds.
+  const { waived = [], held = [] } = Object.groupBy(rounds, ({ unmetSince, queuedAt = 0 }) =>
+    approvedAt + 1000 > (unmetSince ?? queuedAt) && approvedBy[0] ? "waived" : "held",
+  );
+  const withdrawn = held[0] && (await github.remarks?.withdrawn?.(pull, remarksOf(held)));
+  return [
+    ...end(remarksOf(waived), "the pull request was approved without it"),
+    ...end(withdrawn ?? [], "the request was withdrawn"),
+  ];
 }
 
 // The assignments of a unit whose pull request reviewers have commented on.

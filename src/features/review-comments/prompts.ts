@@ -131,16 +131,22 @@ export function flagsText(
 export function readNotes(body: string, remarks: readonly Remark[]): Record<string, string> {
   const [prose = ""] = body.split(/^@@ /mu, 1);
   const lines = prose.matchAll(
-    /^[-*` ]{0,4}(COMMENT|TITLE|DESCRIPTION) (\d{1,3})[*` ]{0,3}:[* ]*(\S.*)$/gimu,
+    /^[-*` ]{0,4}(COMMENT|TITLE|DESCRIPTION) (\d{1,3})([*` :]{1,5}NOT DONE)?[*` ]{0,3}:[* ]*(\S.*)$/gimu,
   );
   return Object.fromEntries(
-    [...lines].flatMap(([, label = "", n, note = ""]) => {
+    [...lines].flatMap(([, label = "", n, refusal, note = ""]) => {
       const remark = remarks[Number(n) - 1];
       const part = /comment/iu.test(label) ? "" : `${label.toLowerCase()} of `;
-      return remark ? [[part + remark.key, clipText(note.trim(), noteMax)]] : [];
+      if (!remark) return [];
+      const names = [part + remark.key, ...(refusal ? [`refusal of ${remark.key}`] : [])];
+      return names.map((name) => [name, clipText(note.trim(), noteMax)]);
     }),
   );
 }
+
+/** Whether the latest note on a remark says that what it asks is not done. */
+export const isRefused = (notes: Readonly<Record<string, string>>, { key }: Remark): boolean =>
+  key in notes && notes[`refusal of ${key}`] === notes[key];
 
 const answerPrefix = ({ key }: Remark): string => `answer of ${key} to `;
 

@@ -28,11 +28,12 @@ wordingRule: >-
 
 notesForm: >-
   First one line for each review comment, which its author will read: what you changed for it, the
-  answer to its question, or why you changed nothing. Claim only what your edits do.
+  answer to its question, or why you changed nothing. Claim only what your edits do. Write
+  `NOT DONE` where a comment asks for a change that you do not make, unless it was taken back.
 
   COMMENT 1: Renamed `n` to `count`.
 
-  COMMENT 2: Left as it is: callers pass null here.
+  COMMENT 2 NOT DONE: Callers pass null here, so the check has to stay.
 
 decisionsForm: >-
   If a comment overrules one of the "decisions by number", whether or not it names the number, add

@@ -1,7 +1,9 @@
 // The replies to reviewers, and what the status comment says about their remarks.
 import type { Wording } from "../../core/ci/ci-passed-or-failed.ts";
 import { shortSha } from "../../core/kernel.ts";
+import { watchedPull } from "../../core/pull-request/ready-for-review.ts";
 import { finalNumberOf, isFinalMerged, isSingle } from "../../core/pull-request/state.ts";
+import { readableCause } from "../../core/report/blocked.ts";
 import { code, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
@@ -9,7 +11,13 @@ import { offersFinishedParts } from "../backlog/run/offer.ts";
 import { answersText } from "../decisions/report/understood.ts";
 import { decisionsOnPull } from "../decisions/run/listed.ts";
 import { answersNotedIn, wordingIn, type Remark } from "./prompts.ts";
-import type { Receipt, RemarkEvent, RoundOutcome } from "./run/remarks.ts";
+import {
+  isUnmet,
+  type Receipt,
+  type RemarkEvent,
+  type RemarkRound,
+  type RoundOutcome,
+} from "./run/remarks.ts";
 import { fixablePulls } from "./run/rounds.ts";
 
 export const replyMarker = ({ key }: Pick<Remark, "key">): string => `<!-- quorum:reply ${key} -->`;
@@ -29,9 +37,11 @@ function carriedOutText(run: Run, remark: Remark, { kind, notes }: RoundOutcome)
 /** The winner's note on the remark, then what its edits show. Null where no reply is due. */
 export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): string | null {
   const carriedOut = carriedOutText(run, remark, outcome);
-  // The status comment shows the effect of any other command.
-  const isInStatus = remark.commandOn !== undefined && ["pushed", "blocked"].includes(outcome.kind);
-  if (isInStatus && !carriedOut) return null;
+  const round = run.remarks?.rounds.find(({ remarks }) => remarks.includes(remark));
+  // The status comment shows the effect of a command on the issue.
+  const isInStatus = remark.commandOn === run.started.issue.number && outcome.kind === "pushed";
+  if (isInStatus && !carriedOut && !round?.wasUnmet) return null;
+  const isHeld = round !== undefined && isUnmet(round) && isOpenPull(run, round.pull);
   const note = outcome.notes[remark.key];
   const said =
     remark.answers?.map(({ answer }) => answer).join(" ") ?? remark.summary ?? remark.text;
@@ -60,7 +70,9 @@ export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): st
     note && sentence(note, 600),
     !remark.answers && carriedOut && `Recorded as your decision: ${carriedOut}`,
     effects.filter(Boolean).join(" "),
+    isHeld && `The gate waits for this request. ${unmetAsk(run, round)}`,
     remark.answers &&
+      !isHeld &&
       outcome.kind === "declined" &&
       "After a merge, repeat the answer with `/quorum choose` to get a follow-up.",
   ];
@@ -103,18 +115,33 @@ function outcomeText({ thread, key, summary }: Remark, outcome: RoundOutcome): s
         ? "Nothing was changed."
         : "Nothing was changed: the agents voted to keep the code as it is, and gave no reason.";
     case "declined":
-      return `Nothing was changed: ${sentence(outcome.because, 400)}`;
     case "blocked":
-      return (
-        `Nothing was changed: ${sentence(outcome.because, 400)} ` +
-        "`/quorum retry` tries again, and `/quorum fix` takes other words."
-      );
+      return `Nothing was changed: ${sentence(readableCause(outcome.because).split("\n", 1).join(), 400)}`;
   }
+}
+
+export const isOpenPull = (run: Run, pull: number): boolean =>
+  !isOver(run) &&
+  (pull === finalNumberOf(run) || run.active.some((i) => run.units[i]?.pull === pull));
+
+/** What a person can do about an unmet request. No poll reads the reviews of a blocked unit. */
+export function unmetAsk(run: Run, { pull, outcome }: RemarkRound): string {
+  const isBlocked = outcome?.kind !== "declined";
+  const isPolled = !isBlocked || watchedPull(run) === pull;
+  return [
+    isBlocked && "`/quorum retry` tries again.",
+    fixablePulls(run).includes(pull) &&
+      "`/quorum fix` takes other words, also those that take it back.",
+    isPolled && `To go on without it, approve #${pull}.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
 }
 
 /** The newest rounds; empty before the first. */
 export function remarkList({ remarks }: Run): readonly string[] {
-  const lines = (remarks?.rounds ?? []).slice(-10).map(({ pull, remarks: all, outcome }) => {
+  const rounds = (remarks?.rounds ?? []).filter((one) => one.remarks[0]);
+  const lines = rounds.slice(-10).map(({ pull, remarks: all, outcome }) => {
     const by = neutral([...new Set(all.map((one) => one.by))].join(", "), 120);
     return `- ${many(all.length, "comment")} by ${by} about #${pull}: ${roundStateText(outcome)}`;
   });

@@ -14,7 +14,7 @@ export type ReviewReader = (
   pull: number,
   head: Sha,
   hasComments: boolean,
-) => Promise<Pick<PullState, "changesRequestedBy" | "approvedBy" | "reviews">>;
+) => Promise<Pick<PullState, "changesRequestedBy" | "approvedBy" | "approvedAt" | "reviews">>;
 
 interface LatestReview {
   readonly id: number;
@@ -47,13 +47,13 @@ export function makeReviews(api: Api): ReviewReader {
       latest.set(user.id, { id, by, bot: user.type === "Bot", state: state.toUpperCase(), commit });
     }
     const changesRequestedBy: string[] = [];
-    const approvedBy: string[] = [];
+    const approvals: LatestReview[] = [];
     for (const one of latest.values()) {
       if (one.state === "CHANGES_REQUESTED" && (one.bot || (await hasWriteAccess(api, one.by)))) {
         changesRequestedBy.push(one.by.login);
       }
       const approves = one.state === "APPROVED" && one.commit === head && !one.bot;
-      if (approves && (await counts(one))) approvedBy.push(one.by.login);
+      if (approves && (await counts(one))) approvals.push(one);
     }
     const mayAsk = hasComments && reviews.some(({ user }) => user?.type !== "Bot");
     const comments = mayAsk ? await listComments(api, pull) : [];
@@ -74,7 +74,13 @@ export function makeReviews(api: Api): ReviewReader {
         version: digest(JSON.stringify([text, ...own.map((one) => one.body)])).slice(0, 12),
       };
     });
-    return { ...(submitted.length > 0 && { reviews: submitted }), changesRequestedBy, approvedBy };
+    const newest = reviews.findLast(({ id }) => approvals.some((one) => one.id === id));
+    return {
+      ...(submitted.length > 0 && { reviews: submitted }),
+      ...(newest?.submitted_at && { approvedAt: Date.parse(newest.submitted_at) }),
+      changesRequestedBy,
+      approvedBy: approvals.map(({ by }) => by.login),
+    };
   };
 }
 

@@ -21,6 +21,9 @@ const ruleShape = z.object({
       required_review_thread_resolution: z.boolean(),
       required_deployment_environments: z.array(z.string()),
       required_status_checks: z.array(z.object({ context: z.string() })),
+      operator: z.enum(["starts_with", "ends_with", "contains", "regex"]).catch("regex"),
+      pattern: z.string(),
+      negate: z.boolean().nullable(),
     })
     .partial()
     .default({}),
@@ -33,6 +36,9 @@ const layerByRuleType: Readonly<Record<string, (parameters: Rule["parameters"]) 
   update: () => ({ restrictsUpdates: true }),
   required_linear_history: () => ({ linearHistory: true }),
   required_signatures: () => ({ signatures: true }),
+  commit_message_pattern: ({ operator = "regex", pattern = "", negate }) => ({
+    messagePatterns: [{ operator, pattern, negate: negate ?? false }],
+  }),
   merge_queue: () => ({ mergeQueue: true }),
   required_deployments: (p) => ({ deployments: p.required_deployment_environments ?? [] }),
   required_status_checks: (p) => ({

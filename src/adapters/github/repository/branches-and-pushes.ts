@@ -161,7 +161,10 @@ function branchRefusedError(branch: string, { status, message }: ExpectedRefusal
   const remedy = isWorkflow
     ? "The commit has a changed or an outdated workflow file, and Quorum has no permission to " +
       `push workflows. Merge the base branch into ${branch}`
-    : "Let Quorum write branches under `quorum/`";
+    : /commit message/i.test(message)
+      ? "No wording that Quorum knows meets that rule. If it wants a ticket, name one in the " +
+        "issue's title; or else exclude `quorum/**` from the rule"
+      : "Let Quorum write branches under `quorum/`";
   const lasting = { outcome: "none", lasting: true } as const;
   const Refused = isWorkflow ? WorkflowRefused : OutsideError;
   return new Refused(`${what} ${remedy}, then comment \`/quorum retry\`.`, lasting);

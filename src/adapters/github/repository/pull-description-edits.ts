@@ -15,6 +15,9 @@ const bodyMax = 65_536;
 
 /** The digests of the title and of each paragraph that Quorum wrote last. */
 const stamp = /\n*<!-- quorum:wrote ([\da-f ]+) -->/u;
+/** The digests of the lines that Quorum ticked itself. Earlier releases left none. */
+const tickStamp = /\n*<!-- quorum:ticked ([\da-f ]*)-->/u;
+const task = /(?<=^[ \t]*(?:[-*+]|\d+\.) +)\[([ xX])\](.*)/gmu;
 
 /** GitHub's editor changes line endings, and a tick is no change of the text. */
 const digestOf = (text: string): string =>
@@ -23,9 +26,29 @@ const digestOf = (text: string): string =>
 const paragraphsOf = (body: string): readonly string[] =>
   body.replaceAll("\r\n", "\n").split("\n\n");
 
+const tasksIn = (body: string) =>
+  [...withoutBoxes(body).matchAll(task)].map(([, mark, words = ""]) => ({
+    id: digestOf(words),
+    isTicked: mark !== " ",
+  }));
+
 function withStamp(body: string, wanted: Description): string {
   const digests = [wanted.title, ...paragraphsOf(wanted.body)].map(digestOf);
-  return `${body}\n\n<!-- quorum:wrote ${digests.join(" ")} -->`;
+  const tasks = tasksIn(wanted.body);
+  const ticked = tasks.flatMap(({ id, isTicked }) => (isTicked ? `${id} ` : [])).join("");
+  const ticks = tasks[0] ? `\n\n<!-- quorum:ticked ${ticked}-->` : "";
+  return `${body}${ticks}\n\n<!-- quorum:wrote ${digests.join(" ")} -->`;
+}
+
+/** A box that a person has ticked or unticked stays so. The run knows the ticks on decisions. */
+function keepTicks(old: string, body: string): string {
+  const own = tickStamp.exec(old)?.[1];
+  if (own === undefined) return withTicksOf(withoutTicks(old), body);
+  const changed = tasksIn(old).filter(({ id, isTicked }) => isTicked !== own.includes(id));
+  return body.replace(task, (line, _mark, words: string) => {
+    const theirs = changed.find(({ id }) => id === digestOf(words));
+    return theirs ? `[${theirs.isTicked ? "x" : " "}]${words}` : line;
+  });
 }
 
 /** The description of a new pull request. */
@@ -55,19 +78,39 @@ export function mergeDescriptions(there: Description, wanted: Description): Desc
     if (there.body.trim() !== "" && !there.body.includes("Machine-readable summary")) return there;
     return { title: wanted.title, body: withTicksOf(there.body, stampedBody(wanted)) };
   }
-  const theirs = editsOf(written, paragraphsOf(there.body.replace(stamp, "")));
-  const ours = editsOf(written, paragraphsOf(wanted.body));
-  const paragraphs = theirs.flatMap(({ added, kept }, i) => [
-    ...added.filter((one) => !ours[i]?.added.includes(one)),
-    ...(ours[i]?.added ?? []),
-    ...(kept.length > 0 ? (ours[i]?.kept ?? []) : []),
-  ]);
-  // The run knows which ticks on decisions count, so `wanted` has those.
-  const body = withStamp(withTicksOf(withoutTicks(there.body), paragraphs.join("\n\n")), wanted);
+  const bare = there.body.replace(tickStamp, "").replace(stamp, "");
+  const [theirs, ours] = [bare, wanted.body].map((one) => editsOf(written, paragraphsOf(one)));
+  const paragraphs = mergeEdits(theirs ?? [], ours ?? []);
+  const body = withStamp(keepTicks(there.body, paragraphs.join("\n\n")), wanted);
   return {
     title: digestOf(there.title) === title ? wanted.title : there.title,
     body: body.length > bodyMax ? there.body : body,
   };
+}
+
+const outdatedNote =
+  "> **Note:** The text above was edited by hand before a later change, so it may be out of date.";
+
+type Edits = ReturnType<typeof editsOf>;
+
+/** Where both have changed a paragraph, the person's version stays, and a note says which holds. */
+function mergeEdits(theirs: Edits, ours: Edits): readonly string[] {
+  const merged: string[] = [];
+  let [manual, fresh, isClash] = [Array<string>(), Array<string>(), false];
+  for (const [i, { added, kept }] of theirs.entries()) {
+    const own = ours[i] ?? { added: [], kept: [] };
+    manual.push(...added);
+    fresh.push(...own.added);
+    const isLast = i === theirs.length - 1;
+    isClash ||= !isLast && kept.length + own.kept.length === 0;
+    if (!isLast && (kept.length === 0 || own.kept.length === 0)) continue;
+    const edited = manual.filter((one) => !fresh.includes(one) && !one.startsWith(outdatedNote));
+    const isNoted = isClash || manual.some((one) => one.startsWith(outdatedNote));
+    const note = `${outdatedNote} Where they differ, the text below holds.`;
+    merged.push(...edited, ...(isNoted && edited[0] ? [note] : []), ...fresh, ...own.kept);
+    [manual, fresh, isClash] = [[], [], false];
+  }
+  return merged;
 }
 
 /** For each written paragraph, and for the end: what was added before it, and itself if kept. */

@@ -52,6 +52,17 @@ export function makeRemarks(parts: Parts): RemarkPort {
       const talk = await openTalk(parts, pull, makeMayWrite(api), isIssue);
       return fitQuotations(quotationsOf(await talk.namedIn(text), writtenAt));
     },
+    async withdrawn(pull, remarks) {
+      const onLines = remarks.some(({ comment }) => comment) ? await listComments(api, pull) : [];
+      const resolved = onLines[0] ? await listResolvedThreads(parts.graph, pull) : [];
+      const plain = remarks.some(commandIdOf) ? await listOrdinaryComments(api, pull) : [];
+      return remarks.filter((one) => {
+        const [{ comment, commandOn }, command] = [one, commandIdOf(one)];
+        // A reply may have been written into a thread that was resolved already.
+        if (comment) return resolved.includes(comment) || !onLines.some(({ id }) => id === comment);
+        return commandOn === pull && command > 0 && !plain.some(({ id }) => id === command);
+      });
+    },
     async acknowledge(comment) {
       await api.call({
         route: "POST /repos/{owner}/{repo}/pulls/comments/{comment_id}/reactions",
@@ -71,6 +82,12 @@ export function makeRemarks(parts: Parts): RemarkPort {
       await writeInThread(api, reply, "replying to a review comment");
     },
   };
+}
+
+/** The ordinary comment that holds a command; 0 for any other remark. */
+function commandIdOf({ key }: Remark): number {
+  const id = Number(/^(?:fix|choose) comment:(\d+)/u.exec(key)?.[1] ?? 0);
+  return id < reviewIdsFrom ? id : 0;
 }
 
 const safeText = (body: string): string => redact(sanitize(body).text).trim();

@@ -98,12 +98,25 @@ const pullEventShape = z.object({
   repository: z.object({ default_branch: z.string() }),
 });
 
+/**
+ * A backlog watches its issues like its final pull request. Whoever asks for the status may have
+ * done what no webhook tells, such as adding a sub-issue or resolving a thread.
+ */
+function wakeWatchers({ context: { runs } }: HandlerParts, outcome: WebhookOutcome): void {
+  const asksStatus = outcome.kind === "comment" && /^\s*\S+ status\s*$/iu.test(outcome.body);
+  if (outcome.kind === "halt" || outcome.kind === "edited" || asksStatus)
+    runs.wake({ repositoryId: outcome.place.repository.id, pull: outcome.issue.number });
+  if (outcome.kind === "wake" && outcome.where.issue)
+    runs.wake({ repositoryId: outcome.where.repositoryId, pull: outcome.where.issue });
+}
+
 async function actOnOutcome(
   parts: HandlerParts,
   outcome: WebhookOutcome,
   event: WebhookEvent,
   unsent: Map<number, string>,
 ): Promise<string> {
+  wakeWatchers(parts, outcome);
   switch (outcome.kind) {
     case "ignored":
       return outcome.why;

@@ -1,5 +1,5 @@
 // The transitions of a unit until it is verified.
-import { giveUpChild, retryChild } from "../../../features/child-runs/run/parallel-parts.ts";
+import { repairChild, retryChild } from "../../../features/child-runs/run/parallel-parts.ts";
 import { withCheckedContracts } from "../../../features/contracts/run/record.ts";
 import {
   blockUntilBranchRead,
@@ -72,7 +72,7 @@ export function startNextAttempt(
   const won = winnerOf(state);
   const known = { ...withEvidence(state, evidence), ...(won && { failed: { won } }) };
   if (hasManualCommits(state)) return blockUntilBranchRead(known, evidence);
-  if (isChild(context.unit)) return giveUpChild(known, evidence);
+  if (isChild(context.unit)) return repairChild(known, evidence, context);
   if (state.attempt < state.attemptsMax && context.target !== null) {
     return openVoting({ ...known, attempt: state.attempt + 1 }, context.target);
   }

@@ -110,7 +110,12 @@ export function finishUnitsPhase(run: Run): Run {
   }
   if (isSingle(run) || hasBecomeReady(run)) return markStatusStale(markFinalReady(run));
   const done = run.started.config.merge.into === "base";
-  return markStatusStale({ ...run, phase: { kind: done ? "done" : "closing" } });
+  // A backlog is compared again, because it may have changed since it was offered.
+  const { lateChanges, ...bare } = run;
+  return markStatusStale({
+    ...(lateChanges?.isAfterReady ? bare : run),
+    phase: { kind: done ? "done" : "closing" },
+  });
 }
 
 /** Raises the revision, which makes an update of the status comment due. */

@@ -17,6 +17,7 @@ import type { Edit } from "../../patch/edit.ts";
 import type { Reviews, TimedCi } from "../../pull-request/state.ts";
 import type { Doubts } from "../../red-flags/doubts.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";
+import type { RunId } from "../names.ts";
 import type { BestResult } from "../result-evidence.ts";
 import type { BudgetLimit, SolverSpend, SpendSum } from "../spend.ts";
 
@@ -96,6 +97,8 @@ export interface UnitState {
   readonly inconclusive: { readonly times: number; readonly at: Instant } | null;
   /** The child run of this attempt; null before its issue is there, and for units. */
   readonly child: ChildRun | null;
+  /** The child run whose finished work the next one corrects, and why. */
+  readonly repairs?: { readonly run: RunId; readonly cause: string };
   /** Pull requests of earlier child runs that are still to be closed. */
   readonly dropped: readonly DroppedPull[];
 }
@@ -210,6 +213,8 @@ interface Push {
   /** The run branch's head that it was built on. */
   readonly onto: Sha;
   readonly at: Instant;
+  /** An earlier attempt has pushed this commit, and the present one changed nothing. */
+  readonly isRepeated?: true;
 }
 
 /** What the `measures` commands gave for a unit, on the head that it was verified on. */
@@ -230,6 +235,7 @@ export interface TransitionContext {
   readonly rebriefs: boolean;
   /** As in `Started`. */
   readonly keepsResults?: boolean;
+  readonly keepsRequests?: boolean;
   /** The unit's pull request is the run's only one, and people merge it. */
   readonly single: boolean;
 }

@@ -42,6 +42,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
     rebriefs:
       !planUnit.starter && !run.started.followsUp && vote.replan && (!duty || duty.kind === "fix"),
     keepsResults: run.started.keepsResults === true,
+    keepsRequests: run.started.keepsRequests === true,
     single: isSingle(run) && !gathersDoubts(run),
   };
 }

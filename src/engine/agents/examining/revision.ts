@@ -127,6 +127,11 @@ function patchText(whole: Tree, cause: string, context: UnitContext): string {
     .trim();
 }
 
+function isOfCi({ run, index }: UnitContext): boolean {
+  const { evidence = [], ciEvidence = [] } = run.units[index] ?? {};
+  return ciEvidence.includes(evidence.at(-1) ?? "");
+}
+
 const isDisplaced = ({ run, index }: UnitContext): boolean =>
   run.units[index]?.failed?.displacedBy !== undefined;
 
@@ -162,6 +167,8 @@ export function requireChange(
       const needsChange =
         (revision.purpose === "repair" && !isDisplaced(context)) || rejected.length > 0;
       if ((needsChange && isUnchanged) || (isEmpty && revision.mayStartOver)) {
+        // CI also judges what is in no file, so there a corrector who insists is believed.
+        failure.isChance ||= isOfCi(context);
         const spoiled = spoilSample("check", "the correction changes nothing");
         return (mayRepeat ? failTestRun : failTry)(spoiled, prompts("unchanged"));
       }

@@ -14,11 +14,13 @@ export interface Omission {
   readonly isClosed?: true;
 }
 
-/** How the list differs in the end from the one that was worked through. */
+/** How the list differs now from the one that was worked through. */
 export interface LateChanges {
   /** The names of the parts, not escaped. */
   readonly added: readonly string[];
   readonly edited: readonly number[];
+  /** Finished parts that people no longer want. `because` is a clause that is not escaped. */
+  readonly calledOff?: readonly { readonly part: number; readonly because: string }[];
 }
 
 export type BacklogEvent = { readonly at: Instant } & (

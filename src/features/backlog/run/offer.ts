@@ -1,4 +1,4 @@
-// When a backlog offers what it has finished.
+// When a backlog offers what it has finished, and what of that people no longer want.
 import { isFinalMerged, plannedUnitCount } from "../../../core/pull-request/state.ts";
 import { hasMergedWork, type Run } from "../../../core/run/state.ts";
 import { isStarved } from "../../child-runs/run/budget.ts";
@@ -14,3 +14,9 @@ export function offersFinishedParts(run: Run): boolean {
     return phase.kind === "blocked" || (phase.kind === "stopped" && !phase.closing);
   return active.length > 0 && partsAtWork(run).every((i) => isStarved(run, units[i]));
 }
+
+/** Each of these asks for an approving review. */
+export const calledOffReasons = ({ lateChanges }: Run): readonly string[] =>
+  (lateChanges?.calledOff ?? []).map(
+    ({ part, because }) => `it holds the work for #${part}, but ${because}`,
+  );

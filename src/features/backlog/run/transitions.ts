@@ -2,7 +2,13 @@
 // other starts, and ends with a result or without one.
 import { isSameIssue } from "../../../core/brief/issue.ts";
 import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
-import { finalNumberOf, isFinalMerged } from "../../../core/pull-request/state.ts";
+import {
+  finalNumberOf,
+  hasBecomeReady,
+  isFinalMerged,
+  isFinalOffered,
+  withFinal,
+} from "../../../core/pull-request/state.ts";
 import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { backToBriefing, type Run } from "../../../core/run/state.ts";
@@ -19,7 +25,7 @@ import { giveUpChild } from "../../child-runs/run/parallel-parts.ts";
 import { dropUnits } from "../../plan-edits/model.ts";
 import { markBriefReplaced, withPlanning } from "../../plan-edits/run/what-approval-covers.ts";
 import { neededText, withoutParts, type Backlog } from "../model.ts";
-import type { BacklogEvent, Omission } from "./event.ts";
+import type { BacklogEvent, LateChanges, Omission } from "./event.ts";
 import { listedPart, nextPart, overtakenParts, partsAtWork } from "./parts.ts";
 
 export const isBacklogEvent = (event: Event): event is BacklogEvent =>
@@ -32,7 +38,7 @@ export function applyBacklogEvent(run: Run, event: BacklogEvent): Run {
     case "backlogReplaced":
       return replaceBacklog(run, event.backlog);
     case "backlogCompared":
-      return { ...run, lateChanges: { added: event.added, edited: event.edited } };
+      return recordLateChanges(run, event);
     case "partOmitted":
       return omitPart(run, event.unit, event.omission);
     case "needsFound":
@@ -40,6 +46,14 @@ export function applyBacklogEvent(run: Run, event: BacklogEvent): Run {
     case "budgetReturned":
       return lowerBudget(run, event);
   }
+}
+
+function recordLateChanges(run: Run, { added, edited, calledOff }: LateChanges): Run {
+  const lateChanges = { added, edited, ...(calledOff && { calledOff }) };
+  if (!hasBecomeReady(run) && !isFinalOffered(run)) return { ...run, lateChanges };
+  // An offer is described again when it is opened again.
+  const after = withFinal(run, { draftGate: undefined });
+  return markStatusStale({ ...after, lateChanges: { ...lateChanges, isAfterReady: true } });
 }
 
 /** Whether an approval of one list covers the other. An outsider may have undone an edit. */

@@ -9,7 +9,12 @@ import {
 } from "../../../core/brief/unit-graph.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { blockedPhase, electedPhase, type UnitState } from "../../../core/run/unit/state.ts";
+import {
+  blockedPhase,
+  electedPhase,
+  type TransitionContext,
+  type UnitState,
+} from "../../../core/run/unit/state.ts";
 import { partsAtWork } from "../../backlog/run/parts.ts";
 import {
   isStoppedWithParent,
@@ -99,6 +104,18 @@ export function giveUpChild(state: UnitState, cause: string): UnitState {
   const known = pull === null || state.dropped.some((one) => one.pull === pull);
   const more = known ? [] : [{ attempt: state.attempt, pull, because: cause }];
   return { ...blockPart(state, cause), child, dropped: [...state.dropped, ...more] };
+}
+
+/** The child's finished work has failed. An issue of a backlog goes to its corrector. */
+export function repairChild(
+  state: UnitState,
+  cause: string,
+  context: TransitionContext,
+): UnitState {
+  const run = context.unit.issue === undefined ? null : state.child?.run;
+  if (!run) return giveUpChild(state, cause);
+  const blocked = { ...giveUpChild(state, cause), repairs: { run, cause } };
+  return context.keepsRequests && state.attempt < state.attemptsMax ? retryChild(blocked) : blocked;
 }
 
 /** Forgets a dropped pull request once it is closed. */

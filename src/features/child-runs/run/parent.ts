@@ -235,7 +235,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   const state = run.units[unit];
   const { started, branch } = run;
   assert(state?.child != null && branch.head !== null, `unit ${unit} has no child run to start`);
-  const { follows: _parentsOnly, backlog, ...inherited } = started;
+  const { follows: _parentsOnly, repairs: _itsOwn, backlog, ...inherited } = started;
   // An earlier issue of a backlog may have brought the first code or the first tests.
   const findings = backlog && !hasWorkingTests(run) ? undefined : run.findings;
   return {

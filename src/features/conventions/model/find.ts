@@ -10,6 +10,7 @@ import {
   templateCharsMax,
   titleFormOf,
   usualIssueMark,
+  wantsReferences,
   workflowsIn,
   type Conventions,
   type PastCommit,
@@ -20,7 +21,8 @@ type Settings = NonNullable<Config["conventions"]>;
 /** All but the accounts, which only the repository's host knows. */
 export function conventionsIn(tree: Tree, history: readonly PastCommit[], settings: Settings = {}) {
   const titles = titleFormOf(tree, history, settings.titles);
-  const issueMark = settings.titles === "plain" ? undefined : usualIssueMark(history);
+  const demanded = wantsReferences(tree) ? " (#N)" : undefined;
+  const issueMark = settings.titles === "plain" ? undefined : (usualIssueMark(history) ?? demanded);
   const templates = settings.template === false ? [] : templatesIn(tree, settings.template);
   const changelog = settings.changelog === false ? null : changelogIn(tree, guidesOf(tree));
   const found: Conventions = {

@@ -2,6 +2,7 @@
 // event, and how titles are put into its form.
 import { z } from "zod";
 import { isDocument } from "../../../core/context/documents.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
 import {
@@ -163,6 +164,16 @@ export function withIssueMark(title: string, mark: IssueMark, reference: string)
   return mark === " (#N)" ? title + text : text + title;
 }
 
+/** The form for a rule that wants a type, in a repository that shows no habit. */
+export const usualForm: TitleForm = {
+  form: "conventional",
+  types: [],
+  scopes: [],
+  scoping: "known",
+  capitalized: false,
+  lengthMax: 72,
+};
+
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 const byFrequency = (all: readonly string[]): readonly string[] =>
@@ -180,11 +191,12 @@ export const workflowsIn = (tree: Tree): readonly string[] =>
 const checksTitles = (tree: Tree): boolean =>
   workflowsIn(tree).some((text) => /^[ -]*uses: *\S*action-semantic-pull-request@/mu.test(text));
 
-const lintFile = /^(?:\.commitlintrc(?:\.\w+)?|commitlint\.config\.\w+)$/u;
+export const isCommitlintFile = (path: string): boolean =>
+  /^(?:\.commitlintrc(?:\.\w+)?|commitlint\.config\.\w+)$/u.test(path);
 
 /** A configuration that is a program is not run: only its literal rules are read. */
-function commitlintIn(tree: Tree): Partial<TitleForm> | null {
-  const path = [...tree.keys()].find((one) => lintFile.test(one));
+function readCommitlint(tree: Tree) {
+  const path = [...tree.keys()].find(isCommitlintFile);
   const isProgram = path !== undefined && /\.[cm]?[jt]s$/u.test(path);
   const data = path ? readYaml(tree, path) : field(readJson(tree, "package.json"), "commitlint");
   const text = (isProgram ? readText(tree, path) : JSON.stringify(data)) ?? "";
@@ -193,6 +205,15 @@ function commitlintIn(tree: Tree): Partial<TitleForm> | null {
       String.raw`${name}["']\s*:\s*\[\s*(?:2|[\w.]+Error)\s*,\s*["']${when}["']\s*,?\s*([^\]]*)`,
       "u",
     ).exec(text)?.[1];
+  return { text, rule };
+}
+
+/** Whether commitlint wants each commit to name an issue. */
+export const wantsReferences = (tree: Tree): boolean =>
+  readCommitlint(tree).rule("references-empty", "never") !== undefined;
+
+function commitlintIn(tree: Tree): Partial<TitleForm> | null {
+  const { text, rule } = readCommitlint(tree);
   const listed = (name: string): readonly string[] =>
     usableWords(stringsOf(rule(name)?.match(/(?<=["'])[^"',\s]+(?=["'])/gu)));
   const [types, scopes] = [listed("type-enum"), listed("scope-enum")];
@@ -237,13 +258,14 @@ const openings: readonly (readonly [ChangeType, RegExp])[] = [
 /** By its files, then by how its titles begin, then by its interface; otherwise a fix. */
 export function changeTypeOf({ titles, refs, adds }: ChangeDescription): ChangeType {
   if (refs.length > 0 && refs.every((ref) => isDocument(pathOf(ref)))) return "docs";
-  if (refs.length === 0 && /\btests?\b/iu.test(titles[0] ?? "")) return "test";
+  if (refs[0] ? refs.every(isTestFile) : /\btests?\b/iu.test(titles[0] ?? "")) return "test";
   // A person's own prefix says more than an agent's verb.
   const stated = titles.map((one) => conventionalParts(one)?.type ?? tagOf(one));
   const typeIn = (text: string) => openings.find(([, opening]) => opening.test(text))?.[0] ?? [];
   return [...stated, ...titles].flatMap(typeIn)[0] ?? (adds ? "feat" : "fix");
 }
 
+const isTestFile = (ref: string): boolean => isTestPath(pathOf(ref));
 const tagOf = (title: string): string => tag.exec(title)?.slice(1).join("") ?? "";
 const pathOf = (ref: string): string => ref.replace(/#.*$| \d+-\d+$/u, "");
 
@@ -259,7 +281,9 @@ export function formatTitle(
 ): string {
   const given = conventionalParts(subject, form.types);
   const scope = scopeOf(form, change.refs, given?.scope ?? "");
-  const type = nearestAllowedType(changeTypeOf(change), form.types);
+  // Neither files nor verbs tell these types, so the author's word counts.
+  const stated = /^(?:build|chore|ci|style)$/u.exec(given?.type ?? "")?.[0];
+  const type = nearestAllowedType(stated ?? changeTypeOf(change), form.types);
   const prefix = form.form === "area" ? scope || "all" : scope ? `${type}(${scope})` : type;
   const bare = (given?.subject ?? subject).replace(tag, "").replace(/\.+$/u, "");
   const own = bare.startsWith(`${scope}: `) ? bare.slice(scope.length + 2) : bare;
@@ -276,7 +300,7 @@ function applyCase(text: string, capitalized: boolean): string {
 }
 
 /** The nearest of the allowed types. */
-function nearestAllowedType(type: ChangeType, allowed: readonly string[]): string {
+function nearestAllowedType(type: string, allowed: readonly string[]): string {
   const like = (start: string) => allowed.find((one) => one.toLowerCase().includes(start));
   return like(type.slice(0, 3)) ?? like("chore") ?? allowed[0] ?? type;
 }

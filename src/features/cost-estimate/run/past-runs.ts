@@ -48,7 +48,8 @@ export function pastOf(chunks: Iterable<readonly Event[]>): PastRuns {
  */
 export function unitCostOf(run: Run): UnitCost | null {
   const { phase, forecast, spend, noChange } = run;
-  if (run.formerModels || run.started.corrects || run.started.followsUp) return null;
+  if (run.formerModels || run.started.corrects || run.started.repairs || run.started.followsUp)
+    return null;
   const isFinished = phase.kind === "done" || hasBecomeReady(run);
   if (!isFinished || noChange || forecast === null || forecast.units === 0) return null;
   const actual = actualSpend(spend);

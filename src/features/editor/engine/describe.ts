@@ -1,10 +1,11 @@
 // The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
 import { sharesOf } from "../../../core/context/view.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
-import { no, ok } from "../../../core/kernel.ts";
+import { no, ok, parseSha } from "../../../core/kernel.ts";
 import { splitOverview } from "../../../core/prompts/overview.ts";
 import { describeTask } from "../../../core/prompts/prompt.ts";
 import type { Section } from "../../../core/prompts/question.ts";
+import { pullRequestOf } from "../../../core/pull-request/record.ts";
 import { isAmendment } from "../../../core/pull-request/state.ts";
 import { countUnfoldedWords, inTerminal, onGitHub } from "../../../core/report/medium.ts";
 import {
@@ -26,7 +27,7 @@ import { editorGuide, issueSections } from "../../../engine/agents/assignment.ts
 import { sectionCharsMax, type ReaderTask } from "../../../engine/agents/reader.ts";
 import { standingAnswer } from "../../decisions/model.ts";
 import { summariesOf } from "../../summary/report.ts";
-import { readDescription, type Text } from "../model/description.ts";
+import { readDescription, type Description, type Text } from "../model/description.ts";
 import { describerFeedback, describerQuestion } from "../prompts.ts";
 import { descriptionText } from "../report.ts";
 import { latestDescriptionOf, scopeOf } from "../run.ts";
@@ -45,8 +46,17 @@ export async function describePull(
     const tree = built && built.ok ? built.value.tree : place.tree;
     return (await agents.describe?.(action, { ...place, tree }, call)) ?? no("there is no editor");
   });
-  const text = written.ok ? written.value : { parts: [], told: [] };
+  const text = written.ok ? written.value : earlierText(run, unit);
   return [{ kind: "described", at: context.now(), unit, description: { ...text, work } }];
+}
+
+/** An explanation that a correction has outdated in part is worth more than none. */
+function earlierText(run: Run, unit: number | null): Omit<Description, "work"> {
+  const i = scopeOf(run, unit);
+  const earlier = latestDescriptionOf(run, i);
+  if (!earlier?.parts[0] || !laterChanges(run, i)) return { parts: [], told: [] };
+  const [gated = ""] = pullRequestOf(run, unit ?? "final").postedGate?.split(":") ?? [];
+  return { writtenFor: parseSha(gated) ?? run.final.ready?.first ?? null, ...earlier };
 }
 
 const listOf = (lines: readonly string[]): string =>

@@ -1,5 +1,6 @@
 // The editor's description, which cites numbered facts. Quorum checks it by those numbers.
 import { explainsItself } from "../../../core/comparison/pasteable-calls.ts";
+import type { Sha } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 
 /** A call's results as Quorum has seen them. New code has none from before. */
@@ -34,6 +35,8 @@ export interface Text {
 export interface Description extends Text {
   /** The digest of the work that it is about. */
   readonly work: string;
+  /** The editor could not rewrite it: the text is about this commit, or an unknown earlier one. */
+  readonly writtenFor?: Sha | null;
 }
 
 /** The numbers of facts count from 1. */

@@ -1,5 +1,6 @@
 // A patch whose changed lines have numbers, and the trees that some of those lines make.
 import { digest } from "../../../core/kernel.ts";
+import { findMoves } from "../../../core/patch/between.ts";
 import { changedLines, compareLines, linesOf, type DiffRow } from "../../../core/patch/diff.ts";
 import { isSameEntry, type Change, type Entry, type Path, type Tree } from "../../../core/tree.ts";
 
@@ -9,6 +10,8 @@ interface NumberedRow extends DiffRow {
 }
 
 interface NumberedFile extends Change {
+  /** Where the file was before. Its first number then stands for the move, which each other implies. */
+  readonly from?: Path;
   readonly first: number;
   readonly last: number;
   /** Null for a file that changes as a whole, under one number. */
@@ -39,17 +42,33 @@ export function numberLines(
   changes: readonly Change[],
   generated: readonly Path[],
 ): NumberedPatch {
+  const real = changes.filter(
+    ({ path, entry }) => !isSameEntry(base.get(path), entry ?? undefined),
+  );
+  const removed = real.flatMap(({ path, entry }) => (entry ? [] : path));
+  const added = real.flatMap(({ path, entry }) =>
+    entry && !base.has(path) ? [[path, entry] as const] : [],
+  );
+  const sources = findMoves(base, removed, new Map(added));
   let next = 1;
-  return changes
-    .filter(({ path, entry }) => !isSameEntry(base.get(path), entry ?? undefined))
+  return real
+    .filter(({ path }) => ![...sources.values()].includes(path))
     .toSorted((a, b) => (a.path < b.path ? -1 : 1))
     .map(({ path, entry }) => {
-      const [first, isGenerated] = [next, generated.includes(path)];
-      const plain = isGenerated ? null : rowsOf(base.get(path), entry);
+      const [first, isGenerated, from] = [next, generated.includes(path), sources.get(path)];
+      const plain = isGenerated ? null : rowsOf(base.get(from ?? path), entry);
+      if (!plain || from) next += 1;
       const rows = plain?.map((row) => ({ ...row, number: row.sign === " " ? null : next++ }));
-      if (!rows) next += 1;
-      const wholeLines = rows || isGenerated ? 0 : changedLines(base, [{ path, entry }]);
-      return { path, entry, first, last: next - 1, rows: rows ?? null, wholeLines };
+      const wholeLines = rows || isGenerated || from ? 0 : changedLines(base, [{ path, entry }]);
+      return {
+        path,
+        entry,
+        first,
+        last: next - 1,
+        rows: rows ?? null,
+        wholeLines,
+        ...(from && { from }),
+      };
     });
 }
 
@@ -63,20 +82,23 @@ export const countLines = (patch: NumberedPatch, has: Selection = () => true): n
   );
 
 export const pathsWith = (patch: NumberedPatch, has: Selection): readonly Path[] =>
-  patch.filter((file) => numbersOf(file).some(has)).map(({ path }) => path);
+  patch
+    .filter((file) => numbersOf(file).some(has))
+    .flatMap(({ path, from }) => (from ? [from, path] : path));
 
 /** The changes to the base that the selected lines make. All lines together make the patch. */
 export function changesWith(patch: NumberedPatch, has: Selection): readonly Change[] {
   return patch.flatMap((file) => {
-    const { path, entry, rows } = file;
+    const { path, entry, rows, from } = file;
     if (!numbersOf(file).some(has)) return [];
-    if (!rows || !entry || numbersOf(file).every(has)) return { path, entry };
+    const gone = from ? [{ path: from, entry: null }] : [];
+    if (!rows || !entry || numbersOf(file).every(has)) return [...gone, { path, entry }];
     const lines = rows
       .filter(({ sign, number }) => number === null || has(number) === (sign === "+"))
       .map(({ text }) => text);
     // A last line without a line break may now have others after it.
     const ended = lines.map((one, n) => (n < lines.length - 1 ? one.replace(/\n?$/u, "\n") : one));
-    return { path, entry: { mode: entry.mode, content: ended.join("") } };
+    return [...gone, { path, entry: { mode: entry.mode, content: ended.join("") } }];
   });
 }
 
@@ -90,16 +112,18 @@ export const digestOfLines = (patch: NumberedPatch): string =>
 
 /** Where a file gives way to a folder of its name, or the reverse, only all changes make a tree. */
 export const swapsFileAndFolder = (patch: NumberedPatch): boolean =>
-  patch.some(({ path }) => patch.some((other) => other.path.startsWith(`${path}/`)));
+  pathsWith(patch, () => true).some((path, _, all) =>
+    all.some((other) => other.startsWith(`${path}/`)),
+  );
 
 const [contextLines, lineCharsMax] = [3, 200];
 
 /** The patch as the editor reads it. */
 export const numberedText = (patch: NumberedPatch): string => patch.map(fileText).join("\n\n");
 
-function fileText({ path, entry, first, last, rows, wholeLines }: NumberedFile): string {
+function fileText({ path, entry, first, last, rows, wholeLines, from }: NumberedFile): string {
   if (!rows) {
-    const what = entry ? "changes as a whole" : "is deleted";
+    const what = from ? `is moved from ${from}` : entry ? "changes as a whole" : "is deleted";
     return `== ${path} ${what}, under the number ${first}, and counts as ${wholeLines} lines`;
   }
   const isShown = (at: number): boolean =>
@@ -108,5 +132,6 @@ function fileText({ path, entry, first, last, rows, wholeLines }: NumberedFile):
     if (isShown(at)) return `${number ?? ""}${sign}${text.trimEnd().slice(0, lineCharsMax)}`;
     return at > 0 && isShown(at - 1) ? "…" : [];
   });
-  return [`== ${path}, numbers ${first}-${last}`, ...lines].join("\n").toWellFormed();
+  const move = from ? [`${first} is the move from ${from}`] : [];
+  return [`== ${path}, numbers ${first}-${last}`, ...move, ...lines].join("\n").toWellFormed();
 }

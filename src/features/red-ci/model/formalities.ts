@@ -24,15 +24,19 @@ const signs: readonly (readonly [Formality, name: RegExp, part: string])[] = [
 const knownMessages: Partial<Record<Formality, RegExp>> = {
   signOff: /signed-off-by|not signed off|contributor license agreement|sign (?:the|our) cla\b/iu,
   label: /label error\. requires|required-labels@/iu,
-  commits:
-    /commit messages? (?:must|should|do)|\[(?:type|subject|scope|header)-(?:empty|enum|case)\]/iu,
+  commits: new RegExp(
+    String.raw`commit messages? (?:must|should|do|is|validation)|commit validation|` +
+      String.raw`non.compliant commit|invalid commit message|^\d+: (?:[TB]|CT|CC|U[CL])\d\d? |` +
+      String.raw`\[(?:type|subject|scope|header|body|footer|references|trailer|signed-off)-[a-z-]+\]`,
+    "iu",
+  ),
 };
 
 const pull = /\b(?:pr|pull[ _-]?request)s?\b/iu;
 const fillers = /\b(?:pr|pull request|check(?:s|er)?|lint|validat\w+|verify|required?|enforce)\b/gu;
 const complaint = new RegExp(
   String.raw`\b(?:error|fail\w*|must|should|missing|invalid|not?|needs?|require[sd]?|lacks|` +
-    String.raw`please|too|empty|exceeds)\b|n't\b|[✖❌]|^Run \S+@`,
+    String.raw`please|too|empty|exceeds)\b|n't\b|[✖❌]|^Run \S+@|^\d+: [A-Z]+\d`,
   "iu",
 );
 /** A test or a compiler may speak of titles and labels too. */
@@ -70,8 +74,11 @@ export function formalityOf({
     ([, names]) => names.test(bare) || (pull.test(words) && names.test(`${bare} pr`)),
   )?.[0];
   // commitlint speaks of commits, even where it is given the title.
+  // A tool that prints a whole message with its trailers has judged that message.
+  const quoted = /^\W*Quorum-Run: /mu.test(text) && /^\W*(?:commit|input|message)\b/imu.test(text);
+  const of = named ?? (quoted && lines[0] ? "commits" : undefined);
   const found =
-    stated.find(({ of }) => of !== "commits" || !named) ?? (named && { of: named, says: summary });
+    stated.find((one) => one.of !== "commits" || !named) ?? (of && { of, says: summary });
   return !found || (found.of === "label" && missingFile.test(`${name} ${text}`)) ? null : found;
 }
 

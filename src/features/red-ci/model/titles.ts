@@ -3,6 +3,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import {
   formatTitle,
   issueMarkOf,
+  usualForm,
   withIssueMark,
   type ChangeDescription,
 } from "../../conventions/model/titles-and-scopes.ts";
@@ -21,9 +22,12 @@ const wantsTicket = (message: string): boolean =>
   (/\bticket\b/iu.test(message) && !message.includes("#"));
 
 /** The key of another tracker that a check asks for, if the issue names exactly one. */
-export function ticketFor(message: string, { title, body }: Issue): string | undefined {
+export const ticketFor = (message: string, issue: Issue): string | undefined =>
+  wantsTicket(message) ? ticketOf(issue) : undefined;
+
+export function ticketOf({ title, body }: Omit<Issue, "number">): string | undefined {
   const [key, other] = new Set(`${title}\n${body}`.match(tickets));
-  return wantsTicket(message) && other === undefined ? key : undefined;
+  return other === undefined ? key : undefined;
 }
 
 const wantsType = /conventional|semantic|release type|type-empty|\bfeat\b|\b(?:fix|type)>?[(:]/iu;
@@ -44,8 +48,7 @@ export function correctTitle(
   const lengthMax = Math.max(30, Number(lengthLimit.exec(message)?.[1] ?? 120));
   const scope = /^\w+\(([^)]+)\):/u.exec(title)?.[1];
   const form = {
-    form: "conventional",
-    types: [],
+    ...usualForm,
     scopes: scope && !/unknown scope|scope-enum/iu.test(message) ? [scope] : [],
     scoping: wantsScope.test(message) ? "always" : "known",
     capitalized: wantsCapital.test(message),

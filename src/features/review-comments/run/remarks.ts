@@ -4,7 +4,7 @@ import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ElectedPhase } from "../../../core/run/unit/state.ts";
 import type { Remark } from "../prompts.ts";
 
-/** What became of a round. Only `blocked` can still change. */
+/** What became of a round. One that is `blocked` or unmet can still change. */
 export type RoundOutcome = { readonly notes: Readonly<Record<string, string>> } & (
   | { readonly kind: "pushed"; readonly head: Sha; readonly paths: readonly string[] }
   | { readonly kind: "unchanged" }
@@ -24,6 +24,10 @@ export interface RemarkRound {
   /** Kept until the outcome: what the unit had pushed, and its phase unless that was blocked. */
   readonly before?: { readonly won: Winner | null; readonly phase: ElectedPhase | null };
   readonly outcome?: RoundOutcome;
+  /** Since when it holds the gate, although nobody works on it any more. */
+  readonly unmetSince?: Instant;
+  /** It was unmet once, and its authors were told so. */
+  readonly wasUnmet?: true;
   /** How many of the remarks have the reply for this outcome. */
   readonly replied: number;
 }
@@ -57,6 +61,8 @@ export interface Remarks {
   /** Remarks that wait together until the reader has seen those that may be talk. */
   readonly screening?: readonly Pick<RemarkRound, "pull" | "remarks" | "queuedAt">[];
   readonly rounds: readonly RemarkRound[];
+  /** The keys of requests that their authors took back, or that an approval waived. */
+  readonly ended?: readonly string[];
   readonly receipts?: readonly (Receipt & { readonly pull: number; readonly isSent?: true })[];
 }
 
@@ -79,6 +85,8 @@ export type RemarkEvent = { readonly at: Instant } & (
       readonly receipts?: readonly Receipt[];
       readonly joins?: true;
     }
+  /** Unmet requests were withdrawn or waived. `because` is a clause. */
+  | { readonly kind: "requestsEnded"; readonly keys: readonly string[]; readonly because: string }
   | { readonly kind: "remarksAcknowledged"; readonly keys: readonly string[] }
   /** `round` and `nth` are indices; `outcome` is what the reply told of. */
   | {
@@ -115,6 +123,18 @@ export const awaitsRound = ({ remarks }: RunWithRemarks, pull: number | null): b
     ...(remarks.screening ?? []),
     ...remarks.rounds.filter((one) => isRoundOpen(one)),
   ].some((one) => one.pull === pull);
+
+/** The rounds on a pull request that only a person can settle. A stop leaves all that are open so. */
+export const unmetRounds = (
+  { remarks, phase }: RunWithRemarks & { readonly phase: { readonly kind: string } },
+  pull: number | null | undefined,
+): readonly RemarkRound[] =>
+  (remarks?.rounds ?? []).filter(
+    (one) => one.pull === pull && (isUnmet(one) || (phase.kind === "stopped" && !one.outcome)),
+  );
+
+export const isUnmet = ({ outcome, unmetSince }: RemarkRound): boolean =>
+  outcome?.kind === "blocked" || unmetSince !== undefined;
 
 /** The fields of the round for a request. Events in older journals lack `joins`. */
 export const queuedBy = ({ at, joins }: { readonly at: Instant; readonly joins?: true }) =>

@@ -24,14 +24,17 @@ import {
 import { hasManualCommits } from "../../manual-commits/run.ts";
 import { hasUnreadMessage } from "../../messages/run/state.ts";
 import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
-import type { Remark } from "../prompts.ts";
+import { isRefused, wordingIn, type Remark } from "../prompts.ts";
 import {
   isGathering,
   isRoundOpen,
+  isUnmet,
   isUnread,
+  openRounds,
   queuedBy,
   receiptOf,
   receiptsDue,
+  unmetRounds,
   type Receipt,
   type RemarkEvent,
   type RemarkRound,
@@ -44,13 +47,20 @@ const [quietLooks, gatherLooks] = [0.5, 2.5];
 const remarksPerRound = 20;
 
 const noRemarks: Remarks = { seen: [], gathering: [], rounds: [] };
-const eventKinds = ["reviewsSeen", "remarksRead", "remarksAcknowledged", "remarkAnswered"];
+const eventKinds = [
+  "reviewsSeen",
+  "remarksRead",
+  "remarksAcknowledged",
+  "remarkAnswered",
+  "requestsEnded",
+];
 
 export const isRemarkEvent = (event: Event): event is RemarkEvent =>
   eventKinds.includes(event.kind);
 
 export function applyRemarkEvent(run: Run, event: RemarkEvent): Run {
   const known = run.remarks ?? noRemarks;
+  if (event.kind === "requestsEnded") return endRequests(run, known, event);
   if (event.kind === "remarkAnswered") {
     const round = known.rounds[event.round];
     if (round?.outcome?.kind !== event.outcome || round.replied !== event.nth) return run;
@@ -206,10 +216,39 @@ export function remarkActions(run: Run): TimedAction[] {
 /**
  * Settles the rounds whose attempt has ended, and starts those that wait. Runs after each event.
  */
-export function advanceRounds(run: Run): Run {
+export function advanceRounds(run: Run, { at }: Pick<Event, "at">): Run {
   if (!run.remarks?.rounds.some(isRoundOpen)) return run;
   const settled = run.units.reduce((after, _, unit) => settleRounds(after, unit), run);
-  return (settled.remarks?.rounds ?? []).reduce((after, _, i) => startRound(after, i), settled);
+  const all = (settled.remarks?.rounds ?? []).reduce((one, _, i) => startRound(one, i), settled);
+  const hasFailed = ({ outcome, unmetSince }: RemarkRound, i: number): boolean =>
+    (outcome?.kind === "blocked" || outcome?.kind === "declined") &&
+    outcome !== run.remarks?.rounds[i]?.outcome &&
+    unmetSince === undefined;
+  return keepsRequests(run) && all.remarks?.rounds.some(hasFailed)
+    ? updateRounds(all, hasFailed, (one) => ({ ...one, unmetSince: at, wasUnmet: true }))
+    : all;
+}
+
+/** In a local run, nobody could waive a request. */
+const keepsRequests = ({ started }: Run): boolean =>
+  started.keepsRequests === true && (started.follows === true || started.parent !== undefined);
+
+/** A round ends with the last of its requests, and an attempt with the last of its rounds. */
+function endRequests(run: Run, known: Remarks, { keys, because }: EventOf<"requestsEnded">): Run {
+  const ended = [...(known.ended ?? []), ...keys];
+  const isEnded = (round: RemarkRound): boolean =>
+    unmetRounds(run, round.pull).includes(round) &&
+    round.remarks.every(({ key }) => ended.includes(key));
+  const noted = { ...run, remarks: { ...known, ended } };
+  return known.rounds
+    .filter((one) => isEnded(one) && isRoundOpen(one))
+    .reduce(
+      (after, { unit, before }) =>
+        unit === undefined || openRounds(after, unit)[0]
+          ? after
+          : restorePushed(after, unit, before, because),
+      updateRounds(noted, isEnded, endRoundWith(declinedOutcome(because))),
+    );
 }
 
 function updateRounds(
@@ -225,7 +264,7 @@ function updateRounds(
 
 const endRoundWith =
   (outcome: RoundOutcome) =>
-  ({ before, ...round }: RemarkRound): RemarkRound => {
+  ({ before, unmetSince: _settled, ...round }: RemarkRound): RemarkRound => {
     const kept = outcome.kind === "blocked" && before && { before };
     return { ...round, ...kept, outcome, replied: 0 };
   };
@@ -266,7 +305,7 @@ function startRound(run: Run, i: number): Run {
   const after = withUnit(run, unit, ({ ciLog: _over, failed: _unseen, ...own }, context) =>
     (isPushed ? restartUnit : retryUnit)({ ...own, rebriefed: true, spend: noSpend }, context),
   );
-  return updateRounds(after, joinsAttempt(batch), (one) => ({ ...one, unit, before }));
+  return joinAttempt(after, batch, { unit, before });
 }
 
 /** The round and those that wait behind it, as far as one corrector can answer them. */
@@ -295,9 +334,21 @@ function moveToFollowUp(run: Run, i: number, batch: readonly RemarkRound[]): Run
   return move(withUnit(run, 0, retryUnit), { unit: 0, before: { won: null, phase: null } });
 }
 
-/** The batch itself, and the rounds of its pull request whose attempt is blocked. */
-const joinsAttempt = (batch: readonly RemarkRound[]) => (one: RemarkRound) =>
-  batch.includes(one) || (one.pull === batch[0]?.pull && one.outcome?.kind === "blocked");
+/** The attempt answers the batch, and all that is still unmet on its pull request. */
+const joinAttempt = (
+  run: Run,
+  batch: readonly RemarkRound[],
+  attempt: Pick<RemarkRound, "unit" | "before">,
+): Run =>
+  updateRounds(
+    run,
+    (one) => batch.includes(one) || (one.pull === batch[0]?.pull && isUnmet(one)),
+    ({ outcome, unmetSince, ...one }) => ({
+      ...one,
+      ...attempt,
+      ...(outcome?.kind === "blocked" && { outcome, ...(unmetSince && { unmetSince }) }),
+    }),
+  );
 
 /** Lifts a block that waits for a person, because a person has just said what to do. */
 function liftBlock(run: Run): Run {
@@ -329,7 +380,7 @@ function startOnFinal(run: Run, batch: readonly RemarkRound[]): Run {
     byPerson: true,
   });
   const [unit, before] = [free.units.length, { won: null, phase: null }];
-  return updateRounds(after, joinsAttempt(batch), (one) => ({ ...one, unit, before }));
+  return joinAttempt(after, batch, { unit, before });
 }
 
 const placeOf = ({ path, line }: NonNullable<Remark["thread"]>): string =>
@@ -352,20 +403,54 @@ function settleRounds(run: Run, unit: number): Run {
     const isNews = (round: RemarkRound): boolean => isMeant(round) && !round.outcome;
     return rounds.some(isNews) ? updateRounds(run, isNews, endRoundWith(outcome)) : run;
   }
-  const after = updateRounds(run, isMeant, endRoundWith(outcome));
+  const after = setAsideUnmet(updateRounds(run, isMeant, endRoundWith(outcome)), outcome);
   if (outcome.kind !== "unchanged") return after;
-  if (isAmendment(run, unit)) return withdrawAmendments(after, "no change was needed");
   if (run.plan.units[unit]?.carriesAnswers) return skipUnit(after, unit, "no change was needed");
-  if (run.started.followsUp && before.won === null) {
+  if (run.started.followsUp && before.won === null && !isAmendment(run, unit)) {
     const noChange = { kind: "holds", reply: Object.values(outcome.notes).join("\n\n") } as const;
     const empty = withUnitPlan({ ...after, active: [] }, { units: [] });
     return { ...empty, phase: { kind: "done" }, noChange };
   }
-  // The commit stands, with all that was known about it.
-  const { phase } = before;
-  return withUnit(after, unit, (own) =>
-    phase ? { ...own, phase, describedAttempt: own.attempt } : own,
+  return restorePushed(after, unit, before, "no change was needed");
+}
+
+/** The attempt ends without a change: the commit stands, with all that was known about it. */
+function restorePushed(run: Run, unit: number, before: RemarkRound["before"], because: string) {
+  if (isAmendment(run, unit)) return withdrawAmendments(run, because);
+  const phase = before?.phase;
+  if (!phase || run.units[unit]?.phase.kind === "merged") return run;
+  return withUnit(run, unit, ({ failed: _givenUp, ...own }) => ({
+    ...own,
+    phase,
+    describedAttempt: own.attempt,
+  }));
+}
+
+/** Gives each request that the attempt has not carried out a declined round of its own. */
+function setAsideUnmet(run: Run, outcome: RoundOutcome): Run {
+  const { remarks } = run;
+  if (!remarks || !keepsRequests(run) || outcome.kind === "declined") return run;
+  const answered = remarks.rounds.filter((one) => one.outcome === outcome);
+  // Beside other requests, a command may take one of them back, or be taken back.
+  const isLeft = (one: Remark): boolean =>
+    !remarks.ended?.includes(one.key) &&
+    (isRefused(outcome.notes, one) ||
+      (outcome.kind === "unchanged" &&
+        answered.length === 1 &&
+        one.commandOn !== undefined &&
+        !Object.values(wordingIn(outcome.notes, one)).some(Boolean)));
+  const declined = answered.flatMap((round) =>
+    round.remarks.filter(isLeft).map((one): RemarkRound => {
+      const because = outcome.notes[one.key] ?? "the agents kept the code, and gave no reason";
+      return { ...round, remarks: [one], outcome: declinedOutcome(because) };
+    }),
   );
+  const rest = remarks.rounds.map((round) =>
+    answered.includes(round)
+      ? { ...round, remarks: round.remarks.filter((one) => !isLeft(one)) }
+      : round,
+  );
+  return { ...run, remarks: { ...remarks, rounds: [...rest, ...declined] } };
 }
 
 /** Null while the attempt is in progress. */

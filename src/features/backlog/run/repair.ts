@@ -1,0 +1,92 @@
+// A finished issue that no longer fits the run branch gets a new child run, which begins with the
+// finished work and its corrector, and has neither a brief nor solvers.
+import type { Requirement, Unit } from "../../../core/brief/brief.ts";
+import type { BriefOutcome, Winner } from "../../../core/election/outcome.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { winnerOf } from "../../../core/run/unit/state.ts";
+import type { RemarkRound } from "../../review-comments/run/remarks.ts";
+
+/** Stored in the first event of that child run. */
+export interface Repair extends Pick<Run, "decisions" | "approvedPackages"> {
+  readonly cause: string;
+  readonly unit: Unit;
+  readonly requirements: readonly Requirement[];
+  readonly won: Winner;
+  /** The requests that the work carries out, with people's answers to its decisions. */
+  readonly rounds: readonly RemarkRound[];
+}
+
+/** Null where some of the work is no agent's patch: a new project's files, or a further run's. */
+export function repairOf(finished: Run, cause: string): Repair | null {
+  const { plan, units, requirements, decisions, approvedPackages, remarks } = finished;
+  const winners = units.flatMap((state) => winnerOf(state) ?? []);
+  const [first, last] = [plan.units[0], winners.at(-1)];
+  if (!first || !last || winners.length < units.filter(({ skipped }) => !skipped).length)
+    return null;
+  const all = <T>(of: (one: Unit) => readonly T[] | undefined) => [
+    ...new Set(plan.units.flatMap((one) => of(one) ?? [])),
+  ];
+  const unit = {
+    ...first,
+    ...(plan.units[1] && { title: finished.started.issue.title }),
+    files: all(({ files }) => files),
+    tests: all(({ tests }) => tests),
+    outdated: all(({ outdated }) => outdated),
+    packages: all(({ packages }) => packages),
+    requirements: requirements.map(({ id }) => id),
+  };
+  const rounds = (remarks?.rounds ?? [])
+    .filter(({ outcome }) => outcome?.kind === "pushed")
+    .map((one) => ({ ...one, unit: 0 }));
+  const terms = { cause, unit, requirements, decisions, rounds };
+  return {
+    ...terms,
+    won: winners.reduce(joinWinners),
+    ...(approvedPackages && { approvedPackages }),
+  };
+}
+
+const joinWinners = (a: Winner, b: Winner): Winner => ({
+  ...b,
+  code: [...a.code, ...b.code],
+  tests: [...a.tests, ...b.tests],
+  cases: [...a.cases, ...b.cases],
+  diff: `${a.diff}\n${b.diff}`,
+  lines: a.lines + b.lines,
+  outdated: [...(a.outdated ?? []), ...(b.outdated ?? [])],
+  limitations: [...(a.limitations ?? []), ...(b.limitations ?? [])],
+  ...(a.examined &&
+    b.examined && {
+      examined: {
+        ...b.examined,
+        decisions: [...a.examined.decisions, ...b.examined.decisions],
+        remote: [...a.examined.remote, ...b.examined.remote],
+      },
+    }),
+});
+
+/** What people have decided and approved for the finished work holds. */
+export const beginRepair = (run: Run, { decisions, approvedPackages, rounds }: Repair): Run => ({
+  ...run,
+  decisions,
+  ...(approvedPackages && { approvedPackages }),
+  ...(rounds[0] && { remarks: { seen: [], gathering: [], rounds } }),
+});
+
+/** Null for any other run. */
+export function briefToRepair({ started: { repairs }, briefing }: Run): BriefOutcome | null {
+  if (!repairs || briefing.attempt > 1) return null;
+  const brief = {
+    kind: "change",
+    units: [repairs.unit],
+    requirements: repairs.requirements,
+  } as const;
+  return { kind: "elected", brief, round: 0, index: 0 };
+}
+
+/** The only unit begins as if the finished work had just failed in it. */
+export function withWorkToRepair(run: Run): Run {
+  const [{ repairs }, [state]] = [run.started, run.units];
+  if (!repairs || !state || run.briefing.attempt > 1) return run;
+  return { ...run, units: [{ ...state, failed: { won: repairs.won }, evidence: [repairs.cause] }] };
+}

@@ -1,0 +1,84 @@
+// A repository's rules for commit messages: the patterns of its rulesets, its own linter, and the
+// truthful wordings that Quorum can offer them.
+import { RE2JS } from "re2js";
+import type { MessagePattern } from "../../../core/ci/branch-rules.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { field, readJson, readText } from "../../../languages/manifests.ts";
+import { isCommitlintFile } from "./titles-and-scopes.ts";
+
+/** GitHub's patterns are RE2's. One that cannot be read is left to GitHub. */
+export function meetsPattern(message: string, { operator, pattern, negate }: MessagePattern) {
+  try {
+    const matches = {
+      starts_with: () => message.startsWith(pattern),
+      ends_with: () => message.endsWith(pattern),
+      contains: () => message.includes(pattern),
+      regex: () => RE2JS.compile(pattern).matcher(message).find(),
+    }[operator]();
+    return matches !== negate;
+  } catch {
+    return true;
+  }
+}
+
+/** Each reads a message from the file `$m`. */
+const linters: readonly (readonly [string, string, (tree: Tree) => boolean])[] = [
+  [
+    "commitlint",
+    '< "$m"',
+    (tree) =>
+      [...tree.keys()].some(isCommitlintFile) ||
+      field(readJson(tree, "package.json"), "commitlint") !== undefined,
+  ],
+  ["gitlint", '--msg-filename "$m"', (tree) => readText(tree, ".gitlint") !== null],
+  [
+    "cz",
+    'check --commit-msg-file "$m"',
+    (tree) => readText(tree, "pyproject.toml")?.includes("[tool.commitizen") === true,
+  ],
+];
+
+const passedMark = "quorum: message passed";
+
+/** Null without a linter. The command ends at the first message that it accepts. */
+export function lintCommandFor(tree: Tree, messages: readonly string[]): string | null {
+  const [program, options] = linters.find(([, , isUsed]) => isUsed(tree)) ?? [];
+  if (!program) return null;
+  const tries = messages.map(
+    (message, n) =>
+      `printf '%s\\n' '${message.replaceAll("'", "'\\''")}' > "$m"; ` +
+      `if ${program} ${options} > /dev/null; then echo '${passedMark} ${n}'; exit; fi`,
+  );
+  const start = `PATH="$PWD/node_modules/.bin:$PATH"; command -v ${program} || exit; m=$(mktemp)`;
+  return [start, ...tries].join("\n");
+}
+
+/** The index of the accepted message; 0 if the linter took none, or could not run. */
+export const acceptedIn = (output: string): number =>
+  Number(new RegExp(`^${passedMark} (\\d+)$`, "mu").exec(output)?.[1] ?? 0);
+
+/**
+ * The message, then others that say the same, the smallest change first. Its trailers stay last.
+ * @param typed its subject with a conventional type.
+ * @param references to the issue, such as `#7` and `SHOP-12`.
+ */
+export function wordingsOf(message: string, typed: string, references: readonly string[]) {
+  const [own = "", ...rest] = message.split("\n\n");
+  const [body, trailers] = [rest.slice(0, -1), rest.slice(-1)];
+  const write = (subject: string, paragraphs = body) =>
+    [subject, ...paragraphs, ...trailers].join("\n\n");
+  const marked = (subject: string, reference: string) => [
+    write(subject, [...body, `Refs: ${reference}`]),
+    write(`${subject} (${reference})`),
+    write(subject.replace(/^(\w+)(?:\([^)]*\))?: /u, `$1(${reference}): `)),
+    ...[`${reference}: `, `${reference} `, `[${reference}] `].map((mark) => write(mark + subject)),
+  ];
+  const short = (subject: string) => subject.replace(/^(.{20,50})(?: .*|$)/u, "$1");
+  const subjects = [own, typed, short(own), short(typed)];
+  return [
+    ...new Set([
+      ...subjects.map((subject) => write(subject)),
+      ...references.flatMap((one) => subjects.flatMap((subject) => marked(subject, one))),
+    ]),
+  ];
+}
