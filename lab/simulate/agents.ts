@@ -3,10 +3,11 @@
 import type { Unit } from "../../src/core/brief/brief.ts";
 import type { Answer, Review, Suite, TaskOf } from "../../src/core/election/election.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
+import { amendedMergeOf, isAmendment } from "../../src/core/pull-request/state.ts";
 import { keyOf, type ActionOf } from "../../src/core/run/action.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { usesSandbox } from "../../src/core/run/unit/terms.ts";
-import { textAt, type Tree } from "../../src/core/tree.ts";
+import { textAt, type Path, type Tree } from "../../src/core/tree.ts";
 import type { Agents, CallModel, Workplace } from "../../src/engine/agents/agents.ts";
 import { reviewOf } from "../../src/engine/agents/examining/voter.ts";
 import { decisionsBefore } from "../../src/features/decisions/run/listed.ts";
@@ -26,7 +27,8 @@ type Sampling = ActionOf<"sample">;
 export const simulatedAgents = (problem: Problem, hasLongSamples = false): Agents => ({
   models: ["simulated"],
   async sample(action, place, call) {
-    const word = await converse(action, place, call, callsOf(action, hasLongSamples));
+    const said = await converse(action, place, call, callsOf(action, hasLongSamples));
+    const word = repeatsBranch(said, action, place) ? otherWordFor(said) : said;
     const answer = answerOf(problem, action, place.run, word);
     if (
       answer.kind !== "code" ||
@@ -45,6 +47,19 @@ export const simulatedAgents = (problem: Problem, hasLongSamples = false): Agent
     return observation(observing, troubleOf(problem, run, unit) === "unsteady");
   },
 });
+
+const otherWordFor = (word: string): string => (word === "right" ? "reworded" : "right");
+
+/** Whether a change for red CI or for a person would be none, so that nothing would be pushed. */
+function repeatsBranch(word: string, { unit: i, task }: Sampling, { run, tree }: Workplace) {
+  const writes = task.role === "code" || (task.role === "examine" && task.round === 0);
+  if (i === null || !writes || !isRight(word)) return false;
+  const { ciEvidence, pushedWon } = run.units[i] ?? {};
+  if (!isAmendment(run, i)) return ciEvidence !== undefined && pushedWon?.key === word;
+  return (
+    !amendedMergeOf(run) && unitOf(run, i)?.files.every((one) => textAt(tree, one as Path) === word)
+  );
+}
 
 /** A person's commit on an earlier attempt can bring a file that a split gave to another unit. */
 function fitted(edit: Edit, tree: Tree): Edit {

@@ -8,6 +8,7 @@ const releases: readonly (readonly Rule[])[] = [
   ["solvesIndependently", "keepsResults"],
   ["gathersDoubts"],
   ["hasEditor"],
+  ["keepsRequests"],
 ];
 
 const oldWorldEvery = 13;

@@ -139,9 +139,10 @@ function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): 
     return remedy === null ? blockedAsk : `${remedy} ${phase.resumes ? resumeAsk : retryAsk}`;
   }
   const ask = blockedAsk.slice(0, -1);
+  if (state.repairs && state.child?.spent) return `${ask}: its finished work is corrected.`;
   return state.child?.spent === false
     ? `${ask}: the child run's changes are reapplied to the run branch.`
-    : `${ask}: ${state.repairs ? "its finished work is corrected" : "it starts another child run"}.`;
+    : `${ask}: it starts another child run.`;
 }
 
 function childWait(run: Run, i: number, { child, omission }: UnitState): Wait {

@@ -195,7 +195,7 @@ type Fact =
   /** The base branch has another name now. */
   | { readonly kind: "baseRenamed"; readonly to: string }
   | { readonly kind: "lineOpened"; readonly head: Sha }
-  /** `own`: Quorum merged the base branch into it, or a person's push left its files as they were. */
+  /** `own`: Quorum merged the base branch into it, or a person's push changed no file. */
   | { readonly kind: "lineMoved"; readonly head: Sha | null; readonly own?: true }
   | {
       readonly kind: "pushed";

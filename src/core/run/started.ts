@@ -1,6 +1,5 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
 import type { Backlog } from "../../features/backlog/model.ts";
-import type { Repair } from "../../features/backlog/run/repair.ts";
 import type { BlockerWait } from "../../features/blockers/model.ts";
 import type { WrittenProbe } from "../../features/check/model.ts";
 import type { ParentRun } from "../../features/child-runs/run/event.ts";
@@ -8,14 +7,16 @@ import type { Conventions } from "../../features/conventions/model/titles-and-sc
 import type { DecisionAnswer, ListedDecision } from "../../features/decisions/model.ts";
 import type { Material } from "../../features/linked-material/model/material.ts";
 import type { EarlierIssue } from "../../features/memory/model.ts";
+import type { RemarkRound } from "../../features/review-comments/run/remarks.ts";
 import type { Risk } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
-import type { Unit } from "../brief/brief.ts";
+import type { Requirement, Unit } from "../brief/brief.ts";
 import type { IssueWords } from "../brief/issue.ts";
 import type { RunRules } from "../ci/branch-rules.ts";
 import type { BaseChoice } from "../config/base-line-and-label.ts";
 import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";
+import type { Winner } from "../election/outcome.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
@@ -77,6 +78,17 @@ export interface CorrectedPull {
   readonly tests: readonly string[];
 }
 
+/** The finished work of an earlier child run, and what people decided for it. */
+export interface Repair extends Pick<FollowUp, "settled"> {
+  readonly cause: string;
+  readonly unit: Unit;
+  readonly requirements: readonly Requirement[];
+  readonly won: Winner;
+  /** The requests that it carries out, answers to its decisions among them. */
+  readonly rounds: readonly RemarkRound[];
+  readonly approvedPackages: readonly { readonly text: string; readonly by: string }[];
+}
+
 /** What a run needs that carries out answers to the decisions of merged work. */
 export interface FollowUp {
   /** The merged pull request that first listed the decisions, and its run. */
@@ -131,7 +143,6 @@ export interface Started extends Rules {
   readonly corrects?: CorrectedPull;
   /** Present if the run only carries out answers to the decisions of merged work. */
   readonly followsUp?: FollowUp;
-  /** The finished work of an earlier child run, which this one corrects. */
   readonly repairs?: Repair;
   /** Present if the run works through the parts of its issue. */
   readonly backlog?: Backlog;

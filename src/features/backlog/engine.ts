@@ -173,7 +173,7 @@ export async function pollFinalWithBacklog(
   return [...(isListed ? await compareBacklog(action, context) : []), ...events];
 }
 
-/** What the final pull request says and closes follows the list as it is now. Empty without news. */
+/** What the final pull request says and closes follows the list as it is now. */
 export async function compareBacklog(
   _action: ActionOf<"compareBacklog" | "pollFinal">,
   { run, github, runs, now }: ActionContext,

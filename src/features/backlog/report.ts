@@ -65,7 +65,7 @@ function leftOutBlocks(run: Run): readonly string[] {
   const unwanted = calledOffReasons(run).map(
     (reason) =>
       `**Check this first:** ${capitalize(withIssueLinks(reason))}. ` +
-      "Have it taken out with `/quorum fix`, and approve the pull request once it is as you want it.",
+      "Have it taken out with `/quorum fix`, or keep it. Then approve the pull request.",
   );
   return [
     ...fitLines(unwanted, 4000),
@@ -166,7 +166,8 @@ function deliveredBlocks(run: Run): readonly string[] {
       state: { pull, child },
     } = one;
     const inner = (child?.view?.issues ?? []).map((one) => `, fixes #${one}`).join("");
-    return `- ${closed.includes(one) ? "Fixes" : "Work for"} ${hasRoom ? name : `#${issue}`} (#${pull})${inner}`;
+    const verb = closed.includes(one) ? "Fixes" : "Work for";
+    return `- ${verb} ${hasRoom ? name : `#${issue}`} (#${pull})${inner}`;
   });
   const list = issueSummaries(run)[0]
     ? [folded(`Closes ${many(closed.length, "issue")}`, rows.join("\n"))]

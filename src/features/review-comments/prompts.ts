@@ -131,7 +131,7 @@ export function flagsText(
 export function readNotes(body: string, remarks: readonly Remark[]): Record<string, string> {
   const [prose = ""] = body.split(/^@@ /mu, 1);
   const lines = prose.matchAll(
-    /^[-*` ]{0,4}(COMMENT|TITLE|DESCRIPTION) (\d{1,3})([*` :]{1,5}NOT DONE)?[*` ]{0,3}:[* ]*(\S.*)$/gimu,
+    /^[-*` ]{0,4}(COMMENT|TITLE|DESCRIPTION) (\d{1,3})(\W+NOT DONE)?[*` ]{0,3}:[* ]*(\S.*)$/gimu,
   );
   return Object.fromEntries(
     [...lines].flatMap(([, label = "", n, refusal, note = ""]) => {

@@ -115,8 +115,11 @@ function outcomeText({ thread, key, summary }: Remark, outcome: RoundOutcome): s
         ? "Nothing was changed."
         : "Nothing was changed: the agents voted to keep the code as it is, and gave no reason.";
     case "declined":
-    case "blocked":
-      return `Nothing was changed: ${sentence(readableCause(outcome.because).split("\n", 1).join(), 400)}`;
+    case "blocked": {
+      // A test's output follows the first line, and the status has that.
+      const [cause = ""] = readableCause(outcome.because).split("\n");
+      return `Nothing was changed: ${sentence(cause, 400)}`;
+    }
   }
 }
 

@@ -48,7 +48,7 @@ it.each([
 
 it("gives a deleted or generated file one number, and counts only what people read", () => {
   const base = treeOf({ a: "1\n2\n", c: "0\n1\n2\n3\n4\n5\n6\n7\n8\n9\n" });
-  const after = treeOf({ b: "1\n2\n3\n", c: "1\n2\n3\n4\n5\n6\n7\n8\n9\nx\n" });
+  const after = treeOf({ b: "made\n", c: "1\n2\n3\n4\n5\n6\n7\n8\n9\nx\n" });
   const patch = patchOf(base, after, ["b"]);
   expect(countLines(patch)).toBe(4);
   expect(numberedText(patch).split("\n\n")).toEqual([

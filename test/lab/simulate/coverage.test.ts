@@ -59,7 +59,8 @@ it("gives nine in ten worlds today's rules, and the others those of a release", 
   expect(old.length).toBeLessThanOrEqual(20);
   const first = "worksAhead acceptsGuesses reviewsStructure";
   const second = `${first} solvesIndependently keepsResults`;
+  const third = `${second} gathersDoubts`;
   expect(new Set(old.map((missing) => Object.keys(rulesWithout(missing)).join(" ")))).toEqual(
-    new Set(["", first, second, `${second} gathersDoubts`]),
+    new Set(["", first, second, third, `${third} hasEditor`]),
   );
 });

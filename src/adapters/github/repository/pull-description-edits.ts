@@ -16,7 +16,7 @@ const bodyMax = 65_536;
 /** The digests of the title and of each paragraph that Quorum wrote last. */
 const stamp = /\n*<!-- quorum:wrote ([\da-f ]+) -->/u;
 /** The digests of the lines that Quorum ticked itself. Earlier releases left none. */
-const tickStamp = /\n*<!-- quorum:ticked ([\da-f ]*)-->/u;
+const tickStamp = /<!-- quorum:ticked ([\da-f ]*)-->/u;
 const task = /(?<=^[ \t]*(?:[-*+]|\d+\.) +)\[([ xX])\](.*)/gmu;
 
 /** GitHub's editor changes line endings, and a tick is no change of the text. */
@@ -36,8 +36,8 @@ function withStamp(body: string, wanted: Description): string {
   const digests = [wanted.title, ...paragraphsOf(wanted.body)].map(digestOf);
   const tasks = tasksIn(wanted.body);
   const ticked = tasks.flatMap(({ id, isTicked }) => (isTicked ? `${id} ` : [])).join("");
-  const ticks = tasks[0] ? `\n\n<!-- quorum:ticked ${ticked}-->` : "";
-  return `${body}${ticks}\n\n<!-- quorum:wrote ${digests.join(" ")} -->`;
+  const ticks = tasks[0] ? `<!-- quorum:ticked ${ticked}-->` : "";
+  return `${body}\n\n<!-- quorum:wrote ${digests.join(" ")} -->${ticks}`;
 }
 
 /** A box that a person has ticked or unticked stays so. The run knows the ticks on decisions. */
@@ -89,26 +89,30 @@ export function mergeDescriptions(there: Description, wanted: Description): Desc
 }
 
 const outdatedNote =
-  "> **Note:** The text above was edited by hand before a later change, so it may be out of date.";
+  "> **Note:** The text above was edited by hand before a later change, and may be outdated. " +
+  "Where they differ, the text below holds.";
 
 type Edits = ReturnType<typeof editsOf>;
 
 /** Where both have changed a paragraph, the person's version stays, and a note says which holds. */
 function mergeEdits(theirs: Edits, ours: Edits): readonly string[] {
   const merged: string[] = [];
-  let [manual, fresh, isClash] = [Array<string>(), Array<string>(), false];
-  for (const [i, { added, kept }] of theirs.entries()) {
-    const own = ours[i] ?? { added: [], kept: [] };
-    manual.push(...added);
-    fresh.push(...own.added);
-    const isLast = i === theirs.length - 1;
-    isClash ||= !isLast && kept.length + own.kept.length === 0;
-    if (!isLast && (kept.length === 0 || own.kept.length === 0)) continue;
-    const edited = manual.filter((one) => !fresh.includes(one) && !one.startsWith(outdatedNote));
-    const isNoted = isClash || manual.some((one) => one.startsWith(outdatedNote));
-    const note = `${outdatedNote} Where they differ, the text below holds.`;
-    merged.push(...edited, ...(isNoted && edited[0] ? [note] : []), ...fresh, ...own.kept);
-    [manual, fresh, isClash] = [[], [], false];
+  let from = 0;
+  for (const [i, { kept }] of theirs.entries()) {
+    const stays = kept[0] === undefined ? [] : (ours[i]?.kept ?? []);
+    if (stays.length === 0 && i < theirs.length - 1) continue;
+    const [manual, own] = [theirs.slice(from, i + 1), ours.slice(from, i + 1)];
+    const fresh = own.flatMap(({ added }) => added);
+    const edited = manual.map(({ added }) => added.filter((one) => !fresh.includes(one)));
+    const isClash = manual.slice(0, -1).some((one, n) => !one.kept[0] && !own[n]?.kept[0]);
+    const before = edited.flat().filter((one) => one !== outdatedNote);
+    merged.push(
+      ...(isClash && before[0]
+        ? [...before, outdatedNote, ...fresh]
+        : edited.flatMap((some, n) => [...some, ...(own[n]?.added ?? [])])),
+      ...stays,
+    );
+    from = i + 1;
   }
   return merged;
 }

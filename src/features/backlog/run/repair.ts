@@ -1,24 +1,21 @@
 // A finished issue that no longer fits the run branch gets a new child run, which begins with the
 // finished work and its corrector, and has neither a brief nor solvers.
-import type { Requirement, Unit } from "../../../core/brief/brief.ts";
+import type { Unit } from "../../../core/brief/brief.ts";
 import type { BriefOutcome, Winner } from "../../../core/election/outcome.ts";
+import type { Repair } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
-import type { RemarkRound } from "../../review-comments/run/remarks.ts";
-
-/** Stored in the first event of that child run. */
-export interface Repair extends Pick<Run, "decisions" | "approvedPackages"> {
-  readonly cause: string;
-  readonly unit: Unit;
-  readonly requirements: readonly Requirement[];
-  readonly won: Winner;
-  /** The requests that the work carries out, with people's answers to its decisions. */
-  readonly rounds: readonly RemarkRound[];
-}
 
 /** Null where some of the work is no agent's patch: a new project's files, or a further run's. */
 export function repairOf(finished: Run, cause: string): Repair | null {
-  const { plan, units, requirements, decisions, approvedPackages, remarks } = finished;
+  const {
+    plan,
+    units,
+    requirements,
+    decisions: settled,
+    approvedPackages = [],
+    remarks,
+  } = finished;
   const winners = units.flatMap((state) => winnerOf(state) ?? []);
   const [first, last] = [plan.units[0], winners.at(-1)];
   if (!first || !last || winners.length < units.filter(({ skipped }) => !skipped).length)
@@ -38,12 +35,8 @@ export function repairOf(finished: Run, cause: string): Repair | null {
   const rounds = (remarks?.rounds ?? [])
     .filter(({ outcome }) => outcome?.kind === "pushed")
     .map((one) => ({ ...one, unit: 0 }));
-  const terms = { cause, unit, requirements, decisions, rounds };
-  return {
-    ...terms,
-    won: winners.reduce(joinWinners),
-    ...(approvedPackages && { approvedPackages }),
-  };
+  const won = winners.reduce(joinWinners);
+  return { cause, unit, requirements, won, rounds, settled, approvedPackages };
 }
 
 const joinWinners = (a: Winner, b: Winner): Winner => ({
@@ -66,10 +59,10 @@ const joinWinners = (a: Winner, b: Winner): Winner => ({
 });
 
 /** What people have decided and approved for the finished work holds. */
-export const beginRepair = (run: Run, { decisions, approvedPackages, rounds }: Repair): Run => ({
+export const beginRepair = (run: Run, { settled, approvedPackages, rounds }: Repair): Run => ({
   ...run,
-  decisions,
-  ...(approvedPackages && { approvedPackages }),
+  decisions: settled,
+  approvedPackages,
   ...(rounds[0] && { remarks: { seen: [], gathering: [], rounds } }),
 });
 

@@ -146,7 +146,9 @@ export async function commitsOfPush(
   const state = run.units[unit];
   const commits = state ? commitsToPush(state, onto) : [];
   const patch = commits.length > 0 ? await numberPatch(unit, onto, context) : [];
-  const drafts = commits.map((commit, at) => {
+  // An earlier release may have numbered the lines differently.
+  const isKnown = seriesOf(run, unit)?.digest === digestOfLines(patch);
+  const drafts = (isKnown ? commits : []).map((commit, at) => {
     const paths = pathsWith(patch, linesOfCommit(commits, at));
     const changes = changesWith(patch, linesUpToCommit(commits, at));
     return { changes, message: commitMessage(run, unit, { ...commit, paths }) };

@@ -10,7 +10,7 @@ interface NumberedRow extends DiffRow {
 }
 
 interface NumberedFile extends Change {
-  /** Where the file was before. Its first number then stands for the move, which each other implies. */
+  /** Where the file was before. Its first number is the move, which the others imply. */
   readonly from?: Path;
   readonly first: number;
   readonly last: number;

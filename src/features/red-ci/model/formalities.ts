@@ -27,7 +27,7 @@ const knownMessages: Partial<Record<Formality, RegExp>> = {
   commits: new RegExp(
     String.raw`commit messages? (?:must|should|do|is|validation)|commit validation|` +
       String.raw`non.compliant commit|invalid commit message|^\d+: (?:[TB]|CT|CC|U[CL])\d\d? |` +
-      String.raw`\[(?:type|subject|scope|header|body|footer|references|trailer|signed-off)-[a-z-]+\]`,
+      String.raw`\[(?:type|subject|scope|header|body|footer|references|trailer|signed)-[a-z-]+\]`,
     "iu",
   ),
 };

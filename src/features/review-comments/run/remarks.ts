@@ -124,7 +124,7 @@ export const awaitsRound = ({ remarks }: RunWithRemarks, pull: number | null): b
     ...remarks.rounds.filter((one) => isRoundOpen(one)),
   ].some((one) => one.pull === pull);
 
-/** The rounds on a pull request that only a person can settle. A stop leaves all that are open so. */
+/** The rounds on a pull request that only a person can settle: after a stop, all open ones. */
 export const unmetRounds = (
   { remarks, phase }: RunWithRemarks & { readonly phase: { readonly kind: string } },
   pull: number | null | undefined,
