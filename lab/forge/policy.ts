@@ -27,6 +27,8 @@ export interface Ruleset extends Rules {
   readonly bypass?: readonly string[];
   /** A branch protection rule, which the REST route for rules leaves out. */
   readonly classic?: true;
+  /** A regular expression that the message of each pushed commit must match. */
+  readonly messagePattern?: string;
 }
 
 /** Where no source says what GitHub does, the forge can also do what is less likely. */

@@ -58,8 +58,13 @@ export async function checkPush(
 ): Promise<void> {
   const rulesets = rulesOn(repository, branch, app);
   if (rulesets.length === 0) return;
-  const merges = (await added(repository, before, after)).some((one) => one.parents.length > 1);
+  const commits = await added(repository, before, after);
+  const merges = commits.some((one) => one.parents.length > 1);
   const reasons = rulesets.flatMap((rules) => [
+    ...when(
+      commits.some(({ message }) => !new RegExp(rules.messagePattern ?? "", "u").test(message)),
+      `Commit message must match a given regex pattern: ${rules.messagePattern}`,
+    ),
     ...when(rules.linearHistory && merges, "This branch must not contain merge commits."),
     ...(before === null
       ? when(rules.restrictsCreation, "Cannot create ref due to creations being restricted.")

@@ -17,12 +17,13 @@ const queue = {
 };
 
 function presentRules(rules: Ruleset): readonly JsonObject[] {
-  const { pullRequest: pull, checks, deployments } = rules;
+  const { pullRequest: pull, checks, deployments, messagePattern: pattern } = rules;
   const all: Readonly<Record<string, JsonObject | true | undefined>> = {
     creation: rules.restrictsCreation,
     update: rules.restrictsUpdates,
     required_linear_history: rules.linearHistory,
     required_signatures: rules.signatures,
+    commit_message_pattern: pattern === undefined ? undefined : { operator: "regex", pattern },
     merge_queue: rules.mergeQueue && queue,
     required_deployments: deployments && { required_deployment_environments: deployments },
     required_status_checks: checks && {

@@ -1,5 +1,6 @@
 // What people read about a run's conditions: the branch rules, its base branch and project, and
 // models that were replaced.
+import { allowedWordings } from "../../features/conventions/run.ts";
 import type { BranchRules, MergeMethod, RunRules } from "../ci/branch-rules.ts";
 import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";
@@ -7,6 +8,7 @@ import { callWaits, isLongWait } from "../prompts/call-waits.ts";
 import { unmetRoles } from "../run/models.ts";
 import type { Run } from "../run/state.ts";
 import { listFirst } from "../text/clip.ts";
+import { draftCommitMessage } from "./delivery.ts";
 import { code, sentence } from "./markdown.ts";
 import { duration, many } from "./numbers.ts";
 
@@ -36,11 +38,18 @@ export function rulesRefusal(
   );
 }
 
+const refusedMessagesText =
+  "it knows no commit message that they accept, such as one with a ticket";
+
 /** For the status comment, at most 1,500 characters. Child runs and finished work have none. */
-export function rulesMarkdown({ started, phase }: Run): readonly string[] {
+export function rulesMarkdown(run: Run): readonly string[] {
+  const { started, phase } = run;
   if (started.parent || (started.follows && phase.kind === "done")) return [];
   const needs = started.rules ? mergeNeedsOf(started.rules.base) : [];
-  const obstacles = started.rules ? ruleObstaclesOf(started.rules.own) : [];
+  const obstacles = [
+    ...(started.rules ? ruleObstaclesOf(started.rules.own) : []),
+    ...(allowedWordings(run, draftCommitMessage(run))[0] ? [] : [refusedMessagesText]),
+  ];
   const remedy = rulesetRemedy(started.workflowToken !== undefined);
   const base = code(started.base.branch, 60);
   return [

@@ -21,8 +21,6 @@ import type { CommitDraft } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { supportAt } from "../../languages/table.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
-import { knownIssueOf } from "../messages/run/state.ts";
-import { ticketOf } from "../red-ci/model/titles.ts";
 import { entryFaultOn } from "./model/changelog.ts";
 import {
   assessDocumentation,
@@ -35,10 +33,10 @@ import {
   type DocumentationContext,
   type ExampleFault,
 } from "./model/documentation.ts";
-import { acceptedIn, lintCommandFor, meetsPattern, wordingsOf } from "./model/message-rules.ts";
-import { changeTypeOf, formatTitle, usualForm } from "./model/titles-and-scopes.ts";
+import { acceptedIn, lintCommandFor } from "./model/message-rules.ts";
+import { changeTypeOf } from "./model/titles-and-scopes.ts";
 import { documentationRule } from "./prompts.ts";
-import { describeChange } from "./run.ts";
+import { allowedWordings, describeChange } from "./run.ts";
 
 const examplesMax = 8;
 
@@ -219,20 +217,9 @@ const lintedMax = 12;
 
 /** Where no wording is accepted, the message stays, and GitHub or CI tells a person why. */
 async function chooseWording(message: string, { run, trees, sandbox }: PushContext) {
-  const { rules, base, issue, conventions } = run.started;
-  const patterns = [rules?.own, rules?.base].flatMap((one) => one?.messagePatterns ?? []);
-  const [subject = ""] = message.split("\n");
-  const typed = conventions?.titles
-    ? subject
-    : formatTitle(usualForm, subject, describeChange(run));
-  const references = [!conventions?.local && `#${issue.number}`, ticketOf(knownIssueOf(run))];
-  const allowed = wordingsOf(
-    message,
-    subject.startsWith("Merge ") ? `chore: m${subject.slice(1)}` : typed,
-    references.filter((one) => typeof one === "string"),
-  ).filter((one) => patterns.every((pattern) => meetsPattern(one, pattern)));
+  const allowed = allowedWordings(run, message);
   // The linter and its rules are the base's, which no agent has touched.
-  const tree = await trees.at(run, base.head);
+  const tree = await trees.at(run, run.started.base.head);
   const command = usesSandbox(run) && lintCommandFor(tree, allowed.slice(0, lintedMax));
   const outcome = command && allowed[1] ? await sandbox?.step(command, tree, 1) : null;
   return allowed[outcome?.kind === "finished" ? acceptedIn(outcome.output) : 0] ?? message;

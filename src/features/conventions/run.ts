@@ -2,7 +2,15 @@
 import { isAmendment } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
-import { formatTitle, withIssueMark, type ChangeDescription } from "./model/titles-and-scopes.ts";
+import { knownIssueOf } from "../messages/run/state.ts";
+import { ticketOf } from "../red-ci/model/titles.ts";
+import { meetsPattern, wordingsOf } from "./model/message-rules.ts";
+import {
+  formatTitle,
+  usualForm,
+  withIssueMark,
+  type ChangeDescription,
+} from "./model/titles-and-scopes.ts";
 
 /**
  * Describes unit `i`, or the whole run without its amendments, so that its title stays the same.
@@ -44,4 +52,23 @@ export function creditsOf({ started: { conventions } }: Run): readonly string[] 
     ...(coAuthor ? [`Co-authored-by: ${coAuthor}`] : []),
     ...(signOff ? [`Signed-off-by: ${signOff}`] : []),
   ];
+}
+
+/**
+ * The wordings of a message that the rulesets accept. Those of the base branch count too, because
+ * they judge the same commits at the merge, but they give way where nothing meets them.
+ */
+export function allowedWordings(run: Run, message: string): readonly string[] {
+  const { rules, issue, conventions } = run.started;
+  const [subject = ""] = message.split("\n");
+  const plain = subject.replace(/^Merge branch/u, "chore: merge branch");
+  const typed = conventions?.titles ? plain : formatTitle(usualForm, plain, describeChange(run));
+  const references = [
+    conventions?.local ? [] : `#${issue.number}`,
+    ticketOf(knownIssueOf(run)) ?? [],
+  ];
+  const meets = (branch: "own" | "base") => (text: string) =>
+    (rules?.[branch].messagePatterns ?? []).every((pattern) => meetsPattern(text, pattern));
+  const pushable = wordingsOf(message, typed, references.flat()).filter(meets("own"));
+  return pushable.some(meets("base")) ? pushable.filter(meets("base")) : pushable;
 }

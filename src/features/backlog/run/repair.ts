@@ -23,13 +23,14 @@ export function repairOf(finished: Run, cause: string): Repair | null {
   const all = <T>(of: (one: Unit) => readonly T[] | undefined) => [
     ...new Set(plan.units.flatMap((one) => of(one) ?? [])),
   ];
+  const packages = all((one) => one.packages);
   const unit = {
     ...first,
     ...(plan.units[1] && { title: finished.started.issue.title }),
     files: all(({ files }) => files),
     tests: all(({ tests }) => tests),
     outdated: all(({ outdated }) => outdated),
-    packages: all(({ packages }) => packages),
+    ...(packages[0] && { packages }),
     requirements: requirements.map(({ id }) => id),
   };
   const rounds = (remarks?.rounds ?? [])

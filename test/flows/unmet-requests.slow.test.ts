@@ -1,0 +1,118 @@
+// A request holds the gate until it is met, withdrawn, or waived by an approval.
+import { afterEach, expect, it } from "vitest";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { hasBecomeReady } from "../../src/core/pull-request/state.ts";
+import { mendingStage } from "./mending.ts";
+import { name, tearDown, type Scene } from "./stage.ts";
+import { minute } from "./virtual.ts";
+
+afterEach(tearDown);
+
+const [pull, path] = [2, "u1/s1.txt"];
+const shouted = `@@ ${path}\n<<<<<<< old\nright\n=======\nRIGHT\n>>>>>>> new`;
+
+/** Correctors shout, refuse to whisper, fail at the impossible, and otherwise change nothing. */
+function mind({ about, user }: Prompt): string | null {
+  const comments = /<review comments \S+>\n([^]*?)\n<\//u.exec(user)?.[1]?.split("\n\n") ?? [];
+  if (about.task.role !== "examine" || comments.length === 0) return null;
+  if (comments.at(-1)?.includes("impossible")) return "ANSWER\n@@ nowhere.txt delete";
+  const notes = comments
+    .map(
+      (one, i) =>
+        `COMMENT ${i + 1}${one.includes("Whisper") ? " NOT DONE: Too quiet." : ": Seen."}`,
+    )
+    .join("\n");
+  return comments.at(-1)?.includes("Shout")
+    ? `ANSWER\n${notes}\n${shouted}`
+    : `ANSWER as it is\n${notes}`;
+}
+
+async function reviewed(scene: Scene = {}, isReady = true) {
+  const s = await mendingStage(scene, mind);
+  await s.begin();
+  await s.within(30 * minute, () =>
+    isReady ? hasBecomeReady(s.run(1)) : !!s.run(1).units[0]?.pull,
+  );
+  await s.pass(5 * minute);
+  const head = async () => (await s.pulls())[0]?.head.sha ?? "";
+  const gate = async () => (await s.check(await head(), "quorum/gate"))?.conclusion;
+  async function after(deed: Promise<unknown>) {
+    await deed;
+    await s.pass(20 * minute);
+    return await gate();
+  }
+  return {
+    ...s,
+    head,
+    gate,
+    after,
+    say: (words: string) => after(s.admin.comment(name, "ann", pull, words)),
+    approve: () => after(s.admin.review(name, "ann", pull, "APPROVE", "")),
+    replies: async () =>
+      (await s.admin.comments(name, pull)).filter((one) => one.includes("quorum:reply")),
+  };
+}
+
+it("holds the gate after a failed change, says so there, and takes only a later approval", async () => {
+  const s = await reviewed();
+  const head = await s.head();
+  expect(await s.approve()).toBe("success");
+  expect(await s.say("/quorum fix Do the impossible.")).toBe("action_required");
+  expect(await s.replies()).toEqual([expect.stringMatching(/Nothing was changed[^]*approve #2/u)]);
+  expect(await s.says("needs a person")).not.toContain("draft");
+  expect(await s.say("/quorum retry")).toBe("action_required");
+  expect([await s.approve(), await s.head()]).toEqual(["success", head]);
+  expect(await s.replies()).toEqual([expect.stringContaining("approved without it")]);
+  await s.says("ready for review");
+});
+
+it("lets a later request meet or take back a failed one", async () => {
+  const s = await reviewed();
+  await s.say("/quorum fix Do the impossible.");
+  expect(await s.say("/quorum fix Never mind.")).toBe("success");
+  await s.say("/quorum fix Do the impossible after all.");
+  expect(await s.say("/quorum fix Shout instead.")).toBe("success");
+  expect((await s.replies()).join()).not.toContain("The gate waits");
+});
+
+it("holds the gate for a command that changes nothing, but not for a question", async () => {
+  const s = await reviewed();
+  const comments = [{ path, body: "Why is this so?" }];
+  expect(await s.after(s.admin.reviewLines(name, "ann", pull, { comments }))).toBe("success");
+  expect(await s.say("/quorum fix Make it better.")).toBe("action_required");
+  await s.says("a requested change is not made");
+});
+
+it("holds the gate for the one comment that is refused, until its thread is resolved", async () => {
+  const s = await reviewed();
+  const comments = ["Whisper it.", "Shout it."].map((body) => ({ path, body }));
+  const [head, [refused = 0]] = [
+    await s.head(),
+    await s.admin.reviewLines(name, "ann", pull, { comments }),
+  ];
+  expect(await s.after(Promise.resolve())).toBe("action_required");
+  expect(await s.head()).not.toBe(head);
+  const threads = await s.admin.threads(name, pull);
+  expect(threads.map((one) => one.comments.at(-1)?.body.includes("The gate waits"))).toEqual([
+    true,
+    false,
+  ]);
+  await s.admin.resolveThread(name, "ann", refused);
+  expect(await s.say("/quorum status")).toBe("success");
+});
+
+it("does not let a stop pass a request that is under way", async () => {
+  const s = await reviewed();
+  await s.admin.comment(name, "ann", pull, "/quorum fix Do the impossible.");
+  await s.within(minute, () => s.run(1).phase.kind === "units");
+  expect(await s.say("/quorum stop")).toBe("action_required");
+  expect(await s.approve()).toBe("success");
+});
+
+it("goes back to the pushed commit when a request before the first pass is waived", async () => {
+  const files = { ".github/quorum.yml": "merge: {approvals: 1}\n" };
+  const s = await reviewed({ files }, false);
+  const head = await s.head();
+  expect(await s.say("/quorum fix Do the impossible.")).toBe("failure");
+  expect([await s.approve(), await s.head()]).toEqual(["success", head]);
+});
