@@ -93,7 +93,7 @@ it("follows only a maintainer's edits and comments, and no part that is added la
     body: "Do it well.",
     comments: [{ by: "ann", body: "Mind the spelling." }],
   });
-  expect(closedBy(body)).toEqual([1, 2, 3]);
+  expect(closedBy(body)).toEqual([1, 3]);
   expect(s.run(b.parent).lateChanges).toEqual({ added: [`#${added}`], edited: [2] });
   expectIn(body, backlogFeature.pullRequestLines?.(s.run(b.parent)));
 });

@@ -127,10 +127,10 @@ it.each([
   expect(s.prompts.at(-1)?.system).toContain(questions[question]);
 });
 
-it("solves afresh if no corrector changes anything, and keeps the decisions' numbers", async () => {
+it("solves afresh if no corrector succeeds, and keeps the decisions' numbers", async () => {
   const decisions = ["It is short.", "It is English."];
   function mind(prompt: Prompt): string | null {
-    if (purposeOf(prompt) === "repair") return "ANSWER as it is";
+    if (purposeOf(prompt) === "repair") return "ANSWER\n@@ nowhere.txt delete";
     if (purposeOf(prompt) === "compare")
       return `ANSWER as it is\ndecision: ${decisions.shift()}\nor: It is not.`;
     return prompt.user.includes(`<${phrases.earlierChangeSection} `)
@@ -149,14 +149,15 @@ it("solves afresh if no corrector changes anything, and keeps the decisions' num
   expect(s.run(1).units[0]?.attempt).toBe(2);
 });
 
-it("tries the same patch again if the corrector calls the failure chance", async () => {
+it("asks for a re-run, and pushes nothing, if the corrector calls red CI chance", async () => {
   const s = await mendingStage({ ci: redAtFirst() }, (prompt) =>
     purposeOf(prompt) === "repair" ? "ANSWER again" : null,
   );
   await s.begin();
-  await shown(s, 1, isReady);
+  await s.says("Re-run the failed jobs of #2");
   expect(s.prompts.slice(-2).map(purposeOf)).toEqual(["repair", "vote"]);
-  expect(s.run(1).units[0]?.attempt).toBe(2);
+  const heads = s.events.flatMap((one) => (one.kind === "pushed" ? one.head : []));
+  expect([s.run(1).units[0]?.attempt, new Set(heads).size]).toEqual([2, 1]);
 });
 
 it("starts from the elected patch when a closed pull request is retried", async () => {

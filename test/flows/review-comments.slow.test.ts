@@ -299,7 +299,7 @@ it("says when no attempt succeeded, and corrects that reply after /quorum fix", 
   await shows(s, 1, listing("pushed"));
   await s.pass(minute);
   expect((await s.replies()).flat()).toEqual([expect.stringContaining(await s.commit())]);
-  expect(await s.admin.comments(name, 2)).toHaveLength(1);
+  expect((await s.admin.comments(name, 2)).at(-1)).toContain(await s.commit());
 });
 
 it("takes /quorum fix on the issue as a request for its open pull request", async () => {

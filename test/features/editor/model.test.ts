@@ -96,3 +96,19 @@ it("reads an untidy answer", () => {
   expect(first?.lines.join(" ")).toBe("1,4 7,7 9,12");
   expect(rest).toEqual([{ subject: "Use it", body: "", lines: [] }]);
 });
+
+it("keeps a moved file one move, whichever of its lines a commit takes", () => {
+  const text = "one\ntwo\nthree\nfour\n";
+  const patch = patchOf(
+    treeOf({ a: text, b: "x\n" }),
+    treeOf({ "c/a": `${text}five\n`, d: "x\n" }),
+  );
+  const contentsOf = (number: number) =>
+    changesWith(patch, (one) => one === number).map(({ path, entry }) => [path, entry?.content]);
+  expect([1, 2, 3].map((number) => Object.fromEntries(contentsOf(number)))).toEqual([
+    { a: undefined, "c/a": text },
+    { a: undefined, "c/a": `${text}five\n` },
+    { b: undefined, d: "x\n" },
+  ]);
+  expect([contentsOf(3).length, countLines(patch)]).toEqual([2, 2]);
+});

@@ -430,7 +430,10 @@ function restorePushed(run: Run, unit: number, before: RemarkRound["before"], be
 function setAsideUnmet(run: Run, outcome: RoundOutcome): Run {
   const { remarks } = run;
   if (!remarks || !keepsRequests(run) || outcome.kind === "declined") return run;
-  const answered = remarks.rounds.filter((one) => one.outcome === outcome);
+  // A follow-up that changes nothing opens no pull request whose gate could wait.
+  const answered = remarks.rounds.filter(
+    (one) => one.outcome === outcome && one.pull !== run.started.followsUp?.pull,
+  );
   // Beside other requests, a command may take one of them back, or be taken back.
   const isLeft = (one: Remark): boolean =>
     !remarks.ended?.includes(one.key) &&

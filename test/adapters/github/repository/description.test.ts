@@ -30,3 +30,26 @@ it("leaves a description that a person replaced, and rewrites an earlier version
   const earlier = { title: "Old", body: "<summary>Machine-readable summary</summary>" };
   expect(mergeDescriptions(earlier, second)).toEqual({ title: "New", body: stampedBody(second) });
 });
+
+it("says which version holds where both have changed a paragraph, and only once", () => {
+  const there = { ...first, body: stampedBody(first).replace("Cost: 1", "Price: 1") };
+  const once = mergeDescriptions(there, second);
+  const twice = mergeDescriptions(once, { ...second, body: second.body.replace("2", "3") });
+  const note = expect.stringContaining("the text below holds");
+  expect(shown(twice.body).slice(2)).toEqual(["Price: 1", note, "Cost: 3", "Undo"]);
+  expect(mergeDescriptions(there, first).body).toBe(there.body);
+});
+
+it("keeps each box as a person has set it, and follows its own facts in the others", () => {
+  const boxes = (marks: string) => ({
+    title: "Boxes",
+    body: ["Tests pass", "Docs added", "Lint passes"]
+      .map((one, n) => `- [${marks[n]}] ${one}`)
+      .join("\n"),
+  });
+  const edited = stampedBody(boxes(" xx"))
+    .replace("[ ] Tests", "[x] Tests")
+    .replace("[x] Docs", "[ ] Docs");
+  const once = mergeDescriptions({ title: "Boxes", body: edited }, boxes(" x "));
+  expect(shown(mergeDescriptions(once, boxes(" x ")).body)).toEqual([boxes("x  ").body]);
+});
