@@ -5,6 +5,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { whyInapplicable } from "../../src/core/report/command-replies.ts";
+import { hasStoodInRedCi } from "../../src/core/run/unit/state.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import { planOf, stateOf } from "../core/run/facts.ts";
 import { phrases } from "../pins/phrases.ts";
@@ -135,16 +136,12 @@ describe("CI", () => {
     expect(more).toEqual([]);
   });
 
-  it("that stays red stops the unit with what it said; a retry tries again", async () => {
+  it("that stays red waits with what it said; a retry tries again", async () => {
     let word = "wrong";
     const s = await stage({ plan: oneUnit, ci: judge, answer: () => word });
     const issue = await s.labelled();
-    const { run } = await shown(s, issue, isUnitBlocked);
-    expect(stateOf(run, 0)).toMatchObject({
-      attempt: 3,
-      attemptsMax: 3,
-      phase: { failedInCi: true },
-    });
+    const { run } = await shown(s, issue, ({ units }) => units.some(hasStoodInRedCi));
+    expect(stateOf(run, 0)).toMatchObject({ attempt: 2 });
     const why = await s.command("tom", issue, "/quorum why");
     expect(why).toContain("not ok 1 - says right");
     word = "right";

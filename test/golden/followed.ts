@@ -1,5 +1,6 @@
-// The story of a final pull request: updated, amended after red CI, closed and opened again.
+// Stories of a final pull request: updated, amended, closed and opened again, or left as it is.
 import { unit } from "../../lab/simulate/plans.ts";
+import { currentRules } from "../../src/core/run/rules.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { pushOnto } from "../engine/pushing.ts";
 import { minute, stage, type Stage } from "../engine/stage.ts";
@@ -21,5 +22,36 @@ export async function followed(): Promise<Stage> {
   await pass();
   pushOnto(one, one.run().branch.name, { "mine.txt": "right" });
   await pass();
+  return one;
+}
+
+/** A requested change fails in every attempt, and an approval waives it. */
+export async function waived(): Promise<Stage> {
+  let approvedAt: number | undefined;
+  const one = stage({
+    plan: { units: [unit("u1")] },
+    terms: { ...currentRules, follows: true },
+    agents: (usual) => ({
+      ...usual,
+      sample: async (action, place, call) =>
+        action.unit === 1
+          ? { kind: "spoiled", flag: "check", cause: "an existing test fails" }
+          : await usual.sample(action, place, call),
+    }),
+    repository: (usual) => ({
+      ...usual,
+      pull: async (number) => ({
+        ...(await usual.pull(number)),
+        ...(approvedAt && { approvedAt, approvedBy: ["ann"] }),
+      }),
+    }),
+  });
+  await one.play(20 * minute);
+  const request = { at: one.time.now(), by: maintainer, text: "Do the impossible." };
+  void one.engine().tell(one.started.run, { kind: "fixRequested", ...request, joins: true });
+  await one.play(20 * minute);
+  approvedAt = one.time.now();
+  one.engine().wake();
+  await one.play(20 * minute);
   return one;
 }

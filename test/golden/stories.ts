@@ -32,7 +32,7 @@ import { needy } from "../features/setup-agent/needy.ts";
 import { probes, regression } from "../flows/checking.ts";
 import { commands } from "./commands.ts";
 import { contracts } from "./contracts.ts";
-import { followed } from "./followed.ts";
+import { followed, waived } from "./followed.ts";
 import { eventsOf } from "./golden.ts";
 import { mended } from "./mended.ts";
 import { followedUp, overruled, searchedDeeply } from "./overruled.ts";
@@ -435,6 +435,7 @@ export const stories: Readonly<Record<string, Story>> = {
     played({ terms: { conventions: { coAuthor: "ann <1+ann@example.org>", docs: true } } }),
   notes: () => played({ terms: { notes: ["`.github/quorum.YML` is not read."] } }),
   followed,
+  waived,
   overruled,
   "searched-deeply": searchedDeeply,
   async messages() {

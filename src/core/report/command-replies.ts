@@ -25,6 +25,7 @@ import type { CommandEvent, EventOf } from "../run/event.ts";
 import { shortName } from "../run/names.ts";
 import { allQuestions, parseAddressedAnswer, routeAnswer } from "../run/question.ts";
 import { isOver, type Run } from "../run/state.ts";
+import { hasStoodInRedCi } from "../run/unit/state.ts";
 import { noSuchOptionText, questionMarkdown } from "./blocked.ts";
 import { raiseProblem } from "./budget.ts";
 import { prose } from "./markdown.ts";
@@ -191,5 +192,7 @@ export function canRetry(run: Run): boolean {
   if (liveChildren(run).some(([, { view }]) => view?.needs?.retry)) return true;
   const { kind } = run.phase;
   const stands = kind === "blocked" || kind === "stopped" || run.retries.size > 0;
-  return stands || run.units.some((state) => state.phase.kind === "blocked");
+  return (
+    stands || run.units.some((state) => state.phase.kind === "blocked" || hasStoodInRedCi(state))
+  );
 }

@@ -4,6 +4,7 @@ import { keyOf, type Action } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
+import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { OutsideError, type PullState } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
@@ -144,8 +145,15 @@ export async function recognizeOwnPush(
 }
 
 /** Whether two commits have the same files, as after somebody has reworded or squashed commits. */
-export const haveSameTree = async (a: Sha, b: Sha, { run, trees }: TreeContext) =>
-  changesBetween(await trees.at(run, a), await trees.at(run, b)).length === 0;
+export async function haveSameTree(a: Sha, b: Sha, { run, github, trees }: TreeContext) {
+  if (changesBetween(await trees.at(run, a), await trees.at(run, b)).length > 0) return false;
+  // Trees leave some paths out, and GitHub lists only so many. An unrelated history has no list.
+  const { paths } = await github.compare(a, b).catch(() => ({ paths: null }));
+  const isRead = (path: string) => parseStoredPath(path) !== null && !isUndecodable(path);
+  return paths !== null && paths.length < listedPathsMax && paths.every(isRead);
+}
+
+const listedPathsMax = 300;
 
 /** Call it before an attempt is given up: the next one would not recognize this one's commit. */
 export const findUnrecordedPush = async (unit: number, context: TreeContext) =>

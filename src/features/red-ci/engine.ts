@@ -127,12 +127,12 @@ export async function triageRedCi(
   if (rerun) return rerun;
   if (wasBase) return excused("interrupted", `${said} failed while it was broken on ${branch}`);
   if (own.length > 0 && hasStood(context.run, red.head))
-    return excused("interrupted", `${said} failed, and the agents found nothing to change`);
+    return excused("interrupted", `the agents found nothing to change for ${failuresOf(own)}`);
   if (own.length > 0) {
     return { ci: "red", because: ciSummary({ kind: "red", failed: own }), failed: own };
   }
-  const ends = explained.map(({ check }) => `${check.name} (${endOf(check)})`);
-  return excused("interrupted", `CI did not get to test the change: ${ends.join(", ")}`);
+  const ends = failuresOf(explained.map(({ check }) => check));
+  return excused("interrupted", `CI did not get to test the change: ${ends}`);
 }
 
 /** Whether an attempt after red CI has left this commit as it is. Another would do the same. */
@@ -187,6 +187,8 @@ async function triageFormalities(
 const pendingCi = (because: string): PolledCi => ({ ci: "pending", because, failed: [] });
 const isInterrupted = ({ conclusion }: Check): boolean => interruptions.includes(conclusion ?? "");
 const namesOf = (checks: Checks): string => [...new Set(checks.map(({ name }) => name))].join(", ");
+const failuresOf = (checks: Checks): string =>
+  checks.map((check) => `${check.name} (${endOf(check)})`).join(", ");
 const endOf = (check: Check): string =>
   isInterrupted(check) ? (check.conclusion ?? "") : check.summary.slice(-200);
 

@@ -143,8 +143,7 @@ export function unmetAsk(run: Run, { pull, outcome }: RemarkRound): string {
 
 /** The newest rounds; empty before the first. */
 export function remarkList({ remarks }: Run): readonly string[] {
-  const rounds = (remarks?.rounds ?? []).filter((one) => one.remarks[0]);
-  const lines = rounds.slice(-10).map(({ pull, remarks: all, outcome }) => {
+  const lines = (remarks?.rounds ?? []).slice(-10).map(({ pull, remarks: all, outcome }) => {
     const by = neutral([...new Set(all.map((one) => one.by))].join(", "), 120);
     return `- ${many(all.length, "comment")} by ${by} about #${pull}: ${roundStateText(outcome)}`;
   });

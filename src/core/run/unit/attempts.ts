@@ -15,6 +15,7 @@ import type { BudgetLimit, SpendSum } from "../spend.ts";
 import {
   blockedPhase,
   electedPhase,
+  hasStoodInRedCi,
   winnerOf,
   type TransitionContext,
   type UnitPhase,
@@ -228,6 +229,9 @@ export function retryUnit(before: UnitState, context: TransitionContext): UnitSt
 
 /** `/quorum retry` changes no demand, so a winner that nothing was found against goes on. */
 export function resumeUnit(state: UnitState, context: TransitionContext): UnitState {
+  const won = winnerOf(state);
+  if (hasStoodInRedCi(state))
+    return restartUnit({ ...state, ...(won && { failed: { won } }) }, context);
   const phase = state.phase.kind === "blocked" && state.phase.resumes;
   return phase ? { ...requestBranchRead(state), phase } : retryUnit(state, context);
 }

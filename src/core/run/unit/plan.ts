@@ -6,7 +6,12 @@ import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
 import { emptyCount, type Count } from "../../election/outcome.ts";
 import type { Sha } from "../../kernel.ts";
 import { markFinalReady } from "../../pull-request/ready-for-review.ts";
-import { hasBecomeReady, isFinalMerged, isSingle } from "../../pull-request/state.ts";
+import {
+  hasBecomeReady,
+  isFinalMerged,
+  isFinalOffered,
+  isSingle,
+} from "../../pull-request/state.ts";
 import { keepBestResult } from "../best-result.ts";
 import { hasMergedWork, type Run } from "../state.ts";
 import { beginUnitWork, unitAtStart } from "./attempts.ts";
@@ -111,9 +116,9 @@ export function finishUnitsPhase(run: Run): Run {
   if (isSingle(run) || hasBecomeReady(run)) return markStatusStale(markFinalReady(run));
   const done = run.started.config.merge.into === "base";
   // A backlog is compared again, because it may have changed since it was offered.
-  const { lateChanges, ...bare } = run;
+  const { lateChanges: _ofTheOffer, ...bare } = run;
   return markStatusStale({
-    ...(lateChanges?.isAfterReady ? bare : run),
+    ...(isFinalOffered(run) ? bare : run),
     phase: { kind: done ? "done" : "closing" },
   });
 }

@@ -255,3 +255,7 @@ export function electionPhaseOf(state: UnitState | undefined) {
   const phase = state && unpausedPhaseOf(state);
   return phase?.kind === "voting" || phase?.kind === "briefing" ? phase : null;
 }
+
+/** Whether agents found nothing to change after red CI, which is still red. A retry asks again. */
+export const hasStoodInRedCi = ({ phase }: UnitState): boolean =>
+  phase.kind === "elected" && !!phase.push?.isRepeated && phase.status?.excused !== undefined;

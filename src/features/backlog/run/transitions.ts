@@ -50,7 +50,8 @@ export function applyBacklogEvent(run: Run, event: BacklogEvent): Run {
 
 function recordLateChanges(run: Run, { added, edited, calledOff }: LateChanges): Run {
   const lateChanges = { added, edited, ...(calledOff && { calledOff }) };
-  if (!hasBecomeReady(run) && !isFinalOffered(run)) return { ...run, lateChanges };
+  const isNews = run.lateChanges ?? added[0] ?? edited[0] ?? calledOff;
+  if (!isNews || (!hasBecomeReady(run) && !isFinalOffered(run))) return { ...run, lateChanges };
   // An offer is described again when it is opened again.
   const after = withFinal(run, { draftGate: undefined });
   return markStatusStale({ ...after, lateChanges: { ...lateChanges, isAfterReady: true } });

@@ -442,18 +442,23 @@ function setAsideUnmet(run: Run, outcome: RoundOutcome): Run {
         answered.length === 1 &&
         one.commandOn !== undefined &&
         !Object.values(wordingIn(outcome.notes, one)).some(Boolean)));
-  const declined = answered.flatMap((round) =>
-    round.remarks.filter(isLeft).map((one): RemarkRound => {
+  const pieces = remarks.rounds.map((round): readonly RemarkRound[] => {
+    if (!answered.includes(round)) return [round];
+    const { left = [], met } = Object.groupBy(round.remarks, (one) =>
+      isLeft(one) ? "left" : "met",
+    );
+    const declined = left.map((one) => {
       const because = outcome.notes[one.key] ?? "the agents kept the code, and gave no reason";
       return { ...round, remarks: [one], outcome: declinedOutcome(because) };
-    }),
-  );
-  const rest = remarks.rounds.map((round) =>
-    answered.includes(round)
-      ? { ...round, remarks: round.remarks.filter((one) => !isLeft(one)) }
-      : round,
-  );
-  return { ...run, remarks: { ...remarks, rounds: [...rest, ...declined] } };
+    });
+    return met ? [{ ...round, remarks: met }, ...declined] : declined;
+  });
+  // Events name a round by its index, so new ones come last.
+  const rounds = [
+    ...pieces.flatMap((one) => one.slice(0, 1)),
+    ...pieces.flatMap((one) => one.slice(1)),
+  ];
+  return { ...run, remarks: { ...remarks, rounds } };
 }
 
 /** Null while the attempt is in progress. */
