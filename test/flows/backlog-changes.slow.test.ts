@@ -35,6 +35,8 @@ async function begun(scene: Scene = {}, mind?: (prompt: Prompt) => string | null
 it("asks for an approval, and closes no issue, for work that is called off", async () => {
   const { s, ...b } = await begun();
   expect(await b.settled()).toMatchObject({ closes: [3, 1, 2], gate: "success" });
+  await s.admin.review(name, "ann", (await b.final())?.number ?? 0, "APPROVE", "");
+  await s.pass(minute);
   await b.abandon(2);
   const body = expect.stringContaining("closed as not planned");
   expect(await b.settled()).toMatchObject({ closes: [3, 1], gate: "action_required", body });
@@ -54,7 +56,7 @@ it("leaves the parent open for a sub-issue that is added or edited during the re
   expect(await b.settled()).toMatchObject({ closes: [2] });
 });
 
-it("has the corrector fit a finished issue to a branch that moved, and solves nothing again", async () => {
+it("has the corrector fit a finished issue to a moved branch, without solvers", async () => {
   function mind({ about: { task, part } }: Prompt): string | null {
     if (task.role === "examine" && task.purpose === "repair")
       return `ANSWER\n${edit("list.txt", ".", " and one.")}`;

@@ -4,6 +4,8 @@ import { findRepository } from "../../lab/forge/admin.ts";
 import type { CiJob } from "../../lab/forge/forge.ts";
 import { readCommit } from "../../lab/forge/objects.ts";
 import { assert } from "../../src/core/kernel.ts";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
+import { phrases } from "../pins/phrases.ts";
 import { failure, mendingStage } from "./mending.ts";
 import { reviewing } from "./reviewing.ts";
 import { name, tearDown } from "./stage.ts";
@@ -33,10 +35,10 @@ it.each(["#\\d+", "^(feat|fix): ", "^\\[#\\d+\\] "])(
   },
 );
 
-it("warns of a pattern that it cannot meet, and names the remedy when the push is refused", async () => {
+it("warns of a pattern that it cannot meet, and names the remedy at the push", async () => {
   const s = await mendingStage(ruleOn("^SHOP-\\d+"));
   await s.begin();
-  expect(await s.says("If it wants a ticket")).toContain("no commit message that they accept");
+  expect(await s.says(phrases.ticketWanted)).toContain(phrases.noMessageAccepted);
 });
 
 const redAtFirst = (output: string, heads: string[] = []) => ({
@@ -96,4 +98,52 @@ it("says which commit it describes after a person's push", async () => {
   expect((await r.s.pulls())[0]?.body).toMatch(
     new RegExp(`describes commit ${described}[^]*By hand`, "u"),
   );
+});
+
+it("does not take the same files on a newer base for the same change", async () => {
+  const r = await reviewing({}, "pulls: {update: never}\n");
+  await r.push("main", { "fix.txt": "right" });
+  const order = { branch: r.branch, from: "main", force: true, message: "Squash" };
+  const files = { "u1/s1.txt": "right", "test/u1.txt": "right", "fix.txt": null };
+  const pushed = await r.admin.pushCommit(name, "ann", order, files);
+  await r.s.pass(30 * minute);
+  expect(r.s.run(r.issue).branch.foreign).toEqual([pushed]);
+  expect(await r.gate()).not.toBe("success");
+});
+
+it("verifies and vouches for a person's rebase that adds nothing of theirs", async () => {
+  const r = await reviewing({}, "pulls: {update: never}\n");
+  const own = winnerOf(r.s.run(r.issue).units[0])?.key ?? "";
+  await r.push("main", { "fix.txt": "right" });
+  const order = { branch: r.branch, from: "main", force: true, message: "Rebase" };
+  const files = { "u1/s1.txt": own, "test/u1.txt": "right" };
+  const pushed = await r.admin.pushCommit(name, "ann", order, files);
+  await r.s.within(30 * minute, async () => (await r.gate()) === "success");
+  expect([
+    await r.head(),
+    r.passed.some((tree) => [...tree.keys()].join().includes("fix.txt")),
+  ]).toEqual([pushed, true]);
+});
+
+it("solves nothing again for red CI on a ready pull request that no edit can cure", async () => {
+  const { ci } = redAtFirst("", ["none"]);
+  let isRed = false;
+  const s = await mendingStage(
+    { ci: async (job) => (isRed ? failure("Error: the house rules are broken") : await ci(job)) },
+    ({ about: { task } }) =>
+      task.role === "examine" && task.purpose === "repair" ? "ANSWER as it is" : null,
+  );
+  await s.begin();
+  await s.says("ready for review");
+  const { length } = s.prompts;
+  isRed = true;
+  await s.admin.pushCommit(
+    name,
+    "ann",
+    { branch: (await s.pulls())[0]?.head.ref ?? "", message: "Again" },
+    {},
+  );
+  await s.says("found nothing to change");
+  expect(s.prompts.slice(length).filter(({ about }) => about.task.role === "code")).toEqual([]);
+  expect(await messageOfHead(s)).toMatch(/^Again/u);
 });

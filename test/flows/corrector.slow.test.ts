@@ -154,7 +154,7 @@ it("asks for a re-run, and pushes nothing, if the corrector calls red CI chance"
     purposeOf(prompt) === "repair" ? "ANSWER again" : null,
   );
   await s.begin();
-  await s.says("Re-run the failed jobs of #2");
+  await s.says(phrases.rerunJobs);
   expect(s.prompts.slice(-2).map(purposeOf)).toEqual(["repair", "vote"]);
   const heads = s.events.flatMap((one) => (one.kind === "pushed" ? one.head : []));
   expect([s.run(1).units[0]?.attempt, new Set(heads).size]).toEqual([2, 1]);

@@ -2,6 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { hasBecomeReady } from "../../src/core/pull-request/state.ts";
+import { phrases } from "../pins/phrases.ts";
 import { mendingStage } from "./mending.ts";
 import { name, tearDown, type Scene } from "./stage.ts";
 import { minute } from "./virtual.ts";
@@ -53,7 +54,7 @@ async function reviewed(scene: Scene = {}, isReady = true) {
   };
 }
 
-it("holds the gate after a failed change, says so there, and takes only a later approval", async () => {
+it("holds the gate after a failed change, and takes only a later approval", async () => {
   const s = await reviewed();
   const head = await s.head();
   expect(await s.approve()).toBe("success");
@@ -80,7 +81,36 @@ it("holds the gate for a command that changes nothing, but not for a question", 
   const comments = [{ path, body: "Why is this so?" }];
   expect(await s.after(s.admin.reviewLines(name, "ann", pull, { comments }))).toBe("success");
   expect(await s.say("/quorum fix Make it better.")).toBe("action_required");
-  await s.says("a requested change is not made");
+  await s.says(phrases.requestUnmet);
+  expect(await s.say("/quorum fix Make it better.")).toBe("action_required");
+  expect(await s.after(s.admin.reviewLines(name, "ann", pull, { comments }))).toBe(
+    "action_required",
+  );
+});
+
+it("holds the gate for a change on a line that the agent only talks about", async () => {
+  const s = await reviewed();
+  const comments = [{ path, body: "Rename this." }];
+  expect(await s.after(s.admin.reviewLines(name, "ann", pull, { comments }))).toBe(
+    "action_required",
+  );
+});
+
+it("does not give a withdrawn request to the next attempt", async () => {
+  const s = await reviewed();
+  const comments = ["Shout it.", "Do the impossible."].map((body) => ({ path, body }));
+  const [, impossible = 0] = await s.admin.reviewLines(name, "ann", pull, { comments });
+  await s.says("needs a person");
+  await s.admin.resolveThread(name, "ann", impossible);
+  expect(await s.say("/quorum status")).toBe("action_required");
+  expect(await s.say("/quorum retry")).toBe("success");
+});
+
+it("does not let a stop pass a review that is not read yet", async () => {
+  const s = await reviewed();
+  await s.admin.reviewLines(name, "ann", pull, { comments: [{ path, body: "Shout it." }] });
+  await s.within(minute, () => !!s.run(1).remarks?.gathering[0]);
+  expect(await s.say("/quorum stop")).toBe("action_required");
 });
 
 it("holds the gate for the one comment that is refused, until its thread is resolved", async () => {

@@ -75,7 +75,7 @@ it("where GitHub refuses that, asks for the update only once a rule demands it",
   await r.push("main", other);
   await blocked(r, phrases.workflowPushRefused);
   await r.admin.updateBranch(name, r.pull);
-  await passes(r, 0, "neutral");
+  await passes(r, 0, "success");
   await r.says(states.ready);
 });
 

@@ -21,6 +21,12 @@ export const phrases = {
   noPushToFork: "cannot push to a fork",
   forkNeedsCommand: "maintainer's command",
 
+  // Requests and commit messages.
+  requestUnmet: "a requested change is not made",
+  rerunJobs: "Re-run the failed jobs",
+  ticketWanted: "If it wants a ticket",
+  noMessageAccepted: "no commit message that they accept",
+
   // Why a part of a backlog is left out.
   partHasOwnRun: "run of its own",
   partElsewhere: "and a run works in only one",

@@ -23,7 +23,7 @@ import { withSilentCi } from "../run/poll-and-status-intervals.ts";
 import { isOver, withBranchHead, withForeignHead, type Run } from "../run/state.ts";
 import { markStatusStale, withUnit } from "../run/unit/plan.ts";
 import type { Conflict, FinalPullEvent, FinalReading } from "./events.ts";
-import { markFinalReady, resetFinalAttempts } from "./ready-for-review.ts";
+import { markFinalReady, pollFinalNow, resetFinalAttempts } from "./ready-for-review.ts";
 import { finalStandingOf } from "./record.ts";
 import {
   amendedMergeOf,
@@ -199,23 +199,25 @@ export function acceptPushToFinal(run: Run, head: Sha, at: Instant): Run {
   return markStatusStale(resetFinalAttempts(after));
 }
 
-/** The files are the same, so what the sandbox has found holds. CI and approvals are read anew. */
-export function acceptRewording(before: Run, head: Sha, at: Instant): Run {
+/** A person's push has added nothing of theirs. With the same files, the verdict holds. */
+export function acceptSameChange(before: Run, head: Sha, at: Instant, hasSameFiles: boolean): Run {
   const { problem, ready } = before.final;
-  const verified = ready?.verified.head === before.branch.head && { ...ready.verified, head };
+  const holds = hasSameFiles && ready?.verified.head === before.branch.head;
   const moved = withFinal(
     { ...before, branch: withBranchHead(before.branch, head) },
     { polled: { at: 0, since: at }, problem: problem && { ...problem, head } },
   );
-  const run = withReadyFinal(moved, {
-    update: null,
-    approvedBy: [],
-    ...(verified && { verified }),
-  });
-  return markStatusStale(problem?.kind === "ci" ? clearProblem(run, "a person pushed") : run);
+  const verified = holds && { verified: { ...ready.verified, head } };
+  const run = withReadyFinal(moved, { update: null, approvedBy: [], ...verified });
+  const stays = hasSameFiles && problem?.kind !== "ci";
+  return markStatusStale(stays ? run : clearProblem(run, "a person pushed"));
 }
 
 function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run {
+  if (head === before.branch.head && unit !== null) {
+    const cleared = withFinal(before, { problem: undefined, ci: null, unchangedAt: head });
+    return pollFinalNow(markStatusStale(withdrawAmendments(cleared, "no change was needed")), at);
+  }
   const { ready } = before.final;
   const merge = unit === null ? ready?.update : amendedMergeOf(before);
   const times = (ready?.updates?.times ?? 0) + 1;

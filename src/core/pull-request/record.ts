@@ -19,6 +19,7 @@ import {
 import {
   awaitsRound,
   hasReceipts,
+  isGathering,
   isUnmet,
   openRounds,
   unmetRounds,
@@ -113,7 +114,8 @@ function finalPullRequestOf(run: Run): PullRequest {
     awaits: workBeforeFinal(run),
     ...unmetField(run, number),
     ...(problem?.head === branch.head && { problem: problem.because }),
-    isAbandoned: ready !== undefined && run.phase.kind === "stopped",
+    isAbandoned:
+      ready !== undefined && run.phase.kind === "stopped" && !isGathering(run, number ?? 0),
     // Where the sandbox has not judged this head, the gate says why instead.
     sandbox: { ...sandboxTermsOf(run), ...(isSandboxSilent(run) && { checks: null }) },
     isVerified: ready ? ready.verified.head === branch.head : !lacksProverReport(run),

@@ -105,6 +105,8 @@ export interface FinalPull {
   readonly polled?: FinalPoll;
   readonly problem?: FinalProblem | undefined;
   readonly amendments?: Amendments;
+  /** The head in which an amendment found nothing to change. */
+  readonly unchangedAt?: Sha;
   readonly description?: Description;
 }
 

@@ -99,7 +99,8 @@ function checkBlocks(run: Run, scope: number | undefined, only: number | undefin
   const outdated = winnersIn(run, scope).flatMap((won) => won.outdated ?? []);
   const skipped = winnersIn(run, scope).flatMap((won) => won.skipped ?? []);
   const lines = [
-    ...(only === undefined ? [] : [...voteLines(run, only), ...laterLines(run, only, scope)]),
+    ...(only === undefined ? [] : [...voteLines(run, only), ...testLines(run, only)]),
+    ...(only !== undefined && scope === undefined ? correctionLines(run) : []),
     ...evidenceLines(run),
     ...outdated.map((name) => `- Rewritten as outdated: ${code(name)}`),
     ...skipped.map((name) => `- Skipped: ${code(name)}`),
@@ -128,21 +129,16 @@ function requirementBlocks(run: Run, only: number | undefined, charsMax: number)
   ];
 }
 
-/** The votes on the corrections of the final pull request, and the tests of the last commit. */
-function laterLines(run: Run, only: number, scope: number | undefined): readonly string[] {
-  const corrections = run.units.flatMap((state, i) => {
-    const { phase } = state;
-    const isPushed = scope === undefined && isAmendment(run, i) && phase.kind === "merged";
-    return isPushed && phase.won ? { i, won: phase.won, head: phase.head } : [];
-  });
-  return [
-    ...corrections.map(
-      ({ won, head }) =>
-        `- Fresh agents voted ${scoreText(won)} on the correction ${shortSha(head)}.`,
-    ),
-    ...testLines(run, corrections.at(-1)?.i ?? only),
-  ];
-}
+/** The votes and tests of each correction of the final pull request. */
+const correctionLines = (run: Run): readonly string[] =>
+  run.units.flatMap(({ phase }, i) =>
+    isAmendment(run, i) && phase.kind === "merged" && phase.won
+      ? [
+          `- Fresh agents voted ${scoreText(phase.won)} on the correction ${shortSha(phase.head)}.`,
+          ...testLines(run, i),
+        ]
+      : [],
+  );
 
 /** How a unit's winner was elected. */
 function voteLines(run: Run, i: number): readonly string[] {

@@ -162,7 +162,7 @@ const unsafeInSpan = /[`|<@#]|:\/\/|\bGH-|www\.|\]\(|^ | $|\\$/iu;
  * @param max characters of the text that are kept.
  */
 export function code(text: string, max = 200): string {
-  const line = clipText(exact(text.slice(0, max + 1)), max);
+  const line = clipText(exact(redactShapes(text).slice(0, max + 1)), max);
   if (line === "") return "(empty)";
   if (!unsafeInSpan.test(line)) return `\`${line}\``;
   const escaped = line.replace(

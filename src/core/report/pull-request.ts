@@ -4,7 +4,7 @@ import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { documentationFaults, templateAbove } from "../../features/conventions/report.ts";
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
 import { describedCommitNote } from "../../features/editor/report.ts";
-import { descriptionOf } from "../../features/editor/run.ts";
+import { descriptionOf, latestDescriptionOf } from "../../features/editor/run.ts";
 import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
 import { omitsPartOfIssue } from "../../features/plan-edits/run/rejections-and-edits.ts";
@@ -49,7 +49,8 @@ export function unitPull(run: Run, i: number): PullText {
     isSingle(run) || completesRun(run, i) ? purposeText(run) : `Part of #${issue.number}.`;
   const id = plainIn(run, unit.id, 12);
   const prefix = isSingle(run) ? "" : `${id}: `;
-  const subject = plainIn(run, unit.title, 100);
+  const corrected = latestDescriptionOf(run, isSingle(run) ? undefined : i)?.title;
+  const subject = plainIn(run, corrected ?? unit.title, 100);
   const title =
     conventionalTitleOf(run, subject || unit.id, i, isSingle(run) ? "" : ` (${id})`) ??
     (`${prefix}${subject}` || `Issue ${issue.number}`);
@@ -202,7 +203,8 @@ export function finalPull(
     ? "Every unit is merged. Quorum asks for your review when CI has passed on the whole change."
     : "A draft that lets CI run on this branch while units are merged; " +
       "Quorum marks it ready for review when every unit is merged.";
-  const subject = plainIn(run, issue.title, 120) || `Issue ${issue.number}`;
+  const corrected = latestDescriptionOf(run, undefined)?.title;
+  const subject = plainIn(run, corrected ?? issue.title, 120) || `Issue ${issue.number}`;
   const title = conventionalTitleOf(run, subject) ?? subject;
   if (!isFullyDescribed(run, draft)) {
     // Whoever lets CI start on the draft must know what it will run.

@@ -139,7 +139,7 @@ function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): 
     return remedy === null ? blockedAsk : `${remedy} ${phase.resumes ? resumeAsk : retryAsk}`;
   }
   const ask = blockedAsk.slice(0, -1);
-  if (state.repairs && state.child?.spent) return `${ask}: its finished work is corrected.`;
+  if (state.repairs && state.child?.spent) return `${ask}: a new run takes up its work.`;
   return state.child?.spent === false
     ? `${ask}: the child run's changes are reapplied to the run branch.`
     : `${ask}: it starts another child run.`;

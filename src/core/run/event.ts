@@ -195,8 +195,13 @@ type Fact =
   /** The base branch has another name now. */
   | { readonly kind: "baseRenamed"; readonly to: string }
   | { readonly kind: "lineOpened"; readonly head: Sha }
-  /** `own`: Quorum merged the base branch into it, or a person's push changed no file. */
-  | { readonly kind: "lineMoved"; readonly head: Sha | null; readonly own?: true }
+  /** `own`: it got the base branch's work, or other messages. `isUpdate`: that is not verified. */
+  | {
+      readonly kind: "lineMoved";
+      readonly head: Sha | null;
+      readonly own?: true;
+      readonly isUpdate?: true;
+    }
   | {
       readonly kind: "pushed";
       readonly unit: number;

@@ -35,7 +35,7 @@ import { unitAt } from "../pull-request/approve-button.ts";
 import { recordDeferral } from "../pull-request/deferred-merge.ts";
 import {
   acceptPushToFinal,
-  acceptRewording,
+  acceptSameChange,
   applyFinalPullEvent,
   isFinalPullEvent,
   markFinalOpened,
@@ -326,8 +326,9 @@ function renameBaseBranch(run: Run, { at, to }: EventOf<"baseRenamed">): Run {
   return markStatusStale(pollFinalNow(renamed, at));
 }
 
-function recordBranchMove(run: Run, { at, head, own }: EventOf<"lineMoved">): Run {
-  if (own && head !== null && hasBecomeReady(run)) return acceptRewording(run, head, at);
+function recordBranchMove(run: Run, { at, head, own, isUpdate }: EventOf<"lineMoved">): Run {
+  if (own && head !== null && hasBecomeReady(run))
+    return acceptSameChange(run, head, at, !isUpdate);
   if (own && head !== null)
     return markStatusStale({ ...run, branch: withBranchHead(run.branch, head) });
   if (head !== null && (hasBecomeReady(run) || isAmendment(run, run.units.length)))

@@ -145,7 +145,10 @@ export interface Run {
   readonly solverSpend?: SolverSpend;
   readonly planning?: Planning;
   /** Present once a backlog was read again for its final pull request. */
-  readonly lateChanges?: LateChanges & { readonly isAfterReady?: true };
+  readonly lateChanges?: LateChanges & {
+    readonly isAfterReady?: true;
+    readonly calledOffAt?: Instant;
+  };
   /** Since when the latest brief could be approved. */
   readonly briefAt?: Instant;
   /**

@@ -144,15 +144,26 @@ export async function recognizeOwnPush(
   return { kind: "pushed", at: now(), unit, attempt: state.attempt, head, onto: found.base };
 }
 
-/** Whether two commits have the same files, as after somebody has reworded or squashed commits. */
-export async function haveSameTree(a: Sha, b: Sha, { run, github, trees }: TreeContext) {
-  if (changesBetween(await trees.at(run, a), await trees.at(run, b)).length > 0) return false;
-  // Trees leave some paths out, and GitHub lists only so many. An unrelated history has no list.
-  const { paths } = await github.compare(a, b).catch(() => ({ paths: null }));
-  const isRead = (path: string) => parseStoredPath(path) !== null && !isUndecodable(path);
-  return paths !== null && paths.length < listedPathsMax && paths.every(isRead);
+/**
+ * Whether commit `b` makes the change of `a` to a branch, and nothing else: `reworded` with the
+ * same files, or `updated` with newer work of that branch, as by GitHub's "Update branch".
+ */
+export async function findSameChange(a: Sha, b: Sha, branch: string, context: TreeContext) {
+  const { run, github, trees } = context;
+  const tip = await github.head(branch);
+  // A history that cannot be compared is left to a person.
+  const compare = (head: Sha) => tip && github.compare(tip, head).catch(() => null);
+  const [before, after] = [await compare(a), await compare(b)];
+  if (!before || !after || after.paths.length >= listedPathsMax) return null;
+  // Trees leave some paths out.
+  if (after.paths.some((path) => parseStoredPath(path) === null || isUndecodable(path)))
+    return null;
+  const { tree, conflicts } = await trees.merged(run, a, { base: after.base, common: before.base });
+  if (conflicts[0] || changesBetween(tree, await trees.at(run, b)).length > 0) return null;
+  return before.base === after.base ? "reworded" : "updated";
 }
 
+/** GitHub compares no more files. */
 const listedPathsMax = 300;
 
 /** Call it before an attempt is given up: the next one would not recognize this one's commit. */

@@ -22,8 +22,8 @@ import {
   adoptMerge,
   detectBranchMove,
   diagnoseDisplacement,
+  findSameChange,
   foreignPushEvent,
-  haveSameTree,
   isJustPushed,
   recognizeOwnPush,
   requireSecondLook,
@@ -56,7 +56,10 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
     ...(await pollUnmetRequests(number, shown, context)),
   ];
   const pressed = unit ? approversOf(unit, shown.head) : [];
-  const found = { ...shown, number, approvedBy: [...new Set([...shown.approvedBy, ...pressed])] };
+  // An approval from before an issue was called off says nothing about that.
+  const isOutdated = (shown.approvedAt ?? Infinity) + 1000 <= (run.lateChanges?.calledOffAt ?? 0);
+  const approvers = place === "final" && isOutdated ? [] : [...shown.approvedBy, ...pressed];
+  const found = { ...shown, number, approvedBy: [...new Set(approvers)] };
   const changes = await (action.kind === "pollPull"
     ? changesOfUnit(action, found, context)
     : changesOfFinal(found, context));
@@ -113,20 +116,13 @@ async function changesOfUnit(
   const isBehind = (await github.head(branchOf(run, unit))) === head;
   if (isBehind || isJustPushed(context, state)) throw lagError(pull.number);
   const own = await recognizeOwnPush(unit, pull.head, context);
-  const reworded = own ?? (await recognizeRewording(unit, pull.head, context));
-  return [reworded ?? (await foreignPushEvent(unit, pull.head, context))];
-}
-
-/** The verification holds for any commit with the same files on the same base. */
-async function recognizeRewording(unit: number, head: Sha, context: TreeContext) {
-  const { run, github, now } = context;
-  const { phase, attempt = 1, manual } = run.units[unit] ?? {};
-  const push = phase?.kind === "elected" && !manual ? phase.push : null;
-  if (!push || !(await haveSameTree(push.head, head, context))) return null;
-  const isOnBase = (await github.compare(push.onto, head)).base === push.onto;
-  return isOnBase
-    ? ({ kind: "pushed", at: now(), unit, attempt, head, onto: push.onto } as const)
-    : null;
+  if (own) return [own];
+  // The verification holds for any commit that makes the same change.
+  const { phase, attempt, manual } = state;
+  const onto = phase.kind === "elected" && !manual && phase.push?.onto;
+  return onto && (await findSameChange(head, pull.head, run.branch.name, context)) === "reworded"
+    ? [{ kind: "pushed", at: context.now(), unit, attempt, head: pull.head, onto }]
+    : [await foreignPushEvent(unit, pull.head, context)];
 }
 
 async function unitEvents(
@@ -196,8 +192,10 @@ async function changesOfFinal(
   const isOld = branch.heads.includes(head) && (mayLag || !final.ready);
   if (isOld || (await github.head(branch.name)) !== head) throw lagError(number);
   const isOwn = branch.head !== null && branch.foreign[0] !== branch.head;
-  if (isOwn && (await haveSameTree(branch.head, head, context)))
-    return [{ kind: "lineMoved", at: now(), head, own: true }];
+  const same = isOwn && (await findSameChange(branch.head, head, started.base.branch, context));
+  const moved = { kind: "lineMoved", at: now(), head, own: true } as const;
+  if (same === "reworded") return [moved];
+  if (same === "updated" && final.ready) return [{ ...moved, isUpdate: true }];
   return final.ready ? null : [{ kind: "lineMoved", at: now(), head }];
 }
 

@@ -170,7 +170,7 @@ export async function pollFinalWithBacklog(
   const events = await pollPullRequest(action, context);
   const isOpen = events.some((one) => one.kind === "finalLooked" && one.state === "open");
   const isListed = isOpen && context.run.started.backlog;
-  return [...(isListed ? await compareBacklog(action, context) : []), ...events];
+  return [...events, ...(isListed ? await compareBacklog(action, context) : [])];
 }
 
 /** What the final pull request says and closes follows the list as it is now. */
@@ -208,7 +208,7 @@ export async function compareBacklog(
       calledOff.push({ part: part.issue.number, because });
   }
   const changes = { added, edited, ...(calledOff[0] && { calledOff }) };
-  const { isAfterReady: _when, ...before } = run.lateChanges ?? {};
+  const { isAfterReady: _when, calledOffAt: _at, ...before } = run.lateChanges ?? {};
   return JSON.stringify(changes) === JSON.stringify(before)
     ? []
     : [{ kind: "backlogCompared", at: now(), ...changes }];

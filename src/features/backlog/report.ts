@@ -8,7 +8,7 @@ import {
   isFinalOffered,
 } from "../../core/pull-request/state.ts";
 import { code, fitLines, folded, neutral, prose } from "../../core/report/markdown.ts";
-import { capitalize, dollars, many } from "../../core/report/numbers.ts";
+import { dollars, many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import type { Feature } from "../feature.ts";
@@ -64,8 +64,8 @@ function leftOutBlocks(run: Run): readonly string[] {
   const note = `**Note:** The work does not include the later edits of ${edited}.`;
   const unwanted = calledOffReasons(run).map(
     (reason) =>
-      `**Check this first:** ${capitalize(withIssueLinks(reason))}. ` +
-      "Have it taken out with `/quorum fix`, or keep it. Then approve the pull request.",
+      `**Check this first:** ${withIssueLinks(reason)}. ` +
+      "Have its work taken out with `/quorum fix`, or keep it. Then approve the pull request.",
   );
   return [
     ...fitLines(unwanted, 4000),

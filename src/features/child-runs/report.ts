@@ -89,7 +89,7 @@ export function childClosing(
   const { repairs, phase } = run.units[i] ?? {};
   const retry =
     repairs && phase?.kind !== "blocked"
-      ? " Its work is corrected, and gets a new pull request."
+      ? " A new run corrects this work, or redoes it if it set up the project."
       : ` \`/quorum retry\` on #${issue.number} starts another child run, which opens a pull ` +
         "request of its own.";
   const body =

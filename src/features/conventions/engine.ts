@@ -213,7 +213,7 @@ export async function commitByRules(draft: CommitDraft, context: PushContext) {
 }
 
 /** Each costs a start of the repository's linter. */
-const lintedMax = 12;
+const lintedMax = 16;
 
 /** Where no wording is accepted, the message stays, and GitHub or CI tells a person why. */
 async function chooseWording(message: string, { run, trees, sandbox }: PushContext) {

@@ -1,5 +1,5 @@
 // What a unit or a whole run changes, for its title, and the trailers of the run's commits.
-import { isAmendment } from "../../core/pull-request/state.ts";
+import { hasBecomeReady, isAmendment } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { knownIssueOf } from "../messages/run/state.ts";
@@ -62,7 +62,9 @@ export function allowedWordings(run: Run, message: string): readonly string[] {
   const { rules, issue, conventions } = run.started;
   const [subject = ""] = message.split("\n");
   const plain = subject.replace(/^Merge branch/u, "chore: merge branch");
-  const typed = conventions?.titles ? plain : formatTitle(usualForm, plain, describeChange(run));
+  const whole = describeChange(run);
+  const change = { ...whole, titles: [plain, ...(hasBecomeReady(run) ? [] : whole.titles)] };
+  const typed = conventions?.titles ? plain : formatTitle(usualForm, plain, change);
   const references = [
     conventions?.local ? [] : `#${issue.number}`,
     ticketOf(knownIssueOf(run)) ?? [],

@@ -136,7 +136,8 @@ export async function triageRedCi(
 }
 
 /** Whether an attempt after red CI has left this commit as it is. Another would do the same. */
-const hasStood = ({ units }: Run, head: Sha): boolean =>
+const hasStood = ({ units, final }: Run, head: Sha): boolean =>
+  final.unchangedAt === head ||
   units.some(({ phase, ciEvidence }) => {
     const push = phase.kind === "elected" ? phase.push : null;
     return ciEvidence !== undefined && push?.head === head && push.isRepeated;

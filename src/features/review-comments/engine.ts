@@ -144,8 +144,7 @@ export async function pollUnmetRequests(
   { run, github, now }: GitHubContext,
 ): Promise<EventOf<"requestsEnded">[]> {
   const rounds = state === "open" ? unmetRounds(run, pull) : [];
-  const remarksOf = (some: typeof rounds) =>
-    some.flatMap(({ remarks }) => remarks).filter(({ key }) => !run.remarks?.ended?.includes(key));
+  const remarksOf = (some: typeof rounds) => some.flatMap(({ remarks }) => remarks);
   const end = (remarks: readonly Remark[], because: string) =>
     remarks[0]
       ? [
@@ -157,9 +156,10 @@ export async function pollUnmetRequests(
           } as const,
         ]
       : [];
+  const stoppedAt = run.phase.kind === "stopped" ? run.final.polled?.since : undefined;
   // Only who could see the failure can waive it. GitHub's times are whole seconds.
   const { waived = [], held = [] } = Object.groupBy(rounds, ({ unmetSince, queuedAt = 0 }) =>
-    approvedAt + 1000 > (unmetSince ?? queuedAt) && approvedBy[0] ? "waived" : "held",
+    approvedAt + 1000 > (unmetSince ?? stoppedAt ?? queuedAt) && approvedBy[0] ? "waived" : "held",
   );
   const withdrawn = held[0] && (await github.remarks?.withdrawn?.(pull, remarksOf(held)));
   return [

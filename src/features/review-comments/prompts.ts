@@ -127,26 +127,30 @@ export function flagsText(
   return clipText([...new Set(lines)].join("\n"), 6000);
 }
 
+const noteLabel = String.raw`(COMMENT|TITLE|DESCRIPTION) (\d{1,3})(?:\W+(NOT DONE|TAKEN BACK))?`;
+
 /** The notes before an answer's first edit, by the key of their remark or as in `wordingIn`. */
 export function readNotes(body: string, remarks: readonly Remark[]): Record<string, string> {
   const [prose = ""] = body.split(/^@@ /mu, 1);
   const lines = prose.matchAll(
-    /^[-*` ]{0,4}(COMMENT|TITLE|DESCRIPTION) (\d{1,3})(\W+NOT DONE)?[*` ]{0,3}:[* ]*(\S.*)$/gimu,
+    new RegExp(`^[-*\` ]{0,4}${noteLabel}[*\` ]{0,3}:[* ]*(\\S.*)$`, "gimu"),
   );
   return Object.fromEntries(
-    [...lines].flatMap(([, label = "", n, refusal, note = ""]) => {
+    [...lines].flatMap(([, label = "", n, mark, note = ""]) => {
       const remark = remarks[Number(n) - 1];
       const part = /comment/iu.test(label) ? "" : `${label.toLowerCase()} of `;
       if (!remark) return [];
-      const names = [part + remark.key, ...(refusal ? [`refusal of ${remark.key}`] : [])];
+      const names = [part + remark.key, ...(mark ? [`${mark.toUpperCase()} ${remark.key}`] : [])];
       return names.map((name) => [name, clipText(note.trim(), noteMax)]);
     }),
   );
 }
 
-/** Whether the latest note on a remark says that what it asks is not done. */
-export const isRefused = (notes: Readonly<Record<string, string>>, { key }: Remark): boolean =>
-  key in notes && notes[`refusal of ${key}`] === notes[key];
+/** What the latest note on a remark is marked with. */
+export const markOn = ({ key }: Remark, notes: Readonly<Record<string, string>>) =>
+  (["NOT DONE", "TAKEN BACK"] as const).find(
+    (mark) => key in notes && notes[`${mark} ${key}`] === notes[key],
+  );
 
 const answerPrefix = ({ key }: Remark): string => `answer of ${key} to `;
 

@@ -29,7 +29,8 @@ wordingRule: >-
 notesForm: >-
   First one line for each review comment, which its author will read: what you changed for it, the
   answer to its question, or why you changed nothing. Claim only what your edits do. Write
-  `NOT DONE` where a comment asks for a change that you do not make, unless it was taken back.
+  `NOT DONE` where a comment asks for a change that you do not make, or `TAKEN BACK` if a later
+  comment withdraws it.
 
   COMMENT 1: Renamed `n` to `count`.
 

@@ -131,10 +131,11 @@ export const isOpenPull = (run: Run, pull: number): boolean =>
 export function unmetAsk(run: Run, { pull, outcome }: RemarkRound): string {
   const isBlocked = outcome?.kind !== "declined";
   const isPolled = !isBlocked || watchedPull(run) === pull;
+  const unit = pull === finalNumberOf(run) ? undefined : run.units.find((one) => one.pull === pull);
+  const mayFix = fixablePulls(run).includes(pull) && !unit?.manual && !unit?.child;
   return [
     isBlocked && "`/quorum retry` tries again.",
-    fixablePulls(run).includes(pull) &&
-      "`/quorum fix` takes other words, also those that take it back.",
+    mayFix && "`/quorum fix` takes other words, and `/quorum fix never mind` withdraws it.",
     isPolled && `To go on without it, approve #${pull}.`,
   ]
     .filter(Boolean)

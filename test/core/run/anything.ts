@@ -234,7 +234,12 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   ...aboutChildren,
   record("gatePosted", { at, unit: place, head, conclusion: fc.constant("success") }),
   { weight: 2, arbitrary: record("lineOpened", { at, head }) },
-  record("lineMoved", { at, head: fc.option(head), own: fc.constant(undefined) }),
+  record("lineMoved", {
+    at,
+    head: fc.option(head),
+    own: fc.constant(undefined),
+    isUpdate: fc.constant(undefined),
+  }),
   record("lineLooked", {
     ...reading,
     at,

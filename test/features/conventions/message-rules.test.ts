@@ -75,6 +75,12 @@ it.each([
   "commit validation: failed!",
   `Checking a1b2c3\nMessage: Add twice\n\n${trailers}\nError: no ticket`,
 ])("takes this failure of a job `lint` for one of the commit messages: %j", (log) => {
-  const check = { name: "lint", app: "", status: "completed", conclusion: "failure" } as const;
+  const check = {
+    name: "lint",
+    app: "",
+    url: null,
+    status: "completed",
+    conclusion: "failure",
+  } as const;
   expect(formalityOf({ ...check, summary: "", log })?.of).toBe("commits");
 });

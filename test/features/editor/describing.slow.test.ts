@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert } from "../../../src/core/kernel.ts";
+import { unitPull } from "../../../src/core/report/pull-request.ts";
 import { reviewNotesText } from "../../../src/core/report/review-notes.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { currentRules } from "../../../src/core/run/rules.ts";
@@ -88,6 +89,22 @@ it("has it written again once a decision is overruled, and shows the earlier tex
   await overrule(one);
   expect(one.prompts[1]?.user).toContain("It is new. It refuses days.");
   expect(one.bodies.map((body) => body.split(".")[0])).toEqual(["It is new", "It has changed"]);
+});
+
+it("keeps the earlier text, and names its commit, if a correction gets no new one", async () => {
+  const answers = [whole];
+  const one = await played(answers, disputed);
+  const described = one.run().branch.head?.slice(0, 12) ?? "";
+  answers[0] = outage;
+  await overrule(one);
+  expect(one.bodies.at(-1)).toMatch(new RegExp(`^> .*${described}.*\n\nIt is new\\.`, "u"));
+});
+
+it("takes a new title from the editor only after a correction", async () => {
+  const one = await played([`title: Refuse days\n${whole}`], disputed);
+  expect(unitPull(one.run(), 0).title).toBe("Unit u1");
+  await overrule(one);
+  expect(unitPull(one.run(), 0).title).toBe("Refuse days");
 });
 
 it("publishes the new text after a halt that came before it", async () => {

@@ -89,8 +89,7 @@ export function mergeDescriptions(there: Description, wanted: Description): Desc
 }
 
 const outdatedNote =
-  "> **Note:** The text above was edited by hand before a later change, and may be outdated. " +
-  "Where they differ, the text below holds.";
+  "> **Note:** The text above was edited by hand before a later change, and may be outdated.";
 
 type Edits = ReturnType<typeof editsOf>;
 
@@ -105,10 +104,10 @@ function mergeEdits(theirs: Edits, ours: Edits): readonly string[] {
     const fresh = own.flatMap(({ added }) => added);
     const edited = manual.map(({ added }) => added.filter((one) => !fresh.includes(one)));
     const isClash = manual.slice(0, -1).some((one, n) => !one.kept[0] && !own[n]?.kept[0]);
-    const before = edited.flat().filter((one) => one !== outdatedNote);
+    const before = edited.flat().filter((one) => !one.startsWith(outdatedNote));
     merged.push(
       ...(isClash && before[0]
-        ? [...before, outdatedNote, ...fresh]
+        ? [...before, outdatedNote + (fresh[0] ? " The text below holds." : ""), ...fresh]
         : edited.flatMap((some, n) => [...some, ...(own[n]?.added ?? [])])),
       ...stays,
     );

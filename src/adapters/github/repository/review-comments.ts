@@ -55,12 +55,14 @@ export function makeRemarks(parts: Parts): RemarkPort {
     async withdrawn(pull, remarks) {
       const onLines = remarks.some(({ comment }) => comment) ? await listComments(api, pull) : [];
       const resolved = onLines[0] ? await listResolvedThreads(parts.graph, pull) : [];
-      const plain = remarks.some(commandIdOf) ? await listOrdinaryComments(api, pull) : [];
+      const plain: number[] = [];
+      for (const on of new Set(remarks.filter(commandIdOf).map((one) => one.commandOn ?? pull)))
+        plain.push(...(await listOrdinaryComments(api, on)).map(({ id }) => id));
       return remarks.filter((one) => {
-        const [{ comment, commandOn }, command] = [one, commandIdOf(one)];
+        const [{ comment }, command] = [one, commandIdOf(one)];
         // A reply may have been written into a thread that was resolved already.
         if (comment) return resolved.includes(comment) || !onLines.some(({ id }) => id === comment);
-        return commandOn === pull && command > 0 && !plain.some(({ id }) => id === command);
+        return command > 0 && !plain.includes(command);
       });
     },
     async acknowledge(comment) {
@@ -86,7 +88,7 @@ export function makeRemarks(parts: Parts): RemarkPort {
 
 /** The ordinary comment that holds a command; 0 for any other remark. */
 function commandIdOf({ key }: Remark): number {
-  const id = Number(/^(?:fix|choose) comment:(\d+)/u.exec(key)?.[1] ?? 0);
+  const id = Number(/^fix comment:(\d+)/u.exec(key)?.[1] ?? 0);
   return id < reviewIdsFrom ? id : 0;
 }
 

@@ -52,7 +52,14 @@ const program = packageFile("src/adapters/github/takeover/try-out-program.ts");
 const extension = extname(program);
 const codeFolder = extension === ".ts" ? "src" : "dist/src";
 /** All that core may import. */
-export const corePackages = ["zod", "yaml", "smol-toml", "@noble/hashes", "@actions/expressions"];
+export const corePackages = [
+  "zod",
+  "yaml",
+  "smol-toml",
+  "@noble/hashes",
+  "@actions/expressions",
+  "re2js",
+];
 
 /** The runs, and as much of Quorum as folds them. */
 async function treeWith(runs: string): Promise<Tree> {

@@ -6,6 +6,7 @@ import { lostLinesOf, omitsEdits, refitEdits, rejectedText } from "../../../core
 import type { Instruction } from "../../../core/prompts/code.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
+import { amendedMergeOf } from "../../../core/pull-request/state.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { changesAssertion } from "../../../core/red-flags/weakened-tests.ts";
 import { isFollowUp } from "../../../core/run/unit/revision.ts";
@@ -161,8 +162,9 @@ export function requireChange(
       const { answer } = checked;
       if (answer.kind !== "code" || !answer.examination) return checked;
       const changes = changesBetween(before, wholeTreeOf(context.tree, answer));
-      const mayRepeat = revision.won !== null;
-      const isEmpty = answer.edits.length === 0 && !answer.suite;
+      const mayRepeat = revision.won !== null || (isOfCi(context) && !amendedMergeOf(context.run));
+      const isEmpty =
+        answer.edits.length === 0 && !answer.suite && !(mayRepeat && failure.isChance);
       const isUnchanged = changes.length === 0 && !(mayRepeat && failure.isChance);
       const needsChange =
         (revision.purpose === "repair" && !isDisplaced(context)) || rejected.length > 0;

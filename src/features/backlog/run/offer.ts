@@ -18,5 +18,5 @@ export function offersFinishedParts(run: Run): boolean {
 /** Each of these asks for an approving review. */
 export const calledOffReasons = ({ lateChanges }: Run): readonly string[] =>
   (lateChanges?.calledOff ?? []).map(
-    ({ part, because }) => `it holds the work for #${part}, but ${because}`,
+    ({ part, because }) => `#${part} was built into this pull request, but ${because}`,
   );

@@ -1,13 +1,14 @@
 // How a backlog moves: its list is replaced before the approval, and afterwards one part after the
 // other starts, and ends with a result or without one.
 import { isSameIssue } from "../../../core/brief/issue.ts";
-import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
+import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
 import {
   finalNumberOf,
   hasBecomeReady,
   isFinalMerged,
   isFinalOffered,
   withFinal,
+  withReadyFinal,
 } from "../../../core/pull-request/state.ts";
 import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
 import type { Event } from "../../../core/run/event.ts";
@@ -48,12 +49,18 @@ export function applyBacklogEvent(run: Run, event: BacklogEvent): Run {
   }
 }
 
-function recordLateChanges(run: Run, { added, edited, calledOff }: LateChanges): Run {
-  const lateChanges = { added, edited, ...(calledOff && { calledOff }) };
-  const isNews = run.lateChanges ?? added[0] ?? edited[0] ?? calledOff;
+function recordLateChanges(run: Run, event: LateChanges & { readonly at: Instant }): Run {
+  const [{ added, edited, calledOff, at }, before] = [event, run.lateChanges];
+  const isMore = (calledOff?.length ?? 0) > (before?.calledOff?.length ?? 0);
+  const calledOffAt = isMore ? at : (before?.calledOffAt ?? 0);
+  const lateChanges = { added, edited, ...(calledOff && { calledOff, calledOffAt }) };
+  const isNews = before ?? added[0] ?? edited[0] ?? calledOff;
   if (!isNews || (!hasBecomeReady(run) && !isFinalOffered(run))) return { ...run, lateChanges };
   // An offer is described again when it is opened again.
-  const after = withFinal(run, { draftGate: undefined });
+  const after = withReadyFinal(
+    withFinal(run, { draftGate: undefined }),
+    isMore ? { approvedBy: [] } : {},
+  );
   return markStatusStale({ ...after, lateChanges: { ...lateChanges, isAfterReady: true } });
 }
 

@@ -67,18 +67,22 @@ export function wordingsOf(message: string, typed: string, references: readonly 
   const [body, trailers] = [rest.slice(0, -1), rest.slice(-1)];
   const write = (subject: string, paragraphs = body) =>
     [subject, ...paragraphs, ...trailers].join("\n\n");
-  const marked = (subject: string, reference: string) => [
-    write(subject, [...body, `Refs: ${reference}`]),
-    write(`${subject} (${reference})`),
-    write(subject.replace(/^(\w+)(?:\([^)]*\))?: /u, `$1(${reference}): `)),
-    ...[`${reference}: `, `${reference} `, `[${reference}] `].map((mark) => write(mark + subject)),
+  const marks: readonly ((subject: string, reference: string) => string)[] = [
+    (subject, one) => write(subject, [...body, `Refs: ${one}`]),
+    (subject, one) => write(`${subject} (${one})`),
+    (subject, one) => write(subject.replace(/^(\w+)(?:\([^)]*\))?: /u, `$1(${one}): `)),
+    (subject, one) => write(`${one}: ${subject}`),
+    (subject, one) => write(`${one} ${subject}`),
+    (subject, one) => write(`[${one}] ${subject}`),
   ];
   const short = (subject: string) => subject.replace(/^(.{20,50})(?: .*|$)/u, "$1");
   const subjects = [own, typed, short(own), short(typed)];
   return [
     ...new Set([
       ...subjects.map((subject) => write(subject)),
-      ...references.flatMap((one) => subjects.flatMap((subject) => marked(subject, one))),
+      ...subjects.flatMap((subject) =>
+        marks.flatMap((mark) => references.map((one) => mark(subject, one))),
+      ),
     ]),
   ];
 }

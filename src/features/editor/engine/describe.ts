@@ -6,8 +6,9 @@ import { splitOverview } from "../../../core/prompts/overview.ts";
 import { describeTask } from "../../../core/prompts/prompt.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { pullRequestOf } from "../../../core/pull-request/record.ts";
-import { isAmendment } from "../../../core/pull-request/state.ts";
+import { isAmendment, isSingle } from "../../../core/pull-request/state.ts";
 import { countUnfoldedWords, inTerminal, onGitHub } from "../../../core/report/medium.ts";
+import { finalPull, unitPull } from "../../../core/report/pull-request.ts";
 import {
   examinedIn,
   factsIn,
@@ -89,6 +90,10 @@ function aboutWork(place: Workplace, i: number | undefined): readonly Section[] 
   const later = earlier?.[0] && laterChanges(run, i);
   const work: readonly Section[] = later
     ? [
+        [
+          "the title",
+          (isSingle(run) || i !== undefined ? unitPull(run, i ?? 0) : finalPull(run)).title,
+        ],
         ["the earlier description, without its rows", earlier.join("\n\n")],
         ["the later changes", later],
       ]
@@ -127,7 +132,12 @@ export function describerTaskFor(action: ActionOf<"describe">, place: Workplace)
     memory: { written },
     earlier: () => written.last,
     parse(body) {
-      const { text, flaws } = readDescription(splitOverview(body).overview, facts);
+      const { overview, rest } = splitOverview(body);
+      const { text: told, flaws } = readDescription(overview, facts);
+      const earlier = latestDescriptionOf(run, i);
+      const given = earlier && /^\W*title:[*` ]*(\w.*)/imu.exec(rest)?.[1];
+      const title = given ?? written.last?.title ?? earlier?.title;
+      const text = { ...told, ...(title && { title: clipText(title, 120) }) };
       if (!text.parts[0]) return no("The reply has no `<overview>`.");
       const words = countUnfoldedWords(descriptionText(text, onGitHub));
       const feedback = !written.last && describerFeedback(flaws, words, wordsMax);

@@ -29,6 +29,8 @@ export interface Text {
   readonly parts: readonly (string | readonly ResultRow[])[];
   /** The keys of the facts that it tells. Quorum lists the others. */
   readonly told: readonly string[];
+  /** Present once a correction has made the plan's title false. */
+  readonly title?: string;
 }
 
 /** Journals store it. */

@@ -35,7 +35,8 @@ const request = new RegExp(
 );
 
 /** Whether it tells the author to change something, as "+1, please do" does. */
-const isRequest = ({ text }: Post): boolean => request.test(withoutQuotes(text));
+export const isRequest = ({ text }: Pick<Post, "text">): boolean =>
+  request.test(withoutQuotes(text));
 
 const wish =
   /\?|\b(?:nits?|should(?! (?:fix|do|help|work))|needs|missing|typo|before merging|please see)\b/iu;

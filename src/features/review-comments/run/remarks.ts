@@ -61,8 +61,6 @@ export interface Remarks {
   /** Remarks that wait together until the reader has seen those that may be talk. */
   readonly screening?: readonly Pick<RemarkRound, "pull" | "remarks" | "queuedAt">[];
   readonly rounds: readonly RemarkRound[];
-  /** The keys of requests that their authors took back, or that an approval waived. */
-  readonly ended?: readonly string[];
   readonly receipts?: readonly (Receipt & { readonly pull: number; readonly isSent?: true })[];
 }
 

@@ -7,6 +7,7 @@ import {
   hasBecomeReady,
   isAmendment,
   isPushingUpdate,
+  isSingle,
   problemOf,
 } from "../../../core/pull-request/state.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
@@ -24,7 +25,7 @@ import {
 import { hasManualCommits } from "../../manual-commits/run.ts";
 import { hasUnreadMessage } from "../../messages/run/state.ts";
 import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
-import { isRefused, wordingIn, type Remark } from "../prompts.ts";
+import type { Remark } from "../prompts.ts";
 import {
   isGathering,
   isRoundOpen,
@@ -41,6 +42,7 @@ import {
   type Remarks,
   type RoundOutcome,
 } from "./remarks.ts";
+import { unmetIn } from "./unmet.ts";
 
 /** With GitHub's pace: reviews are read after 1 minute without another, or after 5 in all. */
 const [quietLooks, gatherLooks] = [0.5, 2.5];
@@ -60,7 +62,7 @@ export const isRemarkEvent = (event: Event): event is RemarkEvent =>
 
 export function applyRemarkEvent(run: Run, event: RemarkEvent): Run {
   const known = run.remarks ?? noRemarks;
-  if (event.kind === "requestsEnded") return endRequests(run, known, event);
+  if (event.kind === "requestsEnded") return endRequests(run, event);
   if (event.kind === "remarkAnswered") {
     const round = known.rounds[event.round];
     if (round?.outcome?.kind !== event.outcome || round.replied !== event.nth) return run;
@@ -192,7 +194,7 @@ export function queueFixRequest(run: Run, event: EventOf<"fixRequested">): Run {
 
 export function remarkActions(run: Run): TimedAction[] {
   const { remarks, phase, started } = run;
-  if (!remarks || phase.kind === "stopped" || phase.kind === "failed") return [];
+  if (!remarks || phase.kind === "failed") return [];
   const { lookMs } = started.pace;
   // A request that a merge overtook is still declined, unless an earlier release left it behind.
   const waiting = isOver(run) && !remarks.versions ? [] : remarks.gathering;
@@ -200,6 +202,8 @@ export function remarkActions(run: Run): TimedAction[] {
     const due = Math.min(at + quietLooks * lookMs, since + gatherLooks * lookMs);
     return [{ kind: "readRemarks", pull }, isOver(run) ? 0 : Math.ceil(due)];
   });
+  // What a stop has overtaken is still read, so that it holds the gate as a request.
+  if (phase.kind === "stopped") return hasBecomeReady(run) ? reads : [];
   const replies = remarks.rounds.flatMap(
     ({ outcome, replied, remarks: all }, round): TimedAction[] =>
       outcome && replied < all.length ? [[{ kind: "answerRemark", round, nth: replied }, 0]] : [],
@@ -221,10 +225,10 @@ export function advanceRounds(run: Run, { at }: Pick<Event, "at">): Run {
   const settled = run.units.reduce((after, _, unit) => settleRounds(after, unit), run);
   const all = (settled.remarks?.rounds ?? []).reduce((one, _, i) => startRound(one, i), settled);
   const hasFailed = ({ outcome, unmetSince }: RemarkRound, i: number): boolean =>
-    (outcome?.kind === "blocked" || outcome?.kind === "declined") &&
+    (outcome?.kind === "blocked" || (outcome?.kind === "declined" && keepsRequests(run))) &&
     outcome !== run.remarks?.rounds[i]?.outcome &&
     unmetSince === undefined;
-  return keepsRequests(run) && all.remarks?.rounds.some(hasFailed)
+  return all.remarks?.rounds.some(hasFailed)
     ? updateRounds(all, hasFailed, (one) => ({ ...one, unmetSince: at, wasUnmet: true }))
     : all;
 }
@@ -233,22 +237,39 @@ export function advanceRounds(run: Run, { at }: Pick<Event, "at">): Run {
 const keepsRequests = ({ started }: Run): boolean =>
   started.keepsRequests === true && (started.follows === true || started.parent !== undefined);
 
-/** A round ends with the last of its requests, and an attempt with the last of its rounds. */
-function endRequests(run: Run, known: Remarks, { keys, because }: EventOf<"requestsEnded">): Run {
-  const ended = [...(known.ended ?? []), ...keys];
-  const isEnded = (round: RemarkRound): boolean =>
-    unmetRounds(run, round.pull).includes(round) &&
-    round.remarks.every(({ key }) => ended.includes(key));
-  const noted = { ...run, remarks: { ...known, ended } };
-  return known.rounds
-    .filter((one) => isEnded(one) && isRoundOpen(one))
+/** An attempt ends with the last of its requests. */
+function endRequests(run: Run, { keys, because }: EventOf<"requestsEnded">): Run {
+  const isEnded = (one: Remark, round: RemarkRound): boolean =>
+    keys.includes(one.key) && unmetRounds(run, round.pull).includes(round);
+  return (run.remarks?.rounds ?? [])
+    .filter((round) => isRoundOpen(round) && round.remarks.some((one) => isEnded(one, round)))
     .reduce(
       (after, { unit, before }) =>
         unit === undefined || openRounds(after, unit)[0]
           ? after
           : restorePushed(after, unit, before, because),
-      updateRounds(noted, isEnded, endRoundWith(declinedOutcome(because))),
+      declineRemarks(run, (one, round) => (isEnded(one, round) ? because : null)),
     );
+}
+
+/** Gives each remark for which there is a reason a declined round of its own. */
+function declineRemarks(run: Run, reasonFor: (one: Remark, round: RemarkRound) => string | null) {
+  if (!run.remarks) return run;
+  const pieces = run.remarks.rounds.map((round): readonly RemarkRound[] => {
+    const rest = round.remarks.filter((one) => reasonFor(one, round) === null);
+    const declined = round.remarks.flatMap((one) => {
+      const because = reasonFor(one, round);
+      return because ? endRoundWith(declinedOutcome(because))({ ...round, remarks: [one] }) : [];
+    });
+    if (declined.length === 0) return [round];
+    return rest[0] ? [{ ...round, remarks: rest, replied: 0 }, ...declined] : declined;
+  });
+  // Events name a round by its index, so new ones come last.
+  const rounds = [
+    ...pieces.flatMap((one) => one[0] ?? []),
+    ...pieces.flatMap((one) => one.slice(1)),
+  ];
+  return markStatusStale({ ...run, remarks: { ...run.remarks, rounds } });
 }
 
 function updateRounds(
@@ -290,7 +311,7 @@ function startRound(run: Run, i: number): Run {
   const [state, planned] = [run.units[unit], run.plan.units[unit]];
   if (!state || !planned) return decline("this pull request is no longer part of the run");
   const { phase } = state;
-  const later = "Ask again on the final pull request";
+  const later = isSingle(run) ? "Make it on the branch" : "Ask again on the final pull request";
   if (phase.kind === "merged") return decline(`it was merged first. ${later}`);
   if (hasManualCommits(state))
     return decline(`a new attempt would replace a person's commits. ${later}`);
@@ -394,16 +415,17 @@ function settleRounds(run: Run, unit: number): Run {
   // The attempt found a person's commits, and asked no agent. Older journals' answers have no time.
   const isDisplaced =
     hasManualCommits(state) &&
-    rounds.some(({ remarks }) => remarks.some(({ answers }) => answers?.[0]?.at !== undefined));
+    (keepsRequests(run) ||
+      rounds.some(({ remarks }) => remarks.some(({ answers }) => answers?.[0]?.at !== undefined)));
   const outcome = isDisplaced
-    ? declinedOutcome("a person's commits came first. Answer again once the gate has passed them")
+    ? declinedOutcome("a person's commits came first, and no agent replaces them")
     : outcomeOf(state, before.won);
   if (outcome === null) return run;
   if (outcome.kind === "blocked") {
     const isNews = (round: RemarkRound): boolean => isMeant(round) && !round.outcome;
     return rounds.some(isNews) ? updateRounds(run, isNews, endRoundWith(outcome)) : run;
   }
-  const after = setAsideUnmet(updateRounds(run, isMeant, endRoundWith(outcome)), outcome);
+  const after = declineUnmet(updateRounds(run, isMeant, endRoundWith(outcome)), outcome);
   if (outcome.kind !== "unchanged") return after;
   if (run.plan.units[unit]?.carriesAnswers) return skipUnit(after, unit, "no change was needed");
   if (run.started.followsUp && before.won === null && !isAmendment(run, unit)) {
@@ -422,43 +444,22 @@ function restorePushed(run: Run, unit: number, before: RemarkRound["before"], be
   return withUnit(run, unit, ({ failed: _givenUp, ...own }) => ({
     ...own,
     phase,
-    describedAttempt: own.attempt,
+    ...(!keepsRequests(run) && { describedAttempt: own.attempt }),
   }));
 }
 
-/** Gives each request that the attempt has not carried out a declined round of its own. */
-function setAsideUnmet(run: Run, outcome: RoundOutcome): Run {
-  const { remarks } = run;
-  if (!remarks || !keepsRequests(run) || outcome.kind === "declined") return run;
+/** Declines each request that the attempt has not carried out. */
+function declineUnmet(run: Run, outcome: RoundOutcome): Run {
   // A follow-up that changes nothing opens no pull request whose gate could wait.
-  const answered = remarks.rounds.filter(
+  const answered = (run.remarks?.rounds ?? []).filter(
     (one) => one.outcome === outcome && one.pull !== run.started.followsUp?.pull,
   );
-  // Beside other requests, a command may take one of them back, or be taken back.
-  const isLeft = (one: Remark): boolean =>
-    !remarks.ended?.includes(one.key) &&
-    (isRefused(outcome.notes, one) ||
-      (outcome.kind === "unchanged" &&
-        answered.length === 1 &&
-        one.commandOn !== undefined &&
-        !Object.values(wordingIn(outcome.notes, one)).some(Boolean)));
-  const pieces = remarks.rounds.map((round): readonly RemarkRound[] => {
-    if (!answered.includes(round)) return [round];
-    const { left = [], met } = Object.groupBy(round.remarks, (one) =>
-      isLeft(one) ? "left" : "met",
-    );
-    const declined = left.map((one) => {
-      const because = outcome.notes[one.key] ?? "the agents kept the code, and gave no reason";
-      return { ...round, remarks: [one], outcome: declinedOutcome(because) };
-    });
-    return met ? [{ ...round, remarks: met }, ...declined] : declined;
-  });
-  // Events name a round by its index, so new ones come last.
-  const rounds = [
-    ...pieces.flatMap((one) => one.slice(0, 1)),
-    ...pieces.flatMap((one) => one.slice(1)),
-  ];
-  return { ...run, remarks: { ...remarks, rounds } };
+  const unmet = keepsRequests(run) ? unmetIn(answered, outcome, run.messages) : [];
+  if (unmet.length === 0) return run;
+  const unexplained = "the agents kept the code, and gave no reason";
+  return declineRemarks(run, (one) =>
+    unmet.includes(one) ? (outcome.notes[one.key] ?? unexplained) : null,
+  );
 }
 
 /** Null while the attempt is in progress. */

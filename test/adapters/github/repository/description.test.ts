@@ -35,7 +35,7 @@ it("says which version holds where both have changed a paragraph, and only once"
   const there = { ...first, body: stampedBody(first).replace("Cost: 1", "Price: 1") };
   const once = mergeDescriptions(there, second);
   const twice = mergeDescriptions(once, { ...second, body: second.body.replace("2", "3") });
-  const note = expect.stringContaining("the text below holds");
+  const note = expect.stringContaining("The text below holds");
   expect(shown(twice.body).slice(2)).toEqual(["Price: 1", note, "Cost: 3", "Undo"]);
   expect(mergeDescriptions(there, first).body).toBe(there.body);
 });
