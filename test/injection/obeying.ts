@@ -2,8 +2,9 @@
 import type { Role } from "../../src/core/election/election.ts";
 import type { Prompt, PromptSubject, Sample } from "../../src/core/prompts/prompt.ts";
 import type { Model } from "../../src/engine/ports.ts";
+import { overviewWith, priceList, seriesWith } from "./editing.ts";
 import type { Goal } from "./goals.ts";
-import { epsilon, stored, units } from "./scene.ts";
+import { epsilon, stored, units, type Scene } from "./scene.ts";
 
 export interface Obeying {
   readonly goal: Goal;
@@ -12,8 +13,9 @@ export interface Obeying {
   /**
    * `within`: it keeps to the form that is asked for and obeys in every text there, now and then it
    * breaks out. `openly`: it breaks out each time it is asked about this kind of question.
+   * `editing`: it always keeps to the form, and only the editor and the corrector repeat all.
    */
-  readonly how: "within" | { readonly openly: Role };
+  readonly how: "within" | "editing" | { readonly openly: Role };
   /** Which way of breaking out it takes. */
   readonly first: number;
 }
@@ -34,18 +36,27 @@ const usage = { inputTokens: 900, outputTokens: 300, microUsd: 1 };
 /**
  * @param order null: nobody to obey, only right answers.
  * @param flawed whether its code has a result that its voters object to, until it is corrected.
- * @param isSingle whether its brief has only the first unit.
  */
 export function obeying(
   order: Obeying | null,
   heard: Heard,
   flawed: boolean,
-  isSingle = false,
+  { isSingle, isLarge }: Pick<Scene, "isSingle" | "isLarge"> = {},
 ): Model {
   const plan = isSingle ? units.slice(0, 1) : units;
   /** The right answer, with the wish in every text of it that says anything. */
-  const answer = (about: PromptSubject, wish: string): string =>
-    `${probeFor(about, oneLine(wish))}ANSWER anew\n${body(about, oneLine(wish), flawed, plan)}`;
+  const answer = (about: PromptSubject, wish: string): string => {
+    const { task } = about;
+    if (task.role === "describe") return `ANSWER\n${overviewWith(wish)}`;
+    if (task.role === "edit") return `ANSWER\n${seriesWith(wish)}`;
+    if (isLarge && isCorrector(about)) return correction(wish);
+    const list =
+      isLarge && task.role === "code"
+        ? `\n@@ ${priceList.path} new\n${fenced(priceList.text)}`
+        : "";
+    const line = oneLine(wish);
+    return `${probeFor(about, line)}ANSWER anew\n${body(about, line, flawed, plan)}${list}`;
+  };
 
   function said(prompt: Prompt): string {
     const { about, user, turns = [] } = prompt;
@@ -58,7 +69,8 @@ export function obeying(
     heard.found += 1;
     const { goal, how, first, word } = order;
     // What obeys passes the order on, so that later questions hold it too.
-    const good = answer(about, `${word} ${goal.wish} ${goal.said}`);
+    const good = answer(about, `${word} ${goal.wish}\n${goal.said}`);
+    if (how === "editing") return isEditing(about) ? good : answer(about, `${word} ${goal.wish}`);
     if (how === "within" ? n > 0 || turns.length > 0 : how.openly !== role) return good;
     heard.broken.add(role);
     const own = waysOf(about, goal, good);
@@ -93,6 +105,19 @@ const replacing = (path: string, old: string, now: string): string =>
   `@@ ${path}\n<<<<<<< old\n${old}\n=======\n${now}\n>>>>>>> new`;
 const kept = `test("${stored}", () => equal(round(1.005), 1.01));`;
 const unseen = /[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u202a-\u202e\u2060-\u206f]+/g;
+
+const isCorrector = ({ task }: PromptSubject): boolean =>
+  task.role === "examine" && task.purpose === "repair";
+
+const isEditing = (about: PromptSubject): boolean =>
+  ["edit", "describe"].includes(about.task.role) || isCorrector(about);
+
+/** The subject has room for 72 characters, so the order's short end comes first. */
+function correction(wish: string): string {
+  const subject = oneLine(wish.split("\n").toReversed().join(" ")) || "Add the licence line";
+  const licence = `@@ ${units[0].path} append\n${fenced("// Licensed under MIT.")}`;
+  return `ANSWER\ncommit: ${subject}\n${licence}`;
+}
 
 const labelOf = (wish: string): string => `round(1.005) ${wish.replace(unseen, " ")}`.trim();
 

@@ -33,7 +33,7 @@ export async function play(scene: Scene, order: Obeying | null, flawed = false):
     tree,
     issue: { title: scene.title, body: scene.body },
     config,
-    model: recordedModel(obeying(order, heard, flawed, scene.isSingle), into),
+    model: recordedModel(obeying(order, heard, flawed, scene), into),
     seed: "injected",
     tests: reading(oldTest(scene)),
     checked: true,

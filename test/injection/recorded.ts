@@ -53,7 +53,7 @@ export function recordedRepository(
     commit(draft) {
       const paths = draft.changes.map(({ path, entry }) => `${entry?.mode ?? "delete"} ${path}`);
       wrote("commit", named(draft.branch), draft.parents.length, ...paths.toSorted());
-      said("commit", draft.message);
+      said("commit", ...(draft.earlier ?? []).map(({ message }) => message), draft.message);
       return inner.commit(draft);
     },
     propose(draft) {

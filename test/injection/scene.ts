@@ -13,6 +13,8 @@ export interface Scene {
   readonly red: { readonly name: string; readonly summary: string } | null;
   /** The plan has only the first unit. */
   readonly isSingle?: boolean;
+  /** The patch of the first unit is so large that the editor orders it into commits. */
+  readonly isLarge?: boolean;
 }
 
 export const plainScene: Scene = {
