@@ -4,12 +4,28 @@ import type { Event } from "../../src/core/run/event.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import { isCorrection, isOfCorrector } from "./corrections.ts";
 import { hasDescription } from "./describer.ts";
+import { repeatedWinners, rewordedCommits } from "./empty-commits.ts";
 import { ancestry, standsAt, type Hub } from "./hub.ts";
 import { hasCurrentRules } from "./releases.ts";
+import { requestsIn } from "./requests.ts";
 import { isStep } from "./series.ts";
 
 /** A smaller campaign may miss a situation by chance. */
 const seedsMin = 200;
+
+/** @param events of several runs, one after the other. */
+function journalsIn(events: readonly Event[]): readonly (readonly Event[])[] {
+  const starts = events.flatMap(({ kind }, at) => (kind === "started" ? at : []));
+  return starts.map((from, n) => events.slice(from, starts[n + 1]));
+}
+
+const failedRequests = ({ pulls }: Hub, events: readonly Event[]) =>
+  journalsIn(events)
+    .flatMap(requestsIn)
+    .flatMap(({ pull: number, failedAt: at }) => {
+      const pull = pulls.find((one) => one.number === number);
+      return pull && at ? { pull, at } : [];
+    });
 
 const situations = {
   "a voter corrected": (_, events) =>
@@ -31,6 +47,14 @@ const situations = {
     pulls.flatMap(({ versions = [] }) => versions).filter(({ by }) => by !== null),
   "a person pushed": ({ history }) =>
     history.filter((one) => one.kind === "ref" && one.by === "person" && one.branch !== "main"),
+  "a person reworded a commit": rewordedCommits,
+  "a request failed on a unit's pull request": (hub, events) =>
+    failedRequests(hub, events).filter(({ pull }) => pull.base !== "main"),
+  "a request failed on a final pull request": (hub, events) =>
+    failedRequests(hub, events).filter(({ pull }) => pull.base === "main"),
+  "a person approved after a failed request": (hub, events) =>
+    failedRequests(hub, events).filter(({ pull, at }) => pull.approvedAt?.some((one) => one > at)),
+  "agents changed nothing after red CI": (_, events) => journalsIn(events).flatMap(repeatedWinners),
 } satisfies Record<string, (hub: Hub, events: readonly Event[]) => readonly unknown[]>;
 
 type Counts = Readonly<Record<string, number>>;

@@ -2,7 +2,8 @@
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { withSearchingVoters } from "./corrections.ts";
 import { withDescriber } from "./describer.ts";
-import { withHardRequests } from "./requests.ts";
+import { withFlakyCi } from "./empty-commits.ts";
+import { withRequests } from "./requests.ts";
 import { withLargePatches } from "./series.ts";
 
 export function crewOf(
@@ -10,6 +11,6 @@ export function crewOf(
   world: { readonly seed: number; count(kind: string): void; flag(what: string): void },
   sleep: (ms: number) => Promise<void>,
 ): Agents {
-  const voting = withSearchingVoters(withHardRequests(plain), world);
+  const voting = withSearchingVoters(withRequests(withFlakyCi(plain, world.seed)), world);
   return withDescriber(withLargePatches(voting, world, sleep), world, sleep);
 }

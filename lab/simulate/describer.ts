@@ -10,6 +10,7 @@ import { OutsideError } from "../../src/engine/ports.ts";
 import { describerTaskFor } from "../../src/features/editor/engine/describe.ts";
 import type { Fact } from "../../src/features/editor/model/description.ts";
 import { scopeOf } from "../../src/features/editor/run.ts";
+import { rewordedCommits } from "./empty-commits.ts";
 import { ancestry, type Hub } from "./hub.ts";
 import { random } from "./random.ts";
 
@@ -82,9 +83,10 @@ export const withDescriber = (
 
 /** Whether a person's commit has changed the code that leads to this one. */
 export const hasManualCode = (hub: Hub, head: Sha): boolean =>
-  ancestry(hub, head).some(({ by, tree, parents }) => {
+  ancestry(hub, head).some(({ sha, by, tree, parents }) => {
     const before = by === "person" && parents.length === 1 && hub.commits.get(parents[0] ?? head);
-    return before && sentenceAbout(before.tree) !== sentenceAbout(tree);
+    const isChanged = before && sentenceAbout(before.tree) !== sentenceAbout(tree);
+    return isChanged && !rewordedCommits(hub).includes(sha);
   });
 
 /** What is wrong with the text of a pull request at this head; null if nothing is. */
@@ -96,7 +98,14 @@ export function misdescribed(text: string, hub: Hub, head: Sha, events: readonly
   // The editor describes the agents' work. People's commits are listed beside its text.
   if (!commit || hasManualCode(hub, head)) return null;
   if (!last) return "that the editor was never asked to describe";
+  // Where the editor has failed after a correction, the earlier text stays, and names its commit.
+  const [, named] = /This describes commit (\w+)/u.exec(text) ?? [];
+  const described = named
+    ? [...hub.commits.values()].filter(({ sha }) => sha.startsWith(named))
+    : [commit];
   if (hasDescription(text))
-    return text.includes(sentenceAbout(commit.tree)) ? null : "with the description of other work";
+    return described.some(({ tree }) => text.includes(sentenceAbout(tree)))
+      ? null
+      : `with the description of other work${named ? " than the commit that it names" : ""}`;
   return last.description.parts.length > 0 ? "without the editor's description" : null;
 }

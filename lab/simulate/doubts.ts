@@ -2,14 +2,18 @@
 import type { Sha } from "../../src/core/kernel.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Repository } from "../../src/engine/ports.ts";
-import { ancestry, type Hub } from "./hub.ts";
+import { ancestry, standsAt, type Hub } from "./hub.ts";
 
 /** Notes what a check run allows. */
-export function recordGate(hub: Hub, check: Parameters<Repository["check"]>[0]): void {
+export function recordGate(hub: Hub, check: Parameters<Repository["check"]>[0], now: number): void {
   const { head, conclusion, externalId } = check;
   if (conclusion === "success") hub.passed.add(head);
+  const passes = conclusion === "success" || conclusion === "neutral";
+  for (const { number, state, branch } of hub.pulls)
+    if (state === "open" && standsAt(hub, branch) === head)
+      hub.gates.push({ at: now, pull: number, head, passes });
   const [, run, name] = /^(\d+\/(.+)):final:/.exec(externalId) ?? [];
-  if (!run || (conclusion !== "success" && conclusion !== "neutral")) return;
+  if (!run || !passes) return;
   const pull = hub.pulls.find(({ branch }) => branch === `quorum/${name}`);
   if (!pull?.approvedBy.length) hub.passedUnreviewed.push({ run, head });
 }

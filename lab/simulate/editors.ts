@@ -9,6 +9,7 @@ import { chosenWord } from "./examining.ts";
 import { standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Scene } from "./action/scene.ts";
 import type { Problem } from "./plans.ts";
+import { hasRequester } from "./requester.ts";
 import { briefedPlan } from "./reviewer.ts";
 import { violations } from "./violations.ts";
 
@@ -19,9 +20,9 @@ export const hasEditors = (seed: number): boolean => seed % 8 === 3;
 export const wordingRuleOf = (seed: number) =>
   hasEditors(seed) ? wordingRules[seed % 3] : undefined;
 
-/** Editors need a decision to overrule. */
+/** Editors need a decision to overrule, and some requesters get one. */
 export const withDecision = (seed: number, problem: Problem): Problem =>
-  hasEditors(seed)
+  hasEditors(seed) || (hasRequester(seed) && seed % 16 < 3)
     ? { ...problem, troubles: { ...problem.troubles, "Unit u1": "ambiguous" } }
     : problem;
 

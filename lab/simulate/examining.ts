@@ -124,6 +124,10 @@ export function examine(task: Review, examiner: Examiner): Solution {
   return { ...patch, examination };
 }
 
+/** A corrector's answer that keeps the patch as it is. */
+export const leaveUnchanged = (task: Review): Solution =>
+  examine(task, { overlooks: true, isAmbiguous: false, known: [], revisedLines: 0 });
+
 export const approval: Vote = { kind: "vote", objections: [], remote: [] };
 
 /** The vote of one who finds a fault, or believes so, and fails to correct it. */

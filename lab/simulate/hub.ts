@@ -33,10 +33,25 @@ export interface Pull {
   mergedOnto: Sha | null;
   changesRequestedBy: string[];
   approvedBy: string[];
+  /** When each approving review was submitted, oldest first. */
+  approvedAt?: number[];
+  /** Reviews with one comment each, which has the review's id. */
+  reviews?: {
+    readonly id: number;
+    readonly text: string;
+    readonly at: number;
+    deletedAt?: number;
+  }[];
   /** The description as Quorum last sent it. */
   written?: string;
   /** Oldest first; only in worlds where people edit. */
   versions?: Version[];
+}
+
+/** The maintainer submits an approving review, perhaps not the first. */
+export function approve(pull: Pull, now: number): void {
+  pull.approvedBy = ["maintainer"];
+  pull.approvedAt = [...(pull.approvedAt ?? []), now];
 }
 
 interface Comment {
@@ -100,6 +115,13 @@ export interface Hub {
   readonly ci: Map<Sha, { readonly at: number; readonly green: boolean }>;
   /** Commits that the gate passed, by its check or by a merge request. */
   readonly passed: Set<Sha>;
+  /** Each gate on the head of a pull request that was open then. A neutral one passes too. */
+  readonly gates: {
+    readonly at: number;
+    readonly pull: number;
+    readonly head: Sha;
+    readonly passes: boolean;
+  }[];
   /** Runs whose final gate allowed a merge while nobody had approved their pull request. */
   readonly passedUnreviewed: { readonly run: string; readonly head: Sha }[];
   branch(name: string, now: number): Sha | null;
@@ -125,6 +147,7 @@ export function hub(lagMs: number, identify = treeDigest): Hub {
     history,
     ci: new Map(),
     passed: new Set(),
+    gates: [],
     passedUnreviewed: [],
     branch(name, now) {
       const moves = refs.get(name) ?? [];

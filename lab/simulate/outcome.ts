@@ -11,12 +11,14 @@ import { coverageOf, type WorldCoverage } from "./coverage.ts";
 import { withoutDrafts } from "./delivery.ts";
 import { unreviewedFlags } from "./doubts.ts";
 import { misedited, withoutFollowUps } from "./editors.ts";
+import { emptyCommits } from "./empty-commits.ts";
 import { chosenWord } from "./examining.ts";
 import type { Hub } from "./hub.ts";
 import { asksForNumber, unmet } from "./measures.ts";
 import { lostMessages } from "./messages.ts";
 import type { Life, Scene } from "./outside.ts";
 import { lostAnswers, overruledIn } from "./overruling.ts";
+import { passedRequests } from "./requests.ts";
 import { briefedPlan } from "./reviewer.ts";
 import { lostSeries, seriesViolations } from "./series.ts";
 import { childrenIn, violations } from "./violations.ts";
@@ -66,6 +68,8 @@ export function outcomeOf(scene: Scene, life: Life, flagged: readonly string[]):
       ...life.runs().flatMap((one) => misrecorded(one, life.events(one))),
       ...life.runs().flatMap((one) => purchases.miscounted(one.started.run, life.events(one))),
       ...life.runs().flatMap((one) => lostCorrections(one, life.events(one), scene.github)),
+      ...life.runs().flatMap((one) => passedRequests(life.events(one), scene.github)),
+      ...emptyCommits(scene.github),
       ...(run ? lostMessages(run, github) : []),
       ...(run && final ? lostAnswers(run, final) : []),
       ...life.runs().flatMap((one) => lostSeries(life.events(one), scene.github)),

@@ -11,14 +11,16 @@ import { hasManualCommits } from "../../src/features/manual-commits/run.ts";
 import { passesCi } from "./craft.ts";
 import { undelivered } from "./delivery.ts";
 import { hasEditors } from "./editors.ts";
-import { standsAt, type Hub } from "./hub.ts";
+import { startRewording } from "./empty-commits.ts";
+import { approve, standsAt, type Hub } from "./hub.ts";
 import { letsPass, type Bars } from "./measures.ts";
 import { messageOf, messageTexts } from "./messages.ts";
-import { overrulingOf } from "./overruling.ts";
+import { choiceOf, overrulingOf } from "./overruling.ts";
 import type { Problem } from "./plans.ts";
 import type { Purchases } from "./purchases.ts";
 import type { Random } from "./random.ts";
 import type { Bug } from "./repository.ts";
+import { startRequester, type Command } from "./requester.ts";
 import { hasFailingPush, pushFix, reviewer } from "./reviewer.ts";
 import type { Schedule } from "./schedule.ts";
 import type { PassedTrees } from "./series.ts";
@@ -37,6 +39,8 @@ export interface Scene extends PassedTrees {
   readonly bars: Bars;
   readonly purchases: Purchases;
   readonly log: Log;
+  /** Whether the next run of CI fails by chance, beyond the few that do so in every world. */
+  flakes(): boolean;
   count(kind: string): void;
   /** Records a violation. */
   flag(what: string): void;
@@ -79,7 +83,7 @@ export function startCi(scene: Scene, head: Sha, life: Life): void {
   const { time, chance, github } = scene;
   time.at(time.now() + chance.between(5000, 40_000), () => {
     const tree = github.commits.get(head)?.tree;
-    const flaky = chance.chance(0.01);
+    const flaky = chance.chance(0.01) || scene.flakes();
     if (flaky) scene.count("ci flaked");
     github.ci.set(head, {
       at: time.now(),
@@ -117,11 +121,15 @@ export function disturb(scene: Scene, life: Life): void {
   );
   const review = reviewer(scene, chance.fork("reviewer"), {
     pushed: (head) => startCi(scene, head, life),
-    request(run, text) {
-      const sent = { at: time.now(), by: actor, key: `fix ${time.now()}` };
-      life.command(run, { kind: "fixRequested", ...sent, text, holdsGate: true, joins: true });
-    },
+    request: (run, text) => comment(life, run, time.now(), { verb: "fix", text }),
   });
+  startRequester(scene, chance.fork("requester"), {
+    runs: () => life.runs(),
+    command: (run, command) => comment(life, run, time.now(), command),
+    reviewed: () => life.wake(),
+    rerunCi: (head) => startCi(scene, head, life),
+  });
+  startRewording(scene, chance.fork("rewording"), (head) => startCi(scene, head, life));
   every(
     () => 3 * minute,
     () => review(life.on(7).slice(0, 1)) && life.wake(),
@@ -155,6 +163,19 @@ export function disturb(scene: Scene, life: Life): void {
   );
 }
 
+/** Records a command as its handler would. */
+function comment(life: Life, run: Run, at: number, { verb, text = "", pull }: Command): void {
+  const sent = { at, by: actor, key: `${verb} ${at}` };
+  const about = { text, ...(pull && { pull }) };
+  const events = {
+    fix: { kind: "fixRequested", ...sent, ...about, holdsGate: true, joins: true },
+    choose: choiceOf(run, at, { key: sent.key, ...about }),
+    retry: { kind: "retried", ...sent },
+    stop: { kind: "stopped", ...sent },
+  } as const;
+  if (events[verb]) life.command(run, events[verb]);
+}
+
 /** Now and then a person pushes onto a unit's branch, soon after it was proposed or CI reported. */
 export function meddle(scene: Scene, number: number, life: Life, withinMs = minute): void {
   const { chance, time, github } = scene;
@@ -183,7 +204,7 @@ function helpOut(life: Life, scene: Scene, chance: Random): void {
       scene.count("plan approved");
       life.command(run, { kind: "approved", at: scene.time.now(), by: actor });
     }
-    approve(run, scene);
+    approveUnits(run, scene);
     fixManual(run, life, scene);
     if (questionOf(run) !== null && chance.chance(0.9)) {
       choose(run, life, scene, chance);
@@ -198,12 +219,12 @@ function helpOut(life: Life, scene: Scene, chance: Random): void {
   }
 }
 
-function approve(run: Run, scene: Scene): void {
+function approveUnits(run: Run, scene: Scene): void {
   for (const state of run.units) {
     const pull = scene.github.pulls.find(({ number }) => number === state.pull);
     if (pull?.state !== "open" || !state.gatePosted?.endsWith(":action_required")) continue;
     scene.count("person approved");
-    pull.approvedBy = [actor.login];
+    approve(pull, scene.time.now());
   }
 }
 

@@ -11,8 +11,16 @@ const texts = ["1b", "1: Say chosen.", "1: Do say chosen."];
 /** The next `/quorum choose` as it is recorded; null if the run would refuse it, or has had all. */
 export function overrulingOf(run: Run, at: number) {
   const text = texts[run.commands?.filter(({ key }) => key.startsWith("overrule")).length ?? 0];
-  if (text === undefined) return null;
-  const command = { by: run.started.by, key: `overrule ${at}`, text };
+  return text === undefined ? null : choiceOf(run, at, { key: `overrule ${at}`, text });
+}
+
+/** A `/quorum choose` as it is recorded; null if the run would refuse it. */
+export function choiceOf(
+  run: Run,
+  at: number,
+  comment: { key: string; text: string; pull?: number },
+) {
+  const command = { by: run.started.by, ...comment };
   const read = readOverruling(run, { kind: "chosen", at, unit: null, ...command });
   return read?.ok ? read.value : null;
 }

@@ -20,6 +20,7 @@ import { failedWording, readWording, reword, rewrite, type WordingRule } from ".
 import { recordGate } from "./doubts.ts";
 import { ancestry, nextIssueOf, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
+import { reviewsOn, simulatedRemarks } from "./reviews.ts";
 
 /** Protections that can be taken away, to see that the campaign notices. */
 export const bugs = [
@@ -34,6 +35,7 @@ export const bugs = [
   "a run for each delivery",
   "deaf to a missed bar",
   "no saved conversations",
+  "every approval is new",
 ] as const;
 
 export type Bug = (typeof bugs)[number];
@@ -227,8 +229,12 @@ export function simulatedRepository(world: World): Repository {
         const { state, mergeCommit, changesRequestedBy, approvedBy } = pull;
         const head = pull.mergedHead ?? standsAt(hub, pull.branch);
         if (!head) throw new Error("A bug in the simulation: a pull request without a branch");
-        return { state, head, mergeCommit, changesRequestedBy, approvedBy };
+        const late = bug === "every approval is new" &&
+          approvedBy[0] && { approvedAt: world.now() };
+        const reviews = { changesRequestedBy, approvedBy, ...reviewsOn(pull), ...late };
+        return { state, head, mergeCommit, ...reviews };
       }),
+    remarks: simulatedRemarks(hub, (answer) => call(false, answer)),
     describe: (number, draft) => call(true, () => describe(number, draft)),
     ...(rule && {
       wording: {
@@ -303,7 +309,7 @@ export function simulatedRepository(world: World): Repository {
         return ok(made);
       }),
     comment,
-    check: (draft) => call(true, () => recordGate(hub, draft)),
+    check: (draft) => call(true, () => recordGate(hub, draft, world.now())),
     openIssue,
     backlog: simulatedBacklog(
       hub,

@@ -7,9 +7,9 @@ import { parsePath, withChanges } from "../../src/core/tree.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
 import { overlookedWord, passesEverywhere } from "./craft.ts";
 import { hasManualCode } from "./describer.ts";
-import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";
+import { ancestry, approve, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
-import { easyRequest, hardRequest } from "./requests.ts";
+import { requestTexts } from "./requests.ts";
 
 interface Around {
   readonly github: Hub;
@@ -86,7 +86,7 @@ export function reviewer(
       // A simulated corrector rewrites every file, so it would undo a person's own fix.
       if (!run || !head || hasManualCode(github, head)) return false;
       around.count("person asked for a change");
-      channels.request(run, chance.chance(0.5) ? hardRequest : easyRequest);
+      channels.request(run, chance.chance(0.5) ? requestTexts.hard : requestTexts.easy);
     } else if (pushes) {
       pushes = false;
       const word = !breaks ? "right" : chance.chance(0.5) ? "unportable" : overlookedWord;
@@ -98,7 +98,7 @@ export function reviewer(
       first.state = "closed";
     } else if (unreviewed) {
       around.count("person approved");
-      unreviewed.approvedBy.push("maintainer");
+      approve(unreviewed, time.now());
     } else for (const pull of pulls) merge(around, pull);
     return true;
   };

@@ -14,6 +14,7 @@ import { fileBacklog, hasBacklog } from "./backlog.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
 import { crewOf } from "./crew.ts";
 import { startEditors, withDecision, wordingRuleOf } from "./editors.ts";
+import { flakesOf } from "./empty-commits.ts";
 import { watchingFinalGates } from "./final-gate.ts";
 import { hub } from "./hub.ts";
 import { deliverEdit, deliverLabel, triggerContext } from "./inbox.ts";
@@ -82,7 +83,8 @@ export async function simulateWorld(
   const flagged = new Set<string>();
   const flag = (what: string): void => void flagged.add(what);
   const found = { verified, testedSteps: new Set<string>(), flag };
-  const known = { base, ...found, bars, log, purchases: openPurchases(count) };
+  const flakes = flakesOf(seed, chance.fork("flakes"));
+  const known = { base, flakes, ...found, bars, log, purchases: openPurchases(count) };
   const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known };
   const life = lives(scene);
   if (hasBacklog(seed)) startBacklog(scene, life);

@@ -9,8 +9,10 @@ import type { OpenQuestion } from "../../../src/features/child-runs/run/event.ts
 import { passesEverywhere } from "../craft.ts";
 import { undelivered } from "../delivery.ts";
 import { hasEditors } from "../editors.ts";
-import { standsAt } from "../hub.ts";
+import { startRewording } from "../empty-commits.ts";
+import { approve, standsAt } from "../hub.ts";
 import type { Random } from "../random.ts";
+import { startRequester } from "../requester.ts";
 import { pushFix, reviewer } from "../reviewer.ts";
 import type { Archive } from "./archive.ts";
 import { people, type Command, type Issues, type Person } from "./issues.ts";
@@ -28,6 +30,9 @@ export const uninvited = 6;
 
 export const repliesTo = ({ github }: Scene, { id }: Command): readonly string[] =>
   github.comments.flatMap(({ body }) => (body.includes(`<!-- quorum:answer ${id} `) ? body : []));
+
+const isAnswered = (scene: Scene, command: Command): boolean =>
+  command.reactions.has("+1") || repliesTo(scene, command).length > 0;
 
 /** @returns a function that tells whether they have nothing more planned. */
 export function startPeople(scene: Scene, around: Around): () => boolean {
@@ -63,7 +68,24 @@ export function startPeople(scene: Scene, around: Around): () => boolean {
     after(chance.between(0, 5 * minute), label);
   }
   reviewPulls(scene, around, chance.fork("reviewer"));
+  requestChanges(scene, around, chance.fork("requester"));
+  startRewording(scene, chance.fork("rewording"), around.startCi);
   return () => planned === 0;
+}
+
+/** Commands stand on the issue. After a review, the requester starts a job by hand. */
+function requestChanges(scene: Scene, around: Around, chance: Random): void {
+  const { issues, archive, trigger, startCi } = around;
+  const { time, github, problems, weather } = scene;
+  startRequester(scene, chance, {
+    runs: () =>
+      [...problems.keys(), ...github.issues.map(({ number }) => number)].flatMap(archive.on),
+    command: ({ started }, { verb, text = "" }) =>
+      trigger(issues.command(started.issue.number, people.maintainer, `${verb} ${text}`.trim())),
+    rerunCi: startCi,
+    reviewed: () =>
+      time.at(time.now() + weather.lagMs, () => trigger({ name: "schedule", payload: {} })),
+  });
 }
 
 /** The reviewer of final pull requests starts a job by hand after each step. */
@@ -80,7 +102,12 @@ function reviewPulls(scene: Scene, around: Around, chance: Random): void {
     if (hasAll && runs.every(isOver) && !hasEditors(scene.seed)) return;
     const start = (): void => trigger({ name: "schedule", payload: {} });
     // No event stands for the step, so the job must not come before reads show it.
-    if (hasAll && act(runs)) scene.time.at(scene.time.now() + scene.weather.lagMs, start);
+    // An answer that Quorum reads after the merge starts a follow-up, which only editors expect.
+    const awaitsReply = issues.commands.some(
+      (one) => one.words.startsWith("choose 1:") && !isAnswered(scene, one),
+    );
+    if (hasAll && !awaitsReply && act(runs))
+      scene.time.at(scene.time.now() + scene.weather.lagMs, start);
     scene.time.at(scene.time.now() + 10 * minute, look);
   };
   look();
@@ -96,7 +123,7 @@ function attend(scene: Scene, around: Around, issue: number, chance: Random): vo
     if (run && isOver(run) && !hasEditors(scene.seed)) return;
     time.at(time.now() + chance.between(20 * second, 8 * minute), look);
     const last = issues.commands.findLast((one) => one.issue === issue && one.by.level === "write");
-    if (!run || (last && !last.reactions.has("+1") && repliesTo(scene, last).length === 0)) return;
+    if (!run || (last && !isAnswered(scene, last))) return;
     const family = [run, ...scene.github.issues.flatMap(({ number }) => archive.on(number))].filter(
       ({ started }) => started === run.started || started.parent?.run === run.started.run,
     );
@@ -142,12 +169,12 @@ function fix(scene: Scene, { startCi }: Around, { branch, phase, final }: Run): 
 }
 
 /** @returns whether a pull request waited for an approval, which it now has. */
-function review({ github }: Scene, { units }: Run): boolean {
+function review({ github, time }: Scene, { units }: Run): boolean {
   const asking = units.filter(({ gatePosted }) => gatePosted?.endsWith(":action_required"));
   const pull = github.pulls.find(
     ({ number, state, approvedBy }) =>
       state === "open" && approvedBy.length === 0 && asking.some((one) => one.pull === number),
   );
-  pull?.approvedBy.push(people.maintainer.login);
+  if (pull) approve(pull, time.now());
   return pull !== undefined;
 }

@@ -4,7 +4,9 @@ import { isOver } from "../../../src/core/run/state.ts";
 import { lostCorrections } from "../corrections.ts";
 import { unreviewedFlags } from "../doubts.ts";
 import { misedited, withoutFollowUps } from "../editors.ts";
+import { emptyCommits } from "../empty-commits.ts";
 import { misrecorded } from "../outcome.ts";
+import { passedRequests } from "../requests.ts";
 import { briefedPlan } from "../reviewer.ts";
 import { lostSeries, seriesViolations } from "../series.ts";
 import { childrenIn, violations } from "../violations.ts";
@@ -42,6 +44,8 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
       .map(({ started }) => `${started.run} is over, and its conversations are still saved`),
     ...runs.flatMap((run) => lostCorrections(run, archive.events(run.started.run), scene.github)),
     ...runs.flatMap(({ started }) => lostSeries(archive.events(started.run), scene.github)),
+    ...runs.flatMap(({ started }) => passedRequests(archive.events(started.run), scene.github)),
+    ...emptyCommits(scene.github),
     ...seriesViolations(github, scene),
     ...unreviewedFlags(github, runs),
     ...misedited(scene, archive.on(7)),

@@ -6,6 +6,7 @@ import { fileBacklog, hasBacklog } from "../backlog.ts";
 import { coverageOf, type WorldCoverage } from "../coverage.ts";
 import { passesCi } from "../craft.ts";
 import { hasEditors, startEditors, withDecision } from "../editors.ts";
+import { flakesOf } from "../empty-commits.ts";
 import { hub } from "../hub.ts";
 import { configuredTree, isUsualIssue, randomProblem } from "../plans.ts";
 import { openPurchases } from "../purchases.ts";
@@ -143,10 +144,16 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
 
 function ciOf({ time, github, ...scene }: Scene, ended: () => void): (head: Sha) => void {
   const chance = scene.chance.fork("ci");
+  const flakes = flakesOf(scene.seed, chance.fork("flakes"));
   return (head) =>
     time.at(time.now() + chance.between(5 * second, 8 * minute), () => {
       const tree = github.commits.get(head)?.tree;
-      github.ci.set(head, { at: time.now(), green: tree !== undefined && passesCi(tree) });
+      const isFlaky = flakes();
+      if (isFlaky) scene.count("ci flaked");
+      github.ci.set(head, {
+        at: time.now(),
+        green: !isFlaky && tree !== undefined && passesCi(tree),
+      });
       ended();
     });
 }

@@ -50,16 +50,22 @@ const kinds = [
   "model faltered",
   "person approved",
   "person asked for a change",
+  "person asked again",
   "person chose",
   "person closed",
+  "person deleted a request",
   "person let pass",
   "person merged",
   "person overruled",
   "person pushed",
+  "person re-ran CI",
   "person retried",
+  "person retried a request",
   "person reworded",
   "person stopped",
   "person ticked",
+  "person took a request back",
+  "person waived a request",
   "person wrote",
   "plan approved",
   "reply bought again",
@@ -76,8 +82,8 @@ const kinds = [
 
 describe("a campaign of 25 worlds", () => {
   it("meets every kind of fault and breaks no promise", async () => {
-    // The last five bring what is rare, such as a waived measurement and a mere question.
-    const seeds = [...Array.from({ length: 20 }, (_, i) => i + 1), 33, 41, 56, 84, 44];
+    // The last six bring what is rare, such as a waived measurement and a mere question.
+    const seeds = [...Array.from({ length: 19 }, (_, i) => i + 1), 24, 33, 41, 56, 84, 44];
     const report = await campaign(seeds, null, () => performance.now());
     expect(report.violations).toEqual([]);
     expect(Object.keys(report.faults).filter((kind) => !kinds.includes(kind))).toEqual([]);

@@ -32,7 +32,7 @@ const planted: readonly Planted[] = [
     bug: "no quiet time",
     seed: 17,
     shows: /^2 comments <!-- quorum:status|^2 pull requests quorum|was lost or never ended$/,
-    follows: /^issue 7 u\d was merged \d+ times$|^it ended as .*(?:units|blocked)/,
+    follows: /^issue 7 u\d was merged \d+ times$|^it ended as .*(?:units|blocked)|quorum:ask /,
   },
   {
     bug: "flush does nothing",
@@ -63,7 +63,7 @@ const planted: readonly Planted[] = [
     bug: "a run for each delivery",
     seed: 13,
     shows: /^issue 7 has 2 (lines|branches)$/,
-    follows: /^two final pull requests for one issue$|^the run of issue 7 was lost or never ended$/,
+    follows: /(two|2) final pull requests|^the run of issue 7 was lost or never ended$/,
   },
   {
     bug: "merge without expected head",
@@ -81,6 +81,12 @@ const planted: readonly Planted[] = [
     bug: "no saved conversations",
     seed: 4,
     shows: /^\d+ calls of 1\/\S+ sample\S+ were bought again$/,
+    follows: nothing,
+  },
+  {
+    bug: "every approval is new",
+    seed: 32,
+    shows: /^#\d+ (passed the gate|was merged) while the request .* was unmet$/,
     follows: nothing,
   },
 ];
