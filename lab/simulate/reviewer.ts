@@ -71,7 +71,7 @@ export function reviewer(
     const unreviewed = pulls.find(
       ({ number, approvedBy }) =>
         approvedBy.length === 0 &&
-        open.some((run) => isAsked(run, number) && run.final.ready?.gate?.endsWith(":unreviewed")),
+        open.some((run) => isAsked(run, number) && run.final.ready?.gate?.includes(":unreviewed")),
     );
     if (movesBase) {
       movesBase = false;

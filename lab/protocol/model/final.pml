@@ -86,13 +86,13 @@ inline require(holds, otherwise) {
 #define WantsUpdate \
   (phase == review && !update && behind && verified == known && !approved && ci != pending)
 
-inline acceptPush(commit) {
-  known = commit; foreign = 1; update = 0; approved = 0; ci = 0; problem = 0;
+inline acceptPush(commit, isForeign) {
+  known = commit; foreign = foreign || isForeign; update = 0; approved = 0; ci = 0; problem = 0;
   if :: phase == blocked -> phase = review :: else fi
 }
 
 inline applyReading() {
-  if :: seen.head != known -> acceptPush(seen.head) :: else fi;
+  if :: seen.head != known -> acceptPush(seen.head, 1) :: else fi;
   compared = known; behind = (seen.main == 2 && !(ownPush && ownPush <= known));
   approved = seen.approves; isOpposed = seen.opposes; wasOpposed = wasOpposed || isOpposed;
   ci = seen.checks; isRead = seen.isLatest;
@@ -113,12 +113,14 @@ inline evolve() {
   :: result == finalVerified && phase == review && !update ->
     if :: about == passed -> verified = known :: else -> problem = 1; phase = blocked fi
   :: result == finalPushed -> known++; verified = known; update = 0; approved = 0; ci = 0
-  :: result == lineMoved -> acceptPush(seen.head)
+  :: result == lineMoved -> acceptPush(seen.head, action != pollFinal)
   :: else
   fi
 }
 
 inline moveBranch() { tip++; tipCi = pending }
+
+#define IsLostUpdate (tip != known && tip == ownPush && known != personsPush)
 
 /* src/engine/actions. A poll begins with `seen.head` set if it is to read more than the state. */
 inline performAction() {
@@ -126,7 +128,9 @@ inline performAction() {
   :: action == pollFinal ->
     result = finalLooked; seen.merged = isMerged;
     if
-    :: seen.head && !isMerged ->
+    /* An update whose record was lost adds nothing of a person's. */
+    :: seen.head && !isMerged && IsLostUpdate -> result = lineMoved; seen.head = tip
+    :: seen.head && !isMerged && !IsLostUpdate ->
       seen.head = tip; seen.main = trunk; seen.checks = tipCi; seen.isLatest = 1;
       seen.approves = (approvedHead == tip); seen.opposes = opposing
     :: else
