@@ -1,5 +1,6 @@
 // Reads, writes and compares branches and commits. This is the only place that writes branches, and
 // it writes only Quorum's own.
+import { hash } from "node:crypto";
 import { z } from "zod";
 import * as answers from "../api/responses.ts";
 import { assert, no, ok, sha, shortSha, type Result, type Sha } from "../../../core/kernel.ts";
@@ -21,6 +22,9 @@ import { earlierBots, type BotIdentity } from "./comments.ts";
 
 type Refs = Pick<Repository, "head" | "createBranch" | "commit">;
 
+/** The binary files that a series has uploaded, by their content, which its later trees repeat. */
+type Blobs = Map<string, Sha>;
+
 export function makeRefs(api: Api): Refs {
   const head = (branch: string) => readHead(api, branch);
   return {
@@ -39,9 +43,10 @@ export function makeRefs(api: Api): Refs {
       if (current === null && expected !== null) return no("moved");
       if (current !== null && current !== expected) return await adoptCommit(api, draft, current);
       let { parents } = draft;
+      const blobs: Blobs = new Map();
       for (const one of draft.earlier ?? [])
-        parents = [await writeCommit(api, { ...draft, ...one, parents })];
-      const made = await writeCommit(api, { ...draft, parents });
+        parents = [await writeCommit(api, { ...draft, ...one, parents }, blobs)];
+      const made = await writeCommit(api, { ...draft, parents }, blobs);
       return await putBranch(api, draft.branch, made, expected);
     },
   };
@@ -181,7 +186,7 @@ async function adoptCommit(
   const trailers = trailersOf(redact(draft.message));
   const same = parents === draft.parents.join(" ") && trailersOf(found.message) === trailers;
   if (!same) return no("moved");
-  return found.tree.sha === (await writeTree(api, draft)) ? ok(current) : no("moved");
+  return found.tree.sha === (await writeTree(api, draft, new Map())) ? ok(current) : no("moved");
 }
 
 const readCommit = (api: Api, at: Sha) =>
@@ -192,24 +197,24 @@ const readCommit = (api: Api, at: Sha) =>
     shape: answers.commit,
   });
 
-async function writeCommit(api: Api, draft: CommitDraft): Promise<Sha> {
+async function writeCommit(api: Api, draft: CommitDraft, blobs: Blobs): Promise<Sha> {
   const { message, parents } = draft;
   const made = await api.want({
     route: "POST /repos/{owner}/{repo}/git/commits",
     phase: "refs",
     doing: `committing to ${draft.branch}`,
-    parameters: { message, tree: await writeTree(api, draft), parents },
+    parameters: { message, tree: await writeTree(api, draft, blobs), parents },
     shape: answers.commit,
   });
   return made.sha;
 }
 
 /** Writes the tree with the contents inline: one request, however many text files change. */
-async function writeTree(api: Api, draft: CommitDraft): Promise<Sha> {
+async function writeTree(api: Api, draft: CommitDraft, blobs: Blobs): Promise<Sha> {
   const onto = await readCommit(api, draft.onto);
   if (draft.changes.length === 0) return onto.tree.sha;
   const tree = [];
-  for (const change of draft.changes) tree.push(await prepareTreeEntry(api, change));
+  for (const change of draft.changes) tree.push(await prepareTreeEntry(api, change, blobs));
   const made = await api.want({
     route: "POST /repos/{owner}/{repo}/git/trees",
     phase: "refs",
@@ -220,12 +225,14 @@ async function writeTree(api: Api, draft: CommitDraft): Promise<Sha> {
   return made.sha;
 }
 
-async function prepareTreeEntry(api: Api, { path, entry }: Change): Promise<object> {
+async function prepareTreeEntry(api: Api, { path, entry }: Change, blobs: Blobs): Promise<object> {
   if (entry === null) return { path, mode: "100644", type: "blob", sha: null };
   const { mode, content } = entry;
   if (mode === "160000") return { path, mode, type: "commit", sha: sha(String(content)) };
   if (typeof content === "string") return { path, mode, type: "blob", content };
-  return { path, mode, type: "blob", sha: await writeBlob(api, entry) };
+  const key = hash("sha256", content);
+  if (!blobs.has(key)) blobs.set(key, await writeBlob(api, entry));
+  return { path, mode, type: "blob", sha: blobs.get(key) };
 }
 
 async function writeBlob(api: Api, entry: Entry): Promise<Sha> {

@@ -164,6 +164,27 @@ describe("a commit", () => {
     });
   });
 
+  it("in a series of twelve uploads each of ten images once", async () => {
+    stands(b);
+    let count = 0;
+    nock(host).persist().get(`${R}/git/commits/${b}`).reply(200, commitAnswer(b, t2));
+    nock(host)
+      .persist()
+      .post(/git\/(blobs|trees|commits)$/)
+      .reply(() => [201, { ...commitAnswer(), count: (count += 1) }]);
+    nock(host)
+      .patch(/refs/)
+      .reply(200, { object: { sha: a, type: "commit" } });
+    const images = () =>
+      Array.from({ length: 10 }, (_, i) => ({
+        path: parsePath(`docs/${i}.png`) ?? expect.unreachable(),
+        entry: { mode: "100644", content: new Uint8Array([255, i]) } as const,
+      }));
+    const earlier = Array.from({ length: 11 }, () => ({ changes: images(), message: "A step" }));
+    await makeRefs(bench().api).commit(draft({ changes: images(), earlier }));
+    expect(count).toBe(10 + 12 + 12);
+  });
+
   it("on a branch that a person pushed to has moved, and nothing is written", async () => {
     stands(c);
     nock(host)
