@@ -73,7 +73,7 @@ function resultOf({ phase, units, spend, delivery }: Run): string {
   ].join(", ");
 }
 
-/** With workloads that cost more than the default budget. */
+/** With workloads that cost about $5 or more. */
 async function printBudgets(cases: Readonly<Record<string, Partial<Scenario>>>): Promise<void> {
   printHead("API", "Case", "Billed", "Charged", "Minutes", "Result");
   for (const api of apis) {
@@ -111,7 +111,10 @@ async function printTiers(): Promise<void> {
   const env = { QUORUM_MODEL_TIER: "flex" };
   const cases: Readonly<Record<string, Partial<Scenario>>> = {
     standard: {},
+    "standard, in a project with Fast mode": { defaultTier: "fast" },
     Flex: { env },
+    "The model lacks Flex": { env, lacksFlex: true },
+    "Flex is busy once": { env, flexBusyAt: 20 },
     "Flex refuses 5%": { env, flexRefusalShare: 0.05 },
     "Flex refuses 25%": { env, flexRefusalShare: 0.25 },
     "Flex refuses all": { env, flexRefusalShare: 1 },

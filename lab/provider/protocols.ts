@@ -15,7 +15,7 @@ const request = z.object({
   max_tokens: z.number().default(Infinity),
   max_output_tokens: z.number().default(Infinity),
   prompt_cache_key: z.string().default(""),
-  service_tier: z.string().default("default"),
+  service_tier: z.string().default("auto"),
   reasoning: z.unknown().optional(),
   output_config: z.unknown().optional(),
 });
@@ -132,7 +132,7 @@ export const eventsOfReply: Readonly<Record<Api, EventsOf>> = {
       { type: "message_stop" },
     ];
   },
-  chat(reply, { cacheRead, cacheWrite, output }) {
+  chat(reply, { cacheRead, cacheWrite, output }, tier) {
     const usage = {
       prompt_tokens: cacheRead + cacheWrite,
       prompt_tokens_details: { cached_tokens: cacheRead, cache_write_tokens: cacheWrite },
@@ -141,7 +141,7 @@ export const eventsOfReply: Readonly<Record<Api, EventsOf>> = {
     return [
       { choices: [{ delta: { role: "assistant" } }] },
       { choices: [reply ? deltaOf(reply) : { delta: {}, finish_reason: "length" }] },
-      { choices: [], usage },
+      { choices: [], usage, service_tier: tier },
     ];
   },
 };

@@ -4,6 +4,7 @@ import type { Clock } from "../../src/engine/ports.ts";
 import { random } from "../simulate/random.ts";
 import { openCache } from "./cache.ts";
 import { eventsOfReply, readRequest, type Tokens } from "./protocols.ts";
+import { flexBusy, flexLacking } from "./refusals.ts";
 import { nextReply, type Workload } from "./script.ts";
 
 export interface ProviderTerms {
@@ -24,12 +25,18 @@ export interface ProviderTerms {
   /** The share of calls that the Flex tier refuses, and whether it never answers the others. */
   readonly flexRefusalShare?: number;
   readonly flexStalls?: boolean;
+  /** The number of the one request for which the Flex tier is busy. */
+  readonly flexBusyAt?: number;
+  readonly lacksFlex?: boolean;
+  /** The project's setting, which decides where a request names no tier. */
+  readonly defaultTier?: "fast";
 }
 
 const minuteMs = 60_000;
 const [firstTokenMs, outputTokenMs] = [2000, 15];
 const requestsPerMinute = 500;
-const [flexRefusalMs, flexPriceShare] = [3000, 0.5];
+const flexRefusalMs = 3000;
+const tierFactors: Readonly<Record<string, number>> = { flex: 0.5, fast: 2 };
 
 /** The list prices of both default models, in millionths of a dollar. */
 const priceOf = ({ cacheRead, cacheWrite, output }: Tokens): number =>
@@ -71,12 +78,6 @@ function openBuckets({ api, tokensPerMinute: max }: ProviderTerms, clock: Clock)
 const sleep = (ms: number, clock: Clock) =>
   new Promise<void>((resolve) => clock.at(clock.now() + ms, resolve));
 
-async function refuseFlex(clock: Clock): Promise<Response> {
-  await sleep(flexRefusalMs, clock);
-  const error = { code: "resource_unavailable", message: "Resource Unavailable" };
-  return Response.json({ error }, { status: 429 });
-}
-
 const stall = (signal: AbortSignal | null | undefined) =>
   new Promise<never>((_, reject) => {
     signal?.addEventListener("abort", () => reject(new DOMException("Aborted", "AbortError")));
@@ -87,6 +88,7 @@ export function openProvider(terms: ProviderTerms, clock: Clock) {
   const buckets = openBuckets(terms, clock);
   const cache = openCache((api === "anthropic" ? 5 : 30) * minuteMs, clock);
   const [luck, flexLuck] = [random("provider"), random("flex")];
+  let requests = 0;
   const bill = {
     microUsd: 0,
     inputTokens: 0,
@@ -109,8 +111,12 @@ export function openProvider(terms: ProviderTerms, clock: Clock) {
 
   const fetcher: typeof fetch = async (_url, init) => {
     const request = readRequest(init?.body);
-    const isFlex = request.tier === "flex";
-    if (isFlex && flexLuck.chance(flexRefusalShare)) return refuseFlex(clock);
+    const tier = request.tier === "auto" ? (terms.defaultTier ?? "default") : request.tier;
+    const isFlex = tier === "flex";
+    requests += 1;
+    if (isFlex && terms.lacksFlex) return flexLacking();
+    if (isFlex && (flexLuck.chance(flexRefusalShare) || requests === terms.flexBusyAt))
+      return sleep(flexRefusalMs, clock).then(flexBusy);
     if (isFlex && terms.flexStalls) return stall(init?.signal);
     const { input, cached, keep } = cache.lookUp(request);
     const cacheRead = luck.chance(missShare) ? 0 : cached;
@@ -122,7 +128,7 @@ export function openProvider(terms: ProviderTerms, clock: Clock) {
     for (const bucket of buckets) bucket.take(tokens);
     const headers = { ...announced(), "content-type": "text/event-stream" };
     const breaks = luck.chance(breakShare);
-    bill.microUsd += priceOf(tokens) * (isFlex ? flexPriceShare : 1);
+    bill.microUsd += priceOf(tokens) * (tierFactors[tier] ?? 1);
     bill.flexCalls += Number(isFlex);
     bill.inputTokens += input;
     bill.uncachedTokens += tokens.cacheWrite;
@@ -131,7 +137,7 @@ export function openProvider(terms: ProviderTerms, clock: Clock) {
     await sleep(waitMs + firstTokenMs, clock);
     keep();
     const reply = output < workload.outputTokens ? null : nextReply(request, workload);
-    const events = eventsOfReply[api](reply, tokens, request.tier);
+    const events = eventsOfReply[api](reply, tokens, tier);
     // A stream breaks once its output has begun, which Anthropic shows with its second event.
     const sent = breaks ? events.slice(0, api === "anthropic" ? 2 : 1) : events;
     return new Response(streamEvents(sent, output * outputTokenMs, clock), { headers });

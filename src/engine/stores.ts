@@ -112,4 +112,6 @@ export interface ServerKnowledge {
   readonly outputTokensMax: number;
   readonly thoughts: readonly Thought[];
   readonly hasAnswered?: true;
+  /** The multiples of the standard prices at which replies were billed. */
+  readonly priceFactors?: readonly number[];
 }

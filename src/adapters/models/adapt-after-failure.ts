@@ -2,7 +2,7 @@
 import { digest, type Instant } from "../../core/kernel.ts";
 import type { Sample } from "../../core/prompts/prompt.ts";
 import { sumOf } from "../../engine/budget/tokens.ts";
-import { tokensGuess, usageGuess, usageMax } from "./call-cost.ts";
+import { tokensGuess, usageGuess, usageUnread } from "./call-cost.ts";
 import {
   callFailure,
   lastingFailure,
@@ -19,7 +19,7 @@ import {
   type CallOutcome,
   type ModelServer,
 } from "./server-state.ts";
-import { imagesField, type RequestField, type WireRequest } from "./wire.ts";
+import { imagesField, namesTier, type RequestField, type WireRequest } from "./wire.ts";
 
 /** How long nobody asks a server again that refused our key or account. */
 const blockMs = 60_000;
@@ -49,7 +49,7 @@ export function recoverFromFailure(
   const isBusy = retry.everybody && !retry.lasting;
   const sample = { ...sampleOf(retry), ...(isBusy && { isBusy }) };
   if (retry.billed !== "unknown") return { sample, ...noCost };
-  const usage = usageMax(prompt, server);
+  const usage = usageUnread(prompt, server);
   return { sample: { ...sample, usage }, ...sumOf(usage) };
 }
 
@@ -71,10 +71,10 @@ function emptyAnswer(
     case "garbled":
       return answer({ finish: "stop", usage: usageGuess(prompt, "", server) });
     case "too large":
-      return answer({ finish: "length", usage: usageMax(prompt, server) });
+      return answer({ finish: "length", usage: usageUnread(prompt, server) });
     case "limit reached": {
       const thinkingCutAt = prompt.outputTokensMax;
-      return answer({ finish: "length", usage: usageMax(prompt, server), thinkingCutAt });
+      return answer({ finish: "length", usage: usageUnread(prompt, server), thinkingCutAt });
     }
   }
 }
@@ -215,6 +215,7 @@ function retryUnexplained(said: string, server: ModelServer, request: WireReques
     ...(images.length > 0 ? [imagesField(images)] : []),
     ...request.history.fallbacks,
     ...(server.hasAnswered ? [] : extras[server.access.api]),
+    ...(namesTier(request) && !server.hasAnswered ? (["service_tier"] as const) : []),
     ...(tools.length > 0 && !server.hasAnswered ? (["tools"] as const) : []),
   ];
   const mentionedFirst = [...suspects.filter((one) => said.includes(one)), ...suspects];

@@ -4,6 +4,7 @@ import { APIConnectionError, APIError } from "openai";
 import { z } from "zod";
 import type { Turn } from "../../core/prompts/prompt.ts";
 import { anthropicAddress, readEndpoint } from "./providers.ts";
+import { regionFactor } from "./service-tiers.ts";
 import {
   clientOptions,
   nativeReply,
@@ -98,6 +99,7 @@ function bodyOf(request: WireRequest): Anthropic.MessageCreateParams {
     ...(tools.length > 0 && { tools }),
     ...(effort && { thinking: { type: "adaptive" as const }, output_config: { effort } }),
     ...(!without.has("cache") && cacheMark),
+    ...(!without.has("service_tier") && { service_tier: "standard_only" }),
   } satisfies Anthropic.MessageCreateParams;
   return without.has("stream") ? body : { ...body, stream: true };
 }
@@ -225,6 +227,7 @@ const counted = z.object({
     cache_read_input_tokens: count.catch(0),
     cache_creation_input_tokens: count.catch(0),
     output_tokens_details: z.object({ thinking_tokens: count }).catch({ thinking_tokens: 0 }),
+    inference_geo: text,
   }),
 });
 
@@ -240,5 +243,6 @@ function countMessage(body: unknown): TokenCounts | null {
     output: usage.output_tokens,
     completion: usage.output_tokens,
     reasoning: usage.output_tokens_details.thinking_tokens,
+    priceFactor: usage.inference_geo === "us" ? regionFactor : 1,
   };
 }

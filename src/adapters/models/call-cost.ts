@@ -15,7 +15,13 @@ import type { TokenCounts } from "./wire.ts";
 interface PricedModel {
   readonly setting: ModelSetting;
   readonly thinking: ThinkingLog;
+  /** The multiples of the standard prices at which its replies were billed. */
+  readonly priceFactors: Set<number>;
 }
+
+/** A server that has charged more than the standard prices may do so for any call. */
+export const priceFactorMax = ({ priceFactors }: PricedModel): number =>
+  Math.max(1, ...priceFactors);
 
 export const guessTokensIn = (prompt: Prompt): number =>
   Math.ceil(messagesOf(prompt).reduce((sum, one) => sum + one.content.length, 0) / 3.6) +
@@ -44,10 +50,7 @@ export function thinkingTokensOf(prompt: Prompt, { thinking }: PricedModel): num
   return isOptional ? reservedTokens * reasoningFactorOf(prompt) : reservedTokens;
 }
 
-type Input = Pick<TokenCounts, "input" | "cacheRead" | "cacheWrite" | "isFlex">;
-
-/** What the Flex tier costs, as a share of the standard prices. */
-export const flexShare = 0.5;
+type Input = Pick<TokenCounts, "input" | "cacheRead" | "cacheWrite" | "priceFactor">;
 
 export function usageOf(counts: Input, outputTokens: number, { tiers }: ModelSetting): Usage {
   const { input: inputTokens, cacheRead, cacheWrite } = counts;
@@ -57,38 +60,52 @@ export function usageOf(counts: Input, outputTokens: number, { tiers }: ModelSet
     cacheRead * prices.cacheRead +
     cacheWrite * prices.cacheWrite +
     outputTokens * prices.output;
-  const microUsd = Math.ceil(standard * (counts.isFlex ? flexShare : 1));
+  const microUsd = Math.ceil(standard * counts.priceFactor);
   const cached = cacheRead > 0 && { cachedInputTokens: cacheRead };
   return { inputTokens, outputTokens, microUsd, ...cached };
 }
 
-/** The most that the input can cost: the cache has lost it, and all is written there again. */
-export function inputMax(prompt: Prompt): Input {
-  const input = inputTokensMax(prompt);
-  return { input, cacheRead: 0, cacheWrite: input };
+/** The most that this input can cost: the cache has lost it, and all is written there again. */
+function uncachedInput(input: number, model: PricedModel): Input {
+  return { input, cacheRead: 0, cacheWrite: input, priceFactor: priceFactorMax(model) };
 }
 
-/** What is reserved for a call, and charged for an answer that nobody read to its end. */
-export const usageMax = (prompt: Prompt, model: PricedModel): Usage =>
-  usageOf(
-    inputMax(prompt),
-    prompt.outputTokensMax + thinkingTokensOf(prompt, model),
-    model.setting,
-  );
+/** The input of a call that no server has counted. */
+export const inputGuess = (prompt: Prompt, model: PricedModel): Input =>
+  uncachedInput(inputTokensMax(prompt, tokensAbove), model);
 
-/** Usage of an answer that came without a count: the input at its most, 3 characters a token. */
+/**
+ * A token for up to four letters, for an indentation, and for every other byte. That is 1.4 to 1.9
+ * times the count of OpenAI's tokenizer for code and prose, and the same for random Base64.
+ */
+const tokensAbove = (text: string): number =>
+  Buffer.byteLength(text.replace(/ ?[A-Za-z][a-z]{0,3}| {1,8}/g, "x"));
+
+const outputMax = (prompt: Prompt, model: PricedModel): number =>
+  prompt.outputTokensMax + thinkingTokensOf(prompt, model);
+
+/** What is reserved for a call. */
+export const usageMax = (prompt: Prompt, model: PricedModel): Usage =>
+  usageOf(uncachedInput(inputTokensMax(prompt), model), outputMax(prompt, model), model.setting);
+
+/** What is charged for an answer that nobody read to its end. */
+export const usageUnread = (prompt: Prompt, model: PricedModel): Usage =>
+  usageOf(inputGuess(prompt, model), outputMax(prompt, model), model.setting);
+
+/** Usage of an answer that came without a count, at 3 characters an output token. */
 export function usageGuess(prompt: Prompt, text: string, model: PricedModel): Usage {
   const output = Math.ceil(text.length / 3) + thinkingTokensOf(prompt, model);
-  return usageOf(inputMax(prompt), output, model.setting);
+  return usageOf(inputGuess(prompt, model), output, model.setting);
 }
 
-/** Prices what the server counted, and records its thinking. Null where it counted too little. */
+/** Prices what the server counted, and records its thinking and tier. Null without a count. */
 export function recordUsage(
   counts: TokenCounts | null,
   prompt: Prompt,
   model: PricedModel,
 ): Usage | null {
   if (counts === null || counts.output === null) return null;
+  model.priceFactors.add(counts.priceFactor);
   model.thinking.record(counts.output - Math.min(counts.completion, prompt.outputTokensMax));
   return usageOf(counts, counts.output, model.setting);
 }

@@ -17,16 +17,18 @@ import { readAllowances } from "./announced-limits.ts";
 import {
   allowancesNeeded,
   guessTokensIn,
-  inputMax,
+  inputGuess,
   recordUsage,
   thinkingTokensOf,
   tokensGuess,
   usageGuess,
   usageMax,
   usageOf,
+  usageUnread,
 } from "./call-cost.ts";
 import {
   callFailure,
+  errorIn,
   failureIn,
   failureOf,
   type CallRetry,
@@ -42,6 +44,7 @@ import {
   type CallOutcome,
   type ModelServer,
 } from "./server-state.ts";
+import { flexRefusalOf, type FlexRefusal } from "./service-tiers.ts";
 import type { ModelSettings } from "./settings.ts";
 import {
   isStream,
@@ -101,7 +104,7 @@ export async function callModelServer(
 
 /** How long the Flex tier is waited for, and how long it is avoided after that. */
 const flexWaits = {
-  beginMs: 180_000,
+  beginMs: 900_000,
   whileBusyMs: [2000, 4000, 8000],
   afterRefusalMs: 300_000,
   afterFailureMs: 1_800_000,
@@ -119,9 +122,8 @@ async function sendToFlex(request: WireRequest, sending: Sending): Promise<CallO
   for (const waitMs of [...flexWaits.whileBusyMs, null]) {
     const sent = await sendRequest({ ...request, isFlex: true }, sending);
     if (typeof sent !== "string") return sent;
-    const isBusy = /resource.?unavailable/i.test(sent);
-    if (/service.tier/i.test(sent) && !isBusy) leaveFieldOut(sending.server, "service_tier");
-    if (waitMs === null || !isBusy) break;
+    if (sent === "lacking") leaveFieldOut(sending.server, "flex");
+    if (waitMs === null || sent !== "busy") break;
     await wait(sending.clock, waitMs, sending.ended);
   }
   return null;
@@ -129,15 +131,20 @@ async function sendToFlex(request: WireRequest, sending: Sending): Promise<CallO
 
 /**
  * Answers are streamed, because proxies and gateways close silent connections.
- * @returns the words of the Flex tier if that has refused it, which costs nothing.
+ * @returns why the Flex tier has refused it, which costs nothing.
  */
-async function sendRequest(request: WireRequest, sending: Sending): Promise<CallOutcome | string> {
+async function sendRequest(
+  request: WireRequest,
+  sending: Sending,
+): Promise<CallOutcome | FlexRefusal> {
   const { server, wire, patience, clock, ended } = sending;
   if (ended?.aborted)
     return recoverFromFailure(callFailure(stoppedText), server, request, clock.now());
   const mayStall = request.isFlex === true && !request.without.has("stream");
   const seen: Seen = { early: null, hasBegun: false, lacksOutput: false };
-  const watch = watchCall(patience, clock, ended, () => mayStall && !seen.hasBegun);
+  const silenceMs = Math.max(patience.silenceMs, request.isFlex ? flexWaits.beginMs : 0);
+  const isQueued = () => mayStall && !seen.hasBegun;
+  const watch = watchCall({ ...patience, silenceMs }, clock, ended, isQueued);
   const sentAt = clock.now();
   try {
     const response = await wire.send(request, watch.signal);
@@ -155,14 +162,14 @@ async function sendRequest(request: WireRequest, sending: Sending): Promise<Call
     const events = isStreamed ? await readEvents(response, onEvent) : [];
     const body = isStreamed ? wire.assemble(events) : await readAnswer(response);
     const { hasBegun } = seen;
-    const failure = request.isFlex && !hasBegun && failureIn(body, headers, sentAt);
-    if (failure && !wire.count(body)) return "because" in failure ? failure.because : "";
+    const refusal = request.isFlex && !hasBegun && errorIn(body);
+    if (refusal && !wire.count(body)?.input) return flexRefusalOf(undefined, refusal);
     const received = { body, headers, isStreamed, isDone: events.at(-1) === "[DONE]", hasBegun };
     return withLowerCharge(outcomeOf(received, wire, server, request, clock.now()), seen, sending);
   } catch (error) {
     if (error instanceof APIError && error.headers) followAnnouncedLimits(server, error.headers, 0);
     if (request.isFlex && error instanceof APIError && error.status !== undefined)
-      return error.message;
+      return flexRefusalOf(error.status, error.error);
     const failure = watch.signal.aborted
       ? callFailure(String(watch.signal.reason), { billed: "unknown" })
       : failureOf(error, clock.now());
@@ -192,7 +199,8 @@ function withLowerCharge(outcome: CallOutcome, seen: Seen, { prompt, server }: P
   const { sample } = outcome;
   if (sample.kind !== "faltered" || !sample.usage || sample.completed) return outcome;
   const inputMin = prompt.counted?.tokens ?? guessTokensIn(prompt) / 3;
-  const input = seen.early && seen.early.input >= inputMin ? seen.early : inputMax(prompt);
+  const input =
+    seen.early && seen.early.input >= inputMin ? seen.early : inputGuess(prompt, server);
   const output = seen.lacksOutput ? 0 : sample.usage.outputTokens;
   const { cachedInputTokens: _reported, ...usage } = usageOf(input, output, server.setting);
   const isLower = sumOf(usage).tokens < outcome.tokens || usage.microUsd < outcome.microUsd;
@@ -221,10 +229,10 @@ function watchCall(
     if (clock.now() < due) cancel = clock.at(due, check);
     else controller.abort(`no answer within ${waitedMs / 1000} s (QUORUM_MODEL_TIMEOUT_SECONDS)`);
   };
-  let cancel = clock.at(startedAt + silenceMs, check);
   const cancelQueue = clock.at(startedAt + flexWaits.beginMs, () => {
     if (isQueued()) controller.abort("the Flex tier has stalled, so the standard tier is next");
   });
+  let cancel = clock.at(startedAt + Math.min(silenceMs, deadlineMs), check);
   const stop = (): void => controller.abort(stoppedText);
   ended?.addEventListener("abort", stop);
   return {
@@ -275,7 +283,7 @@ function outcomeOf(
   // A model that had begun may be billed, whatever ended its answer. The counts of a broken answer
   // may be incomplete, so they can only raise the charge.
   const isOpen = hasBegun && (counted === null || outcome.sample.kind === "faltered");
-  const most = isOpen ? usageMax(prompt, server) : null;
+  const most = isOpen ? usageUnread(prompt, server) : null;
   const [usage] = [outcome.sample.usage ?? null, most, counted]
     .filter((one) => one !== null)
     .toSorted((a, b) => b.outputTokens - a.outputTokens);

@@ -3,9 +3,11 @@ import OpenAI from "openai";
 import { z } from "zod";
 import type { Turn } from "../../core/prompts/prompt.ts";
 import { joinDeltas } from "./chat-deltas.ts";
+import { priceFactorOf } from "./service-tiers.ts";
 import {
   clientOptions,
   dataUrl,
+  namesTier,
   nativeReply,
   openingParts,
   readJson,
@@ -53,6 +55,7 @@ function bodyOf(request: WireRequest, host: string): OpenAI.ChatCompletionCreate
     ...(!without.has("temperature") && { temperature: draw.temperature }),
     ...(!without.has("seed") && { seed: draw.seed }),
     ...(!without.has("effort") && draw.effort && { reasoning_effort: draw.effort }),
+    ...(!without.has("service_tier") && namesTier(request) && { service_tier: "default" }),
   } satisfies OpenAI.ChatCompletionCreateParams;
   if (without.has("stream")) return body;
   const counted = !without.has("stream_options") && { stream_options: { include_usage: true } };
@@ -147,6 +150,7 @@ const withUsage = z.union([
   z.object({ usage: z.looseObject({}) }),
   z.object({ x_groq: z.object({ usage: z.looseObject({}) }) }).transform((one) => one.x_groq),
 ]);
+const withTier = z.object({ service_tier: z.string() });
 
 function assembleChunks(events: readonly unknown[]): unknown {
   const failure = events.find((event) => failedChunk.safeParse(event).success);
@@ -159,6 +163,7 @@ function assembleChunks(events: readonly unknown[]): unknown {
   return {
     choices: [{ finish_reason: reason, message: whole }],
     usage: withUsage.safeParse(counted).data?.usage,
+    ...events.flatMap((event) => withTier.safeParse(event).data ?? []).at(-1),
   };
 }
 
@@ -265,6 +270,8 @@ export function countCompletion(body: unknown): TokenCounts | null {
     output: isUncounted ? null : Math.max(written ?? 0, (total ?? 0) - input),
     completion: written ?? 0,
     reasoning: usage.completion_tokens_details.reasoning_tokens,
+    // Flex is never asked for here, and is no discount at every server that has it.
+    priceFactor: Math.max(1, priceFactorOf(withTier.safeParse(body).data?.service_tier ?? "")),
   };
 }
 

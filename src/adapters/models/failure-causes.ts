@@ -100,6 +100,7 @@ const fieldNames: readonly (readonly [RequestField, RegExp])[] = [
   ["seed", /(\b|_)seed\b/i],
   ["effort", new RegExp(effortWords, "i")],
   ["cache", /prompt_cache|cache_control/i],
+  ["service_tier", /service.?tier/i],
   ["stream_options", /stream_options|include_usage/i],
   ["stream", new RegExp(ifRefused("stream(ing)?"), "i")],
   ["max_tokens", /max_?(completion_|output_?|new_)?tokens/i],
@@ -139,8 +140,10 @@ const inBody = z.object({ error: reported });
 const inChoice = z.object({ choices: z.tuple([inBody], z.unknown()) });
 
 /** The codes with which OpenAI and Anthropic say that no retry can help. */
-const spentCodes =
-  /insufficient_quota|credit_balance_exhausted|_(spend|usage)_limit_(exceeded|reached)/;
+const spentCodes = new RegExp(
+  "insufficient_quota|credit_balance_exhausted|billing_(not_active|error)|" +
+    "(spend|usage|billing_hard)_limit_(exceeded|reached)",
+);
 
 const statusByWords: readonly (readonly [RegExp, number])[] = [
   [spentCodes, 429],
@@ -151,6 +154,9 @@ const statusByWords: readonly (readonly [RegExp, number])[] = [
   [/invalid_(request|prompt|image)|content_filter|unsupported_|_policy/i, 400],
 ];
 
+/** The error in the body of a response with a successful status. */
+export const errorIn = (body: unknown) => inBody.safeParse(body).data?.error;
+
 /**
  * Gateways send status 200 before the model has answered, and a failure in the body after it.
  * @returns the failure as with the status that it names or describes; null when there is none.
@@ -158,12 +164,12 @@ const statusByWords: readonly (readonly [RegExp, number])[] = [
  */
 export function failureIn(body: unknown, headers: Headers, now: Instant): ModelFailure | null {
   const midway = inChoice.safeParse(body).data?.choices[0].error;
-  const error = midway ?? inBody.safeParse(body).data?.error;
+  const error = midway ?? errorIn(body);
   if (error === undefined) return null;
-  const message = `${error.code ?? ""} ${error.type ?? ""} ${error.message}`;
+  const statusIn = (text: unknown) => statusByWords.find(([one]) => one.test(String(text)))?.[1];
   const status = /^[45]\d\d$/.test(String(error.code))
     ? Number(error.code)
-    : (statusByWords.find(([pattern]) => pattern.test(message))?.[1] ?? 200);
+    : (statusIn(error.code) ?? statusIn(error.type) ?? statusIn(error.message) ?? 200);
   const failure = failureOfApiError(new APIError(status, error, undefined, headers), now);
   return midway && failure.kind === "faltered" ? { ...failure, billed: "unknown" } : failure;
 }
@@ -219,7 +225,7 @@ function failureOfApiError(error: APIError, now: Instant): ModelFailure {
     return lastingFailure(`the model account has no credit (${said}); add credit`);
   if (status === 413 || contextWords.test(message)) return tooLongFailure(said);
   const isRefused = status !== undefined && status >= 400 && status < 500;
-  if (isRefused && spentWords.test(message)) return noQuota;
+  if (isRefused && (spentCodes.test(message) || spentWords.test(message))) return noQuota;
   if (isRefused && noResponsesWords.test(message) && fieldsIn(message).length === 0)
     return { kind: "unsupported", fields: ["responses"], because: said };
   if (status === 410 || (isRefused && goneWords.test(message)))

@@ -9,7 +9,7 @@ import { imageTokensMax, messagesOf } from "../../engine/budget/tokens.ts";
 import { localLimits } from "../../engine/limits/local.ts";
 import type { Clock, Model } from "../../engine/ports.ts";
 import { anthropicWire } from "./anthropic.ts";
-import { flexShare, reasoningFactorOf, usageMax } from "./call-cost.ts";
+import { priceFactorMax, reasoningFactorOf, usageMax } from "./call-cost.ts";
 import { callModelServer, withinDayBudget, withSlot } from "./call.ts";
 import { chatWire } from "./chat-completions.ts";
 import { responsesWire } from "./openai-responses.ts";
@@ -24,6 +24,7 @@ import {
   type CallOutcome,
   type ModelServer,
 } from "./server-state.ts";
+import { flexFactor } from "./service-tiers.ts";
 import type { ModelSettings } from "./settings.ts";
 import type { ServerAccess, Wire } from "./wire.ts";
 
@@ -114,9 +115,11 @@ export function openModel(
   };
 }
 
+/** Not every model has the Flex tier, so its discount counts only after a reply has shown it. */
 function usualPricesOf(server: ModelServer) {
   const { cacheRead, cacheWrite, output } = server.setting.tiers[0];
-  const share = usesFlex(server) ? flexShare : 1;
+  const isCheaper = usesFlex(server) && server.priceFactors.has(flexFactor);
+  const share = isCheaper ? flexFactor : priceFactorMax(server);
   return { cacheRead: cacheRead * share, cacheWrite: cacheWrite * share, output: output * share };
 }
 

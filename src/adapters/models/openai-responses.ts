@@ -4,6 +4,7 @@ import { z } from "zod";
 import { digest } from "../../core/kernel.ts";
 import type { Turn } from "../../core/prompts/prompt.ts";
 import { fetchShutdownDate, openClient } from "./chat-completions.ts";
+import { priceFactorOf } from "./service-tiers.ts";
 import {
   dataUrl,
   nativeReply,
@@ -51,7 +52,8 @@ function bodyOf(request: WireRequest): OpenAI.Responses.ResponseCreateParams {
     ],
     max_output_tokens: request.outputTokensMax,
     store: false,
-    ...(request.isFlex && { service_tier: "flex" as const }),
+    // Without it, the project's setting may choose Fast mode.
+    ...(!without.has("service_tier") && { service_tier: request.isFlex ? "flex" : "default" }),
     ...(tools.length > 0 && { tools }),
     ...(effort && { reasoning: { effort } }),
     ...(effort && tools.length > 0 && { include: ["reasoning.encrypted_content" as const] }),
@@ -179,6 +181,6 @@ function countResponse(body: unknown): TokenCounts | null {
     output: usage.output_tokens,
     completion: usage.output_tokens,
     reasoning: usage.output_tokens_details.reasoning_tokens,
-    isFlex: tier === "flex",
+    priceFactor: priceFactorOf(tier ?? ""),
   };
 }

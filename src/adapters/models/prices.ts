@@ -1,19 +1,30 @@
 // The prices and context windows of models: as listed, as assumed for an unknown model, or as the
 // operator sets them.
 import { calcPrice, type ModelPrice, type PriceCalculation } from "@pydantic/genai-prices";
+import { regionFactor } from "./service-tiers.ts";
 
-/** Above what most models cost, so that a money cap errs to the safe side. */
-const assumedPrice = { input: 5, output: 20 } as const;
+/** Resellers charge the maker's price for these. Every host of open weights sets its own. */
+const closedModels = /^(gpt-(?!oss)|o\d|claude-|gemini-|grok-)/i;
+
+const bareName = (name: string): string => name.slice(name.lastIndexOf("/") + 1);
+
+/** A money cap errs to the safe side, so a maker's new model counts as much as its largest. */
+const assumedPriceOf = (name: string) =>
+  closedModels.test(bareName(name)) ? { input: 10, output: 50 } : { input: 5, output: 20 };
+
 /** What OpenAI and Anthropic charge for writing to the cache, as a multiple of the input price. */
 const cacheWriteFactor = 1.25;
 
-export const assumedPriceNote = (names: readonly string[]): string =>
-  `The price of ${names.join(", ")} is not known, so Quorum assumes $${assumedPrice.input} and ` +
-  `$${assumedPrice.output} per million input and output tokens; set QUORUM_PRICE_IN and ` +
-  "QUORUM_PRICE_OUT to what your models cost.";
+export function assumedPriceNote(name: string): string {
+  const { input, output } = assumedPriceOf(name);
+  return (
+    `The price of ${name} is not known, so Quorum assumes $${input} and $${output} per million ` +
+    "input and output tokens; set QUORUM_PRICE_IN and QUORUM_PRICE_OUT to what your models cost."
+  );
+}
 
-export function assumedListing(isFree: boolean): Listing {
-  const { input, output } = isFree ? { input: 0, output: 0 } : assumedPrice;
+export function assumedListing(name: string, isFree: boolean): Listing {
+  const { input, output } = isFree ? { input: 0, output: 0 } : assumedPriceOf(name);
   const cache = { cacheRead: input, cacheWrite: input * cacheWriteFactor };
   return { tiers: [{ aboveTokens: 0, input, output, ...cache }], windowTokens: null };
 }
@@ -64,16 +75,21 @@ export interface Listing {
 }
 
 /**
- * Models that are newer than the package's data, each with a listed model for which its provider
- * publishes the same prices and window. An entry is not used once the package lists the model.
+ * Models that are newer than the package's data, each with a listed model that has the same window,
+ * and the multiple of its prices. An entry is not used once the package lists the model.
  */
-const listedAs: Readonly<Record<string, string>> = {
-  "gpt-6.2-sol": "gpt-6.1-sol",
-  "claude-sonnet-5-6": "claude-sonnet-5-5",
-};
+const listedAs = new Map<string, readonly [string, number]>([
+  ["gpt-6.2-sol", ["gpt-6.1-sol", 1]],
+  ["gpt-6.2-astra", ["gpt-6.1-sol", 4]],
+  ["gpt-6.3-astra", ["gpt-6.1-sol", 4]],
+  ["claude-sonnet-5-6", ["claude-sonnet-5-5", 1]],
+  ["claude-opus-5-6", ["claude-opus-5-5", 1]],
+  ["claude-fable-5-2", ["claude-sonnet-5-5", 4]],
+]);
 
-/** Resellers charge the maker's price for these. Every host of open weights sets its own. */
-const closedModels = /^(gpt-(?!oss)|o\d|claude-|gemini-|grok-)/i;
+/** OpenAI's regional addresses cost more for GPT-5.4 and later models. */
+const isSurcharged = (name: string, baseUrl: string): boolean =>
+  /^https:\/\/\w+\.api\.openai\.com\//.test(baseUrl) && /^gpt-(5\.[4-9]|[6-9])/i.test(name);
 
 const hourMs = 3_600_000;
 
@@ -82,9 +98,12 @@ const hourMs = 3_600_000;
  * the price depends on the time of day, the dearest counts, so that a budget errs to the safe side.
  */
 export function lookUpModel(name: string, baseUrl: string, now: number): Listing | null {
-  const bare = name.slice(name.lastIndexOf("/") + 1);
-  const atMaker = closedModels.test(bare) ? [bare, listedAs[bare] ?? bare] : [];
+  const bare = bareName(name);
+  // OpenRouter writes the versions of Claude with a dot.
+  const [like, multiple] = listedAs.get(bare) ?? listedAs.get(bare.replace(".", "-")) ?? [bare, 1];
+  const atMaker = closedModels.test(bare) ? [bare, like] : [];
   const ways = [[name, baseUrl] as const, ...atMaker.map((id) => [id] as const)];
+  const surcharge = isSurcharged(bare, baseUrl) ? regionFactor : 1;
   for (const [id, providerApiUrl] of ways) {
     const [dearest] = Array.from({ length: 8 }, (_, i) => new Date(now + 3 * i * hourMs))
       .map((timestamp) =>
@@ -96,27 +115,28 @@ export function lookUpModel(name: string, baseUrl: string, now: number): Listing
       .filter((found) => found !== null)
       .filter(({ model_price }) => model_price["output_mtok"] !== undefined)
       .toSorted((a, b) => b.total_price - a.total_price);
-    if (dearest) return listingOf(dearest);
+    if (dearest) return listingOf(dearest, surcharge * (id === like ? multiple : 1));
   }
   return null;
 }
 
-function listingOf({ model, model_price: listed }: PriceCalculation): Listing {
+function listingOf({ model, model_price: listed }: PriceCalculation, factor: number): Listing {
   const starts = Object.values(listed).flatMap((price) =>
     typeof price === "object" ? price.tiers.map(({ start }) => start) : [],
   );
   const later = [...new Set(starts)].toSorted((a, b) => a - b);
   return {
-    tiers: [tierOf(listed, 0), ...later.map((start) => tierOf(listed, start))],
+    tiers: [tierOf(listed, 0, factor), ...later.map((start) => tierOf(listed, start, factor))],
     windowTokens: model.context_window ?? null,
   };
 }
 
-function tierOf(listed: ModelPrice, aboveTokens: number): Tier {
+function tierOf(listed: ModelPrice, aboveTokens: number, factor: number): Tier {
   const priceOf = (key: string): number | undefined => {
     const price = listed[key];
-    if (typeof price !== "object") return price;
-    return price.tiers.findLast(({ start }) => start <= aboveTokens)?.price ?? price.base;
+    if (typeof price !== "object") return price && factor * price;
+    const tier = price.tiers.findLast(({ start }) => start <= aboveTokens);
+    return factor * (tier?.price ?? price.base);
   };
   const input = priceOf("input_mtok") ?? 0;
   return {

@@ -35,6 +35,7 @@ export interface ModelServer {
   readonly thinking: ThinkingLog;
   readonly truncation: TruncationLog;
   readonly warming: CacheWarming;
+  readonly priceFactors: Set<number>;
   /** Digests of the requests that were refused once without a reason. */
   refusedOnce: readonly string[];
   /** After one answer, the fields that every request carries cannot be the cause of a refusal. */
@@ -71,6 +72,7 @@ export function serverOf(setting: ModelSetting, clock: Clock, limits: Limits): M
     },
     truncation: truncationLog(clock),
     warming: new CacheWarming(clock),
+    priceFactors: new Set(),
     refusedOnce: [],
     hasAnswered: false,
     outputTokensMax: Infinity,
@@ -87,7 +89,8 @@ export const apiOf = ({ access, unsupported }: ModelServer): Api =>
 export const usesFlex = (server: ModelServer): boolean =>
   server.setting.tier === "flex" &&
   apiOf(server) === "responses" &&
-  !server.unsupported.has("service_tier");
+  !server.unsupported.has("service_tier") &&
+  !server.unsupported.has("flex");
 
 /** The repository's choice for the role, else the operator's for the model, as far as it goes. */
 export function effortOf({ setting, unsupported }: ModelServer, draw: Draw): Effort | undefined {
@@ -168,6 +171,7 @@ export function exchangeLearned(server: ModelServer, other?: ServerKnowledge): S
     for (const field of other.unsupported.filter(isField)) leaveFieldOut(server, field);
     server.outputTokensMax = Math.min(server.outputTokensMax, other.outputTokensMax);
     server.hasAnswered ||= other.hasAnswered === true;
+    for (const factor of other.priceFactors ?? []) server.priceFactors.add(factor);
   }
   const { unsupported, outputTokensMax, thinking, hasAnswered } = server;
   const thoughts = thinking.merge(other?.thoughts ?? []);
@@ -175,6 +179,7 @@ export function exchangeLearned(server: ModelServer, other?: ServerKnowledge): S
     unsupported: [...unsupported],
     outputTokensMax,
     thoughts,
+    priceFactors: [...server.priceFactors],
     ...(hasAnswered && { hasAnswered }),
   };
 }

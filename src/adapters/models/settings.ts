@@ -133,7 +133,7 @@ export function parseModelSettings(
     name: route.name,
     access: route.access,
     calledAs: { ...calledAs, ...variablesOf(route, env) },
-    ...withSetPrices(listings[i] ?? assumedListing(isFree(route)), {
+    ...withSetPrices(listings[i] ?? assumedListing(route.name, isFree(route)), {
       input: input?.[i],
       output: output?.[i],
       cacheRead: cacheRead?.[i],
@@ -155,7 +155,7 @@ export function parseModelSettings(
     dayTokensMax: dayTokensMax === Infinity ? null : dayTokensMax,
     notes: [
       ...misroutedNotes(routes),
-      ...(assumed.length > 0 ? [assumedPriceNote(assumed.map(({ name }) => name))] : []),
+      ...assumed.map(({ name }) => assumedPriceNote(name)),
       ...(env["QUORUM_MODEL"]?.trim() ? [] : underpricingNotes(first, listings[0]?.tiers[0])),
     ],
   });

@@ -21,6 +21,7 @@ const requestFields = [
   "effort max",
   "cache",
   "service_tier",
+  "flex",
   "stream_options",
   "stream",
   "max_tokens",
@@ -56,12 +57,16 @@ export interface WireRequest {
   /** The limit that is sent: the prompt's, and room for reasoning where that counts toward it. */
   readonly outputTokensMax: number;
   readonly without: ReadonlySet<RequestField>;
-  /** It asks for OpenAI's slower tier. */
+  /** It asks for OpenAI's slower tier, and otherwise names the standard one. */
   readonly isFlex?: true;
   /** The prompt's images, or none if they were refused. */
   readonly images: readonly Image[];
   readonly history: History;
 }
+
+/** In chat completions, the servers of other makers refuse a tier, or have other names for it. */
+export const namesTier = ({ api, model }: WireRequest): boolean =>
+  api !== "chat" || /(^|\/)(gpt-(?!oss)|o\d)/i.test(model);
 
 export interface History {
   /** Of all that the request shows the model, and so of what the reply's reasoning follows. */
@@ -80,8 +85,8 @@ export interface TokenCounts {
   /** Of that, what the server reported as the completion, to which its limit applies. */
   readonly completion: number;
   readonly reasoning: number;
-  /** The reply says that the Flex tier has served it. */
-  readonly isFlex?: boolean;
+  /** What the tier or region that the reply names costs, as a multiple of the standard prices. */
+  readonly priceFactor: number;
 }
 
 export interface WireReply {

@@ -29,15 +29,15 @@ export const messagesOf = ({ system, user, tools = [], turns = [] }: Prompt): Me
   ]),
 ];
 
+type Measure = (text: string) => number;
+
 /**
  * No more input tokens than this: a byte-level tokenizer never makes more tokens than there are
  * bytes. Ordinary text has about a quarter of it.
  */
-function inputBytesOf(prompt: Prompt): number {
+function inputBytesOf(prompt: Prompt, measure: Measure = Buffer.byteLength): number {
   const { images = [], tools = [], turns = [] } = prompt;
-  const texts = messagesOf(prompt).map(
-    ({ content }) => Buffer.byteLength(content) + templateTokens,
-  );
+  const texts = messagesOf(prompt).map(({ content }) => measure(content) + templateTokens);
   const reasoning = turns.map(({ native }) => native?.json.length ?? 0);
   const others = images.length * imageTokensMax + (tools.length > 0 ? toolUseTokens : 0);
   return [...texts, ...reasoning].reduce((sum, tokens) => sum + tokens, others);
@@ -55,11 +55,12 @@ export const newestTurnOf = ({ about, outputTokensMax, turns = [] }: Prompt): Pr
 /**
  * The server's last count, and the bytes of what is new. Earlier turns get a margin, because they
  * are sent in another form if the server refuses them.
+ * @param measure takes the place of bytes, where no strict bound is needed.
  */
-export function inputTokensMax(prompt: Prompt): number {
+export function inputTokensMax(prompt: Prompt, measure?: Measure): number {
   const { counted, turns = [] } = prompt;
-  const added = inputBytesOf(newestTurnOf(prompt)) + turns.length * templateTokens;
-  return Math.min(inputBytesOf(prompt), (counted?.tokens ?? Infinity) + added);
+  const added = inputBytesOf(newestTurnOf(prompt), measure) + turns.length * templateTokens;
+  return Math.min(inputBytesOf(prompt, measure), (counted?.tokens ?? Infinity) + added);
 }
 
 /** Tokens and money of one call at their most. */

@@ -152,6 +152,7 @@ describe("a request", () => {
     ];
     expect(sent?.body).toEqual({
       model: "gpt-6.1-sol",
+      service_tier: "default",
       messages: [
         { role: "system", content: "Be brief." },
         { role: "user", content: parts },
@@ -180,6 +181,7 @@ describe("a request", () => {
     ];
     expect(sent?.body).toEqual({
       model: "gpt-6.1-sol",
+      service_tier: "default",
       instructions: "Be brief.",
       input: [
         { role: "user", content },
@@ -211,6 +213,7 @@ describe("a request", () => {
     ];
     expect(sent?.body).toEqual({
       model: "claude-sonnet-5-5",
+      service_tier: "standard_only",
       system: "Be brief.",
       messages: [
         { role: "user", content },

@@ -9,7 +9,11 @@ import { manualClock } from "./manual-clock.ts";
 import { prompt, settings } from "./questions.ts";
 
 function usageOf(counts: object, env: Record<string, string> = { QUORUM_PRICE_CACHED: "0.5" }) {
-  const model = { setting: settings(env).models[0], thinking: thinkingLog(10, manualClock()) };
+  const model = {
+    setting: settings(env).models[0],
+    thinking: thinkingLog(10, manualClock()),
+    priceFactors: new Set<number>(),
+  };
   return recordUsage(
     countCompletion({ usage: { completion_tokens: 5, ...counts } }),
     prompt,

@@ -4,7 +4,16 @@ import { openModel } from "../../../src/adapters/models/model.ts";
 import type { Sample } from "../../../src/core/prompts/prompt.ts";
 import { nock } from "../../nock.ts";
 import { manualClock } from "./manual-clock.ts";
-import { completion, draw, host, key, prompt, saying, settings } from "./questions.ts";
+import {
+  completion,
+  draw,
+  host,
+  key,
+  prompt,
+  saying,
+  settings,
+  unreadMicroUsd,
+} from "./questions.ts";
 
 afterEach(() => {
   const pending = nock.pendingMocks();
@@ -102,7 +111,7 @@ describe("a chat completion", () => {
 
   it("of more than 1 MiB counts as cut off and as dear as it can have been", async () => {
     const sample = await sampleFor(200, completion(saying("x".repeat(2_000_000))));
-    const usage = { microUsd: model().costMax(prompt, draw) };
+    const usage = { microUsd: unreadMicroUsd };
     expect(sample).toMatchObject({ kind: "answered", text: "", finish: "length", usage });
   });
 });

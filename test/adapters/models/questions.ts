@@ -25,6 +25,9 @@ export const prompt: Prompt = {
   outputTokensMax: 100,
 };
 
+/** What is charged if nobody reads the answer to `prompt`: 72 input tokens and the whole limit. */
+export const unreadMicroUsd = 72 * 2.5 + 100 * 10;
+
 export const picture: Image = { name: "totals.png", mediaType: "image/png", base64: "iVBORw0K" };
 
 export const draw: Draw = { model: 0, variant: 0, temperature: 0.4, seed: 7 };

@@ -1,5 +1,6 @@
 // The Flex tier and its fallback, the chosen effort, and what a stream without output is charged.
 import { expect, it } from "vitest";
+import { flexBusy, flexBusyError, flexLacking } from "../../../lab/provider/refusals.ts";
 import { openModel } from "../../../src/adapters/models/model.ts";
 import { parseModelSettings } from "../../../src/adapters/models/settings.ts";
 import type { Draw, Prompt } from "../../../src/core/prompts/prompt.ts";
@@ -27,6 +28,10 @@ const servedAt = (tier = "default") =>
 const refusal = (status: number, message: string) =>
   Response.json({ error: { message } }, { status });
 const asAsked: Answering = (body) => servedAt(body.service_tier);
+const onlyStandard =
+  (refuse: () => Response): Answering =>
+  (body) =>
+    body.service_tier === "flex" ? refuse() : servedAt();
 
 function serving(answer: Answering, env: Record<string, string> = {}) {
   const [sent, clock] = [[] as Body[], manualClock()];
@@ -39,7 +44,7 @@ function serving(answer: Answering, env: Record<string, string> = {}) {
   });
   const ask = (how: Partial<Draw> = {}, asked: Prompt = prompt) =>
     model.sample(asked, { ...draw, effort: "medium", ...how });
-  const tiers = () => sent.map((body) => body.service_tier ?? "standard");
+  const tiers = () => sent.map((body) => body.service_tier ?? "none");
   return { sent, clock, model, ask, tiers };
 }
 
@@ -51,7 +56,7 @@ it("books the tier that the reply names, and reserves the standard price", async
   expect(await flex.ask()).toMatchObject(costing(standardPrice / 2));
   expect(await standard.ask()).toMatchObject(costing(standardPrice));
   expect(await serving(() => servedAt("default")).ask()).toMatchObject(costing(standardPrice));
-  expect([flex.tiers(), standard.tiers()]).toEqual([["flex"], ["standard"]]);
+  expect([flex.tiers(), standard.tiers()]).toEqual([["flex"], ["default"]]);
   expect(flex.model.costMax(prompt, draw)).toBe(standard.model.costMax(prompt, draw));
   expect([flex.model.prices?.(0).output, standard.model.prices?.(0).output]).toEqual([5, 10]);
 });
@@ -59,53 +64,115 @@ it("books the tier that the reply names, and reserves the standard price", async
 it("does not keep a person waiting for the slower tier", async () => {
   const { ask, tiers } = serving(asAsked);
   await ask({ isAwaited: true });
-  expect(tiers()).toEqual(["standard"]);
+  expect(tiers()).toEqual(["default"]);
 });
 
 it.each([
   ["a rate limit", () => refusal(429, "Rate limit reached")],
   ["an error in the stream", () => streamOf([{ type: "error", message: "It failed" }])],
 ])("falls back in the same call for %s, and tries again later", async (_, refuse) => {
-  const { ask, tiers, clock } = serving((body) => (body.service_tier ? refuse() : servedAt()));
+  const { ask, tiers, clock } = serving(onlyStandard(refuse));
   expect(await ask()).toMatchObject(costing(standardPrice));
   await ask();
   clock.advance(300_000);
   await ask();
-  expect(tiers()).toEqual(["flex", "standard", "standard", "flex", "standard"]);
+  expect(tiers()).toEqual(["flex", "default", "default", "flex", "default"]);
 });
 
-it("remembers a model without it, and then estimates at the standard price", async () => {
-  const { ask, tiers, clock, model } = serving((body) =>
-    body.service_tier ? refusal(400, "Invalid service_tier argument") : servedAt(),
-  );
-  await ask();
-  clock.advance(300_000);
-  await ask();
-  expect([tiers(), model.prices?.(0).output]).toEqual([["flex", "standard", "standard"], 10]);
+it("lowers no estimate before a reply of any worker has shown the discount", async () => {
+  const [one, other] = [serving(asAsked), serving(asAsked)];
+  expect(one.model.prices?.(0).output).toBe(10);
+  await one.ask();
+  other.model.learned?.(draw, one.model.learned?.(draw));
+  expect(other.model.prices?.(0).output).toBe(5);
 });
+
+it.each([undefined, "Invalid service_tier argument"])(
+  "remembers a model that lacks it (%s), and still names the standard tier",
+  async (words) => {
+    const { ask, tiers, clock, model } = serving(onlyStandard(() => flexLacking(words)));
+    await ask();
+    clock.advance(300_000);
+    await ask();
+    expect([tiers(), model.prices?.(0).output]).toEqual([["flex", "default", "default"], 10]);
+  },
+);
+
+it("names no tier to a server that refuses the field", async () => {
+  const { ask, tiers } = serving((body) =>
+    body.service_tier ? refusal(400, "Unknown parameter: 'service_tier'.") : servedAt(),
+  );
+  expect(await ask()).toMatchObject({ kind: "faltered", retryAfterMs: 0 });
+  expect(await ask()).toMatchObject(costing(standardPrice));
+  expect(tiers()).toEqual(["flex", "default", "none"]);
+});
+
+it.each(["fast", "priority"])(
+  "books and then reserves double if %s serves a call",
+  async (tier) => {
+    const { ask, model } = serving(() => servedAt(tier), { QUORUM_MODEL_TIER: "standard" });
+    const reserved = model.costMax(prompt, draw);
+    expect(await ask()).toMatchObject(costing(2 * standardPrice));
+    expect(model.costMax(prompt, draw) / reserved).toBeCloseTo(2);
+    expect(model.prices?.(0).output).toBe(20);
+  },
+);
 
 it.each([
-  [3, ["flex", "flex", "flex", "flex"], standardPrice / 2],
-  [4, ["flex", "flex", "flex", "flex", "standard"], standardPrice],
-])("waits a little for a tier that is busy %i times", async (times, asked, price) => {
-  const { ask, tiers, clock, sent } = serving((body) =>
-    sent.length <= times ? refusal(429, "Resource Unavailable") : servedAt(body.service_tier),
-  );
-  const ticking = setInterval(() => clock.advance(500));
-  expect(await ask().finally(() => clearInterval(ticking))).toMatchObject(costing(price));
-  expect(tiers()).toEqual(asked);
+  ["chat", "gpt-6.1-sol", "default"],
+  ["chat", "openai/gpt-6.1-sol", "default"],
+  ["chat", "openai/gpt-oss-120b", "none"],
+  ["anthropic", "claude-sonnet-5-5", "standard_only"],
+])("names the tier over %s for %s: %s", async (api, name, tier) => {
+  const { ask, tiers } = serving(asAsked, { QUORUM_MODEL_API: api, QUORUM_MODEL: name });
+  await ask();
+  expect(tiers()).toEqual([tier]);
 });
 
-it("gives a stalled call up, charges it, and then uses the standard tier", async () => {
+it("books a tenth more for a workspace that Anthropic serves in one region", async () => {
+  const usage = { input_tokens: 1000, output_tokens: 0, inference_geo: "us" };
+  const { ask } = serving(() => Response.json({ stop_reason: "end_turn", content: [], usage }), {
+    QUORUM_MODEL_API: "anthropic",
+  });
+  expect(await ask()).toMatchObject(costing(2200));
+});
+
+const failedBusy = { status: "failed", error: flexBusyError, output: [] };
+
+it.each([
+  [1, flexBusy, ["flex", "flex"]],
+  [1, () => streamOf([{ type: "error", error: flexBusyError }]), ["flex", "flex"]],
+  [1, () => streamOf([{ type: "response.failed", response: failedBusy }]), ["flex", "flex"]],
+  [3, () => refusal(429, "Resource Unavailable"), ["flex", "flex", "flex", "flex"]],
+  [4, flexBusy, ["flex", "flex", "flex", "flex", "default"]],
+])("waits a little for a tier that is busy %i times, and uses it again", async (...row) => {
+  const [times, refuse, asked] = row;
+  const { ask, tiers, clock, sent } = serving((body) =>
+    sent.length <= times ? refuse() : servedAt(body.service_tier),
+  );
+  const ticking = setInterval(() => clock.advance(500));
+  const price = asked.includes("default") ? standardPrice : standardPrice / 2;
+  expect(await ask().finally(() => clearInterval(ticking))).toMatchObject(costing(price));
+  clock.advance(300_000);
+  await ask();
+  expect(tiers()).toEqual([...asked, "flex"]);
+});
+
+it("gives a stalled call up after 15 minutes, and then uses the standard tier", async () => {
+  const waits: boolean[] = [];
   const { ask, tiers, clock } = serving((body, signal) => {
-    if (!body.service_tier) return servedAt();
-    queueMicrotask(() => clock.advance(180_000));
+    if (body.service_tier !== "flex") return servedAt();
+    queueMicrotask(() => {
+      clock.advance(899_000);
+      waits.push(!signal.aborted);
+      clock.advance(1000);
+    });
     return new Promise((_, reject) => signal.addEventListener("abort", reject));
   });
   const stalled = { because: expect.stringContaining("stalled"), usage: { outputTokens: 16_100 } };
   expect(await ask()).toMatchObject(stalled);
   expect(await ask()).toMatchObject(costing(standardPrice));
-  expect(tiers()).toEqual(["flex", "standard"]);
+  expect([waits, tiers()]).toEqual([[true], ["flex", "default"]]);
 });
 
 it("uses it by default only where nobody waits, and names a wrong value", () => {
@@ -150,6 +217,8 @@ it("steps down to the highest effort that the model has", async () => {
 
 it.each([
   "credit_balance_exhausted",
+  "billing_not_active",
+  "usage_limit_exceeded",
   "project_spend_limit_exceeded",
   "organization_usage_limit_exceeded",
 ])("takes %s in a stream for a used-up quota", async (code) => {
@@ -162,6 +231,18 @@ it.each([
 });
 
 const large = { ...prompt, user: "word ".repeat(80_000) };
+
+it("takes an error's code before its words", async () => {
+  const error = { code: "invalid_api_key", message: "See your quota and rate limits." };
+  const sample = await serving(() => streamOf([{ type: "error", error }])).ask();
+  expect(sample).toMatchObject({ lasting: true, because: expect.stringContaining("the key") });
+});
+
+it("charges a first call that breaks before any output for its words, not its bytes", async () => {
+  const sample = await serving(() => streamOf(responseEvents.slice(0, 1))).ask({}, large);
+  expect(sample.usage?.inputTokens).toBeGreaterThan(80_000);
+  expect(sample.usage?.microUsd).toBeLessThan(210_000);
+});
 
 it("charges only the counted input for an overload before any output", async () => {
   const start = {

@@ -10,7 +10,7 @@ import { OutsideError } from "../../../src/engine/ports.ts";
 import { memoryDays, type DayStore } from "../../../src/engine/stores.ts";
 import { asStream, eventStream, messageEvents } from "./exchanges/streams.ts";
 import { manualClock } from "./manual-clock.ts";
-import { completion, draw, prompt, saying, settings } from "./questions.ts";
+import { completion, draw, prompt, saying, settings, unreadMicroUsd } from "./questions.ts";
 
 let server: Server | null = null;
 
@@ -55,7 +55,7 @@ describe("a model server", () => {
     expect(sample).toMatchObject({
       kind: "faltered",
       because: "small: no answer within 600 s (QUORUM_MODEL_TIMEOUT_SECONDS)",
-      usage: { microUsd: model.costMax(prompt, draw) },
+      usage: { microUsd: unreadMicroUsd },
     });
     await closed.promise;
     expect(gone).toBe(true);
@@ -66,10 +66,13 @@ describe("a model server", () => {
     const url = await listen(() => ended.abort());
     const clock = manualClock();
     const model = openModel(at(url), clock, null);
-    const most = model.costMax(prompt, draw);
     const ask = () => model.sample(prompt, draw, ended.signal);
     const because = "small: Quorum was stopped before an answer came";
-    expect(await ask()).toMatchObject({ kind: "faltered", because, usage: { microUsd: most } });
+    expect(await ask()).toMatchObject({
+      kind: "faltered",
+      because,
+      usage: { microUsd: unreadMicroUsd },
+    });
     expect(await ask()).not.toHaveProperty("usage");
     expect(clock.waiting()).toBe(0);
   });
@@ -275,7 +278,7 @@ describe("the day's money", () => {
     const refused = await spend(1e6, (_, response) => void response.writeHead(500).end());
     expect(refused.spent).toBe(0);
     const cut = await spend(1e6, (request) => void request.socket.destroy());
-    expect(cut.spent).toBe(cut.most);
+    expect(cut.spent).toBe(unreadMicroUsd);
   });
 
   it("that cannot be counted stops the call, and never costs an answer its place", async () => {

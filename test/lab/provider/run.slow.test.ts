@@ -103,6 +103,19 @@ describe("the Flex tier", () => {
     expect(run.spend.spent / bill.microUsd).toBeCloseTo(1, 3);
   });
 
+  it.each<[Partial<Scenario>, number]>([
+    [{ env, flexBusyAt: 20 }, 1],
+    [{ env, lacksFlex: true, defaultTier: "fast" }, 0],
+    [{ defaultTier: "fast" }, 0],
+    [{ defaultTier: "fast", api: "chat" }, 0],
+  ])("books a feature as it is billed with %j", async (own, flexShare) => {
+    const usual = await play({ workload: feature, api: own.api ?? "responses" });
+    const { run, bill } = await play({ workload: feature, ...own });
+    expect([run.phase.kind, bill.flexCalls / bill.calls]).toEqual(["done", flexShare]);
+    expect(run.spend.spent / bill.microUsd).toBeCloseTo(1, 3);
+    expect(bill.microUsd / usual.bill.microUsd).toBeCloseTo(1 - flexShare / 2, 1);
+  });
+
   it("delays a run by at most a fifth if it refuses every call", async () => {
     const [usual, refused] = [await play({}), await play({ env, flexRefusalShare: 1 })];
     expect(refused.run.phase.kind).toBe("done");
