@@ -341,7 +341,8 @@ export const configSchema = z.strictObject({
   language: language.optional(),
   budget: z
     .strictObject({
-      runUsd: z.number().min(0).max(usdMax).default(5),
+      /** The default covers nine of ten large features with either default model. */
+      runUsd: z.number().min(0).max(usdMax).default(20),
       /** Of one unit, before a person is asked; a retry resets the unit's budget instead. */
       unitUsd: usd,
       /** Of one UTC day, over all runs of the repository. */

@@ -74,6 +74,7 @@ export function startedWith(settings: Settings = {}): Started {
       ...defaultConfig,
       vote: { ...defaultConfig.vote, ...quick, ...vote },
       limits: { ...defaultConfig.limits, ...limits },
+      budget: { ...defaultConfig.budget, runUsd: 5 },
       ...config,
     },
     mode: "auto",

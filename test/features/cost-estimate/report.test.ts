@@ -43,17 +43,18 @@ describe("the estimate", () => {
   });
 
   it.each([
-    ["flex", "usually $1.36, at most $3.25", false],
-    ["standard", "usually $2.62, at most $6.39", true],
-  ] as const)("of 500 lines with OpenAI's default at the %s tier", (tier, range, warns) => {
-    const read = parseModelSettings({ OPENAI_API_KEY: "sk-proj-0123456789" }, {}, tier);
+    ["sk-proj-0123456789", "usually $2.62, at most $6.39"],
+    ["sk-ant-0123456789", "usually $7.14, at most $17.70"],
+  ])("of 500 lines fits the default budget with the key %s", (key, range) => {
+    const read = parseModelSettings({ OPENAI_API_KEY: key }, {}, "flex");
     const prices = read.ok && openModel(read.value, manualClock(), null).prices?.(0);
     assert(read.ok && !!prices, "the default model has a price");
     const solutionCosts = solutionCostsOf([{ name: read.value.models[0].name, prices }]);
     const terms = { solutionCosts, config: defaultConfig };
     const plan = statusComment(after(terms, planOf({ ...unit("u1"), lines: 500 })));
     expect(plan).toContain(`${range} in nine of ten runs. This is a rough default from public`);
-    expect(plan.includes("Warning")).toBe(warns);
+    expect(plan).not.toContain("Warning");
+    expect(estimateLines(fold(startedWith(terms)))).toEqual([]);
   });
 
   it("is in tokens where no price is known", () => {
