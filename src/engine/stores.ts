@@ -112,6 +112,7 @@ export interface ServerKnowledge {
   readonly outputTokensMax: number;
   readonly thoughts: readonly Thought[];
   readonly hasAnswered?: true;
-  /** The multiples of the standard prices at which replies were billed. */
-  readonly priceFactors?: readonly number[];
+  readonly hasServedFlex?: true;
+  /** The multiple of the standard prices at which the last reply outside Flex was billed. */
+  readonly surcharge?: number;
 }

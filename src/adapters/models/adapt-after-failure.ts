@@ -94,6 +94,10 @@ const toolWords = new RegExp(
   "i",
 );
 
+/** Once a server has taken the tier, no error's words remove it, since that can double the bill. */
+const mayLackTiers = (server: ModelServer, request: WireRequest): boolean =>
+  !server.hasAnswered && namesTier(request);
+
 /** Changes later requests where that can help. @returns whether and when to try again. */
 function adaptTo(failure: Refusal, server: ModelServer, request: WireRequest): CallRetry {
   const { because } = failure;
@@ -102,6 +106,9 @@ function adaptTo(failure: Refusal, server: ModelServer, request: WireRequest): C
     return retryWithout([imagesField(request.images)], because, server, request);
   if (request.prompt.tools?.length && !isBusy && toolWords.test(because))
     return retryWithout(["tools"], because, server, request);
+  const isPassing = isBusy && !failure.lasting;
+  if (mayLackTiers(server, request) && !isPassing && /service.?tier/i.test(because))
+    return retryWithout(["service_tier"], because, server, request);
   const limit = lowerLimit(failure, request);
   if (limit !== null && limit >= outputTokensMin) {
     server.outputTokensMax = Math.min(server.outputTokensMax, limit);
@@ -205,7 +212,7 @@ const extras: Readonly<Record<Api, readonly RequestField[]>> = {
 
 /**
  * A refusal without a reason is tried again as it was. If it recurs, what the request can do
- * without is left out one by one, and only then is a person asked. What did not help is put back.
+ * without is left out one by one, and only then is a person asked. If none helps, all are put back.
  */
 function retryUnexplained(said: string, server: ModelServer, request: WireRequest): CallRetry {
   if (noteFirstRefusal(server, request))
@@ -214,8 +221,8 @@ function retryUnexplained(said: string, server: ModelServer, request: WireReques
   const suspects: readonly RequestField[] = [
     ...(images.length > 0 ? [imagesField(images)] : []),
     ...request.history.fallbacks,
+    ...(mayLackTiers(server, request) ? (["service_tier"] as const) : []),
     ...(server.hasAnswered ? [] : extras[server.access.api]),
-    ...(namesTier(request) && !server.hasAnswered ? (["service_tier"] as const) : []),
     ...(tools.length > 0 && !server.hasAnswered ? (["tools"] as const) : []),
   ];
   const mentionedFirst = [...suspects.filter((one) => said.includes(one)), ...suspects];

@@ -7,6 +7,7 @@ import { anthropicAddress, readEndpoint } from "./providers.ts";
 import { regionFactor } from "./service-tiers.ts";
 import {
   clientOptions,
+  namesTier,
   nativeReply,
   openingParts,
   parsedOrText,
@@ -99,7 +100,7 @@ function bodyOf(request: WireRequest): Anthropic.MessageCreateParams {
     ...(tools.length > 0 && { tools }),
     ...(effort && { thinking: { type: "adaptive" as const }, output_config: { effort } }),
     ...(!without.has("cache") && cacheMark),
-    ...(!without.has("service_tier") && { service_tier: "standard_only" }),
+    ...(!without.has("service_tier") && namesTier(request) && { service_tier: "standard_only" }),
   } satisfies Anthropic.MessageCreateParams;
   return without.has("stream") ? body : { ...body, stream: true };
 }

@@ -12,16 +12,13 @@ import type { Thought } from "../../engine/stores.ts";
 import type { ModelSetting } from "./settings.ts";
 import type { TokenCounts } from "./wire.ts";
 
-interface PricedModel {
+export interface PricedModel {
   readonly setting: ModelSetting;
   readonly thinking: ThinkingLog;
-  /** The multiples of the standard prices at which its replies were billed. */
-  readonly priceFactors: Set<number>;
+  /** The multiple of the standard prices at which the last reply outside Flex was billed. */
+  surcharge: number;
+  hasServedFlex: boolean;
 }
-
-/** A server that has charged more than the standard prices may do so for any call. */
-export const priceFactorMax = ({ priceFactors }: PricedModel): number =>
-  Math.max(1, ...priceFactors);
 
 export const guessTokensIn = (prompt: Prompt): number =>
   Math.ceil(messagesOf(prompt).reduce((sum, one) => sum + one.content.length, 0) / 3.6) +
@@ -67,7 +64,7 @@ export function usageOf(counts: Input, outputTokens: number, { tiers }: ModelSet
 
 /** The most that this input can cost: the cache has lost it, and all is written there again. */
 function uncachedInput(input: number, model: PricedModel): Input {
-  return { input, cacheRead: 0, cacheWrite: input, priceFactor: priceFactorMax(model) };
+  return { input, cacheRead: 0, cacheWrite: input, priceFactor: model.surcharge };
 }
 
 /** The input of a call that no server has counted. */
@@ -105,7 +102,8 @@ export function recordUsage(
   model: PricedModel,
 ): Usage | null {
   if (counts === null || counts.output === null) return null;
-  model.priceFactors.add(counts.priceFactor);
+  if (counts.priceFactor < 1) model.hasServedFlex = true;
+  else model.surcharge = counts.priceFactor;
   model.thinking.record(counts.output - Math.min(counts.completion, prompt.outputTokensMax));
   return usageOf(counts, counts.output, model.setting);
 }

@@ -141,10 +141,8 @@ async function sendRequest(
   if (ended?.aborted)
     return recoverFromFailure(callFailure(stoppedText), server, request, clock.now());
   const mayStall = request.isFlex === true && !request.without.has("stream");
-  const seen: Seen = { early: null, hasBegun: false, lacksOutput: false };
-  const silenceMs = Math.max(patience.silenceMs, request.isFlex ? flexWaits.beginMs : 0);
-  const isQueued = () => mayStall && !seen.hasBegun;
-  const watch = watchCall({ ...patience, silenceMs }, clock, ended, isQueued);
+  const seen: Seen = { counts: null, hasBegun: false, lacksOutput: false };
+  const watch = watchCall(patience, clock, ended, () => mayStall && !seen.hasBegun);
   const sentAt = clock.now();
   try {
     const response = await wire.send(request, watch.signal);
@@ -154,7 +152,7 @@ async function sendRequest(
     seen.lacksOutput = isStreamed && wire.beginsOutput !== undefined;
     const onEvent = (event: unknown): void => {
       watch.heard();
-      seen.early ??= wire.countEarly?.(event) ?? null;
+      seen.counts ??= wire.countEarly?.(event) ?? null;
       seen.hasBegun ||= wire.showsPromptRead(event);
       seen.lacksOutput &&= !wire.beginsOutput?.(event);
       if (seen.hasBegun) sending.releaseOthers();
@@ -163,9 +161,12 @@ async function sendRequest(
     const body = isStreamed ? wire.assemble(events) : await readAnswer(response);
     const { hasBegun } = seen;
     const refusal = request.isFlex && !hasBegun && errorIn(body);
-    if (refusal && !wire.count(body)?.input) return flexRefusalOf(undefined, refusal);
+    const counts = wire.count(body);
+    if (refusal && !counts?.input) return flexRefusalOf(undefined, refusal);
+    seen.counts = counts ?? seen.counts;
+    seen.lacksOutput &&= !counts?.output;
     const received = { body, headers, isStreamed, isDone: events.at(-1) === "[DONE]", hasBegun };
-    return withLowerCharge(outcomeOf(received, wire, server, request, clock.now()), seen, sending);
+    return withBrokenCharge(outcomeOf(received, wire, server, request, clock.now()), seen, sending);
   } catch (error) {
     if (error instanceof APIError && error.headers) followAnnouncedLimits(server, error.headers, 0);
     if (request.isFlex && error instanceof APIError && error.status !== undefined)
@@ -173,7 +174,7 @@ async function sendRequest(
     const failure = watch.signal.aborted
       ? callFailure(String(watch.signal.reason), { billed: "unknown" })
       : failureOf(error, clock.now());
-    return withLowerCharge(
+    return withBrokenCharge(
       recoverFromFailure(failure, server, request, clock.now()),
       seen,
       sending,
@@ -185,7 +186,7 @@ async function sendRequest(
 
 /** What a stream has shown so far. */
 interface Seen {
-  early: TokenCounts | null;
+  counts: TokenCounts | null;
   hasBegun: boolean;
   /** It would have announced any output, also reasoning that is not shown. */
   lacksOutput: boolean;
@@ -195,16 +196,16 @@ interface Seen {
  * A stream that broke is charged the input that it has counted, and no output if it had none. A
  * count far below what was sent may be a gateway's placeholder.
  */
-function withLowerCharge(outcome: CallOutcome, seen: Seen, { prompt, server }: PendingCall) {
+function withBrokenCharge(outcome: CallOutcome, seen: Seen, { prompt, server }: PendingCall) {
   const { sample } = outcome;
   if (sample.kind !== "faltered" || !sample.usage || sample.completed) return outcome;
   const inputMin = prompt.counted?.tokens ?? guessTokensIn(prompt) / 3;
-  const input =
-    seen.early && seen.early.input >= inputMin ? seen.early : inputGuess(prompt, server);
+  const counts = seen.counts && seen.counts.input >= inputMin ? seen.counts : null;
+  const input = counts ?? inputGuess(prompt, server);
   const output = seen.lacksOutput ? 0 : sample.usage.outputTokens;
   const { cachedInputTokens: _reported, ...usage } = usageOf(input, output, server.setting);
   const isLower = sumOf(usage).tokens < outcome.tokens || usage.microUsd < outcome.microUsd;
-  return isLower ? { sample: { ...sample, usage }, ...sumOf(usage) } : outcome;
+  return counts || isLower ? { sample: { ...sample, usage }, ...sumOf(usage) } : outcome;
 }
 
 /** A server counts when a request arrives, which is long before the headers of a plain answer. */
@@ -224,15 +225,15 @@ function watchCall(
   const startedAt = clock.now();
   let heardAt = startedAt;
   const check = (): void => {
-    const due = Math.min(startedAt + deadlineMs, heardAt + silenceMs);
-    const waitedMs = due === startedAt + deadlineMs ? deadlineMs : silenceMs;
-    if (clock.now() < due) cancel = clock.at(due, check);
+    const [since, limitMs] = isQueued() ? [startedAt, flexWaits.beginMs] : [heardAt, silenceMs];
+    const due = Math.min(startedAt + deadlineMs, since + limitMs);
+    const waitedMs = due === startedAt + deadlineMs ? deadlineMs : limitMs;
+    if (clock.now() < due) cancel = clock.at(Math.min(due, clock.now() + silenceMs), check);
+    else if (isQueued())
+      controller.abort("the Flex tier has stalled, so the standard tier is next");
     else controller.abort(`no answer within ${waitedMs / 1000} s (QUORUM_MODEL_TIMEOUT_SECONDS)`);
   };
-  const cancelQueue = clock.at(startedAt + flexWaits.beginMs, () => {
-    if (isQueued()) controller.abort("the Flex tier has stalled, so the standard tier is next");
-  });
-  let cancel = clock.at(startedAt + Math.min(silenceMs, deadlineMs), check);
+  let cancel = clock.at(startedAt + silenceMs, check);
   const stop = (): void => controller.abort(stoppedText);
   ended?.addEventListener("abort", stop);
   return {
@@ -240,7 +241,6 @@ function watchCall(
     heard: (): void => void (heardAt = clock.now()),
     close(): void {
       cancel();
-      cancelQueue();
       ended?.removeEventListener("abort", stop);
     },
   };

@@ -100,7 +100,6 @@ const fieldNames: readonly (readonly [RequestField, RegExp])[] = [
   ["seed", /(\b|_)seed\b/i],
   ["effort", new RegExp(effortWords, "i")],
   ["cache", /prompt_cache|cache_control/i],
-  ["service_tier", /service.?tier/i],
   ["stream_options", /stream_options|include_usage/i],
   ["stream", new RegExp(ifRefused("stream(ing)?"), "i")],
   ["max_tokens", /max_?(completion_|output_?|new_)?tokens/i],
@@ -169,7 +168,7 @@ export function failureIn(body: unknown, headers: Headers, now: Instant): ModelF
   const statusIn = (text: unknown) => statusByWords.find(([one]) => one.test(String(text)))?.[1];
   const status = /^[45]\d\d$/.test(String(error.code))
     ? Number(error.code)
-    : (statusIn(error.code) ?? statusIn(error.type) ?? statusIn(error.message) ?? 200);
+    : (statusIn(error.code) ?? statusIn(`${error.type ?? ""} ${error.message}`) ?? 200);
   const failure = failureOfApiError(new APIError(status, error, undefined, headers), now);
   return midway && failure.kind === "faltered" ? { ...failure, billed: "unknown" } : failure;
 }

@@ -9,7 +9,7 @@ import { imageTokensMax, messagesOf } from "../../engine/budget/tokens.ts";
 import { localLimits } from "../../engine/limits/local.ts";
 import type { Clock, Model } from "../../engine/ports.ts";
 import { anthropicWire } from "./anthropic.ts";
-import { priceFactorMax, reasoningFactorOf, usageMax } from "./call-cost.ts";
+import { reasoningFactorOf, usageMax } from "./call-cost.ts";
 import { callModelServer, withinDayBudget, withSlot } from "./call.ts";
 import { chatWire } from "./chat-completions.ts";
 import { responsesWire } from "./openai-responses.ts";
@@ -118,8 +118,7 @@ export function openModel(
 /** Not every model has the Flex tier, so its discount counts only after a reply has shown it. */
 function usualPricesOf(server: ModelServer) {
   const { cacheRead, cacheWrite, output } = server.setting.tiers[0];
-  const isCheaper = usesFlex(server) && server.priceFactors.has(flexFactor);
-  const share = isCheaper ? flexFactor : priceFactorMax(server);
+  const share = usesFlex(server) && server.hasServedFlex ? flexFactor : server.surcharge;
   return { cacheRead: cacheRead * share, cacheWrite: cacheWrite * share, output: output * share };
 }
 

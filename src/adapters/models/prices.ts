@@ -8,7 +8,7 @@ const closedModels = /^(gpt-(?!oss)|o\d|claude-|gemini-|grok-)/i;
 
 const bareName = (name: string): string => name.slice(name.lastIndexOf("/") + 1);
 
-/** A money cap errs to the safe side, so a maker's new model counts as much as its largest. */
+/** A money cap errs to the safe side, so a maker's new model counts as much as its flagship. */
 const assumedPriceOf = (name: string) =>
   closedModels.test(bareName(name)) ? { input: 10, output: 50 } : { input: 5, output: 20 };
 

@@ -7,7 +7,7 @@ import { turnAsText } from "../../core/prompts/question.ts";
 import type { Limit, Limits } from "../../engine/limits/rates-and-pauses.ts";
 import type { Clock } from "../../engine/ports.ts";
 import type { ServerKnowledge } from "../../engine/stores.ts";
-import { reasoningFactorOf, thinkingLog, type ThinkingLog } from "./call-cost.ts";
+import { reasoningFactorOf, thinkingLog, type PricedModel } from "./call-cost.ts";
 import { withAcceptedTurns } from "./earlier-turns.ts";
 import type { CallRetry } from "./failure-causes.ts";
 import { CacheWarming } from "./prompt-cache.ts";
@@ -28,14 +28,11 @@ const reasoningTokens = 16_000;
 /** So many refused prompts, conversations and sets of images are remembered. */
 export const rememberedMax = 100;
 
-export interface ModelServer {
-  readonly setting: ModelSetting;
+export interface ModelServer extends PricedModel {
   readonly access: ServerAccess;
   readonly limit: Limit;
-  readonly thinking: ThinkingLog;
   readonly truncation: TruncationLog;
   readonly warming: CacheWarming;
-  readonly priceFactors: Set<number>;
   /** Digests of the requests that were refused once without a reason. */
   refusedOnce: readonly string[];
   /** After one answer, the fields that every request carries cannot be the cause of a refusal. */
@@ -72,7 +69,8 @@ export function serverOf(setting: ModelSetting, clock: Clock, limits: Limits): M
     },
     truncation: truncationLog(clock),
     warming: new CacheWarming(clock),
-    priceFactors: new Set(),
+    surcharge: 1,
+    hasServedFlex: false,
     refusedOnce: [],
     hasAnswered: false,
     outputTokensMax: Infinity,
@@ -171,15 +169,16 @@ export function exchangeLearned(server: ModelServer, other?: ServerKnowledge): S
     for (const field of other.unsupported.filter(isField)) leaveFieldOut(server, field);
     server.outputTokensMax = Math.min(server.outputTokensMax, other.outputTokensMax);
     server.hasAnswered ||= other.hasAnswered === true;
-    for (const factor of other.priceFactors ?? []) server.priceFactors.add(factor);
+    server.hasServedFlex ||= other.hasServedFlex === true;
+    server.surcharge = other.surcharge ?? server.surcharge;
   }
-  const { unsupported, outputTokensMax, thinking, hasAnswered } = server;
+  const { unsupported, outputTokensMax, thinking, hasAnswered, hasServedFlex, surcharge } = server;
   const thoughts = thinking.merge(other?.thoughts ?? []);
   return {
     unsupported: [...unsupported],
     outputTokensMax,
     thoughts,
-    priceFactors: [...server.priceFactors],
-    ...(hasAnswered && { hasAnswered }),
+    ...(hasServedFlex && { hasServedFlex }),
+    ...(hasAnswered && { hasAnswered, surcharge }),
   };
 }

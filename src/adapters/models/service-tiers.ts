@@ -21,7 +21,10 @@ export const priceFactorOf = (tier: string): number => tierFactors.get(tier) ?? 
 export type FlexRefusal = "busy" | "lacking" | "other";
 
 const text = z.string().catch("");
-const refusal = z.object({ code: text, type: text, param: text, message: text });
+const refusal = z.preprocess(
+  (error) => (typeof error === "string" ? { message: error } : error),
+  z.object({ code: text, type: text, param: text, message: text }),
+);
 const busyCode = /(flex|resource).unavailable/i;
 
 /**
@@ -31,7 +34,8 @@ const busyCode = /(flex|resource).unavailable/i;
 export function flexRefusalOf(status: number | undefined, error: unknown): FlexRefusal {
   const { code = "", type = "", param = "", message = "" } = refusal.safeParse(error).data ?? {};
   if (busyCode.test(`${code} ${type}`)) return "busy";
-  if (status === 429 && code === "" && /\bflex\b|unavailable/i.test(message)) return "busy";
+  // Gateways drop the code, or put the status there.
+  if (status === 429 && /^\d*$/.test(code) && /\bflex\b|unavailable/i.test(message)) return "busy";
   const isInvalid = status ? status === 400 || status === 422 : type === "invalid_request_error";
-  return isInvalid && /service.?tier|\bflex\b/i.test(`${param} ${message}`) ? "lacking" : "other";
+  return isInvalid && /service.?tier|\bflex\s/i.test(param || message) ? "lacking" : "other";
 }

@@ -64,9 +64,9 @@ export interface WireRequest {
   readonly history: History;
 }
 
-/** In chat completions, the servers of other makers refuse a tier, or have other names for it. */
+/** Other makers' servers speak these APIs too, but refuse a tier or have other names for it. */
 export const namesTier = ({ api, model }: WireRequest): boolean =>
-  api !== "chat" || /(^|\/)(gpt-(?!oss)|o\d)/i.test(model);
+  api === "responses" || (api === "chat" ? /(^|\/)(gpt-(?!oss)|o\d)/i : /claude/i).test(model);
 
 export interface History {
   /** Of all that the request shows the model, and so of what the reply's reasoning follows. */

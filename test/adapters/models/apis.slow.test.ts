@@ -392,10 +392,13 @@ describe("a server that lacks something", () => {
 
   it("is asked for chat completions if it refuses the Responses API without a reason", async () => {
     const refusal: Answer = [400, error("Model not supported")];
-    const { ask, sent } = serving(responses, refusal, refusal, [200, given.chatCompletion]);
-    for (const second of [1, 2]) await ask({ ...prompt, user: `It has run for ${second} s.` });
+    const { ask, sent } = serving(responses, refusal, refusal, refusal, [
+      200,
+      given.chatCompletion,
+    ]);
+    for (const second of [1, 2, 3]) await ask({ ...prompt, user: `It has run for ${second} s.` });
     expect(await ask(prompt)).toMatchObject({ kind: "answered" });
-    expect(sent[2]?.path).toBe("/v1/chat/completions");
+    expect(sent[3]?.path).toBe("/v1/chat/completions");
   });
 
   it("is asked under /v1 after a web page, and as at first if nothing is there", async () => {

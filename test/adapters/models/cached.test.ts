@@ -12,7 +12,8 @@ function usageOf(counts: object, env: Record<string, string> = { QUORUM_PRICE_CA
   const model = {
     setting: settings(env).models[0],
     thinking: thinkingLog(10, manualClock()),
-    priceFactors: new Set<number>(),
+    surcharge: 1,
+    hasServedFlex: false,
   };
   return recordUsage(
     countCompletion({ usage: { completion_tokens: 5, ...counts } }),

@@ -98,13 +98,47 @@ it.each([undefined, "Invalid service_tier argument"])(
   },
 );
 
-it("names no tier to a server that refuses the field", async () => {
-  const { ask, tiers } = serving((body) =>
-    body.service_tier ? refusal(400, "Unknown parameter: 'service_tier'.") : servedAt(),
+it.each([400, 403, 404, 500])(
+  "names no tier to a server that refuses it with %i",
+  async (status) => {
+    const { ask, tiers } = serving((body) =>
+      body.service_tier ? refusal(status, "Unknown parameter: 'service_tier'.") : servedAt(),
+    );
+    expect(await ask()).toMatchObject({ kind: "faltered", retryAfterMs: 0 });
+    expect(await ask()).toMatchObject(costing(standardPrice));
+    expect(tiers()).toEqual(["flex", "default", "none"]);
+  },
+);
+
+it("gives up nothing else for a server that refuses the tier without a reason", async () => {
+  const { ask, sent } = serving(
+    (body) => (body.service_tier ? refusal(400, "Bad request") : servedAt()),
+    { QUORUM_MODEL_TIER: "standard" },
   );
-  expect(await ask()).toMatchObject({ kind: "faltered", retryAfterMs: 0 });
+  for (const _ of [1, 2]) await ask();
   expect(await ask()).toMatchObject(costing(standardPrice));
-  expect(tiers()).toEqual(["flex", "default", "none"]);
+  expect({ ...sent[2], service_tier: "default" }).toEqual(sent[0]);
+});
+
+it("keeps the tier that a server has taken, whatever an error's words", async () => {
+  const error = { message: "flex layout.png has no service_tier", param: "input[0].content" };
+  const { ask, tiers, sent, clock } = serving((body) =>
+    [2, 3].includes(sent.length)
+      ? Response.json({ error }, { status: 400 })
+      : asAsked(body, AbortSignal.any([])),
+  );
+  await ask();
+  await ask();
+  clock.advance(300_000);
+  await ask();
+  expect(tiers()).toEqual(["flex", "flex", "default", "flex"]);
+});
+
+it("reserves the standard price again once a reply has it", async () => {
+  const { ask, model, sent } = serving(() => servedAt(sent.length === 1 ? "fast" : "default"));
+  const reserved = model.costMax(prompt, draw);
+  for (const _ of [1, 2]) await ask();
+  expect(model.costMax(prompt, draw)).toBe(reserved);
 });
 
 it.each(["fast", "priority"])(
@@ -123,6 +157,7 @@ it.each([
   ["chat", "openai/gpt-6.1-sol", "default"],
   ["chat", "openai/gpt-oss-120b", "none"],
   ["anthropic", "claude-sonnet-5-5", "standard_only"],
+  ["anthropic", "kimi-k3", "none"],
 ])("names the tier over %s for %s: %s", async (api, name, tier) => {
   const { ask, tiers } = serving(asAsked, { QUORUM_MODEL_API: api, QUORUM_MODEL: name });
   await ask();
@@ -236,6 +271,25 @@ it("takes an error's code before its words", async () => {
   const error = { code: "invalid_api_key", message: "See your quota and rate limits." };
   const sample = await serving(() => streamOf([{ type: "error", error }])).ask();
   expect(sample).toMatchObject({ lasting: true, because: expect.stringContaining("the key") });
+});
+
+it("takes a rate limit in a stream for one, although its type is the general one", async () => {
+  const error = { type: "invalid_request_error", message: "Rate limit reached, try again in 2s" };
+  const { ask } = serving(() => streamOf([{ type: "error", error }]), {
+    QUORUM_MODEL_TIER: "standard",
+  });
+  expect(await ask()).toMatchObject({ isBusy: true, retryAfterMs: 2000 });
+});
+
+it.each([50_000, 200_000])("charges a failed reply the %i tokens that it counts", async (input) => {
+  const usage = { input_tokens: input, output_tokens: 50 };
+  const failed = { status: "failed", error: { message: "It failed" }, output: [], usage };
+  const events = [
+    { type: "response.output_item.added" },
+    { type: "response.failed", response: failed },
+  ];
+  const sample = await serving(() => streamOf(events)).ask({}, large);
+  expect(sample.usage?.inputTokens).toBe(input);
 });
 
 it("charges a first call that breaks before any output for its words, not its bytes", async () => {
