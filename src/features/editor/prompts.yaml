@@ -37,8 +37,8 @@ describe: >-
   who has read neither the diff nor the thread decides on the merge from it. Explain as a careful
   colleague would, in plain and connected sentences, and say each thing once. Describe the finished
   work against the base branch, never how it came about. If there is an earlier description, keep
-  its words where they still hold. If a later change has made "the title" false, write a true one
-  in a line `title: ` before the description.
+  its words where they still hold. If "the title" is no longer true, begin with a new one in a line
+  `title: `.
 
   Quorum has confirmed the numbered facts. Tell each limit and each change for today's callers
   exactly once, and end that sentence or item with its numbers, as in [F1] or [F2 F5]. Facts that

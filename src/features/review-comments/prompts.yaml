@@ -29,12 +29,11 @@ wordingRule: >-
 notesForm: >-
   First one line for each review comment, which its author will read: what you changed for it, the
   answer to its question, or why you changed nothing. Claim only what your edits do. Write
-  `NOT DONE` where a comment asks for a change that you do not make, or `TAKEN BACK` if a later
-  comment withdraws it.
+  `NOT DONE` for a change that you do not make, or `TAKEN BACK` if a later comment withdraws it.
 
   COMMENT 1: Renamed `n` to `count`.
 
-  COMMENT 2 NOT DONE: Callers pass null here, so the check has to stay.
+  COMMENT 2 NOT DONE: Callers pass null here.
 
 decisionsForm: >-
   If a comment overrules one of the "decisions by number", whether or not it names the number, add

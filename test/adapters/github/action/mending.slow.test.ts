@@ -44,7 +44,8 @@ it("answers a review in the job that it starts, which is no CI of the pull reque
     expect.stringContaining("has your review"),
     expect.stringContaining("Nothing was changed"),
   ]);
-  expect((await s.status(1))?.body).toContain("ready for review ·");
+  // The scripted agent leaves the question unanswered, so only that holds the gate.
+  expect((await s.status(1))?.body).toMatch(/what ann asked for is not done[^]*\| green \| #2/u);
 });
 
 it("corrects a title for a check, and goes on after a person's re-run", async () => {
