@@ -61,7 +61,7 @@ it("takes rules and workflows from the base, and settings from the default branc
   );
   expect(s.run(await s.ask("Base: release/1.x")).started).toMatchObject({
     base: { branch: release, head: s.releaseHead },
-    config: { budget: { runUsd: 5 } },
+    config: { budget: { runUsd: 20 } },
     ciRoute: "line",
     rules: { base: { checks: ["test"] } },
   });

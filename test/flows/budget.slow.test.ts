@@ -24,3 +24,11 @@ it("continues a run that reached its budget, once, for somebody with write acces
   expect(await s.command("ann", issue, "/quorum status")).toContain("$10.00");
   expect(s.events.filter(({ kind }) => kind === "budgetRaised")).toHaveLength(1);
 });
+
+it("takes a first total below the default, and no lower one after it", async () => {
+  const s = await stage({ plan: oneUnit });
+  const issue = await s.labelled("quorum");
+  await until("the brief waits", () => phase(s, issue) === "approval");
+  expect(await s.command("ann", issue, "/quorum budget 12")).toContain("Done");
+  expect(await s.command("ann", issue, "/quorum budget 8")).toContain("already $12.00");
+});

@@ -35,7 +35,7 @@ async function proposed(s: VirtualStage, files: Record<string, string | null>, w
 it.each([
   ["public", false, false, 2],
   ["private, with the app installed on it", true, true, 2],
-  ["private, without the app", true, false, 5],
+  ["private, without the app", true, false, 20],
 ])("falls back to the account's .github repository: %s", async (_, isPrivate, isIn, runUsd) => {
   const s = await virtualStage({ bare: true, files: ci });
   await share(s, { [path]: "budget: {runUsd: 2}\n" }, isPrivate);
@@ -150,5 +150,5 @@ it("serves the JSON Schema to editors", async () => {
   const { made, url } = await openServer();
   made.edge = (await virtualStage()).edge;
   const response = await fetch(new URL("/quorum.schema.json", url));
-  expect(await response.json()).toHaveProperty("properties.budget.properties.runUsd.default", 5);
+  expect(await response.json()).toHaveProperty("properties.budget.properties.runUsd.default", 20);
 });

@@ -121,7 +121,7 @@ function conditions() {
     ...modelNotes(begun({ config: { roles: { tests: "huge" } } })),
     ...standingOf(begun({ ciRoute: "none" })),
     ...standingOf(plus(single(), { kind: "lineMoved", at: 0, head: null })),
-    commandRefusalOf(plan, { ...sent, kind: "budgetRaised", limit: "runUsd", amount: 1 }),
+    commandRefusalOf(plan, { ...sent, kind: "budgetRaised", limit: "runUsd", amount: 0 }),
   ];
 }
 

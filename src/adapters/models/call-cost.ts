@@ -118,7 +118,7 @@ const answersMax = 32;
 /** Answers also expire by age, because a model that no budget admits gives no new ones. */
 const keptMs = 15 * 60_000;
 
-export interface ThinkingLog {
+interface ThinkingLog {
   record(tokens: number): void;
   /** Adds the answers of another log that this one lacks. @returns all, oldest first. */
   merge(others: readonly Thought[]): readonly Thought[];

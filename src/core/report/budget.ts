@@ -7,6 +7,7 @@ import {
   type BudgetLimit,
   type Spend,
 } from "../run/spend.ts";
+import { takesBudget } from "../run/commands.ts";
 import { budgetOf, type Run } from "../run/state.ts";
 import { dollars, many } from "./numbers.ts";
 
@@ -50,7 +51,7 @@ export function budgetAsk(run: Run, limit: BudgetLimit): string {
   return `Comment ${command} to raise the budget to that total; finished work is kept.`;
 }
 
-/** Why an amount would raise nothing; null where it raises the limit. */
+/** Why an amount would change nothing; null where it becomes the limit. */
 export function raiseProblem(run: Run, { limit, amount }: BudgetAmount): string | null {
   const { parent } = run.started;
   if (parent) {
@@ -59,7 +60,8 @@ export function raiseProblem(run: Run, { limit, amount }: BudgetAmount): string 
   const now = budgetOf(run)[limit];
   if (now === null) return `the run has no \`budget.${limit}\` limit to raise`;
   // A line that raises and approves is pasted again after a mistake in its answers.
-  if (amount > now || (amount === now && run.phase.kind === "approval")) return null;
+  const isRepeated = amount === now && run.phase.kind === "approval";
+  if (isRepeated || takesBudget(run, { limit, amount })) return null;
   const words = budgetText({ limit, amount: now });
   return (
     `the budget is already ${words}. Give a higher total, ` +

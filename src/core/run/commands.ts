@@ -9,7 +9,7 @@ import { queueFixRequest } from "../../features/review-comments/run/rounds.ts";
 import { applyOrder, continueRun, isOrder } from "./approve-stop-retry.ts";
 import type { CommandEvent, Event, EventOf } from "./event.ts";
 import { applyPersonsAnswer } from "./question.ts";
-import type { BudgetLimit } from "./spend.ts";
+import type { BudgetAmount, BudgetLimit } from "./spend.ts";
 import { budgetOf, isOver, type HandledCommand, type Run } from "./state.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";
 
@@ -59,13 +59,26 @@ function applyCommand(run: Run, event: CommandEvent): Run {
 }
 
 /**
- * Raises a limit; what it blocked continues with every sample kept. A stopped run stays stopped,
- * and other blocks stay as well. Limits only grow, so a repeated or late event changes nothing.
+ * Whether a run takes this total. Its first may be below the settings' dollars, if it covers what
+ * is reserved. Later ones only grow, so a repeated or late event changes nothing.
+ */
+export function takesBudget(run: Run, { limit, amount }: BudgetAmount): boolean {
+  const { spend, started, raises } = run;
+  const before = budgetOf(run)[limit];
+  if (before === null || amount === before) return false;
+  const isFirst = limit === "runUsd" && !raises?.length && !started.parent;
+  return amount > before || (isFirst && amount * 1e6 > spend.reserved + spend.granted.microUsd);
+}
+
+/**
+ * Sets a limit; what a lower one blocked continues with every sample kept. A stopped run stays
+ * stopped, and other blocks stay as well.
  */
 function raiseBudgetLimit(run: Run, { limit, amount }: EventOf<"budgetRaised">): Run {
-  const before = budgetOf(run)[limit];
-  if (isOver(run) || before === null || amount <= before) return run;
+  const before = budgetOf(run)[limit] ?? 0;
+  if (isOver(run) || !takesBudget(run, { limit, amount })) return run;
   let after = markStatusStale({ ...run, raises: [...(run.raises ?? []), { limit, amount }] });
+  if (amount < before) return after;
   for (const i of run.active) {
     after = withUnit(shareIncreaseWithChild(after, i, limit, amount - before), i, (state) => {
       const paused = state.phase.kind === "blocked" ? state.phase.paused : undefined;

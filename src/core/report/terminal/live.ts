@@ -219,7 +219,7 @@ function commandLine(event: CommandEvent, run: Run): string | null {
     case "contractEdited":
       return `${event.by.login} edited the contract of ${event.requirement}`;
     case "budgetRaised":
-      return `the budget was raised to ${budgetText(event)}`;
+      return `the budget is now ${budgetText(event)}`;
     case "messageHeard":
       return `${event.by.login} wrote: ${event.words.text}`;
     case "fixRequested":
