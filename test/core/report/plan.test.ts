@@ -31,7 +31,7 @@ open: What rounding -0.4 gives.
 likely: \`round(-0.4)\` gives \`-0\`, as today.
 or: \`round(-0.4)\` gives \`0\`.`);
   expect(unfolded(comment)).toMatchInlineSnapshot(`
-    "**Quorum:** waiting for approval · $0.04 of $5.00 · asked by octocat
+    "**Quorum:** waiting for approval · $0.04 of $20.00 · asked by octocat
 
     **Plan: Round negative halves away from zero.** Refunds will round like charges, so the two cancel out.
 
@@ -64,7 +64,7 @@ open: Uploads from a stream.
 likely: An upload from a stream is never retried.
 or: A stream is kept in memory, so that it can be retried.`);
   expect(unfolded(comment)).toMatchInlineSnapshot(`
-    "**Quorum:** waiting for approval · $0.04 of $5.00 · asked by octocat
+    "**Quorum:** waiting for approval · $0.04 of $20.00 · asked by octocat
 
     **Plan: Retry failed uploads.** Uploads get an option \`retries\`, and wait longer after each failure. Without it, nothing changes.
 
@@ -99,7 +99,7 @@ open: What a conflict leaves in the table.
 likely: A cell with a conflict keeps its original value.
 or: It takes the first table's value.`);
   expect(unfolded(comment)).toMatchInlineSnapshot(`
-    "**Quorum:** waiting for approval · $0.04 of $5.00 · asked by octocat
+    "**Quorum:** waiting for approval · $0.04 of $20.00 · asked by octocat
 
     **Plan: 2 units**
     - **u1** Compare two tables. It lists the rows that were added, removed or changed.

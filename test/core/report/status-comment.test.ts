@@ -75,7 +75,7 @@ describe("the status comment", () => {
     expect(story.undigested(statusComment(story.told(story.secondUnit)))).toMatchInlineSnapshot(`
       "<!-- quorum:status 42/7-k3fa -->
 
-      **Quorum:** working · 1 of 2 units merged · $0.04 of $5.00 · 15 s · asked by octocat
+      **Quorum:** working · 1 of 2 units merged · $0.04 of $20.00 · 15 s · asked by octocat
 
       For u2, an agent is writing a solution.
 

@@ -15,7 +15,7 @@ const why = (events: readonly Event[]): string => explainRun(story.told(events),
 describe("an explanation", () => {
   it("of a unit in review names the check and the commit", () => {
     expect(why(story.inReview)).toMatchInlineSnapshot(`
-      "**Quorum:** working · 0 of 2 units merged · $0.04 of $5.00 · 12 s
+      "**Quorum:** working · 0 of 2 units merged · $0.04 of $20.00 · 12 s
 
       Unit u1 is waiting for CI.
 
@@ -27,7 +27,7 @@ describe("an explanation", () => {
 
   it("of a unit that votes shows what it waits for", () => {
     expect(why(story.secondUnit)).toMatchInlineSnapshot(`
-      "**Quorum:** working · 1 of 2 units merged · $0.04 of $5.00 · 15 s
+      "**Quorum:** working · 1 of 2 units merged · $0.04 of $20.00 · 15 s
 
       For u2, an agent is writing a solution.
 
@@ -37,7 +37,7 @@ describe("an explanation", () => {
 
   it("of a unit without agreement shows the cause, the best draft and the next command", () => {
     expect(why([...story.planned, ...story.failing()])).toMatchInlineSnapshot(`
-      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 8 s
+      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $20.00 · 8 s
 
       The work is waiting for you.
 
@@ -59,7 +59,7 @@ describe("an explanation", () => {
 
   it("of a divided unit shows the question and the next command", () => {
     expect(why(story.divided)).toMatchInlineSnapshot(`
-      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 5 s
+      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $20.00 · 5 s
 
       The work is waiting for you.
 
@@ -96,7 +96,7 @@ describe("an explanation", () => {
       },
     ];
     expect(why(events)).toMatchInlineSnapshot(`
-      "**Quorum:** working · 0 of 2 units merged · $0.04 of $5.00 · 11 s
+      "**Quorum:** working · 0 of 2 units merged · $0.04 of $20.00 · 11 s
 
       Unit u1 is elected, and its pull request is being prepared.
 
@@ -111,7 +111,7 @@ describe("an explanation", () => {
     const green = story.looked(0, story.commit("b"), "green", "test succeeded");
     const blocked: Event = { ...green, changesRequestedBy: ["mona"] };
     expect(why([...story.inReview, blocked])).toMatchInlineSnapshot(`
-      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 13 s
+      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $20.00 · 13 s
 
       The work is waiting for you.
 

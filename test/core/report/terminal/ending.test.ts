@@ -22,7 +22,7 @@ const told = (events: readonly Event[], where = place): string =>
 describe("the end of a run at the terminal", () => {
   it("is how to take over what was merged", () => {
     expect(told(story.finished)).toMatchInlineSnapshot(`
-      "Quorum: done · 2 of 2 units merged · $0.04 of $5.00 · 25 s
+      "Quorum: done · 2 of 2 units merged · $0.04 of $20.00 · 25 s
       1 model call · 1,800 input tokens · 1 full test run
 
       - Export \`keyOf(cell)\`.
@@ -49,7 +49,7 @@ describe("the end of a run at the terminal", () => {
 
   it("without agreement names the cause, the draft and what helps", () => {
     expect(told([...story.planned, ...story.failing()])).toMatchInlineSnapshot(`
-      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 8 s
+      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $20.00 · 8 s
       1 model call · 1,800 input tokens · 0 full test runs
 
       u1 “Add keyOf” is blocked: 4 of 4 answers failed because the test "sorts" fails.
@@ -91,7 +91,7 @@ describe("the end of a run at the terminal", () => {
     const elected = story.judged(0, undefined, { flags: ["large"] });
     expect(told([...story.planned, ...elected, ...story.proposed, story.green]))
       .toMatchInlineSnapshot(`
-        "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 13 s
+        "Quorum: needs a person · 0 of 2 units merged · $0.04 of $20.00 · 13 s
         1 model call · 1,800 input tokens · 0 full test runs
 
         Export \`keyOf(cell)\`.
@@ -117,12 +117,12 @@ describe("the end of a run at the terminal", () => {
   });
 
   it("stuck as a whole says what was kept and where to start again", () => {
-    const because = "the run's budget of $5.00 is used up ($4.99 spent)";
+    const because = "the run's budget of $20.00 is used up ($4.99 spent)";
     const key = "sample/1.1/0/3";
     const falter = { kind: "faltered", at, key, because, outcome: "none" } as const;
     const events = [...story.secondUnit, { ...falter, retryAfterMs: null, lasting: true }];
     expect(told(events)).toMatchInlineSnapshot(`
-      "Quorum: needs a person · 1 of 2 units merged · $0.04 of $5.00 · 16 s
+      "Quorum: needs a person · 1 of 2 units merged · $0.04 of $20.00 · 16 s
       1 model call · 1,800 input tokens · 0 full test runs
 
       Export \`keyOf(cell)\`.
@@ -132,7 +132,7 @@ describe("the end of a run at the terminal", () => {
 
       Full evidence: /tmp/q/evidence.md
 
-      The run is blocked: the run's budget of $5.00 is used up ($4.99 spent).
+      The run is blocked: the run's budget of $20.00 is used up ($4.99 spent).
 
       Quorum kept 1 merged unit and stopped. Fix the cause, then run the same command again: it starts over from your last commit.
 
@@ -199,7 +199,7 @@ describe("the end of a run at the terminal", () => {
 
   it("asks the question that decides, and offers no retry", () => {
     expect(told(story.divided)).toMatchInlineSnapshot(`
-      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 5 s
+      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $20.00 · 5 s
       1 model call · 1,800 input tokens · 0 full test runs
 
       u1 “Add keyOf” is blocked: the ballots are divided.
