@@ -100,16 +100,13 @@ interface ActionRow<K extends ActionKind> {
    * - `write` changes GitHub; after a restart it waits until an earlier write would be visible.
    */
   readonly access: "compute" | "read" | "poll" | "write";
-  /** The journal is flushed first, so that no effect outlives its cause in a crash. */
+  /** Flushes the journal first, as every `write` does: no effect may outlive its cause. */
   readonly flush?: true;
   /** Child runs may have to be loaded first. The action is then repeated at once. */
   readonly readsChildRuns?: true;
   /** The events that performing it may return. Errors and costs are recorded separately. */
   readonly events: readonly Event["kind"][];
 }
-
-/** Makes the compiler demand `flush` in the row of every action that writes. */
-type WritesFlush = { access: "compute" | "read" | "poll" } | { flush: true };
 
 const table = {
   /** One agent answers one question about the tree of `onto`. */
@@ -193,14 +190,12 @@ const table = {
     key: (a) => `push/${a.unit}/${a.attempt}/${a.onto}`,
     lane: () => "push",
     access: "write",
-    flush: true,
     events: ["pushed", "merged", "displaced", "lineMoved"],
   },
   /** Opens the unit's pull request, or updates its description. */
   open: {
     key: (a) => `open/${a.unit}`,
     access: "write",
-    flush: true,
     events: ["opened", "displaced", "lineMoved"],
   },
   /** Reads the state, reviews and CI of the unit's pull request. */
@@ -222,7 +217,6 @@ const table = {
   postGate: {
     key: (a) => `postGate/${a.unit}/${a.head}/${a.conclusion}`,
     access: "write",
-    flush: true,
     events: ["gatePosted"],
   },
   /** One at a time: a second merge would go onto a head that it was not verified on. */
@@ -230,28 +224,24 @@ const table = {
     key: (a) => `merge/${a.unit}/${a.pass.head}`,
     lane: () => "merge",
     access: "write",
-    flush: true,
     events: ["merged", "mergeDeferred", "mergeResumed", "pushed", "displaced", "lineMoved"],
   },
   /** Removes the unit's pull request from the merge queue. */
   dequeue: {
     key: (a) => `dequeue/${a.unit}`,
     access: "write",
-    flush: true,
     events: ["mergeResumed"],
   },
   /** Runs the failed jobs of one attempt of a workflow run again. */
   rerunJobs: {
     key: (a) => `rerunJobs/run${a.id}/${a.attempt}`,
     access: "write",
-    flush: true,
     events: ["jobsRerun"],
   },
   /** Corrects the title or the description for a check. */
   rewordPull: {
     key: (a) => `rewordPull/n${a.nth}`,
     access: "write",
-    flush: true,
     events: ["pullReworded"],
   },
   /** Merges a base branch on which a check was fixed into the run branch. */
@@ -259,7 +249,6 @@ const table = {
     key: () => "merge/base",
     lane: () => "merge",
     access: "write",
-    flush: true,
     events: ["lineMoved"],
   },
   /** Reads the reviews of a pull request, once their authors have paused. */
@@ -272,14 +261,12 @@ const table = {
   acknowledgeRemarks: {
     key: (a) => `acknowledgeRemarks/pull${a.pull}`,
     access: "write",
-    flush: true,
     events: ["remarksAcknowledged"],
   },
   /** Tells a reviewer what came of one remark. */
   answerRemark: {
     key: (a) => `answerRemark/round${a.round}`,
     access: "write",
-    flush: true,
     events: ["remarkAnswered"],
   },
   /** Works out what a person's own words ask for. */
@@ -292,7 +279,6 @@ const table = {
   answerMessage: {
     key: (a) => `answerMessage/message${a.nth}`,
     access: "write",
-    flush: true,
     events: ["messageAnswered"],
   },
   /** Reads the manual commits on the unit's branch. */
@@ -305,14 +291,12 @@ const table = {
   openBranch: {
     key: () => "openLine",
     access: "write",
-    flush: true,
     events: ["lineOpened"],
   },
   /** Opens the final pull request, or describes it anew, with its gate. */
   openFinal: {
     key: (a) => `openFinal/${a.draft ? "draft" : "ready"}`,
     access: "write",
-    flush: true,
     events: ["finalOpened", "lineMoved"],
   },
   /** Reads the final pull request; not during a push, whose commit it would take for a person's. */
@@ -341,7 +325,6 @@ const table = {
     key: () => "pushFinal",
     lane: () => "final",
     access: "write",
-    flush: true,
     events: ["finalPushed", "updateRefused", "displaced", "lineMoved", "finalLooked"],
   },
   /** Posts the gate on the final pull request, and describes its amendments. */
@@ -349,14 +332,12 @@ const table = {
     key: () => "gateFinal",
     lane: () => "final",
     access: "write",
-    flush: true,
     events: ["finalGated"],
   },
   /** Reopens the final pull request after a retry. */
   reopenFinal: {
     key: () => "reopenFinal",
     access: "write",
-    flush: true,
     events: ["finalReopened"],
   },
   /** Commits the best result of a run that has halted to the draft's branch. */
@@ -364,7 +345,6 @@ const table = {
     key: (a) => `deliver/push.${a.contents}`,
     lane: () => "draft",
     access: "write",
-    flush: true,
     events: ["resultPushed", "resultWithdrawn"],
   },
   /** Fails the gate on the draft, and opens its pull request or updates the description. */
@@ -372,7 +352,6 @@ const table = {
     key: () => "deliver/open",
     lane: () => "draft",
     access: "write",
-    flush: true,
     events: ["resultProposed"],
   },
   /** Closes a draft whose work has gone on in other pull requests. */
@@ -380,28 +359,24 @@ const table = {
     key: () => "deliver/close",
     lane: () => "draft",
     access: "write",
-    flush: true,
     events: ["resultWithdrawn"],
   },
   /** Closes the pull requests of a run whose issue was closed. */
   closePulls: {
     key: () => "closePulls",
     access: "write",
-    flush: true,
     events: ["pullsClosed"],
   },
   /** Deletes the branches of a merged run. */
   deleteBranches: {
     key: () => "deleteBranches",
     access: "write",
-    flush: true,
     events: ["branchesDeleted"],
   },
   /** Creates or updates the status comment, or a pull request's check run and comment. */
   publish: {
     key: () => "publish",
     access: "write",
-    flush: true,
     events: ["published"],
   },
   /** Asks whether an issue of a backlog builds on those that it is about to overtake. */
@@ -414,7 +389,6 @@ const table = {
   openChild: {
     key: (a) => `openChild/${a.unit}/${a.attempt}`,
     access: "write",
-    flush: true,
     readsChildRuns: true,
     events: ["childNamed", "partOmitted", "lineMoved"],
   },
@@ -448,7 +422,6 @@ const table = {
   closeChild: {
     key: (a) => `closeChild/${a.unit}/${a.attempt}`,
     access: "write",
-    flush: true,
     readsChildRuns: true,
     events: ["childClosed"],
   },
@@ -463,11 +436,10 @@ const table = {
   upgrade: {
     key: () => "upgrade",
     access: "write",
-    flush: true,
     readsChildRuns: true,
     events: ["upgraded", "childSeen", "merged", "lineMoved"],
   },
-} as const satisfies { [K in ActionKind]: ActionRow<K> & WritesFlush };
+} as const satisfies { [K in ActionKind]: ActionRow<K> };
 
 /** The rows as literal types, against which the engine's functions are checked. */
 export type ActionTable = typeof table;

@@ -117,7 +117,8 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     { run, signal }: { readonly run: Run; readonly signal: AbortSignal },
   ): ActionOutcome<K> => {
     let github: Repository | undefined;
-    if (actions[action.kind].flush) await ports.journal.flush();
+    const { access, flush } = actions[action.kind];
+    if (access === "write" || flush) await ports.journal.flush();
     const tested = () => spending.charge(loaded, { kind: "tested", at: now() });
     const metLimit = (limitMs: number) =>
       spending.charge(loaded, { kind: "timeLimitMet", at: now(), limitMs });
