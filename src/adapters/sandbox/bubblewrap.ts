@@ -2,6 +2,7 @@
 // bubblewrap. Also chooses the uids, and finds the open files that a job must not inherit.
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { hostname } from "node:os";
+import { orElse } from "../../core/kernel.ts";
 import type { HostUser, Mount, Provision } from "./provision.ts";
 
 export interface IsolationTools {
@@ -190,12 +191,9 @@ export function inheritedDescriptors(): readonly number[] {
 
 /** A descriptor that was closed in the meantime counts as close-on-exec. */
 function flagsOf(name: string): number {
-  try {
-    const info = readFileSync(`/proc/self/fdinfo/${name}`, "utf8");
-    return Number.parseInt(/^flags:\s*([0-7]+)$/mu.exec(info)?.[1] ?? "0", 8);
-  } catch {
-    return closeOnExec;
-  }
+  const info = orElse(() => readFileSync(`/proc/self/fdinfo/${name}`, "utf8"), null);
+  if (info === null) return closeOnExec;
+  return Number.parseInt(/^flags:\s*([0-7]+)$/mu.exec(info)?.[1] ?? "0", 8);
 }
 
 // Each slot has a uid on the host: never 0, and distinct so that resource limits are not shared.

@@ -1,6 +1,7 @@
 // Tests the isolation, at startup and again during operation: the sandbox is refused if a probe
 // reaches anything outside it.
 import { randomBytes } from "node:crypto";
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:net";
 import { join } from "node:path";
@@ -121,12 +122,9 @@ function listen(
   server: Server,
   where: { readonly port: number; readonly host: string } | { readonly path: string },
 ): Promise<number> {
-  return new Promise((resolve, reject) => {
-    server.once("error", reject);
-    server.listen(where, () => {
-      const address = server.address();
-      resolve(address !== null && typeof address === "object" ? address.port : 0);
-    });
+  return once(server.listen(where), "listening").then(() => {
+    const address = server.address();
+    return address !== null && typeof address === "object" ? address.port : 0;
   });
 }
 

@@ -1,5 +1,6 @@
 // Why nothing may be executed on this machine, and what a person can do about it.
 import { existsSync, readFileSync } from "node:fs";
+import { orElse } from "../../core/kernel.ts";
 
 export interface SandboxRefusal {
   /** One sentence: what is missing or what got out. */
@@ -82,12 +83,8 @@ const cureForUbuntu =
 /** A container sees the setting of its host. */
 function restrictsNamespaces(): boolean {
   const setting = "/proc/sys/kernel/apparmor_restrict_unprivileged_userns";
-  try {
-    return readFileSync(setting, "utf8").trim() === "1";
-  } catch {
-    // Some kernels let only root read it, and Ubuntu turns it on.
-    return existsSync(setting);
-  }
+  // Some kernels let only root read it, and Ubuntu turns it on.
+  return orElse(() => readFileSync(setting, "utf8").trim() === "1", existsSync(setting));
 }
 
 /** Bubblewrap ran but could not create the sandbox. */

@@ -85,7 +85,7 @@ export function leaveFolder<T>(
       ...storedRunsOf(open.journal, join(folder, files.journal)),
       *rows(table) {
         const sql = `select ${columns[table].join()} from ${table} order by rowid`;
-        for (const row of open[table].prepare(sql).iterate()) yield parseRow(row);
+        for (const row of open[table].prepare(sql).iterate()) yield row as Row;
       },
     });
     const note =
@@ -95,8 +95,6 @@ export function leaveFolder<T>(
     return result;
   });
 }
-
-const parseRow = (row: Record<string, unknown>): Row => row as Row;
 
 /** Lets `work` fill a folder that is new, or whose data was moved away: that data is replaced. */
 export async function enterFolder<T>(folder: string, work: (target: StoreTarget) => Promise<T>) {

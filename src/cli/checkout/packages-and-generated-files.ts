@@ -2,6 +2,7 @@
 import { lstatSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { SandboxOptions } from "../../adapters/sandbox/sandbox.ts";
+import { orElse } from "../../core/kernel.ts";
 import { parseStoredPath, type Entry, type Path, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { host } from "../container/host.ts";
@@ -86,10 +87,9 @@ const isGenerated = (path: Path, text: string): boolean =>
   !privateTexts.some((pattern) => pattern.test(text));
 
 function bytesOf(path: string): Buffer | null {
-  try {
-    const file = lstatSync(path);
-    return file.isFile() && file.size <= fileBytesMax ? readFileSync(path) : null;
-  } catch {
-    return null; // What its owner cannot read, their tests do not need.
-  }
+  // What its owner cannot read, their tests do not need.
+  const file = orElse(() => lstatSync(path), null);
+  return file?.isFile() && file.size <= fileBytesMax
+    ? orElse(() => readFileSync(path), null)
+    : null;
 }

@@ -9,7 +9,6 @@ import {
   type DrawnSample,
   type Election,
   type RoleTask,
-  type SpoiledAnswer,
   type Task,
 } from "./election.ts";
 
@@ -44,12 +43,10 @@ export function collectAnswers<K extends Answer["kind"]>(
     const answer = sampleAt(election, task)?.answer;
     if (answer === undefined) tasks.push(task);
     else if (isKind(answer, kind)) answers.push(answer);
-    else [failures, cause] = [failures + 1, isSpoiled(answer) ? answer.cause : cause];
+    else [failures, cause] = [failures + 1, answer.kind === "spoiled" ? answer.cause : cause];
   }
   return { answers, tasks, cause };
 }
-
-const isSpoiled = (answer: Answer): answer is SpoiledAnswer => answer.kind === "spoiled";
 
 /** More than half of a panel. */
 export const majorityOf = (panel: number): number => Math.floor(panel / 2) + 1;

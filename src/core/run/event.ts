@@ -110,6 +110,8 @@ export interface ElectionRef {
   readonly attempt: number;
 }
 
+type UnitAttempt = ElectionRef & { readonly unit: number };
+
 /** An election and how it ended. A unit elects a brief after its code has failed. */
 export type ElectionResult = ElectionRef &
   (
@@ -160,7 +162,7 @@ type Fact =
       readonly isHurried?: true;
     })
   /** An earlier release gave this revision to solvers, whose saved conversations go on. */
-  | { readonly kind: "solversResumed"; readonly unit: number; readonly attempt: number }
+  | (UnitAttempt & { readonly kind: "solversResumed" })
   /** Model calls have lost noticeable time to this cause. */
   | { readonly kind: "callWaited"; readonly cause: CallWait }
   /** A sample is done, after all its look-ups and tries. */
@@ -202,27 +204,19 @@ type Fact =
       readonly own?: true;
       readonly isUpdate?: true;
     }
-  | {
-      readonly kind: "pushed";
-      readonly unit: number;
-      readonly attempt: number;
-      readonly head: Sha;
-      readonly onto: Sha;
-    }
+  | (UnitAttempt & { readonly kind: "pushed"; readonly head: Sha; readonly onto: Sha })
   /**
    * The elected text does not apply to the run branch as it stands now, or the branch is not ours.
    */
-  | {
+  | (UnitAttempt & {
       readonly kind: "displaced";
-      readonly unit: number;
-      readonly attempt: number;
       readonly because: "stale" | "branch moved" | "branch gone" | "pull closed" | "dequeued";
       readonly detail: string;
       /** Only bots have pushed, so nobody is at work on it, or could ask for a retry. */
       readonly isByBot?: true;
       /** Where the unit's branch stands, when that is known and not where we left it. */
       readonly head: Sha | null;
-    }
+    })
   /** The unit's pull request is open and described. */
   | {
       readonly kind: "opened";
@@ -342,10 +336,8 @@ type SandboxEvent =
   /** Tests were stopped at this time limit, and are run again. */
   | { readonly kind: "timeLimitMet"; readonly limitMs: number }
   /** A unit's elected code and tests were verified on a tree. */
-  | {
+  | (UnitAttempt & {
       readonly kind: "verified";
-      readonly unit: number;
-      readonly attempt: number;
       /** The commit that the tree was built on. */
       readonly onto: Sha;
       readonly verdict: "passed" | "failed" | "inconclusive";
@@ -363,14 +355,9 @@ type SandboxEvent =
       readonly contracts?: ContractsChecked;
       /** What each prover of the settings reported on this tree. */
       readonly provers?: readonly ProverResult[];
-    }
+    })
   /** The editor has ordered the unit's patch into commits, or it stays one. */
-  | {
-      readonly kind: "edited";
-      readonly unit: number;
-      readonly attempt: number;
-      readonly series: Series;
-    }
+  | (UnitAttempt & { readonly kind: "edited"; readonly series: Series })
   /** The editor has described the pull request of a unit, or the final one. */
   | {
       readonly kind: "described";
@@ -378,25 +365,18 @@ type SandboxEvent =
       readonly description: Description;
     }
   /** The settings' commands were run for the numbers that the unit must show, on its tree. */
-  | {
+  | (UnitAttempt & {
       readonly kind: "measured";
-      readonly unit: number;
-      readonly attempt: number;
       /** The commit that the tree was built on. */
       readonly onto: Sha;
       /** Digest of the tree that was measured; absent where it could not be built. */
       readonly tree?: string;
       readonly found: readonly MeasureReading[];
-    }
+    })
   /** The same on the finished run branch, before it is proposed to the base branch. */
   | { readonly kind: "lineMeasured"; readonly head: Sha; readonly found: readonly MeasureReading[] }
   /** Scripts and tests were run on one version of a unit's code, or on today's. */
-  | {
-      readonly kind: "observed";
-      readonly unit: number;
-      readonly attempt: number;
-      readonly observation: Observation;
-    };
+  | (UnitAttempt & { readonly kind: "observed"; readonly observation: Observation });
 
 /** One result in a draft: of a unit, or with null of the whole issue. */
 export type DeliveredPart = Pick<BestResult, "evidence" | "flags" | "fault" | "summary"> & {

@@ -1,5 +1,6 @@
 // Reads settings and manifests in the encodings that editors save them in, and bytes as Base64.
 import { utf8ToBytes } from "@noble/hashes/utils.js";
+import { orElse } from "../kernel.ts";
 import type { Entry } from "../tree.ts";
 
 /** A pure web standard that the core's type library lacks. */
@@ -18,12 +19,9 @@ export function encodingOf(content: Entry["content"]) {
   const [first, second] = toBytes(content.slice(0, 2));
   if (first === 0 || (first === 0xfe && second === 0xff)) return "utf-16be";
   if (second === 0 || (first === 0xff && second === 0xfe)) return "utf-16le";
-  try {
-    if (typeof content !== "string") new TextDecoder("utf-8", { fatal: true }).decode(content);
-    return "utf-8";
-  } catch {
-    return "windows-1252";
-  }
+  if (typeof content === "string") return "utf-8";
+  const strict = new TextDecoder("utf-8", { fatal: true });
+  return orElse(() => strict.decode(content), null) === null ? "windows-1252" : "utf-8";
 }
 
 /** The text without a byte order mark and with LF line endings. Never write it back. */

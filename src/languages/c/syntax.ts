@@ -41,9 +41,6 @@ function dropped(node: SyntaxNode, parent: SyntaxNode | null): boolean {
   return node.type === ";" && parent !== null && memberLists.has(parent.type);
 }
 
-const importKind = (node: SyntaxNode): string | null =>
-  node.type === "preproc_include" ? "include" : null;
-
 /** The definition that guards a header against being read twice; null where there is none. */
 function guardOf(root: SyntaxNode, text: string): SyntaxNode | null {
   const [only, ...more] = partsOf(root);
@@ -85,7 +82,7 @@ const containers = new RegExp(
 export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["string_literal", "raw_string_literal", "char_literal", "preproc_arg"]),
-  importKind,
+  importKind: ({ type }) => (type === "preproc_include" ? "include" : null),
   imports,
   headEnd,
   comments: new Set(["comment"]),

@@ -31,13 +31,10 @@ import {
 
 /** The single imports of a declaration. */
 const specsOf = (node: SyntaxNode): readonly SyntaxNode[] =>
-  partsOf(node).flatMap((child) =>
-    child.type === "import_spec_list"
-      ? partsOf(child)
-      : child.type === "import_spec"
-        ? [child]
-        : [],
-  );
+  partsOf(node).flatMap((child) => {
+    if (child.type === "import_spec_list") return partsOf(child);
+    return child.type === "import_spec" ? [child] : [];
+  });
 
 /** Each package of a group can be removed alone; new imports go after the group. */
 const importPlaces = (root: SyntaxNode) =>
@@ -78,9 +75,6 @@ function isExact(node: SyntaxNode, text: string): boolean {
   );
 }
 
-const importKind = (node: SyntaxNode): string | null =>
-  node.type === "import_declaration" ? "import" : null;
-
 /** Behind the package clause, which stands above every import. */
 function headEnd(root: SyntaxNode): number {
   return root.children.find((child) => child.type === "package_clause")?.end ?? 0;
@@ -90,7 +84,7 @@ export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["interpreted_string_literal", "raw_string_literal", "rune_literal"]),
   isExact,
-  importKind,
+  importKind: ({ type }) => (type === "import_declaration" ? "import" : null),
   imports: importPlaces,
   headEnd,
   comments: new Set(["comment"]),

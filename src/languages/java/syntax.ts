@@ -88,11 +88,10 @@ export const declarations: DeclarationFinder = {
   members: ({ body }, text) => (body ? declaredIn(body, text) : []),
 };
 
-const modifiersOf = ({ children }: SyntaxNode, text: string): string =>
-  textOf(
-    children.find(({ type }) => type === "modifiers"),
-    text,
-  );
+function modifiersOf({ children }: SyntaxNode, text: string): string {
+  const modifiers = children.find(({ type }) => type === "modifiers");
+  return textOf(modifiers, text);
+}
 
 function declaredIn(body: SyntaxNode, text: string): readonly Declaration[] {
   return body.children.flatMap((node): readonly Declaration[] => {

@@ -130,24 +130,16 @@ function fromStatement(
       const start = childAt(node, "right")?.start ?? node.end;
       return { ...place, name: textOf(left, text), kind: "variable", bodyStart: start, body: null };
     }
-    case "call":
-      return fromCall(node, whole, text, member);
+    // `private def a`.
+    case "call": {
+      const list = childAt(node, "arguments");
+      const only = list && onlyPart(list);
+      const defines = only?.type === "method" || only?.type === "singleton_method";
+      return defines ? fromStatement(only, whole, text, member) : null;
+    }
     default:
       return null;
   }
-}
-
-/** `private def a`. */
-function fromCall(
-  node: SyntaxNode,
-  whole: SyntaxNode,
-  text: string,
-  member: boolean,
-): Declaration | null {
-  const list = childAt(node, "arguments");
-  const [only, ...more] = list ? partsOf(list) : [];
-  const defines = only?.type === "method" || only?.type === "singleton_method";
-  return only && defines && more.length === 0 ? fromStatement(only, whole, text, member) : null;
 }
 
 const reserved = wordSet([

@@ -141,14 +141,14 @@ function declaredIn(
   text: string,
   owner: Declaration | null,
 ): readonly Declaration[] {
-  return body.children.flatMap((node): readonly Declaration[] => {
+  return body.children.flatMap((node): Declaration | [] => {
     const kind = Object.hasOwn(kinds, node.type) ? kinds[node.type] : undefined;
     if (kind === undefined) return [];
     const own = childAt(node, "body");
     const value = childAt(node, "value");
     const visible = node.children.some((child) => child.type === "visibility_modifier");
     const inside = kind === "function" && owner?.kind === "class";
-    const declared: Declaration = {
+    return {
       name: nameOf(node, text),
       kind: inside ? "method" : kind,
       first: node,
@@ -157,7 +157,6 @@ function declaredIn(
       bodyStart: own?.start ?? value?.start ?? node.end,
       body: own && owners.has(node.type) ? own : null,
     };
-    return [declared];
   });
 }
 

@@ -164,6 +164,9 @@ function makeSend(
 ): (call: Call<unknown>) => Promise<RawResponse> {
   const { octokit, tokens, rateLimit, clock } = parts;
 
+  const pause = (ms: number | null): void => {
+    if (ms !== null) rateLimit.pause(clock.now() + ms);
+  };
   const send = async (call: Call<unknown>): Promise<RawResponse> => {
     const token = await tokens.token(repository, phaseOf(call));
     const { owner, name: repo } = repository;
@@ -180,12 +183,9 @@ function makeSend(
           parseSuccessResponseBody: call.raw !== true,
         },
       });
-      const pauseMs = resetMs(normalizeHeaders(answer.headers), clock.now());
-      if (pauseMs !== null) rateLimit.pause(clock.now() + pauseMs);
-      const isGraphql = call.route.endsWith("/graphql");
-      const failure = isGraphql
-        ? graphqlFailure(answer.data, normalizeHeaders(answer.headers))
-        : null;
+      const headers = normalizeHeaders(answer.headers);
+      pause(resetMs(headers, clock.now()));
+      const failure = call.route.endsWith("/graphql") ? graphqlFailure(answer.data, headers) : null;
       return failure === null ? ok(answer.data) : no(failure);
     } catch (error) {
       return no(readFailure(error));
@@ -200,10 +200,6 @@ function makeSend(
     if (!isUnauthorized(second)) return second;
     await wait(clock, tokenLagMs);
     return await send(call);
-  };
-
-  const pause = (ms: number | null): void => {
-    if (ms !== null) rateLimit.pause(clock.now() + ms);
   };
 
   return async (call) => {
@@ -395,7 +391,8 @@ export function withConditionalRequests(fetcher: typeof fetch, bytesMax = 8_000_
     const isJson = response.headers.get("content-type")?.includes("json") === true;
     if (response.status !== 200 || etag === null || !isJson) return response;
     const [text, link] = [await response.text(), response.headers.get("link")];
-    if (isCompleteJson(text)) {
+    // A truncated body under a valid ETag would otherwise be confirmed for ever.
+    if (jsonIn(text) !== undefined) {
       const deflated = deflateRawSync(text, { level: 1 }).toString("latin1");
       kept.set(url, { etag, link, deflated });
     }
@@ -410,9 +407,6 @@ function replayResponse(body: string | Buffer, link: string | null, response: Re
   if (link !== null && !headers.has("link")) headers.set("link", link);
   return new Response(body, { headers });
 }
-
-/** A truncated body under a valid ETag would otherwise be confirmed for ever. */
-const isCompleteJson = (text: string): boolean => jsonIn(text) !== undefined;
 
 // Shares identical reads. Nobody gets the response to a request that began before they asked.
 

@@ -158,23 +158,18 @@ const skewMs = 24 * 3_600_000;
  * Finds the oldest issue that Quorum opened with a marker, or opens it. The marker in anybody
  * else's issue means nothing.
  */
-export function makeIssues(
-  api: Api,
-  identity: () => Promise<BotIdentity>,
-): Pick<Repository, "openIssue"> {
-  return {
-    async openIssue(draft) {
-      const ours = await listOwnIssues(api, await identity(), draft.since);
-      const there = ours.find(({ body }) => body?.includes(draft.marker));
-      const one = there ?? (await createIssue(api, draft));
-      if (draft.parent !== undefined) await addSubIssue(api, one, draft.parent);
-      for (const other of ours.filter(({ number }) => draft.blockedBy?.includes(number))) {
-        await markBlockedBy(api, one, other);
-      }
-      return one.number;
-    },
+export const makeIssueOpener =
+  (api: Api, identity: () => Promise<BotIdentity>): Repository["openIssue"] =>
+  async (draft) => {
+    const ours = await listOwnIssues(api, await identity(), draft.since);
+    const there = ours.find(({ body }) => body?.includes(draft.marker));
+    const one = there ?? (await createIssue(api, draft));
+    if (draft.parent !== undefined) await addSubIssue(api, one, draft.parent);
+    for (const other of ours.filter(({ number }) => draft.blockedBy?.includes(number))) {
+      await markBlockedBy(api, one, other);
+    }
+    return one.number;
   };
-}
 
 /** Oldest first. */
 async function listOwnIssues(api: Api, identity: BotIdentity, since: number) {

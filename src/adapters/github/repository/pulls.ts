@@ -60,7 +60,7 @@ export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient)
       if (/already exists/i.test(opened.error.message)) return await findExistingPull(api, draft);
       return no({
         kind: "refused",
-        because: refusalText(opened.error),
+        because: `GitHub refused the pull request (${opened.error.message.slice(0, 300)})`,
         mayLag: lagMessage.test(opened.error.message),
       });
     },
@@ -195,9 +195,6 @@ const updatePull = (api: Api, number: number, doing: string, fields: object) =>
     parameters: { pull_number: number, ...fields },
     shape: answers.anything,
   });
-
-const refusalText = (refusal: ExpectedRefusal): string =>
-  `GitHub refused the pull request (${refusal.message.slice(0, 300)})`;
 
 /** Finds the open pull requests of a run, and deletes its merged branches. */
 export function makeLeftovers(api: Api, identity: () => Promise<BotIdentity>): Leftovers {

@@ -13,7 +13,7 @@ import { listWorkflowRuns, makeChecks, type OwnChecks } from "./ci-and-own-check
 import { makeWorkflowJobs } from "./ci-logs-and-reruns.ts";
 import { readUpcoming } from "./ci-not-yet-started.ts";
 import { makeThreads, type Threads } from "./command-threads.ts";
-import { makeCommenter, makeIssues, type BotIdentity } from "./comments.ts";
+import { makeCommenter, makeIssueOpener, type BotIdentity } from "./comments.ts";
 import { gitUrl } from "./git-protocol.ts";
 import { makeHistory, makePastReader } from "./history.ts";
 import { makeMerges } from "./merge.ts";
@@ -62,7 +62,7 @@ export function makeRepository({
     past: makePastReader(api, gitUrl(apiUrl)),
     sources: makeSources(api, gitUrl(apiUrl)),
     threads,
-    ...makeIssues(api, identity),
+    openIssue: makeIssueOpener(api, identity),
     ...makeRefs(api),
     ...makePulls(api, makeReviews(api), graph),
     ...makeMerges({ api, graph, rules }),

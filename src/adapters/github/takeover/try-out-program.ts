@@ -7,8 +7,6 @@ import { allDueActions } from "../../../core/run/next.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { foldAll, type RunEvents } from "./validate-runs.ts";
 
-const parseEvents = (line: string) => JSON.parse(line) as RunEvents;
-
 /** For all runs together, since the App folds them again on its only thread. */
 const cpuSecondsMax = 10;
 const start = process.cpuUsage();
@@ -17,7 +15,7 @@ const folded: unknown[] = [];
 
 function verdictOn(line: string): string {
   try {
-    const run = foldAll(parseEvents(line));
+    const run = foldAll(JSON.parse(line) as RunEvents);
     statusReply(run);
     explainRun(run, run.at);
     folded.push(run, allDueActions(run));

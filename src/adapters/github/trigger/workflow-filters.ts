@@ -112,14 +112,9 @@ const bytesMax = 512 * 1024;
 
 function readTriggers(text: string): Triggers | null {
   if (text.length > bytesMax) return null;
-  try {
-    const document = parseDocument(text, { version: "1.2" });
-    if (document.errors.length > 0) return null;
-    const read = triggersShape.safeParse(document.toJS({ maxAliasCount: 100 }));
-    return read.success ? read.data.on : null;
-  } catch {
-    return null;
-  }
+  const document = orElse(() => parseDocument(text, { version: "1.2" }), null);
+  if (document === null || document.errors.length > 0) return null;
+  return orElse(() => triggersShape.parse(document.toJS({ maxAliasCount: 100 })).on, null);
 }
 
 /** Whether pushing commits to a branch starts the workflow. */

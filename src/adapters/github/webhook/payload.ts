@@ -208,24 +208,25 @@ export interface OpenPullHead {
   readonly base: string;
 }
 
+/** What somebody did on an issue. */
+interface OnIssue {
+  readonly place: RepositoryPlace;
+  readonly issue: WebhookIssue;
+  readonly sender: Actor;
+}
+
 export type WebhookOutcome =
   | { readonly kind: "ignored"; readonly why: string }
-  | {
+  | (OnIssue & {
       readonly kind: "trigger";
-      readonly place: RepositoryPlace;
-      readonly issue: WebhookIssue;
-      readonly sender: Actor;
       readonly label: string;
       readonly mode: "plan" | "auto";
       /** GitHub's time of the label, ISO 8601. */
       readonly at: string;
       readonly isBot?: true;
-    }
-  | {
+    })
+  | (OnIssue & {
       readonly kind: "comment";
-      readonly place: RepositoryPlace;
-      readonly issue: WebhookIssue;
-      readonly sender: Actor;
       readonly commentId: number;
       readonly body: string;
       readonly at: string;
@@ -242,25 +243,17 @@ export type WebhookOutcome =
       readonly isEdited?: true;
       /** Its author has edited it at `at`, and this was its text. */
       readonly before?: string;
-    }
+    })
   /** The description of a new issue speaks to Quorum, and no label starts a run. */
-  | {
-      readonly kind: "mentioned";
-      readonly place: RepositoryPlace;
-      readonly issue: WebhookIssue;
-      readonly sender: Actor;
-      readonly at: string;
-    }
+  | (OnIssue & { readonly kind: "mentioned"; readonly at: string })
   /** The issue's title or text was edited. */
-  | {
+  | (Omit<OnIssue, "sender"> & {
       readonly kind: "edited";
-      readonly place: RepositoryPlace;
-      readonly issue: WebhookIssue;
       /** Null for a bot. */
       readonly editor: Actor | null;
       readonly before?: Pick<WebhookIssue, "title" | "body">;
       readonly at: string;
-    }
+    })
   /** Boxes on a pull request of this run may have changed. `edit` is one change that is known. */
   | {
       readonly kind: "ticked";
@@ -272,13 +265,7 @@ export type WebhookOutcome =
       readonly edit?: BoxEdit;
     }
   /** The issue was closed, lost a label of Quorum's, or was deleted or transferred. */
-  | {
-      readonly kind: "halt";
-      readonly place: RepositoryPlace;
-      readonly issue: WebhookIssue;
-      readonly sender: Actor;
-      readonly why: "closed" | "unlabelled" | "left";
-    }
+  | (OnIssue & { readonly kind: "halt"; readonly why: "closed" | "unlabelled" | "left" })
   /** `pull`: the pull request has a new head or base, so it may need a neutral gate. */
   | { readonly kind: "wake"; readonly where: NewsAddress; readonly pull?: OpenPullHead }
   /** Somebody used a button of Quorum's check, or "Re-run". */

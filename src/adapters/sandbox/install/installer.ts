@@ -2,7 +2,7 @@
 import { hash, randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { no, ok, type Result } from "../../../core/kernel.ts";
+import { memoizeWeakly, no, ok, type Result } from "../../../core/kernel.ts";
 import type { Entry } from "../../../core/tree.ts";
 import type { JobSignal, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
 import type { Workbench } from "../provision.ts";
@@ -31,14 +31,8 @@ type InstallLookup = Result<
 >;
 
 const setbacksMax = 1000;
-const digests = new WeakMap<Entry, string>();
-
-function digestOf(entry: Entry | undefined): string | null {
-  if (entry === undefined) return null;
-  const digest = digests.get(entry) ?? entry.mode + hash("sha256", entry.content);
-  digests.set(entry, digest);
-  return digest;
-}
+const digestOfEntry = memoizeWeakly(({ mode, content }: Entry) => mode + hash("sha256", content));
+const digestOf = (entry: Entry | undefined): string | null => (entry ? digestOfEntry(entry) : null);
 
 /**
  * The registries count, so that a repository that loses one also loses its packages.

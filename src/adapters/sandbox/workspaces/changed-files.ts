@@ -29,6 +29,7 @@ import {
   parseIgnoreRules,
   type IgnoreRule,
 } from "../../../core/checkout/git-patterns.ts";
+import { orElse } from "../../../core/kernel.ts";
 import { toBytes } from "../../../core/text/encoding.ts";
 import {
   isUndecodable,
@@ -161,11 +162,8 @@ async function removePath(root: string, path: string): Promise<void> {
   const found = lstatSync(full, { throwIfNoEntry: false });
   if (found?.isDirectory()) await removeFolder(full);
   else if (found !== undefined) unlinkSync(full);
-  try {
-    for (const folder of above.slice(0, -1)) rmdirSync(folder);
-  } catch {
-    // The folder holds other files.
-  }
+  // Removing stops at the first folder that holds other files.
+  orElse(() => above.slice(0, -1).forEach((folder) => rmdirSync(folder)), null);
 }
 
 // After a command, touched files are found by their stamps, without reading them.

@@ -2,23 +2,20 @@
 // truthful wordings that Quorum can offer them.
 import { RE2JS } from "re2js";
 import type { MessagePattern } from "../../../core/ci/branch-rules.ts";
+import { orElse } from "../../../core/kernel.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { field, readJson, readText } from "../../../languages/manifests.ts";
 import { isCommitlintFile } from "./titles-and-scopes.ts";
 
 /** GitHub's patterns are RE2's. One that cannot be read is left to GitHub. */
 export function meetsPattern(message: string, { operator, pattern, negate }: MessagePattern) {
-  try {
-    const matches = {
-      starts_with: () => message.startsWith(pattern),
-      ends_with: () => message.endsWith(pattern),
-      contains: () => message.includes(pattern),
-      regex: () => RE2JS.compile(pattern).matcher(message).find(),
-    }[operator]();
-    return matches !== negate;
-  } catch {
-    return true;
-  }
+  const matches = {
+    starts_with: () => message.startsWith(pattern),
+    ends_with: () => message.endsWith(pattern),
+    contains: () => message.includes(pattern),
+    regex: () => RE2JS.compile(pattern).matcher(message).find(),
+  };
+  return orElse(() => matches[operator]() !== negate, true);
 }
 
 /** Each reads a message from the file `$m`. */
