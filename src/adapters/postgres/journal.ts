@@ -228,13 +228,7 @@ interface AppendedRow extends RecordRow {
   readonly hash: string;
 }
 
-interface RunRow {
-  readonly id: RunId;
-  readonly number: number;
-  readonly version: number;
-  readonly ended: boolean;
-  readonly hash: string;
-}
+type RunRow = Readonly<Pick<Entry, "id" | "number" | "version" | "ended" | "hash">>;
 
 const insertRuns = `
   insert into quorum.run (id, repository, version, ended, hash)

@@ -113,7 +113,9 @@ export const verb = {
     runInterruptibly(async (interrupt) => {
       requireLinux();
       requireGit();
-      const checkout = openCheckout(repoOf(values));
+      const repo = textOf(values, "repo");
+      if (repo === null) throw new Misuse("Which repository? Give --repo PATH.");
+      const checkout = openCheckout(repo);
       const series = seriesOf(values);
       const config = settingsOf(checkout);
       const [test, project] = [textOf(values, "test"), textOf(values, "project")];
@@ -335,10 +337,4 @@ function printInputs(checkout: Checkout, given: Provisions): void {
     ...given.lines,
   ];
   console.log(visible(lines.join("\n")));
-}
-
-function repoOf(values: OptionValues): string {
-  const repo = textOf(values, "repo");
-  if (repo === null) throw new Misuse("Which repository? Give --repo PATH.");
-  return repo;
 }

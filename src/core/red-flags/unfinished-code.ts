@@ -396,7 +396,6 @@ function swallowsIn(parsed: ParsedText): readonly string[] {
   const found: string[] = [];
   visit(parsed.root, (node) => {
     if (swallowsError(node, parsed)) found.push(textOf(node, parsed.text));
-    return true;
   });
   return found;
 }
@@ -439,7 +438,6 @@ function deadIn(parsed: ParsedText): readonly string[] {
   visit(parsed.root, (node) => {
     const dead = deadAfterJump(node, parsed) ?? deadBranchOf(node, parsed);
     if (dead) found.push(textOf(dead, parsed.text).replace(/\s+/g, " "));
-    return true;
   });
   return found;
 }

@@ -43,18 +43,9 @@ export function readMeasure(
 }
 
 /** Whether a reading is at least as near to the bar as an earlier one; null: no number was read. */
-export function isNoWorse(value: number | null, before: number | null, { op }: Measure): boolean {
-  if (value === null || before === null) return value === before;
-  switch (op) {
-    case "<=":
-    case "<":
-      return value <= before;
-    case ">=":
-    case ">":
-      return value >= before;
-    case "=":
-      return value === before;
-  }
+export function isNoWorse(value: number | null, before: number | null, bar: Measure): boolean {
+  if (value === before) return true;
+  return value !== null && before !== null && reachesBar(value, { ...bar, value: before });
 }
 
 /** Whether a number reaches the bar. */
