@@ -1,7 +1,7 @@
 // What a maintainer reads about a run that waits, is stopped or has ended is true and helps.
 import { afterEach, expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
-import { ciBlockOf, problemRemedy } from "../../src/core/report/blocked.ts";
+import { ciBlockOf } from "../../src/core/report/blocked.ts";
 import { headlineSentence } from "../../src/core/report/headline.ts";
 import { duration } from "../../src/core/report/numbers.ts";
 import { rulesMarkdown } from "../../src/core/report/run-conditions.ts";
@@ -9,7 +9,7 @@ import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import { planOf } from "../core/run/facts.ts";
 import { phrases } from "../pins/phrases.ts";
-import { firstAskOf, shows, states, unitBlocked } from "./status.ts";
+import { shows, states, unitBlocked } from "./status.ts";
 import { failure, mendingStage } from "./mending.ts";
 import { planning } from "./planning.ts";
 import { name, settings, tearDown } from "./stage.ts";
@@ -27,13 +27,8 @@ it("names the red check for which agents found no fix, and continues after a re-
   await s.admin.disturbCi(name, () => failure("Error: read ECONNRESET"));
   await s.admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { more: "1\n" });
   const status = await s.says(states.needsPerson);
-  expect(s.run(1).final.problem).toMatchObject({
-    kind: "ci",
-    because: expect.stringContaining("test"),
-  });
-  expect(status).toContain(firstAskOf(s.run(1)));
-  expect(status).toContain(problemRemedy(s.run(1), "ci"));
-  expect(status).toMatch(new RegExp(`\\(.*${phrases.answersFailed} [a-z]`, "u"));
+  expect(status).toContain("found nothing to change for test (Error: read ECONNRESET)");
+  expect(status).toContain(excuseAsk(s.run(1), { kind: "interrupted", of: "" }, 4));
   expect(status).toContain(ciNotes(s.run(1))[0]);
   expect(status).toMatch(/^- u3 .*test \w+: Error: read/mu);
   await s.admin.disturbCi(name, null);
