@@ -1,12 +1,18 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
+import type { BacklogEvent } from "../../features/backlog/run/event.ts";
 import { beginRepair } from "../../features/backlog/run/repair.ts";
 import {
   advanceBacklog,
   applyBacklogEvent,
   isBacklogEvent,
 } from "../../features/backlog/run/transitions.ts";
-import { applyBlockerEvent, isBlockerEvent } from "../../features/blockers/run.ts";
+import {
+  applyBlockerEvent,
+  isBlockerEvent,
+  type BlockerEvent,
+} from "../../features/blockers/run.ts";
 import { recordResult } from "../../features/check/run.ts";
+import type { ChildEvent } from "../../features/child-runs/run/event.ts";
 import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";
 import { withChildContracts } from "../../features/contracts/run/edits.ts";
 import { beginFollowUp } from "../../features/decisions/run/follow-up.ts";
@@ -15,6 +21,7 @@ import { skipBlockedRefactorings } from "../../features/layout/run.ts";
 import { adoptManualCommits } from "../../features/manual-commits/run.ts";
 import { missedOnBranch } from "../../features/measurements/run/run-branch.ts";
 import { recordMeasurements } from "../../features/measurements/run/unit.ts";
+import type { MessageEvent } from "../../features/messages/run/state.ts";
 import {
   applyMessageEvent,
   isMessageEvent,
@@ -24,6 +31,7 @@ import { recordPreparedFiles } from "../../features/new-packages/run.ts";
 import { applyIssueEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { withBriefTime } from "../../features/plan-edits/run/what-approval-covers.ts";
 import { recordRerun, recordRewording, withCiRemedies } from "../../features/red-ci/run.ts";
+import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts";
 import {
   advanceRounds,
   applyRemarkEvent,
@@ -33,6 +41,7 @@ import { recordLoadedSpec } from "../../features/specification/run.ts";
 import { assert, shortSha, unreachable } from "../kernel.ts";
 import { unitAt } from "../pull-request/approve-button.ts";
 import { recordDeferral } from "../pull-request/deferred-merge.ts";
+import type { FinalPullEvent } from "../pull-request/events.ts";
 import {
   acceptPushToFinal,
   acceptSameChange,
@@ -58,7 +67,7 @@ import { markPullsClosed } from "./cleanup.ts";
 import { applyCommandOnce, isCommand } from "./commands.ts";
 import { applyDeliveryEvent, isDeliveryEvent } from "./delivery.ts";
 import { recordEarlySolution } from "./early-solutions.ts";
-import type { Event, EventOf } from "./event.ts";
+import type { CommandEvent, DeliveryEvent, Event, EventOf } from "./event.ts";
 import { clearSettledRetries, recordActionFailure } from "./failed-action-retries.ts";
 import { isCurrent, type StoredEvent } from "./format1/event.ts";
 import { applyFormatUpgrade, readStored } from "./format1/read.ts";
@@ -79,6 +88,7 @@ import { clearMetLimit, recordBaseTest, recordBaseTrial } from "./test-commands.
 import { recordVerification } from "./unit/attempts.ts";
 import { markStatusStale, startReadyUnits, withUnit, withUnitAndStatus } from "./unit/plan.ts";
 import { withUnitsAhead } from "./unit/solve-ahead-of-review.ts";
+import type { TransitionContext, UnitState } from "./unit/state.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
@@ -144,169 +154,89 @@ function routeEvent(run: Run, event: Event): Run {
   if (isMessageEvent(event)) return applyMessageEvent(run, event);
   if (isDeliveryEvent(event)) return applyDeliveryEvent(run, event);
   if (isCommand(event)) return applyCommandOnce(run, event);
-  if (isBranchEvent(event)) return applyBranchEvent(run, event);
-  switch (event.kind) {
-    case "started":
-    case "formatRaised":
-      return run;
-    case "called":
-      return recordModelCall(run, event);
-    case "callWaited":
-      return recordCallWait(run, event);
-    case "modelsReplaced":
-      return replaceModels(run, event);
-    case "answered":
-      return recordSample(run, event);
-    case "drafted":
-      return recordEarlySolution(run, event);
-    case "issueEdited":
-      return applyIssueEdit(run, event);
-    case "specLoaded":
-      return recordLoadedSpec(run, event);
-    case "riskLearned":
-      return { ...run, risk: event.risk };
-    case "baseTrying":
-    case "rehearsed":
-    case "tested":
-    case "timeLimitMet":
-      return applyTestEvent(run, event);
-    case "decided":
-      return applyOutcome(run, event);
-    case "upgraded":
-      return applyFormatUpgrade(run);
-    case "resumed":
-      return forgetUnsureGates({ ...run, resumedAt: event.at });
-    case "reserved":
-      return { ...run, spend: { ...run.spend, reserved: run.spend.reserved + event.microUsd } };
-    case "faltered":
-      return recordActionFailure(event.outcome === "unknown" ? forgetUnsureGates(run) : run, event);
-    case "published":
-      return recordPublication(run, event);
-    case "pullsClosed":
-      return markPullsClosed(run, event);
-    case "branchesDeleted":
-      return { ...run, branchesDeleted: true };
-    case "checked":
-      return recordResult(run, event);
-    case "failed":
-      return failRun(run, event);
-    default:
-      return applyUnitEvent(run, event);
-  }
+  if (!Object.hasOwn(transitions, event.kind)) return unreachable(event as never);
+  return (transitions[event.kind] as Transition<OwnKind>)(run, event);
 }
 
-type TestEvent = EventOf<"baseTrying" | "rehearsed" | "tested" | "timeLimitMet">;
+/** The kinds that belong to none of the groups above. */
+type OwnKind = Exclude<
+  Event["kind"],
+  | (ChildEvent | BacklogEvent | BlockerEvent | FinalPullEvent)["kind"]
+  | (RemarkEvent | MessageEvent | DeliveryEvent | CommandEvent)["kind"]
+>;
 
-function applyTestEvent(run: Run, event: TestEvent): Run {
-  switch (event.kind) {
-    case "baseTrying":
-      return recordBaseTrial(run, event);
-    case "rehearsed":
-      return recordBaseTest(run, event);
-    case "tested":
-      return { ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } };
-    case "timeLimitMet":
-      return markStatusStale({ ...run, metLimitMs: event.limitMs });
-  }
+type Transition<K extends OwnKind> = (run: Run, event: EventOf<K>) => Run;
+
+const transitions: { readonly [K in OwnKind]: Transition<K> } = {
+  started: (run) => run,
+  formatRaised: (run) => run,
+  called: recordModelCall,
+  callWaited: recordCallWait,
+  modelsReplaced: replaceModels,
+  answered: recordSample,
+  drafted: recordEarlySolution,
+  issueEdited: applyIssueEdit,
+  specLoaded: recordLoadedSpec,
+  riskLearned: (run, { risk }) => ({ ...run, risk }),
+  baseTrying: recordBaseTrial,
+  rehearsed: recordBaseTest,
+  tested: (run) => ({ ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } }),
+  timeLimitMet: (run, { limitMs }) => markStatusStale({ ...run, metLimitMs: limitMs }),
+  decided: applyOutcome,
+  upgraded: applyFormatUpgrade,
+  resumed: (run, { at }) => forgetUnsureGates({ ...run, resumedAt: at }),
+  reserved: (run, { microUsd }) => ({
+    ...run,
+    spend: { ...run.spend, reserved: run.spend.reserved + microUsd },
+  }),
+  faltered: (run, event) =>
+    recordActionFailure(event.outcome === "unknown" ? forgetUnsureGates(run) : run, event),
+  published: recordPublication,
+  pullsClosed: markPullsClosed,
+  branchesDeleted: (run) => ({ ...run, branchesDeleted: true }),
+  checked: recordResult,
+  failed: failRun,
+
+  baseRenamed: renameBaseBranch,
+  lineOpened: markBranchOpened,
+  lineMoved: recordBranchMove,
+  lineLooked: recordBranchPoll,
+  lineMeasured: recordBranchMeasurement,
+  finalOpened: markFinalOpened,
+
+  solversResumed: resumeSolvers,
+  observed: recordObservation,
+  verified: onUnit(recordVerification),
+  edited: (run, event) => withUnit(run, event.unit, (state) => recordSeries(state, event)),
+  described: recordDescription,
+  measured: onUnit(recordMeasurements),
+  pushed: onUnit(recordUnitPush),
+  displaced: onUnit(displaceUnit),
+  takenOver: onUnit(adoptManualCommits),
+  opened: onUnit(markPullOpened),
+  looked: recordPullPoll,
+  merged: recordUnitMerge,
+  gatePosted: recordPostedGate,
+  filesPrepared: recordPreparedFiles,
+  pullReworded: recordRewording,
+  jobsRerun: recordRerun,
+  mergeDeferred: recordDeferral,
+  mergeResumed: recordDeferral,
+};
+
+/** Applies a transition to the unit that the event names. A change makes the status stale. */
+function onUnit<E extends { readonly unit: number }>(
+  move: (state: UnitState, event: E, context: TransitionContext) => UnitState,
+) {
+  return (run: Run, event: E): Run =>
+    withUnitAndStatus(run, event.unit, (state, context) => move(state, event, context));
 }
 
-const branchKinds = [
-  "baseRenamed",
-  "lineOpened",
-  "lineMoved",
-  "lineLooked",
-  "lineMeasured",
-  "finalOpened",
-] as const;
-
-type BranchEvent = EventOf<(typeof branchKinds)[number]>;
-
-const isBranchEvent = (event: Event): event is BranchEvent =>
-  branchKinds.some((kind) => kind === event.kind);
-
-function applyBranchEvent(run: Run, event: BranchEvent): Run {
-  switch (event.kind) {
-    case "baseRenamed":
-      return renameBaseBranch(run, event);
-    case "lineOpened":
-      return markBranchOpened(run, event);
-    case "lineMoved":
-      return recordBranchMove(run, event);
-    case "lineLooked":
-      return recordBranchPoll(run, event);
-    case "lineMeasured":
-      return recordBranchMeasurement(run, event);
-    case "finalOpened":
-      return markFinalOpened(run, event);
-  }
-}
-
-const failRun = (run: Run, { because, isReplaced, isBug }: EventOf<"failed">): Run =>
-  markStatusStale({
+function failRun(run: Run, { because, isReplaced, isBug }: EventOf<"failed">): Run {
+  return markStatusStale({
     ...run,
     phase: { kind: "failed", because, ...(isReplaced && { isReplaced }), ...(isBug && { isBug }) },
   });
-
-type UnitEventKind =
-  | "observed"
-  | "verified"
-  | "edited"
-  | "described"
-  | "measured"
-  | "pushed"
-  | "displaced"
-  | "solversResumed"
-  | "takenOver"
-  | "opened"
-  | "looked"
-  | "merged"
-  | "gatePosted"
-  | "filesPrepared"
-  | "jobsRerun"
-  | "pullReworded"
-  | "mergeDeferred"
-  | "mergeResumed";
-
-function applyUnitEvent(run: Run, event: EventOf<UnitEventKind>): Run {
-  switch (event.kind) {
-    case "solversResumed":
-      return resumeSolvers(run, event);
-    case "observed":
-      return recordObservation(run, event);
-    case "verified":
-      return withUnitAndStatus(run, event.unit, (s, c) => recordVerification(s, event, c));
-    case "edited":
-      return withUnit(run, event.unit, (s) => recordSeries(s, event));
-    case "described":
-      return recordDescription(run, event);
-    case "measured":
-      return withUnitAndStatus(run, event.unit, (s) => recordMeasurements(s, event));
-    case "pushed":
-      return withUnitAndStatus(run, event.unit, (s) => recordUnitPush(s, event));
-    case "displaced":
-      return withUnitAndStatus(run, event.unit, (s, c) => displaceUnit(s, event, c));
-    case "takenOver":
-      return withUnitAndStatus(run, event.unit, (s) => adoptManualCommits(s, event));
-    case "opened":
-      return withUnitAndStatus(run, event.unit, (s) => markPullOpened(s, event));
-    case "looked":
-      return recordPullPoll(run, event);
-    case "merged":
-      return recordUnitMerge(run, event);
-    case "gatePosted":
-      return recordPostedGate(run, event);
-    case "filesPrepared":
-      return recordPreparedFiles(run, event);
-    case "pullReworded":
-      return recordRewording(run, event);
-    case "jobsRerun":
-      return recordRerun(run, event);
-    case "mergeDeferred":
-    case "mergeResumed":
-      return recordDeferral(run, event);
-    default:
-      return unreachable(event);
-  }
 }
 
 // How events about the run branch change the run. Stored events call that branch `line`.

@@ -4,7 +4,7 @@ import type { Event, EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 
-type BlockerEvent = EventOf<"blockersRead" | "unblocked">;
+export type BlockerEvent = EventOf<"blockersRead" | "unblocked">;
 
 export const isBlockerEvent = (event: Event): event is BlockerEvent =>
   event.kind === "blockersRead" || event.kind === "unblocked";
