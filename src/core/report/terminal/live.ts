@@ -1,6 +1,5 @@
 // The lines that a terminal shows while a run works: one for each event, and what is in progress
 // between them. Control characters are removed from untrusted text.
-import type { ChildEvent } from "../../../features/child-runs/run/event.ts";
 import { isChildEvent } from "../../../features/child-runs/run/parent.ts";
 import { seriesLine } from "../../../features/editor/report.ts";
 import { finalEventLine } from "../../../features/final-pull-request/report.ts";
@@ -13,14 +12,14 @@ import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts
 import { isWorthShowing, type Examination } from "../../election/examination.ts";
 import { hasLostVote, type Winner } from "../../election/outcome.ts";
 import { leftOutFlag } from "../../election/solutions.ts";
-import { shortSha, unreachable } from "../../kernel.ts";
+import { shortSha } from "../../kernel.ts";
 import { callWaits } from "../../prompts/call-waits.ts";
+import type { FinalPullEvent } from "../../pull-request/events.ts";
 import { isFinalPullEvent } from "../../pull-request/final-transitions.ts";
 import { isSingle } from "../../pull-request/state.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
-import { isCommand } from "../../run/commands.ts";
 import { isEarlySolutionAction } from "../../run/early-solutions.ts";
-import type { CommandEvent, ElectionRef, Event, EventOf } from "../../run/event.ts";
+import type { ElectionRef, Event, EventOf } from "../../run/event.ts";
 import { actualSpend } from "../../run/spend.ts";
 import type { Run } from "../../run/state.ts";
 import { resultText } from "../../verify/usable-test-command.ts";
@@ -71,210 +70,126 @@ export function localEventLine(event: Event, run: Run): string | null {
   }
 }
 
-const silentKinds = [
-  "called",
-  "tested",
-  "reserved",
-  "messageRead",
-  "messageAnswered",
-  "published",
-  "mergeResumed",
-  "jobsRerun",
-  "pullReworded",
-  "pullsClosed",
-  "resultPushed",
-  "resultWithdrawn",
-  "branchesDeleted",
-  "riskLearned",
-  "described",
-  "checked",
-  "formatRaised",
-  "solversResumed",
-  "backlogReplaced",
-  "backlogCompared",
-  "needsFound",
-  "blockersRead",
-  "unblocked",
-  "budgetReturned",
-] as const;
-
-const isSilent = (event: Event): event is EventOf<(typeof silentKinds)[number]> =>
-  silentKinds.some((kind) => kind === event.kind);
-
 function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null {
-  if (isSilent(event)) return null;
-  if (isCommand(event)) return commandLine(event, run);
   if (isFinalPullEvent(event)) return finalEventLine(event, run);
-  if (isChildEvent(event) || event.kind === "partOmitted")
-    return `${unitIdOf(run, event.unit)} ${childText(event)}`;
-  switch (event.kind) {
-    case "started":
-      return startedLine(event);
-    case "answered":
-      return answeredLine(event, run);
-    case "decided":
-      return decidedLine(event, run);
-    case "drafted":
-      return earlySolutionLine(event);
-    case "specLoaded":
-      return event.spec && `specification: ${event.spec.paths.join(", ")}`;
-    case "baseTrying":
-    case "rehearsed":
-      return baseTestedLine(event, run);
-    case "filesPrepared":
-    case "verified":
-    case "edited":
-      return patchLine(event, unitIdOf(run, event.unit));
-    case "measured":
-    case "lineMeasured":
-      return measuredLine(event, run);
-    case "observed":
-      return observedLine(event, run);
-    case "baseRenamed":
-    case "lineOpened":
-    case "lineMoved":
-    case "lineLooked":
-      return branchLine(event, run);
-    case "pushed":
-      return pushedLine(event, run);
-    case "displaced":
-      return `${unitIdOf(run, event.unit)} cannot continue (${event.because}): ${event.detail}`;
-    case "takenOver":
-      return resumptionLine(event, run);
-    case "opened":
-      return `${unitIdOf(run, event.unit)} pull request #${event.pull} opened`;
-    case "looked":
-      return pullPolledLine(event, run);
-    case "gatePosted":
-      return `${unitIdOf(run, event.unit)} gate on ${shortSha(event.head)}: ${event.conclusion}`;
-    case "merged":
-      return mergedLine(event, run);
-    case "mergeDeferred":
-      return `${unitIdOf(run, event.unit)} is not merged yet: ${event.because}`;
-    case "finalOpened":
-      return `${event.draft ? "draft" : "final"} pull request #${event.pull} opened`;
-    case "faltered":
-      return actionFailedLine(event, run);
-    case "failed":
-      return `failed: ${event.because}`;
-    default:
-      return circumstanceLine(event, run);
-  }
+  return (messages[event.kind] as Message<WordedKind>)?.(event, run) ?? null;
 }
 
-function circumstanceLine(
-  event: EventOf<
-    | "resultProposed"
-    | "issueEdited"
-    | "upgraded"
-    | "modelsReplaced"
-    | "resumed"
-    | "callWaited"
-    | "timeLimitMet"
-  >,
-  run: Run,
-): string | null {
-  switch (event.kind) {
-    case "resultProposed":
-      return `the best result so far is in draft pull request #${event.pull}`;
-    case "issueEdited":
-      return "the issue was edited";
-    case "upgraded":
-      return "Quorum was updated: merged units stay, and a new brief covers what is left";
-    case "callWaited":
-      return `note: model calls have had to wait for ${callWaits[event.cause]}`;
-    case "timeLimitMet":
-      return `note: ${timeLimitText(event.limitMs)}`;
-    case "modelsReplaced":
-      return replacedModelsText(run, (name) => name);
-    case "resumed":
-      return `the run was resumed: ${headlineOf(run).doing}`;
-    default:
-      return unreachable(event);
-  }
+type WordedKind = Exclude<Event, RemarkEvent | FinalPullEvent>["kind"];
+
+type Message<K extends WordedKind> = ((event: EventOf<K>, run: Run) => string | null) | null;
+
+/** A message that begins with the id of the event's unit. */
+const ofUnit =
+  <E extends { readonly unit: number }>(words: (event: E) => string) =>
+  (event: E, run: Run): string =>
+    `${unitIdOf(run, event.unit)} ${words(event)}`;
+
+/** Null for the kinds of which there is nothing to tell. */
+const messages: { readonly [K in WordedKind]: Message<K> } = {
+  started: ({ run, issue, base }) =>
+    `run ${run}: “${issue.title}” on ${base.branch} at ${shortSha(base.head)}`,
+  answered: answeredLine,
+  decided: decidedLine,
+  drafted: earlySolutionLine,
+  observed: observedLine,
+  specLoaded: ({ spec }) => spec && `specification: ${spec.paths.join(", ")}`,
+  baseTrying: ({ trial }) =>
+    trial ? "agents begin while the base is tested" : "agents wait for a setup agent",
+  rehearsed: baseTestedLine,
+  faltered: actionFailedLine,
+  failed: ({ because }) => `failed: ${because}`,
+  issueEdited: () => "the issue was edited",
+  upgraded: () => "Quorum was updated: merged units stay, and a new brief covers what is left",
+  callWaited: ({ cause }) => `note: model calls have had to wait for ${callWaits[cause]}`,
+  timeLimitMet: ({ limitMs }) => `note: ${timeLimitText(limitMs)}`,
+  modelsReplaced: (_, run) => replacedModelsText(run, (name) => name),
+  resumed: (_, run) => `the run was resumed: ${headlineOf(run).doing}`,
+
+  filesPrepared: ofUnit(preparedText),
+  verified: ofUnit(({ verdict, because }) => `verification ${verdict}: ${because}`),
+  edited: ({ unit, series }, run) => seriesLine(unitIdOf(run, unit), series),
+  measured: measuredLine,
+  pushed: ofUnit(({ head, onto }) => `pushed ${shortSha(head)} onto ${shortSha(onto)}`),
+  displaced: ofUnit(({ because, detail }) => `cannot continue (${because}): ${detail}`),
+  takenOver: ofUnit(({ head }) => `resumes from ${head ? shortSha(head) : "scratch"}`),
+  opened: ofUnit(({ pull }) => `pull request #${pull} opened`),
+  looked: ofUnit(pullPolledText),
+  gatePosted: ofUnit(({ head, conclusion }) => `gate on ${shortSha(head)}: ${conclusion}`),
+  merged: mergedLine,
+  mergeDeferred: ofUnit(({ because }) => `is not merged yet: ${because}`),
+
+  partOmitted: ofUnit(({ omission }) => `is left out: ${omission.because}`),
+  childNamed: ofUnit(({ issue }) => `is delegated to a child run on issue #${issue}`),
+  childStarted: ofUnit(({ run, base }) => `child run ${run} started at ${shortSha(base)}`),
+  childSeen: ofUnit(({ view }) => `child run ${view.standing}: ${view.because}`),
+  childTold: ofUnit(({ order }) => `forwarded to the child run: ${order}`),
+  childClosed: ofUnit(
+    ({ pull }) => `pull request #${pull} of its child run was closed without merging`,
+  ),
+
+  baseRenamed: ({ to }) => `the base branch was renamed to ${to}`,
+  lineOpened: ({ head }, { branch }) => `branch ${branch.name} is at ${shortSha(head)}`,
+  lineMoved: ({ head }, { branch }) =>
+    head === null
+      ? `branch ${branch.name} is gone`
+      : `branch ${branch.name} was moved to ${shortSha(head)} by somebody else`,
+  lineLooked: ({ head, ci, because }) =>
+    `CI on the run branch at ${shortSha(head)}: ${ci} (${because})`,
+  lineMeasured: measuredLine,
+  finalOpened: ({ draft, pull }) => `${draft ? "draft" : "final"} pull request #${pull} opened`,
+  resultProposed: ({ pull }) => `the best result so far is in draft pull request #${pull}`,
+
+  planEdited: ({ by, verb, units }) => `${by.login} edited the plan: ${verb} ${units.join(" ")}`,
+  contractEdited: ({ by, requirement }) => `${by.login} edited the contract of ${requirement}`,
+  budgetRaised: (event) => `the budget is now ${budgetText(event)}`,
+  messageHeard: ({ by, words }) => `${by.login} wrote: ${words.text}`,
+  fixRequested: ({ by, text }) => `${by.login} asked for a change: ${text}`,
+  chosen: ({ by, text }) => `${by.login} chose: ${text}`,
+  approved: ({ by, packages }) =>
+    packages
+      ? `${by.login} approved ${packages.join(", ")}`
+      : `the brief was approved by ${by.login}`,
+  rejected: ({ by, because }, { phase }) =>
+    phase.kind === "units"
+      ? `${by.login} rejected ${because}`
+      : `the brief was rejected by ${by.login}: ${because}`,
+  stopped: ({ by, because }) => `stopped by ${by.login}${because ? `: ${because}` : ""}`,
+  retried: ({ by }) => `${by.login} requested a retry`,
+
+  commandRefused: null,
+  called: null,
+  tested: null,
+  reserved: null,
+  messageRead: null,
+  messageAnswered: null,
+  published: null,
+  mergeResumed: null,
+  jobsRerun: null,
+  pullReworded: null,
+  pullsClosed: null,
+  resultPushed: null,
+  resultWithdrawn: null,
+  branchesDeleted: null,
+  riskLearned: null,
+  described: null,
+  checked: null,
+  formatRaised: null,
+  solversResumed: null,
+  backlogReplaced: null,
+  backlogCompared: null,
+  needsFound: null,
+  blockersRead: null,
+  unblocked: null,
+  budgetReturned: null,
+};
+
+function preparedText({ because, files }: EventOf<"filesPrepared">): string {
+  const changed = files.map(({ path }) => path).join(", ") || "nothing";
+  return because ?? `has its packages; changed: ${changed}`;
 }
 
-function branchLine(
-  event: EventOf<"baseRenamed" | "lineOpened" | "lineMoved" | "lineLooked">,
-  run: Run,
-): string {
-  switch (event.kind) {
-    case "baseRenamed":
-      return `the base branch was renamed to ${event.to}`;
-    case "lineOpened":
-      return `branch ${run.branch.name} is at ${shortSha(event.head)}`;
-    case "lineMoved":
-      return branchMovedLine(event, run);
-    case "lineLooked":
-      return `CI on the run branch at ${shortSha(event.head)}: ${event.ci} (${event.because})`;
-  }
-}
-
-function commandLine(event: CommandEvent, run: Run): string | null {
-  switch (event.kind) {
-    case "commandRefused":
-      return null;
-    case "planEdited":
-      return `${event.by.login} edited the plan: ${event.verb} ${event.units.join(" ")}`;
-    case "contractEdited":
-      return `${event.by.login} edited the contract of ${event.requirement}`;
-    case "budgetRaised":
-      return `the budget is now ${budgetText(event)}`;
-    case "messageHeard":
-      return `${event.by.login} wrote: ${event.words.text}`;
-    case "fixRequested":
-      return `${event.by.login} asked for a change: ${event.text}`;
-    case "chosen":
-      return `${event.by.login} chose: ${event.text}`;
-    case "approved":
-      if (event.packages) return `${event.by.login} approved ${event.packages.join(", ")}`;
-      return `the brief was approved by ${event.by.login}`;
-    case "rejected":
-      if (run.phase.kind === "units") return `${event.by.login} rejected ${event.because}`;
-      return `the brief was rejected by ${event.by.login}: ${event.because}`;
-    case "stopped":
-      return `stopped by ${event.by.login}${event.because ? `: ${event.because}` : ""}`;
-    case "retried":
-      return `${event.by.login} requested a retry`;
-  }
-}
-
-const startedLine = ({ run, issue, base }: EventOf<"started">): string =>
-  `run ${run}: “${issue.title}” on ${base.branch} at ${shortSha(base.head)}`;
-
-const pushedLine = ({ unit, head, onto }: EventOf<"pushed">, run: Run): string =>
-  `${unitIdOf(run, unit)} pushed ${shortSha(head)} onto ${shortSha(onto)}`;
-
-const resumptionLine = ({ unit, head }: EventOf<"takenOver">, run: Run): string =>
-  `${unitIdOf(run, unit)} resumes from ${head ? shortSha(head) : "scratch"}`;
-
-const preparedText = ({ because, files }: EventOf<"filesPrepared">): string =>
-  because ?? `has its packages; changed: ${files.map(({ path }) => path).join(", ") || "nothing"}`;
-
-function childText(event: ChildEvent | EventOf<"partOmitted">): string {
-  switch (event.kind) {
-    case "partOmitted":
-      return `is left out: ${event.omission.because}`;
-    case "childNamed":
-      return `is delegated to a child run on issue #${event.issue}`;
-    case "childStarted":
-      return `child run ${event.run} started at ${shortSha(event.base)}`;
-    case "childSeen":
-      return `child run ${event.view.standing}: ${event.view.because}`;
-    case "childTold":
-      return `forwarded to the child run: ${event.order}`;
-    case "childClosed":
-      return `pull request #${event.pull} of its child run was closed without merging`;
-    default:
-      return unreachable(event);
-  }
-}
-
-function baseTestedLine(event: EventOf<"baseTrying" | "rehearsed">, run: Run): string {
-  if (event.kind === "baseTrying") {
-    return event.trial ? "agents begin while the base is tested" : "agents wait for a setup agent";
-  }
-  const { because, tests, findings } = event;
+function baseTestedLine({ because, tests, findings }: EventOf<"rehearsed">, run: Run): string {
   if (findings) return `tests on the base: ${resultText(findings)}`;
   if (run.proverLines) return run.proverLines.join("; ");
   if (run.withoutCode !== undefined) return noCodeText;
@@ -299,19 +214,7 @@ function mergedLine({ unit, commit }: EventOf<"merged">, run: Run): string {
   return `${unitIdOf(run, unit)} merged as ${shortSha(commit)} (${progress})`;
 }
 
-const branchMovedLine = ({ head }: EventOf<"lineMoved">, { branch }: Run): string =>
-  head === null
-    ? `branch ${branch.name} is gone`
-    : `branch ${branch.name} was moved to ${shortSha(head)} by somebody else`;
-
 export const unitIdOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
-
-function patchLine(event: EventOf<"filesPrepared" | "verified" | "edited">, id: string) {
-  if (event.kind === "edited") return seriesLine(id, event.series);
-  return event.kind === "verified"
-    ? `${id} verification ${event.verdict}: ${event.because}`
-    : `${id} ${preparedText(event)}`;
-}
 
 function measuredLine(event: EventOf<"measured" | "lineMeasured">, run: Run): string {
   const list = event.found.map(({ requirement, value, because }) => {
@@ -325,14 +228,14 @@ function measuredLine(event: EventOf<"measured" | "lineMeasured">, run: Run): st
   return `${where} measured: ${list.join(", ") || "nothing"}`;
 }
 
-function pullPolledLine(event: EventOf<"looked">, run: Run): string {
+function pullPolledText(event: EventOf<"looked">): string {
   const people = [
     ...event.changesRequestedBy.map((login) => `${login} requested changes`),
     ...event.approvedBy.map((login) => `${login} approved`),
   ];
   const reviews = people.length > 0 ? `; ${people.join(", ")}` : "";
   const ci = `${event.ci} (${event.because})`;
-  return `${unitIdOf(run, event.unit)} CI on ${shortSha(event.head)}: ${ci}${reviews}`;
+  return `CI on ${shortSha(event.head)}: ${ci}${reviews}`;
 }
 
 // The events of an election.
