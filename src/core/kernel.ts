@@ -86,3 +86,9 @@ export function orElse<T, U>(work: () => T, fallback: U): T | U {
     return fallback;
   }
 }
+
+/** The fields that have a value, for a type whose optional fields may not be `undefined`. */
+export const definedFields = <T extends object>(fields: T) =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as {
+    [Key in keyof T]?: Exclude<T[Key], undefined>;
+  };

@@ -1,5 +1,5 @@
 // What CI said about one exact commit, as the gate reads it.
-import type { Instant, Sha } from "../kernel.ts";
+import { definedFields, type Instant, type Sha } from "../kernel.ts";
 
 export interface Check {
   readonly name: string;
@@ -207,19 +207,10 @@ export function confirmGreen(
 
 /** The reading within an event, without the event's other fields. */
 export function readingOf(event: CiReading): CiReading {
-  const { ci, because, confirmAt, awaited, silent, unapproved, excused, rerun, reword } = event;
-  return {
-    ci,
-    because,
-    ...(confirmAt !== undefined && { confirmAt }),
-    ...(awaited && { awaited }),
-    ...(silent && { silent }),
-    ...(event.setsAside && { setsAside: true }),
-    ...(unapproved && { unapproved }),
-    ...(excused && { excused }),
-    ...(rerun && { rerun }),
-    ...(reword && { reword }),
-  };
+  const { ci, because, confirmAt, awaited, silent, setsAside } = event;
+  const { unapproved, excused, rerun, reword } = event;
+  const details = { confirmAt, awaited, silent, setsAside, unapproved, excused, rerun, reword };
+  return { ci, because, ...definedFields(details) };
 }
 
 /** Whether CI has yet to be started, so that the time which it may take begins afterwards. */

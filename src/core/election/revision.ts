@@ -1,5 +1,6 @@
 // A revision is a later change of an elected patch. One corrector makes it, and the vote is on that
 // change. These rules say what it starts from, what it must remember, and how much voting it needs.
+import { definedFields } from "../kernel.ts";
 import { sampleAt, type Election, type Solution } from "./election.ts";
 import { distinctClaims, withoutClaims, type PastObjections } from "./examination.ts";
 import { hasLostVote, type Winner } from "./outcome.ts";
@@ -38,7 +39,7 @@ export function solutionOf({ won }: Revision): Solution {
   const empty = { key: "", edits: [], diff: "", lines: 0, flags: [], warned: [] };
   if (!won) return empty;
   const { key, code: edits, tests, cases, diff, lines } = won;
-  const { summary, limitations, stated, outdated, notes, withheld, generation } = won;
+  const { summary, limitations, lifted, stated, outdated, notes, withheld, generation } = won;
   const suite = { ...empty, kind: "tests", edits: tests, red: !won.read, cases } as const;
   return {
     ...empty,
@@ -47,14 +48,8 @@ export function solutionOf({ won }: Revision): Solution {
     diff,
     lines,
     ...(tests.length > 0 && { suite }),
-    ...(summary !== undefined && { summary }),
-    ...(limitations && { limitations }),
-    ...(won.lifted && { lifted: won.lifted }),
-    ...(stated && { stated }),
-    ...(outdated && { outdated }),
+    ...definedFields({ summary, limitations, lifted, stated, outdated, withheld, generation }),
     ...(notes && { notes: { ...notes.tests, ...notes.code } }),
-    ...(withheld !== undefined && { withheld }),
-    ...(generation && { generation }),
   };
 }
 

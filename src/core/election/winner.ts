@@ -1,4 +1,5 @@
 // The record of the patch with which an election ends: its edits, its votes, and what was found.
+import { definedFields } from "../kernel.ts";
 import { flaggedField } from "../red-flags/flag.ts";
 import { examinedPatches, type Election } from "./election.ts";
 import { claimLine, isWorthShowing, type Decision } from "./examination.ts";
@@ -56,17 +57,12 @@ export function winnerFrom(election: Election, found: Findings | Poll, rules: Wi
     ...reportOf(election, found, poll !== null, rules),
     ...(departures.length > 0 && { departures }),
     ...(unreached.length > 0 && { unreached }),
-    ...(reachedPercent !== undefined && { reachedPercent }),
-    ...(summary !== undefined && { summary }),
-    ...(stated && { stated }),
-    ...(patch.lifted && { lifted: patch.lifted }),
+    ...definedFields({ reachedPercent, summary, stated, lifted: patch.lifted }),
     ...(suite?.skipped?.[0] && { skipped: suite.skipped }),
     ...(patch.limitations?.[0] && { limitations: patch.limitations }),
     ...(outdated && { outdated }),
     ...(patch.notes && { notes: { code: patch.notes, tests: suite?.notes } }),
-    ...(withheld !== undefined && { withheld }),
-    ...(docs && { docs }),
-    ...(generation && { generation }),
+    ...definedFields({ withheld, docs, generation }),
     ...(patch.newCases && { code: [], tests: edits, cases: patch.newCases, read: false }),
   };
 }
@@ -119,8 +115,7 @@ function reportOf(election: Election, found: Findings, isVotedOn: boolean, rules
       decisions: decisions.filter(isWorthShowing),
       ...(minor[0] && { minor }),
       probes,
-      ...(overruled && { overruled }),
-      ...(surprises && { surprises }),
+      ...definedFields({ overruled, surprises }),
       ...(objections[0] && { dismissed: objections }),
     },
   };

@@ -38,7 +38,7 @@ import {
   isRemarkEvent,
 } from "../../features/review-comments/run/rounds.ts";
 import { recordLoadedSpec } from "../../features/specification/run.ts";
-import { assert, shortSha, unreachable } from "../kernel.ts";
+import { assert, definedFields, shortSha, unreachable } from "../kernel.ts";
 import { unitAt } from "../pull-request/approve-button.ts";
 import { recordDeferral } from "../pull-request/deferred-merge.ts";
 import type { FinalPullEvent } from "../pull-request/events.ts";
@@ -233,10 +233,8 @@ function onUnit<E extends { readonly unit: number }>(
 }
 
 function failRun(run: Run, { because, isReplaced, isBug }: EventOf<"failed">): Run {
-  return markStatusStale({
-    ...run,
-    phase: { kind: "failed", because, ...(isReplaced && { isReplaced }), ...(isBug && { isBug }) },
-  });
+  const phase = { kind: "failed", because, ...definedFields({ isReplaced, isBug }) } as const;
+  return markStatusStale({ ...run, phase });
 }
 
 // How events about the run branch change the run. Stored events call that branch `line`.

@@ -9,7 +9,7 @@ import {
 import { isChild, type Unit } from "../../brief/brief.ts";
 import { emptyElection, withoutBallots } from "../../election/election.ts";
 import type { Count, UnitOutcome, Winner } from "../../election/outcome.ts";
-import { shortSha, type Sha } from "../../kernel.ts";
+import { definedFields, shortSha, type Sha } from "../../kernel.ts";
 import type { EventOf } from "../event.ts";
 import type { BudgetLimit, SpendSum } from "../spend.ts";
 import {
@@ -171,14 +171,7 @@ export function recordVerification(
   // A slow verification on an older head must not replace the one on the current head.
   if (phase.verifiedOnto === context.target && onto !== context.target) return state;
   const runs = (phase.proof?.runs ?? 0) + (own?.runs ?? 1);
-  const proof = {
-    tests,
-    own: own?.names ?? [],
-    runs,
-    ...(red && { red }),
-    ...(part && { part }),
-    ...(provers && { provers }),
-  };
+  const proof = { tests, own: own?.names ?? [], runs, ...definedFields({ red, part, provers }) };
   const checked = withCheckedContracts(state, event.contracts, phase.proof !== null);
   return { ...checked, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }
