@@ -57,19 +57,14 @@ function optionMarkdown(text: string): string {
 }
 
 /** A question with its options for a terminal. */
-export const questionText = ({ text, options, setup }: Question): string =>
-  [
+export function questionText({ text, options, setup }: Question): string {
+  const statements = clipText(setup?.join("\n") ?? "", setupCharsMax).split("\n");
+  return [
     `Question: ${flat(text, 1200)}`,
-    ...(setup
-      ? [
-          setupHeading,
-          ...clipText(setup.join("\n"), setupCharsMax)
-            .split("\n")
-            .map((line) => `    ${exact(line)}`),
-        ]
-      : []),
+    ...(setup ? [setupHeading, ...statements.map((line) => `    ${exact(line)}`)] : []),
     ...options.map((one, i) => `  ${letterOf(i)}  ${exact(one)}`),
   ].join("\n");
+}
 
 /** Whether a pull request has the unit's best result: the run's draft, or the unit's own. */
 function isDelivered({ started, delivery: draft, units }: Run, i: number): boolean {

@@ -154,23 +154,23 @@ interface TraceRow {
   readonly shown: boolean;
 }
 
+const traceCharsMax = 3600;
+
 /**
  * A line for each requirement: its units with their pull requests, and what came of it; below,
  * whether a must is without a result.
- * @param ids of the requirements that are wanted. @param charsMax for the whole of it, above 500.
  */
-export function traceTable(run: Run, ids: readonly string[], charsMax: number, withTotals = true) {
-  const wanted = run.requirements.filter((r) => ids.includes(r.id));
+export function traceTable(run: Run, wanted: readonly Requirement[], withTotals = true) {
   const rows = wanted.map((r) => rowOf(run, r));
   if (rows.length === 0) return "There are no requirements.";
   const lines = rows.map(({ id, must, units, result }) => {
     const kind = must ? "must" : "stays";
-    const names = units.map((i) => unitWithPull(run, i)).join(", ");
+    const names = units.map((i) => unitWithPull(run, run.plan.units[i]?.id ?? "")).join(", ");
     return `| ${neutral(id, 20)} (${kind}) | ${names} | ${neutral(result, 200)} |`;
   });
   const head = ["| requirement | units | result |", "|---|---|---|"];
   const rest = (left: number): string => `| … | ${many(left, "more line")} | |`;
-  const table = [...head, ...fitLines(lines, charsMax - 400, rest)].join("\n");
+  const table = [...head, ...fitLines(lines, traceCharsMax, rest)].join("\n");
   return withTotals ? `${table}\n\n${newTestsText(run, rows)}${coverageSentence(rows)}` : table;
 }
 
@@ -189,10 +189,10 @@ function coverageSentence(rows: readonly TraceRow[]): string {
   return `No result yet for: ${listFirst(names, 20)}.`;
 }
 
-function unitWithPull(run: Run, i: number): string {
-  const pull = run.units[i]?.pull ?? null;
-  const id = neutral(run.plan.units[i]?.id ?? "", 12);
-  return pull === null ? id : `${id} (#${pull})`;
+/** `u1 (#12)`, or the id alone while it has no pull request. */
+export function unitWithPull(run: Run, id: string): string {
+  const pull = run.units[run.plan.units.findIndex((u) => u.id === id)]?.pull ?? null;
+  return pull === null ? neutral(id, 12) : `${neutral(id, 12)} (#${pull})`;
 }
 
 function rowOf(run: Run, r: Requirement): TraceRow {

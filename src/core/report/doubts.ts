@@ -6,34 +6,26 @@ import { placeText, type FlaggedLine } from "../red-flags/flag.ts";
 import { redFlags } from "../red-flags/table.ts";
 import { code, exact, fitLines, flat, prose } from "./markdown.ts";
 
-const lintMeaning = "- `lint`: The linter has complaints about this change that were not fixed.";
-
-const regressionMeaning =
-  `- \`${regressionFlag}\`: An agent found that ` +
-  "this change breaks something that works today, " +
-  "and that was not corrected. Merge it only if you accept what is listed " +
-  "under “Check these first”.";
-
-const unmetMeaning =
-  `- \`${unmetFlag}\`: An agent found that a result is not what the issue asks for, and that ` +
-  "was not corrected. It is listed under “Check these first”.";
-
-const unsettledMeaning =
-  `- \`${unsettledFlag}\`: Voters were still finding faults in this change when their rounds ` +
-  "ended, so it may have more. Read it with care.";
-
 /** The flags that no rule of the table of red flags raises. */
-const otherMeanings = new Map<string, string>([
-  [regressionFlag, regressionMeaning],
-  [unmetFlag, unmetMeaning],
-  [unsettledFlag, unsettledMeaning],
-  [lintWarning, lintMeaning],
-]);
+const otherMeanings = new Map(
+  Object.entries({
+    [regressionFlag]:
+      "An agent found that this change breaks something that works today, and that was not " +
+      "corrected. Merge it only if you accept what is listed under “Check these first”.",
+    [unmetFlag]:
+      "An agent found that a result is not what the issue asks for, and that was not corrected. " +
+      "It is listed under “Check these first”.",
+    [unsettledFlag]:
+      "Voters were still finding faults in this change when their rounds ended, so it may have " +
+      "more. Read it with care.",
+    [lintWarning]: "The linter has complaints about this change that were not fixed.",
+  }),
+);
 
 /** A bullet on what a flag means; undefined for an unknown one. */
 export function meaningOf(id: string): string | undefined {
-  const known = redFlags.find((one) => one.id === id);
-  return known ? `- \`${id}\`: ${known.explain}` : otherMeanings.get(id);
+  const meaning = redFlags.find((one) => one.id === id)?.explain ?? otherMeanings.get(id);
+  return meaning && `- \`${id}\`: ${meaning}`;
 }
 
 /** @param show makes a path or a line of code inert where the text is shown. */

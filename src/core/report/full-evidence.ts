@@ -120,12 +120,11 @@ function checkBlocks(run: Run, scope: number | undefined, only: number | undefin
 function requirementBlocks(run: Run, only: number | undefined, charsMax: number) {
   const unit = only === undefined ? undefined : run.plan.units[only];
   const requirements = only === undefined ? run.requirements : requirementsOf(run, only);
-  const ids = requirements.map(({ id }) => id);
   return [
     // `does` was written before the code, and the author's summary replaces it.
     unit ? unitLines({ ...unit, does: "" }).join("\n") : "",
     ...requirementLists(run, requirements, charsMax),
-    ids.length > 0 ? `**Results by requirement**\n\n${traceTable(run, ids, 4000)}` : "",
+    requirements[0] ? `**Results by requirement**\n\n${traceTable(run, requirements)}` : "",
   ];
 }
 

@@ -218,15 +218,8 @@ export function asksOf(run: Run): readonly Ask[] {
         const below = waitsBelow(run, i);
         if (below) return below;
         const { words, ask, heldPull } = unitWait(run, i);
-        return ask === null
-          ? []
-          : [
-              {
-                because: `${unitName(run, i)} ${words}`,
-                ask,
-                ...(heldPull && { heldPull }),
-              },
-            ];
+        const because = `${unitName(run, i)} ${words}`;
+        return ask === null ? [] : { because, ask, ...(heldPull && { heldPull }) };
       });
     default:
       return unreachable(phase);

@@ -22,12 +22,9 @@ export function flat(given: string, max = 300): string {
   const line = near.replace(/\s+/gu, " ").replace(invisibleCharacters, "");
   const trimmed = line.replace(/ {2,}/g, " ").trim();
   const cut = trimmed.length > max || text.length > max * 4;
-  return cut
-    ? `${trimmed
-        .slice(0, max - 1)
-        .toWellFormed()
-        .trimEnd()}…`
-    : trimmed;
+  if (!cut) return trimmed;
+  const start = trimmed.slice(0, max - 1).toWellFormed();
+  return `${start.trimEnd()}…`;
 }
 
 /**

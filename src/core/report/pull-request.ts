@@ -22,7 +22,7 @@ import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { requirementsOf } from "../run/unit/terms.ts";
-import { decisionList, traceTable } from "./brief.ts";
+import { decisionList, traceTable, unitWithPull } from "./brief.ts";
 import { doubtsMarkdown } from "./doubts.ts";
 import { code, fenced, fitBlocks, fitLines, folded, neutral, plainIn } from "./markdown.ts";
 import { onGitHub } from "./medium.ts";
@@ -102,10 +102,8 @@ function describe(run: Run, opening: string, i?: number): string {
 /** A person may have accepted a missed target, which whoever merges must see. */
 function measuredBlocks(run: Run, i?: number): readonly string[] {
   const requirements = i === undefined ? run.requirements : requirementsOf(run, i);
-  const ids = requirements.flatMap(({ id, measure }) => (measure ? id : []));
-  return ids.length > 0
-    ? [onGitHub.section("Measurements", traceTable(run, ids, 4000, false))]
-    : [];
+  const measured = requirements.filter(({ measure }) => measure);
+  return measured[0] ? [onGitHub.section("Measurements", traceTable(run, measured, false))] : [];
 }
 
 /** Programs find the record by this title. People do not see it. */
@@ -121,12 +119,6 @@ function positionText(run: Run, unit: Unit): string {
   const needs = before.length > 0 ? ` It depends on ${before.join(", ")}.` : "";
   const serves = after.map((u) => unitWithPull(run, u.id)).join(", ");
   return `${place}.${needs}${serves ? ` Needed by ${serves}.` : ""}`;
-}
-
-/** `u1 (#12)`, or the id alone while it has no pull request. */
-function unitWithPull(run: Run, id: string): string {
-  const pull = run.units[run.plan.units.findIndex((u) => u.id === id)]?.pull ?? null;
-  return pull === null ? neutral(id, 12) : `${neutral(id, 12)} (#${pull})`;
 }
 
 function flagBlocks(run: Run, i?: number) {

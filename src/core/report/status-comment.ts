@@ -122,7 +122,6 @@ function workBlocks(run: Run): readonly string[] {
   const { length } = run.plan.units;
   if (length === 0) return run.forecast ? [] : budgetNotes(run);
   if (run.started.backlog) return budgetNotes(run);
-  const trace = run.requirements.length > 0 ? [traceFold(run)] : [];
   const table = unitTable(run, 8000);
   // Until a lone unit has a pull request, its row would only repeat the sentence above.
   const hasTable = length > 1 || Boolean(run.units[0]?.pull) || hasParts(run);
@@ -131,7 +130,9 @@ function workBlocks(run: Run): readonly string[] {
     ...(hasTable ? [length > rowsUnfoldedMax ? folded(`${length} units`, table) : table] : []),
     ...graphFold(run),
     folded("Plan", briefMarkdown(run, hasParts(run) ? 6000 : 14_000)),
-    ...trace,
+    ...(run.requirements[0]
+      ? [folded("Results by requirement", traceTable(run, run.requirements))]
+      : []),
     ...coverageMarkdown(run, 3000),
   ];
 }
@@ -165,16 +166,6 @@ function askBlocks(run: Run): string[] {
   const help = list.some(({ heldPull }) => heldPull) ? [approvalFold] : [];
   return [`**${heading}:**\n${bullets.join("\n")}`, ...help];
 }
-
-const traceFold = (run: Run): string =>
-  folded(
-    "Results by requirement",
-    traceTable(
-      run,
-      run.requirements.map((r) => r.id),
-      4000,
-    ),
-  );
 
 function detailsMarkdown(run: Run): string {
   const spend = actualSpend(run.spend);

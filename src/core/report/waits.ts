@@ -213,16 +213,13 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
         return wait("GitHub", `is being pushed onto ${shortSha(action.head)}`);
       case "push":
         return wait("GitHub", `is being pushed onto ${shortSha(action.onto)}`);
-      case "open":
-        return state.pull === null
-          ? wait(
-              "GitHub",
-              `is waiting for its pull request to be opened at ${shortSha(action.head)}`,
-            )
-          : wait(
-              "GitHub",
-              `is waiting for #${state.pull} to be updated for attempt ${state.attempt}`,
-            );
+      case "open": {
+        const what =
+          state.pull === null
+            ? `its pull request to be opened at ${shortSha(action.head)}`
+            : `#${state.pull} to be updated for attempt ${state.attempt}`;
+        return wait("GitHub", `is waiting for ${what}`);
+      }
       case "postGate":
         if (action.conclusion !== "success") break;
         return wait("GitHub", "is waiting for the gate's check to be posted");

@@ -35,8 +35,7 @@ const merged: readonly Event[] = [
   facts.pulled(0),
   facts.merged(0, head, facts.commit("b")),
 ];
-const all = requirements.map((r) => r.id);
-const table = (run: Run): string => traceTable(run, all, 8000);
+const table = (run: Run): string => traceTable(run, run.requirements);
 
 describe("the table from requirement to result", () => {
   it("names each requirement, its unit, and what came of it", () => {
@@ -90,18 +89,14 @@ describe("the table from requirement to result", () => {
   it("stays within its size", () => {
     const run = told([]);
     const crowd = Array.from({ length: 300 }, (_, i) => facts.requirement(`R${i + 1}`));
-    const wide = traceTable(
-      { ...run, requirements: crowd },
-      crowd.map((r) => r.id),
-      4000,
-    );
+    const wide = traceTable(run, crowd);
     expect(wide.length).toBeLessThan(4000);
     expect(wide).toContain("more lines");
     expect(wide).toContain("and 280 more");
   });
 
   it("has no line for requirements that are not asked for", () => {
-    expect(traceTable(told([]), ["R3"], 8000)).not.toContain("R1");
-    expect(traceTable(told([]), ["R8"], 8000)).toBe("There are no requirements.");
+    expect(traceTable(told([]), requirements.slice(2, 3))).not.toContain("R1");
+    expect(traceTable(told([]), [])).toBe("There are no requirements.");
   });
 });

@@ -153,28 +153,17 @@ function mainLanguages(tree: Tree) {
 export const commandRows = (test: TestCommand): readonly DoctorRow[] =>
   commandLines(test).map(doctorRowOf);
 
-export const trialRow = ({ problem, test, counts, outcome }: Trial): DoctorRow =>
-  problem === null
-    ? {
-        name: "tests",
-        text: test.isBuildOnly
-          ? "none exist"
-          : `${resultText({ test, counts })} in ${secondsOf(outcome)} s`,
-      }
-    : {
-        name: outcome.kind === "finished" && outcome.code === 0 ? "no report" : "not usable",
-        text: problem,
-      };
+export function trialRow({ problem, test, counts, outcome }: Trial): DoctorRow {
+  const isQuiet = outcome.kind === "finished" && outcome.code === 0;
+  if (problem !== null) return { name: isQuiet ? "no report" : "not usable", text: problem };
+  if (test.isBuildOnly) return { name: "tests", text: "none exist" };
+  return { name: "tests", text: `${resultText({ test, counts })} in ${secondsOf(outcome)} s` };
+}
 
-export const redRows = (names: readonly string[]): readonly DoctorRow[] =>
-  names.length === 0
-    ? []
-    : [
-        {
-          name: "failing",
-          text: `${shortList(names)} (a change may leave these failing)`,
-        },
-      ];
+export function redRows(names: readonly string[]): readonly DoctorRow[] {
+  if (names.length === 0) return [];
+  return [{ name: "failing", text: `${shortList(names)} (a change may leave these failing)` }];
+}
 
 /** What Quorum will not be able to do in this repository. */
 export function limitRows(tree: Tree, { counts, test }: BaseTestFindings): readonly DoctorRow[] {

@@ -1,5 +1,4 @@
 // Terminal messages for unexpected errors.
-import { unreachable } from "../../kernel.ts";
 import { flat } from "../markdown.ts";
 import { capitalize } from "../numbers.ts";
 
@@ -19,42 +18,35 @@ interface Circumstances {
 
 /** What happened, what is kept, and what to do: lines without stack or control characters. */
 export function unexpectedErrorText(cause: ErrorCause, { command, folder }: Circumstances): string {
-  const { happened, next } = messageOf(cause, flat(command, 200));
+  const said = flat(cause.said, 600).replace(/[.:]$/, "");
+  const [happened, next] = messagesOf(said, flat(command, 200))[cause.kind];
   const kept = folder === null ? null : `Progress so far is saved in ${flat(folder)}.`;
   return [happened, kept, next].filter((line) => line !== null).join("\n");
 }
 
-function messageOf(cause: ErrorCause, command: string) {
-  const said = flat(cause.said, 600).replace(/[.:]$/, "");
-  const again = "then run the same command again.";
-  switch (cause.kind) {
-    case "disk full":
-      return { happened: `The disk is full (${said}).`, next: `Free up space, ${again}` };
-    case "not permitted":
-      return {
-        happened: `Permission denied (${said}).`,
-        next: `Check the folder's owner and permissions, ${again}`,
-      };
-    case "no such path":
-      return {
-        happened: `A file or folder was not found (${said}).`,
-        next: `Check that the given paths and TMPDIR exist, ${again}`,
-      };
-    case "program missing":
-      return {
-        happened: `A required program is missing (${said}).`,
-        next: "`npm run quorum -- doctor` says what is missing and how to install it.",
-      };
-    case "outside error":
-      return { happened: `${capitalize(said)}.`, next: null };
-    case "bug":
-      return {
-        happened: `Unexpected error: ${said}. This is a bug in Quorum.`,
-        next:
-          "Please open an issue and include the output of:\n" +
-          `  LOG_LEVEL=debug npm run quorum -- ${command}`,
-      };
-    default:
-      return unreachable(cause.kind);
-  }
-}
+const again = "then run the same command again.";
+
+const messagesOf = (
+  said: string,
+  command: string,
+): Record<ErrorCause["kind"], readonly [happened: string, next: string | null]> => ({
+  "disk full": [`The disk is full (${said}).`, `Free up space, ${again}`],
+  "not permitted": [
+    `Permission denied (${said}).`,
+    `Check the folder's owner and permissions, ${again}`,
+  ],
+  "no such path": [
+    `A file or folder was not found (${said}).`,
+    `Check that the given paths and TMPDIR exist, ${again}`,
+  ],
+  "program missing": [
+    `A required program is missing (${said}).`,
+    "`npm run quorum -- doctor` says what is missing and how to install it.",
+  ],
+  "outside error": [`${capitalize(said)}.`, null],
+  bug: [
+    `Unexpected error: ${said}. This is a bug in Quorum.`,
+    "Please open an issue and include the output of:\n" +
+      `  LOG_LEVEL=debug npm run quorum -- ${command}`,
+  ],
+});
