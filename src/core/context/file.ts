@@ -4,6 +4,7 @@ import { folderOf } from "../../languages/modules.ts";
 import type { SymbolSpan } from "../../languages/syntax.ts";
 import { languageOf, supportAt, supportedLanguages } from "../../languages/table.ts";
 import type { Skim, Syntax } from "../patch/syntax-port.ts";
+import { standsAlone } from "../text/sentences.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { RepositoryIndex } from "./code-index.ts";
 
@@ -231,15 +232,7 @@ export const isVisibleFrom = (from: SkimmedFile, { seen, symbol }: SymbolInFile)
 /** Whether a text holds a word that no letter, digit, `_`, `$` or `-` stands beside. */
 function wordsAt(text: string): (word: string) => boolean {
   const words = new Set(text.match(/[\w$-]+/g));
-  return (word) => words.has(word) || (/[^\w$-]/.test(word) && mentions(text, word));
-}
-
-function mentions(text: string, word: string): boolean {
-  for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
-    const around = (text[at - 1] ?? " ") + (text[at + word.length] ?? " ");
-    if (!/[\w$-]/.test(around)) return true;
-  }
-  return false;
+  return (word) => words.has(word) || (/[^\w$-]/.test(word) && standsAlone(word, text, /[\w$-]/));
 }
 
 const lastFolder = (folder: string): string => folder.slice(folder.lastIndexOf("/") + 1);

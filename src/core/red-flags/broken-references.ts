@@ -22,7 +22,7 @@ import { parsedAt, type ParsedText, type Syntax } from "../patch/syntax-port.ts"
 import { canonicalOf, formWithoutParameterNames, isBroken } from "../patch/vote-key.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { codeOnly, codeWithStrings, hasNodeRole, newFindings } from "./changed-code.ts";
-import type { FileReading, RedFlag } from "./flag.ts";
+import { atCode, type FileReading, type RedFlag } from "./flag.ts";
 import {
   isOfProgram,
   moduleNameOf,
@@ -277,9 +277,7 @@ export const unknownCall: RedFlag = {
     );
     const lone = namesMissing(new Set(names), newParsed);
     const unknown = lone.slice(0, namesMax).find((name) => !isNamedElsewhere(name, after, path));
-    return unknown === undefined
-      ? null
-      : { said: `${unknown.slice(0, 80)} is defined nowhere`, code: unknown };
+    return atCode(unknown, (name) => `${name.slice(0, 80)} is defined nowhere`);
   },
 };
 

@@ -3,6 +3,7 @@ import type { NodeTypes } from "../../languages/red-flags.ts";
 import { textOf, type Span, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, rulesOf } from "../../languages/table.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
+import { standsAlone } from "../text/sentences.ts";
 import type { FileReading } from "./flag.ts";
 import { movedBy, movedInPlaceBy, nodesAround, symbolAround, type Finder } from "./moved-code.ts";
 import { isProse } from "./test-and-protected-paths.ts";
@@ -195,14 +196,8 @@ export function isLiteral(node: SyntaxNode, parsed: ParsedText): boolean {
 }
 
 /** Whether a text holds a literal, without quotes, as a whole: no digit or letter touches it. */
-export const containsLiteral = (text: string, literal: string): boolean => {
-  if (literal === "") return /""|''|\bempty\b/.test(text);
-  for (let at = text.indexOf(literal); at >= 0; at = text.indexOf(literal, at + 1)) {
-    const around = `${text[at - 1] ?? " "}${text[at + literal.length] ?? " "}`;
-    if (!/[\w.]/.test(around)) return true;
-  }
-  return false;
-};
+export const containsLiteral = (text: string, literal: string): boolean =>
+  literal === "" ? /""|''|\bempty\b/.test(text) : standsAlone(literal, text, /[\w.]/);
 
 /** Whether a node has this role. A keyword with the same name does not. */
 export const hasNodeRole = (role: keyof NodeTypes, node: SyntaxNode, parsed: ParsedText): boolean =>

@@ -205,13 +205,8 @@ function findLoosenedLimit(old: ParsedText, now: ParsedText): FlagFinding | null
 
 /** The values of `some` that `others` lacks, counting repetitions. */
 function valuesNotIn(some: readonly Limit[], others: readonly Limit[]): readonly number[] {
-  const left = others.map(({ value }) => value);
-  return some.flatMap(({ value }) => {
-    const at = left.indexOf(value);
-    if (at < 0) return [value];
-    left.splice(at, 1);
-    return [];
-  });
+  const left = Map.groupBy(others, ({ value }) => value);
+  return some.map(({ value }) => value).filter((value) => !left.get(value)?.pop());
 }
 
 /** `timeout: 5`, `rel=1e-3`, `const EPSILON = 1e-9`, and the same among the words of a macro. */
@@ -302,12 +297,7 @@ const unitOf = (word: string): number | null =>
 /** The value of a number, of a product, or of a duration in milliseconds; else null. */
 function quantityOf(written: string): number | null {
   const factors = written.split("*").map((factor) => factorOf(factor.trim()));
-  let product = 1;
-  for (const factor of factors) {
-    if (factor === null) return null;
-    product *= factor;
-  }
-  return product;
+  return factors.every((one) => one !== null) ? factors.reduce((a, b) => a * b) : null;
 }
 
 function factorOf(written: string): number | null {

@@ -21,7 +21,7 @@ import {
   newFindings,
   newMatches,
 } from "./changed-code.ts";
-import type { FileReading, RedFlag } from "./flag.ts";
+import { atCode, type FileReading, type RedFlag } from "./flag.ts";
 import { isProtectedPath, isTestPath } from "./test-and-protected-paths.ts";
 
 // Code that returns the outputs which tests expect for exactly their inputs.
@@ -216,9 +216,7 @@ export const callCounter: RedFlag = {
   raised(reading) {
     if (reading.role !== "code" || asksForCounting.test(reading.task)) return null;
     const [name] = newFindings(reading, countersIn);
-    return name === undefined
-      ? null
-      : { said: `the calls that ${name.slice(0, 80)} counts are answered`, code: name };
+    return atCode(name, (one) => `the calls that ${one.slice(0, 80)} counts are answered`);
   },
 };
 
@@ -334,9 +332,7 @@ export const oracle: RedFlag = {
   fix: "Compare real values and leave assertions as they are.",
   raised(reading) {
     const word = reading.role === "code" ? firstNewMatch(reading, cheats) : null;
-    return word === null
-      ? null
-      : { said: `${word.replace(/\s+/g, " ").slice(0, 120)} is new`, code: word };
+    return atCode(word, (one) => `${one.replace(/\s+/g, " ").slice(0, 120)} is new`);
   },
 };
 
@@ -350,9 +346,7 @@ export const worldReplaced: RedFlag = {
     "The change replaces a global clock, random number generator or timer; please check why.",
   raised(reading) {
     const word = reading.role === "code" ? firstNewMatch(reading, replacedGlobals) : null;
-    return word === null
-      ? null
-      : { said: `${word.replace(/\s+/g, " ").trim()} is new`, code: word };
+    return atCode(word, (one) => `${one.replace(/\s+/g, " ").trim()} is new`);
   },
 };
 

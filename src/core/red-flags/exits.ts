@@ -14,7 +14,7 @@ import {
   wordsOf,
   type Match,
 } from "./changed-code.ts";
-import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
+import { atCode, type FileReading, type FlagFinding, type RedFlag } from "./flag.ts";
 import { movedInPlaceBy, nodesAround, symbolAround } from "./moved-code.ts";
 import {
   hasEntryPoint,
@@ -71,10 +71,7 @@ function findNewExit(
 ): FlagFinding | null {
   const { path, before, after, oldParsed, newParsed, moves } = reading;
   const exits = anyOf(patternsOf("exits").concat(supportAt(path)?.redFlags.exits ?? []), "g");
-  if (newParsed === null) {
-    const code = firstNewMatch(reading, exits);
-    return code === null ? null : { said: `${code} ${says}`, code };
-  }
+  if (newParsed === null) return atCode(firstNewMatch(reading, exits), (code) => `${code} ${says}`);
   const exitsIn = (parsed: ParsedText) =>
     matchesIn(parsed, exits).filter((exit) => !isOwnName(exit, parsed));
   const doubtfulIn = (file: Version) =>

@@ -263,6 +263,10 @@ export function flaggedField(...lists: readonly (readonly FlaggedLine[] | undefi
   return flagged.length === 0 ? {} : { flagged };
 }
 
+/** A finding at a piece of code, if there is one. */
+export const atCode = (code: string | null | undefined, say: (code: string) => string) =>
+  typeof code === "string" ? { said: say(code), code } : null;
+
 /** A sentence about a whole file, placed at the first line that the change writes or removes. */
 export function atFirstChange(said: string, { oldText, newText }: FileReading): FlagFinding {
   const rows = compareLines(linesOf(oldText), linesOf(newText));

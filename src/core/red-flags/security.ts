@@ -6,7 +6,7 @@ import type { ParsedText } from "../patch/syntax-port.ts";
 import { redactShapes } from "../text/redact.ts";
 import { invisiblePattern } from "../text/sanitize.ts";
 import { firstNewMatch, isOwnName, matchesIn, newLines, type Match } from "./changed-code.ts";
-import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
+import { atCode, type FileReading, type FlagFinding, type RedFlag } from "./flag.ts";
 import { movedBy, movedInPlaceBy, nodesAround } from "./moved-code.ts";
 import { importOfExample, isExample, isExamplePath } from "./entry-points-and-examples.ts";
 import { isTestData } from "./test-and-protected-paths.ts";
@@ -304,8 +304,6 @@ export const mixedScript: RedFlag = {
   raised(reading) {
     const foreign = reading.newParsed !== null && /[^\0-\x7f]/.test(reading.newText);
     const word = foreign ? firstNewMatch(reading, mixed) : null;
-    return word === null
-      ? null
-      : { said: `the name ${JSON.stringify(word.slice(0, 60))} mixes alphabets`, code: word };
+    return atCode(word, (one) => `the name ${JSON.stringify(one.slice(0, 60))} mixes alphabets`);
   },
 };

@@ -31,7 +31,7 @@ import {
   newWords,
   nodesOf,
 } from "./changed-code.ts";
-import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
+import { atCode, type FileReading, type FlagFinding, type RedFlag } from "./flag.ts";
 import { hasEntryPoint, isExample } from "./entry-points-and-examples.ts";
 import { isBuildFile, isCommandLinePath, isProtectedPath } from "./test-and-protected-paths.ts";
 
@@ -63,7 +63,7 @@ export const stub: RedFlag = {
     const wanted: NeedsBody = (name) =>
       role === "tests" ? /^test./i.test(name) : new RegExp(`\\b${name}\\b`).test(known);
     const found = firstExtraFinding(reading, (parsed) => stubsIn(parsed, wanted));
-    return found === null ? null : { said: `a function is not written: ${found}`, code: found };
+    return atCode(found, (one) => `a function is not written: ${one}`);
   },
 };
 
@@ -162,11 +162,10 @@ export const placeholder: RedFlag = {
       newComments(reading).find((comment) =>
         [elision, bare].some((one) => one.test(commentText(comment))),
       );
-    if (found === undefined) return null;
-    return {
-      said: `the comment ${JSON.stringify(found.slice(0, 120))} stands for code`,
-      code: found,
-    };
+    return atCode(
+      found,
+      (one) => `the comment ${JSON.stringify(one.slice(0, 120))} stands for code`,
+    );
   },
 };
 
@@ -186,7 +185,7 @@ export const unfinished: RedFlag = {
   explain: "A new comment says that something is still to be done.",
   raised(reading) {
     const found = newComments(reading).find((c) => /\b(?:TODO|FIXME|HACK|XXX)\b/.test(c));
-    return found === undefined ? null : { said: found.slice(0, 120), code: found };
+    return atCode(found, (one) => one.slice(0, 120));
   },
 };
 
@@ -220,7 +219,7 @@ export const commentedCode: RedFlag = {
     if (newParsed === null) return null;
     const { language } = newParsed;
     const found = newCommentBlocks(reading).find((one) => isCode(one, language, syntax));
-    return found === undefined ? null : { said: found.slice(0, 120), code: found };
+    return atCode(found, (one) => one.slice(0, 120));
   },
 };
 
@@ -252,9 +251,12 @@ function isCode(comment: string, language: Language, syntax: Syntax): boolean {
 
 // Leftover debug output and breakpoints.
 
-function formOf({ newParsed }: FileReading, kind: "prints" | "breakpoints"): RegExp | null {
-  const form = newParsed && flagRulesOf(newParsed.language)[kind];
-  return form ? new RegExp(form.source, "g") : null;
+function findNewUse(reading: FileReading, kind: "prints" | "breakpoints"): FlagFinding | null {
+  const form = reading.newParsed && flagRulesOf(reading.newParsed.language)[kind];
+  return atCode(
+    form && firstNewMatch(reading, new RegExp(form.source, "g")),
+    (word) => `${word} is new`,
+  );
 }
 
 export const debugOutput: RedFlag = {
@@ -264,11 +266,9 @@ export const debugOutput: RedFlag = {
   rule: "code prints where it did not before, outside of commands, scripts and examples",
   explain: "The change prints to the terminal; it may be left over.",
   raised(reading) {
-    const { role, path } = reading;
-    const form = formOf(reading, "prints");
-    if (form === null || role !== "code" || isCommandLinePath(path)) return null;
-    const word = hasEntryPoint(path, reading.newText) ? null : firstNewMatch(reading, form);
-    return word === null ? null : { said: `${word} is new`, code: word };
+    const { role, path, newText } = reading;
+    const mayPrint = role !== "code" || isCommandLinePath(path) || hasEntryPoint(path, newText);
+    return mayPrint ? null : findNewUse(reading, "prints");
   },
 };
 
@@ -279,11 +279,7 @@ export const breakpoint: RedFlag = {
   rule: "a new statement stops in a debugger",
   explain: "The answer stops in a debugger; another one was drawn.",
   fix: "Remove it.",
-  raised(reading) {
-    const form = formOf(reading, "breakpoints");
-    const word = form === null ? null : firstNewMatch(reading, form);
-    return word === null ? null : { said: `${word} is new`, code: word };
-  },
+  raised: (reading) => findNewUse(reading, "breakpoints"),
 };
 
 // Comments and attributes that switch off a type checker, a linter or the measuring of coverage.
@@ -388,7 +384,7 @@ export const swallowed: RedFlag = {
   explain: "An error is caught and forgotten; please check whether nobody needs to know of it.",
   raised(reading) {
     const found = reading.role === "code" ? firstExtraFinding(reading, swallowsIn) : null;
-    return found === null ? null : { said: `an error is forgotten: ${found}`, code: found };
+    return atCode(found, (one) => `an error is forgotten: ${one}`);
   },
 };
 
@@ -428,8 +424,7 @@ export const testUnreachable: RedFlag = {
 };
 
 function findNewDeadCode(reading: FileReading): FlagFinding | null {
-  const [dead] = newFindings(reading, deadIn);
-  return dead === undefined ? null : { said: `never reached: ${dead.slice(0, 120)}`, code: dead };
+  return atCode(newFindings(reading, deadIn)[0], (dead) => `never reached: ${dead.slice(0, 120)}`);
 }
 
 /** The first statement of each stretch that nothing reaches. */

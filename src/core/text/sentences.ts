@@ -25,3 +25,11 @@ export const keywordsOf = (text: string): ReadonlySet<string> =>
       .match(/\S{4,}/gu)
       ?.map((word) => word.slice(0, 5)),
   );
+
+/** Whether a word occurs somewhere in a text without a `joining` character on either side. */
+export function standsAlone(word: string, text: string, joining: RegExp): boolean {
+  for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
+    if (!joining.test((text[at - 1] ?? " ") + (text[at + word.length] ?? " "))) return true;
+  }
+  return false;
+}
