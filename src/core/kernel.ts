@@ -92,3 +92,10 @@ export const definedFields = <T extends object>(fields: T) =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as {
     [Key in keyof T]?: Exclude<T[Key], undefined>;
   };
+
+/** The largest whole number up to `high` that fits, as all below it do; `low` if no other does. */
+export function largestFitting(low: number, high: number, fits: (n: number) => boolean): number {
+  if (low >= high) return low;
+  const middle = Math.ceil((low + high) / 2);
+  return fits(middle) ? largestFitting(middle, high, fits) : largestFitting(low, middle - 1, fits);
+}

@@ -1,4 +1,5 @@
 // The issue as agents read it: all that people see of it, and nothing left out without a note.
+import { largestFitting } from "../kernel.ts";
 import { sanitizePlain, visibleBlocks, type Block } from "../text/sanitize.ts";
 
 /** About 9,000 tokens of English. */
@@ -149,13 +150,7 @@ function shortenBlocks(blocks: readonly Block[], charsMax: number): string {
     divided
       .map((pieces) => pieces.map((one, i) => (i % 2 === 0 ? one : keepEnds(one, chars))).join(""))
       .join("\n");
-  let [low, high] = [keptCharsMin, charsMax];
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if (keeping(middle).length <= charsMax) low = middle;
-    else high = middle - 1;
-  }
-  return keeping(low);
+  return keeping(largestFitting(keptCharsMin, charsMax, (n) => keeping(n).length <= charsMax));
 }
 
 /** Prose at even indexes, what may be shortened at odd ones. */

@@ -3,6 +3,7 @@
 import { folderOf } from "../../languages/modules.ts";
 import type { SymbolSpan } from "../../languages/syntax.ts";
 import { languageOf, supportAt, supportedLanguages } from "../../languages/table.ts";
+import { largestFitting } from "../kernel.ts";
 import type { Skim, Syntax } from "../patch/syntax-port.ts";
 import { standsAlone } from "../text/sentences.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
@@ -83,15 +84,7 @@ export function fileAt(path: Path, sources: Sources): SourceFile | null {
 function lineFinder(lines: readonly string[]): (offset: number) => number {
   let sum = 0;
   const ends = lines.map((line) => (sum += line.length + 1));
-  return (offset) => {
-    let [low, high] = [0, ends.length - 1];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((ends[middle] ?? 0) <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return low + 1;
-  };
+  return (offset) => largestFitting(1, ends.length, (line) => (ends[line - 2] ?? 0) <= offset);
 }
 
 /** The exact text of a range. */

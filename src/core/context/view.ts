@@ -1,5 +1,6 @@
 // Parts of texts that are too long to be shown whole: verbatim, in order, none twice, and never
 // above a size limit. What is left out is always said.
+import { largestFitting } from "../kernel.ts";
 import type { Path } from "../tree.ts";
 import { subtractRanges, textIn, type LineRange, type SourceFile } from "./file.ts";
 
@@ -59,13 +60,10 @@ export function openView(charsMax: number, request = ""): ExcerptView {
     addStart(file, range, costMax = room) {
       if (add(file, [range], costMax)) return true;
       const { from } = range;
-      let [low, high] = [from - 1, Math.min(range.to, from + charsMax)];
-      while (low < high) {
-        const to = Math.ceil((low + high) / 2);
-        if (priced(file, [{ from, to }], range).cost <= Math.min(room, costMax)) low = to;
-        else high = to - 1;
-      }
-      return add(file, [{ from, to: low }], costMax, range) && low >= from;
+      const fits = (to: number) =>
+        priced(file, [{ from, to }], range).cost <= Math.min(room, costMax);
+      const to = largestFitting(from - 1, Math.min(range.to, from + charsMax), fits);
+      return add(file, [{ from, to }], costMax, range) && to >= from;
     },
     note(text) {
       if (text === "" || notes.has(text) || text.length >= room) return false;
