@@ -34,15 +34,12 @@ export function ancestorsOf(plan: Plan): readonly ReadonlySet<number>[] | null {
 export function dependencyOrderOf(plan: Plan): readonly number[] | null {
   const dependents = dependentsOf(plan);
   const missing = plan.units.map((u) => u.needs.length);
-  const ready = missing.flatMap((count, i) => (count === 0 ? [i] : []));
-  const order: number[] = [];
-  for (let at = 0; at < ready.length; at += 1) {
-    const i = ready[at] ?? 0;
-    order.push(i);
+  const order = missing.flatMap((count, i) => (count === 0 ? [i] : []));
+  // An array's iterator also visits what is added meanwhile.
+  for (const i of order) {
     for (const j of dependents[i] ?? []) {
-      const left = (missing[j] ?? 0) - 1;
-      missing[j] = left;
-      if (left === 0) ready.push(j);
+      missing[j] = (missing[j] ?? 0) - 1;
+      if (missing[j] === 0) order.push(j);
     }
   }
   return order.length === plan.units.length ? order : null;

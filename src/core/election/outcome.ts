@@ -3,7 +3,7 @@
 import type { Round } from "../../features/whole-program/model/conformance-round.ts";
 import type { Brief } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
-import type { BlockedElection, DocsStatus, Mark, Patch } from "./election.ts";
+import type { BlockedElection, Mark, Patch } from "./election.ts";
 import type {
   ChangedRow,
   Decision,
@@ -84,16 +84,12 @@ export interface Behaviour {
   readonly open?: readonly OpenResult[];
 }
 
-export interface Winner
-  extends
-    Behaviour,
-    Pick<Patch, "summary" | "choices" | "limitations" | "lifted" | "stated" | "outdated"> {
-  readonly key: string;
+/** What a winner takes over from its patch. */
+type FromPatch = Pick<Patch, "key" | "diff" | "withheld" | "generation" | "flagged" | "docs"> &
+  Pick<Patch, "summary" | "choices" | "limitations" | "lifted" | "stated" | "outdated">;
+
+export interface Winner extends Behaviour, FromPatch {
   readonly code: readonly Edit[];
-  readonly diff: string;
-  /** As in `Patch`. */
-  readonly withheld?: string;
-  readonly generation?: NonNullable<Patch["generation"]>;
   readonly tests: readonly Edit[];
   /** Names of the new tests, which every verification demands. */
   readonly cases: readonly string[];
@@ -127,8 +123,6 @@ export interface Winner
   /** Flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];
   readonly warned: readonly string[];
-  readonly flagged?: NonNullable<Patch["flagged"]>;
-  readonly docs?: DocsStatus;
   /** Absent in the winners of earlier releases, whose votes are solutions that behaved alike. */
   readonly examined?: {
     /** False where no agent gave a usable examination. */

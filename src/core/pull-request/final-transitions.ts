@@ -16,7 +16,7 @@ import {
 } from "../../features/final-pull-request/run/updates-from-base.ts";
 import { awaitsStart, readingOf, type CiReading } from "../ci/ci-passed-or-failed.ts";
 import { ownUnitFilesMax } from "../config/settings.ts";
-import { shortSha, unreachable, type Instant, type Sha } from "../kernel.ts";
+import { shortSha, type Instant, type Sha } from "../kernel.ts";
 import { blockRun, continueRun } from "../run/approve-stop-retry.ts";
 import type { Event, EventOf } from "../run/event.ts";
 import { withSilentCi } from "../run/poll-and-status-intervals.ts";
@@ -40,40 +40,26 @@ import {
 } from "./state.ts";
 import { markUnitMerged } from "./unit-transitions.ts";
 
-const eventKinds = [
-  "finalLooked",
-  "finalVerified",
-  "finalPushed",
-  "updateRefused",
-  "finalGated",
-  "finalReopened",
-];
+type Kind = FinalPullEvent["kind"];
+type Transition<K extends Kind> = (run: Run, event: EventOf<K>) => Run;
+
+const transitions: { readonly [K in Kind]: Transition<K> } = {
+  finalLooked: applyPoll,
+  finalVerified: applyVerification,
+  finalPushed: applyPush,
+  updateRefused: giveUpUpdate,
+  finalGated: (run, { gate, described }) => withReadyFinal(run, { gate, described }),
+  finalReopened(run, { at, pull }) {
+    const after = withFinal(run, { number: pull, polled: { at: 0, since: at } });
+    return markStatusStale(withReadyFinal(after, { wroteAt: at }));
+  },
+};
 
 export const isFinalPullEvent = (event: Event): event is FinalPullEvent =>
-  eventKinds.includes(event.kind);
+  Object.hasOwn(transitions, event.kind);
 
-export function applyFinalPullEvent(run: Run, event: FinalPullEvent): Run {
-  if (isOver(run)) return run;
-  switch (event.kind) {
-    case "finalLooked":
-      return applyPoll(run, event);
-    case "finalVerified":
-      return applyVerification(run, event);
-    case "finalPushed":
-      return applyPush(run, event);
-    case "updateRefused":
-      return giveUpUpdate(run, event);
-    case "finalGated":
-      return withReadyFinal(run, { gate: event.gate, described: event.described });
-    case "finalReopened": {
-      const { at, pull } = event;
-      const after = withFinal(run, { number: pull, polled: { at: 0, since: at } });
-      return markStatusStale(withReadyFinal(after, { wroteAt: at }));
-    }
-    default:
-      return unreachable(event);
-  }
-}
+export const applyFinalPullEvent = (run: Run, event: FinalPullEvent): Run =>
+  isOver(run) ? run : (transitions[event.kind] as Transition<Kind>)(run, event);
 
 export function markFinalOpened(run: Run, event: EventOf<"finalOpened">): Run {
   const { pull, draft, gated, standing = "waiting" } = event;

@@ -38,10 +38,12 @@ export function dueActionsIn(run: Run, place: RunPlace): readonly DueAction[] {
       ? runActions(run)
       : [...unitActions(run, place), ...haltedGateActions(run, place)];
   const timed = run.format1 ? actionsBeforeUpgrade(run, place, usual) : usual;
-  return timed.map(([action, from]) => {
-    const key = keyOf(action);
-    return { action, key, due: Math.max(from, heldUntil(run, action, key)) };
-  });
+  return timed.map((one) => dueActionOf(run, one));
+}
+
+function dueActionOf(run: Run, [action, from]: TimedAction): DueAction {
+  const key = keyOf(action);
+  return { action, key, due: Math.max(from, heldUntil(run, action, key)) };
 }
 
 const mayPublish = (run: Run): boolean => !mayBeMerged(run) && !isDelivering(run);
@@ -50,9 +52,7 @@ const mayPublish = (run: Run): boolean => !mayBeMerged(run) && !isDelivering(run
 export function statusRefreshOf(run: Run): DueAction | null {
   const from = statusRefreshAt(run);
   if (from === null || !mayPublish(run)) return null;
-  const action = { kind: "publish", revision: run.revision } as const;
-  const key = keyOf(action);
-  return { action, key, due: Math.max(from, heldUntil(run, action, key)) };
+  return dueActionOf(run, [{ kind: "publish", revision: run.revision }, from]);
 }
 
 function runActions(run: Run): TimedAction[] {

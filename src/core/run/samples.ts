@@ -13,12 +13,13 @@ import { addInterrupted, chargeSolver, type SolverSpend, type SpendSum } from ".
 import { isSettingUp, type Run } from "./state.ts";
 import { chargeUnit, endElection, haltUnit } from "./unit/attempts.ts";
 import { markStatusStale, skipUnit, withUnit } from "./unit/plan.ts";
-import { electionPhaseOf } from "./unit/state.ts";
+import { electionPhaseOf, type UnitPhase } from "./unit/state.ts";
 
 /** A model call is paid for, whatever becomes of its sample. */
 export function recordModelCall(run: Run, event: EventOf<"called">): Run {
   const { unit, microUsd, inputTokens, cachedInputTokens: cached, outputTokens } = event;
   const tokens = inputTokens + outputTokens;
+  const call = { microUsd, tokens, inputTokens, calls: 1 };
   const spend = {
     ...run.spend,
     spent: run.spend.spent + microUsd,
@@ -30,14 +31,7 @@ export function recordModelCall(run: Run, event: EventOf<"called">): Run {
       (event.solver
         ? { wasSolverHurried: event.isHurried }
         : { wasExaminerHurried: event.isHurried })),
-    ...(event.interrupted && {
-      interrupted: addInterrupted(run.spend.interrupted, {
-        microUsd,
-        tokens,
-        inputTokens,
-        calls: 1,
-      }),
-    }),
+    ...(event.interrupted && { interrupted: addInterrupted(run.spend.interrupted, call) }),
   };
   const paid = { ...run, spend };
   // The status comment has to show that the setup agent has begun.
@@ -104,20 +98,17 @@ function enterElection(
   const phase = electionPhaseOf(run.units[unit]);
   if (phase?.kind !== kind) return run;
   const election = recordElectionEntry(phase.election, entry);
-  if (election === phase.election) return run;
-  return enterEvenIfPaused(run, unit, (open) =>
-    withUnit(open, unit, (state) => ({ ...state, phase: { ...phase, election } })),
-  );
+  return election === phase.election ? run : withPhase(run, unit, { ...phase, election });
 }
 
 export function resumeSolvers(run: Run, { unit, attempt }: EventOf<"solversResumed">): Run {
   const phase = electionPhaseOf(run.units[unit]);
   if (!phase || run.units[unit]?.attempt !== attempt) return run;
-  const election = { ...phase.election, resumesSolvers: true } as const;
-  return enterEvenIfPaused(run, unit, (open) =>
-    withUnit(open, unit, (state) => ({ ...state, phase: { ...phase, election } })),
-  );
+  return withPhase(run, unit, { ...phase, election: { ...phase.election, resumesSolvers: true } });
 }
+
+const withPhase = (run: Run, unit: number, phase: UnitPhase): Run =>
+  enterEvenIfPaused(run, unit, (open) => withUnit(open, unit, (state) => ({ ...state, phase })));
 
 /** What finishes after a unit's budget blocked it is paid for, so it still enters the election. */
 function enterEvenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {

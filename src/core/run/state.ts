@@ -299,17 +299,15 @@ export const withCiHistory = (run: Run, change: Partial<CiHistory>): Run => ({
 });
 
 /** A failed action, remembered until it succeeds. */
-export interface Retry {
+export interface Retry extends Pick<
+  EventOf<"faltered">,
+  "at" | "because" | "outcome" | "retryAfterMs" | "budget"
+> {
   readonly times: number;
   /** How many of those failures were caused by a model. */
   readonly model: number;
-  readonly at: Instant;
-  readonly because: string;
-  readonly outcome: "none" | "unknown";
-  readonly retryAfterMs: number | null;
   /** A retry cannot help before somebody acts: the action waits until the run is woken. */
   readonly lasting: boolean;
-  readonly budget?: BudgetLimit;
 }
 
 /** What the `measures` commands gave on the finished run branch. */

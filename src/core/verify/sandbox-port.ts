@@ -132,34 +132,32 @@ export interface FilesAfter {
   readonly isNew: boolean;
 }
 
+interface RunOutput {
+  /** Standard output and error in the order written; at most 32 MiB. */
+  readonly output: string;
+  readonly ms: number;
+  /** The part of `ms` that did not pass, because the build came from a snapshot. */
+  readonly savedMs?: number;
+  /** So many characters of `output` come from `setup`: all of them, if it failed. */
+  readonly setupChars?: number;
+  /** Present for a job with a `workspace`. */
+  readonly files?: FilesAfter;
+}
+
 export type SandboxOutcome =
-  | {
+  | (RunOutput & {
       readonly kind: "finished";
       /** Exit code of the command, or 128 + the signal that ended it. */
       readonly code: number;
-      /** Standard output and error in the order written; at most 32 MiB. */
-      readonly output: string;
-      readonly ms: number;
-      /** The part of `ms` that did not pass, because the build came from a snapshot. */
-      readonly savedMs?: number;
       /** In a reused outcome, of which all time is saved: the time that passed when it ran. */
       readonly ranMs?: number;
-      /** So many characters of `output` come from `setup`: all of them, if it failed. */
-      readonly setupChars?: number;
-      /** Present for a job with a `workspace`. */
-      readonly files?: FilesAfter;
-    }
-  | {
+    })
+  | (RunOutput & {
       readonly kind: "limit";
       readonly which: "wall" | "output" | "memory";
-      readonly output: string;
-      readonly ms: number;
       /** For how long it had printed nothing when it was stopped. */
       readonly silentMs?: number;
-      readonly savedMs?: number;
-      readonly setupChars?: number;
-      readonly files?: FilesAfter;
-    }
+    })
   /**
    * No verdict: the sandbox could not start, or was ended from outside. Says why in a sentence.
    * Lasting: this tree can never be put into it.

@@ -6,7 +6,7 @@ import type { Sha } from "../../kernel.ts";
 import { mustDequeue } from "../../pull-request/deferred-merge.ts";
 import { pollWhenWoken, pullRequestActions } from "../../pull-request/next.ts";
 import { isSingle } from "../../pull-request/state.ts";
-import type { TimedAction } from "../action.ts";
+import { type Action, type TimedAction } from "../action.ts";
 import { awaitsEarlySolution } from "../early-solutions.ts";
 import type { ElectionRef, ElectionResult } from "../event.ts";
 import { isOver, type Run } from "../state.ts";
@@ -76,13 +76,10 @@ function votingActions(run: Run, i: number, state: UnitState): TimedAction[] {
   const result = countElection(run, i)?.outcome;
   if (result?.kind !== "open") return [];
   const ref = { unit: i, attempt, onto: phase.onto };
-  return [
-    ...result.tasks
-      .filter((task) => !awaitsEarlySolution(run, task))
-      .map((task): TimedAction => [{ kind: "sample", ...ref, task }, 0]),
-    ...result.observing.map((observing): TimedAction => [
-      { kind: "observe", ...ref, observing },
-      0,
-    ]),
+  const tasks = result.tasks.filter((task) => !awaitsEarlySolution(run, task));
+  const actions = [
+    ...tasks.map((task): Action => ({ kind: "sample", ...ref, task })),
+    ...result.observing.map((observing): Action => ({ kind: "observe", ...ref, observing })),
   ];
+  return actions.map((action) => [action, 0]);
 }
