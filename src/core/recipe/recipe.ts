@@ -16,39 +16,16 @@ export interface Recipe {
   /** Values that the repository itself states, and so no secrets, whatever their names. */
   readonly env?: Readonly<Record<string, string>>;
   /** Replaces the detected installs. */
-  readonly install?: RecipeInstall;
+  readonly install?: Fixed<z.output<typeof install>>;
   /** The services that the workflow starts and that cannot be provided, for a warning. */
   readonly lacks?: readonly string[];
 }
 
 /** A server on the loopback of each job, which starts from a clean copy of its prepared data. */
-export interface Service {
-  readonly kind: "postgres" | "mysql" | "redis" | "mongodb";
-  /** Such as "16". The nearest version that can be had is used. */
-  readonly version?: string;
-  /** By default the usual one. */
-  readonly port?: number;
-  /** Its names besides localhost. */
-  readonly hosts?: readonly string[];
-  readonly user?: string;
-  readonly password?: string;
-  /** For MySQL, where "" is none. By default `password`. */
-  readonly rootPassword?: string;
-  readonly databases?: readonly string[];
-  /** For PostgreSQL, besides those of its contrib. */
-  readonly extensions?: readonly ("pgvector" | "postgis")[];
-}
+export type Service = Fixed<z.output<typeof serviceShape>>;
 
-interface RecipeInstall {
-  /** Reaches the package registries, and nothing else. */
-  readonly download: string;
-  /** Runs after it without a network: install scripts, and builds of source packages. */
-  readonly build?: string;
-  /** The files that decide the result. */
-  readonly files: readonly string[];
-  /** Folders that it adds to PATH: relative to the tree, or starting with `~/`. */
-  readonly path?: readonly string[];
-}
+/** The same fields, which cannot be changed. */
+type Fixed<T> = { readonly [Key in keyof T]: Readonly<T[Key]> };
 
 export const usualPorts = { postgres: 5432, mysql: 3306, redis: 6379, mongodb: 27_017 } as const;
 
@@ -177,17 +154,21 @@ const host = z
 
 export const serviceShape = z.strictObject({
   kind: z.enum(["postgres", "mysql", "redis", "mongodb"]),
+  /** Such as "16". The nearest version that can be had is used. */
   version: z
     .string()
     .regex(/^\d{1,3}(?:\.\d{1,3}){0,2}$/, 'must be a version, such as "16" or "8.0"')
     .exactOptional(),
-  /** A job may not listen on lower ports. */
+  /** By default the usual one. A job may not listen on lower ports. */
   port: z.int().min(1024).max(65_535).exactOptional(),
+  /** Its names besides localhost. */
   hosts: z.array(host).max(5).exactOptional(),
   user: name.exactOptional(),
   password: password.exactOptional(),
+  /** For MySQL, where "" is none. By default `password`. */
   rootPassword: password.exactOptional(),
   databases: z.array(name).max(10).exactOptional(),
+  /** For PostgreSQL, besides those of its contrib. */
   extensions: z
     .array(z.enum(["pgvector", "postgis"]))
     .max(2)
@@ -227,11 +208,15 @@ export const envShape = z.record(z.string(), plainText(1024)).superRefine((varia
 const path = plainText(400).overwrite((given) => given.replace(/^\.\/|\/$/gu, ""));
 
 const install = z.strictObject({
+  /** Reaches the package registries, and nothing else. */
   download: commandShape,
+  /** Runs after it without a network: install scripts, and builds of source packages. */
   build: commandShape.exactOptional(),
+  /** The files that decide the result. */
   files: z
     .array(path.refine((given) => parsePath(given) !== null, "not a file inside the repository"))
     .max(100),
+  /** Folders that it adds to PATH: relative to the tree, or starting with `~/`. */
   path: z
     .array(
       path.refine(
