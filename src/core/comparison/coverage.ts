@@ -11,7 +11,7 @@ import {
   type Wrapping,
 } from "../../languages/syntax.ts";
 import { supportOf } from "../../languages/table.ts";
-import type { Syntax } from "../patch/syntax-port.ts";
+import { parsedAt, type Syntax } from "../patch/syntax-port.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 import { lineRanges } from "./changed-and-slow-calls.ts";
 import {
@@ -153,11 +153,8 @@ export function markLines(
 export const isProgram = (path: Path, tree: Tree): boolean =>
   /(?:^|\/)(?:__main__\.py|index\.php)$/u.test(path) || !!textAt(tree, path)?.startsWith("#!");
 
-function parseFile(head: Tree, path: Path, syntax: Syntax) {
-  const [language, text] = [syntax.languageOf(path), textAt(head, path)];
-  const isDeclaration = /\.d\.[cm]?ts$/u.test(path);
-  return language && text !== null && !isDeclaration ? syntax.parse(language, text) : null;
-}
+const parseFile = (head: Tree, path: Path, syntax: Syntax) =>
+  /\.d\.[cm]?ts$/u.test(path) ? null : parsedAt(head, path, syntax);
 
 function markFiles(head: Tree, syntax: Syntax, wanted: readonly Lines[]) {
   const marked: Change[] = [];

@@ -28,10 +28,8 @@ export function applyEdits(tree: Tree, edits: readonly Edit[]): Result<readonly 
   const paths = [...new Set(edits.map(({ path }) => path))];
   // Only the files that the edits name are copied.
   const after = new Map<Path, Entry>();
-  for (const path of [
-    ...paths,
-    ...edits.flatMap((edit) => (edit.kind === "copy" ? edit.from : [])),
-  ]) {
+  const sources = edits.flatMap((edit) => (edit.kind === "copy" ? edit.from : []));
+  for (const path of [...paths, ...sources]) {
     const entry = tree.get(path);
     if (entry) after.set(path, entry);
   }
@@ -224,7 +222,7 @@ export function withMoves(tree: Tree, moves: Moves = new Map()): Tree {
     { path: from, entry: null },
     { path: to, entry: tree.get(from) ?? null },
   ]);
-  return changes.length === 0 ? tree : withChanges(tree, changes);
+  return withChanges(tree, changes);
 }
 
 /** The lines that precede a diff. */
@@ -239,7 +237,6 @@ export const moveForm = (unit: string): string =>
 
 /** The tree with edits that are known to apply, because they were applied to it before. */
 export function treeAfterEdits(tree: Tree, edits: readonly Edit[]): Tree {
-  if (edits.length === 0) return tree;
   const changes = applyEdits(tree, edits);
   assert(changes.ok, "recorded edits apply to the tree that they were written for");
   return withChanges(tree, changes.value);

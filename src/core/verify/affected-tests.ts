@@ -165,11 +165,11 @@ export const caseFilesIn = memoizeWeakly((tree: Tree): readonly Path[] => {
     : standaloneIn(tree).filter((path) => !sources.has(path) && !imported.has(nameOf(path)));
 });
 
+const deletionsOf = (paths: readonly Path[]): readonly Change[] =>
+  paths.map((path) => ({ path, entry: null }));
+
 const withoutAnyCaseFile = memoizeWeakly((base: Tree): Tree =>
-  withChanges(
-    base,
-    caseFilesIn(base).map((path) => ({ path, entry: null })),
-  ),
+  withChanges(base, deletionsOf(caseFilesIn(base))),
 );
 
 /** What a run leaves out: a file, or some cases of a file that stays. */
@@ -210,7 +210,7 @@ export function withoutCases(tree: Tree, deletions: readonly Omission[]): Tree {
     const names = omissions.flatMap(({ cases }) => cases);
     return { path, entry: { ...entry, content: support.disable(entry.content, names) } };
   });
-  return disabled.length === 0 ? rest : withChanges(rest, disabled);
+  return withChanges(rest, disabled);
 }
 
 /** The cases that can be left out singly, by file. The files are all those of their folders. */
@@ -331,16 +331,8 @@ const partsOfTestName = (name: string): readonly string[] =>
     .filter((part) => part.length > 2);
 
 /** The tree without the test files that would keep the others from running. */
-export const withoutSetAside = (
-  tree: Tree,
-  test?: { readonly setAside?: readonly Path[] },
-): Tree =>
-  test?.setAside
-    ? withChanges(
-        tree,
-        test.setAside.map((path) => ({ path, entry: null })),
-      )
-    : tree;
+export const withoutSetAside = (tree: Tree, test?: { readonly setAside?: readonly Path[] }): Tree =>
+  withChanges(tree, deletionsOf(test?.setAside ?? []));
 
 // The part of a long suite that the sandbox runs.
 
@@ -629,7 +621,7 @@ export function partWith(
   const orphans = snapshots.filter((path) => tests.has(path.replace(snapshotFile, "$1")));
   return {
     files: [...kept],
-    deletions: [...left, ...orphans].map((path) => ({ path, entry: null })),
+    deletions: deletionsOf([...left, ...orphans]),
     all: kept.size + left.length,
   };
 }

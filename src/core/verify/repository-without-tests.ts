@@ -5,10 +5,10 @@ import { supportedLanguages } from "../../languages/table.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import { testJobsIn } from "../recipe/workflows.ts";
 import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
-import { textAt, type Tree } from "../tree.ts";
+import type { Tree } from "../tree.ts";
 import {
   hasMainTests,
-  makefile,
+  makeCommands,
   type TestCommand,
   type TestSettings,
 } from "./test-command-order.ts";
@@ -44,7 +44,8 @@ export function standInChecksOf(
   const stated = supportedLanguages
     .flatMap(({ tooling }) => tooling?.checks?.(tree) ?? [])
     .filter(({ isLinter }) => !isLinter || lint !== false);
-  const own = (stated.length > 0 ? stated : makefileChecks(tree)).map(
+  // Only a target whose name says that it builds: the first one may as well deploy.
+  const own = (stated.length > 0 ? stated : makeCommands(tree, ["build|all"])).map(
     ({ command, source }): FoundCommand => ({
       command: folder === "" ? command : inFolder(folder, command),
       source,
@@ -58,13 +59,6 @@ export function standInChecksOf(
     )
     .map(({ test }) => test);
   return [...own, ...builds, ...scripts.slice(0, 1)];
-}
-
-/** Only a target whose name says that it builds: the first one may as well deploy. */
-function makefileChecks(tree: Tree): readonly FoundCommand[] {
-  const source = [...tree.keys()].find((path) => makefile.test(path));
-  const target = source && /^(?:build|all)(?= *:(?!=))/mu.exec(textAt(tree, source) ?? "");
-  return target ? [{ command: `make ${target[0]}`, source }] : [];
 }
 
 /** The checks as one command, whose exit code stands in for tests. */

@@ -197,7 +197,8 @@ function detectedIn(whole: Tree, folder: string, test: string | null, source = "
   const hints = [...(test === null ? [] : [{ command: test, source }]), ...hintsIn(tree)];
   const [main = [], others = []] = languageCandidates(tree, hints);
   const secondary = others.map((one): TestCommand => ({ ...one, isSecondary: true }));
-  const all = [...main, ...secondary, ...makefileCandidates(tree)];
+  const made = makeCommands(tree, ["tests?", "check"]).map((one) => ({ ...one, build: null }));
+  const all: readonly TestCommand[] = [...main, ...secondary, ...made];
   const detected = folder === "" ? all : all.map((one) => moveIntoFolder(one, folder));
   return { main: detected.slice(0, main.length), detected };
 }
@@ -234,12 +235,15 @@ function languageCandidates(tree: Tree, hints: readonly FoundCommand[]): readonl
   );
 }
 
-function makefileCandidates(tree: Tree): readonly TestCommand[] {
+/** `make` with the first of these targets that the Makefile has. @param targets patterns. */
+export function makeCommands(tree: Tree, targets: readonly string[]): readonly FoundCommand[] {
   const source = [...tree.keys()].find((path) => makefile.test(path));
   if (source === undefined) return [];
   const text = textAt(tree, source) ?? "";
-  const target = /^tests?(?= *:(?!=))/mu.exec(text) ?? /^check(?= *:(?!=))/mu.exec(text);
-  return target ? [{ command: `make ${target[0]}`, source, build: null }] : [];
+  const [target] = targets.flatMap(
+    (one) => text.match(new RegExp(`^(?:${one})(?= *:(?!=))`, "mu")) ?? [],
+  );
+  return target ? [{ command: `make ${target}`, source }] : [];
 }
 
 /** The settings' `setup`, then a detected build step, as one command. */
