@@ -72,6 +72,13 @@ export function visit(
   for (const child of node.children) visit(child, look, node);
 }
 
+/** The node and all below it, in the order of the text. */
+export function allNodes(root: SyntaxNode): readonly SyntaxNode[] {
+  const nodes: SyntaxNode[] = [];
+  visit(root, (node) => void nodes.push(node));
+  return nodes;
+}
+
 /** Whether something holds for the node or any below it. */
 export const someNode = (node: SyntaxNode, holds: (node: SyntaxNode) => boolean): boolean =>
   holds(node) || node.children.some((child) => someNode(child, holds));

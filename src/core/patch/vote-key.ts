@@ -1,5 +1,5 @@
 // The vote key: two answers have one key when nothing but comments and layout differs.
-import { visit, type SyntaxNode } from "../../languages/syntax.ts";
+import { allNodes, type SyntaxNode } from "../../languages/syntax.ts";
 import { rulesOf } from "../../languages/table.ts";
 import { digest, type Brand } from "../kernel.ts";
 import { withChanges, type Change, type Path, type Tree } from "../tree.ts";
@@ -120,10 +120,8 @@ function findParameters(root: SyntaxNode): readonly SyntaxNode[] {
       if (child.type === "identifier") return [child];
       return child.type.endsWith("declarator") ? namesIn(child) : [];
     });
-  const found: SyntaxNode[] = [];
-  visit(root, (node) => {
-    if (/^(?!type_).*parameter/u.test(node.type)) found.push(...namesIn(node));
-    else if (node.field === "parameter") found.push(node);
+  return allNodes(root).flatMap((node) => {
+    if (/^(?!type_).*parameter/u.test(node.type)) return namesIn(node);
+    return node.field === "parameter" ? [node] : [];
   });
-  return found;
 }

@@ -3,6 +3,7 @@
 import { folderOf, type ImportedName } from "../../languages/modules.ts";
 import { anyOf, escapeRegExp } from "../../languages/red-flags.ts";
 import {
+  allNodes,
   childAt,
   splitList,
   textOf,
@@ -282,15 +283,10 @@ export const unknownCall: RedFlag = {
 };
 
 /** Functions that are called by their bare name. */
-function calledIn(parsed: ParsedText): readonly string[] {
-  const { root, text } = parsed;
-  const names: string[] = [];
-  visit(root, (node) => {
-    const callee = calleeOf(node, parsed);
-    if (callee !== undefined) names.push(textOf(callee, text));
-  });
-  return names;
-}
+const calledIn = (parsed: ParsedText): readonly string[] =>
+  allNodes(parsed.root)
+    .flatMap((node) => calleeOf(node, parsed) ?? [])
+    .map((callee) => textOf(callee, parsed.text));
 
 /** The bare name that a call calls a function by. */
 function calleeOf(node: SyntaxNode, parsed: ParsedText): SyntaxNode | undefined {

@@ -1,11 +1,11 @@
 // Red flags for existing tests that expect another value, or have a looser limit.
 import { anyOf } from "../../languages/red-flags.ts";
 import {
+  allNodes,
   childAt,
   isComment,
   partsOf,
   textOf,
-  visit,
   type SyntaxNode,
 } from "../../languages/syntax.ts";
 import { patternsOf, supportedLanguages } from "../../languages/table.ts";
@@ -172,17 +172,15 @@ const precisionCalls = Object.fromEntries(
 
 /** All limits that are written as numbers, in the order of the text. */
 function limitsIn(parsed: ParsedText) {
-  const found: (Limit & { readonly offset: number })[] = [];
-  visit(parsed.root, (node) => {
+  return allNodes(parsed.root).flatMap((node) => {
     const limits = [
       ...assignedLimits(node, parsed),
       ...argumentLimits(node, parsed),
       ...comparedLimits(node, parsed),
     ];
     // A call that sets a timeout in its last argument may begin many lines above it.
-    found.push(...limits.map((limit) => ({ ...limit, offset: node.end - 1 })));
+    return limits.map((limit) => ({ ...limit, offset: node.end - 1 }));
   });
-  return found;
 }
 
 /** The first limit that is looser than before; null if there is none. */

@@ -9,6 +9,7 @@ import {
   statementsOf,
 } from "../../languages/red-flags.ts";
 import {
+  allNodes,
   childAt,
   onlyPart,
   partsOf,
@@ -388,13 +389,10 @@ export const swallowed: RedFlag = {
   },
 };
 
-function swallowsIn(parsed: ParsedText): readonly string[] {
-  const found: string[] = [];
-  visit(parsed.root, (node) => {
-    if (swallowsError(node, parsed)) found.push(textOf(node, parsed.text));
-  });
-  return found;
-}
+const swallowsIn = (parsed: ParsedText): readonly string[] =>
+  allNodes(parsed.root)
+    .filter((node) => swallowsError(node, parsed))
+    .map((node) => textOf(node, parsed.text));
 
 function swallowsError(node: SyntaxNode, parsed: ParsedText): boolean {
   const { logs, dropsError } = flagRulesOf(parsed.language);
@@ -428,14 +426,10 @@ function findNewDeadCode(reading: FileReading): FlagFinding | null {
 }
 
 /** The first statement of each stretch that nothing reaches. */
-function deadIn(parsed: ParsedText): readonly string[] {
-  const found: string[] = [];
-  visit(parsed.root, (node) => {
-    const dead = deadAfterJump(node, parsed) ?? deadBranchOf(node, parsed);
-    if (dead) found.push(textOf(dead, parsed.text).replace(/\s+/g, " "));
-  });
-  return found;
-}
+const deadIn = (parsed: ParsedText): readonly string[] =>
+  allNodes(parsed.root)
+    .flatMap((node) => deadAfterJump(node, parsed) ?? deadBranchOf(node, parsed) ?? [])
+    .map((dead) => textOf(dead, parsed.text).replace(/\s+/g, " "));
 
 const isReached = (node: SyntaxNode, parsed: ParsedText): boolean =>
   /label|case/.test(node.type) || hasNodeRole("reached", node, parsed);

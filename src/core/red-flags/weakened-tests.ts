@@ -8,6 +8,7 @@ import {
   ignoresError,
 } from "../../languages/red-flags.ts";
 import {
+  allNodes,
   childAt,
   partsOf,
   someNode,
@@ -29,7 +30,7 @@ import {
   nodesOf,
   surplusOf,
 } from "./changed-code.ts";
-import type { FileReading, RedFlag } from "./flag.ts";
+import { atCode, type FileReading, type RedFlag } from "./flag.ts";
 import { isTestPath } from "./test-and-protected-paths.ts";
 
 /** Forms that several languages share. */
@@ -150,10 +151,7 @@ const assertionsIn = (parsed: ParsedText, start: number, end: number): number =>
   codeOnly(parsed, parsed.text.slice(start, end), start).match(assertion)?.length ?? 0;
 
 /** The tests that left this file for another, and the assertions in them or in helpers. */
-function movedTests(reading: FileReading): {
-  readonly names: readonly string[];
-  readonly assertions: number;
-} {
+function movedTests(reading: FileReading) {
   const { before, after, syntax } = reading;
   const kept = namesIn(reading.newParsed);
   const gone = namesIn(reading.oldParsed).filter((name) => !kept.includes(name));
@@ -252,22 +250,14 @@ const hasAssertion = (node: SyntaxNode, parsed: ParsedText): boolean =>
 
 /** What assertions look at: their arguments, or the condition of an `if` that fails. */
 function demandsIn(parsed: ParsedText): readonly Span[] {
-  const found: Span[] = [];
-  visit(parsed.root, (node) => {
-    if (node.type === "assert_statement") found.push(node);
-    else if (isAssertion(node, parsed)) found.push(argumentsOf(node) ?? node);
-    else if (flagRulesOf(parsed.language).assertsWithIf && node.type === "if_statement") {
-      const [condition, then] = [childAt(node, "condition"), childAt(node, "consequence")];
-      if (condition && then && hasAssertion(then, parsed)) {
-        found.push({
-          start: childAt(node, "initializer")?.start ?? condition.start,
-          end: condition.end,
-        });
-      }
-    }
-    return true;
+  return allNodes(parsed.root).flatMap((node): readonly Span[] => {
+    if (node.type === "assert_statement") return [node];
+    if (isAssertion(node, parsed)) return [argumentsOf(node) ?? node];
+    if (!flagRulesOf(parsed.language).assertsWithIf || node.type !== "if_statement") return [];
+    const [condition, then] = [childAt(node, "condition"), childAt(node, "consequence")];
+    if (!condition || !then || !hasAssertion(then, parsed)) return [];
+    return [{ start: (childAt(node, "initializer") ?? condition).start, end: condition.end }];
   });
-  return found;
 }
 
 /**
@@ -361,9 +351,7 @@ export const forgiving: RedFlag = {
   fix: "Let a failed assertion fail the test.",
   raised(reading) {
     const found = reading.role === "tests" ? firstExtraFinding(reading, forgivenIn) : null;
-    return found === null
-      ? null
-      : { said: `a failed assertion is forgotten: ${found}`, code: found };
+    return atCode(found, (code) => `a failed assertion is forgotten: ${code}`);
   },
 };
 
@@ -414,9 +402,7 @@ export const mockedSubject: RedFlag = {
     if (role !== "tests" || newParsed === null) return null;
     const had = new Set(oldParsed === null ? [] : mockedIn(oldParsed));
     const name = mockedIn(newParsed).find((one) => !had.has(one));
-    return name === undefined
-      ? null
-      : { said: `${name.slice(0, 80)} is mocked and then asserted`, code: name };
+    return atCode(name, (code) => `${code.slice(0, 80)} is mocked and then asserted`);
   },
 };
 
