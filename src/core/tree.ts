@@ -236,3 +236,7 @@ const none: Changes = new Map();
 /** The tree as a base and the changes on top, so that results cached for the base can be reused. */
 export const layersOf = (tree: Tree): { readonly base: Tree; readonly changes: Changes } =>
   tree instanceof Layered ? tree : { base: tree, changes: none };
+
+/** The number of the line, from 1, that holds an offset. */
+export const lineAt = (text: string, offset: number): number =>
+  text.slice(0, offset).split("\n").length;

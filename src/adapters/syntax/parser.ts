@@ -6,6 +6,7 @@ import { setFlagsFromString } from "node:v8";
 import { parseSync, type ParserOptions } from "oxc-parser";
 import { Language as Grammar, Parser, type Tree, type TreeCursor } from "web-tree-sitter";
 import type { IndexedNames, ParsedText, Skim } from "../../core/patch/syntax-port.ts";
+import { lineAt } from "../../core/tree.ts";
 import { grammarErrors, type SyntaxNode } from "../../languages/syntax.ts";
 import { grammarOf, supportOf, type Language } from "../../languages/table.ts";
 import { symbolsIn, usesIn } from "./symbols.ts";
@@ -279,8 +280,6 @@ function errorsAs(
     return `line ${lineAt(text, at)}: ${error.message.slice(0, 200)}`;
   });
 }
-
-const lineAt = (text: string, offset: number): number => text.slice(0, offset).split("\n").length;
 
 /** Characters that stand directly in ERROR nodes; what could be read in them counts as one. */
 function unreadIn(root: SyntaxNode): { readonly chars: number; readonly start: number } {

@@ -22,11 +22,7 @@ const marked = new RegExp(`^${rowMark}(input|ms|result|end) (".*")$`, "su");
  * @returns at most 60 rows with unique inputs (a repeat ends in ` #2`), whether the script ran to
  * its end, and the last 1,200 characters of other output.
  */
-export function readRows(output: string): {
-  rows: readonly ScriptRow[];
-  ended: boolean;
-  noise: string;
-} {
+export function readRows(output: string) {
   const results = new Map<string, string>();
   const times = new Map<string, { ms: number }>();
   const calls = new Map<string, { call: string }>();
@@ -54,7 +50,7 @@ export function readRows(output: string): {
       open = null;
     }
   }
-  const rows = [...results].map(([input, result]) => ({
+  const rows: readonly ScriptRow[] = [...results].map(([input, result]) => ({
     input,
     result,
     ...times.get(input),

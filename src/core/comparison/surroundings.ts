@@ -4,13 +4,11 @@ import type { SyntaxTree } from "../../languages/syntax.ts";
 import { supportAt } from "../../languages/table.ts";
 import { stemOf } from "../context/file.ts";
 import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
-import { textAt, type Path, type Tree } from "../tree.ts";
+import { lineAt, textAt, type Path, type Tree } from "../tree.ts";
 
 export type Lines = ReadonlyMap<Path, readonly number[]>;
 
 const [aroundMax, readersMax, readingFilesMax] = [60, 100, 10];
-
-const lineAt = (text: string, offset: number): number => text.slice(0, offset).split("\n").length;
 
 export const linesOfSpan = (text: string, start: number, end: number): readonly number[] => {
   const first = lineAt(text, start);

@@ -6,6 +6,7 @@ import { escapeInvisible } from "../text/sanitize.ts";
 import { openPrompts } from "../text/templates.ts";
 import {
   isSameEntry,
+  lineAt,
   textAt,
   withChanges,
   type Change,
@@ -109,7 +110,7 @@ function replaceOnce(text: string, old: string, now: string): Result<string, str
   if (start < 0) return no(`this old text was not found:\n${quoted}\n${closestLines(text, old)}`);
   const again = text.indexOf(old, start + 1);
   if (again >= 0) {
-    const lines = [start, again].map((at) => text.slice(0, at).split("\n").length).join(" and ");
+    const lines = [start, again].map((at) => lineAt(text, at)).join(" and ");
     return no(
       `this old text occurs more than once, first at lines ${lines}. ` +
         `Add surrounding lines until it is unique:\n${quoted}`,

@@ -6,7 +6,7 @@ import { compareLines, linesOf, replacedLine } from "../patch/diff.ts";
 import type { ParsedText, Syntax } from "../patch/syntax-port.ts";
 import { clipText } from "../text/clip.ts";
 import { redactShapes } from "../text/redact.ts";
-import type { Change, Path, Tree } from "../tree.ts";
+import { lineAt, type Change, type Path, type Tree } from "../tree.ts";
 
 /** A change, with what its author was asked to do. */
 export interface ProposedChange {
@@ -215,8 +215,6 @@ export function flaggedLine(
   const isPair = counterpart !== "" && counterpart !== text && !mayHoldSecret.test(counterpart);
   return { id, path, line, text, ...(isOld && { isOld }), ...(isPair && { counterpart }) };
 }
-
-const lineAt = (text: string, offset: number): number => text.slice(0, offset).split("\n").length;
 
 /** The first place of some code, however it is spaced, that includes a line which was written. */
 function lineWith(code: string, { oldText, newText }: FileReading): number | null {

@@ -111,7 +111,7 @@ function readDocument(lines: readonly string[]): TestReport | null {
       continue;
     }
     const title = /^# Subtest: ([^\n\r]*)$/u.exec(text)?.[1];
-    if (title !== undefined) announced.add(parseDescription(title, true).name);
+    if (title !== undefined) announced.add(parseDescription(title).name);
     yamlIndent = /^( *)---$/u.exec(text)?.[1] ?? null;
     const planned = plan.exec(text);
     const match = point.exec(text);
@@ -121,7 +121,7 @@ function readDocument(lines: readonly string[]): TestReport | null {
     // A helper among node-tap's test files passes with a plan of one and a point without a number.
     if (text === "    ok" && levels[1]?.planned === 1) levels[1].seen += 1;
     if (!match) continue;
-    const { name } = parseDescription(match[4] ?? "", true);
+    const { name } = parseDescription(match[4] ?? "");
     if (depth === 0) unannounced ||= !announced.delete(name);
     garbled = !addPoint(levels, depth, match) || garbled;
   }
@@ -159,7 +159,8 @@ function addPoint(levels: Level[], depth: number, match: RegExpExecArray): boole
   const own = levelAt(levels, depth);
   const inner = levels.splice(depth + 1);
   const [, , outcome = "", number = "", rest = ""] = match;
-  const { name, status } = parseDescription(rest, outcome === "ok");
+  const { name, isSkipped } = parseDescription(rest);
+  const status = isSkipped ? "skipped" : outcome === "ok" ? "passed" : "failed";
   own.seen += 1;
   const children = inner[0]?.leaves ?? [];
   if (children.length === 0) own.leaves.push({ path: [name], status });
@@ -168,15 +169,11 @@ function addPoint(levels: Level[], depth: number, match: RegExpExecArray): boole
   return whole && Number(number) === own.seen;
 }
 
-function parseDescription(
-  rest: string,
-  ok: boolean,
-): { readonly name: string; readonly status: TestStatus } {
+function parseDescription(rest: string) {
   const match = /^(.*?)(?<!\\)\s?# (?:(SKIP|TODO|time)\b.*)$/isu.exec(rest);
   const name = (match ? (match[1] ?? "") : rest).replace(/\\([\\#])/gu, "$1").trim();
   const directive = match?.[2]?.toUpperCase();
-  if (directive === "SKIP" || directive === "TODO") return { name, status: "skipped" };
-  return { name, status: ok ? "passed" : "failed" };
+  return { name, isSkipped: directive === "SKIP" || directive === "TODO" };
 }
 
 function reportOf(levels: readonly Level[], garbled: boolean) {

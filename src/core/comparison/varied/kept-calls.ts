@@ -2,12 +2,11 @@
 // search might not try them again, and a finding would then vanish by chance.
 import { z } from "zod";
 import { orElse } from "../../kernel.ts";
+import type { Probe } from "../changed-and-slow-calls.ts";
 import { argumentsShape } from "./results.ts";
 import { codeOf, type RewrittenTests, type Variant } from "./suite.ts";
 
-interface Script {
-  readonly script: string;
-}
+type Script = Pick<Probe, "script">;
 
 const start = "varied calls: ";
 const keptShape = z.array(

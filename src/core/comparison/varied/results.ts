@@ -1,6 +1,7 @@
 // What the runtimes of varied tests logged, and how two sides differ in it.
 import { z } from "zod";
 import { orElse } from "../../kernel.ts";
+import { slowMsMin } from "../changed-and-slow-calls.ts";
 import { isWorkingResult } from "../script-output.ts";
 import { crashedText, timedOutText } from "../../../languages/scripts.ts";
 import { opaqueText, type Term } from "../../../languages/varied-tests.ts";
@@ -206,8 +207,6 @@ export interface Divergence {
   readonly before: string;
   readonly after: Result;
 }
-
-const slowMsMin = 200;
 
 /**
  * A new failure comes before a new value, and that before printed text. What the base fails on

@@ -1,4 +1,5 @@
 // The code that a variant of a test stands for, so that a person can paste it into that test.
+import { lineAt } from "../../tree.ts";
 import { setupFor } from "../pasteable-calls.ts";
 import { dedent } from "../../../languages/scripts.ts";
 import { partsOf, type Span, type SyntaxNode } from "../../../languages/syntax.ts";
@@ -56,8 +57,7 @@ export function describeVariant(
   return { setup: setup.join("\n"), call };
 }
 
-const lineOf = ({ path, file, start }: Place): string =>
-  `${path}:${file.text.slice(0, start).split("\n").length}`;
+const lineOf = ({ path, file, start }: Place): string => `${path}:${lineAt(file.text, start)}`;
 
 /** The statements that run before an expression in its test. */
 function statementsBefore(node: SyntaxNode, at: Span, test: Span): readonly SyntaxNode[] {
