@@ -99,3 +99,9 @@ export function largestFitting(low: number, high: number, fits: (n: number) => b
   const middle = Math.ceil((low + high) / 2);
   return fits(middle) ? largestFitting(middle, high, fits) : largestFitting(low, middle - 1, fits);
 }
+
+/** The first item of each list, then the second of each, and so on. */
+export function inTurns<T>(lists: readonly (readonly T[])[]): readonly T[] {
+  const length = Math.max(0, ...lists.map((one) => one.length));
+  return Array.from({ length }, (_, i) => lists.flatMap((one) => one.slice(i, i + 1))).flat();
+}

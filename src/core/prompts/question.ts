@@ -52,10 +52,8 @@ const nonceLength = 12;
  */
 export function nonceOf(seed: string, key: string): string {
   const bytes = sha256(utf8ToBytes(`nonce\u0000${seed}\u0000${key}`));
-  let nonce = "";
-  for (const byte of bytes.subarray(0, nonceLength))
-    nonce += nonceAlphabet[byte % nonceAlphabet.length] ?? "";
-  return nonce;
+  const toCharacter = (byte: number) => nonceAlphabet.charAt(byte % nonceAlphabet.length);
+  return Array.from(bytes.subarray(0, nonceLength), toCharacter).join("");
 }
 
 /** The names of the sections without which a question cannot be answered. */

@@ -10,6 +10,7 @@ import { absentCodeResult } from "../comparison/script-output.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
 import { isWrongGuess } from "../election/departures.ts";
 import type { Behaviour, ChangedRow, Departure, OpenResult, Winner } from "../election/outcome.ts";
+import { inTurns } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
 import { requirementsOf } from "../run/unit/terms.ts";
@@ -256,17 +257,15 @@ export function pickVariedRows(rows: readonly ChangedRow[], max: number): readon
       .replace(/"[^"]*"?|'[^']*'?/gu, '"')
       .replace(/[\d.]+/gu, "0")
       .slice(0, 20);
-  const alternating = (groups: readonly (readonly ChangedRow[])[]): readonly ChangedRow[] =>
-    Array.from({ length: max }, (_, n) => groups.flatMap((group) => group[n] ?? [])).flat();
   const calls = rows.filter(({ input }) => isCode(input));
   const byFunction = Map.groupBy(
     calls.length >= max ? calls : rows,
     ({ input }) => /^[\w$.: ]+\(/u.exec(input)?.[0],
   );
   const ordered = [...byFunction.values()].map((group) =>
-    alternating([...Map.groupBy(group, (r) => `${shape(r.today)}→${shape(r.after)}`).values()]),
+    inTurns([...Map.groupBy(group, (r) => `${shape(r.today)}→${shape(r.after)}`).values()]),
   );
-  const chosen = new Set(alternating(ordered).slice(0, max));
+  const chosen = new Set(inTurns(ordered).slice(0, max));
   return rows.filter((row) => chosen.has(row));
 }
 

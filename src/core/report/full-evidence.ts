@@ -150,15 +150,10 @@ function voteLines(run: Run, i: number): readonly string[] {
   }
   const [solutions, { examined }] = [many(won.samples, "solution"), won];
   if (!examined) return [`- Elected ${scoreText(won)} from ${solutions}.`];
-  if (run.started.followsUp) {
-    return [
-      `- One agent carried out the answers, and fresh agents voted ${scoreText(won)} on that.`,
-    ];
-  }
+  const voted = `and fresh agents voted ${scoreText(won)} on that.`;
+  if (run.started.followsUp) return [`- One agent carried out the answers, ${voted}`];
   if (run.started.corrects && won.agreed.length + won.disagreed.length === 0) {
-    return [
-      `- One agent corrected the findings, and fresh agents voted ${scoreText(won)} on that.`,
-    ];
+    return [`- One agent corrected the findings, ${voted}`];
   }
   const work = won.repaired ? "and the best was corrected" : "and left the best as it was";
   const since = won.repaired ? " after the last ordinary fault" : "";
@@ -189,22 +184,15 @@ function testLines(run: Run, i: number): readonly string[] {
   if (test?.byExitCode) return [exitCodeLine(run, i, where)];
   const steady =
     own.length > 0 ? `, its ${many(own.length, "new one")} in ${many(runs, "run")}` : "";
+  const items = (names: readonly string[]) => names.map((name) => `  - ${code(name, 120)}`);
   return [
     `- Sandbox: ${passed}${steady}, ${where}.`,
-    ...fitLines(
-      own.map((name) => `  - ${code(name, 120)}`),
-      800,
-      (left) => `  - … and ${left} more`,
-    ),
+    ...fitLines(items(own), 800, (left) => `  - … and ${left} more`),
     ...partLines(phase.proof ?? {}),
     ...(red.length > 0
       ? ["- Set aside, because they also fail without this change, or pass when repeated:"]
       : []),
-    ...fitLines(
-      red.map((name) => `  - ${code(name, 120)}`),
-      800,
-      () => "  - … and more",
-    ),
+    ...fitLines(items(red), 800, () => "  - … and more"),
   ];
 }
 

@@ -14,6 +14,10 @@ export type ReportVerdict =
   | { readonly kind: "failed"; readonly because: string; readonly tests: readonly string[] }
   | { readonly kind: "inconclusive"; readonly because: string };
 
+const failed = (because: string, tests: readonly string[] = []) =>
+  ({ kind: "failed", because, tests }) as const;
+const inconclusive = (because: string) => ({ kind: "inconclusive", because }) as const;
+
 /**
  * Judges a change by the names in its report; see `readOutcome` for a command that prints none.
  * Passed: the report is complete, at least one test ran, every test that passed on the base passed
@@ -30,19 +34,14 @@ export function judgeTestReport(
   elected: readonly string[],
   retired: readonly string[] = [],
 ): ReportVerdict {
-  if (!base.complete) {
-    return {
-      kind: "inconclusive",
-      because: "the test report of the base does not name every test",
-    };
-  }
+  if (!base.complete) return inconclusive("the test report of the base does not name every test");
   // With one result for the whole suite, nothing could be told apart from the base's failure.
   if (
     base.runner === exitCodeRunner &&
     after.code !== 0 &&
     ![...base.tests.values()].includes("passed")
   ) {
-    return { kind: "inconclusive", because: "the test command fails without the change as well" };
+    return inconclusive("the test command fails without the change as well");
   }
   const isGone = (name: string): boolean =>
     !after.tests.has(name) && retired.some((one) => one === name || endsWithTestName(name, one));
@@ -58,15 +57,13 @@ export function judgeTestReport(
   const unmet = elected.filter((name) => !passes(after, name));
   const broken = [...new Set([...lost, ...again, ...unmet])];
   if (!after.complete || after.runner !== base.runner) {
-    const because = "the test report ends early or contradicts its own counts";
-    return { kind: "failed", because, tests: broken };
+    return failed("the test report ends early or contradicts its own counts", broken);
   }
-  if (broken.length > 0)
-    return { kind: "failed", because: brokenTestsText(after, broken), tests: broken };
-  if (after.tests.size === 0) return { kind: "failed", because: "no test ran", tests: [] };
+  if (broken.length > 0) return failed(brokenTestsText(after, broken), broken);
+  if (after.tests.size === 0) return failed("no test ran");
   const unbuilt = newlyUnbuilt(base, after);
   if (unbuilt.length === 0) return judgeExitCode(base, after);
-  return { kind: "failed", because: `does not build: ${shortList(unbuilt)}`, tests: [] };
+  return failed(`does not build: ${shortList(unbuilt)}`);
 }
 
 /** Every test that must pass did: what is left is new failures, and what the exit code says. */
@@ -77,20 +74,17 @@ function judgeExitCode(
   const failing = [...after.tests].flatMap(([name, s]) => (s === "failed" ? [name] : []));
   const steady = failing.filter((name) => !base.flaky.includes(name));
   const fresh = steady.filter((name) => base.tests.get(name) !== "failed");
-  if (fresh.length > 0)
-    return { kind: "failed", because: brokenTestsText(after, fresh), tests: fresh };
+  if (fresh.length > 0) return failed(brokenTestsText(after, fresh), fresh);
   if (after.code === 0) return { kind: "passed" };
   if (steady.length > 0 && ![...after.tests.values()].includes("passed")) {
     const names = shortList(steady);
-    const because = `no test passes, and these fail without the change as well: ${names}`;
-    return { kind: "inconclusive", because };
+    return inconclusive(`no test passes, and these fail without the change as well: ${names}`);
   }
   // A command that exits with 0 despite its red tests has failed for another reason.
   const ignoresRed = base.code === 0 && steady.length > 0;
   if (failing.length > 0 && !ignoresRed) return { kind: "passed" };
   const tests = ignoresRed ? "no further test failed" : "every test passed";
-  const because = `${tests}, but the command ended with exit code ${after.code}`;
-  return { kind: "failed", because, tests: [] };
+  return failed(`${tests}, but the command ended with exit code ${after.code}`);
 }
 
 /** Whether a test that a text names ran and passed, however often it ran. */
@@ -100,11 +94,11 @@ function passes(report: TestReport, name: string): boolean {
 }
 
 function brokenTestsText(after: TestReport, names: readonly string[]): string {
-  const fails = (name: string): boolean => statusesOf(after.tests, name).includes("failed");
-  const failed = names.filter(fails);
-  const missing = names.filter((name) => !fails(name));
+  const { red = [], missing = [] } = Object.groupBy(names, (name) =>
+    statusesOf(after.tests, name).includes("failed") ? "red" : "missing",
+  );
   const parts = [
-    failed.length > 0 ? `failed: ${shortList(failed)}` : "",
+    red.length > 0 ? `failed: ${shortList(red)}` : "",
     missing.length > 0 ? `did not run or were skipped: ${shortList(missing)}` : "",
   ];
   return parts.filter((part) => part !== "").join("; ");

@@ -1,5 +1,6 @@
 // The search for arguments on which two sides differ. It plans rounds of variants, and learns from
 // their results which calls come near the change, and which differences are worth shrinking.
+import { inTurns } from "../../kernel.ts";
 import { isWorkingResult } from "../script-output.ts";
 import type { Path } from "../../tree.ts";
 import type { Term, VariedPlan } from "../../../languages/varied-tests.ts";
@@ -14,7 +15,6 @@ import {
 } from "./results.ts";
 import { codeOf, contains, type Variant } from "./suite.ts";
 import {
-  inTurns,
   openFindings,
   pathOfTest,
   type Findings,

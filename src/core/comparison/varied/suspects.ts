@@ -1,5 +1,6 @@
 // What the repetitions of varied tests have shown so far: the changed code that was compared, the
 // results that are noise, and the smallest variant for each kind of difference.
+import { inTurns } from "../../kernel.ts";
 import type { Path } from "../../tree.ts";
 import type { KeptCall } from "./kept-calls.ts";
 import {
@@ -161,12 +162,6 @@ const sizeOf = ({ input, before, after }: Suspect): number =>
   (input?.isUnusual ? 1e6 : 0) +
   keyOf(input?.given ?? []).length +
   Math.min(before.length, after.text.length) / 1000;
-
-/** The first item of each list, then the second of each, and so on. */
-export function inTurns<T>(lists: readonly (readonly T[])[]): readonly T[] {
-  const length = Math.max(0, ...lists.map((one) => one.length));
-  return Array.from({ length }, (_, i) => lists.flatMap((one) => one.slice(i, i + 1))).flat();
-}
 
 const [failuresFirst, unusualMax, suspectsMax] = [6, 3, 16];
 

@@ -48,14 +48,8 @@ const purposes = {
 export type DoctorPurpose = keyof typeof purposes;
 export const isPurpose = (text: string): text is DoctorPurpose => Object.hasOwn(purposes, text);
 
-interface Readiness {
-  readonly purpose: DoctorPurpose;
-  readonly ready: boolean;
-  readonly words: string;
-}
-
 /** One verdict for each purpose; a finding that is absent counts as not good. */
-export function readinessOf(findings: readonly DoctorFinding[]): readonly Readiness[] {
+export function readinessOf(findings: readonly DoctorFinding[]) {
   const isGood = (name: DoctorFinding["name"]): boolean =>
     findings.some((one) => one.name === name && one.state === "good");
   return Object.entries(purposes).flatMap(([purpose, { call, needs }]) => {
