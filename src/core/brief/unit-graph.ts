@@ -17,16 +17,9 @@ import {
 export function ancestorsOf(plan: Plan): readonly ReadonlySet<number>[] | null {
   const order = dependencyOrderOf(plan);
   if (order === null) return null;
-  const indexOf = new Map(plan.units.map((u, i) => [u.id, i]));
-  const all: Set<number>[] = plan.units.map(() => new Set());
-  for (const i of order) {
-    for (const id of plan.units[i]?.needs ?? []) {
-      const need = indexOf.get(id);
-      if (need === undefined) continue;
-      all[i]?.add(need);
-      for (const further of all[need] ?? []) all[i]?.add(further);
-    }
-  }
+  const needs = needsOf(plan);
+  const all = needs.map(() => new Set<number>());
+  for (const i of order) all[i] = new Set(needs[i]?.flatMap((j) => [j, ...(all[j] ?? [])]));
   return all;
 }
 
@@ -47,15 +40,15 @@ export function dependencyOrderOf(plan: Plan): readonly number[] | null {
 
 /** For each unit, by index, the indices of the units that need it directly. */
 export function dependentsOf(plan: Plan): readonly (readonly number[])[] {
-  const indexOf = new Map(plan.units.map((u, i) => [u.id, i]));
   const dependents: number[][] = plan.units.map(() => []);
-  plan.units.forEach((unit, i) => {
-    for (const need of unit.needs) {
-      const j = indexOf.get(need);
-      if (j !== undefined) dependents[j]?.push(i);
-    }
-  });
+  for (const [i, needs] of needsOf(plan).entries()) for (const j of needs) dependents[j]?.push(i);
   return dependents;
+}
+
+/** For each unit, the indices of the units that it needs directly. */
+function needsOf({ units }: Plan): readonly (readonly number[])[] {
+  const indexOf = new Map(units.map(({ id }, i) => [id, i]));
+  return units.map(({ needs }) => needs.flatMap((id) => indexOf.get(id) ?? []));
 }
 
 // The files and folders that a unit or a part names as its own.

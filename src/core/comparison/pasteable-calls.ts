@@ -115,12 +115,13 @@ export function wholeSetupFor(label: string, script: string): readonly string[] 
     .filter((text) => own.includes(text) || (isImport.test(text) && isUsed(text)));
 }
 
-/** Whether a call and its result are short, and can be understood without a script's helpers. */
-export function explainsItself(call: {
+export interface CallWithSetup {
   readonly input: string;
-  readonly result: string;
   readonly setup?: readonly string[];
-}): boolean {
+}
+
+/** Whether a call and its result are short, and can be understood without a script's helpers. */
+export function explainsItself(call: CallWithSetup & { readonly result: string }): boolean {
   const { input, result, setup = [] } = call;
   if (input.length > 100 || result.length > 60) return false;
   // A command relies on whatever its setup has made, without naming it.

@@ -1,6 +1,6 @@
 // Calls share their setup, except where two of them mean different things by one name.
 import { clipText } from "../text/clip.ts";
-import { freeNamesIn, statementsOf } from "./pasteable-calls.ts";
+import { freeNamesIn, statementsOf, type CallWithSetup } from "./pasteable-calls.ts";
 
 const callable =
   /^(?:async )?(?:function|def|class|func|fn)\b|^[^=]*= *(?:async *)?(?:\([^)]*\)|\w+) *=>/u;
@@ -35,11 +35,6 @@ export function withoutRedeclared(earlier: readonly string[], later: readonly st
     if (declaration.test(text)) for (const name of names) gone.add(name);
     return [];
   });
-}
-
-interface CallWithSetup {
-  readonly input: string;
-  readonly setup?: readonly string[];
 }
 
 /** Each statement once. Calls whose helpers collide with earlier ones get a part of their own. */

@@ -97,17 +97,13 @@ function useOf(tool: ToolName, text: string): ToolUse {
         : { kind: "shell", command: text };
     case "probe":
       return text.trimStart().startsWith("```") ? readFenced(tool, text) : { kind: tool, text };
-    case "edit":
-    case "try":
-    case "mark":
-    case "take":
-    case "reuse":
-      return { kind: tool, text };
     case "answer": {
       const hasHead = /^\W*ANSWER\b/u.test(text);
       const hasMode = /^(?:as it is|anew)\b/u.test(text);
       return readAnswer(hasHead ? text : `ANSWER${hasMode ? " " : "\n"}${text}`);
     }
+    default:
+      return { kind: tool, text };
   }
 }
 

@@ -31,17 +31,12 @@ import { evidenceName, reviewNotes } from "./review-notes.ts";
 import { staysOpenText } from "./run-conditions.ts";
 import { inputsDigest } from "./status-comment.ts";
 
-interface PullText {
-  readonly title: string;
-  readonly body: string;
-}
-
 /**
  * The pull request of one unit. It refers to the issue as `Part of`; only the one that completes
  * the work on the base branch closes it.
  * @param i index of a unit of the plan.
  */
-export function unitPull(run: Run, i: number): PullText {
+export function unitPull(run: Run, i: number) {
   const unit = run.plan.units[i];
   assert(unit !== undefined, `unit ${i} is not in the plan`);
   const { issue } = run.started;
@@ -189,7 +184,7 @@ export const isFullyDescribed = (run: Run, isDraft: boolean): boolean =>
 export function finalPull(
   run: Run,
   draft = finalNumberOf(run) !== undefined && !isFinalProposed(run),
-): PullText {
+) {
   const { issue, parent } = run.started;
   const early = run.started.workflowToken
     ? "Every unit is merged. Quorum asks for your review when CI has passed on the whole change."
