@@ -2,14 +2,11 @@
 import type { Sha } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
 import { withUnit } from "../run/unit/plan.ts";
-import type { UnitState } from "../run/unit/state.ts";
+import { electedPhaseOf, type UnitState } from "../run/unit/state.ts";
 
 /** The unit whose pull request is at exactly this head. */
 export const unitAt = (run: Run, head: Sha): number | undefined =>
-  run.active.find((i) => {
-    const phase = run.units[i]?.phase;
-    return phase?.kind === "elected" && phase.push?.head === head;
-  });
+  run.active.find((i) => electedPhaseOf(run.units[i])?.push?.head === head);
 
 /** The approval reaches the gate with the next poll, like a review, so CI is read again first. */
 export function approveHead(run: Run, head: Sha, login: string): Run {

@@ -8,14 +8,14 @@ import { hasLostVote } from "../election/outcome.ts";
 import { holdsRunBranch, reasonsOf, type Doubts } from "../red-flags/doubts.ts";
 import { isProse } from "../red-flags/test-and-protected-paths.ts";
 import type { Run } from "../run/state.ts";
-import { winnerOf, type UnitState } from "../run/unit/state.ts";
+import { electedPhaseOf, winnerOf, type UnitState } from "../run/unit/state.ts";
 import { ciRunsTheRest, gathersDoubts, usesSandbox } from "../run/unit/terms.ts";
 import { isAmendment, isSingle } from "./state.ts";
 
 /** Why a person has to approve the unit itself. */
 export function approvalReasons(run: Run, i: number): readonly string[] {
   const state = run.units[i];
-  const phase = state?.phase.kind === "elected" ? state.phase : null;
+  const phase = electedPhaseOf(state);
   return [
     ...(phase?.won?.flags ?? []),
     ...outsideFlags(state),

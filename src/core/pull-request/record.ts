@@ -28,6 +28,7 @@ import { digest } from "../kernel.ts";
 import { reasonsOf } from "../red-flags/doubts.ts";
 import { runBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
+import { electedPhaseOf } from "../run/unit/state.ts";
 import { ciRouteOf, demandsCi, usesSandbox } from "../run/unit/terms.ts";
 import { withoutShellSyntax } from "../text/sanitize.ts";
 import { approvalReasons, defersDoubts, finalDoubtsOf } from "./doubts.ts";
@@ -52,7 +53,7 @@ const requestedChange = "a requested change";
 function unitPullRequestOf(run: Run, i: number): PullRequest {
   const { base, parent, config } = run.started;
   const state = run.units[i];
-  const phase = state?.phase.kind === "elected" ? state.phase : null;
+  const phase = electedPhaseOf(state);
   const { head = null, onto = null } = phase?.push ?? {};
   const status = phase?.status?.head === head ? phase.status : null;
   const number = state?.pull ?? null;

@@ -26,7 +26,7 @@ import { questionOf } from "../run/question.ts";
 import { budgetOf, type Run } from "../run/state.ts";
 import { countBrief, countElection } from "../run/unit/count.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
-import type { UnitPhase, UnitState } from "../run/unit/state.ts";
+import { electedPhaseOf, type UnitPhase, type UnitState } from "../run/unit/state.ts";
 import { chooseAsk, ciBlockOf, readableCause, remedyOf } from "./blocked.ts";
 import { budgetAsk, budgetText } from "./budget.ts";
 import { code } from "./markdown.ts";
@@ -266,10 +266,7 @@ function queuedWait(run: Run): Wait {
     return wait(on, `is queued behind ${run.plan.units[ahead]?.id ?? ""}`);
   }
   const { openPullsMax } = run.started.config.limits;
-  const out = run.active.filter((j) => {
-    const other = run.units[j]?.phase;
-    return other?.kind === "elected" && other.push !== null;
-  });
+  const out = run.active.filter((j) => electedPhaseOf(run.units[j])?.push);
   if (out.length < openPullsMax) return wait("units", "is queued behind another unit");
   const isFull = out.filter((j) => unitWait(run, j).on === "person").length >= openPullsMax;
   const limit = `is queued: only ${many(openPullsMax, "pull request")} may be open at a time`;

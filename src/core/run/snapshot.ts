@@ -22,7 +22,7 @@ import { retriesMax } from "./failed-action-retries.ts";
 import { runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.ts";
 import { allDueActions, type RunPlace } from "./next.ts";
 import { isOver, type Phase, type Run } from "./state.ts";
-import type { UnitState } from "./unit/state.ts";
+import { electedPhaseOf, type UnitState } from "./unit/state.ts";
 
 /** Raise it when a field changes, or what is due in a run. Stored snapshots are then made again. */
 const format = 8;
@@ -230,11 +230,8 @@ export function mayChangeDecision(
   return ci.state === "passed" && (last.awaited ?? []).every(hasPassed);
 }
 
-function lastReading(run: Run, place: RunPlace) {
-  if (place === "run") return finalCiOf(run);
-  const phase = run.units[place]?.phase;
-  return phase?.kind === "elected" ? phase.status : null;
-}
+const lastReading = (run: Run, place: RunPlace) =>
+  place === "run" ? finalCiOf(run) : (electedPhaseOf(run.units[place])?.status ?? null);
 
 /** Where a run's gate is or will be, besides on any branch that has the run's name. */
 interface GatedRefs {

@@ -246,6 +246,9 @@ export function winnerOf(state: UnitState | undefined): Winner | null {
   return phase && "won" in phase ? phase.won : null;
 }
 
+export const electedPhaseOf = (state: UnitState | undefined): ElectedPhase | null =>
+  state?.phase.kind === "elected" ? state.phase : null;
+
 /** A unit's phase or, while its budget blocks it, the phase in which it will go on. */
 export const unpausedPhaseOf = ({ phase }: UnitState): UnitPhase =>
   (phase.kind === "blocked" && phase.paused?.phase) || phase;
