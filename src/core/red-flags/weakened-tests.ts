@@ -426,16 +426,15 @@ function mockedIn(parsed: ParsedText): readonly string[] {
     code: codeOnly(parsed, parsed.text.slice(start, end), start),
     test: tests.find((test) => test.start <= start && end <= test.end),
   }));
-  const called = new Set<string>();
-  for (const one of all) {
+  const called = all.filter((one) => {
     const shape = callOf(one, text, parsed.language);
     // A mock that only tests set up does not reach other tests.
     const count = (mocks: readonly Mock[]) => mocks.filter(({ name }) => name === one.name).length;
     const shared = count(all) > count(tests.flatMap(({ mocks }) => mocks));
     const reached = demands.filter(({ test }) => shared || !test || count(test.mocks) > 0);
-    if (reached.some(({ code }) => shape.test(code))) called.add(one.name);
-  }
-  return [...called];
+    return reached.some(({ code }) => shape.test(code));
+  });
+  return [...new Set(called.map(({ name }) => name))];
 }
 
 /** Owners that stand for every instance of a class, so that a call on any object counts. */

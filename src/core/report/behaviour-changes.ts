@@ -40,11 +40,8 @@ export const rowsOf = ({ disputed, changed, added }: Overview): readonly Changed
 export function changesMarkdown(view: Overview | null, charsMax: number): readonly string[] {
   if (view === null) return [];
   const { asked = [], also = [] } = Object.groupBy(view.changed, ({ kind }) => kind);
-  const list = (lines: readonly string[]) =>
-    bulletList(
-      lines.map((line) => sentence(capitalize(line), 700)),
-      charsMax,
-    );
+  const asSentence = (line: string) => sentence(capitalize(line), 700);
+  const list = (lines: readonly string[]) => bulletList(lines.map(asSentence), charsMax);
   const parts = [
     ["Disputed", tableOf(view.disputed, charsMax)],
     ["Objections", list(view.objections)],

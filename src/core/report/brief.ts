@@ -57,11 +57,8 @@ export function briefMarkdown(run: Run, charsMax: number): string {
 /** Bullets on what a unit builds, where, and which existing tests change with it. */
 export function unitLines(unit: Unit): readonly string[] {
   const list = (name: string, all: readonly string[]): readonly string[] => {
-    const shown = fitLines(
-      all.map((one) => code(one, 160)),
-      1000,
-      (left) => `and ${left} more`,
-    );
+    const codes = all.map((one) => code(one, 160));
+    const shown = fitLines(codes, 1000, (left) => `and ${left} more`);
     return all.length === 0 ? [] : [`- ${name}: ${shown.join(", ")}`];
   };
   return [

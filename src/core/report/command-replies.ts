@@ -15,7 +15,7 @@ import { unseenProblem } from "../../features/plan-edits/report.ts";
 import { applyPlanEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { fixProblem } from "../../features/review-comments/report.ts";
 import { answerTo } from "../brief/brief.ts";
-import { shortSha, unreachable, type Sha } from "../kernel.ts";
+import { shortSha, unreachable, type Result, type Sha } from "../kernel.ts";
 import { unitAt } from "../pull-request/approve-button.ts";
 import { needsApproval } from "../pull-request/gate.ts";
 import { verdictOf } from "../pull-request/record.ts";
@@ -48,9 +48,7 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   }
   if (event.kind === "planEdited") return editProblem(run, event);
   if (event.kind === "contractEdited") {
-    const edited = applyContractEdit(run, event);
-    if (isOver(run)) return whyInapplicable(run, "retried");
-    return edited.ok ? null : `Nothing was done: ${edited.error}.`;
+    return isOver(run) ? whyInapplicable(run, "retried") : refusalOf(applyContractEdit(run, event));
   }
   if (event.kind === "stopped" && event.closesPulls && !isOver(run)) return null;
   if (event.kind === "messageHeard")
@@ -58,8 +56,7 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind === "fixRequested") return fixProblem(run, event.pull);
   if (event.kind === "chosen") {
     const overruling = readOverruling(run, event);
-    if (overruling === null) return choiceProblem(run, event.text);
-    return overruling.ok ? null : `Nothing was done: ${overruling.error}.`;
+    return overruling ? refusalOf(overruling) : choiceProblem(run, event.text);
   }
   if (event.kind === "rejected" && rejectedPackageName(run, event.because)) return null;
   if (event.kind === "approved" && event.head && !isOver(run)) return headProblem(run, event.head);
@@ -75,6 +72,9 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   const problem = isOver(run) ? "the run is over" : raiseProblem(run, event);
   return problem === null ? null : `Nothing was done: ${problem}.`;
 }
+
+const refusalOf = (result: Result<unknown, string>): string | null =>
+  result.ok ? null : `Nothing was done: ${result.error}.`;
 
 /** An answer as it is recorded: with what it answers, and what is said back. */
 export function routeChoice(run: Run, event: EventOf<"chosen">): EventOf<"chosen"> {
@@ -92,8 +92,7 @@ function editProblem(run: Run, event: EventOf<"planEdited">): string | null {
     const why = whyInapplicable(run, "rejected");
     return `${why} A plan can be edited only while it waits for approval.`;
   }
-  const edited = applyPlanEdit(run, event);
-  return edited.ok ? null : `Nothing was done: ${edited.error}.`;
+  return refusalOf(applyPlanEdit(run, event));
 }
 
 function headProblem(run: Run, head: Sha): string | null {

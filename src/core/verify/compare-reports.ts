@@ -14,6 +14,8 @@ export type ReportVerdict =
   | { readonly kind: "failed"; readonly because: string; readonly tests: readonly string[] }
   | { readonly kind: "inconclusive"; readonly because: string };
 
+type EndedReport = TestReport & { readonly code: number };
+
 const failed = (because: string, tests: readonly string[] = []) =>
   ({ kind: "failed", because, tests }) as const;
 const inconclusive = (because: string) => ({ kind: "inconclusive", because }) as const;
@@ -30,7 +32,7 @@ const inconclusive = (because: string) => ({ kind: "inconclusive", because }) as
  */
 export function judgeTestReport(
   base: Baseline,
-  after: TestReport & { readonly code: number },
+  after: EndedReport,
   elected: readonly string[],
   retired: readonly string[] = [],
 ): ReportVerdict {
@@ -67,10 +69,7 @@ export function judgeTestReport(
 }
 
 /** Every test that must pass did: what is left is new failures, and what the exit code says. */
-function judgeExitCode(
-  base: Baseline,
-  after: TestReport & { readonly code: number },
-): ReportVerdict {
+function judgeExitCode(base: Baseline, after: EndedReport): ReportVerdict {
   const failing = [...after.tests].flatMap(([name, s]) => (s === "failed" ? [name] : []));
   const steady = failing.filter((name) => !base.flaky.includes(name));
   const fresh = steady.filter((name) => base.tests.get(name) !== "failed");

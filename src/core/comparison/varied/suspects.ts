@@ -2,6 +2,7 @@
 // results that are noise, and the smallest variant for each kind of difference.
 import { inTurns } from "../../kernel.ts";
 import type { Path } from "../../tree.ts";
+import type { MarkedLines } from "../coverage.ts";
 import type { KeptCall } from "./kept-calls.ts";
 import {
   comparedIn,
@@ -22,9 +23,7 @@ import type { Vocabulary } from "./vocabulary.ts";
 export type Repetitions = ReadonlyMap<string, Repetition>;
 
 /** What the markers of coverage mean. */
-export interface Markers {
-  effectOf(id: number): "change" | "near" | null;
-  namedIn(code: string): readonly number[];
+export interface Markers extends Pick<MarkedLines, "effectOf" | "namedIn"> {
   /** False if there are none, so that any test may reach the change. */
   isKnown(): boolean;
 }
