@@ -93,13 +93,9 @@ const clipLiteral = (literal: string | undefined): string => (literal ?? "").sli
 
 /** Groups the literals of the demands that differ in nothing else. */
 function byWords(demands: readonly Demand[]): ReadonlyMap<string, readonly string[]> {
-  const found = new Map<string, string[]>();
-  for (const { words, literals } of demands) {
-    if (literals.length === 0) continue;
-    const key = words.join(" ");
-    found.set(key, [...(found.get(key) ?? []), literals.join("\0")]);
-  }
-  return found;
+  const telling = demands.filter(({ literals }) => literals.length > 0);
+  const groups = [...Map.groupBy(telling, ({ words }) => words.join(" "))];
+  return new Map(groups.map(([key, same]) => [key, same.map((one) => one.literals.join("\0"))]));
 }
 
 function demandsIn(parsed: ParsedText, skipped: readonly SyntaxNode[]): readonly Demand[] {
