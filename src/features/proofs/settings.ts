@@ -1,7 +1,8 @@
 // The `provers` setting.
 import { z } from "zod";
 import { parsePath } from "../../core/tree.ts";
-import { presetName } from "./model/prover.ts";
+
+const presetName = "coq";
 
 const text = z
   .string()
@@ -25,6 +26,9 @@ const prover = z.strictObject({
   axioms: list,
   seconds: z.int().min(1).max(3600).optional(),
 });
+
+/** One entry of `provers:`. Without `command`, it is the preset. */
+export type ProverSettings = Readonly<z.output<typeof prover>>;
 
 export const proversSchema = z
   .record(z.string().regex(/^[a-z][\w-]{0,39}$/, "not the name of a prover"), prover.nullable())

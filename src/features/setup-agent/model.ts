@@ -17,55 +17,43 @@ export const setupSource = "a setup agent";
 export const setupLimitMs = (limits: TestSettings["limits"]): number =>
   Math.max(600_000, 2 * commandLimitMs(limits));
 
-/** What setup agents have found out about one state of a repository. */
-export interface Setup {
-  /** The folder of a monorepo's project; "" for the whole repository. */
-  readonly folder: string;
-  /** The digest of the files and settings that it depends on. */
-  readonly inputs: string;
-  /** The newest recipe that passed the check, for these inputs or for earlier ones. */
-  readonly accepted?: AcceptedRecipe;
-  /** Why the agent found no recipe for these inputs. It may quote the agent. */
-  readonly failure?: string;
-  /** The budget that ended the agent's work early. Under another one, an agent tries again. */
-  readonly budget?: string;
-  /** With a failure beside usable tests: the digest of the workflows and settings alone. */
-  readonly workflows?: string;
-}
-
-export interface AcceptedRecipe {
-  /** Each field replaces the one that the repository states, so the others follow its changes. */
-  readonly recipe: RecipeFields;
-  /** With its build step. */
-  readonly test: TestCommand;
-  /** The share of the tests that passed. */
-  readonly share: number;
-  /** Their number. */
-  readonly passed: number;
-  /** A person had chosen the test command, which may run only a part of the tests. */
-  readonly isChosen: boolean;
-  /** What the check and the agent had to say, such as the names of flaky tests. */
-  readonly notes: readonly string[];
-}
-
 const found = z.looseObject({ command: z.string(), source: z.string() });
+const testShape: z.ZodType<TestCommand> = found.extend({ build: found.nullable() });
+const fieldsShape: z.ZodType<RecipeFields> = recipeShape;
+
+const acceptedShape = z.object({
+  /** Each field replaces the one that the repository states, so the others follow its changes. */
+  recipe: fieldsShape,
+  /** With its build step. */
+  test: testShape,
+  /** The share of the tests that passed. */
+  share: z.number(),
+  /** Their number. */
+  passed: z.number(),
+  /** A person had chosen the test command, which may run only a part of the tests. */
+  isChosen: z.boolean(),
+  /** What the check and the agent had to say, such as the names of flaky tests. */
+  notes: z.array(z.string()).readonly(),
+});
+
 const setupShape = z.object({
+  /** The folder of a monorepo's project; "" for the whole repository. */
   folder: z.string(),
+  /** The digest of the files and settings that it depends on. */
   inputs: z.string(),
-  accepted: z
-    .object({
-      recipe: recipeShape,
-      test: found.extend({ build: found.nullable() }),
-      share: z.number(),
-      passed: z.number(),
-      isChosen: z.boolean(),
-      notes: z.array(z.string()),
-    })
-    .exactOptional(),
+  /** The newest recipe that passed the check, for these inputs or for earlier ones. */
+  accepted: acceptedShape.exactOptional(),
+  /** Why the agent found no recipe for these inputs. It may quote the agent. */
   failure: z.string().exactOptional(),
+  /** The budget that ended the agent's work early. Under another one, an agent tries again. */
   budget: z.string().exactOptional(),
+  /** With a failure beside usable tests: the digest of the workflows and settings alone. */
   workflows: z.string().exactOptional(),
 });
+
+/** What setup agents have found out about one state of a repository. */
+export type Setup = Readonly<z.output<typeof setupShape>>;
+export type AcceptedRecipe = Readonly<z.output<typeof acceptedShape>>;
 
 /** Null for anything else: a file may be damaged, and people can edit the Action's journal. */
 export const parseSetup = (stored: unknown): Setup | null =>

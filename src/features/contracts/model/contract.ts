@@ -1,5 +1,8 @@
 // A contract states what holds for all inputs of one function. It and its results are plain data,
 // so a journal can store them.
+import { z } from "zod";
+import { clipText } from "../../../core/text/clip.ts";
+import { escapeInvisible } from "../../../core/text/sanitize.ts";
 
 /** Both ends are included. */
 export interface Range {
@@ -69,31 +72,36 @@ export const rangesOf = (alphabet: string): readonly Range[] =>
 
 // The results of running a contract on the code.
 
-/** What it takes to repeat a run: the same values give the same inputs on the same code. */
-interface Repeatable {
-  /** As in `fast-check 4.10.2`. */
-  readonly library: string;
-  readonly seed: number;
-  /** Inputs that met the conditions, up to the first that failed; at least 1. */
-  readonly tried: number;
-}
+const displayText = z
+  .string()
+  .transform((text) =>
+    escapeInvisible(clipText(text.toWellFormed(), 1200)).replaceAll("\n", "\\n"),
+  );
 
-export interface ContractHeld extends Repeatable {
-  readonly kind: "holds";
-}
+/** What it takes to repeat a run: the same values give the same inputs on the same code. */
+const repeatable = {
+  /** As in `fast-check 4.10.2`. */
+  library: displayText,
+  seed: z.number(),
+  /** Inputs that met the conditions, up to the first that failed. */
+  tried: z.int().min(1),
+};
+
+const held = z.object({ kind: z.literal("holds"), ...repeatable });
 
 /** The smallest failing input that was found. Its texts come from the code under test. */
-export interface CounterExample extends Repeatable {
-  readonly kind: "counter-example";
+const counterExample = z.object({
+  kind: z.literal("counter-example"),
+  ...repeatable,
   /** As in `clamp(1, 0, 0)`, or `new Cart(items).total() with items = []`. */
-  readonly call: string;
+  call: displayText,
   /** The value, `throws …`, `did not end in time`, or `ended the process`. */
-  readonly gave: string;
+  gave: displayText,
   /** The line of the contract, as in `ensures: result <= hi`; else a sentence. */
-  readonly failed: string;
-}
+  failed: displayText,
+});
 
-export const notRunCauses = [
+const notRunCauses = [
   /** The language has no runner. */
   "unsupported",
   /** The property-testing library could not be installed or loaded. */
@@ -112,11 +120,16 @@ export const notRunCauses = [
   "stopped",
 ] as const;
 
-export interface ContractNotRun {
-  readonly kind: "not run";
-  readonly cause: (typeof notRunCauses)[number];
+const notRun = z.object({
+  kind: z.literal("not run"),
+  cause: z.enum(notRunCauses),
   /** Sentences for people and agents. They may quote the code under test. */
-  readonly because: string;
-}
+  because: displayText,
+});
 
+export const resultSchema = z.discriminatedUnion("kind", [held, counterExample, notRun]);
+
+export type ContractHeld = Readonly<z.output<typeof held>>;
+export type CounterExample = Readonly<z.output<typeof counterExample>>;
+export type ContractNotRun = Readonly<z.output<typeof notRun>>;
 export type ContractResult = ContractHeld | CounterExample | ContractNotRun;

@@ -1,10 +1,7 @@
 // The sandbox job that runs contracts, the inputs that it gets, and its results.
-import { z } from "zod";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { packageText } from "../../../core/package-files.ts";
-import { clipText } from "../../../core/text/clip.ts";
 import { jsonIn } from "../../../core/text/json.ts";
-import { escapeInvisible } from "../../../core/text/sanitize.ts";
 import { fillTemplate } from "../../../core/text/templates.ts";
 import { findPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { timedOutText, type ProbeJob, type PropertyRunner } from "../../../languages/scripts.ts";
@@ -12,8 +9,8 @@ import { helperNode, processWatch, withFiles } from "../../../languages/supervis
 import { supportAt } from "../../../languages/table.ts";
 import {
   callOf,
-  notRunCauses,
   rangesOf,
+  resultSchema,
   type Contract,
   type ContractInput,
   type ContractNotRun,
@@ -91,24 +88,6 @@ export function contractJob(
 
 const conditionsOf = ({ requires, throws, mayThrow, ensures }: Contract): string =>
   [...requires, ...throws, ...mayThrow, ...ensures].join("\n");
-
-const displayText = z
-  .string()
-  .transform((text) =>
-    escapeInvisible(clipText(text.toWellFormed(), 1200)).replaceAll("\n", "\\n"),
-  );
-const repeatable = { library: displayText, seed: z.number(), tried: z.int().min(1) };
-const resultSchema = z.discriminatedUnion("kind", [
-  z.object({ kind: z.literal("holds"), ...repeatable }),
-  z.object({
-    kind: z.literal("counter-example"),
-    ...repeatable,
-    call: displayText,
-    gave: displayText,
-    failed: displayText,
-  }),
-  z.object({ kind: z.literal("not run"), cause: z.enum(notRunCauses), because: displayText }),
-]);
 
 /** The result in a job's output; null unless there is exactly one. */
 export function readContractResult(output: string): ContractResult | null {

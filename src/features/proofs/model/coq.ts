@@ -3,6 +3,7 @@ import { packageText } from "../../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../../core/text/templates.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { shellWord } from "../../../languages/manifests.ts";
+import type { ProverSettings } from "../settings.ts";
 import {
   coqItemsOf,
   definitionsIn,
@@ -20,7 +21,6 @@ import {
   type AcceptedTheorem,
   type Prover,
   type ProverReport,
-  type ProverSettings,
   type Theorem,
 } from "./prover.ts";
 

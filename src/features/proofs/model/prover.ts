@@ -2,19 +2,7 @@
 // Also the search for words outside comments and strings, which all provers share.
 import { compilePattern } from "../../../core/checkout/git-patterns.ts";
 import { parseStoredPath, type Path, type Tree } from "../../../core/tree.ts";
-
-/** One entry of `provers:`. Without `command`, it is the preset. */
-export interface ProverSettings {
-  readonly command?: string | undefined;
-  readonly files?: readonly string[] | undefined;
-  readonly support?: readonly string[] | undefined;
-  readonly report?: string | undefined;
-  readonly canary?: string | undefined;
-  readonly forbid?: readonly string[] | undefined;
-  readonly comments?: readonly string[] | undefined;
-  readonly axioms?: readonly string[] | undefined;
-  readonly seconds?: number | undefined;
-}
+import type { ProverSettings } from "../settings.ts";
 
 export interface Theorem {
   /** As the prover's report names it. */
@@ -188,8 +176,6 @@ export function phrasesIn(bare: string, phrases: readonly string[]): readonly st
       .map(() => phrase),
   );
 }
-
-export const presetName = "coq";
 
 /** Whether a file holds statements and proofs of any of them. */
 export const holdsProofs = (provers: readonly Prover[], path: string): boolean =>

@@ -3,6 +3,7 @@ import { packageText } from "../../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../../core/text/templates.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
 import { shellWord } from "../../../languages/manifests.ts";
+import type { ProverSettings } from "../settings.ts";
 import { coqProver } from "./coq.ts";
 import {
   maskSource,
@@ -14,7 +15,6 @@ import {
   type Lexis,
   type Prover,
   type ProverReport,
-  type ProverSettings,
 } from "./prover.ts";
 
 const prompts = openPrompts("src/features/proofs/model/provers.yaml");
