@@ -57,6 +57,10 @@ export function memoizeWeakly<Key extends object, Value>(compute: (key: Key) => 
   };
 }
 
+/** Of the items with the same key, only the first. */
+export const firstOfEach = <T>(items: readonly T[], keyOf: (item: T) => unknown): T[] =>
+  [...Map.groupBy(items, keyOf).values()].flatMap((same) => same.slice(0, 1));
+
 /** More than the 50,000 paths of the largest repository, so that all of them fit. */
 const textsMax = 60_000;
 

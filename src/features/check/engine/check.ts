@@ -3,6 +3,7 @@ import { probeDoesNotRun, stopsWorking } from "../../../core/comparison/given-pr
 import { callKey } from "../../../core/comparison/pasteable-calls.ts";
 import { switchesOf } from "../../../core/config/settings.ts";
 import { hasNoCallers } from "../../../core/context/vendored-files.ts";
+import { firstOfEach } from "../../../core/kernel.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
 import { flagChange } from "../../../core/red-flags/raise.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
@@ -177,9 +178,9 @@ async function compareCalls(context: CheckContext, given?: ObservedProbe, judge?
 export function selectDistinct(seen: readonly SeenDifference[]): readonly SeenDifference[] {
   const keyOf = ({ call, before, after }: SeenDifference) =>
     JSON.stringify([callKey(call), before, after]);
-  return [...Map.groupBy(seen, keyOf).values()]
-    .flatMap((same) => same.slice(0, 1))
-    .toSorted((a, b) => Number(failsNow(b)) - Number(failsNow(a)) || a.call.length - b.call.length);
+  return firstOfEach(seen, keyOf).toSorted(
+    (a, b) => Number(failsNow(b)) - Number(failsNow(a)) || a.call.length - b.call.length,
+  );
 }
 
 /** The red flags that matter in anybody's change. The others are rules for Quorum's own agents. */
@@ -301,7 +302,8 @@ function findDoubt(context: CheckContext, evidence: Evidence): string | null {
       const users = shortList([...new Set(updated.flatMap((one) => one.users))]);
       return `It updates ${shortList(updated.map(({ name }) => name))}, which ${users} uses.`;
     }
-    if (edited.length > 0 && edited.every((path) => !head.tree.has(path) && !isMoved(path))) {
+    const moved = new Set(changes.moves.values());
+    if (edited.length > 0 && edited.every((path) => !head.tree.has(path) && !moved.has(path))) {
       return "It only deletes code.";
     }
     if (
@@ -312,8 +314,5 @@ function findDoubt(context: CheckContext, evidence: Evidence): string | null {
     }
     if (hasProbes) return "No probe had a result on both sides for which a changed line ran.";
     return evidence.unvaried ?? "Only a model or a probe can compare calls in its language.";
-  }
-  function isMoved(path: string): boolean {
-    return [...changes.moves.values()].some((from) => from === path);
   }
 }

@@ -146,14 +146,6 @@ export interface Suites {
   readonly problem: string | null;
 }
 
-/** How one side runs its tests. */
-interface SideTests {
-  readonly command: string;
-  readonly limitMs: number;
-  /** Test files that would keep the others from running. `withoutSetAside` deletes them. */
-  readonly setAside: readonly Path[];
-}
-
 export interface CheckJob extends ProbeJob {
   /** It runs without the project's build. Both sides must, or their results cannot be compared. */
   readonly isUnbuilt?: boolean;
@@ -192,15 +184,17 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
     });
     async function command(job: CheckJob, _time = 1, isPatient = false) {
       const outcome = await means.sandbox.run(jobOf(job, isPatient));
-      if (outcome.kind !== "unavailable") report.noteCrash(outcome.output);
+      const crash = outcome.kind === "unavailable" ? null : findOwnCrash(outcome.output);
+      if (crash !== null) report.keepCrash(crash);
       return outcome;
     }
     /** Runs each job once, however many agents and claims need it. */
     const once = (job: CheckJob, time = 1, isPatient = false) =>
       outcomes.once(jobOf(job, isPatient), { time }, () => command(job, time, isPatient));
-    const tests: SideTests | null = own && {
+    const tests = own && {
       command: own.job.command,
       limitMs: testLimitMs(settings.limits, own.findings.test),
+      /** Test files that would keep the others from running. `withoutSetAside` deletes them. */
       setAside: own.findings.test.setAside ?? [],
     };
     return { tree, terms, tests, buildMs, sandbox: { command }, remembering: { command: once } };
@@ -234,25 +228,15 @@ const crashDoubt =
 /** What the steps have to say besides their findings. */
 function openReport() {
   const [doubts, crashes]: [string[], string[]] = [[], []];
-  function keepCrash(trace: string): void {
-    if (crashes.length === 0) doubts.unshift(crashDoubt);
-    if (crashes.length < crashesMax && !crashes.includes(trace)) crashes.push(trace);
-  }
   return {
     notes: [] as string[],
     /** Why the change cannot pass, even if no regression is found. */
     doubts,
     crashes,
-    keepCrash,
-    /**
-     * Keeps the trace if one of Quorum's programs crashed in this output, and then lets the change
-     * not pass. The `command` of each side does this for its own jobs.
-     * @returns whether one crashed.
-     */
-    noteCrash(output: string): boolean {
-      const trace = findOwnCrash(output);
-      if (trace !== null) keepCrash(trace);
-      return trace !== null;
+    /** One of Quorum's programs has crashed, so the change cannot pass. */
+    keepCrash(trace: string): void {
+      if (crashes.length === 0) doubts.unshift(crashDoubt);
+      if (crashes.length < crashesMax && !crashes.includes(trace)) crashes.push(trace);
     },
   };
 }
@@ -296,10 +280,8 @@ function openCoverage(compared: ComparedChange, syntax: Syntax) {
     },
     sum(): Required<Coverage> | null {
       if (!isUsable) return null;
-      const [unreached, uncompared] = [
-        marked.unreached(reports),
-        marked.uncompared(comparedReports),
-      ];
+      const unreached = marked.unreached(reports);
+      const uncompared = marked.uncompared(comparedReports);
       const lines = [...marked.lines.values()].flat().length;
       const without = (left: typeof unreached) => lines - left.flatMap((one) => one.lines).length;
       return {

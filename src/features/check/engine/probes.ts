@@ -14,6 +14,7 @@ import {
 } from "../../../core/comparison/script-output.ts";
 import { holdsKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
 import { isAuxiliary } from "../../../core/context/vendored-files.ts";
+import { firstOfEach } from "../../../core/kernel.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import type { Change, Path } from "../../../core/tree.ts";
 import { compareProbe } from "../../../engine/agents/examining/run-probes.ts";
@@ -135,6 +136,5 @@ export function subjectsOf({ changes }: CheckContext): readonly Path[] {
 /** One for each language of the change, and the shell. */
 function harnessesFor(context: CheckContext): readonly Harness[] {
   const own = subjectsOf(context).flatMap((path) => harnessFor(context.head.tree, [path]) ?? []);
-  const byLanguage = Map.groupBy([...own, shellHarness], ({ language }) => language);
-  return [...byLanguage.values()].flatMap((same) => same.slice(0, 1));
+  return firstOfEach([...own, shellHarness], ({ language }) => language);
 }

@@ -2,6 +2,7 @@
 // list their names, and a probe then shows each loss. None of this compares the changed behaviour.
 import { z } from "zod";
 import { isWorkingResult } from "../../../core/comparison/script-output.ts";
+import { firstOfEach } from "../../../core/kernel.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { jsonIn } from "../../../core/text/json.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
@@ -126,9 +127,7 @@ async function showLosses(
     });
   // A package often exports again what one of its modules defines.
   const nameOf = ({ module, keys }: PublicName) => withoutPrototype(keys).join(".") || module;
-  const distinct = losses.filter(
-    (one, i) => losses.findIndex((o) => nameOf(o) === nameOf(one)) === i,
-  );
+  const distinct = firstOfEach(losses, nameOf);
   return [...Map.groupBy(distinct, ({ standing }) => standing)].flatMap(([standing, same]) => {
     const names = shortList(same.map(nameOf));
     const byRule: SeenDifference["byRule"] =

@@ -115,7 +115,7 @@ function withTracingLimit(context: CheckContext): CheckContext {
     spentMs += outcome.ms;
     return outcome;
   };
-  return { ...context, head: { ...context.head, sandbox: { ...context.head.sandbox, command } } };
+  return { ...context, head: { ...context.head, sandbox: { command } } };
 }
 
 async function locateCauses(

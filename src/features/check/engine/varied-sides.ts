@@ -1,10 +1,6 @@
 // Runs the rewritten tests of one side of a change on both.
 import { readLog } from "../../../core/comparison/varied/results.ts";
-import {
-  rewriteTests,
-  variedJob,
-  type RewrittenTests,
-} from "../../../core/comparison/varied/suite.ts";
+import { rewriteTests, variedJob } from "../../../core/comparison/varied/suite.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
 import { partWith, suiteFilesIn, withoutSetAside } from "../../../core/verify/affected-tests.ts";
@@ -15,24 +11,7 @@ import type { CheckContext, CheckJob } from "./context.ts";
 type SideName = "base" | "head";
 
 /** The tests of one side, as they run on either. */
-export interface VariedSides {
-  readonly owner: SideName;
-  readonly files: readonly Path[];
-  readonly tests: RewrittenTests;
-  readonly isUnbuilt: boolean;
-  trees(): Readonly<Record<SideName, Tree>>;
-  /** @param code the side's tree, perhaps with markers or with an edit undone. */
-  jobOn(
-    side: SideName,
-    code: Tree,
-    files: readonly Path[],
-    plan: VariedPlan,
-    limitMs: number,
-  ): CheckJob;
-  run(
-    ...job: Parameters<VariedSides["jobOn"]>
-  ): Promise<ReturnType<typeof readLog> & { ms: number }>;
-}
+export type VariedSides = ReturnType<typeof openSides>;
 
 export interface SideChoices {
   /** The side whose tests run on both. */
@@ -43,7 +22,7 @@ export interface SideChoices {
   readonly isUnbuilt?: boolean;
 }
 
-export function openSides(choices: SideChoices, context: CheckContext): VariedSides {
+export function openSides(choices: SideChoices, context: CheckContext) {
   const { owner, files, variation, timeZone, isUnbuilt = false } = choices;
   const { changes, moves, project, syntax } = context;
   const own = context[owner];
@@ -59,13 +38,14 @@ export function openSides(choices: SideChoices, context: CheckContext): VariedSi
     owner === "head" ? linkTo(from, to) : linkTo(to, from),
   );
 
+  /** @param code the side's tree, perhaps with markers or with an edit undone. */
   function jobOn(
     name: SideName,
     code: Tree,
     wanted: readonly Path[],
     plan: VariedPlan,
     limitMs: number,
-  ) {
+  ): CheckJob {
     const side = context[name].tests ?? own.tests;
     const whole = withChanges(code, [...links.filter(({ path }) => !code.has(path)), ...suite]);
     const command = side?.command ?? "";
@@ -75,27 +55,23 @@ export function openSides(choices: SideChoices, context: CheckContext): VariedSi
     const planned = name === "head" ? { ...plan, childMarkers } : plan;
     return { ...variedJob(tests, { tree, command }, planned, limitMs), isUnbuilt };
   }
-  return {
-    owner,
-    files,
-    tests,
-    isUnbuilt,
-    jobOn,
-    async run(name, code, wanted, plan, limitMs) {
-      const job = context.coverage.watch(jobOn(name, code, wanted, plan, limitMs));
-      const {
-        output,
-        ms,
-        savedMs = 0,
-      } = requireRan(await context[name].sandbox.command(job, 1, true));
-      if (name === "head")
-        context.coverage.read(output.slice(output.lastIndexOf("\n@@quorum-ran")));
-      const log = readLog(output);
-      for (const trace of log.crashes) context.keepCrash(trace);
-      return { ...log, ms: ms - savedMs };
-    },
-    trees: () => ({ base: context.base.tree, head: context.coverage.tree() }),
-  };
+  async function run(name: SideName, ...job: [Tree, readonly Path[], VariedPlan, limitMs: number]) {
+    const watched = context.coverage.watch(jobOn(name, ...job));
+    const outcome = requireRan(await context[name].sandbox.command(watched, 1, true));
+    const { output, ms, savedMs = 0 } = outcome;
+    if (name === "head") context.coverage.read(output.slice(output.lastIndexOf("\n@@quorum-ran")));
+    const log = readLog(output);
+    for (const trace of log.crashes) context.keepCrash(trace);
+    return { ...log, ms: ms - savedMs };
+  }
+  async function runBoth(wanted: readonly Path[], plan: VariedPlan, limitMs: number) {
+    const [before, after] = await Promise.all([
+      run("base", context.base.tree, wanted, plan, limitMs),
+      run("head", context.coverage.tree(), wanted, plan, limitMs),
+    ]);
+    return { before, after };
+  }
+  return { owner, files, tests, isUnbuilt, jobOn, run, runBoth };
 }
 
 function linkTo(target: Path, path: Path): Change {
@@ -113,17 +89,3 @@ export const planOf = (variants: VariedPlan["variants"], shareMs: number): Varie
 
 /** Starting a runner and loading the tests has this much time, besides the tests themselves. */
 export const startMs = 60_000;
-
-export async function runBoth(
-  sides: VariedSides,
-  files: readonly Path[],
-  plan: VariedPlan,
-  limitMs: number,
-) {
-  const trees = sides.trees();
-  const [before, after] = await Promise.all([
-    sides.run("base", trees.base, files, plan, limitMs),
-    sides.run("head", trees.head, files, plan, limitMs),
-  ]);
-  return { before, after };
-}

@@ -6,14 +6,7 @@ import type { Repetitions } from "../../../core/comparison/varied/suspects.ts";
 import type { Path, Tree } from "../../../core/tree.ts";
 import { missesFile } from "../../../core/verify/test-report.ts";
 import type { CheckContext } from "./context.ts";
-import {
-  openSides,
-  planOf,
-  runBoth,
-  startMs,
-  type SideChoices,
-  type VariedSides,
-} from "./varied-sides.ts";
+import { openSides, planOf, startMs, type SideChoices, type VariedSides } from "./varied-sides.ts";
 
 const [nearestMax, likelyMax, surveyMs] = [4, 20, 10_000];
 const slowBuildMs = 5000;
@@ -26,13 +19,12 @@ const noTests = "No test near the change has a form that Quorum can run with oth
 export async function surveyTests(choices: SideChoices, context: CheckContext) {
   if (context.base.buildMs >= slowBuildMs && !mayCommitOutput(context.head.tree)) {
     const sides = openSides({ ...choices, isUnbuilt: true }, context);
-    const unbuilt = await runSurvey(sides, context, runBoth);
+    const unbuilt = await runSurvey(sides, context);
     if (!missesBuild(unbuilt, sides) && reachesChange(unbuilt.survey.after, context))
       return { sides, ...unbuilt };
   }
   const sides = openSides(choices, context);
-  const built = await runSurvey(sides, context, (...job) => runMarkedIfPossible(context, ...job));
-  return { sides, ...built };
+  return { sides, ...(await runSurvey(sides, context)) };
 }
 
 interface Surveyed {
@@ -69,14 +61,14 @@ const reachesChange = (all: Repetitions, { coverage }: CheckContext): boolean =>
  * slow and left changed lines out, the likeliest tests that had no turn get one, unless there is a
  * model. The other files follow if all this was quick, or did not reach the change.
  */
-async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof runBoth) {
+async function runSurvey(sides: VariedSides, context: CheckContext) {
   const survey = { before: new Map<string, Repetition>(), after: new Map<string, Repetition>() };
   if (!hasTests(sides.tests)) return { survey, lack: noTests, ms: 0, files: [] };
   const surveyed: Path[] = [];
   let [ms, noise] = [0, ""];
   async function add(files: readonly Path[], only?: readonly number[]): Promise<void> {
     const plan = { ...planOf(null, surveyMs), ...(only && { only }) };
-    const logs = await run(sides, files, plan, surveyMs + startMs);
+    const logs = await runMarkedIfPossible(sides, context, files, plan, surveyMs + startMs);
     if (!only) surveyed.push(...files);
     for (const side of ["before", "after"] as const) {
       for (const [key, one] of logs[side].repetitions) survey[side].set(key, one);
@@ -125,12 +117,13 @@ function chooseLikely(
 }
 
 async function runMarkedIfPossible(
+  sides: VariedSides,
   context: CheckContext,
-  ...[sides, ...job]: Parameters<typeof runBoth>
+  ...job: Parameters<VariedSides["runBoth"]>
 ) {
-  const { before, after } = await runBoth(sides, ...job);
+  const { before, after } = await sides.runBoth(...job);
   const mayBeMarkers = after.repetitions.size === 0 && before.repetitions.size > 0;
-  if (!mayBeMarkers || sides.owner === "base") return { before, after };
+  if (!mayBeMarkers || sides.owner === "base" || sides.isUnbuilt) return { before, after };
   const unmarked = await sides.run("head", context.head.tree, ...job);
   if (unmarked.repetitions.size > 0) {
     context.coverage.giveUp();

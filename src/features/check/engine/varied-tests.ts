@@ -12,7 +12,7 @@ import type { Variation } from "../../../languages/varied-tests.ts";
 import type { CheckContext } from "./context.ts";
 import type { ObservedCalls } from "./observe.ts";
 import { confirmSuspects, expectedFailures } from "./varied-findings.ts";
-import { planOf, runBoth, startMs, type VariedSides } from "./varied-sides.ts";
+import { planOf, startMs, type VariedSides } from "./varied-sides.ts";
 import { surveyTests } from "./varied-survey.ts";
 
 const [surveyFilesMax, quickFilesMax] = [25, 8];
@@ -139,7 +139,7 @@ async function runSearch(
     if (round === null) return false;
     const shareMs = roundMs / Math.max(1.6, Object.keys(round.variants).length);
     const plan = planOf(round.variants, shareMs);
-    const { before, after } = await runBoth(sides, round.files, plan, roundMs + startMs);
+    const { before, after } = await sides.runBoth(round.files, plan, roundMs + startMs);
     spentMs += Math.max(before.ms, after.ms);
     round.learn(before.repetitions, after.repetitions);
     return true;

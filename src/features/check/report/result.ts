@@ -13,6 +13,7 @@ import {
   neutral,
   visible,
 } from "../../../core/report/markdown.ts";
+import type { Medium } from "../../../core/report/medium.ts";
 import { many } from "../../../core/report/numbers.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
@@ -27,10 +28,7 @@ import {
 } from "../model.ts";
 
 /** How text that others wrote is shown: names and code, and sentences. */
-interface Quoting {
-  readonly code: (text: string, max: number) => string;
-  readonly prose: (text: string, max: number) => string;
-}
+type Quoting = Pick<Medium, "code" | "prose">;
 
 const inMarkdown: Quoting = { code, prose: neutral };
 const inTerminal: Quoting = { code: flat, prose: flat };
@@ -70,21 +68,19 @@ function headingOf({ kind, cause }: CheckFinding, quoting: Quoting): string {
 
 const similarMax = 4;
 
+const beforeAndAfter = (call: string, before: string, after: string): string =>
+  [call, labelled("  before: ", before), labelled("  after:  ", after)].join("\n");
+
+const similarText = ({ call, before, after }: Pick<CheckFinding, "call" | "before" | "after">) =>
+  `${before}${after}`.includes("\n")
+    ? beforeAndAfter(call, before, after)
+    : `${call}\n  ${before} → ${after}`;
+
 const proofOf = ({ setup, call, before, after, similar = [] }: CheckFinding): string =>
   [
     ...(setup === "" ? [] : [setup]),
-    call,
-    labelled("  before: ", clipAround(before, [after], 300)),
-    labelled("  after:  ", clipAround(after, [before], 300)),
-    ...similar
-      .slice(0, similarMax)
-      .map((one) =>
-        `${one.before}${one.after}`.includes("\n")
-          ? [one.call, labelled("  before: ", one.before), labelled("  after:  ", one.after)].join(
-              "\n",
-            )
-          : `${one.call}\n  ${one.before} → ${one.after}`,
-      ),
+    beforeAndAfter(call, clipAround(before, [after], 300), clipAround(after, [before], 300)),
+    ...similar.slice(0, similarMax).map(similarText),
   ].join("\n");
 
 function reasonOf({ reason, others, similar = [] }: CheckFinding, quoting: Quoting): string {
@@ -275,10 +271,7 @@ const sarifRules = {
   "red-flag": ["warning", "The change has a pattern that often hides a fault."],
 } as const;
 
-interface Place {
-  readonly path: string;
-  readonly line: number | null;
-}
+type Place = Pick<CheckFlag, "path" | "line">;
 
 /** @param identity what stays the same when the next commit has the same result. */
 function sarifResult(

@@ -1,6 +1,7 @@
 // From the rows of a vote to each candidate's standing. Without a model they also decide it.
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import type { Patch } from "../../../core/election/election.ts";
+import { firstOfEach } from "../../../core/kernel.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import type { RankedCandidate, VoteResult, VoteRow } from "./result.ts";
 
@@ -78,8 +79,7 @@ function chooseRows(rows: readonly Row[], { leaders, sound }: Count): readonly R
       decides(row) ||
       textsOf(row).some((text) => text !== undefined && text !== row.today),
   );
-  return [...Map.groupBy(telling, patternOf).values()]
-    .flatMap((same) => same.slice(0, 1))
+  return firstOfEach(telling, patternOf)
     .toSorted(
       (a, b) =>
         Number(!!b.isExample) - Number(!!a.isExample) || Number(decides(b)) - Number(decides(a)),
