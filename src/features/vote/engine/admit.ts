@@ -120,16 +120,13 @@ export function openAdmission(
   const firstTests = [...new Set(nearest)].filter((path) => base.has(path));
   const share = shareJobs();
   let search: Promise<Inspection> | undefined;
-  const admission: Admission = {
-    firstTests,
-    means: () => ({ ...means, sandbox: share(means.sandbox) }),
-    baseTests: (change) => (search ??= findBaseTests(change, means)),
-  };
+  const stepMeans = (): CheckMeans => ({ ...means, sandbox: share(means.sandbox) });
+  const baseTests = (change: CheckedChange) => (search ??= findBaseTests(change, means));
 
   return async (entrant: Entrant): Promise<Contender | LeftOut> => {
     if (!("tree" in entrant)) return entrant;
     const { scratch, change } = readChange(entrant);
-    const admitted = await admit(entrant.name, { ...change, firstTests }, admission);
+    const admitted = await admit(entrant.name, { ...change, firstTests }, stepMeans, baseTests);
     if (!("solution" in admitted) || scratch.length === 0) return admitted;
     const note = `These look like experiments, and were not run or read: ${shortList(scratch)}.`;
     const whole = findFlags({ ...change, head: entrant.tree }, means);
@@ -139,20 +136,15 @@ export function openAdmission(
   };
 }
 
-interface Admission {
-  readonly firstTests: readonly Path[];
-  /** Those of one step. */
-  readonly means: () => CheckMeans;
-  readonly baseTests: (change: CheckedChange) => Promise<Inspection>;
-}
-
 /** A person waits for the tests of all candidates before these. */
 const wideMs = 20_000;
 
+/** @param means gives those of one step. */
 async function admit(
   name: string,
-  change: CheckedChange,
-  { firstTests, means, baseTests }: Admission,
+  change: CheckedChange & { readonly firstTests: readonly Path[] },
+  means: () => CheckMeans,
+  baseTests: (change: CheckedChange) => Promise<Inspection>,
 ): Promise<Contender | LeftOut> {
   const { others } = sortChanges(change);
   if (others.length === 0) return { name, because: "it changes no code" };
@@ -166,7 +158,7 @@ async function admit(
   const code = withChanges(context.base.tree, others);
   async function test(more: readonly Path[], timeMs: number) {
     const alone = openCheckContext({ ...change, head: code }, means(), suites);
-    const tried = await testChange(alone, suites, [...firstTests, ...more], timeMs);
+    const tried = await testChange(alone, suites, [...change.firstTests, ...more], timeMs);
     const { failures, lost = [], passed, suspectFiles = [], breaksBuild } = tried;
     const gone = lost.map((one) => ({ name: one, error: "It no longer runs." }));
     const notes = [...alone.notes, ...alone.doubts, ...(lack ? [lack] : [])];

@@ -16,7 +16,7 @@ import { judgeFailure } from "../../check/engine/varied-findings.ts";
 import { varyTests } from "../../check/engine/varied-tests.ts";
 import type { VoteRow } from "../model/result.ts";
 import { allCases, type Row } from "../model/standings.ts";
-import { ownTestFiles, patchOf, type Contender } from "./admit.ts";
+import { ownTestFiles, patchOf, type Contender, type Field } from "./admit.ts";
 import { sidesOf, subjectsAmong } from "./examined-patches.ts";
 
 function runOf({ key, cases }: Pick<Suite, "key" | "cases">, trial: Trial | null): SuiteRun {
@@ -92,9 +92,9 @@ async function findDifferences(finder: Contender) {
 }
 
 /** The probe that came with the vote, if any. */
-export function givenProbeOf(versions: readonly Contender[]) {
-  const { givenProbe, base } = versions[0]?.context ?? {};
-  if (!givenProbe || !base) return null;
+export function givenProbeOf(versions: Field["versions"]) {
+  const { givenProbe, base } = versions[0].context;
+  if (!givenProbe) return null;
   const harness = harnessOfProbe(givenProbe, base.tree, subjectsAmong(versions, base.tree));
   return { harness, script: givenProbe.script };
 }
@@ -106,9 +106,9 @@ type SharedCall = Pick<SeenDifference, "probe" | "label" | "call" | "before"> & 
 };
 
 /** A version may have rows that today's code does not reach. */
-async function givenCalls(versions: readonly Contender[]): Promise<readonly SharedCall[]> {
+async function givenCalls(versions: Field["versions"]): Promise<readonly SharedCall[]> {
   const probe = givenProbeOf(versions);
-  if (!probe || !versions[0]) return [];
+  if (!probe) return [];
   const { base } = sidesOf(versions[0]);
   const sides = [base, ...versions.map((one) => sidesOf(one).head)];
   const runs = await Promise.all(sides.map((side) => observeSteadily(probe, side, base)));
@@ -120,7 +120,7 @@ async function givenCalls(versions: readonly Contender[]): Promise<readonly Shar
 }
 
 /** The given probe and each version's differences from today, on every version. */
-export async function callRows(versions: readonly Contender[]): Promise<readonly Row[]> {
+export async function callRows(versions: Field["versions"]): Promise<readonly Row[]> {
   const searches: Awaited<ReturnType<typeof findDifferences>>[] = [];
   for (const one of versions) searches.push(await findDifferences(one));
   const alike = Map.groupBy(

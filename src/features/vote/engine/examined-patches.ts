@@ -34,7 +34,7 @@ import { voteTexts } from "../prompts.ts";
 import type { Contender } from "./admit.ts";
 
 /** A patch, with the context of a check of it. */
-type Heard = Pick<Contender, "context" | "code">;
+export type Heard = Pick<Contender, "context" | "code">;
 
 /** Today's code and the patch without its tests, as probes see them. */
 export const sidesOf = ({

@@ -38,7 +38,7 @@ import { observeProbe } from "../../check/engine/probes.ts";
 import { failsNow, usesNewOption } from "../../check/engine/regressions-and-causes.ts";
 import { askInCheck, voteTexts } from "../prompts.ts";
 import { limitationNote } from "../report/words.ts";
-import { patchOf, type Contender } from "./admit.ts";
+import { patchOf } from "./admit.ts";
 import { versionOf } from "./correction.ts";
 import {
   hear,
@@ -48,6 +48,7 @@ import {
   showDecisions,
   sidesOf,
   votingRulesOf,
+  type Heard,
 } from "./examined-patches.ts";
 
 /** Agents judge no more differences than these. Fixed rules judge the others. */
@@ -55,7 +56,7 @@ const shownMax = 60;
 
 /** What the election of a check has come to so far. */
 interface Sitting {
-  readonly heard: Pick<Contender, "context" | "code">;
+  readonly heard: Heard;
   readonly known: readonly KnownRow[];
   readonly seen: SeenDifference[];
   /** The number of compared calls, by their script. */
@@ -301,10 +302,8 @@ function checkVoterAssignment(
 ): AgentAssignment {
   const { patch } = task;
   const prober = context.openProber([patch]);
-  const [code, whole] = [
-    treeAfterEdits(context.tree, patch.edits),
-    wholeTreeOf(context.tree, patch),
-  ];
+  const code = treeAfterEdits(context.tree, patch.edits);
+  const whole = wholeTreeOf(context.tree, patch);
   const sections = [...context.sections([patch]), ...factsAbout(patch, context)];
   const told = { isTold: false, limitations: [] as readonly string[] };
   const probe = (text: string) => prober.probe(text, [{ name: "patch", tree: code }]);

@@ -26,19 +26,6 @@ function labelOf(call: string, rows: readonly VoteRow[], charsMax: number): stri
   return start > 0 ? `…${own.slice(start)}` : own;
 }
 
-interface TableRow {
-  readonly says: string;
-  /** The call, or its last statement if it has a number. */
-  readonly call: string;
-  /** Of a row that is also given in full below the table. */
-  readonly number: number | null;
-  readonly today: string;
-  /** For each candidate that is not left out. Null where it has no steady result. */
-  readonly cells: readonly ({ readonly text: string; readonly isWrong: boolean } | null)[];
-  /** The call with its set-up, and each result with those who give it if a cell had to be cut. */
-  readonly whole: { readonly call: string; readonly results: readonly string[] };
-}
-
 const wholeCharsMax = 240;
 
 /** @param chars the room for a call, and for a result. */
@@ -50,7 +37,7 @@ export function tableOf(
   const names = shown.map(([, { name }]) => name);
   /** Those of the numbered rows. */
   const setups: (readonly string[])[] = [];
-  function rowOf({ says = "", setup, call, today, corrected, results }: VoteRow): TableRow {
+  function rowOf({ says = "", setup, call, today, corrected, results }: VoteRow) {
     const own = shown.map(([i]) => results[i] ?? null);
     const texts = [today, ...own.flatMap((one) => one?.text ?? [])];
     const isCut = texts.some((one) => one.length > chars.cell);
@@ -82,12 +69,16 @@ export function tableOf(
     const before = earlier > 0 ? [`(after the set-up of [${earlier}])`] : setup;
     return {
       says,
+      /** The call, or its last statement if it has a number. */
       call: labelOf(call, rows, chars.call),
+      /** Of a row that is also given in full below the table. */
       number: isLong ? setups.push(setup) : null,
       today: cut(today),
+      /** For each candidate that is not left out. Null where it has no steady result. */
       cells: own.map(
         (one) => one && { ...one, text: isCut && one.text === today ? "as today" : cut(one.text) },
       ),
+      /** The call with its set-up, and each result with its givers if a cell had to be cut. */
       whole: { call: [...before, call].join("\n"), results: [...(isCut ? whole : []), ...right] },
     };
   }
