@@ -29,42 +29,31 @@ import {
   withContract,
 } from "./model/brief.ts";
 import type { Contract, ContractNotRun, ContractResult } from "./model/contract.ts";
-import {
-  contractJob,
-  defaultSeed,
-  locateContract,
-  readContractResult,
-  whyUnsupported,
-} from "./model/job.ts";
+import { contractJob, readContractResult, whyUnsupported } from "./model/job.ts";
 import { resultText } from "./model/parse-and-write.ts";
 import { breachOffer, breachText } from "./prompts.ts";
 import { isContractByPerson } from "./run/edits.ts";
 import { contractKey, contractsOf, hasContract, type ContractedRequirement } from "./run/record.ts";
 
 /**
- * One job for each contract, so each has the whole time limit and is not run twice on a tree.
- * @returns a result for each, in order. Throws OutsideError where the sandbox cannot run a job.
+ * A contract has a job of its own, so it has the whole time limit and is not run twice on a tree.
+ * Throws OutsideError where the sandbox cannot run the job.
  */
-export const checkContracts = (
+export async function checkContract(
   sandbox: Pick<RunSandbox, "command">,
   tree: Tree,
-  contracts: readonly Contract[],
-): Promise<readonly ContractResult[]> =>
-  Promise.all(
-    contracts.map(async (contract) => {
-      const place = locateContract(tree, contract);
-      if (!place.ok) return place.error;
-      const { runner, path } = place.value;
-      const job = contractJob(tree, runner, { contract, path }, defaultSeed);
-      const resultOf = async (time: number) => {
-        const outcome = requireRan(await sandbox.command(job, time));
-        const isWhole = outcome.kind === "finished" && outcome.code === 0;
-        return (isWhole ? readContractResult(outcome.output) : null) ?? missingResultOf(outcome);
-      };
-      const first = await resultOf(1);
-      return isOutage(first) ? await resultOf(2) : first;
-    }),
-  );
+  contract: Contract,
+): Promise<ContractResult> {
+  const job = contractJob(tree, contract);
+  if (!job.ok) return job.error;
+  const resultOf = async (time: number) => {
+    const outcome = requireRan(await sandbox.command(job.value, time));
+    const isWhole = outcome.kind === "finished" && outcome.code === 0;
+    return (isWhole ? readContractResult(outcome.output) : null) ?? missingResultOf(outcome);
+  };
+  const first = await resultOf(1);
+  return isOutage(first) ? await resultOf(2) : first;
+}
 
 /** Whether a result says nothing about the contract or the code, and may differ later. */
 const isOutage = (result: ContractResult): result is ContractNotRun & { cause: "registry" } =>
@@ -107,7 +96,7 @@ export async function tryBriefContracts(
   const tried = await Promise.all(
     requirements.map(async (one) => {
       if (!hasContract(one)) return { requirement: one, doubts: [] };
-      const [result] = sandbox ? await checkContracts(sandbox, tree, [one.contract]) : [];
+      const result = sandbox && (await checkContract(sandbox, tree, one.contract));
       if (result) return assessContractToday(one, result, units, new Set(tree.keys()));
       const note = "A contract was left out: nothing can be run here.";
       return { requirement: withContract(one, null, note), doubts: [] };
@@ -126,11 +115,8 @@ export async function tryBriefContracts(
 export async function refuseMistypedContracts(context: UnitContext): Promise<Answer | null> {
   const { run, index, tree, sandbox } = context;
   if (sandbox === null) return null;
-  const { broken } = await checkAllContracts(
-    sandbox,
-    tree,
-    contractsOf(run, index).filter(isContractByPerson),
-  );
+  const written = contractsOf(run, index).filter(isContractByPerson);
+  const { broken } = await checkAllContracts(sandbox, tree, written);
   for (const { of, result } of broken) {
     if (result.kind !== "not run" || wasProblemAsked(run.decisions, result.because)) continue;
     if (!isMistyped(of.contract, result, run.plan.units, new Set(tree.keys()))) continue;
@@ -151,11 +137,8 @@ export function contractTries(context: UnitContext) {
     check: async (usual: CheckedAnswer): Promise<CheckedAnswer> => {
       const [{ answer, feedback }, contracts] = [usual, contractsOf(run, index)];
       if (answer.kind !== "code" || sandbox === null || contracts.length === 0) return usual;
-      const { broken } = await checkAllContracts(
-        sandbox,
-        treeAfterEdits(tree, answer.edits),
-        contracts,
-      );
+      const patched = treeAfterEdits(tree, answer.edits);
+      const { broken } = await checkAllContracts(sandbox, patched, contracts);
       const [first] = broken;
       if (!first) return usual;
       const { of, result } = first;
@@ -197,17 +180,14 @@ export async function checkAllContracts(
   tree: Tree,
   all: readonly ContractedRequirement[],
 ) {
-  const results = await checkContracts(
-    sandbox,
-    tree,
-    all.map(({ contract }) => contract),
+  const pairs = await Promise.all(
+    all.map(async (of) => ({ of, result: await checkContract(sandbox, tree, of.contract) })),
   );
-  const outage = results.find(isOutage);
+  const outage = pairs.map(({ result }) => result).find(isOutage);
   if (outage) {
     sandbox.forget();
     throw new OutsideError(outage.because, { outcome: "none" });
   }
-  const pairs = all.flatMap((of, i) => results.slice(i, i + 1).map((result) => ({ of, result })));
   const broken = pairs.flatMap(({ of, result }) => (result.kind === "holds" ? [] : { of, result }));
   return {
     held: pairs.flatMap(({ of, result }) => (result.kind === "holds" ? { of, result } : [])),

@@ -4,7 +4,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { libraryFiles } from "../../../src/adapters/sandbox/programs.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
-import { checkContracts } from "../../../src/features/contracts/engine.ts";
+import { checkContract } from "../../../src/features/contracts/engine.ts";
 import { readContract, resultText } from "../../../src/features/contracts/model/parse-and-write.ts";
 import { treeOf } from "../../adapters/sandbox/job.ts";
 import { isolates, opened } from "../../adapters/sandbox/opened.ts";
@@ -32,9 +32,8 @@ function contractOf(text: string) {
 /** The first file has the function; `lines` start with its name. */
 async function said(files: Readonly<Record<string, string>>, ...lines: readonly string[]) {
   const contract = contractOf(`function: ${Object.keys(files)[0]}#${lines.join("\n")}`);
-  const results = await checkContracts(sandbox, treeOf(files), [contract]);
-  const causes = results.map((result) => ("cause" in result ? `${result.cause}: ` : ""));
-  return causes.join("") + results.map(resultText).join("");
+  const result = await checkContract(sandbox, treeOf(files), contract);
+  return ("cause" in result ? `${result.cause}: ` : "") + resultText(result);
 }
 
 const n = "input n: integer 0..1000";
@@ -47,7 +46,7 @@ const everyType =
 it("refuses other languages and missing files without a job", async () => {
   expect(await said({ "a.go": "" }, "F", n, "ensures: true")).toMatch(/^unsupported: .*a\.go/u);
   const contract = contractOf(`function: new.py#f\n${n}\nensures: true`);
-  const [result] = await checkContracts(sandbox, treeOf({}), [contract]);
+  const result = await checkContract(sandbox, treeOf({}), contract);
   expect(result).toMatchObject({ cause: "missing" });
 });
 

@@ -31,23 +31,18 @@ export const counterExampleText = ({ call, gave, failed }: CounterExample): stri
   `\`${clipText(call, 200)}\` gives \`${clipText(gave, 120)}\`, which breaks ` +
   `\`${clipText(failed, 140)}\`.`;
 
-/** A requirement after its contract was run, and what its author should look at again. */
-interface AssessedRequirement {
-  readonly requirement: Requirement;
-  readonly doubts: readonly string[];
-}
-
 /**
  * Decides by a contract's result on today's code. It is kept if it ran as its requirement says, or
  * is about a function that the units add.
  * @param files the paths of today's code.
+ * @returns the requirement after that, and what its author should look at again.
  */
 export function assessContractToday(
   requirement: Requirement & { readonly contract: Contract },
   result: ContractResult,
   units: readonly Unit[],
   files: ReadonlySet<string>,
-): AssessedRequirement {
+): { readonly requirement: Requirement; readonly doubts: readonly string[] } {
   const { contract, kind } = requirement;
   const said = result.kind === "counter-example" ? counterExampleText(result) : resultText(result);
   const kept = (note: string) => withContract(requirement, contract, note);

@@ -3,8 +3,8 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import { packageText } from "../../../core/package-files.ts";
 import { jsonIn } from "../../../core/text/json.ts";
 import { fillTemplate } from "../../../core/text/templates.ts";
-import { findPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
-import { timedOutText, type ProbeJob, type PropertyRunner } from "../../../languages/scripts.ts";
+import { findPath, textAt, type Tree } from "../../../core/tree.ts";
+import { timedOutText, type ProbeJob } from "../../../languages/scripts.ts";
 import { helperNode, processWatch, withFiles } from "../../../languages/supervisor.ts";
 import { supportAt } from "../../../languages/table.ts";
 import {
@@ -20,7 +20,7 @@ import {
 } from "./contract.ts";
 
 /** Every result records the seed that it was run with. */
-export const defaultSeed = 1;
+const seed = 1;
 
 /** Inputs that meet `requires`, unless the library runs out of them. */
 const inputsMax = 500;
@@ -45,31 +45,21 @@ export const whyUnsupported = (path: string): string | null =>
     : `Contracts are not supported for ${path}: ` +
       "they run on JavaScript, TypeScript and Python source files.";
 
-/** The runner and the file of a contract in a tree. */
-export function locateContract(
-  tree: Tree,
-  contract: Contract,
-): Result<{ readonly runner: PropertyRunner; readonly path: Path }, ContractNotRun> {
+/** Contracts reach the job only in a file, so none of their text gets into the command. */
+export function contractJob(tree: Tree, contract: Contract): Result<ProbeJob, ContractNotRun> {
   const [because, runner] = [whyUnsupported(contract.path), supportAt(contract.path)?.properties];
   if (because !== null || !runner) {
     return no({ kind: "not run", cause: "unsupported", because: because ?? "" });
   }
   const path = findPath(tree, contract.path);
-  if (path !== null && textAt(tree, path) !== null) return ok({ runner, path });
-  return no({ kind: "not run", cause: "missing", because: `There is no file ${contract.path}.` });
-}
-
-/** Contracts reach the job only in a file, so none of their text gets into the command. */
-export function contractJob(
-  tree: Tree,
-  runner: PropertyRunner,
-  { contract, path }: { readonly contract: Contract; readonly path: Path },
-  seed: number,
-): ProbeJob {
+  const text = path && textAt(tree, path);
+  if (path === null || text === null) {
+    return no({ kind: "not run", cause: "missing", because: `There is no file ${contract.path}.` });
+  }
   const run = {
     ...contract,
     path,
-    inputs: withEdges(contract.inputs, [conditionsOf(contract), textAt(tree, path) ?? ""]),
+    inputs: withEdges(contract.inputs, [conditionsOf(contract), text]),
     call: callOf(contract),
     isPlainCall: contract.call === "",
     module: runner.module(path, tree),
@@ -83,7 +73,7 @@ export function contractJob(
   };
   const command = `${helperNode} .quorum-contracts.cjs ${runner.program}`;
   const { library, programs = [] } = runner;
-  return { tree: withFiles(tree, files), command, library, programs };
+  return ok({ tree: withFiles(tree, files), command, library, programs });
 }
 
 const conditionsOf = ({ requires, throws, mayThrow, ensures }: Contract): string =>
