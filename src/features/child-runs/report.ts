@@ -43,23 +43,16 @@ const neighboursMax = 8;
  */
 const shownMax = [40_000, 7000] as const;
 
-interface ChildIssue {
-  readonly title: string;
-  /** What GitHub shows; the text below stands in it as it is. */
-  readonly body: string;
-  /** What the child run works from: frozen by its parent, whatever people make of the issue. */
-  readonly text: string;
-  /** Hidden in the body: made from the parent and the unit, so that it is found again. */
-  readonly marker: string;
-}
-
 /** @param i index of a part of the plan that is left to a child run. */
-export function childIssue(run: Run, i: number): ChildIssue {
+export function childIssue(run: Run, i: number) {
   const unit = run.plan.units[i];
   assert(unit !== undefined, `unit ${i} is not in the plan`);
   const { issue, run: id } = run.started;
+  // It is made from the parent and the unit, so that the issue is found again.
   const marker = `<!-- quorum:child ${id} ${unit.id} -->`;
+  // What the child run works from: frozen by its parent, whatever people make of the issue.
   const text = childIssueText(run, i).slice(0, textMax);
+  // What GitHub shows; the text stands in it as it is.
   const body = [
     marker,
     `Part of #${issue.number}: ${neutral(unit.id, 12)} of its plan is too large for one pull ` +
@@ -78,11 +71,7 @@ export function childIssue(run: Run, i: number): ChildIssue {
  * What is said on the pull request of a child run that failed, before it is closed.
  * @returns the hidden marker, and the comment that begins with it.
  */
-export function childClosing(
-  run: Run,
-  i: number,
-  { attempt, because }: DroppedPull,
-): { readonly marker: string; readonly body: string } {
+export function childClosing(run: Run, i: number, { attempt, because }: DroppedPull) {
   const { issue, run: id } = run.started;
   const unit = neutral(run.plan.units[i]?.id ?? "", 12);
   const marker = `<!-- quorum:dropped ${id} ${unit} ${attempt} -->`;

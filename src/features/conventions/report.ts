@@ -1,13 +1,12 @@
 // Fills in a repository's pull request template, without closing another issue or mentioning
 // anybody, and lists the documentation that came with a change.
-import type { Unit } from "../../core/brief/brief.ts";
 import type { DocPart, DocsStatus } from "../../core/election/election.ts";
 import { regressionFlag } from "../../core/election/outcome.ts";
 import { code, fitLines, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { winnerOf, type TestEvidence } from "../../core/run/unit/state.ts";
+import { winnerOf } from "../../core/run/unit/state.ts";
 import { summaryOf } from "../summary/report.ts";
 import { changeTypeOf, type ChangeType } from "./model/titles-and-scopes.ts";
 import { describeChange } from "./run.ts";
@@ -186,18 +185,10 @@ function answersOf(
 // Which checkboxes of a template Quorum ticks: only whole claims that the run has shown to be true.
 
 /** What a run has shown of some of its units. */
-export interface ShownFacts {
-  readonly units: readonly Unit[];
-  readonly type: ChangeType;
-  /** One for each unit, or none. */
-  readonly proofs: readonly TestEvidence[];
-  readonly docs: readonly DocsStatus[];
-  readonly mayBreak: boolean;
-  readonly command: string;
-}
+export type ShownFacts = Readonly<ReturnType<typeof factsShownBy>>;
 
 /** Of unit `i`, or of the whole run. */
-function factsShownBy(run: Run, i?: number): ShownFacts {
+function factsShownBy(run: Run, i?: number) {
   const isMeant = (_: unknown, j: number) => (i ?? j) === j && !run.units[j]?.skipped;
   const states = run.units.filter(isMeant);
   const proofs = states.flatMap(({ phase }) => ("proof" in phase && phase.proof) || []);
@@ -206,6 +197,7 @@ function factsShownBy(run: Run, i?: number): ShownFacts {
   return {
     units: run.plan.units.filter(isMeant),
     type: changeTypeOf(describeChange(run, i)),
+    /** One for each unit, or none. */
     proofs: proofs.length === states.length ? proofs : [],
     docs: winners.flatMap(({ docs }) => docs ?? []),
     mayBreak: flags.includes("api-broken") || flags.includes(regressionFlag),

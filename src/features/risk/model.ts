@@ -260,12 +260,6 @@ interface Line {
   readonly isUnique: boolean;
 }
 
-interface Difference {
-  readonly added: readonly Line[];
-  readonly removed: readonly Line[];
-  readonly moved: readonly { readonly from: Line; readonly to: Line }[];
-}
-
 const withoutGrammar = /\.(?:cs|kt|swift|scala|dart|exs?|lua|vue|svelte)$/;
 const notOwnCode =
   /(?:^|\/)(?:benchmarks?|dist|docs?|examples?|node_modules|third_party|vendor)\/|\.min\.js$/;
@@ -278,7 +272,7 @@ const isSource = (path: string): boolean =>
   !isTestPath(path);
 
 /** Compares lines as multisets, in linear time. Comments and bare punctuation are left out. */
-function differenceOf(rewrites: readonly Rewrite[]): Difference {
+function differenceOf(rewrites: readonly Rewrite[]) {
   const sides = rewrites.map(({ path, before, after }) => {
     const [old, now] = [countLines(before), countLines(after)];
     return { gone: surplusLines(path, old, now), come: surplusLines(path, now, old) };
@@ -288,7 +282,7 @@ function differenceOf(rewrites: readonly Rewrite[]): Difference {
     (line) => line.text,
   );
   const added: Line[] = [];
-  const moved: Difference["moved"][number][] = [];
+  const moved: { readonly from: Line; readonly to: Line }[] = [];
   for (const to of sides.flatMap((one) => one.come)) {
     const from = gone.get(to.text)?.pop();
     if (from) moved.push({ from, to });

@@ -42,12 +42,7 @@ export interface Description extends Text {
 }
 
 /** The numbers of facts count from 1. */
-export interface Flaws {
-  readonly missing: readonly number[];
-  readonly repeated: readonly number[];
-  readonly unknown: readonly number[];
-  readonly hasOwnTable: boolean;
-}
+export type Flaws = ReturnType<typeof readDescription>["flaws"];
 
 const [charsMax, rowsMax] = [4000, 12];
 const citation = /(`+).*?\1| ?\[(F\d+(?:[, ]+F\d+)*)\]/gu;
@@ -90,7 +85,7 @@ export function readDescription(answer: string, facts: readonly Fact[]) {
   const excused = covered.filter((number) => facts[number - 1]?.kind !== "change");
   const isTold = (_: Fact, at: number) => [...cited, ...shown, ...excused].includes(at + 1);
   const isNeeded = ({ kind }: Fact) => kind === "change" || kind === "limit";
-  const flaws: Flaws = {
+  const flaws = {
     missing: facts.flatMap((fact, at) => (isNeeded(fact) && !isTold(fact, at) ? at + 1 : [])),
     repeated: [...new Set(cited.filter((number, at) => cited.indexOf(number) < at))],
     unknown: [...new Set(cited.filter((number) => !facts[number - 1]))],

@@ -12,8 +12,7 @@ import {
 } from "../../../core/pull-request/state.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import type { StoredEvent } from "../../../core/run/format1/event.ts";
-import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
-import { actualSpend, type SpendSum } from "../../../core/run/spend.ts";
+import { actualSpend } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
 import type { ManualCommit } from "../../manual-commits/model.ts";
 import { parseDiff, touchesUnit, type Diff } from "./matching-lines.ts";
@@ -42,23 +41,7 @@ export interface UnitRecord {
   readonly mergedAt: Instant | null;
 }
 
-export interface RunRecord {
-  readonly run: RunId;
-  readonly repository: RepositoryRef | null;
-  readonly parent: RunId | null;
-  /** Its child runs, without those that a later attempt replaced. */
-  readonly parts: readonly RunId[];
-  readonly branch: string;
-  /** Of a local run, or of one from before runs followed their pull requests: null. */
-  readonly pull: number | null;
-  readonly startedAt: Instant;
-  readonly lastAt: Instant;
-  /** When the journal saw its final pull request merged. */
-  readonly mergedAt: Instant | null;
-  readonly units: readonly UnitRecord[];
-  /** By flag. Calls are not recorded by sample, so the cost is that of as many mean samples. */
-  readonly spoiled: readonly (SpendSum & { readonly flag: string; readonly samples: number })[];
-}
+export type RunRecord = Readonly<NonNullable<ReturnType<typeof runRecordOf>>>;
 
 /** What the state of a run forgets about a unit. */
 interface Trail {
@@ -82,7 +65,7 @@ const emptyTrail = (): Trail => ({
 });
 
 /** Null without events. Throws for a journal that cannot be folded. */
-export function runRecordOf(events: readonly StoredEvent[]): RunRecord | null {
+export function runRecordOf(events: readonly StoredEvent[]) {
   const trails = new Map<string, Trail>();
   let [run, mergedAt, asked]: [Run | null, Instant | null, boolean] = [null, null, false];
   for (const event of events) {
@@ -99,13 +82,17 @@ export function runRecordOf(events: readonly StoredEvent[]): RunRecord | null {
     run: started.run,
     repository: started.repository,
     parent: started.parent?.run ?? null,
+    /** Its child runs, without those that a later attempt replaced. */
     parts: run.units.flatMap(({ child }) => child?.run ?? []),
     branch: started.base.branch,
+    /** Of a local run, or of one from before runs followed their pull requests: null. */
     pull: started.follows ? (finalNumberOf(run) ?? null) : null,
     startedAt: started.at,
     lastAt: run.at,
+    /** When the journal saw its final pull request merged. */
     mergedAt,
     units: unitsOf(run, trails, asked),
+    /** By flag. Calls are not recorded by sample, so the cost is that of as many mean samples. */
     spoiled: Object.entries(spend.spoiled).map(([flag, samples]) => {
       const share = samples / Math.max(1, spend.samples);
       return { flag, samples, microUsd: share * spent, tokens: share * tokens };

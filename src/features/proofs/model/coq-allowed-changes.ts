@@ -158,21 +158,17 @@ export const tacticLibraries = ["Lia", "Lra"];
 export const standardLibraries = "Arith PeanoNat Bool List ZArith NArith Ring Setoid".split(" ");
 
 /** What all frozen files say. */
-interface Surroundings {
-  /** Their words outside proofs, which a new lemma could capture. */
-  readonly words: ReadonlySet<string>;
-  /** The tactics that they define, which may be capitalized like commands. */
-  readonly tactics: ReadonlySet<string>;
-  /** Their names without folder and extension, which hide standard libraries. */
-  readonly libraries: ReadonlySet<string>;
-}
+type Surroundings = ReturnType<typeof surroundingsOf>;
 
 export function surroundingsOf(files: readonly (readonly [path: string, text: string])[]) {
   const items = files.flatMap(([, text]) => coqItemsOf(text));
   const tactic = /^(?:Local )?(?:Ltac |Tactic Notation ")(\w+)/u;
   return {
+    /** Their words outside proofs, which a new lemma could capture. */
     words: new Set(items.flatMap(({ bare }) => wordsIn(bare))),
+    /** The tactics that they define, which may be capitalized like commands. */
     tactics: new Set(items.flatMap(({ text }) => tactic.exec(text)?.[1] ?? [])),
+    /** Their names without folder and extension, which hide standard libraries. */
     libraries: new Set(files.map(([path]) => path.slice(path.lastIndexOf("/") + 1, -2))),
   };
 }

@@ -1,7 +1,7 @@
 // The preset `coq`: which files are compiled, the job that does it, and how its report is read.
 import { packageText } from "../../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../../core/text/templates.ts";
-import { textAt, type Path, type Tree } from "../../../core/tree.ts";
+import { textAt, type Tree } from "../../../core/tree.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import type { ProverSettings } from "../settings.ts";
 import {
@@ -76,15 +76,7 @@ export function coqProver(name: string, settings: ProverSettings): Prover {
 
 // Which Coq files are compiled, with which options and under which names.
 
-interface CoqProject {
-  /** Where Coq runs; empty, or with a slash at its end. */
-  readonly folder: string;
-  /** `-Q` and `-R` with their arguments. */
-  readonly loadPath: readonly string[];
-  readonly options: readonly string[];
-  /** `file` is relative to the folder. */
-  readonly libraries: readonly { path: Path; file: string; name: string }[];
-}
+type CoqProject = ReturnType<typeof coqProjectOf>;
 
 interface Binding {
   readonly flag: string;
@@ -104,7 +96,7 @@ const normalizePath = (path: string): string =>
     .join("/");
 
 /** By the topmost `_CoqProject` above any source. If it lists no files, all below it count. */
-export function coqProjectOf(tree: Tree, isSource: (path: string) => boolean): CoqProject {
+export function coqProjectOf(tree: Tree, isSource: (path: string) => boolean) {
   const paths = [...tree.keys()].sort();
   const sources = paths.filter(isSource);
   const [settings] = paths
@@ -119,9 +111,12 @@ export function coqProjectOf(tree: Tree, isSource: (path: string) => boolean): C
   const isBound = files.every(({ file }) => bindings.some((one) => file.startsWith(one.folder)));
   const all = isBound ? bindings : [{ flag: "-R", folder: "", prefix: "" }, ...bindings];
   return {
+    /** Where Coq runs; empty, or with a slash at its end. */
     folder,
+    /** `-Q` and `-R` with their arguments. */
     loadPath: all.flatMap((one) => [one.flag, one.folder.slice(0, -1) || ".", one.prefix]),
     options,
+    /** `file` is relative to the folder. */
     libraries: files.map((one) => ({ ...one, name: libraryNameOf(one.file, all) })),
   };
 }

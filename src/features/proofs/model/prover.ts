@@ -101,14 +101,6 @@ export const taggedLines = (output: string, tag: string): readonly string[] =>
 export const isSameName = (a: string, b: string): boolean =>
   a === b || a.endsWith(`.${b}`) || b.endsWith(`.${a}`);
 
-/** Both texts are as long as the original. */
-interface MaskedSource {
-  /** Without comments. */
-  readonly code: string;
-  /** Also without the contents of strings. */
-  readonly bare: string;
-}
-
 export interface Lexis {
   /** Opening and closing marks; a line comment closes with a line feed. */
   readonly comments: readonly (readonly [open: string, close: string])[];
@@ -116,8 +108,11 @@ export interface Lexis {
   readonly isCoq: boolean;
 }
 
-/** Blanks the comments and strings of a prover's file. */
-export function maskSource(text: string, lexis: Lexis): MaskedSource {
+/**
+ * Blanks parts of a prover's file: `code` lacks the comments, and `bare` also the contents of
+ * strings. Both are as long as the original.
+ */
+export function maskSource(text: string, lexis: Lexis) {
   let [code, bare, from] = ["", "", 0];
   for (let at = 0; at < text.length;) {
     const comment = lexis.comments.find(([open]) => text.startsWith(open, at));

@@ -3,15 +3,6 @@ import type { Checks, WorkflowAttempt } from "../../../core/ci/ci-passed-or-fail
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 
-interface JobFailure {
-  /** The failing step's command and output, at most `excerptMax` characters. */
-  readonly excerpt: string;
-  /** The first line that names a failure. */
-  readonly line: string;
-  /** `machine`: the runner or the network failed, whatever the code. `time`: it ran too long. */
-  readonly cause: "machine" | "time" | null;
-}
-
 const excerptMax = 6000;
 const lineMax = 400;
 const errorMark = "##[error]";
@@ -33,7 +24,7 @@ const networkFailure = new RegExp(
 );
 
 /** @param log its end is enough. Redact it first: a secret that is cut is not recognized. */
-export function readJobLog(log: string): JobFailure {
+export function readJobLog(log: string) {
   const lines = log
     .split("\n")
     .map((line) => clipText(line.replace(stamp, "").replace(escapes, ""), lineMax));
@@ -46,10 +37,13 @@ export function readJobLog(log: string): JobFailure {
   const isLate = errors.some((line) => line.includes("exceeded the maximum execution time"));
   const named = step.find((line, i) => i > 0 && namesFailure(line));
   return {
+    /** The failing step's command and output, at most `excerptMax` characters. */
     excerpt: excerptOf(shown),
+    /** The first line that names a failure. */
     line: (broken ?? named ?? shown.at(-1) ?? "").replace(errorMark, "").trim(),
+    /** `machine`: the runner or the network failed, whatever the code. `time`: it ran too long. */
     cause: broken ? "machine" : isLate ? "time" : null,
-  };
+  } as const;
 }
 
 const namesFailure = (line: string): boolean => failureWords.test(line) && !passMark.test(line);

@@ -11,14 +11,10 @@ import { parseSetup, type Setup } from "../model.ts";
 const runsMax = 40;
 const rememberedMax = 20_000;
 
-export interface Setups {
-  of(repositoryId: number): KnownSetups;
-  /** Runs of one repository that start together wait for one agent. */
-  inTurn<T>(repositoryId: number, work: () => Promise<T>): Promise<T>;
-}
+export type Setups = ReturnType<typeof openSetups>;
 
 /** @param own replaces the journal, for a command whose journal holds only one run. */
-export function openSetups(journal: Pick<Journal, "all" | "read">, own?: KnownSetups): Setups {
+export function openSetups(journal: Pick<Journal, "all" | "read">, own?: KnownSetups) {
   /** By run, once its base is tested. A result is here before its event is in the journal. */
   const recorded = new Map<RunId, Setup | null>();
   const newest = new Map<number, Setup>();
@@ -42,8 +38,9 @@ export function openSetups(journal: Pick<Journal, "all" | "read">, own?: KnownSe
     keep: (setup) => void newest.set(repositoryId, setup),
   });
   return {
-    of: (repositoryId) => own ?? inJournal(repositoryId),
-    inTurn: (repositoryId, work) => turns(String(repositoryId), work),
+    of: (repositoryId: number) => own ?? inJournal(repositoryId),
+    /** Runs of one repository that start together wait for one agent. */
+    inTurn: <T>(repositoryId: number, work: () => Promise<T>) => turns(String(repositoryId), work),
   };
 }
 

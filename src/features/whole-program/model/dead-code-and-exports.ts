@@ -188,17 +188,11 @@ export function readmeIn(tree: Tree): { readonly path: string; readonly text: st
   return { path: path ?? readmePath, text: (path && textAt(tree, path)) ?? "" };
 }
 
-interface Block {
-  readonly text: string;
-  readonly setup: string;
-  readonly calls: readonly { readonly call: string; readonly expected: string }[];
-}
-
 const notCode = /^(?:sh|bash|shell|console|text|json|toml|ya?ml|xml)$/u;
 const stated = /^(\S.*?);?\s*(?:\/\/|#) => (.+)$/gmu;
 
 /** Every fenced block but commands and data. A result follows its call, or is on the next line. */
-export function examplesIn(markdown: string): readonly Block[] {
+export function examplesIn(markdown: string) {
   return [...markdown.matchAll(/^( *)(`{3,}|~{3,})(\w*).*\n([^]*?)\n *\2 *$/gmu)]
     .filter(([, , , tag = ""]) => !notCode.test(tag))
     .map(([, indent = "", , , body = ""]) => {
