@@ -1,6 +1,5 @@
 // A parent's actions on its child runs. A child's id is derived from its unit and attempt, so
 // repeating an action is harmless.
-import { unreachable } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import { budgetLimits } from "../../core/run/spend.ts";
@@ -136,22 +135,12 @@ const missingChildView: ChildView = {
 function orderOf(
   { started, phase }: Run,
   order: ActionOf<"tellChild">["order"],
-  now: number,
+  at: number,
 ): Event {
   const { by, issue } = started;
-  switch (order) {
-    case "stopped": {
-      const who = phase.kind === "stopped" ? `, by ${phase.by}` : "";
-      const because = `the run of #${issue.number}, which it is a part of, was stopped${who}`;
-      return { kind: "stopped", at: now, by, because };
-    }
-    case "retried":
-      return { kind: "retried", at: now, by };
-    case "failed": {
-      const because = `the run of #${issue.number}, which it is a part of, is over`;
-      return { kind: "failed", at: now, because };
-    }
-    default:
-      return unreachable(order);
-  }
+  const parent = `the run of #${issue.number}, which it is a part of,`;
+  if (order === "retried") return { kind: order, at, by };
+  if (order === "failed") return { kind: order, at, because: `${parent} is over` };
+  const who = phase.kind === "stopped" ? `, by ${phase.by}` : "";
+  return { kind: order, at, by, because: `${parent} was stopped${who}` };
 }

@@ -282,28 +282,22 @@ function totalsText(run: Run): string {
   ].join(" · ");
 }
 
-function partLines(run: Run, charsMax: number, escaped: typeof flat): readonly string[] {
+function partLines(run: Run, charsMax: number, escaped: typeof flat): string {
   const lines = partRows(run, "all").map(
     ({ depth, issue, title, facts }) =>
       `${"  ".repeat(depth)}- ${issue === null ? "" : `#${issue} `}${escaped(title, 60)}: ${facts}`,
   );
-  return fitLines(lines, charsMax, (left) => `- … and ${many(left, "more part")}`);
+  return fitLines(lines, charsMax, (left) => `- … and ${many(left, "more part")}`).join("\n");
 }
 
 /** One block of about 6,000 characters at most; none for a run without parts. */
-export const partsMarkdown = (run: Run): readonly string[] =>
-  run.started.backlog
-    ? backlogStatus(run)
-    : hasParts(run)
-      ? [[`**Parts:** ${totalsText(run)}`, ...partLines(run, 6000, neutral)].join("\n")]
-      : [];
+export function partsMarkdown(run: Run): readonly string[] {
+  if (run.started.backlog) return backlogStatus(run);
+  return hasParts(run) ? [`**Parts:** ${totalsText(run)}\n${partLines(run, 6000, neutral)}`] : [];
+}
 
 /** The same for a terminal. */
-export const partsText = (run: Run): readonly string[] =>
-  hasParts(run)
-    ? [
-        [`Parts: ${backlogProgress(run) ?? totalsText(run)}`, ...partLines(run, 2000, flat)].join(
-          "\n",
-        ),
-      ]
-    : [];
+export function partsText(run: Run): readonly string[] {
+  if (!hasParts(run)) return [];
+  return [`Parts: ${backlogProgress(run) ?? totalsText(run)}\n${partLines(run, 2000, flat)}`];
+}

@@ -37,19 +37,10 @@ export async function readRemarks(
   const wanted = all.filter((one) => waiting.includes(one.id) || isUnread(run, one));
   const known = [...rounds, ...screening].flatMap((one) => one.remarks);
   const found = state === "closed" ? undefined : await github.remarks?.read(pull, wanted, known);
+  const remarks = found?.remarks ?? [];
   const reviews = [...new Set([...waiting, ...wanted.map(({ id }) => id)])];
-  return [
-    {
-      kind: "remarksRead",
-      at: now(),
-      pull,
-      reviews,
-      ...versionsOf(wanted),
-      remarks: found?.remarks ?? [],
-      ...receiptsFor(found?.remarks ?? []),
-      joins: true,
-    },
-  ];
+  const read = { reviews, ...versionsOf(wanted), remarks, ...receiptsFor(remarks) };
+  return [{ kind: "remarksRead", at: now(), pull, ...read, joins: true }];
 }
 
 function versionsOf(reviews: readonly SubmittedReview[]) {
@@ -145,17 +136,10 @@ export async function pollUnmetRequests(
 ): Promise<EventOf<"requestsEnded">[]> {
   const rounds = state === "open" ? unmetRounds(run, pull) : [];
   const remarksOf = (some: typeof rounds) => some.flatMap(({ remarks }) => remarks);
-  const end = (remarks: readonly Remark[], because: string) =>
-    remarks[0]
-      ? [
-          {
-            kind: "requestsEnded",
-            at: now(),
-            keys: remarks.map(({ key }) => key),
-            because,
-          } as const,
-        ]
-      : [];
+  function end(remarks: readonly Remark[], because: string): EventOf<"requestsEnded">[] {
+    const keys = remarks.map(({ key }) => key);
+    return keys.length > 0 ? [{ kind: "requestsEnded", at: now(), keys, because }] : [];
+  }
   const stoppedAt = run.phase.kind === "stopped" ? run.final.polled?.since : undefined;
   // Only who could see the failure can waive it. GitHub's times are whole seconds.
   const { waived = [], held = [] } = Object.groupBy(rounds, ({ unmetSince, queuedAt = 0 }) =>

@@ -217,31 +217,25 @@ export interface DroppedPull {
   readonly because: string;
 }
 
-/** The fields of every event about a unit's child run. Events of an earlier attempt are ignored. */
-interface ChildEventFields {
+/** An event about a unit's child run. Events of an earlier attempt are ignored. */
+export type ChildEvent = {
   readonly at: Instant;
   /** Index into the plan's units. */
   readonly unit: number;
   readonly attempt: number;
-}
-
-export type ChildEvent =
-  /** The sub-issue is there: money is set aside for the child from now on. */
-  | (ChildEventFields & {
+} & (
+  | {
+      /** The sub-issue is there: money is set aside for the child from now on. */
       readonly kind: "childNamed";
       readonly issue: number;
       /** What the parent's own calls in flight may take. */
       readonly promised: SpendSum;
       readonly concurrent?: true;
       readonly text?: PartText;
-    })
-  | (ChildEventFields & {
-      readonly kind: "childStarted";
-      readonly run: RunId;
-      /** Where the parent's run branch stood when the child began. */
-      readonly base: Sha;
-    })
-  | (ChildEventFields & {
+    }
+  /** `base` is where the parent's run branch stood when the child began. */
+  | { readonly kind: "childStarted"; readonly run: RunId; readonly base: Sha }
+  | {
       readonly kind: "childSeen";
       readonly view: ChildView;
       /** What the parent's own calls in flight may take; present if the child needs more budget. */
@@ -252,11 +246,9 @@ export type ChildEvent =
       readonly knowsOmission?: true;
       /** Keys of the commands that it received before it was read. */
       readonly delivered?: readonly string[];
-    })
+    }
   /** The child was told to stop or continue with its parent, or that its parent is over. */
-  | (ChildEventFields & {
-      readonly kind: "childTold";
-      readonly order: "stopped" | "retried" | "failed";
-    })
+  | { readonly kind: "childTold"; readonly order: "stopped" | "retried" | "failed" }
   /** The pull request of a failed attempt was closed. The unit may be at a later attempt by now. */
-  | (ChildEventFields & { readonly kind: "childClosed"; readonly pull: number });
+  | { readonly kind: "childClosed"; readonly pull: number }
+);

@@ -8,6 +8,7 @@ import {
   pathsOverlap,
 } from "../../../core/brief/unit-graph.ts";
 import type { Sha } from "../../../core/kernel.ts";
+import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import {
   blockedPhase,
@@ -18,19 +19,16 @@ import {
 import { partsAtWork } from "../../backlog/run/parts.ts";
 import {
   isStoppedWithParent,
-  type ChildEvent,
   type ChildRun,
   type ChildView,
   type Grant,
   type ParentRun,
 } from "./event.ts";
 
-type ChildEventOf<K extends ChildEvent["kind"]> = Extract<ChildEvent, { readonly kind: K }>;
-
 /** The child's issue exists, and its share of the budget is set aside. */
 export function recordChildIssue(
   state: UnitState,
-  { issue, at, concurrent, text }: ChildEventOf<"childNamed">,
+  { issue, at, concurrent, text }: EventOf<"childNamed">,
   grant: Grant,
 ): UnitState {
   if (state.phase.kind !== "child" || state.child !== null) return state;
@@ -50,7 +48,7 @@ export function recordChildIssue(
 
 export function recordChildStart(
   state: UnitState,
-  { run, base, at }: ChildEventOf<"childStarted">,
+  { run, base, at }: EventOf<"childStarted">,
 ): UnitState {
   if (state.phase.kind !== "child" || state.child === null || state.child.run) return state;
   return { ...state, child: { ...state.child, run, base, seenAt: at } };
@@ -62,7 +60,7 @@ export function recordChildStart(
  */
 export function recordChildView(
   state: UnitState,
-  event: ChildEventOf<"childSeen">,
+  event: EventOf<"childSeen">,
   checks: boolean,
 ): UnitState {
   const { child } = state;
@@ -89,10 +87,7 @@ export function recordChildView(
   return { ...after, ...described, phase: { ...electedPhase(null), verifiedOnto, push } };
 }
 
-export function recordChildOrder(
-  state: UnitState,
-  { order }: ChildEventOf<"childTold">,
-): UnitState {
+export function recordChildOrder(state: UnitState, { order }: EventOf<"childTold">): UnitState {
   if (state.child === null || state.child.told === "failed") return state;
   return { ...state, child: { ...state.child, told: order === "retried" ? null : order } };
 }
@@ -119,10 +114,7 @@ export function repairChild(
 }
 
 /** Forgets a dropped pull request once it is closed. */
-export function forgetDroppedPull(
-  state: UnitState,
-  { pull }: ChildEventOf<"childClosed">,
-): UnitState {
+export function forgetDroppedPull(state: UnitState, { pull }: EventOf<"childClosed">): UnitState {
   const dropped = state.dropped.filter((one) => one.pull !== pull);
   return dropped.length === state.dropped.length ? state : { ...state, dropped };
 }

@@ -7,6 +7,7 @@ import { continuesEarlySolution } from "../../../core/run/early-solutions.ts";
 import { spentBySolver, type SpendSum } from "../../../core/run/spend.ts";
 import { budgetOf, type Run } from "../../../core/run/state.ts";
 import { electionPhaseOf } from "../../../core/run/unit/state.ts";
+import { budgetMeasures } from "../../child-runs/run/budget.ts";
 import { firstEstimateOf, publicCostsOf } from "./forecast.ts";
 import { costShares } from "./public-costs.ts";
 
@@ -22,8 +23,7 @@ const nearlyDoneShare = 0.2;
  */
 const lastCalls = { examiner: 8, solver: 4 };
 
-const measures = ["microUsd", "tokens"] as const;
-type Measure = (typeof measures)[number];
+type Measure = keyof SpendSum;
 
 function limitsOf(run: Run, key: Measure) {
   const { runUsd, unitUsd, runTokens, unitTokens } = budgetOf(run);
@@ -45,7 +45,7 @@ function leftFor(run: Run, unit: number | null, key: Measure): number {
 }
 
 export const fitsBudget = (run: Run, unit: number | null, cost: SpendSum): boolean =>
-  measures.every((key) => cost[key] <= leftFor(run, unit, key));
+  budgetMeasures.every((key) => cost[key] <= leftFor(run, unit, key));
 
 /**
  * Whether a solver makes its next call. None is left out on an estimate alone: another must have
@@ -59,7 +59,7 @@ export function fitSolver(
   working: readonly Solver[],
   reserved: SpendSum,
 ) {
-  const fits = measures.map((key) => fitSolverIn(key, run, solver, working, reserved[key]));
+  const fits = budgetMeasures.map((key) => fitSolverIn(key, run, solver, working, reserved[key]));
   return fits.find((fit) => fit !== "goes on") ?? "goes on";
 }
 
@@ -151,7 +151,7 @@ export const mustHurry = (
   { unit, task }: ActionOf<"sample">,
   call: { readonly costs: readonly SpendSum[]; readonly reserved: SpendSum },
 ): boolean =>
-  measures.some((key) => {
+  budgetMeasures.some((key) => {
     // The median of the latest calls, because one that missed the cache costs ten times as much.
     const [, usual] = call.costs.slice(-3).toSorted((a, b) => b[key] - a[key]);
     const calls = lastCalls[task.role === "code" ? "solver" : "examiner"];

@@ -64,25 +64,24 @@ export interface Remarks {
   readonly receipts?: readonly (Receipt & { readonly pull: number; readonly isSent?: true })[];
 }
 
+interface ReviewsOnPull {
+  readonly pull: number;
+  readonly reviews: readonly number[];
+  readonly versions?: Versions;
+  readonly receipts?: readonly Receipt[];
+}
+
 export type RemarkEvent = { readonly at: Instant } & (
-  | {
+  | (ReviewsOnPull & {
       readonly kind: "reviewsSeen";
-      readonly pull: number;
-      readonly reviews: readonly number[];
-      readonly versions?: Versions;
       /** Whether any of them asks for something. */
       readonly asks: boolean;
-      readonly receipts?: readonly Receipt[];
-    }
-  | {
+    })
+  | (ReviewsOnPull & {
       readonly kind: "remarksRead";
-      readonly pull: number;
-      readonly reviews: readonly number[];
-      readonly versions?: Versions;
       readonly remarks: readonly Remark[];
-      readonly receipts?: readonly Receipt[];
       readonly joins?: true;
-    }
+    })
   /** Unmet requests were withdrawn or waived. `because` is a clause. */
   | { readonly kind: "requestsEnded"; readonly keys: readonly string[]; readonly because: string }
   | { readonly kind: "remarksAcknowledged"; readonly keys: readonly string[] }
@@ -114,13 +113,9 @@ export const openRounds = ({ remarks }: RunWithRemarks, unit: number): readonly 
   remarks?.rounds.filter((round) => round.unit === unit && isRoundOpen(round)) ?? [];
 
 /** Whether reviewers have asked for something on a pull request that has no outcome yet. */
-export const awaitsRound = ({ remarks }: RunWithRemarks, pull: number | null): boolean =>
-  remarks !== undefined &&
-  [
-    ...remarks.gathering,
-    ...(remarks.screening ?? []),
-    ...remarks.rounds.filter((one) => isRoundOpen(one)),
-  ].some((one) => one.pull === pull);
+export const awaitsRound = (run: RunWithRemarks, pull: number | null): boolean =>
+  isGathering(run, pull ?? undefined) ||
+  (run.remarks?.rounds ?? []).some((one) => one.pull === pull && isRoundOpen(one));
 
 /** The rounds on a pull request that only a person can settle: after a stop, all open ones. */
 export const unmetRounds = (
