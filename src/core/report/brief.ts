@@ -1,8 +1,8 @@
 // The brief as people read it: what must change, what must stay, the units that do it, and the
 // result for each requirement.
 import { contractItems } from "../../features/contracts/report.ts";
-import { reachesBar } from "../../features/measurements/model.ts";
-import { missedOnBranch, readingText } from "../../features/measurements/run/run-branch.ts";
+import { reachesBar, readingText } from "../../features/measurements/model.ts";
+import { missedOnBranch } from "../../features/measurements/run/run-branch.ts";
 import {
   asksPeople,
   plannedMeasurementOf,

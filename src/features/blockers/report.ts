@@ -39,21 +39,16 @@ export const lateBlockersText = (blockers: readonly Blocker[]): string =>
   "this issue is now blocked. To plan anew when that code has landed, comment `/quorum stop`, " +
   "then `/quorum run`. To go on now, remove the relationship and approve again.";
 
+const standingTexts = {
+  open: "is open",
+  unmerged: "is closed, but its code is not in the base branch yet",
+  unsolved: "was closed without a merged change",
+  abandoned: "was closed as not planned or as a duplicate, so it brings no code",
+  elsewhere: "belongs to another repository. Quorum cannot tell when its code can be used here",
+};
+
 function standingText({ standing, through = [] }: Blocker): string {
-  switch (standing) {
-    case "open":
-      return "is open";
-    case "unmerged":
-      return "is closed, but its code is not in the base branch yet";
-    case "unsolved":
-      return "was closed without a merged change";
-    case "abandoned":
-      return "was closed as not planned or as a duplicate, so it brings no code";
-    case "elsewhere":
-      return "belongs to another repository. Quorum cannot tell when its code can be used here";
-    case "cycle": {
-      const names = [...through.slice(0, 20).map(partName), "this issue"];
-      return `waits for ${names.join(", which waits for ")}. In this cycle, none can start`;
-    }
-  }
+  if (standing !== "cycle") return standingTexts[standing];
+  const names = [...through.slice(0, 20).map(partName), "this issue"];
+  return `waits for ${names.join(", which waits for ")}. In this cycle, none can start`;
 }

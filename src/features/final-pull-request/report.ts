@@ -35,22 +35,18 @@ const pullOf = (run: Run): string => `#${finalNumberOf(run) ?? ""}`;
 /** The headline of the phase `review`. */
 export function finalHeadline(run: Run) {
   const pull = `pull request ${pullOf(run)}`;
-  if (isFinalClosed(run)) return { state: "working", doing: `reopening ${pull}` } as const;
+  const working = (doing: string) => ({ state: "working", doing }) as const;
+  const halted = (why: string) =>
+    ({ state: "needs a person", doing: `on ${pull}, ${why}` }) as const;
+  if (isFinalClosed(run)) return working(`reopening ${pull}`);
   const [excuse] = finalExcuseAsks(run);
-  if (excuse) return { state: "needs a person", doing: `on ${pull}, ${excuse.because}` } as const;
-  if (finalStandingOf(run) !== "waiting" && unmetRounds(run, finalNumberOf(run))[0])
-    return {
-      state: "needs a person",
-      doing: `on ${pull}, a requested change is not made`,
-    } as const;
+  if (excuse) return halted(excuse.because);
+  const isWaiting = finalStandingOf(run) === "waiting";
+  if (!isWaiting && unmetRounds(run, finalNumberOf(run))[0])
+    return halted("a requested change is not made");
   if (baseReadingOf(run)?.blocksMerge && isUpdating(run))
-    return { state: "working", doing: `merging ${run.started.base.branch} into ${pull}` } as const;
-  if (finalStandingOf(run) === "waiting") {
-    return {
-      state: "working",
-      doing: `${pull} has changed; waiting for ${awaitedCheckOf(run)}`,
-    } as const;
-  }
+    return working(`merging ${run.started.base.branch} into ${pull}`);
+  if (isWaiting) return working(`${pull} has changed; waiting for ${awaitedCheckOf(run)}`);
   const state = finalCiOf(run)?.unapproved ? "needs a person" : "ready for review";
   return { state, doing: `${pull} is waiting for your review` } as const;
 }

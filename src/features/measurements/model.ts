@@ -45,21 +45,21 @@ export function readMeasure(
 /** Whether a reading is at least as near to the bar as an earlier one; null: no number was read. */
 export function isNoWorse(value: number | null, before: number | null, bar: Measure): boolean {
   if (value === before) return true;
-  return value !== null && before !== null && reachesBar(value, { ...bar, value: before });
+  return before !== null && reachesBar(value, { ...bar, value: before });
 }
 
-/** Whether a number reaches the bar. */
-export function reachesBar(value: number, { op, value: bar }: Measure): boolean {
-  switch (op) {
-    case "<=":
-      return value <= bar;
-    case "<":
-      return value < bar;
-    case ">=":
-      return value >= bar;
-    case ">":
-      return value > bar;
-    case "=":
-      return value === bar;
-  }
-}
+const comparisons: Readonly<Record<Measure["op"], (value: number, bar: number) => boolean>> = {
+  "<=": (value, bar) => value <= bar,
+  "<": (value, bar) => value < bar,
+  ">=": (value, bar) => value >= bar,
+  ">": (value, bar) => value > bar,
+  "=": (value, bar) => value === bar,
+};
+
+/** Whether a number was read, and reaches the bar. */
+export const reachesBar = (value: number | null, { op, value: bar }: Measure): boolean =>
+  value !== null && comparisons[op](value, bar);
+
+/** `measured 12`, or why nothing was. */
+export const readingText = ({ value, because }: Omit<MeasureReading, "requirement">): string =>
+  value === null ? because : `measured ${value}`;

@@ -27,15 +27,10 @@ const pullSection = (run: Run): Section => [
   }),
 ];
 
-const limitSections = (limitations: readonly string[]): readonly Section[] =>
-  limitations[0]
-    ? [
-        [
-          "limitations of earlier issues, which stay listed unless lifted",
-          accountText({ limitations }),
-        ],
-      ]
-    : [];
+const limitSection = (limitations: readonly string[]): Section => [
+  "limitations of earlier issues, which stay listed unless lifted",
+  accountText({ limitations }),
+];
 
 /** A correction starts from the account of its patch. */
 export function withSummary(
@@ -52,21 +47,17 @@ export function withSummary(
   }
   const known = accountText(account);
   const isLater = isFollowUp(run, index);
-  const fields = isLater
-    ? [
-        followUpSummary(account.summary !== undefined && (task.role === "vote" || task.round > 0)),
-        ...summaryFields.filter(({ name }) => name !== "summary"),
-      ]
-    : summaryFields;
+  const isWritten = account.summary !== undefined && (task.role === "vote" || task.round > 0);
+  const summary = isLater ? followUpSummary(isWritten) : summaryFields.summary;
   const earlier = isLater ? limitationsIn(run) : (backlog?.limits ?? []);
-  const sections = [...asked.sections, ...(isLater ? [pullSection(run)] : limitSections(earlier))];
-  const names = [...fields.map(({ name }) => name), "overview", "commit", "doubts"];
+  const shown = isLater ? [pullSection(run)] : earlier[0] ? [limitSection(earlier)] : [];
+  const sections = [...asked.sections, ...shown];
+  const names = [...Object.keys(summaryFields), "overview", "commit", "doubts"];
   const form = [
     "First, for the pull request:",
+    `summary: ${summary}`,
     // An examiner lists decisions in place of choices.
-    ...fields
-      .filter(({ name }) => !corrected || name !== "choice")
-      .map(({ name, instruction }) => `${name}: ${instruction}`),
+    ...(corrected ? [] : [`choice: ${summaryFields.choice}`]),
     ...(known === "" || isLater ? [] : [keepAccountRule]),
     asked.form,
   ].join("\n");

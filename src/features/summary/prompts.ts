@@ -12,22 +12,12 @@ const summaryCharsMax = 700;
 const choiceCharsMax = 300;
 const choicesMax = 5;
 
-export const summaryFields = [
-  {
-    name: "summary",
-    instruction: prompts("summary"),
-  },
-  {
-    name: "choice",
-    instruction: prompts("choice"),
-  },
-];
+/** The instruction for each line, by its name. */
+export const summaryFields = { summary: prompts("summary"), choice: prompts("choice") };
 
 /** For the author of a later commit on a pull request that people have seen. */
-export const followUpSummary = (isWritten: boolean) => ({
-  name: "summary",
-  instruction: isWritten ? prompts("correctedLaterSummary") : prompts("laterSummary"),
-});
+export const followUpSummary = (isWritten: boolean): string =>
+  isWritten ? prompts("correctedLaterSummary") : prompts("laterSummary");
 
 /** For a solver. Its examiner and every voter read the line with the rest of its account. */
 export const doubtsRule = prompts("doubts");
@@ -77,7 +67,7 @@ export function readAccount(
   const summary = textsOf("summary").at(-1);
   const choices = [...new Set(textsOf("choice"))].slice(0, choicesMax);
   const stated = names
-    .filter((name) => !summaryFields.some((one) => one.name === name))
+    .filter((name) => !Object.hasOwn(summaryFields, name))
     .flatMap((name) => {
       const text = name === "doubts" ? textsOf(name).join(" ") : textsOf(name).at(-1);
       return text

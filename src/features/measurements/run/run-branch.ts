@@ -3,7 +3,7 @@ import type { Sha } from "../../../core/kernel.ts";
 import { isSingle } from "../../../core/pull-request/state.ts";
 import { withMeasurement, type Run } from "../../../core/run/state.ts";
 import { markStatusStale } from "../../../core/run/unit/plan.ts";
-import { isNoWorse, reachesBar, type MeasureReading } from "../model.ts";
+import { isNoWorse, reachesBar, readingText, type MeasureReading } from "../model.ts";
 import {
   asksPeople,
   barOf,
@@ -33,20 +33,16 @@ export function missedOnBranch(run: Run): readonly string[] {
   return branchMeasures(run).flatMap(({ requirement, measure }) => {
     const found = seen.found.find((one) => one.requirement === requirement);
     const now = found ?? { requirement, value: null, because: "it was not measured" };
-    if (now.value !== null && reachesBar(now.value, measure)) return [];
+    if (reachesBar(now.value, measure)) return [];
     const text = `${barOf(requirement, measure)}: ${readingText(now)}`;
     const before = earlierReading(run, requirement);
     if (before === null) return [text];
-    const held = before.value !== null && reachesBar(before.value, measure);
+    const held = reachesBar(before.value, measure);
     if (!held && isNoWorse(now.value, before.value, measure)) return [];
     const was = `${before.value ?? before.because} when ${before.unit} was merged`;
     return [`${text} (${was}${held ? "" : ", which a person waived"})`];
   });
 }
-
-/** `measured 12`, or why nothing was. */
-export const readingText = ({ value, because }: MeasureReading): string =>
-  value === null ? because : `measured ${value}`;
 
 /** What was read with the unit that completed the requirement, and that unit's id. */
 function earlierReading(run: Run, requirement: string): (MeasureReading & { unit: string }) | null {

@@ -17,7 +17,7 @@ import {
   unverifiedLines,
   verifiesWhole,
 } from "../../whole-program/run/closing-units.ts";
-import { reachesBar, type MeasureReading } from "../model.ts";
+import { reachesBar, readingText, type MeasureReading } from "../model.ts";
 
 /** A number that is to be measured by a command of the repository's settings. */
 export interface PlannedMeasurement {
@@ -117,9 +117,7 @@ export function measuredBarsOf(run: Run, i: number, onto: Sha | null): readonly 
     const bar = barOf(requirement, measure);
     const reading = found?.find((one) => one.requirement === requirement);
     if (!reading) return { bar, holds: null, reading: "not measured yet on this tree" };
-    const { value, because } = reading;
-    if (value === null) return { bar, holds: false, reading: because };
-    return { bar, holds: reachesBar(value, measure), reading: `measured ${value}` };
+    return { bar, holds: reachesBar(reading.value, measure), reading: readingText(reading) };
   });
 }
 

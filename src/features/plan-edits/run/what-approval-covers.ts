@@ -1,7 +1,7 @@
 // What follows from a person's changes to a brief: an approval counts only for a brief that its
 // author could have read, and agents are told what the person wants.
 import type { Instant } from "../../../core/kernel.ts";
-import type { AgentQuestion } from "../../../core/prompts/question.ts";
+import type { AgentQuestion, Section } from "../../../core/prompts/question.ts";
 import type { CommandOrigin } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import type { Planning } from "../model.ts";
@@ -54,17 +54,14 @@ export function isBriefUnseen(
 
 /** The question for a brief or for a ballot on briefs. */
 export function withWishes(asked: AgentQuestion, planning: Planning | undefined): AgentQuestion {
-  if (planning?.split) {
-    const how = ["how to split it", planning.split.how] as const;
-    return { ...asked, task: `${asked.task} ${splitUnitRule}`, sections: [...asked.sections, how] };
-  }
-  if (!planning?.rejected) return asked;
-  const old = ["rejected brief", planning.rejected] as const;
-  return {
+  const adding = (rule: string, section: Section): AgentQuestion => ({
     ...asked,
-    task: `${asked.task} ${rejectedBriefRule}`,
-    sections: [...asked.sections, old],
-  };
+    task: `${asked.task} ${rule}`,
+    sections: [...asked.sections, section],
+  });
+  if (planning?.split) return adding(splitUnitRule, ["how to split it", planning.split.how]);
+  if (planning?.rejected) return adding(rejectedBriefRule, ["rejected brief", planning.rejected]);
+  return asked;
 }
 
 const notePrefix = "A maintainer read an earlier brief, and the brief was rejected: ";

@@ -16,7 +16,7 @@ import type { Edit } from "../../../core/patch/edit.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { languageOf, supportAt } from "../../../languages/table.ts";
-import { reachesBar } from "../../measurements/model.ts";
+import { reachesBar, readingText } from "../../measurements/model.ts";
 import { documentsOf, topicOf } from "../../specification/model/outline.ts";
 import {
   batchesOf,
@@ -90,9 +90,9 @@ export const isAboutReadme = ({ read, says }: Requirement): boolean =>
 export const measurementsOf = (run: Run) =>
   scriptedRequirements(run).map(({ id, measure }, n) => {
     const { value = null, because = "not measured yet" } = run.whole?.last.survey.readings[n] ?? {};
-    const text = `${measureLine(measure)}: ${value === null ? because : `measured ${value}`}`;
+    const text = `${measureLine(measure)}: ${readingText({ value, because })}`;
     const script = run.whole?.last.scripts[n] ?? "";
-    return { id, measure, script, text, holds: value !== null && reachesBar(value, measure) };
+    return { id, measure, script, text, holds: reachesBar(value, measure) };
   });
 
 /** What the last round left open besides failing tests. A person has to accept each line. */
