@@ -140,7 +140,7 @@ export function explainBrokenConvention(
   const changelog = run.started.conventions?.changelog;
   const [was, is] = versions.map(([base, after]) => {
     const changed = changesBetween(base, after).map(({ path }) => path);
-    return changelog && entryFaultOn(changelog, { base, after, changed });
+    return changelog && entryFaultOn(changelog, base, after, changed);
   });
   return is && !was ? is : null;
 }

@@ -139,10 +139,8 @@ function shortBudgets(run: Run, forecast: RunForecast) {
 
 const budgetWarnings = (run: Run, forecast: RunForecast): readonly string[] =>
   shortBudgets(run, forecast).map(({ key, limit, isLikely }) => {
-    const [verb, shown] = [
-      isLikely ? "will probably" : "may",
-      key === "tokens" ? tokensText : dollars,
-    ];
+    const verb = isLikely ? "will probably" : "may";
+    const shown = key === "tokens" ? tokensText : dollars;
     return `this run ${verb} reach its budget of ${shown(limit)} before it is done.`;
   });
 

@@ -10,6 +10,7 @@ import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-prote
 import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
 import {
   isSameEntry,
+  pathsReplaced,
   textAt,
   withChanges,
   type Change,
@@ -205,7 +206,7 @@ async function probeAll(given: GeneratorContext): Promise<readonly GeneratorProb
 }
 
 const changedPaths = (before: Tree, after: Tree): readonly Path[] =>
-  [...new Set([...before.keys(), ...after.keys()])]
+  pathsReplaced(before, after)
     .filter((path) => !isSameEntry(before.get(path), after.get(path)))
     .sort();
 

@@ -39,10 +39,8 @@ const overrulingsIn = ({ units }: Run): readonly Overruling[] =>
 
 /** What a finished child run hands to its parent, besides its decisions. */
 export function memoryOfChild(run: Run) {
-  const [settled, overruled] = [
-    run.started.parent?.isBacklog ? settledIn(run) : [],
-    overrulingsIn(run),
-  ];
+  const settled = run.started.parent?.isBacklog ? settledIn(run) : [];
+  const overruled = overrulingsIn(run);
   return { ...(settled[0] && { settled }), ...(overruled[0] && { overruled }) };
 }
 

@@ -55,7 +55,7 @@ const filesBetween = (before: Tree, after: Tree): readonly PreparedFile[] =>
 interface InstallContext {
   readonly sandbox: Sandbox;
   readonly project: SandboxProject;
-  readonly signal?: AbortSignal;
+  readonly signal: AbortSignal;
 }
 
 /**
@@ -73,7 +73,7 @@ async function addPackages(
   const files = filesBetween(before, after.value);
   const manifests = withFilesToInstall(project.manifests, files);
   const installed = await sandbox.prepare?.({ ...project, manifests }, signal);
-  signal?.throwIfAborted();
+  signal.throwIfAborted();
   if (!installed || installed.ok) return ok(files);
   const { because, lasting } = installed.error;
   if (!lasting) throw new OutsideError(because, { outcome: "none" });

@@ -130,6 +130,6 @@ it.each([
   ["left out", "## 1.1\n- a\n", "## 1.1\n- a\n", false],
 ])("an entry that is %s on another base", (_, before, now, isWrong) => {
   const [base, after] = [treeOf({ "NEWS.md": before }), treeOf({ "NEWS.md": now })];
-  const fault = entryFaultOn({ kind: "unreleased", path: "NEWS.md" }, { base, after, changed: [] });
+  const fault = entryFaultOn({ kind: "unreleased", path: "NEWS.md" }, base, after, []);
   expect(fault.includes("NEWS.md")).toBe(isWrong);
 });

@@ -147,11 +147,9 @@ const misplacedText = (path: string) => `The entry in ${path} belongs in its unr
  */
 export function entryFaultOn(
   changelog: Changelog,
-  {
-    base,
-    after,
-    changed,
-  }: { readonly base: Tree; readonly after: Tree; readonly changed: readonly string[] },
+  base: Tree,
+  after: Tree,
+  changed: readonly string[],
 ): string {
   if (changelog.kind === "unreleased") {
     const [old = "", now = ""] = [base, after].map((tree) => readText(tree, changelog.path) ?? "");

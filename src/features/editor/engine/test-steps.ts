@@ -38,14 +38,10 @@ export async function explainFailedStep({ changes, added, of }: Step, bench: Ste
   if (news.every(({ path }) => isDocument(path) && !isTestPath(path, base))) return null;
   const tree: Tree = withChanges(base, changes);
   // Code and tests are applied apart, so no edit may move a file from one to the other.
-  const editsOf = (areTests: boolean) =>
-    editsBetween(
-      base,
-      withChanges(
-        base,
-        changes.filter(({ path }) => isTestPath(path, base) === areTests),
-      ),
-    );
+  function editsOf(areTests: boolean) {
+    const own = changes.filter(({ path }) => isTestPath(path, base) === areTests);
+    return editsBetween(base, withChanges(base, own));
+  }
   const [code, tests] = [editsOf(false), editsOf(true)];
   const change = { base, tree: withChanges(base, news) };
   const affected = (await bench.affected?.(base, change.tree)) ?? null;

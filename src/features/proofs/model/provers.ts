@@ -111,10 +111,8 @@ function readReport(
 }
 
 export function customProver(name: string, settings: ProverSettings): Prover {
-  const [isListed, isHelper] = [
-    pathMatcherOf(settings.files ?? []),
-    pathMatcherOf(settings.support ?? []),
-  ];
+  const isListed = pathMatcherOf(settings.files ?? []);
+  const isHelper = pathMatcherOf(settings.support ?? []);
   const isSupport = (path: string): boolean => path === settings.canary || isHelper(path);
   const isSource = (path: string): boolean => isListed(path) && !isSupport(path);
   const sourcesIn = (tree: Tree) => [...tree.keys()].filter(isSource).sort();

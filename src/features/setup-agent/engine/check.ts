@@ -99,24 +99,13 @@ export async function inspectWith(
   const failed = shown.filter(({ problem, counts }) => problem !== null || counts.failed > 0);
   const errors = [...lines, ...failed.map(({ outcome }) => outcome.output)];
   const advice = recipe.install && errors.some(mayShowHiddenCode) ? [hiddenCodeAdvice] : [];
+  function withRecipe(found: FoundTests): Inspection {
+    const forCi = leftToCi(project.base.tree, project.folder ?? "", found.trial.test);
+    const warnings = [...advice, ...found.findings.warnings, ...forCi];
+    return { ...found, findings: { ...found.findings, recipe, warnings } };
+  }
   return {
-    result:
-      result.kind === "found"
-        ? withNotes(
-            {
-              ...result,
-              findings: {
-                ...result.findings,
-                recipe,
-                warnings: [
-                  ...result.findings.warnings,
-                  ...leftToCi(project.base.tree, project.folder ?? "", result.trial.test),
-                ],
-              },
-            },
-            advice,
-          )
-        : advice.reduce(withNoteOnFailure, result),
+    result: result.kind === "found" ? withRecipe(result) : advice.reduce(withNoteOnFailure, result),
     report: [...lines, ...shown.map(trialText), ...advice].filter((one) => one !== "").join("\n"),
     hasInstallFailed,
     lacksServices,
@@ -318,11 +307,8 @@ async function repeatSample(found: FoundTests, seen: readonly Path[], bench: Rec
   const { job } = found;
   const { deletions } = partWith(spreadOver(seen, sampleFilesMax), seen, job.tree, job.command);
   if (deletions.length === 0) return checkSecondRun(found, job, bench);
-  const sampled = await checkSecondRun(
-    found,
-    { ...job, tree: withChanges(job.tree, deletions) },
-    bench,
-  );
+  const sample = { ...job, tree: withChanges(job.tree, deletions) };
+  const sampled = await checkSecondRun(found, sample, bench);
   const isTelling = sampled.ok && sampled.value.trial.counts.passed > 0;
   return isTelling ? sampled : checkSecondRun(found, job, bench);
 }
