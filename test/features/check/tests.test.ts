@@ -47,7 +47,7 @@ async function check(base: Files, head: Files, { needsAll = 0, ...options }: Opt
   const means = { sandbox, syntax, agent: null };
   const suites = await findSuites(change, means);
   const context = openCheckContext(change, means, suites);
-  const { broken, idle } = await testChange(context, suites, firstTestsOf(change));
+  const { broken, idle } = await testChange(context, firstTestsOf(change));
   const commands = [context.base.tests?.command, context.head.tests?.command];
   const plain = jobs.filter(({ command }) => commands.includes(command));
   const ran = [...new Set(plain.flatMap(({ tree }) => testsIn(tree)))].toSorted();

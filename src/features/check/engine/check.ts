@@ -26,7 +26,6 @@ import {
   type CheckContext,
   type CheckedChange,
   type CheckMeans,
-  type Suites,
 } from "./context.ts";
 import { judgeGivenProbe, observeGivenProbe, type ObservedProbe } from "./given-probe.ts";
 import type { CheckRuling, Judge, Judged, SeenDifference } from "./observe.ts";
@@ -40,7 +39,7 @@ import {
   judgeByRule,
 } from "./regressions-and-causes.ts";
 import { firstTestsOf, installChange } from "./suites.ts";
-import { testChange, untested } from "./tests.ts";
+import { testChange, untested, type TestedChange } from "./tests.ts";
 import { unvariedTests, varyTests } from "./varied-tests.ts";
 
 const clipNames = (all: readonly string[]) => all.slice(0, 200).map((name) => clipText(name, 200));
@@ -62,11 +61,7 @@ export async function checkChange(
   }
 
   const bare = change.isQuick && !means.agent ? await probeWithoutSetup(change, means) : null;
-  if (bare)
-    return {
-      ...start,
-      ...(await judgeChange(bare.context, bare.suites, untested, { ...bare, judge })),
-    };
+  if (bare) return { ...start, ...(await judgeChange(bare.context, untested, bare.given, judge)) };
   means.onStep?.("installing and testing the base");
   const suites = await findSuitesOnce(change, means);
   const context = openCheckContext(change, means, suites);
@@ -83,26 +78,24 @@ export async function checkChange(
   }
 
   means.onStep?.("testing the change");
-  const lack = await installChange(context, suites);
+  const lack = await installChange(context);
   if (lack !== null) context.doubts.push(lack);
   // It runs first, so that its author need not wait to learn of a mistake in it.
   const given = change.givenProbe && (await observeGivenProbe(change.givenProbe, context));
   if (given?.failure) return { ...refuse(probeDoesNotRun), probeFailure: given.failure };
-  const tested = context.isProbeOnly
-    ? untested
-    : await testChange(context, suites, firstTestsOf(change));
+  const tested = context.isProbeOnly ? untested : await testChange(context, firstTestsOf(change));
   if (lack !== null && tested.broken.length > 0) {
     const because = `Tests such as ${tested.broken[0]} fail, perhaps only for lack of a package.`;
     return { ...refuse(because), notes: [clipText(lack, 1000)] };
   }
-  return { ...start, ...(await judgeChange(context, suites, tested, { given, judge })) };
+  return { ...start, ...(await judgeChange(context, tested, given, judge)) };
 }
 
 async function judgeChange(
   context: CheckContext,
-  suites: Suites,
-  tested: Awaited<ReturnType<typeof testChange>>,
-  { given, judge }: { given: ObservedProbe | undefined; judge: Judge | undefined },
+  tested: TestedChange,
+  given?: ObservedProbe,
+  judge?: Judge,
 ): Promise<Omit<CheckResult, "flags">> {
   const { findings, comparedCalls, probes, unvaried, claims } = tested.breaksBuild
     ? { findings: [], comparedCalls: 0, probes: [], unvaried: null, claims: null }
@@ -112,6 +105,7 @@ async function judgeChange(
   const hasFault = context.settings.pulls?.failOnFaults && claims?.faults?.[0];
   const hasRegression =
     tested.broken.length > 0 || !!hasFault || findings[0]?.kind === "regression";
+  const { suites } = context;
   const hasTests = suites.head ? !suites.head.findings.test.isBuildOnly : suites.problem === null;
   const doubt =
     context.doubts.join(" ") || findDoubt(context, { comparedCalls, hasTests, unvaried, given });

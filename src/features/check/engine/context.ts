@@ -202,6 +202,7 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
   return {
     ...change,
     ...means,
+    suites,
     changes,
     /** From the new path of each moved file to its old one. */
     moves,

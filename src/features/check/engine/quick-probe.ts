@@ -43,7 +43,7 @@ export async function findSuitesOnce(change: CheckedChange, means: CheckMeans): 
 export async function probeWithoutSetup(
   change: CheckedChange,
   means: CheckMeans,
-): Promise<{ context: CheckContext; suites: Suites; given: ObservedProbe } | null> {
+): Promise<{ context: CheckContext; given: ObservedProbe } | null> {
   const { givenProbe, project, settings } = change;
   const { manifests, source, tests } = sortChanges(change);
   // A compiler needs the packages in any case.
@@ -67,5 +67,5 @@ export async function probeWithoutSetup(
     return null;
   if (context.doubts.length > 0) return null;
   if (isInterpreted) context.notes.push(bareNote);
-  return { context, suites: noSuites, given };
+  return { context, given };
 }

@@ -179,8 +179,8 @@ export function testingText(side: string, test: TestCommand, files: number, all:
 }
 
 /** @returns why the change may lack a package or a submodule that it names. */
-export async function installChange(context: CheckContext, suites: Suites): Promise<string | null> {
-  const { head, changes, sandbox, trustsManifests, onWork } = context;
+export async function installChange(context: CheckContext): Promise<string | null> {
+  const { head, changes, suites, sandbox, trustsManifests, onWork } = context;
   const submodules = submodulePathsIn(head.tree).filter((path) =>
     changes.all.some((one) => one.path === path),
   );

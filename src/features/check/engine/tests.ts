@@ -26,7 +26,7 @@ import {
 } from "../../../engine/verification/flaky-test-reruns.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
 import type { FoundTests } from "../../setup-agent/engine/check.ts";
-import type { CheckContext, Suites } from "./context.ts";
+import type { CheckContext } from "./context.ts";
 import { testingText } from "./suites.ts";
 
 /** The new tests that pass with the change, by how they end on the base's code. */
@@ -37,7 +37,7 @@ interface NewTests {
 
 const noNewTests: NewTests = { idle: [], proving: [] };
 
-interface TestedChange extends NewTests {
+export interface TestedChange extends NewTests {
   readonly broken: readonly string[];
   /** The same tests with their errors. */
   readonly failures: ReturnType<typeof errorsOf>;
@@ -58,10 +58,10 @@ export const untested: TestedChange = { broken: [], failures: [], ...noNewTests 
  */
 export async function testChange(
   context: CheckContext,
-  suites: Suites,
   first: readonly Path[],
   timeMs = context.isQuick ? quickMs : budgetMs,
 ): Promise<TestedChange> {
+  const { suites } = context;
   if (suites.head === null) return untested;
   const head = openSuite("head", suites.head, context);
   // Where the tests run only with the change, it is its own base, so that none counts as broken.
@@ -108,12 +108,12 @@ export const failuresOf = ({ report, outcome }: Trial, names: readonly string[])
 /** Runs some test files of any tree as one side would. Null if that side has no tests. */
 export function runTestFiles(
   side: "base" | "head",
-  suites: Suites,
   tree: Tree,
   files: readonly Path[],
   context: CheckContext,
 ): Promise<Trial> | null {
-  const suite = suites[side] && openSuite(side, suites[side], context);
+  const found = context.suites[side];
+  const suite = found && openSuite(side, found, context);
   return suite && suite.run(suite.narrow(files, tree), { buildsOnDemand: true });
 }
 

@@ -19,7 +19,6 @@ import {
   type CheckContext,
   type CheckedChange,
   type CheckMeans,
-  type Suites,
 } from "../../check/engine/context.ts";
 import {
   findBaseTests,
@@ -45,7 +44,6 @@ export interface Contender extends TestedCode {
   readonly name: string;
   /** That of a check of its whole change. */
   readonly context: CheckContext;
-  readonly suites: Suites;
   /** The base with its code, and without its tests. */
   readonly code: Tree;
   readonly solution: Solution;
@@ -153,12 +151,12 @@ async function admit(
     return { name, because: `its tests do not run: ${suites.problem}` };
   }
   const context = openCheckContext(change, means(), suites);
-  const lack = await installChange(context, suites);
+  const lack = await installChange(context);
   if (lack !== null && change.trustsManifests) return { name, because: lack };
   const code = withChanges(context.base.tree, others);
   async function test(more: readonly Path[], timeMs: number) {
     const alone = openCheckContext({ ...change, head: code }, means(), suites);
-    const tried = await testChange(alone, suites, [...change.firstTests, ...more], timeMs);
+    const tried = await testChange(alone, [...change.firstTests, ...more], timeMs);
     const { failures, lost = [], passed, suspectFiles = [], breaksBuild } = tried;
     const gone = lost.map((one) => ({ name: one, error: "It no longer runs." }));
     const notes = [...alone.notes, ...alone.doubts, ...(lack ? [lack] : [])];
@@ -172,15 +170,7 @@ async function admit(
   if (mistake) return { name, because: `it does not build: ${mistake}` };
   const flags = [...new Set(findFlags(change, context).map(({ id }) => id))];
   const solution = { ...patchOf(others, context), flags };
-  return {
-    name,
-    context,
-    suites,
-    code,
-    solution,
-    ...tested,
-    test,
-  };
+  return { name, context, code, solution, ...tested, test };
 }
 
 function findSyntaxError({ base, head, changes, syntax }: CheckContext): string | undefined {

@@ -106,7 +106,7 @@ async function testBest(best: Contender, versions: readonly Contender[]) {
  * candidate fails them. Those with a red flag, or that clash with the tests so far, are left out.
  */
 async function addTests(best: Contender, shared: readonly SharedSuite[]) {
-  const { context, suites, solution } = best;
+  const { context, solution } = best;
   let tree: Tree = context.head.tree;
   const authors: string[] = [];
   for (const { author, suite, files, runs } of shared) {
@@ -122,7 +122,7 @@ async function addTests(best: Contender, shared: readonly SharedSuite[]) {
     const isMixed = tests.some(
       ({ path }) => merged.tree.get(path)?.content !== withTests.get(path)?.content,
     );
-    const trial = isMixed ? await runTestFiles("head", suites, merged.tree, files, context) : null;
+    const trial = isMixed ? await runTestFiles("head", merged.tree, files, context) : null;
     const passed = trial ? namesWith(trial.report, "passed") : suite.cases;
     if (!suite.cases.every((name) => passed.includes(name))) continue;
     tree = merged.tree;

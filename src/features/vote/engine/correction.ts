@@ -46,20 +46,14 @@ export function versionOf({
 }
 
 /** The failures of a contender's own test files on some code, but for those that fail today. */
-export async function runOwnTests({ context, suites, suspectFiles }: Contender, code: Tree) {
+export async function runOwnTests({ context, suspectFiles }: Contender, code: Tree) {
   const { base, changes } = context;
   const files = [...ownTestFiles(context), ...suspectFiles];
-  const trial = await runTestFiles(
-    "head",
-    suites,
-    withChanges(code, changes.tests),
-    files,
-    context,
-  );
+  const trial = await runTestFiles("head", withChanges(code, changes.tests), files, context);
   const skipped = trial ? namesWith(trial.report, "skipped") : [];
   if (!trial || (trial.problem === null && trial.counts.failed + skipped.length === 0))
     return { failed: [] };
-  const today = await runTestFiles("base", suites, base.tree, files, context);
+  const today = await runTestFiles("base", base.tree, files, context);
   const names = namesWith(trial.report, "failed").filter(
     (name) => today?.report.tests.get(name) !== "failed",
   );

@@ -64,7 +64,7 @@ export async function electAmong(electing: Electing) {
     ...openExaminedWork(context, versions, found?.known),
     async runTests({ key }, code) {
       const author = tries.all().findLast((one) => versionOf(one).suite?.key === key);
-      return author?.suites.head ? runOwnTests(author, code) : null;
+      return author?.context.suites.head ? runOwnTests(author, code) : null;
     },
   };
   /** After a restart, a saved answer may stand whose try this process has not seen. */
@@ -155,7 +155,7 @@ async function examinerOf(
       broken[0] ? failuresText(broken) : "",
     ]),
     ["the maintainer's own probe", probed?.text ?? ""],
-    ["test command", starts[0]?.suites.head?.findings.test.command ?? ""],
+    ["test command", starts[0]?.context.suites.head?.findings.test.command ?? ""],
   ];
   const question = { task, asked: askCorrection(sections, task, prober.harness) };
   return openExaminer({ ...work, task, prober }, (version, i) => {

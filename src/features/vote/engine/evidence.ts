@@ -32,15 +32,15 @@ function runOf({ key, cases }: Pick<Suite, "key" | "cases">, trial: Trial | null
 
 /** One author's tests: those that pass on its code, and its new ones that fail there. */
 async function shareSuite(author: Contender) {
-  const { context, suites } = author;
+  const { context } = author;
   const { tests } = context.changes;
-  if (tests.length === 0 || suites.head === null) return null;
+  if (tests.length === 0 || context.suites.head === null) return null;
   const files = ownTestFiles(context);
-  const tryOn = ({ context: own, suites: found, code }: Contender) =>
-    runTestFiles("head", found, withChanges(code, tests), files, own);
+  const tryOn = ({ context: own, code }: Contender) =>
+    runTestFiles("head", withChanges(code, tests), files, own);
   const own = await tryOn(author);
   if (!own) return null;
-  const isNew = (name: string) => suites.base?.trial.report.tests.has(name) === false;
+  const isNew = (name: string) => context.suites.base?.trial.report.tests.has(name) === false;
   const failing = namesWith(own.report, "failed").filter(isNew);
   if (failing.length > 0) {
     context.doubts.push(`${author.name} fails tests of its own: ${shortList(failing)}.`);
@@ -49,7 +49,7 @@ async function shareSuite(author: Contender) {
   if (cases.length === 0) return null;
   const patch = { ...patchOf(tests, context), cases };
   const withTests = withChanges(context.base.tree, tests);
-  const before = await runTestFiles("base", suites, withTests, files, context);
+  const before = await runTestFiles("base", withTests, files, context);
   const today = before && runOf(patch, before);
   const suite: Suite = { ...patch, kind: "tests", red: (today?.failed.length ?? 0) > 0 };
   /** By the key of a version. */

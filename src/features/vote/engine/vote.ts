@@ -55,7 +55,7 @@ export async function holdVote(poll: Poll, means: CheckMeans): Promise<HeldVote>
     return { result: { ...undecided("Every candidate is left out."), ...standings } };
   }
   const field: Field = { columns, contenders, versions: [first, ...others] };
-  const { base, problem } = first.suites;
+  const { base, problem } = first.context.suites;
   const untested = base ? [] : [`The tests do not run on the base: ${problem}`];
   if (untested[0] && !means.agent && !poll.givenProbe) return { result: undecided(untested[0]) };
   const probeFailure = await tryGivenProbe(field);
