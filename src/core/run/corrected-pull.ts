@@ -1,7 +1,6 @@
 // A run that corrects what a check found in another's pull request. The findings say what is to be
 // done, so it needs neither an agent's brief nor solvers.
-import { emptyLists } from "../brief/brief.ts";
-import type { BriefOutcome } from "../election/outcome.ts";
+import { emptyLists, type Brief } from "../brief/brief.ts";
 import type { CorrectedPull } from "./started.ts";
 import type { Run } from "./state.ts";
 
@@ -13,7 +12,7 @@ export function correctedPullOf({ started, briefing }: Run): CorrectedPull | nul
   return (started.solvesIndependently && briefing.attempt === 1 && started.corrects) || null;
 }
 
-export function briefToCorrect({ files, tests }: CorrectedPull, { started }: Run): BriefOutcome {
+export function briefToCorrect({ files, tests }: CorrectedPull, { started }: Run): Brief {
   const { title } = started.issue;
   const says = "Each finding is corrected, and the rest of the pull request stays.";
   const plain = { quote: title, example: null, read: false, measure: null };
@@ -29,10 +28,5 @@ export function briefToCorrect({ files, tests }: CorrectedPull, { started }: Run
     tests,
     lines: 30,
   };
-  return {
-    kind: "elected",
-    brief: { kind: "change", units: [unit], requirements },
-    round: 0,
-    index: 0,
-  };
+  return { kind: "change", units: [unit], requirements };
 }

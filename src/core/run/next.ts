@@ -92,7 +92,8 @@ function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
     briefToRepair(run) ??
     (corrected ? briefToCorrect(corrected, run) : briefToFollowUp(run));
   if (given && run.baseTests === "due") return [];
-  const outcome = given ?? countBrief(run, election);
+  const elected = given && ({ kind: "elected", brief: given, round: 0, index: 0 } as const);
+  const outcome = elected ?? countBrief(run, election);
   if (outcome.kind !== "open") return [[{ kind: "decide", ...ref, of: "brief", outcome }, 0]];
   if (!mayAsk) return [];
   if (run.spec?.unread?.length) return readingActions(run);

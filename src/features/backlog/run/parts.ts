@@ -1,6 +1,5 @@
 // The issues of a backlog as the units of its plan, and whose turn it is.
-import { emptyLists, type Unit } from "../../../core/brief/brief.ts";
-import type { BriefOutcome } from "../../../core/election/outcome.ts";
+import { emptyLists, type Brief, type Unit } from "../../../core/brief/brief.ts";
 import type { IssueSnapshot } from "../../../core/run/started.ts";
 import { hasMergedWork, type Run } from "../../../core/run/state.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
@@ -18,10 +17,8 @@ function unitOf({ issue: { number, title, body }, needs }: BacklogIssue): Unit {
 }
 
 /** The list is the plan, so no model is asked. Null for any other run. */
-export function briefOfBacklog({ started: { backlog } }: Run): BriefOutcome | null {
-  if (!backlog) return null;
-  const brief = { kind: "change", units: backlog.issues.map(unitOf), requirements: [] } as const;
-  return { kind: "elected", brief, round: 0, index: 0 };
+export function briefOfBacklog({ started: { backlog } }: Run): Brief | null {
+  return backlog ? { kind: "change", units: backlog.issues.map(unitOf), requirements: [] } : null;
 }
 
 /** Unit `i` as it was approved; undefined unless it is an issue of a backlog. */

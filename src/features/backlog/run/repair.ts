@@ -1,7 +1,7 @@
 // A finished issue that no longer fits the run branch gets a new child run, which begins with the
 // finished work and its corrector, and has neither a brief nor solvers.
-import type { Unit } from "../../../core/brief/brief.ts";
-import type { BriefOutcome, Winner } from "../../../core/election/outcome.ts";
+import type { Brief, Unit } from "../../../core/brief/brief.ts";
+import type { Winner } from "../../../core/election/outcome.ts";
 import type { Repair } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
@@ -68,14 +68,9 @@ export const beginRepair = (run: Run, { settled, approvedPackages, rounds }: Rep
 });
 
 /** Null for any other run. */
-export function briefToRepair({ started: { repairs }, briefing }: Run): BriefOutcome | null {
+export function briefToRepair({ started: { repairs }, briefing }: Run): Brief | null {
   if (!repairs || briefing.attempt > 1) return null;
-  const brief = {
-    kind: "change",
-    units: [repairs.unit],
-    requirements: repairs.requirements,
-  } as const;
-  return { kind: "elected", brief, round: 0, index: 0 };
+  return { kind: "change", units: [repairs.unit], requirements: repairs.requirements };
 }
 
 /** The only unit begins as if the finished work had just failed in it. */

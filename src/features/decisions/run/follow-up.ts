@@ -1,6 +1,6 @@
 // A follow-up is a run that carries out answers to the decisions of merged work. The answers say
 // what is to be done, so it has only a corrector and a vote, and neither a brief nor solvers.
-import type { BriefOutcome } from "../../../core/election/outcome.ts";
+import type { Brief } from "../../../core/brief/brief.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { finalNumberOf, isFinalMerged } from "../../../core/pull-request/state.ts";
 import type { EventOf } from "../../../core/run/event.ts";
@@ -119,13 +119,12 @@ export function beginFollowUp(run: Run, { pull, choice, settled }: FollowUp): Ru
 }
 
 /** Null for any other run. */
-export function briefToFollowUp({ started }: Run): BriefOutcome | null {
+export function briefToFollowUp({ started }: Run): Brief | null {
   if (!started.followsUp) return null;
   const { unit, choice } = started.followsUp;
   const says = "The change for the issue is merged. Only what the latest answers ask for changes.";
   const quote = choice.answers?.[0]?.answer ?? "";
   const plain = { example: null, read: false, measure: null };
   const requirements = [{ id: "R1", kind: "must", says, quote, ...plain }] as const;
-  const brief = { kind: "change", units: [unit], requirements } as const;
-  return { kind: "elected", brief, round: 0, index: 0 };
+  return { kind: "change", units: [unit], requirements };
 }
