@@ -72,13 +72,17 @@ export interface CheckedAnswer<Result = Answer> {
   readonly malformed?: true;
 }
 
+/** A reply that does not count, and what the agent can do about it. */
+export const refuseReply = (flag: string, problem: string, next: string): CheckedAnswer<never> => ({
+  answer: spoilSample(flag, problem),
+  feedback: { problem, next },
+});
+
+const sendAgain = "Nothing of that reply was used. Send it again, whole and in the form.";
+
 /** A reply that is not in the form. */
 export const refuseMalformed = (problem: string, flag = "format"): CheckedAnswer<never> => ({
-  answer: spoilSample(flag, problem),
-  feedback: {
-    problem,
-    next: "Nothing of that reply was used. Send it again, whole and in the form.",
-  },
+  ...refuseReply(flag, problem, sendAgain),
   malformed: true,
 });
 

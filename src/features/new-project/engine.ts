@@ -3,7 +3,6 @@
 import { isChild, pathsOf, type Unit } from "../../core/brief/brief.ts";
 import type { TaskOf } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { spoilSample } from "../../core/prompts/tools.ts";
 import { mayUseCiAlone } from "../../core/run/test-commands.ts";
 import { controlTree } from "../../core/verify/forged-reports.ts";
 import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
@@ -15,7 +14,7 @@ import {
 } from "../../core/verify/usable-test-command.ts";
 import type { AgentAssignment, AgentContext } from "../../engine/agents/assignment.ts";
 import { briefAssignment } from "../../engine/agents/brief.ts";
-import type { CheckedAnswer } from "../../engine/agents/conversation.ts";
+import { refuseReply } from "../../engine/agents/conversation.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { inspectStated } from "../../engine/verification/find-tests.ts";
 import { requireRan, type TrialSandbox } from "../../engine/verification/sandbox.ts";
@@ -57,10 +56,8 @@ export async function starterAssignment(
 const isProgram = (unit: Unit): boolean =>
   isChild(unit) || pathsOf(unit).some((path) => languageOf(path) !== null);
 
-const refuseBrief = (problem: string): CheckedAnswer => ({
-  answer: spoilSample("format", problem),
-  feedback: { problem, next: "Send the corrected brief, whole." },
-});
+const refuseBrief = (problem: string) =>
+  refuseReply("format", problem, "Send the corrected brief, whole.");
 
 /**
  * Tries a starter's test command before it verifies any unit. It must report the starter's test as

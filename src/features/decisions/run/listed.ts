@@ -11,8 +11,8 @@ import { answersNotedIn } from "../../review-comments/prompts.ts";
 import { isRoundOpen, type RemarkRound } from "../../review-comments/run/remarks.ts";
 import { optionLetter, type ListedDecision } from "../model.ts";
 
-const answersOf = (rounds: readonly RemarkRound[]) =>
-  rounds.flatMap(({ remarks, outcome, queuedAt: at }) =>
+const answersOf = (run: Run, isMeant: (round: RemarkRound) => boolean) =>
+  (run.remarks?.rounds ?? []).filter(isMeant).flatMap(({ remarks, outcome, queuedAt: at }) =>
     remarks.flatMap((remark) => {
       const noted = outcome?.kind === "pushed" ? answersNotedIn(outcome.notes, remark) : [];
       const answers =
@@ -22,18 +22,14 @@ const answersOf = (rounds: readonly RemarkRound[]) =>
   );
 
 /** The answers on which work has begun, oldest first. */
-export const answersIn = ({ remarks, started }: Run) => [
-  ...(started.followsUp?.answers ?? []),
-  ...answersOf(
-    (remarks?.rounds ?? []).filter(
-      ({ unit, outcome }) => unit !== undefined && outcome?.kind !== "declined",
-    ),
-  ),
+export const answersIn = (run: Run) => [
+  ...(run.started.followsUp?.answers ?? []),
+  ...answersOf(run, ({ unit, outcome }) => unit !== undefined && outcome?.kind !== "declined"),
 ];
 
 /** The answers that this run has put into the code. */
-export const carriedAnswers = ({ remarks }: Run) =>
-  answersOf((remarks?.rounds ?? []).filter(({ outcome }) => outcome?.kind === "pushed"));
+export const carriedAnswers = (run: Run) =>
+  answersOf(run, ({ outcome }) => outcome?.kind === "pushed");
 
 /** While a unit is elected again, its pull request still shows the last winner. */
 function decisionsOfUnit(state: UnitState | undefined): readonly Decision[] {
@@ -102,12 +98,10 @@ export function listedDecisions(
   i?: number,
   withPending = false,
 ): readonly ListedDecision[] {
-  const answers = answersOf(
-    (run.remarks?.rounds ?? []).filter(
-      ({ outcome }) => outcome?.kind === "pushed" || (withPending && outcome?.kind !== "declined"),
-    ),
+  const answers = answersOf(run, ({ outcome }) =>
+    withPending ? outcome?.kind !== "declined" : outcome?.kind === "pushed",
   );
-  const open = answersOf((run.remarks?.rounds ?? []).filter(isRoundOpen));
+  const open = answersOf(run, isRoundOpen);
   const merged = (run.started.followsUp?.decisions ?? []).flatMap(
     ({ says, answer, by = "", answeredAt: at }) =>
       answer ? { decision: says, answer, by, at } : [],

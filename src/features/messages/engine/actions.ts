@@ -1,6 +1,6 @@
 // Reads a message, carries out what it may order, and posts the reply.
 import { mayNamePerson } from "../../../core/command/addressee.ts";
-import type { Result } from "../../../core/kernel.ts";
+import { ok, type Result } from "../../../core/kernel.ts";
 import { isSingle } from "../../../core/pull-request/state.ts";
 import { commandRefusalOf, routeChoice } from "../../../core/report/command-replies.ts";
 import { keyOf, type ActionOf } from "../../../core/run/action.ts";
@@ -41,9 +41,7 @@ export async function readMessage(
   const message = context.run.messages?.[nth];
   if (!message || replaceMissingModels(context)) return [];
   const fixed = fixedReadingOf(message, context.run.phase.kind === "approval");
-  const read = fixed
-    ? ({ ok: true, value: fixed } as const)
-    : await askModel(action, message, context);
+  const read = fixed ? ok(fixed) : await askModel(action, message, context);
   // The run has gone on meanwhile.
   let { run } = context.loaded;
   const at = context.now();

@@ -162,13 +162,8 @@ export function queueRounds(
   const known = run.remarks ?? noRemarks;
   const taken = new Set(known.rounds.flatMap(({ remarks }) => remarks.map(({ key }) => key)));
   const fresh = given.filter(({ key }) => !taken.has(key));
-  const added = Array.from(
-    { length: Math.ceil(fresh.length / remarksPerRound) },
-    (_, i): RemarkRound => {
-      const remarks = fresh.slice(i * remarksPerRound, (i + 1) * remarksPerRound);
-      return { pull, remarks, replied: 0, ...fields };
-    },
-  );
+  const batches = Map.groupBy(fresh, (_, i) => Math.floor(i / remarksPerRound));
+  const added = [...batches.values()].map((remarks) => ({ pull, remarks, replied: 0, ...fields }));
   return markStatusStale({ ...run, remarks: { ...known, rounds: [...known.rounds, ...added] } });
 }
 

@@ -19,6 +19,7 @@ import {
   converseIn,
   inShrinkingRoom,
   refuseMalformed,
+  refuseReply,
   type CheckedAnswer,
   type Dialogue,
 } from "../../../engine/agents/conversation.ts";
@@ -205,10 +206,7 @@ function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
     const judged = doubt === null ? await judgeProposal(proposal, work) : no(doubt);
     if (judged.ok) return { answer: judged.value };
     const next = "Your shell has this recipe's environment. Improve the recipe, or give up.";
-    return {
-      answer: spoilSample("setup", judged.error),
-      feedback: { problem: judged.error, next },
-    };
+    return refuseReply("setup", judged.error, next);
   }
 
   return {

@@ -25,7 +25,11 @@ import {
   type AgentAssignment,
   type UnitContext,
 } from "../../../engine/agents/assignment.ts";
-import { refuseMalformed, type CheckedAnswer } from "../../../engine/agents/conversation.ts";
+import {
+  refuseMalformed,
+  refuseReply,
+  type CheckedAnswer,
+} from "../../../engine/agents/conversation.ts";
 import { failTry, openPatching } from "../../../engine/agents/patching.ts";
 import { failuresText } from "../../../engine/agents/solving/test-runs-in-tries.ts";
 import { supportAt } from "../../../languages/table.ts";
@@ -320,8 +324,7 @@ function measureAssignment(
       // Too slow a program is a result, and no reason for a smaller workload.
       if (value !== null || isTimedOut) return { answer: { kind: "script", text } };
       const problem = withoutSource(because, context.tree) || "The script did not show one number.";
-      const next = "Send the corrected script, whole.";
-      return { answer: spoilSample("check", problem), feedback: { problem, next } };
+      return refuseReply("check", problem, "Send the corrected script, whole.");
     },
   };
 }
@@ -353,8 +356,7 @@ function structureAssignment(task: TaskOf<"brief">, context: UnitContext): Agent
       const units = brief.value.kind === "change" ? brief.value.units : [];
       const problem = mistakesIn(units, context).join("\n");
       if (problem === "") return { answer: { kind: "brief", brief: brief.value } };
-      const next = "Send the corrected plan, whole.";
-      return { answer: spoilSample("format", problem), feedback: { problem, next } };
+      return refuseReply("format", problem, "Send the corrected plan, whole.");
     },
   };
 }
