@@ -137,6 +137,12 @@ export function sharesOf(needs: readonly number[], total: number): readonly numb
   return needs;
 }
 
+/** The same for texts that would each be shown whole. */
+export function sharesOfTexts(texts: readonly string[], charsMax: number): readonly number[] {
+  const needs = texts.map(({ length }) => length);
+  return sharesOf(needs, charsMax);
+}
+
 const lineCharsMax = 200;
 
 /** A line as it is shown: its end is cut off when it is longer than 200 characters. */

@@ -255,13 +255,8 @@ export async function probeStyle(
 
 // Reads what linters print, and tells new complaints from those that the base has too.
 
-interface Complaint {
-  readonly path: string;
-  readonly line: number;
-  readonly message: string;
-  /** The line of output. */
-  readonly printed: string;
-}
+/** `printed` is its line of output. */
+type Complaint = ReturnType<typeof complaintsIn>[number];
 
 /** One run of a linter, and the texts of the changed files after it. */
 interface LinterRun extends Section {
@@ -283,7 +278,7 @@ const linesIn = (output: string): readonly string[] =>
     .map((line) => line.slice(0, 600).trim())
     .filter((line) => line !== "");
 
-function complaintsIn(output: string): readonly Complaint[] {
+function complaintsIn(output: string) {
   let heading = "";
   return linesIn(output).flatMap((printed) => {
     const found = forms.map((form) => form.exec(printed)?.groups).find((one) => one);

@@ -321,14 +321,6 @@ export async function findStaleGenerated(
   );
 }
 
-interface GeneratorPass extends Pick<Generation, "stale" | "drifting"> {
-  readonly tree: Tree;
-  /** Everything that the generators changed, whether or not it is taken. */
-  readonly made: ReadonlyMap<Path, Entry | null>;
-  /** The generator that wrote each file that is taken. */
-  readonly writers: ReadonlyMap<Path, GeneratorProbe>;
-}
-
 interface PassTerms {
   readonly inputs: readonly Path[];
   /** All files that the author changed, also those that this pass is to write again. */
@@ -336,12 +328,16 @@ interface PassTerms {
   readonly time?: number;
 }
 
+/**
+ * `made` is everything that the generators changed, whether or not it is taken. `writers` has the
+ * generator that wrote each file that is taken.
+ */
 async function runGenerators(
   given: GeneratorContext,
   probes: readonly GeneratorProbe[],
   start: Tree,
   { inputs, changed = [], time = 1 }: PassTerms,
-): Promise<Result<GeneratorPass, GeneratorFailure>> {
+) {
   const [made, writers] = [new Map<Path, Entry | null>(), new Map<Path, GeneratorProbe>()];
   const [stale, drifting] = [new Set<string>(), new Set<Path>()];
   let tree = start;

@@ -1,5 +1,5 @@
 // How agents are shown the earlier issues, and how they look up what is left out.
-import { sharesOf } from "../../core/context/view.ts";
+import { sharesOf, sharesOfTexts } from "../../core/context/view.ts";
 import { claimLine } from "../../core/election/examination.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -77,10 +77,7 @@ export function lookUpIssues(
   const results = lines.map(
     (line) => `${line}\n${resultOf(line, earlier) || "No earlier issue matches."}`,
   );
-  const shares = sharesOf(
-    results.map(({ length }) => length),
-    charsMax,
-  );
+  const shares = sharesOfTexts(results, charsMax);
   return results.map((text, i) => `${clipText(text, shares[i] ?? 0)}\n\n`).join("");
 }
 

@@ -13,19 +13,14 @@ import { supportedLanguages } from "../../../languages/table.ts";
 import type { CheckContext } from "./context.ts";
 import type { SeenDifference } from "./observe.ts";
 
-interface ComparedNames {
-  /**
-   * What users of the base can reach, as far as the change may concern it: each export by its
-   * exported and its defined name, and each member as `add` and as `Cart.add`. Null for an
-   * application, and for a library that does not load.
-   */
-  readonly reachable: ReadonlySet<string> | null;
-  readonly gone: readonly SeenDifference[];
-}
-
 const goneMax = 40;
 
-export async function comparePublicNames(context: CheckContext): Promise<ComparedNames> {
+/**
+ * `reachable` is what users of the base can reach, as far as the change may concern it: each export
+ * by its exported and its defined name, and each member as `add` and as `Cart.add`. It is null for
+ * an application, and for a library that does not load.
+ */
+export async function comparePublicNames(context: CheckContext) {
   const { base, head, changes } = context;
   const change = {
     base: base.tree,

@@ -161,18 +161,12 @@ function outdatedFor(
 
 // What a change does to the public interface, and where its neighbors are documented.
 
-interface PublicSymbol {
-  readonly path: Path;
-  readonly name: string;
-  readonly kind: SymbolSpan["kind"];
-  readonly signature: string;
-  readonly isDocumented: boolean;
-}
+type PublicSymbol = ReturnType<typeof exportsOf>[number];
 
 const leadingComment = /^(?:\s*(?:@.*|#\[.*)\n)*\s*(?:\/\*|\/\/|#(?!\[))/u;
 
 /** The public functions, classes, methods and types of a file; overloads count once. */
-export function exportsOf(tree: Tree, path: Path, syntax: Syntax): readonly PublicSymbol[] {
+export function exportsOf(tree: Tree, path: Path, syntax: Syntax) {
   const parsed =
     unpublishedPath.test(path) || isTestPath(path, tree) ? null : parsedAt(tree, path, syntax);
   if (parsed === null) return [];

@@ -1,5 +1,5 @@
 // The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
-import { sharesOf } from "../../../core/context/view.ts";
+import { sharesOfTexts } from "../../../core/context/view.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import { no, ok, parseSha } from "../../../core/kernel.ts";
 import { splitOverview } from "../../../core/prompts/overview.ts";
@@ -66,10 +66,7 @@ const listOf = (lines: readonly string[]): string =>
 /** Each file gets its share of the room. */
 function diffText(winners: readonly Winner[]): string {
   const files = winners.flatMap(({ diff }) => diff.split(/^(?=--- .*\n\+\+\+ )/mu));
-  const shares = sharesOf(
-    files.map(({ length }) => length),
-    2 * sectionCharsMax,
-  );
+  const shares = sharesOfTexts(files, 2 * sectionCharsMax);
   return files.map((one, n) => clipText(one, shares[n] ?? 0)).join("\n");
 }
 

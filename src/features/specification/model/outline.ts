@@ -1,6 +1,6 @@
 // The outline of a specification, folded to fit, look-ups of its sections, and names for its
 // topics.
-import { sharesOf } from "../../../core/context/view.ts";
+import { sharesOfTexts } from "../../../core/context/view.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import {
   charsIn,
@@ -89,10 +89,7 @@ export function lookUpSections(
     return sectionsNamed(all, refs);
   });
   const texts = found.map((sections) => sectionsText(sections));
-  const shares = sharesOf(
-    texts.map(({ length }) => length),
-    charsMax,
-  );
+  const shares = sharesOfTexts(texts, charsMax);
   return found
     .map((sections, i) => {
       const [text = "", share = 0] = [texts[i], shares[i]];
