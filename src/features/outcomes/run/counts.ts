@@ -107,26 +107,7 @@ interface Interval {
   readonly high: number;
 }
 
-export interface OutcomeCounts {
-  readonly units: number;
-  readonly asked: number;
-  readonly merged: number;
-  /** Of the merged, at any age; each unit is in the first that applies. */
-  readonly reverted: number;
-  readonly fixed: number;
-  readonly corrected: number;
-  /** Of the merged: too young to judge, and not found in the history. The others are judged. */
-  readonly tooEarly: number;
-  readonly unchecked: number;
-  readonly judged: number;
-  /** Of the judged: the expected number of wrong winners, and the real one. */
-  readonly promised: number;
-  readonly wrong: number;
-  /** For the share of wrong ones; null where none is judged. */
-  readonly interval: Interval | null;
-  readonly verdict:
-    "too few" | "no clear difference" | "more than promised" | "fewer than promised";
-}
+export type OutcomeCounts = Readonly<ReturnType<typeof countsOf>>;
 
 /** Fewer judged units get no verdict. */
 export const judgedMin = 10;
@@ -149,7 +130,7 @@ export function intervalOf(hits: number, of: number): Interval {
 }
 
 /** @param p the chance that a vote is right. A lead of k is wrong with 1 / (1 + (p/(1−p))^k). */
-export function countsOf(outcomes: readonly UnitOutcome[], p: number, now: Instant): OutcomeCounts {
+export function countsOf(outcomes: readonly UnitOutcome[], p: number, now: Instant) {
   const merged = outcomes.filter(({ unit, mergedAt }) => unit.vote && mergedAt !== null);
   const judged = merged.filter((one) => isJudged(one, now));
   const unchecked = merged.filter(({ isSeen }) => !isSeen).length;
@@ -163,53 +144,38 @@ export function countsOf(outcomes: readonly UnitOutcome[], p: number, now: Insta
     units: outcomes.length,
     asked: outcomes.filter(({ unit }) => unit.asked).length,
     merged: merged.length,
+    /** Of the merged, at any age; each unit is in the first that applies. */
     reverted: merged.filter(({ later }) => later?.kind === "reverted").length,
     fixed: merged.filter(({ later }) => later?.kind === "fixed").length,
     corrected: merged.filter(({ later, unit }) => !later && unit.correction).length,
+    /** Of the merged: too young to judge, and not found in the history. The others are judged. */
     tooEarly: merged.length - judged.length - unchecked,
     unchecked,
     judged: judged.length,
+    /** Of the judged: the expected number of wrong winners, and the real one. */
     promised,
     wrong,
+    /** For the share of wrong ones; null where none is judged. */
     interval,
-    verdict:
-      interval && judged.length >= judgedMin
-        ? promiseVerdictOf(promised / judged.length, interval)
-        : "too few",
-  };
+    verdict: promiseVerdictOf(promised, judged.length, interval),
+  } as const;
 }
 
-const promiseVerdictOf = (share: number, { low, high }: Interval): OutcomeCounts["verdict"] =>
-  share < low ? "more than promised" : share > high ? "fewer than promised" : "no clear difference";
+function promiseVerdictOf(promised: number, judged: number, interval: Interval | null) {
+  if (!interval || judged < judgedMin) return "too few";
+  if (promised / judged < interval.low) return "more than promised";
+  return promised / judged > interval.high ? "fewer than promised" : "no clear difference";
+}
 
 // What each red flag cost and caught. A flag is costly only on the evidence of units it stopped.
 
-export interface FlagCost {
-  readonly flag: string;
-  /** Samples that it spoiled, and an estimate of their cost. */
-  readonly spoiled: number;
-  readonly microUsd: number;
-  readonly tokens: number;
-  /** Units that waited for a person because of it. */
-  readonly stopped: number;
-  /** Of those: merged unchanged and never fixed; changed, reverted or left unmerged. */
-  readonly needless: number;
-  readonly caught: number;
-  /** `unknown`: it only spoiled samples, and nothing shows whether those were wrong. */
-  readonly verdict: "costly" | "useful" | "undecided" | "too few" | "unknown";
-  /** The severity in `redFlags` that stops less; null where the flag cannot be lowered. */
-  readonly lowerTo: Switch | null;
-}
+export type FlagCost = ReturnType<typeof flagCostsOf>[number];
 
 /** A flag pays if at least one in this many of its stops is right. */
 export const stopsPerCatch = 5;
 
 /** Costly flags first, then by what they stopped and spoiled. */
-function flagCostsOf(
-  runs: readonly RunRecord[],
-  outcomes: readonly UnitOutcome[],
-  now: Instant,
-): readonly FlagCost[] {
+function flagCostsOf(runs: readonly RunRecord[], outcomes: readonly UnitOutcome[], now: Instant) {
   const spoils = Map.groupBy(
     runs.flatMap(({ spoiled }) => spoiled),
     ({ flag }) => flag,
@@ -229,23 +195,28 @@ function flagCostsOf(
     const caught = judged.length - needless + left.length;
     return {
       flag,
+      /** Samples that it spoiled, and an estimate of their cost. */
       spoiled: sum("samples"),
       microUsd: sum("microUsd"),
       tokens: sum("tokens"),
+      /** Units that waited for a person because of it. */
       stopped: stopped.length,
+      /** Of those: merged unchanged and never fixed; changed, reverted or left unmerged. */
       needless,
       caught,
+      /** `unknown`: it only spoiled samples, and nothing shows whether those were wrong. */
       verdict: stopped.length === 0 ? "unknown" : flagVerdictOf(caught, caught + needless),
+      /** The severity in `redFlags` that stops less; null where the flag cannot be lowered. */
       lowerTo: milderSeverityOf(flag, sum("samples") > 0),
     } as const;
   });
-  const rank = ({ verdict }: FlagCost): number => Number(verdict === "costly");
+  const rank = ({ verdict }: { readonly verdict: string }): number => Number(verdict === "costly");
   return costs.toSorted(
     (a, b) => rank(b) - rank(a) || b.stopped - a.stopped || b.spoiled - a.spoiled,
   );
 }
 
-function flagVerdictOf(caught: number, of: number): FlagCost["verdict"] {
+function flagVerdictOf(caught: number, of: number) {
   if (of < judgedMin) return "too few";
   const { low, high } = intervalOf(caught, of);
   return high < 1 / stopsPerCatch ? "costly" : low > 1 / stopsPerCatch ? "useful" : "undecided";

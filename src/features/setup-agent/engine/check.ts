@@ -55,23 +55,14 @@ export interface RecipeBench {
 export type FoundTests = Extract<Inspection, { readonly kind: "found" }>;
 
 /** A result, and how it came about. */
-export interface TriedRecipe {
-  readonly result: Inspection;
-  /** The toolchains, the install and each command that ran, for the agent. */
-  readonly report: string;
-  readonly hasInstallFailed: boolean;
-  /** The recipe asks for a service, and this machine can provide none. */
-  readonly lacksServices: boolean;
-  /** A command that is not usable, but passed more than twice as many tests as the chosen one. */
-  readonly larger?: Trial | undefined;
-}
+export type TriedRecipe = Readonly<Awaited<ReturnType<typeof inspectWith>>>;
 
 /** Runs the tests under a recipe, which the findings then hold. */
 export async function inspectWith(
   recipe: Recipe,
   { project, settings, sandbox }: RecipeBench,
   progress: InspectionProgress = {},
-): Promise<TriedRecipe> {
+) {
   const lines: string[] = [];
   let [hasInstallFailed, lacksServices] = [false, false];
   const watched: TrialSandbox = {
@@ -106,9 +97,12 @@ export async function inspectWith(
   }
   return {
     result: result.kind === "found" ? withRecipe(result) : advice.reduce(withNoteOnFailure, result),
+    /** The toolchains, the install and each command that ran, for the agent. */
     report: [...lines, ...shown.map(trialText), ...advice].filter((one) => one !== "").join("\n"),
     hasInstallFailed,
+    /** The recipe asks for a service, and this machine can provide none. */
     lacksServices,
+    /** A command that is not usable, but passed more than twice as many tests as the chosen one. */
     larger,
   };
 }

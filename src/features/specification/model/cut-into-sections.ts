@@ -96,20 +96,14 @@ function piecesOf(text: string, charsMax: number): readonly string[] {
 
 // Finds the headings of a Markdown, reStructuredText, AsciiDoc or plain text document.
 
-interface Heading {
-  /** Index of its line. */
-  readonly at: number;
-  readonly level: number;
-  /** The document's own number, such as `2.3` or `A.1`. */
-  readonly number: string | null;
-  readonly title: string;
-}
+type Heading = Readonly<ReturnType<typeof headingOf>>;
 
 const headingCharsMax = 300;
 const numbering =
   /^(?:(?:Appendix|Annex) ([A-Z])|(?:Section |§ ?)?((?:\d{1,4}|[A-Z]\.\d+)(?:\.\d+)*))[.:)]? +/u;
 
-function headingOf(at: number, level: number, text: string): Heading {
+/** `at` is the index of its line; `number` is the document's own, such as `2.3` or `A.1`. */
+function headingOf(at: number, level: number, text: string) {
   const words = text.trim().replace(/(?<! ) +(?:#+|\{[#:][^{}]*\})$/u, "");
   const [lead = "", letter, digits] = numbering.exec(words) ?? [];
   return { at, level, number: letter ?? digits ?? null, title: words.slice(lead.length) };
