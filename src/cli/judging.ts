@@ -37,25 +37,17 @@ import { environment } from "./secrets.ts";
 import { openCacheFile, withSetupMeans } from "./setup-agent.ts";
 import { drawsFor, paidCall, type Spent } from "./spending.ts";
 import type { Terminal } from "./terminal.ts";
-import { Misuse, numberOf, Refusal, textOf, type OptionValues } from "./verb.ts";
+import { flag, Misuse, numberOf, option, Refusal, textOf, type OptionValues } from "./verb.ts";
 import { requireGit } from "./versions.ts";
 
 export const sharedOptions = {
-  repo: { type: "string", value: "PATH", help: "the git checkout (default: the current folder)" },
-  model: {
-    type: "string",
-    value: "KIND",
-    help: "none or openai (default: openai if a key or server is set)",
-  },
-  probe: {
-    type: "string",
-    value: "FILE",
-    help: "calls of your own to compare; - reads them from standard input",
-  },
-  test: { type: "string", value: "COMMAND", help: "the test command (default: detected)" },
-  project: { type: "string", value: "NAME", help: "the project of a monorepo" },
-  budget: { type: "string", value: "USD", help: "the most to spend (default: budget.runUsd)" },
-  json: { type: "boolean", help: "print the result as one JSON object" },
+  repo: option("PATH", "the git checkout (default: the current folder)"),
+  model: option("KIND", "none or openai (default: openai if a key or server is set)"),
+  probe: option("FILE", "calls of your own to compare; - reads them from standard input"),
+  test: option("COMMAND", "the test command (default: detected)"),
+  project: option("NAME", "the project of a monorepo"),
+  budget: option("USD", "the most to spend (default: budget.runUsd)"),
+  json: flag("print the result as one JSON object"),
 } as const;
 
 export const printStep = (step: string): void => console.error(flat(step));

@@ -18,13 +18,12 @@ import {
 import { foldJournal, type EventVisitor } from "../engine/journal/fold.ts";
 import { readProcess, type ProcessSettings } from "../service/settings.ts";
 import { loadServiceEnvironment } from "./app-setup/variables.ts";
-import { Misuse, Refusal, textOf, type OptionValues } from "./verb.ts";
+import { Misuse, option, Refusal, textOf, type OptionValues } from "./verb.ts";
 
-export const journalOption = {
-  type: "string",
-  value: "FILE",
-  help: "a `journal.db`; by default the app's data, in QUORUM_DATABASE_URL or QUORUM_DATA",
-} as const;
+export const journalOption = option(
+  "FILE",
+  "a `journal.db`; by default the app's data, in QUORUM_DATABASE_URL or QUORUM_DATA",
+);
 
 /** As `start` reads them, with `.env`. Throws Refusal. */
 export function appSettings(): ProcessSettings {
@@ -72,11 +71,10 @@ export function runOption(values: OptionValues): RunId | null {
   return id;
 }
 
-export const hashOption = {
-  type: "string",
-  value: "HASH",
-  help: "fail unless this is the run's last hash, as in the log's line `run is over`",
-} as const;
+export const hashOption = option(
+  "HASH",
+  "fail unless this is the run's last hash, as in the log's line `run is over`",
+);
 
 /** @returns null without `--hash`. Throws Misuse. */
 export function expectedHash(values: OptionValues): string | null {

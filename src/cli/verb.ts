@@ -16,6 +16,9 @@ interface Option {
   readonly help: string;
 }
 
+export const option = (value: string, help: string) => ({ type: "string", value, help }) as const;
+export const flag = (help: string) => ({ type: "boolean", help }) as const;
+
 export interface Verb {
   readonly options: Readonly<Record<string, Option>>;
   readonly takesOperands?: true;

@@ -20,7 +20,7 @@ import {
   runOption,
   withStoredRuns,
 } from "../stored-runs.ts";
-import { Misuse, Refusal, textOf, type Verb } from "../verb.ts";
+import { Misuse, option, Refusal, textOf, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:
@@ -28,8 +28,8 @@ export const verb: Verb = {
     "The journal is only read, so the app can keep running.",
   options: {
     journal: journalOption,
-    run: { type: "string", value: "ID", help: "the run, such as 1007/1-k3fa" },
-    out: { type: "string", value: "DIR", help: "a new or empty folder for the files" },
+    run: option("ID", "the run, such as 1007/1-k3fa"),
+    out: option("DIR", "a new or empty folder for the files"),
     hash: hashOption,
   },
   async run(values) {

@@ -28,7 +28,7 @@ import {
 import { probeOf, withoutProbe } from "../probe-file.ts";
 import { environment } from "../secrets.ts";
 import { callersFolder } from "../terminal.ts";
-import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
+import { flag, Misuse, option, textOf, type OptionValues, type Verb } from "../verb.ts";
 
 const exitCodes = { passed: 0, regression: 1, unjudged: 2 } as const;
 const onlyVariedTests =
@@ -38,39 +38,21 @@ const { repo, model, probe, test, project, budget, json } = sharedOptions;
 export const verb: Verb = {
   options: {
     repo,
-    base: {
-      type: "string",
-      value: "REF",
-      help: "compare with the merge base of this and HEAD (default: the main branch)",
-    },
-    committed: { type: "boolean", help: "leave out uncommitted work, such as a job's leftovers" },
+    base: option("REF", "compare with the merge base of this and HEAD (default: the main branch)"),
+    committed: flag("leave out uncommitted work, such as a job's leftovers"),
     model,
-    description: {
-      type: "string",
-      value: "TEXT",
-      help: "what the change is meant to do, besides its commit messages",
-    },
-    issue: {
-      type: "string",
-      value: "FILE",
-      help: "what was asked for; a model then also reports faults and decisions",
-    },
-    fix: {
-      type: "boolean",
-      help: "offer corrections with their tests, on a branch; needs a model",
-    },
+    description: option("TEXT", "what the change is meant to do, besides its commit messages"),
+    issue: option("FILE", "what was asked for; a model then also reports faults and decisions"),
+    fix: flag("offer corrections with their tests, on a branch; needs a model"),
     probe,
     test,
-    quick: { type: "boolean", help: "answer sooner: try fewer tests and calls, or only the probe" },
-    "all-tests": {
-      type: "boolean",
-      help: "run the whole suite, not only the tests near the change",
-    },
+    quick: flag("answer sooner: try fewer tests and calls, or only the probe"),
+    "all-tests": flag("run the whole suite, not only the tests near the change"),
     project,
     budget,
     json,
-    sarif: { type: "boolean", help: "print the result as SARIF 2.1.0, for code scanning" },
-    turn: { type: "string", value: "FILE", help: "for the hook: the work that a turn began with" },
+    sarif: flag("print the result as SARIF 2.1.0, for code scanning"),
+    turn: option("FILE", "for the hook: the work that a turn began with"),
   },
   usage:
     "npm run quorum -- check --repo ~/project\n" +

@@ -14,16 +14,16 @@ import { openServer } from "../../service/http-server.ts";
 import { openCheckout } from "../checkout/checkout.ts";
 import { onSignals } from "../interrupt.ts";
 import { commitLogsOf } from "../checkout/commit-logs.ts";
-import { Misuse, numberOf, Refusal, textOf, type Verb } from "../verb.ts";
+import { Misuse, numberOf, option, Refusal, textOf, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:
     "npm run quorum -- dashboard --journal FILE [--repo PATH] [--port N]\n\n" +
     "The file is only read, so a run or the demo can still be writing it.",
   options: {
-    journal: { type: "string", value: "FILE", help: "the journal, `journal.db`, or its folder" },
-    repo: { type: "string", value: "PATH", help: "a checkout, in which to find reverts and fixes" },
-    port: { type: "string", value: "N", help: "the port on 127.0.0.1; any free one by default" },
+    journal: option("FILE", "the journal, `journal.db`, or its folder"),
+    repo: option("PATH", "a checkout, in which to find reverts and fixes"),
+    port: option("N", "the port on 127.0.0.1; any free one by default"),
   },
   async run(values) {
     const given = textOf(values, "journal");

@@ -26,7 +26,7 @@ import { namesServer } from "../model.ts";
 import { environment } from "../secrets.ts";
 import { openAccount } from "../spending.ts";
 import { helpAsInvoked } from "../terminal.ts";
-import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
+import { flag, Misuse, option, textOf, type OptionValues, type Verb } from "../verb.ts";
 import { checkVersions } from "../versions.ts";
 import { doctorRepo, reportObstacle } from "./doctor-repo.ts";
 
@@ -36,33 +36,17 @@ export const verb: Verb = {
     "npm run quorum -- doctor --repo PATH [--project NAME] [--test CMD]" +
     " [--runs N] [--model openai] [--write] [--json]",
   options: {
-    for: {
-      type: "string",
-      value: "WHAT",
-      help: "what to check for: `demo`, `run` or `start`; by default demo and run",
-    },
-    repo: {
-      type: "string",
-      value: "PATH",
-      help: "check this repository instead of the machine: install, build and tests",
-    },
-    project: { type: "string", value: "NAME", help: "with --repo: one of its `projects`" },
-    test: { type: "string", value: "CMD", help: "with --repo: the test command to try" },
-    runs: {
-      type: "string",
-      value: "N",
-      help: "with --repo: test runs to find flaky tests; by default up to 3 within ten seconds",
-    },
-    model: {
-      type: "string",
-      value: "NAME",
-      help: "with --repo: `openai` pays a setup agent where detection is not enough",
-    },
-    write: {
-      type: "boolean",
-      help: "with --repo: add the commands and the recipe to .github/quorum.yml",
-    },
-    json: { type: "boolean", help: "print the result as JSON" },
+    for: option("WHAT", "what to check for: `demo`, `run` or `start`; by default demo and run"),
+    repo: option("PATH", "check this repository instead of the machine: install, build and tests"),
+    project: option("NAME", "with --repo: one of its `projects`"),
+    test: option("CMD", "with --repo: the test command to try"),
+    runs: option(
+      "N",
+      "with --repo: test runs to find flaky tests; by default up to 3 within ten seconds",
+    ),
+    model: option("NAME", "with --repo: `openai` pays a setup agent where detection is not enough"),
+    write: flag("with --repo: add the commands and the recipe to .github/quorum.yml"),
+    json: flag("print the result as JSON"),
   },
   async run(values, { obstacle }) {
     const repo = textOf(values, "repo");

@@ -15,7 +15,7 @@ import {
 import { causeOf } from "../../engine/log.ts";
 import { hasContent, spoolFiles } from "../../service/webhook-spool.ts";
 import { appSettings, connectTo } from "../stored-runs.ts";
-import { Misuse, Refusal, textOf, type OptionValues, type Verb } from "../verb.ts";
+import { flag, Misuse, option, Refusal, textOf, type OptionValues, type Verb } from "../verb.ts";
 
 interface ForgetRequest {
   readonly scope: EraseScope;
@@ -30,22 +30,16 @@ export const verb: Verb = {
     "Deletes what matches every option from the app's data, in QUORUM_DATABASE_URL or\n" +
     "QUORUM_DATA. Without PostgreSQL, stop the app first. Nothing on GitHub is changed.",
   options: {
-    installation: {
-      type: "string",
-      value: "ID",
-      help: "GitHub's id of the installation, which ends the address of its settings page",
-    },
-    repository: {
-      type: "string",
-      value: "ID",
-      help: "GitHub's id of the repository: 1007 for the run 1007/1-k3fa",
-    },
-    "older-than": {
-      type: "string",
-      value: "DAYS",
-      help: "only runs that ended more than this many days ago; without it, open runs too",
-    },
-    "dry-run": { type: "boolean", help: "list the runs, and delete nothing" },
+    installation: option(
+      "ID",
+      "GitHub's id of the installation, which ends the address of its settings page",
+    ),
+    repository: option("ID", "GitHub's id of the repository: 1007 for the run 1007/1-k3fa"),
+    "older-than": option(
+      "DAYS",
+      "only runs that ended more than this many days ago; without it, open runs too",
+    ),
+    "dry-run": flag("list the runs, and delete nothing"),
   },
   async run(values) {
     const request = requestOf(values);

@@ -7,13 +7,13 @@ import { hosts, isHostName, type Host } from "../agents/hosts.ts";
 import { endTurn, startTurn, type Word } from "../agents/turn-hook.ts";
 import { findCheckout } from "../agents/turn.ts";
 import { callersFolder } from "../terminal.ts";
-import { operandsOf, Refusal, type Verb } from "../verb.ts";
+import { flag, operandsOf, Refusal, type Verb } from "../verb.ts";
 
 const names = [...Object.keys(hosts), "pre-push"].join(", ");
 
 export const verb: Verb = {
   takesOperands: true,
-  options: { start: { type: "boolean", help: "a turn starts: only note the state of the code" } },
+  options: { start: flag("a turn starts: only note the state of the code") },
   usage: `npm run quorum -- hook NAME\n\nNAME is one of ${names}. \`init\` sets these hooks up.`,
 
   async run(values) {

@@ -28,10 +28,7 @@ import {
   type WorkflowOptions,
 } from "../init/workflow.ts";
 import { callersFolder } from "../terminal.ts";
-import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
-
-const text = (value: string, help: string) => ({ type: "string", value, help }) as const;
-const flag = (help: string) => ({ type: "boolean", help }) as const;
+import { flag, Misuse, option, textOf, type OptionValues, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:
@@ -39,17 +36,17 @@ export const verb: Verb = {
     "npm run quorum -- init --repo PATH --agent claude,codex\n\n" +
     "Prices and limits that are set as variables, such as QUORUM_DAY_USD, are written too.",
   options: {
-    repo: text("PATH", "a folder in your repository; default: the current one"),
-    agent: text("NAMES", "no workflow, but set up claude, codex, cursor or gemini; use commas"),
+    repo: option("PATH", "a folder in your repository; default: the current one"),
+    agent: option("NAMES", "no workflow, but set up claude, codex, cursor or gemini; use commas"),
     "pre-commit": flag("no workflow, but add a pre-push hook to pre-commit's settings"),
-    action: text("OWNER/REPO[@TAG]", "where Quorum is released; default: this checkout's origin"),
-    label: text("NAME", "label whose runs wait for approval; default: QUORUM_LABEL or quorum"),
-    "label-auto": text(
+    action: option("OWNER/REPO[@TAG]", "where Quorum is released; default: this checkout's origin"),
+    label: option("NAME", "label whose runs wait for approval; default: QUORUM_LABEL or quorum"),
+    "label-auto": option(
       "NAME",
       "label whose runs proceed; default: QUORUM_LABEL_AUTO or quorum:auto",
     ),
-    model: text("NAMES", "models, separated by commas; default: QUORUM_MODEL"),
-    "base-url": text("URL", "address of the model server; default: OPENAI_BASE_URL"),
+    model: option("NAMES", "models, separated by commas; default: QUORUM_MODEL"),
+    "base-url": option("URL", "address of the model server; default: OPENAI_BASE_URL"),
     app: flag("act as a GitHub App, so that CI starts without approval"),
     "other-ci": flag("also start on results from CI other than GitHub Actions; default: detected"),
     force: flag("replace a workflow that has other content"),

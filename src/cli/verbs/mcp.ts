@@ -7,7 +7,7 @@ import { openMcpServer } from "../agents/mcp-server.ts";
 import { serveRepositories } from "../agents/served-repositories.ts";
 import { onSignals } from "../interrupt.ts";
 import { callersFolder } from "../terminal.ts";
-import { numberOf, operandsOf, Refusal, textOf, type Verb } from "../verb.ts";
+import { numberOf, operandsOf, option, Refusal, textOf, type Verb } from "../verb.ts";
 
 /** The shortest time after which a host is known to give up on a tool is 60 seconds. */
 const waitSeconds = 45;
@@ -15,16 +15,11 @@ const tooLarge = "A request has more than 10 MiB. Start the server again, and se
 
 export const verb: Verb = {
   options: {
-    repo: {
-      type: "string",
-      value: "PATH",
-      help: "the repository to serve (default: the current folder); name more after the options",
-    },
-    wait: {
-      type: "string",
-      value: "SECONDS",
-      help: `answer with a handle after this time (default: ${waitSeconds})`,
-    },
+    repo: option(
+      "PATH",
+      "the repository to serve (default: the current folder); name more after the options",
+    ),
+    wait: option("SECONDS", `answer with a handle after this time (default: ${waitSeconds})`),
   },
   takesOperands: true,
   usage: "npm run quorum -- init --agent claude --repo ~/project   # registers this server",

@@ -9,7 +9,7 @@ import { copyAll, type CopyCounts } from "../../engine/stored-data.ts";
 import { dataFolder, isDatabaseUrl } from "../../service/settings.ts";
 import { emptySpool, spoolFiles } from "../../service/webhook-spool.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
-import { Misuse, Refusal, textOf, type Verb } from "../verb.ts";
+import { Misuse, option, Refusal, textOf, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:
@@ -17,16 +17,11 @@ export const verb: Verb = {
     "npm run quorum -- move --to .quorum\n\n" +
     "Stop the app first. The source keeps its data, but the app no longer starts on it.",
   options: {
-    to: {
-      type: "string",
-      value: "PLACE",
-      help: "a PostgreSQL URL, `postgres` for QUORUM_DATABASE_URL, or a folder",
-    },
-    from: {
-      type: "string",
-      value: "PLACE",
-      help: "the same; default QUORUM_DATA, or for a move to a folder QUORUM_DATABASE_URL",
-    },
+    to: option("PLACE", "a PostgreSQL URL, `postgres` for QUORUM_DATABASE_URL, or a folder"),
+    from: option(
+      "PLACE",
+      "the same; default QUORUM_DATA, or for a move to a folder QUORUM_DATABASE_URL",
+    ),
   },
   async run(values) {
     const { env } = loadServiceEnvironment();

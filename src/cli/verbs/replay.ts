@@ -22,7 +22,7 @@ import {
   runOption,
   withStoredRuns,
 } from "../stored-runs.ts";
-import { Misuse, Refusal, type Verb } from "../verb.ts";
+import { flag, Misuse, option, Refusal, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   usage:
@@ -30,9 +30,9 @@ export const verb: Verb = {
     "The journal is only read, so the app can keep running. The exit code is 1 if it was changed.",
   options: {
     journal: journalOption,
-    run: { type: "string", value: "ID", help: "one run, such as 1007/1-k3fa; all by default" },
+    run: option("ID", "one run, such as 1007/1-k3fa; all by default"),
     hash: hashOption,
-    check: { type: "boolean", help: "print only the result of checking the hash chain" },
+    check: flag("print only the result of checking the hash chain"),
   },
   async run(values) {
     const [wanted, hash] = [runOption(values), expectedHash(values)];

@@ -44,7 +44,7 @@ import { openLocalSetups } from "../setup-agent.ts";
 import { approveOnTerminal, askOnTerminal, confirmOnTerminal } from "../terminal-questions.ts";
 import { asInvoked } from "../terminal.ts";
 import { openTiming, testCommands } from "../timing.ts";
-import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
+import { flag, Misuse, option, textOf, type OptionValues, type Verb } from "../verb.ts";
 import { requireGit } from "../versions.ts";
 
 const say = (line: string): void => console.log(visible(line));
@@ -57,57 +57,35 @@ export const verb = {
     "npm run quorum -- run --repo PATH --issue FILE.md [--test 'npm test'] [--model openai]\n" +
     "npm run quorum -- run --repo PATH --issue FILE.md --model book --answers FILE",
   options: {
-    repo: { type: "string", value: "PATH", help: "the git repository; its last commit is copied" },
+    repo: option("PATH", "the git repository; its last commit is copied"),
     issue: {
       type: "string",
       value: "FILE.md",
       takesSeveral: true,
       help: "the issue, with its title in the first line; several files or a folder are a backlog",
     },
-    test: {
-      type: "string",
-      value: "CMD",
-      help: "test command to use instead of the repository's own",
-    },
-    project: {
-      type: "string",
-      value: "NAME",
-      help: "one of the `projects` of the settings; by default the issue chooses",
-    },
-    model: {
-      type: "string",
-      value: "NAME",
-      help: "`book` or `openai`; by default the book where one is given",
-    },
-    answers: { type: "string", value: "FILE", help: "the answer book for `--model book`" },
-    keep: {
-      type: "string",
-      value: "FOLDER",
-      help:
-        "folder for the copy and the journal, new or with a run to resume; " +
-        "else a temporary one",
-    },
-    budget: {
-      type: "string",
-      value: "AMOUNT",
-      help: "the run's total budget in dollars; with --keep it raises that of a kept run",
-    },
-    approve: {
-      type: "string",
-      value: "NAMES",
-      help: "with --keep: approves a new project, packages or units, separated by commas",
-    },
-    reject: {
-      type: "string",
-      value: "NAME",
-      help: "with --keep: rejects a new package or project",
-    },
-    choose: {
-      type: "string",
-      value: "ANSWER",
-      help: "with --keep: overrules decisions, as in '1b 4b', or answers a question",
-    },
-    timing: { type: "boolean", help: "at the end, show where the time went" },
+    test: option("CMD", "test command to use instead of the repository's own"),
+    project: option("NAME", "one of the `projects` of the settings; by default the issue chooses"),
+    model: option("NAME", "`book` or `openai`; by default the book where one is given"),
+    answers: option("FILE", "the answer book for `--model book`"),
+    keep: option(
+      "FOLDER",
+      "folder for the copy and the journal, new or with a run to resume; else a temporary one",
+    ),
+    budget: option(
+      "AMOUNT",
+      "the run's total budget in dollars; with --keep it raises that of a kept run",
+    ),
+    approve: option(
+      "NAMES",
+      "with --keep: approves a new project, packages or units, separated by commas",
+    ),
+    reject: option("NAME", "with --keep: rejects a new package or project"),
+    choose: option(
+      "ANSWER",
+      "with --keep: overrules decisions, as in '1b 4b', or answers a question",
+    ),
+    timing: flag("at the end, show where the time went"),
   },
   run: (values, terminal, observer?: RunObserver) =>
     runInterruptibly(async (interrupt) => {

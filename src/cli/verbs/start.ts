@@ -5,7 +5,7 @@ import { dataFolder } from "../../service/settings.ts";
 import { offerAppSetup } from "../app-setup/offer.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
 import { onSignals, shutdownDeadline } from "../interrupt.ts";
-import { Refusal, type Verb } from "../verb.ts";
+import { flag, Refusal, type Verb } from "../verb.ts";
 
 const hint =
   "\nTo create the app in a browser instead, start in a terminal, or run " +
@@ -17,7 +17,7 @@ export const verb: Verb = {
     "docs/settings.md lists the settings,\nwhich may also be in .env; " +
     "`npm run quorum -- doctor --for start` checks them.",
   options: {
-    setup: { type: "boolean", help: "without an app, print that link even outside a terminal" },
+    setup: flag("without an app, print that link even outside a terminal"),
     role: { type: "string", help: "with QUORUM_DATABASE_URL: web, worker or all (the default)" },
   },
   async run(values, terminal) {

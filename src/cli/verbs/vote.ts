@@ -29,7 +29,7 @@ import { host } from "../container/host.ts";
 import { issueOf } from "../issue-file.ts";
 import { probeOf, withoutProbe } from "../probe-file.ts";
 import { callersFolder } from "../terminal.ts";
-import { Misuse, operandsOf, textOf, type OptionValues, type Verb } from "../verb.ts";
+import { flag, Misuse, operandsOf, option, textOf, type OptionValues, type Verb } from "../verb.ts";
 
 const exitCodes = { elected: 0, refused: 1, undecided: 2 } as const;
 const { repo, model, probe, test, project, budget, json } = sharedOptions;
@@ -37,19 +37,14 @@ const { repo, model, probe, test, project, budget, json } = sharedOptions;
 export const verb: Verb = {
   options: {
     repo,
-    base: {
-      type: "string",
-      value: "REF",
-      help: "apply the candidates to this (default: where the newest one left the main branch)",
-    },
-    issue: {
-      type: "string",
-      value: "FILE",
-      help: "what the candidates are to do; a model needs it",
-    },
+    base: option(
+      "REF",
+      "apply the candidates to this (default: where the newest one left the main branch)",
+    ),
+    issue: option("FILE", "what the candidates are to do; a model needs it"),
     model,
     probe,
-    quick: { type: "boolean", help: "run only the probe, and name no winner" },
+    quick: flag("run only the probe, and name no winner"),
     test,
     project,
     budget,
