@@ -70,6 +70,17 @@ export function textOf(values: OptionValues, name: string): string | null {
 export const textsOf = (values: OptionValues, name: string): readonly string[] =>
   [values[name]].flat().filter((one) => typeof one === "string");
 
-export function operandsOf({ operands }: OptionValues): readonly string[] {
-  return typeof operands === "object" ? operands : [];
+export const operandsOf = (values: OptionValues): readonly string[] => textsOf(values, "operands");
+
+/** A command's arguments again. Values are joined to their options, so none is read as another. */
+export function commandArguments(verb: string, values: OptionValues): readonly string[] {
+  const { operands: _, ...options } = values;
+  const operands = operandsOf(values);
+  return [
+    verb,
+    ...Object.entries(options).flatMap(([name, value]) =>
+      value === true ? `--${name}` : [value].flat().map((one) => `--${name}=${String(one)}`),
+    ),
+    ...(operands.length > 0 ? ["--", ...operands] : []),
+  ];
 }

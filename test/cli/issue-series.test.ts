@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { commandArguments } from "../../src/cli/container/arguments.ts";
 import { seriesOf } from "../../src/cli/issue-series.ts";
+import { commandArguments } from "../../src/cli/verb.ts";
 import { write } from "./halves.ts";
 
 function titlesOf(files: Record<string, string>, ...named: string[]) {

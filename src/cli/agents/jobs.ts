@@ -5,6 +5,7 @@ import { EventEmitter, once } from "node:events";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import pLimit from "p-limit";
+import { commandArguments } from "../verb.ts";
 import type { Command } from "./warm-probes.ts";
 
 interface Outcome {
@@ -25,22 +26,13 @@ export interface Job {
 /** Older results are forgotten. */
 const [jobsMax, stepsMax] = [20, 20];
 
-/** Each value is joined to its option, so that none can be read as another option. */
-const argumentsOf = ({ verb, options, operands }: Command): readonly string[] => [
-  verb,
-  ...Object.entries(options).map(
-    ([name, value]) => `--${name}${value === true ? "" : `=${value}`}`,
-  ),
-  ...(operands.length > 0 ? ["--", ...operands] : []),
-];
-
 async function runCommand(command: Command, signal: AbortSignal, onStep: (step: string) => void) {
   if (signal.aborted) return "";
-  const child = spawn(
-    process.execPath,
-    [...process.execArgv, ...process.argv.slice(1, 2), ...argumentsOf(command)],
-    { cwd: command.folder, env: { ...process.env, INIT_CWD: command.folder } },
-  );
+  const { verb, options, operands, folder } = command;
+  const own = [...process.execArgv, ...process.argv.slice(1, 2)];
+  const args = [...own, ...commandArguments(verb, { ...options, operands })];
+  const env = { ...process.env, INIT_CWD: folder };
+  const child = spawn(process.execPath, args, { cwd: folder, env });
   signal.addEventListener("abort", () => child.kill());
   // A command that is refused does not read its input.
   child.stdin.on("error", () => {}).end(command.input);

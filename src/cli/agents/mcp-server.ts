@@ -2,9 +2,9 @@
 import { setTimeout } from "node:timers/promises";
 import { McpServer, type CallToolResult, type ServerContext } from "@modelcontextprotocol/server";
 import { z } from "zod";
-import { packageText } from "../../core/package-files.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { candidatesMax, candidatesMin } from "../../features/vote/model/result.ts";
+import { ownManifest } from "../container/engine.ts";
 import { Refusal } from "../verb.ts";
 import type { Job, Jobs } from "./jobs.ts";
 import type { ServedRepositories } from "./served-repositories.ts";
@@ -92,9 +92,7 @@ const optionsOf = ({ base, test, description, script }: Input) => ({
 });
 
 export function openMcpServer({ jobs, repositories, patienceMs }: Serving): McpServer {
-  const { version } = z
-    .object({ version: z.string() })
-    .parse(JSON.parse(packageText("package.json")));
+  const { version } = ownManifest();
   const server = new McpServer({ name: "quorum", version }, { instructions: prompts("server") });
   const inputs = inputsOf();
   // No tool changes the checkout. Installs reach package registries, and nothing else does.
@@ -104,15 +102,10 @@ export function openMcpServer({ jobs, repositories, patienceMs }: Serving): McpS
     const { candidates: operands = [], script = "" } = input;
     const folder = repositories.findCheckout(input.repository || undefined);
     for (const name of operands) repositories.requireCandidate(name, folder);
-    const [verb, options] = [
-      input.candidates ? "vote" : "check",
-      { ...optionsOf(input), ...more },
-    ] as const;
-    return follow(
-      jobs.start({ verb, options, operands, folder, input: script }),
-      context,
-      patienceMs,
-    );
+    const verb = input.candidates ? "vote" : "check";
+    const options = { ...optionsOf(input), ...more };
+    const job = jobs.start({ verb, options, operands, folder, input: script });
+    return follow(job, context, patienceMs);
   };
   server.registerTool(
     "check",

@@ -1,7 +1,6 @@
 // What a command's container gets: the engine's arguments, and the host's variables and servers.
 import { insideHostname } from "../../adapters/sandbox/bubblewrap.ts";
 import type { Environment } from "../../service/settings.ts";
-import type { OptionValues } from "../verb.ts";
 import type { Mount } from "./paths.ts";
 
 export interface Engine {
@@ -73,18 +72,6 @@ export function runArguments(engine: Engine, container: Container): readonly str
     mounts.map(mountOption),
     ["--entrypoint=tini", image, "--", "node", "/opt/quorum/dist/src/cli/container/relay.js"],
   ].flat();
-}
-
-/** The command's arguments again, from what they were read as. */
-export function commandArguments(verb: string, values: OptionValues): readonly string[] {
-  const { operands, ...options } = values;
-  return [
-    verb,
-    ...Object.entries(options).flatMap(([name, value]) =>
-      value === true ? `--${name}` : [value].flat().map((one) => `--${name}=${String(one)}`),
-    ),
-    ...(typeof operands === "object" ? ["--", ...operands] : []),
-  ];
 }
 
 const passed = /^(?:(?:QUORUM|OPENAI|ANTHROPIC)_\w+|(?:GH|GITHUB)_TOKEN|GITHUB_API_URL)$/u;

@@ -12,9 +12,8 @@ import { isCiJob } from "../ci/job.ts";
 import { Interrupted, onSignals, runInterruptibly } from "../interrupt.ts";
 import { environment } from "../secrets.ts";
 import { isInstalled, type Terminal } from "../terminal.ts";
-import { Misuse, Refusal, type OptionValues, type Verb } from "../verb.ts";
+import { commandArguments, Misuse, Refusal, type OptionValues, type Verb } from "../verb.ts";
 import {
-  commandArguments,
   homeFolder,
   loopbackAddresses,
   passedVariables,

@@ -2,13 +2,13 @@
 import { expect, it } from "vitest";
 import { services } from "../../../scripts/deploy/compose.ts";
 import {
-  commandArguments,
   loopbackAddresses,
   passedVariables,
   runArguments,
   type Container,
   type Engine,
 } from "../../../src/cli/container/arguments.ts";
+import { commandArguments } from "../../../src/cli/verb.ts";
 
 const docker: Engine = { program: "docker", kind: "docker", isRootless: false, isX64: true };
 const ann = { uid: 501, gid: 20 };
