@@ -1,5 +1,7 @@
 // Terminal output: log lines from a chosen level, and the message for an unexpected error.
 import { basename } from "node:path";
+import { addAbortSignal } from "node:stream";
+import { text } from "node:stream/consumers";
 import { visible } from "../core/report/markdown.ts";
 import { unexpectedErrorText, type ErrorCause } from "../core/report/terminal/unexpected-error.ts";
 import type { Log } from "../engine/log.ts";
@@ -80,6 +82,14 @@ export const helpAsInvoked = (text: string): string =>
 export function callersFolder(): string {
   const { npm_lifecycle_event: script, INIT_CWD: folder } = process.env;
   return script === "quorum" && folder ? folder : process.cwd();
+}
+
+const inputLimitMs = 5000;
+
+/** What a hook's caller has sent, less a byte order mark. Empty if that does not end in time. */
+export async function readHookInput(): Promise<string> {
+  if (process.stdin.isTTY) return "";
+  return text(addAbortSignal(AbortSignal.timeout(inputLimitMs), process.stdin)).catch(() => "");
 }
 
 // Reads an error that nobody caught: what the machine refused, or a bug.

@@ -1,9 +1,7 @@
 // The hook that pre-commit runs before a push: only a proved regression stops the push.
-import { addAbortSignal } from "node:stream";
-import { text } from "node:stream/consumers";
 import { checkText } from "../../features/check/report/result.ts";
 import { commitBelow, commitOf, gitFields } from "../checkout/git.ts";
-import { asInvoked } from "../terminal.ts";
+import { asInvoked, readHookInput } from "../terminal.ts";
 import { checkInChild } from "./child-check.ts";
 import { findCheckout } from "./turn.ts";
 
@@ -19,15 +17,8 @@ export async function checkPush(folder: string): Promise<number> {
   }
   // The range also holds what a merge or a rebase has brought, but a remote has that already.
   const known = ["--not", "--remotes", "--end-of-options", ...(from ? [from] : [])];
-  const own = gitFields(
-    top,
-    "rev-list",
-    "--ignore-missing",
-    "--topo-order",
-    "--parents",
-    head,
-    ...known,
-  );
+  const order = ["--ignore-missing", "--topo-order", "--parents"];
+  const own = gitFields(top, "rev-list", ...order, head, ...known);
   if (own.length === 0) return skip("Every commit of this push is on a remote already.");
   const below = commitBelow(top, own, from || head);
   const base = below ? [`--base=${below}`] : [];
@@ -41,11 +32,8 @@ export async function checkPush(folder: string): Promise<number> {
 /** pre-commit names none for a push that begins with the first commit. Git itself writes lines. */
 async function readRange(): Promise<readonly (string | undefined)[]> {
   const { PRE_COMMIT_FROM_REF: from, PRE_COMMIT_TO_REF: to } = process.env;
-  if (from || to || process.stdin.isTTY) return [from, to];
-  const input = await text(addAbortSignal(AbortSignal.timeout(5000), process.stdin)).catch(
-    () => "",
-  );
-  const [, local, , remote = ""] = input.split(/\s/u);
+  if (from || to) return [from, to];
+  const [, local, , remote = ""] = (await readHookInput()).split(/\s/u);
   return [remote.replace(/^0+$/u, ""), local];
 }
 

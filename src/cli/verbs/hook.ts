@@ -1,12 +1,11 @@
 // `quorum hook`: what a coding agent runs at both ends of a turn, and pre-commit before a push.
-import { addAbortSignal } from "node:stream";
-import { text } from "node:stream/consumers";
 import { z } from "zod";
 import { flat } from "../../core/report/markdown.ts";
+import { jsonIn } from "../../core/text/json.ts";
 import { hosts, isHostName, type Host } from "../agents/hosts.ts";
 import { endTurn, startTurn, type Word } from "../agents/turn-hook.ts";
 import { findCheckout } from "../agents/turn.ts";
-import { callersFolder } from "../terminal.ts";
+import { callersFolder, readHookInput } from "../terminal.ts";
 import { flag, operandsOf, Refusal, type Verb } from "../verb.ts";
 
 const names = [...Object.keys(hosts), "pre-push"].join(", ");
@@ -41,7 +40,8 @@ function answerOf(host: Host, word: Word): object {
 }
 
 async function hear(isStart: boolean): Promise<Word> {
-  const input = await readInput();
+  // The hook can work without any of the fields.
+  const input = inputShape.safeParse(jsonIn(await readHookInput())).data ?? {};
   // Cursor names no folder, but starts a project's hooks in that project.
   const last = input.cwd || callersFolder();
   // The agent may have ended in a folder outside its project.
@@ -62,16 +62,3 @@ const inputShape = z.object({
   conversation_id: field,
   status: field,
 });
-
-const inputLimitMs = 5000;
-
-/** The hook can work without any of the fields. `text` drops a byte order mark. */
-async function readInput(): Promise<z.infer<typeof inputShape>> {
-  if (process.stdin.isTTY) return {};
-  try {
-    const input = await text(addAbortSignal(AbortSignal.timeout(inputLimitMs), process.stdin));
-    return inputShape.parse(JSON.parse(input));
-  } catch {
-    return {};
-  }
-}
