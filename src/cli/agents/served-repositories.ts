@@ -2,8 +2,9 @@
 // worktrees. The server runs outside its host's sandbox, so an agent must not point it elsewhere.
 import { existsSync, realpathSync } from "node:fs";
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
-import { git, openCheckout } from "../checkout/checkout.ts";
+import { openCheckout } from "../checkout/checkout.ts";
 import { worktreesOf } from "../checkout/elsewhere.ts";
+import { git, gitText } from "../checkout/git.ts";
 import { Refusal } from "../verb.ts";
 
 const realPathOf = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
@@ -15,8 +16,8 @@ function isWithin(folder: string, path: string): boolean {
 
 /** The folder that holds the history. */
 function commonOf(folder: string): string | null {
-  const said = git(folder, "rev-parse", "--path-format=absolute", "--git-common-dir");
-  return said.ok ? realPathOf(said.value.trim()) : null;
+  const common = gitText(folder, "rev-parse", "--path-format=absolute", "--git-common-dir");
+  return common && realPathOf(common);
 }
 
 /** A worktree counts only if it names the repository in turn, since anybody can list a folder. */
@@ -33,10 +34,8 @@ const otherFolder =
 
 /** @param folders those on the command line. One may become a repository only later. */
 export function serveRepositories(folders: readonly string[]) {
-  const topOf = (folder: string): string => {
-    const said = git(folder, "rev-parse", "--show-toplevel");
-    return realPathOf(said.ok ? resolve(said.value.trim()) : folder);
-  };
+  const topOf = (folder: string): string =>
+    realPathOf(resolve(gitText(folder, "rev-parse", "--show-toplevel") ?? folder));
   const tops = folders.map(topOf);
   const histories = [...tops, ...tops.flatMap((top) => commonOf(top) ?? [])];
   const refuse = (name: string): Refusal =>

@@ -1,10 +1,10 @@
 // The candidates of a vote as a person names them, each as files on top of one base, and the
 // branch that it offers.
-import { existsSync, mkdtempSync, rmSync, statSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, mkdtempSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
 import { copyExternal, readTree, writeTree } from "../../adapters/git/trees.ts";
+import { withTemporaryFolder } from "../../adapters/make-folder.ts";
 import { sha } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Entry, Tree } from "../../core/tree.ts";
@@ -126,18 +126,17 @@ export async function readCandidates(
   const named = names.map((name) => findSource(name, checkout, given, from));
   const sources = given === null ? withNearerForks(checkout, named) : named;
   const commit = chooseBase(checkout, sources, given);
-  const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
   const known = new Map<string, Entry>();
   const notes = uncommittedNotes(checkout, sources);
   /** The names of those that were not read, or only in part. */
   const unread: string[] = [];
-  async function readCommit(id: string): Promise<Tree> {
+  async function readCommit(dir: string, id: string): Promise<Tree> {
     requireFilesOf(checkout.path, id);
     await copyCommit(dir, checkout.path, id, { branch: `copy-${id}`, shallow: true });
     await copyExternal(dir, checkout.path, id);
     return readTree(dir, id, known);
   }
-  async function read(source: Source, base: Tree): Promise<Entrant> {
+  async function read(dir: string, source: Source, base: Tree): Promise<Entrant> {
     const { name } = source;
     if (source.kind === "patch") {
       const applied = await applyPatchFile(dir, commit, source.file);
@@ -152,26 +151,25 @@ export async function readCandidates(
       }
       return { name, tree: await readTree(dir, id, known) };
     }
+    const { checkout: own, fork } = source;
     const sides =
       source.kind === "worktree"
-        ? await readSides(source.checkout, source.fork)
-        : { base: await readCommit(source.fork), head: await readCommit(source.checkout.head) };
+        ? await readSides(own, fork)
+        : { base: await readCommit(dir, fork), head: await readCommit(dir, own.head) };
     if ("notes" in sides) notes.push(...sides.notes.map((note) => `${name}: ${note}`));
-    const hidden = source.kind === "worktree" ? hiddenWorkIn(source.checkout.path) : [];
+    const hidden = source.kind === "worktree" ? hiddenWorkIn(own.path) : [];
     if (hidden[0]) {
       unread.push(name);
       notes.push(`${name} was judged without its work in ${shortList(hidden)}. Commit that.`);
     }
     return entrantOf(name, sides, base);
   }
-  try {
-    const base = await readCommit(commit);
+  return await withTemporaryFolder("quorum-copy-", async (dir) => {
+    const base = await readCommit(dir, commit);
     const entrants: Entrant[] = [];
-    for (const source of sources) entrants.push(await read(source, base));
+    for (const source of sources) entrants.push(await read(dir, source, base));
     return { commit, base, entrants, notes, unread };
-  } finally {
-    rmSync(dir, { recursive: true, force: true });
-  }
+  });
 }
 
 /** Puts a candidate and the commits on a branch of a new repository in the temporary folder. */
@@ -186,7 +184,7 @@ export async function writeOffer(
   await copyCommit(repository, checkout.path, base.commit, { shallow: true });
   if (!base.tree) await copyExternal(repository, checkout.path, base.commit);
   let onto = sha(base.commit);
-  let tree = base.tree ?? (await readTree(repository, base.commit, new Map()));
+  let tree = base.tree ?? (await readTree(repository, base.commit));
   async function commit(input: string, next: Tree): Promise<void> {
     const id = await writeTree(repository, { onto, changes: changesBetween(tree, next) });
     onto = sha(await gitInCopy(repository, ["commit-tree", id, "-p", onto], { input }));

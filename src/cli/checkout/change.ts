@@ -11,7 +11,15 @@ import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limi
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
 import { git, requireFilesOf, type Checkout } from "./checkout.ts";
-import { commitOf, gitFields, isAncestor, isShallow, neverMeant, uncommittedFiles } from "./git.ts";
+import {
+  commitOf,
+  gitFields,
+  gitText,
+  isAncestor,
+  isShallow,
+  neverMeant,
+  uncommittedFiles,
+} from "./git.ts";
 import { hasUncommittedWork, submodulesOf } from "./submodules.ts";
 
 const remoteBases = ["upstream", "origin"].map((remote) =>
@@ -85,11 +93,10 @@ function adviceOnBase(path: string): string {
     return "To check uncommitted work against the only commit, add --base HEAD.";
   }
   const order = ["--no-contains=HEAD", "--sort=-committerdate", "--format=%(refname:short)"];
-  const others = git(path, "for-each-ref", "--count=1", ...order, "refs/heads", "refs/remotes");
-  const other = others.ok ? others.value.trim() : "";
+  const other = gitText(path, "for-each-ref", "--count=1", ...order, "refs/heads", "refs/remotes");
   return (
     "Name the branch or commit that your work started from with --base" +
-    `${other && `, such as --base ${shellWord(other)}`}. ` +
+    `${other ? `, such as --base ${shellWord(other)}` : ""}. ` +
     "With --base HEAD^, only the last commit and uncommitted work are checked."
   );
 }
@@ -118,8 +125,7 @@ export function stackedNotes({ path, head }: Checkout, base: string): readonly s
 /** Oldest first. */
 export function commitMessages({ path, head }: Checkout, base: string): string {
   const options = ["--no-show-signature", "--reverse", "--max-count=50", "--format=%B"];
-  const said = git(path, "log", ...options, `${base}..${head}`, "--");
-  return said.ok ? said.value.trim() : "";
+  return gitText(path, "log", ...options, `${base}..${head}`, "--") ?? "";
 }
 
 const [dayMs, oldDays] = [86_400_000, 60];
@@ -196,8 +202,8 @@ async function writeWorkingTree(
   const sizes = paths.map((path) => ({ path, size: sizeOf(join(place.path, path)) }));
   requireWithinTreeLimits(sizes, treeLimits);
   const habits = ["core.autocrlf", "core.fileMode"].flatMap((key) => {
-    const said = git(place.path, "config", "--get", key);
-    return said.ok ? ["-c", `${key}=${said.value.trim()}`] : [];
+    const value = gitText(place.path, "config", "--get", key);
+    return value === null ? [] : ["-c", `${key}=${value}`];
   });
   await gitInCopy(dir, ["read-tree", place.head]);
   const update = ["update-index", "--add", "--remove", "--replace", "-z", "--stdin"];

@@ -3,7 +3,7 @@ import { basename, resolve } from "node:path";
 import { decodeText } from "../../core/text/encoding.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
-import { git, gitFields } from "./git.ts";
+import { git, gitFields, gitText } from "./git.ts";
 import { hasUncommittedWork } from "./submodules.ts";
 
 export { git } from "./git.ts";
@@ -47,8 +47,7 @@ export function openCheckout(given: string): Checkout {
     );
   }
   requireCopyable(folder);
-  const top = git(folder, "rev-parse", "--show-toplevel");
-  const path = top.ok ? top.value.trim() : folder;
+  const path = gitText(folder, "rev-parse", "--show-toplevel") ?? folder;
   return {
     path,
     head: head.value.trim(),
@@ -60,10 +59,8 @@ export function openCheckout(given: string): Checkout {
   };
 }
 
-export function committedFiles({ path }: Checkout): readonly string[] {
-  const said = git(path, "ls-tree", "-rz", "--name-only", "HEAD");
-  return said.ok ? said.value.split("\0") : [];
-}
+export const committedFiles = ({ path }: Checkout): readonly string[] =>
+  gitFields(path, "ls-tree", "-r", "-z", "--name-only", "HEAD");
 
 /** The last commit as git stores it, and the nearest tag. */
 export function originOf({ path, head }: Checkout) {
@@ -85,15 +82,8 @@ const emptyTree = "4b825dc642cb6eb9a060e54bf8d69288fbee4904";
 
 /** A checkout is only read, so Quorum downloads nothing into it. Throws Refusal. */
 export function requireFilesOf(folder: string, commit: string): void {
-  const objects = gitFields(
-    folder,
-    "rev-list",
-    "--objects",
-    "--no-walk",
-    "--missing=print",
-    commit,
-    "--",
-  );
+  const options = ["--objects", "--no-walk", "--missing=print"];
+  const objects = gitFields(folder, "rev-list", ...options, commit, "--");
   if (!objects.some((one) => one.startsWith("?"))) return;
   const which = commit === "HEAD" ? "its last commit" : `the commit ${commit.slice(0, 12)}`;
   if (!git(folder, "config", "--get-regexp", String.raw`\.(promisor|partialclone)$`).ok) {

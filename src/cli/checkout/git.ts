@@ -35,6 +35,12 @@ export function git(folder: string, ...args: readonly string[]): GitResult {
   }
 }
 
+/** The output without the whitespace around it. Null if git fails. */
+export function gitText(folder: string, ...args: readonly string[]): string | null {
+  const said = git(folder, ...args);
+  return said.ok ? said.value.trim() : null;
+}
+
 /** The lines of the output, or with `-z` its fields. None if git fails. */
 export function gitFields(folder: string, ...args: readonly string[]): readonly string[] {
   const said = git(folder, ...args);

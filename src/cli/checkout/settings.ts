@@ -4,6 +4,7 @@ import type { Config } from "../../core/config/settings.ts";
 import type { Entry } from "../../core/tree.ts";
 import { Refusal } from "../verb.ts";
 import { git, type Checkout } from "./checkout.ts";
+import { gitText } from "./git.ts";
 
 /** The committed settings, or the defaults. Throws Refusal when they are invalid. */
 export function settingsOf({ path, head }: Checkout): Config {
@@ -11,8 +12,7 @@ export function settingsOf({ path, head }: Checkout): Config {
   for (const file of settingsPaths) {
     const blob = git(path, "cat-file", "blob", `${head}:${file}`);
     if (!blob.ok) continue;
-    const listing = git(path, "ls-tree", head, file);
-    const isLink = listing.ok && listing.value.startsWith("120000");
+    const isLink = gitText(path, "ls-tree", head, file)?.startsWith("120000");
     files.set(file, { mode: isLink ? "120000" : "100644", content: blob.bytes });
   }
   return settingsIn(files);

@@ -5,8 +5,8 @@ import { jsonIn } from "../../core/text/json.ts";
 import { sanitize, sanitizePlain } from "../../core/text/sanitize.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 import type { Environment } from "../../service/settings.ts";
-import { git, type Checkout } from "../checkout/checkout.ts";
-import { isAncestor } from "../checkout/git.ts";
+import type { Checkout } from "../checkout/checkout.ts";
+import { gitText, isAncestor } from "../checkout/git.ts";
 
 export interface CiJob {
   /** The commit that the job was started for. */
@@ -31,15 +31,14 @@ export function readCiJob(checkout: Checkout, env: Environment): CiJob | null {
   if (!isCiJob(env)) return null;
   const job = env["GITLAB_CI"] === "true" ? readGitLabJob(env) : readGitHubJob(checkout, env);
   if (job === null) return null;
-  const origin = git(checkout.path, "remote", "get-url", "origin");
-  const isClone = origin.ok && repositoryIn(origin.value) === repositoryIn(job.url);
+  const origin = gitText(checkout.path, "remote", "get-url", "origin");
+  const isClone = origin !== null && repositoryIn(origin) === repositoryIn(job.url);
   return isClone || hasCommit(checkout, job.commit) ? job : null;
 }
 
 /** The last two parts of an address, which its forms for HTTPS and SSH share. */
 const repositoryIn = (url: string): string =>
   url
-    .trim()
     .toLowerCase()
     .replace(/(?:\.git)?\/?$/u, "")
     .split(/[/:]/u)
@@ -104,14 +103,14 @@ function readGitHubJob(checkout: Checkout, env: Environment): CiJob | null {
     return isMerge && hasCommit(checkout, own) ? `${own}^` : `origin/${pull.base.ref}`;
   }
   const url = `${site}/${name}`;
-  const persisted = git(checkout.path, "config", "--get-urlmatch", "http.extraheader", url);
+  const persisted = gitText(checkout.path, "config", "--get-urlmatch", "http.extraheader", url);
   const token = env["INPUT_WORKFLOW-TOKEN"] || env["GITHUB_TOKEN"];
   return {
     commit,
     target: findTarget(commit),
     description: descriptionOf(pull?.title, pull?.body ?? ""),
     url,
-    header: headerFor("x-access-token", token) ?? (persisted.ok ? persisted.value.trim() : null),
+    header: headerFor("x-access-token", token) ?? persisted,
     remedy: "Give the job `contents: read`, or set `fetch-depth: 0` for actions/checkout.",
   };
 }

@@ -20,7 +20,7 @@ import { cacheFolder } from "../../adapters/sandbox/install/cache-folder.ts";
 import { causeOf } from "../../engine/log.ts";
 import { openCheckout } from "../checkout/checkout.ts";
 import { worktreesOf } from "../checkout/elsewhere.ts";
-import { git } from "../checkout/git.ts";
+import { git, gitText } from "../checkout/git.ts";
 import { decodeTypedText } from "../typed-text.ts";
 import { callersFolder } from "../terminal.ts";
 import { operandsOf, Refusal, textOf, textsOf, type OptionValues } from "../verb.ts";
@@ -128,10 +128,7 @@ function showBorrowedObjects(files: Files, objects: string, seen: Set<string>): 
 
 /** The person's own git settings that decide what counts as changed, as variables. */
 function gitVariables(files: Files, top: string): Record<string, string> {
-  const get = (...args: readonly string[]): string | null => {
-    const said = git(top, "config", "--get", ...args);
-    return said.ok ? said.value.trim() : null;
-  };
+  const get = (...args: readonly string[]) => gitText(top, "config", "--get", ...args);
   const usual = join(process.env["XDG_CONFIG_HOME"] || join(homedir(), ".config"), "git/ignore");
   const ignored = resolve(top, get("--type=path", "core.excludesFile") || usual);
   const settings = Object.entries({
