@@ -17,73 +17,55 @@ export const replyProblem = (question: Question, text: string): string | null =>
   contractAnswerProblem(question, text) ??
   (answerTo(question, text) === null ? noSuchOptionText(question) : null);
 
-/** Asks until the answer fits. Null after an empty line, at the end of input, and once stopped. */
-export function askOnTerminal(
-  question: Question,
-  stop: AbortSignal,
-  input?: NodeJS.ReadableStream,
-  output?: NodeJS.WritableStream,
-): Promise<string | null> {
-  const how = question.options.length > 0 ? "A letter or your own words" : "Your answer";
-  const prompt = `${how} (Enter alone to answer later): `;
-  const problemOf = (line: string) => replyProblem(question, line);
-  return readAnswer({ text: questionText(question), prompt, problemOf }, stop, input, output);
-}
-
-/** Whether a person approves a new package by typing its name. Null as for `askOnTerminal`. */
-export async function confirmOnTerminal(
-  wanted: Package,
-  stop: AbortSignal,
-  input?: NodeJS.ReadableStream,
-  output?: NodeJS.WritableStream,
-): Promise<boolean | null> {
-  const asked: TerminalQuestion = {
-    text: `New package: ${visible(formatPackage(wanted))}\nA model chose it: check the registry.`,
-    prompt: "Type its name to approve, or no to reject (Enter alone to answer later): ",
-    problemOf: (line) => ([wanted.name, "no"].includes(line.trim()) ? null : "it is not the name"),
-  };
-  const answer = await readAnswer(asked, stop, input, output);
-  return answer === null ? null : answer !== "no";
-}
-
-/** Whether a person approves what the text shows by typing the name; otherwise it stays open. */
-export async function approveOnTerminal(
-  text: string,
-  name: string,
-  stop: AbortSignal,
-): Promise<boolean> {
-  const prompt = `Type ${name} to approve (Enter alone to decide later): `;
-  const problemOf = (line: string) =>
-    [name, "no"].includes(line.trim()) ? null : `it is not ${name}`;
-  return (await readAnswer({ text, prompt, problemOf }, stop)) === name;
-}
-
-interface TerminalQuestion {
-  readonly text: string;
-  readonly prompt: string;
-  readonly problemOf: (line: string) => string | null;
-}
-
-async function readAnswer(
-  { text, prompt, problemOf }: TerminalQuestion,
+/** The questions to the person at the terminal, which end with `stop`. */
+export function openDialog(
   stop: AbortSignal,
   input: NodeJS.ReadableStream = process.stdin,
   output: NodeJS.WritableStream = process.stderr,
-): Promise<string | null> {
-  // Without raw mode Ctrl-C stays a signal, which ends the run in order.
-  const lines = createInterface({ input, terminal: false, signal: stop });
-  output.write(`\n${text}\n${prompt}`);
-  try {
-    for await (const line of lines) {
-      if (line.trim() === "") break;
-      const problem = problemOf(line);
-      if (problem === null) return line.trim();
-      output.write(`That was not used: ${problem}.\n${prompt}`);
+) {
+  /** Asks until the answer fits. Null after an empty line, at the end of input, or once stopped. */
+  async function readAnswer(text: string, prompt: string, check: (line: string) => string | null) {
+    // Without raw mode Ctrl-C stays a signal, which ends the run in order.
+    const lines = createInterface({ input, terminal: false, signal: stop });
+    output.write(`\n${text}\n${prompt}`);
+    try {
+      for await (const line of lines) {
+        if (line.trim() === "") break;
+        const problem = check(line);
+        if (problem === null) return line.trim();
+        output.write(`That was not used: ${problem}.\n${prompt}`);
+      }
+      return null;
+    } finally {
+      lines.close();
     }
-    return null;
-  } finally {
-    lines.close();
   }
+
+  function ask(question: Question): Promise<string | null> {
+    const how = question.options.length > 0 ? "A letter or your own words" : "Your answer";
+    const prompt = `${how} (Enter alone to answer later): `;
+    return readAnswer(questionText(question), prompt, (line) => replyProblem(question, line));
+  }
+
+  /** Whether a person approves a new package by typing its name. Null without an answer. */
+  async function confirm(wanted: Package): Promise<boolean | null> {
+    const answer = await readAnswer(
+      `New package: ${visible(formatPackage(wanted))}\nA model chose it: check the registry.`,
+      "Type its name to approve, or no to reject (Enter alone to answer later): ",
+      (line) => ([wanted.name, "no"].includes(line.trim()) ? null : "it is not the name"),
+    );
+    return answer === null ? null : answer !== "no";
+  }
+
+  /** Whether a person approves what the text shows by typing the name; otherwise it stays open. */
+  async function approves(text: string, name: string): Promise<boolean> {
+    const prompt = `Type ${name} to approve (Enter alone to decide later): `;
+    const check = (line: string) =>
+      [name, "no"].includes(line.trim()) ? null : `it is not ${name}`;
+    return (await readAnswer(text, prompt, check)) === name;
+  }
+
+  return { ask, confirm, approves };
 }
 
 /**

@@ -1,7 +1,7 @@
 // A question asked on the terminal.
 import { PassThrough } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { askOnTerminal, confirmOnTerminal } from "../../src/cli/terminal-questions.ts";
+import { openDialog } from "../../src/cli/terminal-questions.ts";
 import { wanted } from "../core/run/answers.ts";
 
 describe("a question on the terminal", () => {
@@ -14,7 +14,9 @@ describe("a question on the terminal", () => {
     ["", null],
   ])("takes %j as %j", async (typed, answer) => {
     const [input, output] = [new PassThrough().end(typed), new PassThrough()];
-    expect(await askOnTerminal(question, new AbortController().signal, input, output)).toBe(answer);
+    expect(await openDialog(new AbortController().signal, input, output).ask(question)).toBe(
+      answer,
+    );
     expect(String(output.read())).toContain("Up or down?\n  A  Up\n  B  Down");
   });
 
@@ -25,12 +27,12 @@ describe("a question on the terminal", () => {
   ])("approves a package only by its name: %j", async (typed, approved) => {
     const [one, { signal }] = [wanted("left-pad in package.json"), new AbortController()];
     const input = new PassThrough().end(typed);
-    expect(await confirmOnTerminal(one, signal, input, new PassThrough())).toBe(approved);
+    expect(await openDialog(signal, input, new PassThrough()).confirm(one)).toBe(approved);
   });
 
   it("ends when the run is interrupted", async () => {
     const stop = new AbortController();
-    const asked = askOnTerminal(question, stop.signal, new PassThrough(), new PassThrough());
+    const asked = openDialog(stop.signal, new PassThrough(), new PassThrough()).ask(question);
     stop.abort();
     expect(await asked).toBeNull();
   });

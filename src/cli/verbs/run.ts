@@ -41,7 +41,7 @@ import {
   type RunInputs,
 } from "../resume.ts";
 import { openLocalSetups } from "../setup-agent.ts";
-import { approveOnTerminal, askOnTerminal, confirmOnTerminal } from "../terminal-questions.ts";
+import { openDialog } from "../terminal-questions.ts";
 import { asInvoked } from "../terminal.ts";
 import { openTiming, testCommands } from "../timing.ts";
 import { flag, Misuse, option, textOf, type OptionValues, type Verb } from "../verb.ts";
@@ -271,8 +271,9 @@ async function workOnIssue({ checkout, series, folder, options, chosen, ...rest 
     followsUp: options.followsUp,
     readBacklog: () => backlogOf(series, sourcesOf),
   });
+  const dialog = openDialog(rest.stop);
   const approves: LocalWork["approves"] = (text, name, review) =>
-    approveOnTerminal(review ? `${text}\n${diffHint(review, host.dir)}` : text, name, rest.stop);
+    dialog.approves(review ? `${text}\n${diffHint(review, host.dir)}` : text, name);
   const local: LocalWork = {
     ...rest,
     issue: withTitle(series.issue),
@@ -282,10 +283,8 @@ async function workOnIssue({ checkout, series, folder, options, chosen, ...rest 
     seed: `run-${seed}`,
     choice: options.choice,
     packages: options.packages,
-    confirm: process.stdin.isTTY ? (wanted) => confirmOnTerminal(wanted, rest.stop) : null,
-    approves: process.stdin.isTTY ? approves : null,
     budget: options.budget,
-    ask: process.stdin.isTTY ? (question) => askOnTerminal(question, rest.stop) : null,
+    ...(process.stdin.isTTY && { ...dialog, approves }),
     say,
     onInterrupt([run, ...children]) {
       const text = run && interruptedText(run, { repo: checkout.path, git: host.dir, children });
