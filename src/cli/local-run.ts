@@ -16,7 +16,6 @@ import type { Runs } from "../adapters/github/runs-port.ts";
 import { readBase, withRunBranch } from "../adapters/github/trigger/start.ts";
 import { readHistoryTerms } from "../adapters/github/trigger/terms.ts";
 import { openJournal } from "../adapters/sqlite/journal.ts";
-import type { Question } from "../core/brief/brief.ts";
 import { guideNotes } from "../core/context/agents-md-instructions.ts";
 import { allChangesText } from "../core/report/behaviour-changes.ts";
 import { draftsOf, questionText } from "../core/report/blocked.ts";
@@ -86,22 +85,15 @@ export interface LocalHost extends Pick<Ports, "repository"> {
   close?(): Promise<void>;
 }
 
-interface LocalResult {
-  readonly run: Run;
-  /** The open question of the run or of one of its child runs. */
-  readonly question: Question | null;
-  readonly reviews: readonly AwaitedReview[];
-  /** The child runs that are not over. */
-  readonly children: readonly Run[];
-  close(): Promise<void>;
-}
-
 /** How long actions in progress may take to be recorded at shutdown. */
 export const graceMs = 10_000;
 
-/** Throws Refusal, the reason of `stop`, or the error of a journal that cannot be written. */
-export async function workLocally(work: LocalWork, host: LocalHost): Promise<LocalResult> {
-  const { folder, stop, issue } = work;
+/**
+ * Throws Refusal, the reason of `stop`, or the error of a journal that cannot be written.
+ * @returns the run, its child runs that are not over, and the open question of any of them.
+ */
+export async function workLocally(work: LocalWork, host: LocalHost) {
+  const { folder, stop, issue, progress = unwatched } = work;
   mkdirSync(folder, { recursive: true });
   // The journal's lock also keeps other processes away from the repository.
   const journal = openJournal(join(folder, "journal.db"));
@@ -132,8 +124,7 @@ export async function workLocally(work: LocalWork, host: LocalHost): Promise<Loc
   try {
     stop.throwIfAborted();
     if (known === null) {
-      await withProgress(
-        work,
+      await progress.during(
         () => startingStatus,
         () => host.start(app.runs, issue),
       );
@@ -142,8 +133,7 @@ export async function workLocally(work: LocalWork, host: LocalHost): Promise<Loc
       const idle = await resumeLocalRun(app, known, folder, work);
       if (idle) ended.onIdle(idle);
     }
-    const run = await withProgress(
-      work,
+    const run = await progress.during(
       () => statusOf(app.engine),
       () => ended.last(app, work),
     );
@@ -182,11 +172,8 @@ async function withDraft(run: Run, host: LocalHost): Promise<Run> {
 
 const startingStatus = { activities: ["copying the repository and reading the issue"] };
 
-const withProgress = <T>(
-  { progress }: LocalWork,
-  status: () => ProgressStatus,
-  job: () => Promise<T>,
-) => (progress ? progress.during(status, job) : job());
+/** Stands in where nobody watches. */
+const unwatched: Progress = { during: (_, job) => job() };
 
 function makeEventPrinter(work: LocalWork, host: LocalHost, onIdle: (run: Run) => void) {
   const said = new Set<string>();

@@ -108,10 +108,8 @@ async function answerQuestion(app: LocalApp, run: Run, reply: string): Promise<v
   if (problem !== null) {
     throw new Refusal(`--choose was not used: ${problem}.\n${questionText(asked.question)}`);
   }
-  const { started } = asked.run;
-  const choice = { at: machineClock.now(), by: started.by, text: `${asked.id} ${text}` };
-  const told = await app.runs.tell(started.run, { kind: "chosen", unit: null, ...choice });
-  if (!told.ok) throw new Refusal(told.error);
+  const choice = { ...originOf(asked.run), unit: null, text: `${asked.id} ${text}` };
+  await tellAll(app, asked.run, [{ kind: "chosen", ...choice }]);
 }
 
 /** `--choose` as a command about decisions. Its key ends in the digest of its text. */
@@ -167,7 +165,7 @@ async function applyDecisions(
 }
 
 /** After a rejection, agents write another brief with the reason. */
-async function decideProject({ runs }: LocalApp, run: Run, { approve, reject }: PackageChoices) {
+async function decideProject(app: LocalApp, run: Run, { approve, reject }: PackageChoices) {
   if (approve.length === 0 && reject === null) return false;
   if (approve.length > 0 && reject !== null) {
     throw new Refusal("Give either --approve or --reject for the new project.");
@@ -176,7 +174,7 @@ async function decideProject({ runs }: LocalApp, run: Run, { approve, reject }: 
   if (reject === null && !approvesProject(run, approve)) {
     throw new Refusal(`--approve was not used: the new project needs --approve ${packages.join()}`);
   }
-  const from = { at: machineClock.now(), by: run.started.by };
+  const from = originOf(run);
   const events: readonly CommandEvent[] =
     reject === null
       ? [{ kind: "approved", ...from, packages }]
@@ -184,21 +182,16 @@ async function decideProject({ runs }: LocalApp, run: Run, { approve, reject }: 
           { kind: "rejected", ...from, because: reject },
           { kind: "retried", ...from },
         ];
-  await tellAll(runs, run, events);
+  await tellAll(app, run, events);
   return true;
 }
 
 /** Asks for the approval of a new project or of a unit. Returns whether one was given. */
-async function askForApproval(
-  app: LocalApp,
-  run: Run,
-  approves: Person["approves"],
-): Promise<boolean> {
+async function askForApproval(app: LocalApp, run: Run, { approves }: Person): Promise<boolean> {
   if (awaitsProjectApproval(run)) {
     const names = projectNames(run);
-    return (await approves?.(projectText(run), names.join()))
-      ? decideProject(app, run, { approve: names, reject: null })
-      : false;
+    if (!(await approves?.(projectText(run), names.join()))) return false;
+    return decideProject(app, run, { approve: names, reject: null });
   }
   for (const review of app.reviews.waiting(run)) {
     if (!(await approves?.(review.text, review.name, review))) continue;
@@ -208,13 +201,9 @@ async function askForApproval(
   return false;
 }
 
-async function decidePackages(
-  { runs, engine }: LocalApp,
-  run: Run,
-  { approve, reject }: PackageChoices,
-) {
+async function decidePackages(app: LocalApp, run: Run, { approve, reject }: PackageChoices) {
   // The same command resumes a run, so it may repeat an approval.
-  const units = [run, ...engine.live()].flatMap(({ plan }) => plan.units);
+  const units = [run, ...app.engine.live()].flatMap(({ plan }) => plan.units);
   const planned = packageNamesOf(units.flatMap(({ packages = [] }) => packages));
   const open = packageNamesOf(approvablePackages(run));
   const packages = approve.filter((name) => open.includes(name) || !planned.includes(name));
@@ -227,29 +216,29 @@ async function decidePackages(
   if (rejected !== null && approve.includes(rejected)) {
     throw new Refusal(`Both --approve and --reject name ${rejected}. Leave one out.`);
   }
-  const from = { at: machineClock.now(), by: run.started.by };
+  const from = originOf(run);
   const events = [
     ...(packages.length > 0 ? [{ kind: "approved", ...from, packages } as const] : []),
     ...(reject === null ? [] : [{ kind: "rejected", ...from, because: reject } as const]),
   ];
-  await tellAll(runs, run, events);
+  await tellAll(app, run, events);
   return events.length > 0;
 }
 
-async function tellAll(runs: LocalApp["runs"], run: Run, events: readonly CommandEvent[]) {
+/** Who gives a command to a local run, and when. */
+const originOf = ({ started }: Run) => ({ at: machineClock.now(), by: started.by });
+
+/** Throws Refusal if the run refuses one. */
+async function tellAll({ runs }: LocalApp, run: Run, events: readonly CommandEvent[]) {
   for (const told of await Promise.all(events.map((one) => runs.tell(run.started.run, one)))) {
     if (!told.ok) throw new Refusal(told.error);
   }
 }
 
 /** Throws Refusal where the amount is not above the run's limit. */
-async function raiseBudget(
-  { runs }: LocalApp,
-  { started }: Run,
-  budget: BudgetAmount,
-): Promise<void> {
-  const from = { at: machineClock.now(), by: started.by };
-  const told = await runs.tell(started.run, { kind: "budgetRaised", ...from, ...budget });
+async function raiseBudget({ runs }: LocalApp, run: Run, budget: BudgetAmount): Promise<void> {
+  const event = { kind: "budgetRaised", ...originOf(run), ...budget } as const;
+  const told = await runs.tell(run.started.run, event);
   if (!told.ok) throw new Refusal(`--budget was not used. ${told.error}`);
 }
 
@@ -293,7 +282,7 @@ export async function resumeLocalRun(
   if (raises && blockingBudget(run) === budget.limit) return null;
   const idle = raises || !areChildrenIdle(run, (child) => engine.read(child)) ? null : run;
   if (openQuestion(app, run)) return idle;
-  const again = { kind: "retried", at: machineClock.now(), by: run.started.by } as const;
+  const again = { kind: "retried", ...originOf(run) } as const;
   // What it waits for may be a child run that is blocked.
   const told = await Promise.all(engine.live().map((one) => runs.tell(one.started.run, again)));
   return told.some(({ ok }) => ok) ? null : idle;
@@ -304,25 +293,25 @@ export function awaitIdle() {
   let next = Promise.withResolvers<Run>();
   const failed = Promise.withResolvers<never>();
   failed.promise.catch(() => undefined);
+  const orFail = <T>(waiting: Promise<T>): Promise<T> => Promise.race([failed.promise, waiting]);
   return {
     onIdle: (run: Run): void => next.resolve(run),
     fail: failed.reject,
     /** Resolves once the run is idle and nobody answers a question. */
-    async last(app: LocalApp, { ask, confirm, approves, acts }: Person): Promise<Run> {
+    async last(app: LocalApp, person: Person): Promise<Run> {
+      const { ask, confirm, acts } = person;
       for (;;) {
-        const run = await Promise.race([failed.promise, next.promise]);
+        const run = await orFail(next.promise);
         if (
           app.reviews.renew(run) ||
           (await acts?.(run)) ||
-          ((await Promise.race([failed.promise, askForApproval(app, run, approves)])) &&
-            !isOver(run))
+          ((await orFail(askForApproval(app, run, person))) && !isOver(run))
         ) {
           next = Promise.withResolvers<Run>();
           continue;
         }
         const [wanted] = awaitedPackages(run);
-        const yes =
-          wanted && confirm ? await Promise.race([failed.promise, confirm(wanted)]) : null;
+        const yes = wanted && confirm ? await orFail(confirm(wanted)) : null;
         if (wanted && yes !== null) {
           next = Promise.withResolvers<Run>();
           const { name } = wanted;
@@ -330,8 +319,7 @@ export function awaitIdle() {
           continue;
         }
         const asked = openQuestion(app, run);
-        const text =
-          asked && ask ? await Promise.race([failed.promise, ask(asked.question)]) : null;
+        const text = asked && ask ? await orFail(ask(asked.question)) : null;
         if (text === null) return run;
         next = Promise.withResolvers<Run>();
         await answerQuestion(app, run, text);
@@ -414,10 +402,8 @@ export function requireSameInputs(folder: string, kept: RunInputs, now: Partial<
 
 function inputDifference(kept: RunInputs, now: RunInputs): string | null {
   if (kept.repo !== now.repo) return `on ${kept.repo}, not on ${now.repo}.`;
-  const [before, given] = [
-    [kept, ...(kept.parts ?? [])],
-    [now, ...(now.parts ?? [])],
-  ];
+  const before = [kept, ...(kept.parts ?? [])];
+  const given = [now, ...(now.parts ?? [])];
   if (before.length !== given.length)
     return `for ${many(kept.parts?.length ?? 1, "issue")}, not for ${now.parts?.length ?? 1}.`;
   const other = before.find(
