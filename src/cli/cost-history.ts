@@ -9,12 +9,7 @@ import { jsonIn } from "../core/text/json.ts";
 import { unitCostOf, type CostRecord } from "../features/cost-estimate/run/past-runs.ts";
 import { stateFolder, type Environment } from "../service/settings.ts";
 
-export interface CostHistory {
-  /** Newest first. */
-  read(): readonly CostRecord[];
-  /** Records a run that is done, once; ignores any other. */
-  add(run: Run): void;
-}
+export type CostHistory = ReturnType<typeof openCostHistory>;
 
 const count = z.int().nonnegative();
 const entry = z.object({
@@ -24,7 +19,7 @@ const entry = z.object({
 });
 
 /** Never throws: a run does not depend on its estimate. @param say told of the first failure. */
-export function openCostHistory(env: Environment, say: (line: string) => void): CostHistory {
+export function openCostHistory(env: Environment, say: (line: string) => void) {
   let failed = false;
   function withFile<T>(job: (file: string) => T): T | null {
     try {
@@ -38,8 +33,10 @@ export function openCostHistory(env: Environment, say: (line: string) => void): 
     }
   }
   return {
-    read: () => withFile(entriesOf) ?? [],
-    add(run) {
+    /** Newest first. */
+    read: (): readonly CostRecord[] => withFile(entriesOf) ?? [],
+    /** Records a run that is done, once; ignores any other. */
+    add(run: Run): void {
       const unitCost = unitCostOf(run);
       if (unitCost === null) return;
       const id = `${run.started.run}@${run.started.at}`;

@@ -8,17 +8,22 @@ import type { Environment } from "../service/settings.ts";
 import { isSeenBySandbox } from "./app-setup/credentials-file.ts";
 import { Refusal } from "./verb.ts";
 
-const secretVariables = [
-  "PRIVATE_KEY",
+/** Secrets that a container can get as files: `NAME_FILE` names the file that holds `NAME`. */
+export const fileVariables: readonly string[] = [
   "WEBHOOK_SECRET",
   "WEBHOOK_SECRET_PREVIOUS",
-  "GITHUB_CLIENT_SECRET",
-  "QUORUM_DASHBOARD_TOKEN",
   "OPENAI_API_KEY",
   "ANTHROPIC_API_KEY",
+  "QUORUM_DATABASE_URL",
+  "GITHUB_CLIENT_SECRET",
+  "QUORUM_DASHBOARD_TOKEN",
+];
+
+const secretVariables = [
+  ...fileVariables,
+  "PRIVATE_KEY",
   "OTEL_EXPORTER_OTLP_HEADERS",
   "OTEL_EXPORTER_OTLP_TRACES_HEADERS",
-  "QUORUM_DATABASE_URL",
   "INPUT_MODEL-KEY",
   "INPUT_WORKFLOW-TOKEN",
   "INPUT_PRIVATE-KEY",
@@ -43,17 +48,6 @@ export function guardSecrets(): void {
       Reflect.apply(write, stream, [typeof chunk === "string" ? redact(chunk) : chunk, ...rest]);
   }
 }
-
-/** Secrets that a container can get as files: `NAME_FILE` names the file that holds `NAME`. */
-export const fileVariables: readonly string[] = [
-  "WEBHOOK_SECRET",
-  "WEBHOOK_SECRET_PREVIOUS",
-  "OPENAI_API_KEY",
-  "ANTHROPIC_API_KEY",
-  "QUORUM_DATABASE_URL",
-  "GITHUB_CLIENT_SECRET",
-  "QUORUM_DASHBOARD_TOKEN",
-];
 
 /** Adds each file's text, without surrounding whitespace. Throws Refusal. */
 export function withSecretFiles(env: Environment): Environment {

@@ -181,9 +181,8 @@ function keepOutOfGit(top: string, drafts: readonly [string, Draft][]): readonly
   const exposed = drafts.filter(
     ([file, { isLocal }]) => isLocal && !git(top, "check-ignore", "--quiet", "--", file).ok,
   );
-  const [created = [], others = []] = [true, false].map((isNew) =>
-    exposed.filter(([, { before }]) => (before === null) === isNew).map(([file]) => file),
-  );
+  const created = exposed.flatMap(([file, { before }]) => (before === null ? file : []));
+  const others = exposed.flatMap(([file, { before }]) => (before === null ? [] : file));
   const exclude = git(top, "rev-parse", "--git-path", "info/exclude");
   const texts = [];
   if (created.length > 0 && exclude.ok) {

@@ -10,7 +10,7 @@ import {
   manifestForm,
   type CreatedApp,
 } from "../../adapters/github/app-manifest.ts";
-import { ok, type Result } from "../../core/kernel.ts";
+import { ok } from "../../core/kernel.ts";
 import { causeOf } from "../../engine/log.ts";
 import { openServer, type HttpServer } from "../../service/http-server.ts";
 import type { Environment } from "../../service/settings.ts";
@@ -25,15 +25,17 @@ import {
   type SetupFields,
 } from "./pages.ts";
 
-interface FlowParts {
+interface SetupParts {
   readonly env: Environment;
   readonly apiUrl: string;
   /** The data folder, which exists. */
   readonly data: string;
-  /** Prints a new one-time link's path. */
-  offer(path: string): void;
+  /** Prints a new one-time link. */
+  offer(link: string): void;
   /** Starts the service with what was saved. @returns why it did not start. Never rejects. */
   start(installUrl: string): Promise<readonly string[]>;
+  /** The last page was sent, or the browser left before. */
+  ended(): void;
 }
 
 type Answer = { readonly isLast?: true } & (
@@ -52,7 +54,7 @@ const refusal = (status: number, title: string, ...text: readonly (string | Html
   page: messagePage(title, ...text),
 });
 
-function makeFlow(parts: FlowParts): Flow {
+function makeFlow(parts: SetupParts, serverUrl: string): Flow {
   const { env, apiUrl } = parts;
   const home = `/form/${newToken()}`;
   const links = new Map<string, "new" | "used">();
@@ -63,7 +65,7 @@ function makeFlow(parts: FlowParts): Flow {
   const offer = (): void => {
     const path = `/setup/${newToken()}`;
     links.set(keyOf(path), "new");
-    parts.offer(path);
+    parts.offer(serverUrl + path);
   };
 
   const submit = (origin: string): Answer => {
@@ -101,7 +103,7 @@ function makeFlow(parts: FlowParts): Flow {
 }
 
 /** A reload joins the attempt in progress, or repeats the step that failed. */
-function makeFinish(parts: FlowParts) {
+function makeFinish(parts: SetupParts) {
   const { apiUrl, data } = parts;
   /** GitHub shows the key only once, so it stays here until it is saved. */
   const created = new Map<SetupChoices, CreatedApp>();
@@ -109,9 +111,7 @@ function makeFinish(parts: FlowParts) {
 
   const finish = async (choices: SetupChoices, code: string, home: string): Promise<Answer> => {
     const known = created.get(choices);
-    const app: Result<CreatedApp, string> = known
-      ? ok(known)
-      : await exchangeManifestCode(apiUrl, code);
+    const app = known ? ok(known) : await exchangeManifestCode(apiUrl, code);
     if (!app.ok) {
       const next = markup`Reload this page to try again. If that fails, delete the app in GitHub's
 developer settings and <a href="${home}">start over</a>.`;
@@ -150,13 +150,6 @@ developer settings and <a href="${home}">start over</a>.`;
   };
 }
 
-interface SetupParts extends Omit<FlowParts, "offer"> {
-  /** Prints a one-time link. */
-  offer(link: string): void;
-  /** The last page was sent, or the browser left before. */
-  ended(): void;
-}
-
 const formBytesMax = 16 * 1024;
 
 const headers = {
@@ -182,7 +175,7 @@ export async function openSetup(parts: SetupParts): Promise<HttpServer> {
     "127.0.0.1",
     0,
   );
-  const flow = makeFlow({ ...parts, offer: (path) => parts.offer(server.url + path) });
+  const flow = makeFlow(parts, server.url);
   return server;
 }
 
