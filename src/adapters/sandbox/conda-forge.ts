@@ -84,12 +84,9 @@ export function routesToChannel(
   );
 }
 
-export function openConda(
-  bench: Workbench,
-  stage: Pick<Stage, "reachable">,
-  settings: InstallSettings,
-): Conda {
-  const channel = openChannel(bench, stage, settings);
+export function openConda(bench: Workbench, stage: Stage): Conda {
+  const { settings } = bench;
+  const channel = openChannel(bench, stage);
 
   async function provide(request: CondaRequest, access: Access): Outcome<CondaEnvironment> {
     const { label, main, isAlone = false, headers } = request;
@@ -174,8 +171,9 @@ async function environmentIn(
 }
 
 /** The index, each search and each environment are one install each. */
-function openChannel(bench: Workbench, stage: Pick<Stage, "reachable">, settings: InstallSettings) {
-  const installer = openInstaller(bench, settings);
+function openChannel(bench: Workbench, stage: Stage) {
+  const { settings } = bench;
+  const installer = openInstaller(bench);
   let reachable: Promise<string> | undefined;
   let forgottenAt = Date.now();
   const tried = new Set<string>();

@@ -1,14 +1,13 @@
 // Where the programs that build a sandbox are, and where npm is.
 import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { no, ok, orElse, type Result } from "../../core/kernel.ts";
-import type { IsolationTools } from "./bubblewrap.ts";
+import { no, ok, orElse } from "../../core/kernel.ts";
 
 /** The tools are looked for only here, because somebody else may be able to set PATH. */
 export const systemFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin", "/usr/local/bin"] as const;
 
 /** @returns the absolute paths of all four programs, or the name of the first that is missing. */
-export function findTools(folders: readonly string[]): Result<IsolationTools, string> {
+export function findTools(folders: readonly string[]) {
   const find = (name: string): string | undefined =>
     folders.map((folder) => join(folder, name)).find(isExecutable);
   const [bwrap, prlimit, setpriv, timeout] = ["bwrap", "prlimit", "setpriv", "timeout"].map(find);

@@ -9,7 +9,6 @@ import { namesWith } from "../../core/verify/usable-test-command.ts";
 import { treeDigest } from "../../engine/tree/digest.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
 import { makeCacheFolder, publishDraft, withDraft } from "./install/cache.ts";
-import type { InstallSettings } from "./install/registries.ts";
 import type { Builder } from "./snapshots/build.ts";
 import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
 import { openFingerprints } from "./snapshots/store.ts";
@@ -44,13 +43,12 @@ function isWorthKeeping(outcome: SandboxOutcome, job: SandboxJob): boolean {
 /** A cache that cannot be read or written only costs the time of the job. */
 export function withKeptOutcomes(
   run: RunFromSnapshot,
-  builder: Pick<Builder, "folder" | "owner" | "generated">,
-  settings: Pick<InstallSettings, "folder">,
+  builder: Pick<Builder, "folder" | "owner" | "generated" | "settings">,
 ): RunFromSnapshot {
   const fingerprintOf = openFingerprints(builder.folder);
 
   async function placeOf(...[job, provision, scope]: Parameters<RunFromSnapshot>) {
-    const cache = makeCacheFolder(settings.folder, builder.owner);
+    const cache = makeCacheFolder(builder.settings.folder, builder.owner);
     const key = JSON.stringify([
       // Tests may depend on the date, so an outcome serves only on its own day.
       [recordFile, Math.floor(Date.now() / dayMs), process.arch, ...scope],

@@ -21,7 +21,7 @@ import type { Install } from "../../languages/tooling.ts";
 import { holdFolder, layerIn } from "./install/cache.ts";
 import { environmentOf, runOnline, withoutProxySettings } from "./install/install.ts";
 import { cacheKey, openInstaller } from "./install/installer.ts";
-import { routesOf, type InstallSettings } from "./install/registries.ts";
+import { routesOf } from "./install/registries.ts";
 import { unavailableOutcome } from "./job.ts";
 import {
   libraryInstall,
@@ -62,15 +62,10 @@ const joinFailures = (all: readonly PrepareFailure[]): PrepareFailure => ({
   lasting: all.every(({ lasting }) => lasting),
 });
 
-const routesWithSources = (
-  settings: InstallSettings,
-  project: SandboxProject,
-  registries: readonly string[],
-) =>
-  routesOf(settings, project.id, [
-    ...registries,
-    ...dependencyRepositoriesOf(project).flatMap(prefixesOf),
-  ]);
+function routesWithSources(bench: Workshop, project: SandboxProject, urls: readonly string[]) {
+  const sources = dependencyRepositoriesOf(project).flatMap(prefixesOf);
+  return routesOf(bench.settings, project.id, [...urls, ...sources]);
+}
 
 /** An install or a build without a submodule must not be taken for one with it. */
 const presentSubmodules = (tree: Tree): readonly string[] =>
@@ -81,7 +76,6 @@ const presentSubmodules = (tree: Tree): readonly string[] =>
 
 async function planFor(
   workshop: Workshop,
-  settings: InstallSettings,
   checkout: string,
   project: SandboxProject,
   { browser, ...options }: HostingOptions & { readonly browser: Browser },
@@ -91,19 +85,13 @@ async function planFor(
   const missing = all.filter((install) => !host.covers(install));
   const covered = all.filter((install) => !missing.includes(install));
   const wanted = [...missing, ...covered.flatMap(managerInstallOf)];
-  const scope = [checkout, project.id, ...host.identities, ...host.provision.path];
+  const owner = [checkout, project.id];
+  const scope = [...owner, ...host.identities, ...host.provision.path];
   scope.push(...presentSubmodules(project.manifests));
   const taskOf = (install: Install, tree = install.tree ?? project.manifests) => {
-    const routes = routesWithSources(settings, project, install.registries);
+    const routes = routesWithSources(workshop, project, install.registries);
     const env = { ...browser.installEnv, ...project.recipe?.env };
-    const task = {
-      install,
-      routes,
-      tree,
-      toolchains: host.provision,
-      env,
-      owner: [checkout, project.id],
-    };
+    const task = { install, routes, tree, toolchains: host.provision, env, owner };
     return { task, key: cacheKey(task, scope) };
   };
   const tasks = (project.install.enabled === false ? [] : wanted).map((one) => taskOf(one));
@@ -117,14 +105,13 @@ async function planFor(
 export function openProjects(
   workshop: Workshop,
   runBuilt: RunFromSnapshot,
-  settings: InstallSettings,
   checkout = "",
 ): Required<Pick<Sandbox, "run" | "prepare">> {
-  const installer = openInstaller(workshop, settings);
-  const [serve, browserOf] = [openServices(workshop, settings), openBrowser(workshop.folder)];
+  const installer = openInstaller(workshop);
+  const [serve, browserOf] = [openServices(workshop), openBrowser(workshop.folder)];
   const activate = openManifestActivation();
   const plan = (project: SandboxProject, options?: HostingOptions) =>
-    planFor(workshop, settings, checkout, project, { ...options, browser: browserOf(project) });
+    planFor(workshop, checkout, project, { ...options, browser: browserOf(project) });
 
   /** A library that cannot be installed stops no job: the repository may have its own copy. */
   async function library(job: SandboxJob, project: SandboxProject, releases: (() => void)[]) {
@@ -142,18 +129,14 @@ export function openProjects(
 
   return {
     async prepare(project, signal) {
-      const { host, browser, missing, tasks, taskOf } = await plan(project, {
-        signal,
-        isRetried: true,
-      });
+      const options = { signal, isRetried: true };
+      const { host, browser, missing, tasks, taskOf } = await plan(project, options);
       if (host.failure !== null) return no(host.failure);
       // Tests may run after a failed install, so it must not hide that a service is missing.
-      const served = await serve(project, { isRetried: true, signal });
+      const served = await serve(project, options);
       if (served.failure !== null) return no(served.failure);
-      const [lines, warnings] = [
-        [...host.lines, ...browser.lines],
-        [...host.warnings, ...browser.warnings],
-      ];
+      const lines = [...host.lines, ...browser.lines];
+      const warnings = [...host.warnings, ...browser.warnings];
       if (missing.length > tasks.length) {
         warnings.push("Dependencies are not installed, because `install.enabled` is false.");
       }
@@ -179,18 +162,17 @@ export function openProjects(
 
     async run(given) {
       const job = withPrograms(withLibraryFiles(given));
-      if (job.project === undefined) return workshop.run(job, combineProvisions());
-      const { host, browser, covered, tasks, scope } = await plan(job.project, {
-        signal: job.signal,
-      });
-      const served = await serve(job.project, { isRetried: false, signal: job.signal });
-      if (job.signal?.aborted) return abortedOutcome;
+      const { project, signal } = job;
+      if (project === undefined) return workshop.run(job, combineProvisions());
+      const { host, browser, covered, tasks, scope } = await plan(project, { signal });
+      const served = await serve(project, { signal });
+      if (signal?.aborted) return abortedOutcome;
       if (host.failure?.lasting === false) return unavailableOutcome(host.failure.because);
       if (served.failure?.lasting === false) return unavailableOutcome(served.failure.because);
       const provisions: Partial<Provision>[] = [
         host.provision,
         served.provision,
-        { env: job.project.recipe?.env ?? {} },
+        { env: project.recipe?.env ?? {} },
         // It comes later, because a workflow's paths to a browser are those of another machine.
         browser.provision,
         ...covered.map(environmentOf),
@@ -198,8 +180,8 @@ export function openProjects(
       const releases: (() => void)[] = [];
       try {
         for (const { key, task } of tasks) {
-          const result = await installer.obtain(key, task, job.signal);
-          if (job.signal?.aborted) return abortedOutcome;
+          const result = await installer.obtain(key, task, signal);
+          if (signal?.aborted) return abortedOutcome;
           if (!result.ok && result.error.lasting) continue;
           if (!result.ok)
             return { kind: "unavailable", because: result.error.because, lasting: false };
@@ -207,19 +189,14 @@ export function openProjects(
           releases.push(holdFolder(folder));
           provisions.push({ ...environmentOf(task.install), layers: [layerIn(folder)] });
         }
-        provisions.push(await library(job, job.project, releases));
-        if (!job.registries)
-          return await runBuilt(
-            activate(withRefresh(job)),
-            combineProvisions(...provisions),
-            scope,
-          );
-        const registries = [job, ...installsOf(job.project)].flatMap((one) => one.registries ?? []);
+        provisions.push(await library(job, project, releases));
+        const provision = combineProvisions(...provisions);
+        if (!job.registries) return await runBuilt(activate(withRefresh(job)), provision, scope);
+        const registries = [job, ...installsOf(project)].flatMap((one) => one.registries ?? []);
         // The variables of installs would keep the package manager offline.
-        const env = { ...host.provision.env, ...withoutProxySettings(job.project.recipe?.env) };
-        const provision = { ...combineProvisions(...provisions), env };
-        const routes = routesWithSources(settings, job.project, registries);
-        return await runOnline(workshop, settings, { ...job, registries }, { provision, routes });
+        const env = { ...host.provision.env, ...withoutProxySettings(project.recipe?.env) };
+        const routes = routesWithSources(workshop, project, registries);
+        return await runOnline(workshop, { ...job, registries }, { ...provision, env }, routes);
       } finally {
         for (const release of releases) release();
       }

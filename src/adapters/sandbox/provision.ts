@@ -9,6 +9,7 @@ import type {
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import type { Install } from "../../languages/tooling.ts";
+import type { InstallSettings } from "./install/registries.ts";
 import type { FileAges } from "./write-tree.ts";
 
 /** A file or folder of the host, read-only at a path inside. */
@@ -159,6 +160,7 @@ export interface Workbench {
   readonly owner: HostUser;
   /** A temporary folder that the owner can pass through; removed when the sandbox closes. */
   readonly folder: string;
+  readonly settings: InstallSettings;
 }
 
 /** The sandbox as the code that prepares projects sees it. */

@@ -127,12 +127,9 @@ async function stageAll(stage: Stage, wanted: SandboxOptions, arch: Arch) {
   return { system: { etc: writeEtc(stage.newFolder()), node, npm }, seccomp };
 }
 
-function submoduleOptionsOf(
-  wanted: SandboxOptions & { readonly install: InstallSettings },
-): SubmoduleOptions {
-  const { install: settings, local, site, submoduleLimits: limits } = wanted;
+function submoduleOptionsOf(wanted: SandboxOptions): SubmoduleOptions {
+  const { local, site, submoduleLimits: limits } = wanted;
   return {
-    settings,
     checkout: local?.path,
     limits,
     isLocal: site === undefined,
@@ -149,11 +146,11 @@ function assembleSandbox(
   const count = Math.min(slotsMax, Math.max(1, Math.trunc(wanted.slots ?? availableParallelism())));
   const slots = openSlots(count);
   const end = new AbortController();
-  const { owner } = identities;
+  const [{ owner }, settings] = [identities, wanted.install];
   const runner = openRunner({ ...machine, end: end.signal }, stage, identities, slots);
   const { workspaces } = runner;
-  const bench = { run: withMountsHeld(runner.run), owner, folder: stage.folder };
-  const conda = wanted.conda ?? openConda(bench, stage, wanted.install);
+  const bench = { run: withMountsHeld(runner.run), owner, folder: stage.folder, settings };
+  const conda = wanted.conda ?? openConda(bench, stage);
   const { node = process.execPath, env = process.env, local = null, workflow = null } = wanted;
   const host = openHost(
     stage,
@@ -162,12 +159,8 @@ function assembleSandbox(
   );
   const workshop: Workshop = { ...bench, host, conda };
   const builder = { ...bench, generated: machine.generated, spaceMaxMb: machine.limits.spaceMaxMb };
-  const snapshots = withKeptOutcomes(
-    openSnapshots(builder, wanted.install),
-    builder,
-    wanted.install,
-  );
-  const installed = openProjects(workshop, snapshots, wanted.install, local?.path);
+  const snapshots = withKeptOutcomes(openSnapshots(builder), builder);
+  const installed = openProjects(workshop, snapshots, local?.path);
   const projects = withSubmoduleDownloads(installed, bench, submoduleOptionsOf(wanted));
   const test = () => selfTest(projects, wanted.arch, stage.folder);
   const work = withRetests(projects, test, wanted.retest ?? {}, end.signal);

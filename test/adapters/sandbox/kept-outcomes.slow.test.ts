@@ -3,8 +3,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { readInstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
 import { withKeptOutcomes } from "../../../src/adapters/sandbox/kept-outcomes.ts";
 import { combineProvisions } from "../../../src/adapters/sandbox/provision.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { job, projectWith, treeOf } from "./job.ts";
 
@@ -23,8 +25,10 @@ async function runTwice(
   onTestFinished(() => rmSync(folder, { recursive: true }));
   let times = 0;
   const start = async () => ((times += 1), outcome);
-  const builder = { folder: "/stage", owner: null, generated: treeOf({}) };
-  const open = () => withKeptOutcomes(start, builder, { folder: join(folder, "cache") });
+  const read = readInstallSettings({ QUORUM_CACHE: folder }, null);
+  assert(read.ok, "the settings are valid");
+  const builder = { folder: "/stage", owner: null, generated: treeOf({}), settings: read.value };
+  const open = () => withKeptOutcomes(start, builder);
   const suite = job("test", { tree, project, mayReuseOutcome: true });
   await open()({ ...suite, ...first }, combineProvisions(), ["node 24"]);
   const later = await open()({ ...suite, ...second }, combineProvisions(), [toolchain]);

@@ -27,7 +27,7 @@ import {
   installFailure,
   tooLargeFailure,
 } from "./explain-failure.ts";
-import { mebibyte, type InstallSettings, type Route } from "./registries.ts";
+import { mebibyte, type Route } from "./registries.ts";
 
 export interface InstallTask {
   readonly install: Install;
@@ -78,13 +78,12 @@ export const withoutProxySettings = (env: Readonly<Record<string, string>> = {})
 /** On success, the draft's layer holds what the install added, and none of the tree's own files. */
 export async function runInstall(
   workshop: Workbench,
-  settings: InstallSettings,
   { install, tree, toolchains, routes, env: stated }: InstallTask,
   { draft, signal, downloads }: Attempt,
 ): Promise<Result<InstallResult, PrepareFailure>> {
   // Loaded on demand: most starts install nothing.
   const { withRegistries } = await import("./registry-proxy.ts");
-  const layer = layerIn(draft);
+  const [{ settings }, layer] = [workshop, layerIn(draft)];
   const stop = new AbortController();
   const job = { tree, limitMs: settings.limitMs, signal: AbortSignal.any([signal, stop.signal]) };
   const { path, env } = environmentOf(install);
@@ -167,23 +166,22 @@ export async function runInstall(
  */
 export async function runOnline(
   workshop: Workshop,
-  settings: InstallSettings,
   job: SandboxJob,
-  { provision, routes }: { readonly provision: Provision; readonly routes: readonly Route[] },
+  provision: Provision,
+  routes: readonly Route[],
 ): Promise<SandboxOutcome> {
   const { withRegistries } = await import("./registry-proxy.ts");
   const { outcome, problems } = await withRegistries(
     workshop,
-    { routes, outbound: settings.outbound },
+    { routes, outbound: workshop.settings.outbound },
     job.command,
     (command, access) => workshop.run({ ...job, command }, combineProvisions(provision, access)),
   );
   // Package managers succeed without optional packages that they cannot reach, and lock the rest.
   const hasSucceeded = outcome.kind === "finished" && outcome.code === 0 && !hasOutage(problems);
   if (hasSucceeded && !job.workspace) return outcome;
-  const because = describeProblems({ registries: job.registries ?? [] }, problems, settings).join(
-    " ",
-  );
+  const wanted = { registries: job.registries ?? [] };
+  const because = describeProblems(wanted, problems, workshop.settings).join(" ");
   if (because === "") return outcome;
   // An agent reads the cause and tries something else.
   if (job.workspace && "output" in outcome)

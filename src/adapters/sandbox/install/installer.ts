@@ -61,7 +61,8 @@ function keyWithGaps(key: string, { routes }: InstallTask, settings: InstallSett
 }
 
 /** Touches no file until something is to be installed. */
-export function openInstaller(workshop: Workbench, settings: InstallSettings) {
+export function openInstaller(workshop: Workbench) {
+  const { settings } = workshop;
   const share = openSharedWork<InstallLookup>();
   /** Lasting failures and incomplete installs. Jobs reuse them; the next run tries again. */
   const setbacks = new Map<string, InstallLookup>();
@@ -91,7 +92,7 @@ export function openInstaller(workshop: Workbench, settings: InstallSettings) {
     const room = Math.min(settings.installBytesMax, settings.cacheBytesMax);
     const downloads = kept === undefined ? undefined : openDownloads(kept, room);
     return withDraft(cache, async (draft) => {
-      const result = await runInstall(workshop, settings, task, { draft, signal, downloads });
+      const result = await runInstall(workshop, task, { draft, signal, downloads });
       signal.throwIfAborted();
       if (!result.ok) return result.error.lasting ? remember(key, result) : result;
       const { warnings, isComplete, hasGaps } = result.value;

@@ -26,12 +26,11 @@ import type { Install } from "../../../languages/tooling.ts";
 import { combineProvisions, type Workbench } from "../provision.ts";
 import { holdFolder, layerIn } from "./cache.ts";
 import { cacheKey, openInstaller, openSharedWork } from "./installer.ts";
-import { mebibyte, routeRequest, routesOf, type InstallSettings } from "./registries.ts";
+import { mebibyte, routeRequest, routesOf } from "./registries.ts";
 
 type Projects = Required<Pick<Sandbox, "run" | "prepare">>;
 
 export interface SubmoduleOptions {
-  readonly settings: InstallSettings;
   /** The address of a project's own repository, against which relative URLs are resolved. */
   readonly remoteOf: (project: SandboxProject) => string | null;
   /** The path of the checkout, whose project id alone is not unique. */
@@ -225,8 +224,8 @@ function installOf({ url, commit }: Source, limits: Room): Install {
 }
 
 function openDownloader(bench: Workbench, options: SubmoduleOptions) {
-  const { settings, checkout = "", limits = usualLimits } = options;
-  const installer = openInstaller(bench, settings);
+  const { checkout = "", limits = usualLimits } = options;
+  const installer = openInstaller(bench);
   const share = openSharedWork<Tree>();
   /** The commits of a repository share a submodule's files for as long as one of them is in use. */
   const known = new LRUCache<string, WeakRef<Tree>>({ max: 1000 });
@@ -237,7 +236,7 @@ function openDownloader(bench: Workbench, options: SubmoduleOptions) {
   return async (request: Request): Promise<Result<Download, string>> => {
     const { url, project, room, signal } = request;
     const install = installOf(request, limits);
-    const routes = routesOf(settings, project.id, install.registries);
+    const routes = routesOf(bench.settings, project.id, install.registries);
     const address = URL.parse(url);
     const entry = `\`- url: ${url.replace(/\.git$/u, "")}\``;
     if (address === null || routeRequest(routes, address) === null) {

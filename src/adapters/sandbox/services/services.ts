@@ -29,9 +29,13 @@ import {
   withDraft,
 } from "../install/cache.ts";
 import { openSharedWork } from "../install/installer.ts";
-import type { InstallSettings } from "../install/registries.ts";
 import { widerRangesOf } from "../micromamba.ts";
-import { combineProvisions, type Provision, type Workshop } from "../provision.ts";
+import {
+  combineProvisions,
+  type HostingOptions,
+  type Provision,
+  type Workshop,
+} from "../provision.ts";
 import { archOf } from "../seccomp.ts";
 import { mysqlSocket, serviceKinds } from "./database-setups.ts";
 import { assemblePreload } from "./preload.ts";
@@ -128,7 +132,7 @@ function listClientFiles(all: readonly PlannedService[]): StagedFiles {
   };
 }
 
-export function openServices(workshop: Workshop, settings: InstallSettings) {
+export function openServices(workshop: Workshop) {
   const stage = openStagedFiles(workshop.folder);
   const share = openSharedWork<Result<string, PrepareFailure>>();
   /** Jobs do without a server whose data could not be prepared; the next run tries again. */
@@ -171,11 +175,11 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
 
   /** @returns the cache's folder with the data, which the server itself makes, once. */
   async function prepareData(planned: PlannedService, signal: AbortSignal) {
-    const cache = makeCacheFolder(settings.folder, workshop.owner);
+    const cache = makeCacheFolder(workshop.settings.folder, workshop.owner);
     const folder = join(cache, planned.key);
     const release = holdFolder(folder);
     if ((await readEntry(folder).finally(release)) !== null) return ok(folder);
-    await evictFromCache(cache, settings.cacheBytesMax);
+    await evictFromCache(cache, workshop.settings.cacheBytesMax);
     return withDraft(cache, async (draft): Promise<Result<string, PrepareFailure>> => {
       const command = controlCommand("prepare", [planned]);
       const job = { tree: new Map(), command, limitMs: prepareLimitMs, signal };
@@ -239,10 +243,9 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
     };
   }
 
-  /** @param isRetried whether what failed before is tried again. */
   return async function serve(
     project: SandboxProject,
-    { isRetried, signal }: { readonly isRetried: boolean; readonly signal: JobSignal | undefined },
+    { isRetried = false, signal }: HostingOptions,
   ): Promise<ServiceProvision> {
     const services = project.recipe?.services ?? [];
     const results = await Promise.all(

@@ -21,7 +21,6 @@ import { changesBetween } from "../../../engine/tree/merge.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { insideTree } from "../bubblewrap.ts";
 import { holdFolder, layerIn } from "../install/cache.ts";
-import type { InstallSettings } from "../install/registries.ts";
 import { combineProvisions, type Provision } from "../provision.ts";
 import { abortedOutcome } from "../supervise.ts";
 import { cacheLayerIn, isPresent, type Builder } from "./build.ts";
@@ -60,8 +59,8 @@ export type RunFromSnapshot = (
   scope: readonly string[],
 ) => Promise<SandboxOutcome>;
 
-export function openSnapshots(builder: Builder, settings: InstallSettings): RunFromSnapshot {
-  const store = openStore(builder, settings);
+export function openSnapshots(builder: Builder): RunFromSnapshot {
+  const store = openStore(builder);
   const runOnDemand = openOnDemand(builder);
   const versions = openVersions(store);
 

@@ -16,7 +16,6 @@ import {
   withDraft,
 } from "../install/cache.ts";
 import { openSharedWork } from "../install/installer.ts";
-import type { InstallSettings } from "../install/registries.ts";
 import { combineProvisions, type Layer } from "../provision.ts";
 import {
   buildBase,
@@ -52,7 +51,7 @@ export function remember<T>(known: Map<string, T>, key: string, value: T): void 
 export type Store = ReturnType<typeof openStore>;
 
 /** @returns a function that finds or builds the snapshot for a job. It never rejects. */
-export function openStore(builder: Builder, settings: InstallSettings) {
+export function openStore(builder: Builder) {
   const share = openSharedWork<SnapshotLookup>();
   const fingerprintOf = openFingerprints(builder.folder);
   const failed = new Map<string, true>();
@@ -66,7 +65,7 @@ export function openStore(builder: Builder, settings: InstallSettings) {
     );
     const tree = new Map([...builder.generated, ...base]);
     const task = { job: { ...plain, tree, signal }, tree, provision, caches };
-    await evictFromCache(cache, settings.cacheBytesMax);
+    await evictFromCache(cache, builder.settings.cacheBytesMax);
     return withDraft(cache, async (draft) => {
       const built = await buildBase(builder, task, draft);
       if ("kind" in built) return built;
@@ -80,7 +79,7 @@ export function openStore(builder: Builder, settings: InstallSettings) {
 
   async function obtain(request: Request, mayBuild: boolean) {
     const { job, provision, base, caches, scope } = request;
-    const cache = makeCacheFolder(settings.folder, builder.owner);
+    const cache = makeCacheFolder(builder.settings.folder, builder.owner);
     const key = JSON.stringify([
       [process.arch, ...scope, treeDigest(base), treeDigest(builder.generated)],
       [job.setup ?? "", job.env, provision.env, provision.path, provision.servers !== undefined],
