@@ -1,18 +1,18 @@
 // Environments of conda-forge packages: made once, kept in the cache of installs, and mounted
 // read-only. No repository's code runs while one is made, so repositories share them.
-import { hash } from "node:crypto";
 import { lstat, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
 import type { JobSignal, PrepareFailure } from "../../core/verify/sandbox-port.ts";
-import { holdFolder, layerIn, makeCacheFolder, readEntry } from "./install/cache.ts";
+import { keyOf, layerIn, makeCacheFolder, mountOf, takeEntry, whileHeld } from "./install/cache.ts";
 import { openInstaller } from "./install/installer.ts";
 import { routeRequest, routesFor, type InstallSettings, type Route } from "./install/registries.ts";
 import * as micromamba from "./micromamba.ts";
 import { leastOf, parseSpec, specWithin, type CondaSpec } from "./micromamba.ts";
 import {
   combineProvisions,
+  entriesOf,
   type Conda,
   type CondaEnvironment,
   type CondaRequest,
@@ -46,25 +46,13 @@ const micromambaMissing =
   "`uses: mamba-org/setup-micromamba@v3`.";
 
 const refuse = (because: string) => no({ because, lasting: true });
-const keyOf = (...parts: unknown[]): string =>
-  hash("sha256", JSON.stringify(["conda", process.arch, parts])).slice(0, 32);
-const mountOf = (entry: string, path: string, at: string): Mount => ({
-  from: join(layerIn(entry).tree, path),
-  at,
-  entry,
-});
+const condaKey = (...parts: unknown[]): string => keyOf(["conda", process.arch, parts]);
 
 /** Keeps the cache's entries from eviction while a job has them mounted. */
 export const withMountsHeld =
   (run: Workbench["run"]): Workbench["run"] =>
-  async (job, provision, into) => {
-    const releases = provision.mounts.flatMap(({ entry }) => (entry ? [holdFolder(entry)] : []));
-    try {
-      return await run(job, provision, into);
-    } finally {
-      for (const release of releases) release();
-    }
-  };
+  (job, provision, into) =>
+    whileHeld(entriesOf(provision), () => run(job, provision, into));
 
 /** @returns the ways to the channel, or why there is none. A null id is a local run's. */
 export function routesToChannel(
@@ -103,7 +91,7 @@ export function openConda(bench: Workbench, stage: Stage): Conda {
     for (const [index, range] of ranges.entries()) {
       const preferred = (index > 0 ? nearby : null) ?? main?.preferred ?? "*";
       const options = [specs.value, isAlone, ...(headers ? [headers] : [])];
-      const key = keyOf(access.scope, prefix, name, range, preferred, ...options);
+      const key = condaKey(access.scope, prefix, name, range, preferred, ...options);
       const cached = await channel.find(key);
       if (cached !== null) return ok(await environmentIn(cached, prefix, name));
       const all = [...specs.value];
@@ -181,8 +169,7 @@ function openChannel(bench: Workbench, stage: Stage) {
   /** @returns the entry's folder, which now counts as used; null if the cache does not have it. */
   async function find(key: string): Promise<string | null> {
     const folder = join(makeCacheFolder(settings.folder, bench.owner), key);
-    holdFolder(folder)();
-    return (await readEntry(folder)) === null ? null : folder;
+    return (await takeEntry(folder)) === null ? null : folder;
   }
 
   async function install(
@@ -204,7 +191,7 @@ function openChannel(bench: Workbench, stage: Stage) {
       tree: new Map(),
       toolchains: combineProvisions({ mounts }),
       routes,
-      owner: [keyOf(scope)],
+      owner: [condaKey(scope)],
     };
     const result = await installer.obtain(key, task, signal);
     if (!result.ok) return result;
@@ -213,7 +200,7 @@ function openChannel(bench: Workbench, stage: Stage) {
     return no({ because: result.value.warnings.join(" "), lasting: false });
   }
 
-  const indexKey = ({ scope }: Access) => keyOf(scope, Math.floor(Date.now() / indexLifeMs));
+  const indexKey = ({ scope }: Access) => condaKey(scope, Math.floor(Date.now() / indexLifeMs));
 
   /** Runs a command that needs the client and the index. */
   async function create(key: string, command: string, source: string, access: Access) {
@@ -228,7 +215,7 @@ function openChannel(bench: Workbench, stage: Stage) {
 
   async function listVersions(name: CondaSpec, access: Access): Outcome<readonly string[]> {
     const command = micromamba.searchCommand(name);
-    const entry = await create(keyOf(indexKey(access), name), command, name, access);
+    const entry = await create(condaKey(indexKey(access), name), command, name, access);
     if (!entry.ok) return entry;
     const text = await readFile(join(layerIn(entry.value).tree, micromamba.results.search), "utf8");
     return ok(searchResult.parse(JSON.parse(text)).result.pkgs.map(({ version }) => version));

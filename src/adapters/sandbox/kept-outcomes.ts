@@ -1,6 +1,5 @@
 // Keeps the outcome of a commit's suite in the cache folder, for later runs and other processes.
-import { hash } from "node:crypto";
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
@@ -8,7 +7,8 @@ import { readOutcome } from "../../core/verify/test-report.ts";
 import { namesWith } from "../../core/verify/usable-test-command.ts";
 import { treeDigest } from "../../engine/tree/digest.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
-import { makeCacheFolder, publishDraft, withDraft } from "./install/cache.ts";
+import { keyOf, makeCacheFolder, publishDraft, readRecord, withDraft } from "./install/cache.ts";
+import { entriesOf } from "./provision.ts";
 import type { Builder } from "./snapshots/build.ts";
 import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
 import { openFingerprints } from "./snapshots/store.ts";
@@ -49,23 +49,21 @@ export function withKeptOutcomes(
 
   async function placeOf(...[job, provision, scope]: Parameters<RunFromSnapshot>) {
     const cache = makeCacheFolder(builder.settings.folder, builder.owner);
-    const key = JSON.stringify([
+    const key = keyOf([
       // Tests may depend on the date, so an outcome serves only on its own day.
       [recordFile, Math.floor(Date.now() / dayMs), process.arch, ...scope],
       [jobKey(job), treeDigest(builder.generated), job.env, provision.env, provision.path],
-      provision.mounts.flatMap(({ entry }) => entry ?? []),
+      entriesOf(provision),
       await Promise.all(provision.layers.map(fingerprintOf)),
     ]);
-    return { cache, folder: join(cache, hash("sha256", key).slice(0, 32)) };
+    return { cache, folder: join(cache, key) };
   }
 
   return async (job, provision, scope) => {
     const mayReuse = job.mayReuseOutcome && !job.isExclusive && !job.workspace;
     const place = mayReuse ? await placeOf(job, provision, scope).catch(() => null) : null;
     if (place === null) return run(job, provision, scope);
-    const known = await readFile(join(place.folder, recordFile), "utf8")
-      .then((text) => record.parse(JSON.parse(text)))
-      .catch(() => null);
+    const known = await readRecord(join(place.folder, recordFile), record);
     if (known?.kind === "finished") {
       return { ...known, savedMs: known.ms, ranMs: known.ms - known.savedMs };
     }

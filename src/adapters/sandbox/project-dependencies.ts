@@ -20,7 +20,7 @@ import { undoScript } from "../../languages/editable-manifests.ts";
 import type { Install } from "../../languages/tooling.ts";
 import { holdFolder, layerIn } from "./install/cache.ts";
 import { environmentOf, runOnline, withoutProxySettings } from "./install/install.ts";
-import { cacheKey, openInstaller } from "./install/installer.ts";
+import { cacheKey, openInstaller, remember } from "./install/installer.ts";
 import { routesOf } from "./install/registries.ts";
 import { unavailableOutcome } from "./job.ts";
 import {
@@ -39,7 +39,6 @@ import {
 import { openBrowser, type Browser } from "./services/browser.ts";
 import { openServices } from "./services/services.ts";
 import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
-import { remember } from "./snapshots/store.ts";
 import { abortedOutcome } from "./supervise.ts";
 
 function managerInstallOf(install: Install): readonly Install[] {

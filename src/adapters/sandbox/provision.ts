@@ -60,6 +60,10 @@ interface SnapshotParts {
   readonly ages: FileAges;
 }
 
+/** The cache's entries that it mounts. */
+export const entriesOf = ({ mounts }: Provision): readonly string[] =>
+  mounts.flatMap(({ entry }) => entry ?? []);
+
 /** Puts the layers of a snapshot above the others. */
 export const withSnapshot = (provision: Provision, snapshot?: SnapshotParts): Provision => ({
   ...provision,

@@ -18,6 +18,7 @@ import { makeReadable } from "../folders.ts";
 import { holdFolder } from "../install/cache.ts";
 import {
   combineProvisions,
+  entriesOf,
   type HostProvision,
   type Mount,
   type Provision,
@@ -187,7 +188,7 @@ export function openHost(
 /** Marks its environments as used. @returns null if it has expired, or one of them was evicted. */
 function takeIfValid(known: CachedProvision | undefined): HostProvision | null {
   if (known === undefined || known.until < Date.now()) return null;
-  const entries = known.hosted.provision.mounts.flatMap(({ entry }) => entry ?? []);
+  const entries = entriesOf(known.hosted.provision);
   for (const entry of entries) holdFolder(entry)();
   return entries.every((entry) => existsSync(entry)) ? known.hosted : null;
 }

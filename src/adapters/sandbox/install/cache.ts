@@ -28,7 +28,7 @@ import { dirname, join } from "node:path";
 import { z } from "zod";
 import { orElse } from "../../../core/kernel.ts";
 import { bytesIn, removeFolder } from "../folders.ts";
-import type { HostUser, Layer } from "../provision.ts";
+import type { HostUser, Layer, Mount } from "../provision.ts";
 import { isTraversable } from "../staging-folder.ts";
 
 const minuteMs = 60_000;
@@ -44,6 +44,12 @@ export const layerIn = (folder: string): Layer => ({
   home: join(folder, "home"),
 });
 
+export const mountOf = (entry: string, path: string, at: string): Mount => ({
+  from: join(layerIn(entry).tree, path),
+  at,
+  entry,
+});
+
 /** Keeps a folder, which need not exist yet, from eviction. @returns the release function. */
 export function holdFolder(folder: string): () => void {
   const touch = (): void => {
@@ -55,11 +61,26 @@ export function holdFolder(folder: string): () => void {
   return () => clearInterval(timer);
 }
 
-/** @returns null if the folder holds no finished install. */
-export const readEntry = (folder: string): Promise<z.output<typeof record> | null> =>
-  readFile(join(folder, recordFile), "utf8")
-    .then((text) => record.parse(JSON.parse(text)))
+/** Keeps folders from eviction until the work has ended. */
+export async function whileHeld<T>(folders: readonly string[], work: () => Promise<T>): Promise<T> {
+  const releases = folders.map(holdFolder);
+  return await work().finally(() => releases.forEach((release) => release()));
+}
+
+/** The name in the cache for whatever these parts decide. */
+export const keyOf = (parts: unknown): string => hash("sha256", JSON.stringify(parts)).slice(0, 32);
+
+/** @returns null if the file is missing or damaged. */
+export const readRecord = <T>(file: string, shape: z.ZodType<T>): Promise<T | null> =>
+  readFile(file, "utf8")
+    .then((text) => shape.parse(JSON.parse(text)))
     .catch(() => null);
+
+/** @returns null if the folder holds no finished install. */
+export const readEntry = (folder: string) => readRecord(join(folder, recordFile), record);
+
+/** The same for one that is wanted, and so counts as used. */
+export const takeEntry = (folder: string) => whileHeld([folder], () => readEntry(folder));
 
 const draftIn = (cache: string): string => join(cache, `draft-${randomUUID()}`);
 
@@ -167,14 +188,7 @@ function ensureFolder(folder: string): void {
 // The packages that the proxy has downloaded for one repository, so that an install that was
 // interrupted, or whose lockfile changed, need not download them again. No sandbox sees them.
 
-export interface Downloads {
-  /** The caller closes it. Null if the file is not there. */
-  find(name: string): Promise<FileHandle | null>;
-  /** Passes a body on, and keeps it once it is whole. A disk that fails only loses the copy. */
-  keep(name: string, body: AsyncIterable<Buffer>): AsyncIterable<Buffer>;
-  /** Removes the files that `find` returned. @returns whether there were any. */
-  discardUsed(): Promise<boolean>;
-}
+export type Downloads = ReturnType<typeof openDownloads>;
 
 const downloadsPrefix = "downloads-";
 const partialPrefix = "partial-";
@@ -188,25 +202,25 @@ export const isPackageFile = ({ pathname, search }: URL): boolean =>
   /\d\.\d/u.test(pathname.split("/").slice(-2).join("/")) &&
   !/SNAPSHOT|\/latest\/|\/refs\/heads\/|\/maven-metadata/u.test(pathname);
 
-const digestOf = (value: unknown): string => hash("sha256", JSON.stringify(value)).slice(0, 32);
-
 export const downloadsIn = (cache: string, owner: readonly string[]): string =>
-  join(cache, downloadsPrefix + digestOf(owner));
+  join(cache, downloadsPrefix + keyOf(owner));
 
 /** @param roomBytes how much may be added. The folder is made with its first file. */
-export function openDownloads(folder: string, roomBytes: number): Downloads {
-  const fileOf = (name: string): string => join(folder, digestOf(name));
+export function openDownloads(folder: string, roomBytes: number) {
+  const fileOf = (name: string): string => join(folder, keyOf(name));
   const used = new Set<string>();
   let room = roomBytes;
   return {
-    async find(name) {
+    /** The caller closes it. Null if the file is not there. */
+    async find(name: string): Promise<FileHandle | null> {
       const handle = await open(fileOf(name)).catch(() => null);
       if (handle !== null) used.add(fileOf(name));
       await handle?.utimes(new Date(), new Date()).catch(() => null);
       return handle;
     },
 
-    async *keep(name, body) {
+    /** Passes a body on, and keeps it once it is whole. A disk that fails only loses the copy. */
+    async *keep(name: string, body: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
       const draft = join(folder, partialPrefix + randomUUID());
       const handle = await mkdir(folder, { recursive: true, mode: 0o700 })
         .then(() => open(draft, "wx", 0o600))
@@ -234,7 +248,8 @@ export function openDownloads(folder: string, roomBytes: number): Downloads {
       }
     },
 
-    async discardUsed() {
+    /** Removes the files that `find` returned. @returns whether there were any. */
+    async discardUsed(): Promise<boolean> {
       for (const file of used) await rm(file, { force: true });
       return used.size > 0;
     },

@@ -10,10 +10,11 @@ import {
   downloadsIn,
   evictFromCache,
   holdFolder,
+  keyOf,
   makeCacheFolder,
   openDownloads,
   publishDraft,
-  readEntry,
+  takeEntry,
   withDraft,
 } from "./cache.ts";
 import { installFailure } from "./explain-failure.ts";
@@ -30,7 +31,7 @@ type InstallLookup = Result<
   PrepareFailure
 >;
 
-const setbacksMax = 1000;
+const rememberedMax = 1000;
 const digestOfEntry = memoizeWeakly(({ mode, content }: Entry) => mode + hash("sha256", content));
 const digestOf = (entry: Entry | undefined): string | null => (entry ? digestOfEntry(entry) : null);
 
@@ -40,24 +41,29 @@ const digestOf = (entry: Entry | undefined): string | null => (entry ? digestOfE
  */
 export function cacheKey(task: InstallTask, scope: readonly string[]): string {
   const { install, tree, routes, env = {} } = task;
-  const parts = [
+  return keyOf([
     [process.arch, ...scope],
     [install.command, install.build, install.precompile, install.programs],
     Object.entries(env).toSorted(([a], [b]) => (a < b ? -1 : 1)),
     install.inputs.toSorted().map((path) => [path, digestOf(tree.get(path))]),
     routes.map(({ url, upstream, authorization }) => [url, upstream, authorization !== null]),
-  ];
-  return hash("sha256", JSON.stringify(parts)).slice(0, 32);
+  ]);
 }
 
 /** An install with failed builds or downloads is cached only until a possible cause changes. */
 function keyWithGaps(key: string, { routes }: InstallTask, settings: InstallSettings): string {
-  const parts = [
+  return keyOf([
     [key, settings.limitMs, process.env["NODE_EXTRA_CA_CERTS"]],
     routes.map(({ authorization }) => authorization),
     ["cc", "c++", "make", "python3-config"].map((name) => existsSync(`/usr/bin/${name}`)),
-  ];
-  return hash("sha256", JSON.stringify(parts)).slice(0, 32);
+  ]);
+}
+
+/** Adds to a map that forgets everything when it is full. @returns the value. */
+export function remember<T>(known: Map<string, T>, key: string, value: T): T {
+  if (known.size >= rememberedMax) known.clear();
+  known.set(key, value);
+  return value;
 }
 
 /** Touches no file until something is to be installed. */
@@ -67,20 +73,13 @@ export function openInstaller(workshop: Workbench) {
   /** Lasting failures and incomplete installs. Jobs reuse them; the next run tries again. */
   const setbacks = new Map<string, InstallLookup>();
 
-  function remember(key: string, result: InstallLookup): InstallLookup {
-    if (setbacks.size >= setbacksMax) setbacks.clear();
-    setbacks.set(key, result);
-    return result;
-  }
-
   async function find(key: string, task: InstallTask, signal: AbortSignal): Promise<InstallLookup> {
     const cache = makeCacheFolder(settings.folder, workshop.owner);
     const setback = setbacks.get(key);
     if (setback?.ok === false) return setback;
     const [whole, withGaps] = [join(cache, key), join(cache, keyWithGaps(key, task, settings))];
     for (const folder of setback ? [setback.value.folder] : [whole, withGaps]) {
-      const release = holdFolder(folder);
-      const entry = await readEntry(folder).finally(release);
+      const entry = await takeEntry(folder);
       if (entry === null) continue;
       return ok({ folder, warnings: entry.warnings, isCached: true, isComplete: !setback });
     }
@@ -94,13 +93,13 @@ export function openInstaller(workshop: Workbench) {
     return withDraft(cache, async (draft) => {
       const result = await runInstall(workshop, task, { draft, signal, downloads });
       signal.throwIfAborted();
-      if (!result.ok) return result.error.lasting ? remember(key, result) : result;
+      if (!result.ok) return result.error.lasting ? remember(setbacks, key, result) : result;
       const { warnings, isComplete, hasGaps } = result.value;
       const lasting = hasGaps ? withGaps : whole;
       const folder = isComplete ? lasting : join(cache, randomBytes(16).toString("hex"));
       await publishDraft(draft, folder, warnings);
       const installed = ok({ folder, warnings, isCached: false, isComplete });
-      return isComplete ? installed : remember(key, installed);
+      return isComplete ? installed : remember(setbacks, key, installed);
     });
   }
 

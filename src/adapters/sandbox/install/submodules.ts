@@ -24,7 +24,7 @@ import { appTreeLimits, decodeContent, parseMode } from "../../../engine/tree/si
 import { shellWord } from "../../../languages/manifests.ts";
 import type { Install } from "../../../languages/tooling.ts";
 import { combineProvisions, type Workbench } from "../provision.ts";
-import { holdFolder, layerIn } from "./cache.ts";
+import { layerIn, whileHeld } from "./cache.ts";
 import { cacheKey, openInstaller, openSharedWork } from "./installer.ts";
 import { mebibyte, routeRequest, routesOf } from "./registries.ts";
 
@@ -247,8 +247,7 @@ function openDownloader(bench: Workbench, options: SubmoduleOptions) {
     if (request.isRetried) installer.forget(key);
     const result = await installer.obtain(key, task, signal);
     if (!result.ok) return no(result.error.because.replace(/\.?$/u, "."));
-    const release = holdFolder(result.value.folder);
-    try {
+    return whileHeld([result.value.folder], async () => {
       const { home } = layerIn(result.value.folder);
       const files = await readList(home);
       const bytes = files.reduce((sum, { size }) => sum + size, 0);
@@ -258,9 +257,7 @@ function openDownloader(bench: Workbench, options: SubmoduleOptions) {
       if (tree === null) return no("The download was aborted.");
       known.set(key, new WeakRef(tree));
       return ok({ tree, bytes });
-    } finally {
-      release();
-    }
+    });
   };
 }
 

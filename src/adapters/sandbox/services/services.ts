@@ -1,5 +1,4 @@
 // Gives jobs the servers of their recipe: the programs, a copy of prepared data, and host names.
-import { hash } from "node:crypto";
 import {
   chmodSync,
   existsSync,
@@ -21,14 +20,15 @@ import { insideNode } from "../bubblewrap.ts";
 import { makeFolders, makeReadable } from "../folders.ts";
 import {
   evictFromCache,
-  holdFolder,
+  keyOf,
   layerIn,
   makeCacheFolder,
+  mountOf,
   publishDraft,
-  readEntry,
+  takeEntry,
   withDraft,
 } from "../install/cache.ts";
-import { openSharedWork } from "../install/installer.ts";
+import { openSharedWork, remember } from "../install/installer.ts";
 import { widerRangesOf } from "../micromamba.ts";
 import {
   combineProvisions,
@@ -65,10 +65,8 @@ const controlSource = packageFile("src/adapters/sandbox/services/control.ts");
 const controlName = `control.m${extname(controlSource).slice(1)}`;
 const startLimitMs = 2 * 60_000;
 const prepareLimitMs = 5 * 60_000;
-const failuresMax = 1000;
 const notInstalled = "It is not installed, because `install.enabled` is false.";
 
-const keyOf = (...parts: unknown[]): string => hash("sha256", JSON.stringify(parts)).slice(0, 32);
 const portOf = ({ kind, port }: Service): number => port ?? serviceKinds[kind].port;
 
 /** The job's variables are meant for its tests, and could redirect Node or a server. */
@@ -158,13 +156,13 @@ export function openServices(workshop: Workshop) {
     if (!programs.ok) return programs;
     const { prefix, version, provision } = programs.value;
     // A workspace keeps this folder, and must not meet the data of another recipe in it.
-    const folder = `/tmp/.services/${keyOf(service, version).slice(0, 16)}`;
+    const folder = `/tmp/.services/${keyOf([service, version]).slice(0, 16)}`;
     const [place, bin, port] = [`${inside}/${label}`, `${prefix}/bin`, portOf(service)];
     const site = { service, port, bin, isFirst: twins === 0, data: `${folder}/data` };
     const { files, placed = {}, ...rest } = kind.setUp({ ...site, settings: `${place}/settings` });
     const server = { ...rest, name: `${kind.name} ${version ?? ""}`.trim(), port, folder };
     const all = { ...files, "server.json": JSON.stringify(server) };
-    const key = keyOf(project.id, provision.mounts, all);
+    const key = keyOf([project.id, provision.mounts, all]);
     const from = stage(key, () => all);
     const own = [
       { from, at: `${place}/settings` },
@@ -177,8 +175,7 @@ export function openServices(workshop: Workshop) {
   async function prepareData(planned: PlannedService, signal: AbortSignal) {
     const cache = makeCacheFolder(workshop.settings.folder, workshop.owner);
     const folder = join(cache, planned.key);
-    const release = holdFolder(folder);
-    if ((await readEntry(folder).finally(release)) !== null) return ok(folder);
+    if ((await takeEntry(folder)) !== null) return ok(folder);
     await evictFromCache(cache, workshop.settings.cacheBytesMax);
     return withDraft(cache, async (draft): Promise<Result<string, PrepareFailure>> => {
       const command = controlCommand("prepare", [planned]);
@@ -205,15 +202,10 @@ export function openServices(workshop: Workshop) {
     const data = await share(planned.key, signal, (stop) => prepareData(planned, stop));
     if (data === null) return no({ because: "Its start was aborted.", lasting: false });
     if (!data.ok) {
-      if (failures.size >= failuresMax) failures.clear();
-      if (data.error.lasting) failures.set(planned.key, data.error);
+      if (data.error.lasting) remember(failures, planned.key, data.error);
       return data;
     }
-    const mount = {
-      from: layerIn(data.value).tree,
-      at: `${planned.place}/data`,
-      entry: data.value,
-    };
+    const mount = mountOf(data.value, ".", `${planned.place}/data`);
     return ok({ ...planned, mounts: [...planned.mounts, mount] });
   }
 

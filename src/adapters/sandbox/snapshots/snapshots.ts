@@ -20,19 +20,13 @@ import type {
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { insideTree } from "../bubblewrap.ts";
-import { holdFolder, layerIn } from "../install/cache.ts";
+import { layerIn, whileHeld } from "../install/cache.ts";
+import { remember } from "../install/installer.ts";
 import { combineProvisions, type Provision } from "../provision.ts";
 import { abortedOutcome } from "../supervise.ts";
 import { cacheLayerIn, isPresent, type Builder } from "./build.ts";
 import { listMount, runUnbuilt } from "./skip-unread-build.ts";
-import {
-  isWholeBuild,
-  openStore,
-  remember,
-  type Request,
-  type Snapshot,
-  type Store,
-} from "./store.ts";
+import { isWholeBuild, openStore, type Request, type Snapshot, type Store } from "./store.ts";
 import { fillToolCache } from "./tool-cache.ts";
 import { openVersions, type Versions } from "./versions.ts";
 
@@ -67,10 +61,8 @@ export function openSnapshots(builder: Builder): RunFromSnapshot {
   /** Runs a job whose tree differs from the snapshot's in nothing that the build reads. */
   async function runBuilt(request: Request, snapshot: Snapshot): Promise<SandboxOutcome> {
     const built = { ...request.job, tree: withoutRewritten(request, snapshot), setup: null };
-    const release = holdFolder(snapshot.folder);
-    const outcome = await builder
-      .run(built, provisionFor(request, snapshot, true))
-      .finally(release);
+    const provision = provisionFor(request, snapshot, true);
+    const outcome = await whileHeld([snapshot.folder], () => builder.run(built, provision));
     if (outcome.kind === "unavailable") return outcome;
     const [output, ms] = [snapshot.output + outcome.output, snapshot.ms + outcome.ms];
     return { ...outcome, output, ms, savedMs: snapshot.ms, setupChars: snapshot.output.length };
@@ -91,8 +83,7 @@ export function openSnapshots(builder: Builder): RunFromSnapshot {
     const found = mayBeKept ? await versions({ ...request, changes: code }, ofBase, false) : null;
     if (!found) return runOnDemand(request, ofBase);
     const own = { ...request, base: withChanges(request.base, code), changes: tests };
-    const release = holdFolder(found.snapshot.folder);
-    return runOnDemand(own, found.snapshot).finally(release);
+    return whileHeld([found.snapshot.folder], () => runOnDemand(own, found.snapshot));
   }
 
   async function runFrom(request: Request, snapshot: Snapshot): Promise<SandboxOutcome> {
@@ -131,8 +122,7 @@ export function openSnapshots(builder: Builder): RunFromSnapshot {
       const isFinal = found?.kind === "limit" && changes.length === 0 && !job.workspace;
       return isFinal ? found : builder.run(job, provision);
     }
-    const release = holdFolder(found.folder);
-    const outcome = await runFrom(request, found).finally(release);
+    const outcome = await whileHeld([found.folder], () => runFrom(request, found));
     const isSpoiled = outcome.kind === "unavailable" && !job.signal?.aborted;
     return isSpoiled ? builder.run(job, provision) : outcome;
   };
@@ -142,9 +132,8 @@ export function openSnapshots(builder: Builder): RunFromSnapshot {
     const cache = project && mayUseSnapshot(job, project) && toolCacheOf(job, project);
     if (!project || !cache) return run(job, provision, scope);
     const filled = await fillToolCache(store, cache, requestOf(job, project, provision, scope));
-    const held = filled.map(({ folder }) => holdFolder(folder));
-    const warm = filled.map(({ folder }) => cacheLayerIn(folder, 0));
-    return run(job, { ...provision, warm }, scope).finally(() => held.map((release) => release()));
+    const warm = filled.map((folder) => cacheLayerIn(folder, 0));
+    return whileHeld(filled, () => run(job, { ...provision, warm }, scope));
   };
 }
 
@@ -187,7 +176,6 @@ async function runBesideBuild(
   const whole = { ...request, base: withChanges(request.base, request.changes), changes: [] };
   const found = shared?.snapshot ?? (await store(whole, true));
   if (!isWholeBuild(found)) return builder.run(job, provision);
-  const release = holdFolder(found.folder);
   const { tree: from, home } = layerIn(found.folder);
   // A folder cannot show that a file was deleted.
   const isComplete = found.rewritten.every((path) => isPresent(join(from, path)));
@@ -196,8 +184,8 @@ async function runBesideBuild(
     { from, at: env.QUORUM_BUILT },
     { from: home, at: env.QUORUM_BUILT_HOME },
   ];
-  const shown = { mounts, env };
-  return builder.run(job, combineProvisions(provision, isComplete ? shown : {})).finally(release);
+  const shown = combineProvisions(provision, isComplete ? { mounts, env } : {});
+  return whileHeld([found.folder], () => builder.run(job, shown));
 }
 
 /** @returns a function that runs a job without a build, or gives null if it cannot. */

@@ -1,7 +1,7 @@
 // Keeps the snapshots of built trees in the cache, by all that decides a build.
 import { hash } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Change, Tree } from "../../../core/tree.ts";
 import type { SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
@@ -10,13 +10,14 @@ import { removeFolder, walkFolder } from "../folders.ts";
 import { oncePerKey } from "../host/choose-toolchain-version.ts";
 import {
   evictFromCache,
-  holdFolder,
   makeCacheFolder,
   publishDraft,
+  readRecord,
+  whileHeld,
   withDraft,
 } from "../install/cache.ts";
-import { openSharedWork } from "../install/installer.ts";
-import { combineProvisions, type Layer } from "../provision.ts";
+import { openSharedWork, remember } from "../install/installer.ts";
+import { combineProvisions, entriesOf, type Layer } from "../provision.ts";
 import {
   buildBase,
   builtBaseShape,
@@ -38,15 +39,9 @@ export interface Request extends Omit<BuildTask, "tree"> {
 
 const recordFile = "snapshot.json";
 const dayMs = 24 * 60 * 60_000;
-const rememberedMax = 1000;
 
 export const isWholeBuild = (found: SnapshotLookup): found is Snapshot =>
   found !== null && !("kind" in found) && found.isWhole;
-
-export function remember<T>(known: Map<string, T>, key: string, value: T): void {
-  if (known.size >= rememberedMax) known.clear();
-  known.set(key, value);
-}
 
 export type Store = ReturnType<typeof openStore>;
 
@@ -71,7 +66,7 @@ export function openStore(builder: Builder) {
       if ("kind" in built) return built;
       await writeFile(join(draft, recordFile), JSON.stringify(built));
       // A folder with a damaged record would keep its place, and every job would build.
-      if ((await readRecord(folder)) === null) await removeFolder(folder);
+      if ((await readBuilt(folder)) === null) await removeFolder(folder);
       await publishDraft(draft, folder, []);
       return readSnapshot(folder);
     });
@@ -83,7 +78,7 @@ export function openStore(builder: Builder) {
     const key = JSON.stringify([
       [process.arch, ...scope, treeDigest(base), treeDigest(builder.generated)],
       [job.setup ?? "", job.env, provision.env, provision.path, provision.servers !== undefined],
-      provision.mounts.flatMap(({ entry }) => entry ?? []),
+      entriesOf(provision),
       caches.map(({ paths, fill, env }) => [paths, fill, env]),
       await Promise.all(provision.layers.map(fingerprintOf)),
     ]);
@@ -108,15 +103,11 @@ export function openStore(builder: Builder) {
     obtain(request, mayBuild).catch(() => null);
 }
 
-const readRecord = (folder: string) =>
-  readFile(join(folder, recordFile), "utf8")
-    .then((text) => builtBaseShape.parse(JSON.parse(text)))
-    .catch(() => null);
+const readBuilt = (folder: string) => readRecord(join(folder, recordFile), builtBaseShape);
 
 /** Null also if this machine's clock is behind it, because an edit would then look old. */
 async function readSnapshot(folder: string): Promise<Snapshot | null> {
-  const release = holdFolder(folder);
-  const built = await readRecord(folder).finally(release);
+  const built = await whileHeld([folder], () => readBuilt(folder));
   return built !== null && built.endedAtMs <= Date.now() ? { ...built, folder } : null;
 }
 

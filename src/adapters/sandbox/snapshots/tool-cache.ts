@@ -6,9 +6,9 @@ import { withChanges } from "../../../core/tree.ts";
 import type { ToolCache } from "../../../languages/testing.ts";
 import { combineProvisions } from "../provision.ts";
 import { cacheLayerIn } from "./build.ts";
-import type { Request, Snapshot, Store } from "./store.ts";
+import type { Request, Store } from "./store.ts";
 
-/** @returns the snapshots that hold it, the lowest first. */
+/** @returns the folders of the snapshots that hold it, the lowest first. */
 export async function fillToolCache(store: Store, cache: ToolCache, request: Request) {
   const { job, provision, base, changes } = request;
   // The project's own cache of the same tool has most of the work done.
@@ -17,13 +17,13 @@ export async function fillToolCache(store: Store, cache: ToolCache, request: Req
   const below = shared && "folder" in shared ? [cacheLayerIn(shared.folder, index)] : [];
   const own = job.cache ? [...job.tree].filter(([at]) => at.startsWith(".quorum-programs/")) : [];
   const code = changes.filter(({ path }) => !isTestPath(path, base) && !isDocument(path));
-  const filled: Snapshot[] = [];
+  const filled: string[] = [];
   const versions = [
     ...(below[0] ? [] : [[]]),
     ...(cache.isForEachVersion && code[0] ? [code] : []),
   ];
   for (const some of versions) {
-    const layers = [...below, ...filled.map(({ folder }) => cacheLayerIn(folder, 0))];
+    const layers = [...below, ...filled.map((folder) => cacheLayerIn(folder, 0))];
     const found = await store(
       {
         ...request,
@@ -35,7 +35,7 @@ export async function fillToolCache(store: Store, cache: ToolCache, request: Req
       true,
     );
     if (found === null || "kind" in found) break;
-    if (found.caches.length > 0) filled.push(found);
+    if (found.caches.length > 0) filled.push(found.folder);
   }
   return filled;
 }

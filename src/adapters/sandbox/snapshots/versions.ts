@@ -5,7 +5,8 @@ import { isDocument } from "../../../core/context/documents.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
 import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
-import { isWholeBuild, remember, type Request, type Snapshot, type Store } from "./store.ts";
+import { remember } from "../install/installer.ts";
+import { isWholeBuild, type Request, type Snapshot, type Store } from "./store.ts";
 
 /** Not empty, because a tool need not read an empty file to copy it. */
 const blank = "\n";
