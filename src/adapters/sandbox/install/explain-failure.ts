@@ -35,33 +35,16 @@ export function tooLargeFailure(install: Install, settings: InstallSettings): Pr
 export const hasOutage = (problems: Problems): boolean =>
   [...problems.values()].some(({ kind }) => kind === "outage");
 
-/** @returns null if the install succeeded. */
+/**
+ * @param mayPass one of the causes is an outage.
+ * @returns null if the step succeeded.
+ */
 export function failureOf(
   install: Install,
   outcome: SandboxOutcome,
-  problems: Problems,
   settings: InstallSettings,
-): PrepareFailure | null {
-  const causes = describeProblems(install, problems, settings);
-  return failureWith(install, outcome, settings, { causes, mayPass: hasOutage(problems) });
-}
-
-/** The same for the step that has no network. */
-export function buildFailureOf(
-  install: Install,
-  outcome: SandboxOutcome,
-  wishes: readonly string[],
-  settings: InstallSettings,
-): PrepareFailure | null {
-  const causes = ["The build after the download failed.", ...wishes];
-  return failureWith(install, outcome, settings, { causes, mayPass: false });
-}
-
-function failureWith(
-  install: Install,
-  outcome: SandboxOutcome,
-  settings: InstallSettings,
-  { causes, mayPass }: { readonly causes: readonly string[]; readonly mayPass: boolean },
+  causes: readonly string[],
+  mayPass = false,
 ): PrepareFailure | null {
   if (outcome.kind === "unavailable") {
     return installFailure(install, outcome.because, outcome.lasting ?? false);

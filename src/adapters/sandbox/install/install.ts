@@ -16,7 +16,6 @@ import { bytesIn, makeWritable, removePaths } from "../folders.ts";
 import { combineProvisions, type Provision, type Workbench, type Workshop } from "../provision.ts";
 import { layerIn, type Downloads } from "./cache.ts";
 import {
-  buildFailureOf,
   describeFailedBuilds,
   describeLeftOut,
   describeProblems,
@@ -105,14 +104,16 @@ export async function runInstall(
       (command, access) => run(command, combineProvisions({ env: variables }, access)),
     );
     const wishes = describeWantedAddresses(outcome, problems, routes);
-    const failure = buildFailureOf(install, outcome, wishes, settings);
+    const causes = ["The build after the download failed.", ...wishes];
+    const failure = failureOf(install, outcome, settings, causes);
     return failure === null ? ok([...describeFailedBuilds(outcome), ...wishes]) : no(failure);
   }
 
   async function steps(): Promise<Result<InstallResult, PrepareFailure>> {
     const network = { routes, outbound: settings.outbound, downloads };
     const { outcome, problems } = await withRegistries(workshop, network, install.command, run);
-    const failure = failureOf(install, outcome, problems, settings);
+    const causes = describeProblems(install, problems, settings);
+    const failure = failureOf(install, outcome, settings, causes, hasOutage(problems));
     if (failure !== null) {
       // A private registry may have replaced a file. The retry downloads it again.
       const isStale = mismatch.test(failure.output ?? "") && (await downloads?.discardUsed());
@@ -132,9 +133,7 @@ export async function runInstall(
       warnings: [
         ...describeScripts(install, "output" in outcome ? outcome.output : ""),
         ...failedBuilds,
-        ...describeProblems(install, problems, settings).map(
-          (text) => `${install.manager} finished without some downloads. ${text}`,
-        ),
+        ...causes.map((text) => `${install.manager} finished without some downloads. ${text}`),
       ],
       isComplete: !hasOutage(problems),
       hasGaps:

@@ -21,7 +21,7 @@ it.each([
   assert(settings.ok, "the settings are valid");
   const unused = { command: "", inputs: [], registries: [], programs: [], env: {} };
   const install = { ...unused, manager: "m", source: "s", skippedScripts: () => ["a"] };
-  expect(failureOf(install, outcome, new Map(), settings.value)?.because).toContain(
+  expect(failureOf(install, outcome, settings.value, [])?.because).toContain(
     `(s). It exited with 1: ${cause}`,
   );
 });
