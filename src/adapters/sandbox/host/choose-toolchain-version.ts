@@ -73,14 +73,14 @@ interface HostMatch {
 
 /**
  * @param ownNode the real path of the Node that every job has anyway.
- * @param workflow in a workflow job, whose own choice of a toolchain comes first.
+ * @param screen given only in a workflow job, whose own choice of a toolchain comes first.
  */
 export function openToolchains(
   stage: Stage,
   run: Workshop["run"],
   search: ToolchainSearch,
   ownNode: string,
-  workflow: { readonly screen: SecretScreen } | null,
+  screen: SecretScreen | null,
 ) {
   const versions = oncePerKey<string | null>();
   const exposed = oncePerKey<Provision | null>();
@@ -95,13 +95,7 @@ export function openToolchains(
     if (file === ownNode && file.includes("/node_modules/")) {
       return combineProvisions({ mounts: hasPackages ? await mountOwnHeaders() : [] });
     }
-    const provision = await exposeInstallation(
-      stage,
-      program,
-      file,
-      hasPackages,
-      workflow?.screen ?? null,
-    );
+    const provision = await exposeInstallation(stage, program, file, hasPackages, screen);
     const { version, versionIn } = kitOf(program);
     if (file.startsWith("/usr/") || versionIn) return provision;
     const command = `/opt/toolchains/${program}/${program} ${version}`;
@@ -131,7 +125,7 @@ export function openToolchains(
     const broken = new Set<string>();
     const versionAt = (file: string) => versions(file, () => versionOf(program, file, search));
     // The workflow's packages were built for it, and it is what the repository's CI would use.
-    const setUp = workflow && findWorkflowProgram(program, search.env);
+    const setUp = screen && findWorkflowProgram(program, search.env);
     const its = setUp && (await versionAt(setUp));
     if (setUp && its) {
       const provision = await at(need, setUp);
@@ -308,7 +302,8 @@ async function exposeInstallation(
   hasPackages: boolean,
   screen: SecretScreen | null,
 ): Promise<Provision> {
-  const { aliases = [], companions = [], system = [], parts, globals, env } = kitOf(program);
+  const kit = kitOf(program);
+  const { aliases = [], companions = [], system = [], parts, globals, packages, env } = kit;
   const links = { from: stage.newFolder(), at: `/opt/toolchains/${program}` };
   for (const name of [program, ...aliases]) symlinkSync(file, join(links.from, name));
   // A folder of the system would hide the other toolchains.
@@ -320,7 +315,6 @@ async function exposeInstallation(
   const mounts = file.startsWith("/usr/")
     ? system.filter(existsSync).map((at) => ({ from: at, at }))
     : await mountsOf(stage, file, parts, unneeded);
-  const { packages } = kitOf(program);
   if (screen && packages && !file.startsWith("/usr/")) {
     for (const part of globSync(packages, { cwd: rootOf(file) })) {
       mounts.push(await mountScreened(stage, join(rootOf(file), part), screen, unneeded));

@@ -10,14 +10,14 @@ import type { CondaRequest } from "../provision.ts";
 
 interface Kit {
   readonly title: string;
-  /** Its name in asdf and mise. */
-  readonly plugins: readonly string[];
+  /** Its names in asdf and mise; by default the program's. */
+  readonly plugins?: readonly string[];
   /** Patterns of other installations' folders; `$NAME` is a variable or one of `homes`. */
-  readonly places: readonly string[];
+  readonly places?: readonly string[];
   /** Patterns of the program's other names on PATH. */
   readonly variants?: readonly string[];
-  /** Arguments that print the version. */
-  readonly version: string;
+  /** The argument that prints the version; by default `--version`. */
+  readonly version?: string;
   /** Reads the version from the folder instead, which also shows that it is an installation. */
   readonly versionIn?: (root: string) => string;
   /** A command that, through a version manager's shim, prints the real program or its folder. */
@@ -92,7 +92,6 @@ const kits: Readonly<Record<string, Kit>> = {
       "$VOLTA_HOME/tools/image/node/*",
       "$RUNNER_TOOL_CACHE/node/*/*",
     ],
-    version: "--version",
     locate: ["node", "-p", "process.execPath"],
     parts: ["bin/{npm,npx}", "include/node", "lib/node_modules/npm", libraries],
     companions: ["npm", "npx"],
@@ -105,9 +104,7 @@ const kits: Readonly<Record<string, Kit>> = {
   },
   bun: {
     title: "Bun",
-    plugins: ["bun"],
     places: ["$BUN_INSTALL"],
-    version: "--version",
     locate: ["bun", "-p", "process.execPath"],
     parts: [],
     aliases: ["bunx"],
@@ -115,9 +112,7 @@ const kits: Readonly<Record<string, Kit>> = {
   },
   deno: {
     title: "Deno",
-    plugins: ["deno"],
     places: ["$DENO_INSTALL"],
-    version: "--version",
     locate: ["deno", "eval", "console.log(Deno.execPath())"],
     parts: [],
     conda: { name: "deno" },
@@ -127,7 +122,6 @@ const kits: Readonly<Record<string, Kit>> = {
     plugins: ["python"],
     places: ["$PYENV_ROOT/versions/*", "$UV_PYTHON_INSTALL_DIR/*", "$RUNNER_TOOL_CACHE/Python/*/*"],
     variants: ["python3.[0-9]", "python3.[0-9][0-9]"],
-    version: "--version",
     locate: ["python3", "-ISc", "import sys; print(sys.executable)"],
     parts: ["bin/{python*,pip,pip3*,pytest}", "{lib,include}/python*", libraries],
     globals: /^site-packages\/(?!pip\b)|^test\/(?!support|__init__)|\.opt-\d\.pyc$/u,
@@ -157,14 +151,12 @@ const kits: Readonly<Record<string, Kit>> = {
     title: "Rust",
     plugins: ["rust"],
     places: ["$RUSTUP_HOME/toolchains/*"],
-    version: "--version",
     locate: ["rustc", "--print", "sysroot"],
     parts: ["bin/{cargo-*,clippy-driver,rustc,rustdoc,rustfmt}", "lib/rustlib", libraries],
     conda: { name: "rust", linker: ["c-compiler"] },
   },
   java: {
     title: "Java",
-    plugins: ["java"],
     places: ["/usr/lib/jvm/*", "$SDKMAN_DIR/candidates/java/*", "$HOME/.jdks/*"],
     version: "-version",
     // A runtime without a compiler does not count. Java 8 calls itself 1.8.
@@ -182,20 +174,17 @@ const kits: Readonly<Record<string, Kit>> = {
     title: "Maven",
     plugins: ["maven"],
     places: ["$MAVEN_HOME", "$SDKMAN_DIR/candidates/maven/*"],
-    version: "--version",
     versionIn: jar("maven-core"),
     parts: ["bin/*", "{boot,lib}", "conf/logging"],
     conda: { name: "maven", preferred: "3", isAlone: true },
   },
   gradle: {
     title: "Gradle",
-    plugins: ["gradle"],
     places: [
       "$GRADLE_HOME",
       "$SDKMAN_DIR/candidates/gradle/*",
       "$GRADLE_USER_HOME/wrapper/dists/*/*/gradle-*",
     ],
-    version: "--version",
     versionIn: jar("gradle-launcher"),
     parts: ["lib"],
     // The first range that fits counts. Some releases within a range also run on a later Java.
@@ -207,9 +196,7 @@ const kits: Readonly<Record<string, Kit>> = {
   },
   ruby: {
     title: "Ruby",
-    plugins: ["ruby"],
     places: ["$RBENV_ROOT/versions/*", "$HOME/{.rubies,.rvm/rubies}/*"],
-    version: "--version",
     locate: ["ruby", "-e", "puts RbConfig.ruby"],
     parts: ["bin/{gem,bundle,bundler,rake,rspec}", "lib/ruby", "include/ruby*", libraries],
     system: ["/var/lib/gems"],
@@ -223,26 +210,22 @@ const kits: Readonly<Record<string, Kit>> = {
   },
   php: {
     title: "PHP",
-    plugins: ["php"],
-    places: [],
     variants: ["php[0-9].[0-9]"],
-    version: "--version",
     locate: ["php", "-r", "echo PHP_BINARY;"],
     parts: ["bin/composer", "lib/php", libraries],
   },
   cmake: {
     title: "CMake",
-    plugins: ["cmake"],
-    places: [],
-    version: "--version",
     parts: ["bin/ctest", "share/cmake*", libraries],
     conda: { name: "cmake", preferred: "<=3", linker: ["c-compiler", "cxx-compiler", "make"] },
   },
 };
 
 /** Any other program is looked for on PATH, and jobs see only that file. */
-export const kitOf = (program: string): Kit =>
-  kits[program] ?? { title: program, plugins: [], places: [], version: "--version", parts: [] };
+export const kitOf = (program: string) => ({
+  version: "--version",
+  ...(kits[program] ?? { title: program, plugins: [], parts: [] }),
+});
 
 // The search for installations runs nothing of a repository.
 
@@ -293,7 +276,7 @@ export async function* installationsOf(
 
 function* filesOf(program: string, search: ToolchainSearch): Generator<string> {
   const { env } = search;
-  const { plugins, places, variants = [] } = kitOf(program);
+  const { plugins = [program], places = [], variants = [] } = kitOf(program);
   const path = [...userPath(search), "/usr/local/bin", "/usr/bin"];
   // Maven and Gradle prefer it to PATH, too.
   if (program === "java" && env["JAVA_HOME"]?.startsWith("/")) {

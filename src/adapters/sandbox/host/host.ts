@@ -95,7 +95,7 @@ export function openHost(
     tell(`withheld from tests, because it holds a secret: ${path}`),
   );
   const excluded = [insideTree, insideHome, ...(local === null ? [] : [local.path])];
-  const toolchains = openToolchains(stage, run, { env, excluded }, node, workflow && { screen });
+  const toolchains = openToolchains(stage, run, { env, excluded }, node, workflow && screen);
   const repositoryOf = openRepositories(stage, local?.origin ?? null);
   const staged = oncePerKey<Partial<Provision>>();
   const byOptions = new Map<string, WeakMap<Tree, CachedProvision>>();
