@@ -102,19 +102,11 @@ export function openRunner(
   return { run, workspaces, canOverlay };
 }
 
-/** A fixed number of slots for concurrent jobs. Waiting jobs form a fair queue by project. */
-interface Slots {
-  /**
-   * Resolves with the number of a free slot, from 0.
-   * @param isExclusive waits until all slots are free, and keeps the others empty meanwhile.
-   */
-  take(project?: string, isExclusive?: boolean): Promise<number>;
-  give(slot: number): void;
-  readonly taken: number;
-}
-
-/** @param count at least 1. */
-export function openSlots(count: number): Slots {
+/**
+ * A fixed number of slots for concurrent jobs. Waiting jobs form a fair queue by project.
+ * @param count at least 1.
+ */
+export function openSlots(count: number) {
   const free = Array.from({ length: count }, (_, i) => i).reverse();
   const waiting = new FairQueue<{ isExclusive: boolean; start(slot: number): void }>();
   let isHeldAlone = false;
@@ -131,12 +123,16 @@ export function openSlots(count: number): Slots {
   }
 
   return {
-    take: (project, isExclusive = false) =>
+    /**
+     * Resolves with the number of a free slot, from 0.
+     * @param isExclusive waits until all slots are free, and keeps the others empty meanwhile.
+     */
+    take: (project?: string, isExclusive = false): Promise<number> =>
       new Promise((start) => {
         waiting.add(project, { isExclusive, start });
         startWaiting();
       }),
-    give: (slot) => {
+    give: (slot: number): void => {
       free.push(slot);
       isHeldAlone = false;
       startWaiting();

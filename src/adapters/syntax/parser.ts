@@ -114,12 +114,7 @@ export function readInThisThread<How extends keyof SyntaxReadings>(
   }
 }
 
-interface ParsedRoot {
-  readonly root: SyntaxNode | null;
-  readonly sound: boolean;
-}
-
-function parseRoot({ parser, known }: OpenParser, text: string, sparse: boolean): ParsedRoot {
+function parseRoot({ parser, known }: OpenParser, text: string, sparse: boolean) {
   const begun = performance.now();
   const used = process.threadCpuUsage();
   const limitMs = Math.max(parseMsMax, text.length / charsPerMs);
@@ -189,7 +184,7 @@ const isMark = (type: string): boolean => !/[\w;{(\n]/.test(type);
  * @param sparse leaves out punctuation that is not needed to find symbols.
  * @returns null when the tree is nested deeper than 600 levels or the budget ran out.
  */
-function plainTree(tree: Tree, late: () => boolean, sparse = false): SyntaxNode | null {
+function plainTree(tree: Tree, late: () => boolean, sparse: boolean): SyntaxNode | null {
   const cursor = tree.walk();
   try {
     const root = nodeAt(cursor, true);

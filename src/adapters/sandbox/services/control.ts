@@ -108,15 +108,11 @@ async function prepare(server: Server): Promise<void> {
 /** A workspace has the data of its earlier commands, unless one of them has damaged it. */
 async function startOnCopy(server: Server, prepared: string): Promise<void> {
   const { folder } = server;
-  const hasData = existsSync(`${folder}/data`);
-  if (
-    hasData &&
-    (await start(server).then(
-      () => true,
-      () => false,
-    ))
-  )
-    return;
+  try {
+    if (existsSync(`${folder}/data`)) return await start(server);
+  } catch {
+    // It starts on a new copy instead.
+  }
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   copyFolder(prepared, `${folder}/copy`);

@@ -41,13 +41,6 @@ import { mysqlSocket, serviceKinds } from "./database-setups.ts";
 import { assemblePreload } from "./preload.ts";
 import type { Server } from "./server.ts";
 
-interface ServiceProvision {
-  /** Without the services that failed. */
-  readonly provision: Partial<Provision>;
-  readonly lines: readonly string[];
-  readonly failure: PrepareFailure | null;
-}
-
 /** A service whose programs are there. */
 interface PlannedService {
   readonly service: Service;
@@ -235,10 +228,11 @@ export function openServices(workshop: Workshop) {
     };
   }
 
+  /** The provision is without the services that failed. */
   return async function serve(
     project: SandboxProject,
     { isRetried = false, signal }: HostingOptions,
-  ): Promise<ServiceProvision> {
+  ) {
     const services = project.recipe?.services ?? [];
     const results = await Promise.all(
       services.map(async (service, index) => {

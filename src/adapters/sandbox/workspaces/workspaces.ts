@@ -14,13 +14,7 @@ import {
   type WorkspaceSite,
 } from "./folder.ts";
 
-export interface Workspaces {
-  /** Rejects when the folder cannot be made or read. */
-  run(job: SandboxJob, provision: Provision): Promise<SandboxOutcome>;
-  release(name: string): Promise<void>;
-  /** Call it when no job runs. */
-  close(): Promise<void>;
-}
+export type Workspaces = ReturnType<typeof openWorkspaces>;
 
 interface IdleWorkspace {
   readonly folder: WorkspaceFolder;
@@ -34,10 +28,7 @@ interface IdleWorkspace {
 /** Bounds of the idle folders. A share is what the commands of one workspace may write. */
 const bounds = { foldersMax: 32, sharesMax: 2, idleMaxMs: 60 * 60_000 };
 
-export function openWorkspaces(
-  site: WorkspaceSite,
-  { foldersMax, sharesMax, idleMaxMs } = bounds,
-): Workspaces {
+export function openWorkspaces(site: WorkspaceSite, { foldersMax, sharesMax, idleMaxMs } = bounds) {
   /** The one that has been idle longest comes first. */
   const idle = new Map<string, IdleWorkspace>();
   const withLock = openKeyedLock();
@@ -95,7 +86,8 @@ export function openWorkspaces(
   }
 
   return {
-    async run(job, provision) {
+    /** Rejects when the folder cannot be made or read. */
+    async run(job: SandboxJob, provision: Provision): Promise<SandboxOutcome> {
       const because = variableRefusalOf(job.env ?? {});
       if (because !== null) return { kind: "unavailable", because };
       const name = job.workspace?.name ?? null;
@@ -104,7 +96,8 @@ export function openWorkspaces(
         : withLock(name, () => run(name, job, provision));
     },
     release,
-    async close() {
+    /** Call it when no job runs. */
+    async close(): Promise<void> {
       await Promise.all([...idle.keys()].map(release));
     },
   };
