@@ -13,6 +13,7 @@ import {
   openParser,
   readInThisThread,
   safeCharsMax,
+  type ParseRequest,
   type SyntaxReading,
   type SyntaxReadings,
 } from "./parser.ts";
@@ -26,13 +27,9 @@ export async function openSyntax(): Promise<Syntax> {
   for (const language of languages) await openParser(language);
   const threads = new ParserThreads();
   let sound = true;
-  function read<How extends keyof SyntaxReadings>(
-    how: How,
-    language: Language,
-    text: string,
-  ): SyntaxReadings[How] | null {
-    if (!sound || text.length > safeCharsMax) return threads.read(how, language, text);
-    const here = readInThisThread(how, language, text);
+  function read<How extends keyof SyntaxReadings>(asked: ParseRequest<How>) {
+    if (!sound || asked.text.length > safeCharsMax) return threads.read(asked);
+    const here = readInThisThread(asked);
     ({ sound } = here);
     return here.read;
   }
@@ -45,7 +42,7 @@ export async function openSyntax(): Promise<Syntax> {
     return (language: Language, text: string): SyntaxReadings[How] | null => {
       if (isTooLarge(text)) return null;
       const key = `${language}\n${text}`;
-      const entry = recent.get(key) ?? { read: read(how, language, text) };
+      const entry = recent.get(key) ?? { read: read({ how, language, text }) };
       recent.set(key, entry);
       return entry.read;
     };
@@ -54,7 +51,7 @@ export async function openSyntax(): Promise<Syntax> {
     languageOf,
     parse: keepingRecent("parse"),
     skim: keepingRecent("skim"),
-    names: (language, text) => (isTooLarge(text) ? null : read("names", language, text)),
+    names: (language, text) => (isTooLarge(text) ? null : read({ how: "names", language, text })),
   };
 }
 
@@ -79,12 +76,6 @@ const longChars = 256 * 1024;
  */
 const youngMbMax = 24;
 
-export interface ParseRequest<How extends keyof SyntaxReadings = keyof SyntaxReadings> {
-  readonly how: How;
-  readonly language: Language;
-  readonly text: string;
-}
-
 /** The thread raises the flag when its answer is ready. */
 export interface WorkerData {
   readonly flag: SharedArrayBuffer;
@@ -95,13 +86,9 @@ export class ParserThreads {
   #thread: Thread | null = null;
 
   /** @returns null when there is no tree, or the thread did not answer in time. */
-  read<How extends keyof SyntaxReadings>(
-    how: How,
-    language: Language,
-    text: string,
-  ): SyntaxReadings[How] | null {
+  read<How extends keyof SyntaxReadings>(asked: ParseRequest<How>): SyntaxReadings[How] | null {
     this.#thread ??= new Thread();
-    const answer = this.#thread.read({ how, language, text });
+    const answer = this.#thread.read(asked);
     if (!answer?.sound) {
       this.#thread.end();
       this.#thread = null;
@@ -156,10 +143,7 @@ class Thread {
       if (nowMs > limitMs / 2 || nowMs < usedMs + limitMs / 100) return null;
       usedMs = nowMs;
     }
-    const received: { readonly message: SyntaxReading<How> } | undefined = receiveMessageOnPort(
-      this.#port,
-    );
-    return received?.message ?? null;
+    return receiveMessageOnPort(this.#port)?.message ?? null;
   }
 
   end(): void {

@@ -31,6 +31,12 @@ export interface SyntaxReadings {
   readonly names: IndexedNames;
 }
 
+export interface ParseRequest<How extends keyof SyntaxReadings = keyof SyntaxReadings> {
+  readonly how: How;
+  readonly language: Language;
+  readonly text: string;
+}
+
 /** What came of a text, and whether the next one can be parsed in this thread. */
 export interface SyntaxReading<How extends keyof SyntaxReadings> {
   /** Null when the text is nested too deep or the time budget ran out. */
@@ -98,10 +104,9 @@ type Reader<Value> = (language: Language, text: string, root: SyntaxNode) => Val
  * of them is sound.
  */
 export function readInThisThread<How extends keyof SyntaxReadings>(
-  how: How,
-  language: Language,
-  text: string,
+  asked: ParseRequest<How>,
 ): SyntaxReading<How> {
+  const { how, language, text } = asked;
   const own = opened.get(language);
   if (!own) return { read: null, sound: true };
   try {

@@ -5,7 +5,8 @@ import { ParserThreads } from "../../../src/adapters/syntax/open.ts";
 afterEach(() => void vi.restoreAllMocks());
 
 const threads = new ParserThreads();
-const parses = (): boolean => threads.read("parse", "python", "a = 1") !== null;
+const parses = (): boolean =>
+  threads.read({ how: "parse", language: "python", text: "a = 1" }) !== null;
 
 it.each([
   ["gets its time in pieces", [200, 400], true],
