@@ -91,12 +91,15 @@ const optionsOf = ({ base, test, description, script }: Input) => ({
   ...(script && { probe: "-" }),
 });
 
+/** No tool changes the checkout. Installs reach package registries, and nothing else does. */
+function tool<Shape>(description: string, inputSchema: Shape) {
+  return { description, inputSchema, annotations: { readOnlyHint: true } };
+}
+
 export function openMcpServer({ jobs, repositories, patienceMs }: Serving): McpServer {
   const { version } = ownManifest();
   const server = new McpServer({ name: "quorum", version }, { instructions: prompts("server") });
   const inputs = inputsOf();
-  // No tool changes the checkout. Installs reach package registries, and nothing else does.
-  const annotations = { readOnlyHint: true };
   /** The SDK answers with the message of what a tool throws. */
   const run = (more: { readonly quick?: true }) => (input: Input, context: ServerContext) => {
     const { candidates: operands = [], script = "" } = input;
@@ -107,35 +110,19 @@ export function openMcpServer({ jobs, repositories, patienceMs }: Serving): McpS
     const job = jobs.start({ verb, options, operands, folder, input: script });
     return follow(job, context, patienceMs);
   };
-  server.registerTool(
-    "check",
-    { description: prompts("check"), inputSchema: inputs.check, annotations },
-    run({}),
-  );
-  server.registerTool(
-    "probe",
-    { description: prompts("probe"), inputSchema: inputs.probe, annotations },
-    (input, context) => {
-      if (input.script.trim() === "") throw new Refusal("The probe is empty.");
-      if (input.candidates && input.description?.trim()) {
-        throw new Refusal("A probe on candidates judges nothing, so leave out the description.");
-      }
-      return run({ quick: true })(input, context);
-    },
-  );
-  server.registerTool(
-    "vote",
-    { description: prompts("vote"), inputSchema: inputs.vote, annotations },
-    run({}),
-  );
-  server.registerTool(
-    "wait",
-    { description: prompts("wait"), inputSchema: inputs.wait, annotations },
-    ({ handle }, context) => {
-      const job = jobs.find(handle);
-      if (!job) throw new Refusal(`No work has the handle "${handle}". Start it again.`);
-      return follow(job, context, patienceMs);
-    },
-  );
+  server.registerTool("check", tool(prompts("check"), inputs.check), run({}));
+  server.registerTool("probe", tool(prompts("probe"), inputs.probe), (input, context) => {
+    if (input.script.trim() === "") throw new Refusal("The probe is empty.");
+    if (input.candidates && input.description?.trim()) {
+      throw new Refusal("A probe on candidates judges nothing, so leave out the description.");
+    }
+    return run({ quick: true })(input, context);
+  });
+  server.registerTool("vote", tool(prompts("vote"), inputs.vote), run({}));
+  server.registerTool("wait", tool(prompts("wait"), inputs.wait), ({ handle }, context) => {
+    const job = jobs.find(handle);
+    if (!job) throw new Refusal(`No work has the handle "${handle}". Start it again.`);
+    return follow(job, context, patienceMs);
+  });
   return server;
 }
