@@ -185,7 +185,7 @@ interface WorkingTree {
   readonly unread: readonly string[];
 }
 
-type Place = Parameters<typeof uncommittedFiles>[0] & { readonly head: string };
+type Place = Pick<Checkout, "path" | "head"> & { readonly ignoresUntracked?: boolean };
 
 /** @param dir a bare repository that has the commit `head`. */
 async function writeWorkingTree(
@@ -194,7 +194,8 @@ async function writeWorkingTree(
   withSubmodules: boolean,
 ): Promise<WorkingTree> {
   const [leftOut, unread] = [new Set<string>(), [] as string[]];
-  const paths = uncommittedFiles(place).flatMap(({ path, isTracked }) => {
+  const files = uncommittedFiles(place.path, place.ignoresUntracked);
+  const paths = files.flatMap(({ path, isTracked }) => {
     const found = isTracked ? null : neverMeant.map((one) => one.exec(path)).find(Boolean);
     if (found) leftOut.add(path.slice(0, found.index + found[0].length));
     return found ? [] : path;

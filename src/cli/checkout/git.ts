@@ -61,9 +61,7 @@ const everyFile = ["--no-renames", "--untracked-files=all", "--ignore-submodules
 
 /** Git lists a repository within this one as a folder, which does not count. */
 export const isDirty = (folder: string): boolean =>
-  gitFields(folder, ...withoutFilters(folder), "status", "--porcelain", "-z", ...everyFile).some(
-    (entry) => !entry.endsWith("/"),
-  );
+  gitFields(folder, ...statusIn(folder)).some((entry) => !entry.endsWith("/"));
 
 /**
  * The commit on which some commits build. If they merge another branch, it is that one's, so that
@@ -89,21 +87,16 @@ export const neverMeant = [
   /(?:^|\/)\.(?:env[^/]{0,40}|(?:npm|net|pypi)rc)$|\.(?:pem|key|p12)$|\/$/u,
 ];
 
-/** Options that disable the filters which `git status` would run on modified files. */
-function withoutFilters(folder: string): readonly string[] {
+/** The arguments of a `git status` that runs no filters on modified files. */
+function statusIn(folder: string): readonly string[] {
   const keys = gitFields(folder, "config", "-z", "--name-only", "--get-regexp", "^filter\\.");
-  return keys.map((key) => `--config-env=${key}=EMPTY`);
+  const withoutFilters = keys.map((key) => `--config-env=${key}=EMPTY`);
+  return [...withoutFilters, "status", "--porcelain", "-z", ...everyFile];
 }
 
 /** Files that may differ from the last commit, without ignored ones. Throws Refusal. */
-export function uncommittedFiles({
-  path,
-  ignoresUntracked = false,
-}: {
-  readonly path: string;
-  readonly ignoresUntracked?: boolean;
-}) {
-  const said = git(path, ...withoutFilters(path), "status", "--porcelain", "-z", ...everyFile);
+export function uncommittedFiles(path: string, ignoresUntracked = false) {
+  const said = git(path, ...statusIn(path));
   if (!said.ok) {
     const isMisset =
       gitFields(path, "rev-parse", "--is-bare-repository", "--git-dir").join() === "true,.git";

@@ -43,9 +43,9 @@ export const allSubmodulesOf = (top: string): readonly Submodule[] =>
 
 /** The uncommitted files of a checkout and of all its submodules. Throws Refusal. */
 export const allUncommittedPaths = (top: string): readonly string[] => [
-  ...uncommittedFiles({ path: top }).map(({ path }) => path),
+  ...uncommittedFiles(top).map(({ path }) => path),
   ...allSubmodulesOf(top).flatMap((one) =>
-    uncommittedFiles(one).map(({ path }) => `${one.name}/${path}`),
+    uncommittedFiles(one.path, one.ignoresUntracked).map(({ path }) => `${one.name}/${path}`),
   ),
 ];
 

@@ -36,14 +36,10 @@ export function provisionsForCheck(
   env: NodeJS.ProcessEnv,
   tell: (line: string) => void,
 ): Provisions {
-  if (!isCiJob(env)) {
-    const own = provisionsOf(checkout);
-    for (const line of own.lines) tell(line);
-    return own;
-  }
-  const hidden = hideJobSecrets(env, checkout.path, tell);
+  const isJob = isCiJob(env);
+  const hidden = isJob ? hideJobSecrets(env, checkout.path, tell) : ok({});
   if (!hidden.ok) throw new Refusal(`${hidden.error.because} ${hidden.error.remedy}`);
-  const found = provisionsOf(checkout, findWorkflowProgram("python3", env));
+  const found = provisionsOf(checkout, isJob ? findWorkflowProgram("python3", env) : null);
   for (const line of found.lines) tell(line);
   return { ...found, options: { ...found.options, ...hidden.value } };
 }

@@ -38,7 +38,7 @@ function sharedFolder(): string {
   return folder;
 }
 
-type Files = ReturnType<typeof openFiles>;
+export type Files = ReturnType<typeof openFiles>;
 
 /** Each method that shows something returns its path in the container. */
 export function openFiles() {

@@ -23,7 +23,7 @@ import {
 } from "./arguments.ts";
 import { messagesIn, openTunnel, sendTo, type Start, type ToHost } from "./channel.ts";
 import { ask, findEngine, ownManifest, provideImage } from "./engine.ts";
-import { openFiles, showNamedFiles } from "./files.ts";
+import { openFiles, showNamedFiles, type Files } from "./files.ts";
 import { adoptTerminal, host } from "./host.ts";
 import { undecidedLength, withHostPaths } from "./paths.ts";
 
@@ -64,11 +64,7 @@ export async function runWhereSandboxIs(
   }
 }
 
-async function runInContainer(
-  name: string,
-  given: OptionValues,
-  files: ReturnType<typeof openFiles>,
-): Promise<number> {
+async function runInContainer(name: string, given: OptionValues, files: Files): Promise<number> {
   const engine = await findEngine();
   const { values, env, operands, results } = showNamedFiles(files, name, given);
   const registries = registriesText();

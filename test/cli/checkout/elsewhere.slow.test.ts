@@ -119,5 +119,5 @@ it("leaves out what a merge in progress brings from the base", () => {
 
 it("names the setting that makes a checkout look bare", () => {
   const path = repositoryAfter("git config core.bare true");
-  expect(() => uncommittedFiles({ path })).toThrow("git config core.bare false");
+  expect(() => uncommittedFiles(path)).toThrow("git config core.bare false");
 });
