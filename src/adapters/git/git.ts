@@ -100,12 +100,18 @@ export const listCommitFiles = async (
     return path && mode ? { path, mode, id, size: mode === "160000" ? 0 : Number(size) } : [];
   });
 
+/** The output of `cat-file --batch` for these objects. */
+export function catFiles(dir: string, ids: readonly string[], options: Options = {}) {
+  const input = ids.map((id) => `${id}\n`).join("");
+  return gitBytes(dir, ["cat-file", "--batch"], { ...options, input });
+}
+
 /** Each file with its bytes. Submodules are skipped. */
 export async function readBlobs(dir: string, listed: readonly StoredFile[]) {
   const files = listed.filter(({ mode }) => mode !== "160000");
   if (files.length === 0) return [];
-  const input = files.map(({ id }) => `${id}\n`).join("");
-  const blobs = await gitBytes(dir, ["cat-file", "--batch"], { input });
+  const ids = files.map(({ id }) => id);
+  const blobs = await catFiles(dir, ids);
   let offset = 0;
   return files.map((file) => {
     const start = blobs.indexOf("\n", offset) + 1;

@@ -3,7 +3,7 @@
 import { lastingError, type PastReader } from "../../engine/ports.ts";
 import type { CommitLog } from "../../features/outcomes/engine.ts";
 import type { ChangedFile, LandedCommit } from "../../features/risk/model.ts";
-import { git, gitBytes, splitFields } from "./git.ts";
+import { catFiles, git, gitBytes, splitFields } from "./git.ts";
 
 const offlineEnv = { GIT_NO_LAZY_FETCH: "1", GIT_ALLOW_PROTOCOL: "" };
 
@@ -67,8 +67,7 @@ function parseChanges(output: string, paths: ReadonlySet<string>) {
 
 /** The text of each blob. Rejects with OutsideError. */
 export async function readTexts(dir: string, ids: readonly string[]) {
-  const input = ids.map((id) => `${id}\n`).join("");
-  const bytes = await gitBytes(dir, ["cat-file", "--batch"], { input, env: offlineEnv });
+  const bytes = await catFiles(dir, ids, { env: offlineEnv });
   return new Map([...parseBlobs(bytes)].map(([id, blob]) => [id, blob.toString()]));
 }
 
@@ -99,12 +98,7 @@ export function gitPast(dir: string): PastReader {
       return { commits, cut: (await isShallow()) ? "shallow" : null };
     },
     async files(ids, bounds) {
-      const input = ids.map((id) => `${id}\n`).join("");
-      const bytes = await gitBytes(dir, ["cat-file", "--batch"], {
-        ...bounds,
-        input,
-        env: noLazyFetchEnv,
-      });
+      const bytes = await catFiles(dir, ids, { ...bounds, env: noLazyFetchEnv });
       return bytes.length >= bounds.bytesMax ? null : parseBlobs(bytes);
     },
   };

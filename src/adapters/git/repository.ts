@@ -145,20 +145,14 @@ function pullOf(dir: string, number: number): Pull {
 }
 
 async function readPullState(dir: string, pull: Pull): Promise<PullState> {
-  const reviews = { changesRequestedBy: [], approvedBy: [] };
+  const usual = { mergeCommit: null, changesRequestedBy: [], approvedBy: [] };
   if (pull.merge !== null && (await branchContains(dir, pull.base, pull.merge.commit))) {
     const mergeCommit = sha(pull.merge.commit);
-    return { state: "merged", head: sha(pull.merge.head), mergeCommit, ...reviews };
+    return { ...usual, state: "merged", head: sha(pull.merge.head), mergeCommit };
   }
   const head = await requireHead(dir, pull.head);
   const approvedBy = pull.review?.head === head ? [pull.review.by] : [];
-  return {
-    state: pull.closed ? "closed" : "open",
-    head,
-    mergeCommit: null,
-    ...reviews,
-    approvedBy,
-  };
+  return { ...usual, state: pull.closed ? "closed" : "open", head, approvedBy };
 }
 
 /** Records a person's approving review of one commit of a pull request. */
