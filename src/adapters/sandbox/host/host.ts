@@ -101,10 +101,7 @@ export function openHost(
   const byOptions = new Map<string, WeakMap<Tree, CachedProvision>>();
 
   /** Null if its interpreter does not start inside. */
-  async function provide(
-    one: InstalledPackages,
-    { path }: LocalCheckout,
-  ): Promise<Provision | null> {
+  async function provide(one: InstalledPackages, path: string): Promise<Provision | null> {
     const python = one.language === "python" ? await toolchains.at(venvNeed, one.python) : {};
     if (python === null) return null;
     const layer = await staged(one.language, () => stageInstalled(stage, owner, path, one, screen));
@@ -118,14 +115,15 @@ export function openHost(
     const dependencies = dependenciesOf(project);
     let needs = needsOf(project, dependencies);
     // A recipe's install would be mixed with the checkout's packages.
-    for (const one of project.recipe?.install ? [] : (local?.installed ?? [])) {
+    if (local === null || project.recipe?.install) return { parts, covered, needs };
+    for (const one of local.installed) {
       const { tooling } = supportOf(one.language);
       const own = dependencies.find((its) => its.tooling === tooling);
       const { folder, installs = [], toolchains: builtWith = [] } = own ?? {};
       // The checkout's packages are those of its top.
       if (project.folder !== undefined && folder !== "") continue;
-      const other = local && findDifferingInput(one, installs, project, local);
-      const provision = local && !other ? await provide(one, local) : null;
+      const other = findDifferingInput(one, installs, project, local);
+      const provision = other ? null : await provide(one, local.path);
       if (provision === null) {
         const why = other
           ? `the tree under test has another ${other}`
