@@ -60,16 +60,9 @@ export async function openLocalEngine(
   const journal = withFailureReports(own, broken);
 
   const { syntax, turns, indexes } = work.reading ?? (await openReading());
-  const ports = {
-    clock: machineClock,
-    journal,
-    model: work.model,
-    sandbox: work.sandbox,
-    setups: work.setups,
-    repository,
-  };
-  const agents = openAgents(syntax, turns, work.models, indexes);
-  const { models, seed, hasSetupAgent = false, withoutRules } = work;
+  const { model, sandbox, setups, models, seed, hasSetupAgent = false, withoutRules } = work;
+  const ports = { clock: machineClock, journal, model, sandbox, setups, repository };
+  const agents = openAgents(syntax, turns, models, indexes);
   const log = quietAfterFailure(terminalLog("error"), () => failed);
   const frame = { ports, agents, log, pace: localPace, models, seed, watch, hasSetupAgent };
   const { engine, runs } = openRuns({ ...frame, withoutRules, costs: work.costs?.read() ?? [] });

@@ -8,7 +8,7 @@ import { makeFolder } from "../adapters/make-folder.ts";
 import { dayLimits, type ModelSettings } from "../adapters/models/settings.ts";
 import { openDays } from "../adapters/sqlite/daily-spending.ts";
 import { selectModels, type Config } from "../core/config/settings.ts";
-import { no, ok, type Result } from "../core/kernel.ts";
+import { no, ok } from "../core/kernel.ts";
 import type { Draw } from "../core/prompts/prompt.ts";
 import { dollars, duration } from "../core/report/numbers.ts";
 import { callWaitStep, type WaitListener } from "../core/prompts/call-waits.ts";
@@ -22,19 +22,12 @@ import type { Budget } from "../features/setup-agent/engine/agent.ts";
 import { stateFolder, type Environment } from "../service/settings.ts";
 import { Refusal } from "./verb.ts";
 
-interface Account {
-  /** Null where no model has a price and no tokens are limited: there is nothing to count. */
-  readonly account: DayLedger | null;
-  /** Where it is kept; null as above. */
-  readonly file: string | null;
-  close(): void;
-}
-
 /**
  * Opens the daily account that every `demo` and `run` shares, if there is something to count.
- * @returns it, or a sentence that says why no model may be called.
+ * @returns it and its file, or a sentence that says why no model may be called. Both are null where
+ * no model has a price and no tokens are limited.
  */
-export function openAccount(settings: ModelSettings, env: Environment): Result<Account, string> {
+export function openAccount(settings: ModelSettings, env: Environment) {
   const limits = dayLimits(settings);
   if ((limits.microUsd ?? limits.tokens) === null)
     return ok({ account: null, file: null, close: () => undefined });

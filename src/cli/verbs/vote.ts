@@ -100,15 +100,9 @@ export async function voteInCheckout(
     isQuick: values["quick"] === true,
     writtenBy: dayAfterOldCommit({ ...checkout, head: commit, dirty: false }, machineClock.now()),
   };
-  const terms = {
-    checkout,
-    config: poll.settings,
-    model: hasIssue ? wanted : "none",
-    ...caller,
-  } as const;
-  const { result, commits } = await withCheckMeans({ ...terms, who: "The vote" }, (means) =>
-    holdVote(poll, means),
-  );
+  const model = hasIssue ? wanted : "none";
+  const terms = { who: "The vote", checkout, config: poll.settings, model, ...caller } as const;
+  const { result, commits } = await withCheckMeans(terms, (means) => holdVote(poll, means));
   const start = entrants.find(({ name }) => name === result.offer?.on);
   const offer =
     result.offer && commits && start && "tree" in start
