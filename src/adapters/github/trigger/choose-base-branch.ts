@@ -44,7 +44,7 @@ interface TargetRequest {
   readonly mode: "plan" | "auto";
 }
 
-interface Commit {
+export interface Commit {
   readonly head: Sha;
   readonly tree: Tree;
 }

@@ -15,7 +15,12 @@ import {
   runId,
   type RunId,
 } from "../../../core/run/names.ts";
-import { journalFormat, type Actor, type CheckedPull } from "../../../core/run/started.ts";
+import {
+  journalFormat,
+  type Actor,
+  type CheckedPull,
+  type Started,
+} from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
@@ -26,6 +31,7 @@ import { listRecentPulls, readPullNow, type PullNow } from "../repository/pull-r
 import { readSmallFiles } from "../repository/tree.ts";
 import { checkLabel, type RepositoryPlace } from "../webhook/payload.ts";
 import { redeliveryReachMs } from "../webhook/redeliver.ts";
+import type { RunTarget } from "./choose-base-branch.ts";
 import * as refusals from "./refusal-texts.ts";
 import { limitRefusal } from "./run-limits-and-duplicates.ts";
 import { readBase, runSuffixOf, type TriggerContext } from "./start.ts";
@@ -263,30 +269,51 @@ async function startCheck(
   const target = await repository.head(pull.base);
   if (target === null) return refuse(refusals.noBranch(pull.base));
   const { base, paths } = await repository.compare(target, head);
-  const project = projectHolding(main.value.config, main.value.tree, paths);
-  const config = settingsFor(main.value.config, project);
   const issue = { number, title, body };
   const sources = mandate.refusal ? undefined : repository.sources;
   const material = await readMaterial(issue, sources, { author, until: clock.now() });
-  return await context.turns(`starts ${place.repository.id}`, async () => {
-    const wish = { place, issue, sender: by, mode: "auto" } as const;
-    const limit = await retryUntilLoaded(() => limitRefusal(runs, config, wish, clock.now()));
-    if (limit !== null) return refuse(limit);
+  const wish = { place, sender: by };
+  const started = await startJudging(context, wish, main.value, paths, async () => {
     const last = await readLastCheck(context, place, number);
     await endCheck(context, last);
     // If the last check ended without a result, the probes that it inherited are passed on.
     const probes = last?.checked?.probes ?? last?.started.check?.probes ?? [];
+    return {
+      run: runId(place.repository, number, nameOfHead(pull) + runSuffixOf(cause)),
+      check: { head, branch, ...mandate, ...(probes.length > 0 && { probes }) },
+      issue,
+      ...material,
+      base: { branch: pull.base, head: base },
+    };
+  });
+  return started.ok ? started : refuse(started.error);
+}
+
+/**
+ * Starts a check or a vote within the repository's limits, for the project that holds the paths.
+ * @param replace ends the run before it, and returns what the new one is about.
+ */
+export function startJudging(
+  context: TriggerContext,
+  wish: Pick<CheckCommand, "place" | "sender">,
+  main: Pick<RunTarget, "config" | "tree">,
+  paths: readonly string[],
+  replace: () => Promise<Pick<Started, "run" | "check" | "issue" | "material" | "base">>,
+): Promise<Result<string, string>> {
+  const [{ runs, clock }, { repository }] = [context, wish.place];
+  const project = projectHolding(main.config, main.tree, paths);
+  const config = settingsFor(main.config, project);
+  return context.turns(`starts ${repository.id}`, async () => {
+    const limit = await retryUntilLoaded(() => limitRefusal(context, config, wish));
+    if (limit !== null) return no(limit);
+    const subject = await replace();
     const started = await runs.start({
       kind: "started",
       format: journalFormat,
       at: clock.now(),
-      run: runId(place.repository, number, nameOfHead(pull) + runSuffixOf(cause)),
-      repository: place.repository,
-      check: { head, branch, ...mandate, ...(probes.length > 0 && { probes }) },
-      issue,
-      ...material,
-      by,
-      base: { branch: pull.base, head: base },
+      repository,
+      ...subject,
+      by: wish.sender,
       ...(project && { project }),
       config,
       mode: "auto",

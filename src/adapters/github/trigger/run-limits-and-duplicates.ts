@@ -2,8 +2,8 @@
 // closes the issue.
 import { quoteWord } from "../../../core/command/replies.ts";
 import type { Config } from "../../../core/config/settings.ts";
-import type { Instant } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
+import type { Clock } from "../../../engine/ports.ts";
 import type { Threads } from "../repository/command-threads.ts";
 import type { Runs, RunStanding } from "../runs-port.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
@@ -61,12 +61,11 @@ export function busyRefusal(runs: Runs, config: Config, repository: number): str
 
 /** Why the repository's limits allow no further run now; null if they do. */
 export function limitRefusal(
-  runs: Runs,
+  { runs, clock }: { readonly runs: Runs; readonly clock: Clock },
   config: Config,
-  wish: StartRequest,
-  now: Instant,
+  wish: Pick<StartRequest, "place" | "sender">,
 ): string | null {
-  const [repository, by] = [wish.place.repository.id, wish.sender];
+  const [repository, by, now] = [wish.place.repository.id, wish.sender, clock.now()];
   const busy = busyRefusal(runs, config, repository);
   if (busy !== null) return busy;
   const hourMax = config.trigger?.runsPerPersonHourMax ?? defaultLimits.runsPerPersonHourMax;

@@ -23,7 +23,6 @@ import {
   type IssueSnapshot,
   type Started,
 } from "../../../core/run/started.ts";
-import type { Tree } from "../../../core/tree.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import type { Clock, Repository } from "../../../engine/ports.ts";
 import { listedNumbers, type Backlog } from "../../../features/backlog/model.ts";
@@ -44,6 +43,7 @@ import {
   readBranchHead,
   readTarget,
   refuseIfUnreadable,
+  type Commit,
   type RunTarget,
   type TargetContext,
 } from "./choose-base-branch.ts";
@@ -176,13 +176,8 @@ async function checkAndStart(
   if (!work.ok) return work;
   const { mode, target, read } = work.value;
   const inputs = { ...read, ...(wish.isConfirmed && { confirmation: wish.cause }) };
-  return await (waiting ? endWait : startWithinLimits)(
-    context,
-    { ...wish, mode },
-    id,
-    target,
-    inputs,
-  );
+  const begin = waiting ? endWait : startWithinLimits;
+  return await begin(context, { ...wish, mode }, id, target, inputs);
 }
 
 /** A request that ends a wait gives its name to no run, so its repetition is known by this. */
@@ -307,23 +302,16 @@ export function startFollowUp(
 function startWithinLimits(
   ...[context, wish, run, target, read]: Parameters<typeof firstEventOf>
 ): Promise<Result<string, string>> {
-  const [{ place }, { issue }] = [wish, read];
+  const [{ runs, clock }, { place }, { issue }] = [context, wish, read];
   return context.turns(`starts ${place.repository.id}`, async () => {
-    const limit = await retryUntilLoaded(() =>
-      limitRefusal(context.runs, target.config, { ...wish, issue }, context.clock.now()),
-    );
+    const limit = await retryUntilLoaded(() => limitRefusal(context, target.config, wish));
     if (limit !== null) return no(limit);
-    const runs = context.runs.runsOf(place.repository.id, issue.number);
-    for (const old of runs.filter((one) => one.standing !== "over")) {
+    const earlier = runs.runsOf(place.repository.id, issue.number);
+    for (const old of earlier.filter((one) => one.standing !== "over")) {
       const because = `a new run was started in its place, ${shortName(run)}`;
-      await context.runs.tell(old.id, {
-        kind: "failed",
-        at: context.clock.now(),
-        because,
-        isReplaced: true,
-      });
+      await runs.tell(old.id, { kind: "failed", at: clock.now(), because, isReplaced: true });
     }
-    return ok(await context.runs.start(await firstEventOf(context, wish, run, target, read)));
+    return ok(await runs.start(await firstEventOf(context, wish, run, target, read)));
   });
 }
 
@@ -374,16 +362,11 @@ function unfitIssueRefusal(issue: WebhookIssue): string | null {
   return bytes > issueBytesMax ? refusals.longIssue(bytes, issueBytesMax) : null;
 }
 
-interface Base extends Settings {
-  readonly head: Sha;
-  readonly tree: Tree;
-}
-
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
 export async function readBase(
   repository: Repository,
   branch: string,
-): Promise<Result<Base, string>> {
+): Promise<Result<Commit & Settings, string>> {
   try {
     const head = await repository.head(branch);
     if (head === null) return no(refusals.noBranch(branch));

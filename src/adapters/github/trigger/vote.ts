@@ -1,11 +1,10 @@
 // Starts the vote of `/quorum vote`. It is a run of its issue that changes nothing, so it neither
 // waits for another run there nor holds one up.
-import { projectHolding, settingsFor } from "../../../core/config/monorepo-projects.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { checkCommands } from "../../../core/report/command-replies.ts";
 import { code } from "../../../core/report/markdown.ts";
 import { voteId, type RunId } from "../../../core/run/names.ts";
-import { journalFormat, type VotedPull } from "../../../core/run/started.ts";
+import type { VotedPull } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { candidatesMax, candidatesMin } from "../../../features/vote/model/result.ts";
@@ -13,8 +12,8 @@ import { NotFound } from "../api/errors.ts";
 import { readPullNow, type PullNow } from "../repository/pull-record.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
 import * as refusals from "./refusal-texts.ts";
+import { startJudging } from "./pull-checks-and-forks.ts";
 import type { CommentOutcome } from "./reply.ts";
-import { limitRefusal } from "./run-limits-and-duplicates.ts";
 import { readBase, readIssue, runSuffixOf, type TriggerContext } from "./start.ts";
 
 /**
@@ -29,8 +28,8 @@ export function requestVote(
   named: readonly number[],
   key: string,
 ): Promise<Result<string, string>> {
-  const { runs, clock } = context;
-  const { place, issue, sender: by } = comment;
+  const { runs } = context;
+  const { place, issue } = comment;
   const run = voteId(place.repository, issue.number, runSuffixOf(key));
   const refuse = (words: string) => no(words.replaceAll("/quorum run", "/quorum vote"));
   return context.turns(`${place.repository.id}/${issue.number}`, async () => {
@@ -55,31 +54,12 @@ export function requestVote(
       pulls.push({ number, head, base, isFork: own === null });
       paths.push(...changed);
     }
-    const project = projectHolding(main.value.config, main.value.tree, paths);
-    const config = settingsFor(main.value.config, project);
-    return await context.turns(`starts ${place.repository.id}`, async () => {
-      const wish = { place, issue, sender: by, mode: "auto" } as const;
-      const limit = await retryUntilLoaded(() => limitRefusal(runs, config, wish, clock.now()));
-      if (limit !== null) return refuse(limit);
+    const started = await startJudging(context, comment, main.value, paths, async () => {
       await endVotes(context, place, issue.number);
-      const started = await runs.start({
-        kind: "started",
-        format: journalFormat,
-        at: clock.now(),
-        run,
-        repository: place.repository,
-        check: { head: target, branch, pulls },
-        ...read.value,
-        by,
-        base: { branch, head: target },
-        ...(project && { project }),
-        config,
-        mode: "auto",
-        ciRoute: "none",
-        ...(await retryUntilLoaded(() => runs.terms(config))),
-      });
-      return ok(started);
+      const base = { branch, head: target };
+      return { run, check: { ...base, pulls }, ...read.value, base };
     });
+    return started.ok ? started : refuse(started.error);
   });
 }
 
