@@ -81,17 +81,13 @@ export function openGithubEdge(
   );
   const [{ apiUrl, relay }, { replyLimit }] = [settings, context];
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
-  const checks = makePullChecks(
-    context,
-    ({ repository, defaultBranch }) => takeovers.sweep({ ...repository, defaultBranch }),
-    outside.repository,
-  );
+  const checks = makePullChecks(context, takeovers.sweep, outside.repository);
   const handle = makeWebhookHandler({
     checks,
     gates,
     excuse: takeovers.excuse,
     ownChecks: outside.repository,
-    suite: makeSuiteCompleter({ ...outside, appId: settings.appId, clock, log }),
+    suite: makeSuiteCompleter({ ...outside, appId: settings.appId, runs, clock, log }),
     settings: (pull, number) => checkSettings({ ...outside, replyLimit }, pull, number),
     context,
     log,
@@ -125,8 +121,8 @@ export function openGithubEdge(
   const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
-  const shared = { gates, checks, takeovers, inbox, runs, clock, log, labels, arrived, share };
-  const findLost = makeSweep({ ...outside, ...shared, learn: places.learn, relay, context });
+  const shared = { gates, checks, takeovers, inbox, log, arrived, share, relay };
+  const findLost = makeSweep({ ...context, ...shared, asApp: outside.asApp, learn: places.learn });
   const sweep = () => findLost().then(() => lifecycle.sweep());
   let stopSweeping = (): Promise<void> => Promise.resolve();
 

@@ -6,11 +6,12 @@ import { accessKey } from "../../core/run/failed-action-retries.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import type { Clock, OutsideError, Repository } from "../../engine/ports.ts";
-import type { AsApp, InstalledRepository } from "./api/app.ts";
+import type { AsApp } from "./api/app.ts";
 import type { RepositoryAddresses } from "./api/clients.ts";
 import { Denied, retryError } from "./api/errors.ts";
 import { makeSharedReads, type Api } from "./api/request.ts";
 import type { Runs } from "./runs-port.ts";
+import type { RepositoryPlace } from "./webhook/payload.ts";
 
 interface Parts {
   readonly asApp: Pick<AsApp, "locate">;
@@ -39,7 +40,7 @@ const sweptMax = 50;
 
 export function makeLifecycle(parts: Parts): Lifecycle {
   const { places, runs, log } = parts;
-  const share = makeSharedReads<Result<InstalledRepository, Denied>>();
+  const share = makeSharedReads<Result<RepositoryPlace, Denied>>();
   const locate = (ref: RepositoryRef) => share(String(ref.id), () => locateOrBlock(parts, ref));
 
   const checkOne = async (ref: RepositoryRef): Promise<void> => {
@@ -83,7 +84,7 @@ export function makeLifecycle(parts: Parts): Lifecycle {
     async explain(ref) {
       const found = await locate(ref);
       if (!found.ok) return found.error;
-      const { installation, owner, name } = found.value;
+      const { installation, owner, name } = found.value.repository;
       if (installation === ref.installation && owner === ref.owner && name === ref.name)
         return null;
       return restartError(
@@ -109,12 +110,11 @@ const restartError = (what: string): OutsideError => retryError(what, 1000);
 async function locateOrBlock(
   parts: Parts,
   ref: RepositoryRef,
-): Promise<Result<InstalledRepository, Denied>> {
+): Promise<Result<RepositoryPlace, Denied>> {
   const { asApp, places, runs, clock, log } = parts;
   try {
     const found = await asApp.locate(places.current(ref));
-    const { installation, id, owner, name } = found;
-    places.learn({ installation, id, owner, name });
+    places.learn(found.repository);
     return ok(found);
   } catch (error) {
     if (!(error instanceof Denied)) throw error;

@@ -7,19 +7,19 @@ import { settingsPaths } from "../../core/config/file.ts";
 import { guideNotes } from "../../core/context/agents-md-instructions.ts";
 import { no, ok } from "../../core/kernel.ts";
 import { welcomeMarkdown, welcomeTitle, type WelcomeFindings } from "../../core/report/welcome.ts";
-import { runBranch, runId, unitBranch, type RepositoryRef } from "../../core/run/names.ts";
+import { runId, type RepositoryRef } from "../../core/run/names.ts";
 import { testCandidates } from "../../core/verify/test-command-order.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { ifLasting } from "../../engine/ports.ts";
-import { soleShare, type RepositoryShare, type WelcomeStore } from "../../engine/stores.ts";
+import type { RepositoryShare, WelcomeStore } from "../../engine/stores.ts";
 import { grantsShape, missingGrants } from "./api/registration-check.ts";
 import type { Api } from "./api/request.ts";
 import { repositoryShape } from "./api/tokens.ts";
 import type { BotIdentity } from "./repository/comments.ts";
 import { accountName } from "./settings.ts";
 import { readBase, type TriggerContext } from "./trigger/start.ts";
-import { readRunRules } from "./trigger/terms.ts";
+import { branchesOf, readRunRules } from "./trigger/terms.ts";
 import { ciRoute } from "./trigger/workflow-filters.ts";
 import { nextDeliveryTryAt } from "./webhook/dispatch.ts";
 import {
@@ -33,8 +33,7 @@ interface Parts {
   readonly store: WelcomeStore;
   readonly context: TriggerContext;
   readonly log: Log;
-  readonly share?: RepositoryShare;
-  api(ref: RepositoryRef): Api;
+  readonly share: RepositoryShare;
   identity(): Promise<BotIdentity>;
   /** Whether a few writes to this repository would be in nobody's way now. */
   mayWrite(ref: RepositoryRef): boolean;
@@ -66,6 +65,7 @@ const addedShape = z.object({
 const waitingShape = z.object({
   ref: z.object({ installation: z.number(), id: z.number(), owner: z.string(), name: z.string() }),
   withIssue: z.boolean(),
+  /** The permissions and events that the installation lacks. */
   lacks: z.array(z.string()),
   tries: z.number(),
   dueAt: z.number(),
@@ -101,7 +101,7 @@ export function makeWelcomes(parts: Parts): Welcomes {
     const [tries, repository] = [one.tries + 1, `${ref.owner}/${ref.name}`];
     put([{ ...one, tries, dueAt: clock.now() + quietMs }]);
     try {
-      const result = await welcomeRepository(parts.api(ref), context, await parts.identity(), one);
+      const result = await welcomeRepository(context, await parts.identity(), one);
       store.end(ref.id, result === "welcomed");
       log.info({ repository, result }, "repository added");
     } catch (error) {
@@ -126,7 +126,7 @@ export function makeWelcomes(parts: Parts): Welcomes {
     cancel ??= clock.at(clock.now() + pauseMs, () => {
       cancel = null;
       current = current
-        .then(() => (parts.share ?? soleShare).ifOwned(0, step))
+        .then(() => parts.share.ifOwned(0, step))
         .catch((error: unknown) => {
           log.warn({ because: causeOf(error) }, "new repositories wait: their list cannot be used");
         });
@@ -154,12 +154,6 @@ export function makeWelcomes(parts: Parts): Welcomes {
   };
 }
 
-interface WelcomeOptions {
-  readonly withIssue: boolean;
-  /** The permissions and events that the installation lacks. */
-  readonly lacks: readonly string[];
-}
-
 const marker = "<!-- quorum:welcome -->";
 const describedShape = repositoryShape.extend({ has_issues: z.boolean() });
 const issueShape = z.object({
@@ -169,11 +163,11 @@ const issueShape = z.object({
 
 /** Creates the labels and, if wished, the issue. Safe to repeat. Throws OutsideError. */
 async function welcomeRepository(
-  api: Api,
   context: TriggerContext,
   { login }: BotIdentity,
-  { withIssue, lacks }: WelcomeOptions,
+  { ref, withIssue, lacks }: QueuedWelcome,
 ): Promise<"archived" | "issues are disabled" | "labels only" | "welcomed"> {
+  const api = context.api(ref);
   const found = await api.want({
     route: "GET /repos/{owner}/{repo}",
     phase: "issues",
@@ -221,7 +215,6 @@ async function inspectRepository(
   if (!base.ok) return base;
   const { head, tree, config, notes = [] } = base.value;
   const run = runId(ref, 1, "0000");
-  const unit = unitBranch(run, { id: "u1", title: "some unit" });
   return ok({
     branch,
     config,
@@ -230,7 +223,7 @@ async function inspectRepository(
     notes: [...notes, ...guideNotes(tree, config)],
     test: testCandidates(tree, config)[0] ?? null,
     hasSandbox: (await retryUntilLoaded(() => context.runs.terms(config))).sandboxed,
-    ciRoute: ciRoute(tree, config, { base: branch, line: runBranch(run), unit }),
+    ciRoute: ciRoute(tree, config, branchesOf(branch, run)),
     otherCi: otherSystems(await context.recentChecks(ref, head), [...tree.keys()]),
     rules: (await readRunRules(repository, branch, run)) ?? { base: noRules, own: noRules },
   });

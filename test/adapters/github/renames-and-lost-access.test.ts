@@ -16,7 +16,10 @@ it("checks 50 repositories in a sweep, and all of them in turn", async () => {
       live: (id?: number) => all.filter((run) => (id ?? run.repository.id) === run.repository.id),
     },
     asApp: {
-      locate: async (ref: RepositoryRef) => (asked.push(ref.id), { ...ref, defaultBranch: "main" }),
+      locate: async (repository: RepositoryRef) => {
+        asked.push(repository.id);
+        return { repository, defaultBranch: "main" };
+      },
     },
   } as unknown as Parameters<typeof makeLifecycle>[0]);
   await lifecycle.sweep();

@@ -17,6 +17,7 @@ import {
   ignoredOutcome,
   labelKey,
   parsePayload,
+  payloadFieldsOf,
   type Labels,
   type OwnApp,
   type RepositoryPlace,
@@ -126,17 +127,7 @@ async function isConfirmed(api: Api, { id, reactions }: Comment): Promise<boolea
 
 /** What the webhook with these fields would mean. */
 export function outcomeOfFields(parts: Omit<Parts, "api" | "graph">, name: string, fields: object) {
-  const { installation, id, owner, name: repo } = parts.place.repository;
-  const payload = parsePayload({
-    ...fields,
-    installation: { id: installation },
-    repository: {
-      id,
-      name: repo,
-      owner: { login: owner },
-      default_branch: parts.place.defaultBranch,
-    },
-  });
+  const payload = parsePayload({ ...fields, ...payloadFieldsOf(parts.place) });
   return readWebhook(name, payload, parts.own, parts.labels);
 }
 
@@ -374,10 +365,7 @@ const readChangedIssues = (api: Api, since: Instant) =>
  * @param own what the job's own event means.
  * @returns a function that reads items for the feed, and throws OutsideError.
  */
-function makeTickReader(
-  { api, place }: { readonly api: Api; readonly place: RepositoryPlace },
-  own: WebhookOutcome,
-) {
+function makeTickReader({ api, place }: Parts, own: WebhookOutcome) {
   const branches = new Map<number, string | null>();
   return async (since: Instant, now: Instant) => {
     const listed = [];

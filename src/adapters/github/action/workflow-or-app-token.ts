@@ -64,7 +64,7 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
   const found = await describeRepository(direct());
   const tokens = app && makeTokens(app, octokit, clock);
   const asApp = app && tokens && makeAsApp({ octokit, tokens, clock, log }, app.appId);
-  const { installation } = (await asApp?.locate({ ...named, id: found.id })) ?? named;
+  const { installation } = (await asApp?.locate({ ...named, id: found.id }))?.repository ?? named;
   const identity = (await asApp?.identity()) ?? workflowIdentity;
   const repository = { ...named, installation, id: found.id };
   const place = { repository, defaultBranch: found.default_branch };
@@ -128,9 +128,8 @@ function connectionOver(
     apiUrl,
     buttons: false,
   });
-  const installed = { ...place.repository, defaultBranch: place.defaultBranch };
   const shared = { clock, log, api: () => api, repository: () => repository };
-  const asApp = { locate: () => Promise.resolve(installed) };
+  const asApp = { locate: () => Promise.resolve(place) };
   return {
     repository,
     ownChecks: () => repository,
@@ -147,7 +146,7 @@ function connectionOver(
       makeLifecycle({ ...shared, asApp, places: makeRepositoryAddresses(), runs }).check(
         () => true,
       ),
-    sweep: (runs) => makeNeutralGates({ ...shared, runs }).sweep(installed),
+    sweep: (runs) => makeNeutralGates({ ...shared, runs }).sweep(place),
   };
 }
 

@@ -7,6 +7,7 @@ import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import type { BotIdentity } from "../repository/comments.ts";
 import { accountName, isAccountAllowed, type Accounts } from "../settings.ts";
+import type { RepositoryPlace } from "../webhook/payload.ts";
 import {
   appLacksText,
   archivedText,
@@ -17,11 +18,14 @@ import {
   toOutsideError,
 } from "./errors.ts";
 import * as answers from "./responses.ts";
-import { phasePermissions, repositoryShape, type Tokens } from "./tokens.ts";
+import {
+  phasePermissions,
+  repositoryShape,
+  type RepositoryDescription,
+  type Tokens,
+} from "./tokens.ts";
 
 export type DeliveryAttempt = Readonly<z.output<typeof attemptShape>>;
-
-export type InstalledRepository = RepositoryRef & { readonly defaultBranch: string };
 
 export interface AsApp {
   identity(): Promise<BotIdentity>;
@@ -31,9 +35,9 @@ export interface AsApp {
   ): Promise<{ attempts: readonly DeliveryAttempt[]; next: string | null }>;
   redeliver(id: string): Promise<void>;
   /** Everything that the app can work on. An installation that fails is logged and left out. */
-  repositories(): Promise<readonly InstalledRepository[]>;
+  repositories(): Promise<readonly RepositoryPlace[]>;
   /** Where a repository is now. Throws Denied when the app cannot work on it. */
-  locate(ref: RepositoryRef): Promise<InstalledRepository>;
+  locate(ref: RepositoryRef): Promise<RepositoryPlace>;
 }
 
 const attemptShape = z.object({
@@ -59,14 +63,8 @@ const repositoriesShape = z
   .object({ repositories: z.array(repositoryShape) })
   .transform((answer) => answer.repositories);
 
-const installedIn = (
-  installation: number,
-  one: z.output<typeof repositoryShape>,
-): InstalledRepository => ({
-  installation,
-  id: one.id,
-  owner: one.owner.login,
-  name: one.name,
+const installedIn = (installation: number, one: RepositoryDescription): RepositoryPlace => ({
+  repository: { installation, id: one.id, owner: one.owner.login, name: one.name },
   defaultBranch: one.default_branch,
 });
 
@@ -214,7 +212,7 @@ async function locateRepository(
   tokens: Tokens,
   accounts: Accounts,
   ref: RepositoryRef,
-): Promise<InstalledRepository> {
+): Promise<RepositoryPlace> {
   const suggested = await send(
     "GET /repos/{owner}/{repo}/installation",
     `bearer ${await tokens.app()}`,

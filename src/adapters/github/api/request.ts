@@ -60,6 +60,9 @@ type Call<T> = PlainCall<T> & {
 
 const phaseOf = ({ phase = "read" }: Endpoint): TokenPhase => phase;
 
+const isWrite = ({ readOnly, route }: Call<unknown>): boolean =>
+  !readOnly && !route.startsWith("GET ");
+
 export interface Api {
   readonly repository: RepositoryRef;
   /**
@@ -216,24 +219,19 @@ function makeSend(
 const isUnauthorized = (sent: RawResponse): boolean => !sent.ok && sent.error.status === 401;
 
 /** Whether the repository may have moved or left the installation, which GitHub does not say. */
-function mayHaveMoved(
-  call: Call<unknown>,
-  failure: RequestFailure,
-  write: boolean,
-  now: number,
-): boolean {
+function mayHaveMoved(call: Call<unknown>, failure: RequestFailure, now: number): boolean {
   const { status } = failure;
   if (status !== 403 && status !== 404) return false;
   if (rateLimitMs(failure, now) !== null) return false;
   if (call.expected?.includes(status) !== true) return true;
-  return status === 403 ? write : call.route === "GET /repos/{owner}/{repo}";
+  return status === 403 ? isWrite(call) : call.route === "GET /repos/{owner}/{repo}";
 }
 
 /** Sends a call, but throws what became of the repository where that is why it was refused. */
 async function explainRefusal(
   { explain, clock }: Parts,
   repository: RepositoryRef,
-  { call, write }: { readonly call: Call<unknown>; readonly write: boolean },
+  call: Call<unknown>,
   sending: Promise<RawResponse>,
 ): Promise<RawResponse> {
   // If GitHub cannot say, the original refusal stands.
@@ -241,29 +239,23 @@ async function explainRefusal(
   const sent = await sending.catch(async (error: unknown) => {
     throw (error instanceof Denied && (await cause())) || error;
   });
-  const error = !sent.ok && mayHaveMoved(call, sent.error, write, clock.now()) && (await cause());
+  const error = !sent.ok && mayHaveMoved(call, sent.error, clock.now()) && (await cause());
   if (error) throw error;
   return sent;
 }
 
 /** What a response means to one caller. Throws OutsideError for what the caller does not expect. */
-function interpretResponse<T>(
-  call: Call<T>,
-  sent: RawResponse,
-  write: boolean,
-  now: number,
-  ref: RepositoryRef,
-) {
+function interpretResponse<T>(call: Call<T>, sent: RawResponse, now: number, ref: RepositoryRef) {
   if (sent.ok) {
     const read = call.shape.safeParse(sent.value);
     if (read.success) return ok(read.data);
-    throw malformedResponseError(call.doing, write);
+    throw malformedResponseError(call.doing, isWrite(call));
   }
   const { status, message, body } = sent.error;
   const isExpected = status !== null && call.expected?.includes(status) === true;
   const isGeneral = rateLimitMs(sent.error, now) !== null || denialOf(sent.error) !== null;
   if (isExpected && !isGeneral) return no<ExpectedRefusal>({ status, message, body });
-  throw toOutsideError(sent.error, call.doing, write, now, usesWorkflowToken(ref));
+  throw toOutsideError(sent.error, call.doing, isWrite(call), now, usesWorkflowToken(ref));
 }
 
 export function makeApi(parts: Parts, repository: RepositoryRef): Api {
@@ -277,18 +269,16 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     return one.raw ? job() : share(JSON.stringify([one.route, phaseOf(one), one.parameters]), job);
   };
 
-  const once = async <T>(one: Call<T>, write: boolean): Promise<Result<T, ExpectedRefusal>> => {
-    const sending = write ? rateLimit.write(() => send(one), repository.id) : read(one);
-    const sent = await explainRefusal(parts, repository, { call: one, write }, sending).finally(
-      parts.onRequest,
-    );
-    return interpretResponse(one, sent, write, clock.now(), repository);
+  const once = async <T>(one: Call<T>): Promise<Result<T, ExpectedRefusal>> => {
+    const sending = isWrite(one) ? rateLimit.write(() => send(one), repository.id) : read(one);
+    const sent = await explainRefusal(parts, repository, one, sending).finally(parts.onRequest);
+    return interpretResponse(one, sent, clock.now(), repository);
   };
 
   const reread = async <T>(call: Call<T>): Promise<Result<T, ExpectedRefusal>> => {
     for (let tries = 1; ; tries += 1) {
       try {
-        return await once(call, false);
+        return await once(call);
       } catch (error) {
         const passing =
           error instanceof OutsideError && !error.lasting && error.retryAfterMs === null;
@@ -298,8 +288,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     }
   };
 
-  const call = <T>(one: Call<T>): Promise<Result<T, ExpectedRefusal>> =>
-    one.readOnly || one.route.startsWith("GET ") ? reread(one) : once(one, true);
+  const call: Api["call"] = (one) => (isWrite(one) ? once(one) : reread(one));
 
   const want = async <T>(one: Call<T>): Promise<T> => {
     const answer = await call(one);

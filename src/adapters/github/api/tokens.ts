@@ -59,7 +59,7 @@ export const repositoryShape = z.object({
   default_branch: z.string(),
   archived: z.boolean().optional(),
 });
-type RepositoryDescription = z.output<typeof repositoryShape>;
+export type RepositoryDescription = z.output<typeof repositoryShape>;
 
 const tokenShape = z.object({
   token: z.string(),

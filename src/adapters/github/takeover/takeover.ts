@@ -13,16 +13,10 @@ import {
   type JournalState,
   type StoredJournal,
 } from "../action/journal-files.ts";
-import {
-  journalRef,
-  startOverText,
-  type JournalRef,
-  type JournalSnapshot,
-} from "../action/journal-ref.ts";
+import { journalRef, startOverText, type JournalSnapshot } from "../action/journal-ref.ts";
 import { makeFeed, type Feed, type FeedItem } from "../action/read-commands-and-labels.ts";
 import { jobTimes, leaseMs } from "../action/retry.ts";
 import { retryError } from "../api/errors.ts";
-import type { Api } from "../api/request.ts";
 import type { BotIdentity } from "../repository/comments.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
 import { makeGraphqlClient } from "../repository/pull-record.ts";
@@ -40,8 +34,12 @@ import {
 } from "./import.ts";
 import { readTakeoverRecord, writeTakeoverRecord, type TakeoverRecord } from "./record.ts";
 
-export interface TakeoverParts extends CatchUpParts {
+export interface TakeoverParts {
   readonly home: ImportTarget;
+  readonly context: TriggerContext;
+  readonly log: Log;
+  readonly apiUrl: string;
+  identity(): Promise<BotIdentity>;
 }
 
 /** What this process knows of one repository. */
@@ -74,19 +72,7 @@ export async function takeOver(steps: TakeoverContext, isWanted: () => Promise<b
   const { home, place, known, context } = steps;
   const { id: repository } = place.repository;
   const [{ login }, now] = [await steps.identity(), () => context.clock.now()];
-  const claiming = ({ createdAt }: JournalState): void => {
-    const before = readTakeoverRecord(home.store, repository) ?? emptyRecord;
-    writeTakeoverRecord(home.store, repository, { ...before, createdAt, step: "claiming" });
-    known.claimedAt = undefined;
-  };
-  const open = () => openRef(steps, stateBytesMax);
-  const { snapshot, state } = await claimJournal(open, {
-    repository,
-    login,
-    now,
-    isWanted,
-    claiming,
-  });
+  const { snapshot, state } = await claimJournal(steps, login, isWanted);
   const record = readTakeoverRecord(home.store, repository);
   if (record?.step === "claiming") {
     if (snapshot && state?.app?.login === login && state.createdAt === record.createdAt) {
@@ -109,8 +95,8 @@ const emptyRecord = {
   owed: {},
 };
 
-const openRef = (steps: TakeoverContext, bytesMax: number) =>
-  makeBoundedJournalRef(steps.api(steps.place.repository), gitUrl(steps.apiUrl), bytesMax);
+export const openRef = ({ context, place, apiUrl }: TakeoverContext, bytesMax: number) =>
+  makeBoundedJournalRef(context.api(place.repository), gitUrl(apiUrl), bytesMax);
 
 async function importAll(
   steps: TakeoverContext,
@@ -141,7 +127,7 @@ async function importAll(
   home.engine.resume();
   const { since, handled, unsent } = state;
   const imported = { ...record, since, handled, unsent, at: context.clock.now() };
-  const items = await readMissed(steps, place, imported);
+  const items = await readMissed(steps, imported);
   const owed = Object.fromEntries(items.map(({ key, at }) => [key, at]));
   writeTakeoverRecord(home.store, repository.id, { ...imported, owed, step: "imported" });
   log.info({ repository: repository.id, refused: refused.length }, "taken over from the Action");
@@ -153,22 +139,15 @@ async function importAll(
  * Starts on the labels and commands that no job handled, unless that has begun. Throws
  * OutsideError.
  */
-export async function startCatchUp(
-  steps: TakeoverContext,
-  read?: Awaited<ReturnType<typeof readMissed>>,
-) {
-  const { home, place, known, log, isOver } = steps;
+export async function startCatchUp(steps: TakeoverContext, read?: readonly FeedItem[]) {
+  const { home, place, known, log } = steps;
   const { id: repository } = place.repository;
   const record = readTakeoverRecord(home.store, repository);
   if (record?.step !== "imported" || known.isCatchingUp) return;
-  const listed = read ?? (await readMissed(steps, place, record));
+  const listed = read ?? (await readMissed(steps, record));
   const items = listed.filter(({ key }) => Object.hasOwn(record.owed, key));
-  const save = (next: TakeoverRecord): void => {
-    const isCurrent = readTakeoverRecord(home.store, repository)?.step === "imported";
-    if (isCurrent) writeTakeoverRecord(home.store, repository, next);
-  };
   known.isCatchingUp = true;
-  void catchUp(steps, record, items, { save, isOver })
+  void catchUp(steps, record, items)
     .catch((error: unknown) => log.warn({ because: causeOf(error) }, "takeover interrupted"))
     .finally(() => (known.isCatchingUp = false));
 }
@@ -195,17 +174,6 @@ async function explainRefusedRuns(
 
 // Marks a repository's journal as the App's by compare-and-swap, so that no job can save again.
 
-interface Claim {
-  readonly repository: number;
-  /** The App's bot account. */
-  readonly login: string;
-  readonly now: () => Instant;
-  /** Whether to claim a repository in which no job has begun a journal. */
-  readonly isWanted: () => Promise<boolean>;
-  /** Called before each try to claim the journal of jobs. */
-  readonly claiming: (state: JournalState) => void;
-}
-
 const triesMax = 5;
 const journalPaths = [
   /^state\.json$/,
@@ -216,32 +184,45 @@ const isJournalPath = (path: string): boolean => journalPaths.some((one) => one.
 
 /**
  * Throws OutsideError, lasting for a journal that cannot be read or written.
+ * @param login the App's bot account.
  * @returns what the ref holds afterwards, which may be another App's claim.
  */
-async function claimJournal(open: () => JournalRef, wish: Claim): Promise<StoredJournal> {
+async function claimJournal(
+  steps: TakeoverContext,
+  login: string,
+  isWanted: () => Promise<boolean>,
+): Promise<StoredJournal> {
+  const { home, place, known, context } = steps;
+  const [{ id: repository }, { clock }] = [place.repository, context];
   for (let tries = 0; tries < triesMax; tries += 1) {
-    const ref = open();
-    const { snapshot, state } = await readStoredJournal(ref, wish.repository);
-    if (state ? state.app : !(await wish.isWanted())) return { snapshot, state };
+    const ref = openRef(steps, stateBytesMax);
+    const { snapshot, state } = await readStoredJournal(ref, repository);
+    if (state ? state.app : !(await isWanted())) return { snapshot, state };
     if ([...(snapshot?.files.keys() ?? [])].some((path) => !isJournalPath(path))) {
       const because = `The journal in ${journalRef} holds files that Quorum did not write.`;
       throw lastingError(`${because} ${startOverText}`);
     }
-    if (state) wish.claiming(state);
-    const claimed = { ...(state ?? emptyState(wish)), app: { login: wish.login, told: false } };
+    if (state) {
+      const before = readTakeoverRecord(home.store, repository) ?? emptyRecord;
+      const { createdAt } = state;
+      writeTakeoverRecord(home.store, repository, { ...before, createdAt, step: "claiming" });
+      known.claimedAt = undefined;
+    }
+    const unclaimed = state ?? emptyState(repository, clock.now());
+    const claimed = { ...unclaimed, app: { login, told: false } };
     const changed = new Map([stateFile(claimed)]);
-    const written = await ref.write({ parent: snapshot, changed, at: wish.now() });
+    const written = await ref.write({ parent: snapshot, changed, at: clock.now() });
     if (written.ok) return { snapshot: written.value, state: claimed };
   }
   throw retryError(`A job keeps saving ${journalRef}.`);
 }
 
-const emptyState = ({ repository, now }: Claim): JournalState => ({
+const emptyState = (repository: number, now: Instant): JournalState => ({
   repository,
-  createdAt: now(),
+  createdAt: now,
   lease: { job: "", until: 0 },
   identities: [],
-  since: now(),
+  since: now,
   handled: {},
   unsent: [],
   days: {},
@@ -250,21 +231,14 @@ const emptyState = ({ repository, now }: Claim): JournalState => ({
 // Carries out the commands and labels that no job handled, in order, and sends the jobs' unsent
 // replies. Those from before the App was installed have no delivery that could bring them.
 
-interface CatchUpParts {
-  readonly context: TriggerContext;
-  readonly log: Log;
-  readonly apiUrl: string;
-  api(ref: RepositoryPlace["repository"]): Api;
-  identity(): Promise<BotIdentity>;
-}
-
 const checkMs = 500;
 
 /** What the repository's lists hold and no job has handled. Throws OutsideError. */
-async function readMissed(parts: CatchUpParts, place: RepositoryPlace, record: TakeoverRecord) {
-  const { labels, clock } = parts.context;
-  const [api, own] = [parts.api(place.repository), await parts.identity()];
-  const graph = makeGraphqlClient(api, graphqlUrl(parts.apiUrl));
+async function readMissed(steps: TakeoverContext, record: TakeoverRecord) {
+  const { context, place, apiUrl } = steps;
+  const { labels, clock } = context;
+  const [api, own] = [context.api(place.repository), await steps.identity()];
+  const graph = makeGraphqlClient(api, graphqlUrl(apiUrl));
   const feed = makeFeed({ api, graph, place, own, labels, event: { name: "", payload: {} } });
   const now = clock.now();
   const since = Math.max(record.since, now - ageMsMax);
@@ -274,20 +248,13 @@ async function readMissed(parts: CatchUpParts, place: RepositoryPlace, record: T
   );
 }
 
-interface Progress {
-  /** Stores the record; called whenever an item is finished. */
-  save(record: TakeoverRecord): void;
-  readonly isOver: () => boolean;
-}
-
-/** Retries each item as the inbox would. Rejects only if `save` throws. */
-async function catchUp(
-  { context, log }: CatchUpParts,
-  record: TakeoverRecord,
-  items: readonly FeedItem[],
-  progress: Progress,
-): Promise<void> {
-  const { isOver } = progress;
+/** Retries each item as the inbox would. Rejects only if the record cannot be stored. */
+async function catchUp(steps: TakeoverContext, record: TakeoverRecord, items: readonly FeedItem[]) {
+  const { home, place, context, log, isOver } = steps;
+  const save = (next: TakeoverRecord): void => {
+    const isCurrent = readTakeoverRecord(home.store, place.repository.id)?.step === "imported";
+    if (isCurrent) writeTakeoverRecord(home.store, place.repository.id, next);
+  };
   const { since, createdAt } = record;
   const done: Record<string, number> = {};
   const cursor = { since, createdAt, handled: done, unsent: new Map(record.unsent) };
@@ -299,9 +266,9 @@ async function catchUp(
   for (; !isOver(); await wait(context.clock, checkMs)) {
     const handled = { ...record.handled, ...done };
     if (requests.status() === "done") {
-      return progress.save({ ...record, step: "done", handled, owed: {}, unsent: [] });
+      return save({ ...record, step: "done", handled, owed: {}, unsent: [] });
     }
-    if (saved < Object.keys(done).length) progress.save({ ...record, handled });
+    if (saved < Object.keys(done).length) save({ ...record, handled });
     saved = Object.keys(done).length;
   }
 }

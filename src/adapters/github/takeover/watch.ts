@@ -7,7 +7,6 @@ import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { ifLasting, OutsideError } from "../../../engine/ports.ts";
 import { journalRef, readRefs } from "../action/journal-ref.ts";
-import type { InstalledRepository } from "../api/app.ts";
 import { Denied } from "../api/errors.ts";
 import { atLeast } from "../api/user-access.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
@@ -21,9 +20,10 @@ import {
   type RepositoryPlace,
   type WebhookOutcome,
 } from "../webhook/payload.ts";
-import { makeBoundedJournalRef, mebibyte } from "./import.ts";
+import { mebibyte } from "./import.ts";
 import { isHandledByTakeover, readTakeoverRecord, writeTakeoverRecord } from "./record.ts";
 import {
+  openRef,
   startCatchUp,
   takeOver,
   type TakeoverContext,
@@ -38,7 +38,7 @@ export interface Takeovers {
    */
   readonly excuse: (outcome: WebhookOutcome, context: TriggerContext) => Promise<string | null>;
   /** Takes the repository over if that is due. Never throws. @returns whether the App may act. */
-  sweep(repo: InstalledRepository): Promise<boolean>;
+  sweep(place: RepositoryPlace): Promise<boolean>;
   /** Whether a job or the takeover has the label that was added then. @param key its `labelKey`. */
   seen(repository: number, key: string, at: Instant): boolean;
   /** Starts nothing new; resolves when the steps in progress are finished. */
@@ -110,9 +110,9 @@ export function makeTakeovers(parts: TakeoverParts): Takeovers {
         ? "left to the sweep"
         : null;
     },
-    async sweep({ defaultBranch, installation, id, owner, name }) {
+    async sweep(place) {
+      const { id } = place.repository;
       const hasRuns = runs.live(id).length > 0;
-      const place = { repository: { installation, id, owner, name }, defaultBranch };
       const standing = await attempt(place, hasRuns ? "workflows" : "journal");
       if (standing?.kind === "denied") {
         parts.log.warn(
@@ -223,7 +223,8 @@ async function inspectRepository(steps: Inspection, need: WorkflowSearch): Promi
   const { known, place, home, log } = steps;
   const { id: repository } = place.repository;
   const record = readTakeoverRecord(home.store, repository);
-  const refs = await readJournalAndHead(steps).catch(async (error: unknown) => {
+  const reading = readRefsOf(steps, place.repository, journalRef, "HEAD");
+  const refs = await reading.catch(async (error: unknown) => {
     if (!(error instanceof OutsideError) || record?.step === "claiming") throw error;
     if (error instanceof Denied) return error;
     if (!known.settled && (await isWorkflowExpected(steps, need))) throw error;
@@ -268,8 +269,8 @@ async function advanceTakeover(
   }
 }
 
-const readJournalAndHead = (steps: Inspection) =>
-  readRefs(steps.api(steps.place.repository), gitUrl(steps.apiUrl), [journalRef, "HEAD"]);
+const readRefsOf = ({ context, apiUrl }: TakeoverParts, ref: RepositoryRef, ...names: string[]) =>
+  readRefs(context.api(ref), gitUrl(apiUrl), names);
 
 /** Where the refs cannot be read: whether Quorum's workflow is known, or is in the run's tree. */
 async function isWorkflowExpected(steps: Inspection, need: WorkflowSearch): Promise<boolean> {
@@ -293,11 +294,7 @@ async function hasWorkflow(
   const { known, context, place } = steps;
   if (commit === null || need === "journal") return false;
   if (known.workflow?.commit === commit) return known.workflow.usesAction;
-  const git = makeBoundedJournalRef(
-    steps.api(place.repository),
-    gitUrl(steps.apiUrl),
-    16 * mebibyte,
-  );
+  const git = openRef(steps, 16 * mebibyte);
   const usesAction = await (need === "tree"
     ? context.repository(place.repository).tree(commit).then(treeUsesAction, nullIfLasting)
     : commitUsesAction(git, commit).catch(() => null));
@@ -311,8 +308,6 @@ async function hasUnimportedJournal(
   ref: RepositoryRef,
   known?: TakeoverMemory,
 ) {
-  const [journal = null] = await readRefs(parts.api(ref), gitUrl(parts.apiUrl), [journalRef]).catch(
-    () => [],
-  );
+  const [journal = null] = await readRefsOf(parts, ref, journalRef).catch(() => []);
   return journal !== null && journal !== known?.settled;
 }

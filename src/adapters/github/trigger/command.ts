@@ -145,13 +145,10 @@ async function explainUnread(context: TriggerContext, comment: CommentOutcome, i
   return isRead ? "" : (unreadReviewText(run, issue.number) ?? "");
 }
 
-interface Invocation {
+interface CommentRequest {
   readonly context: TriggerContext;
   readonly comment: CommentOutcome;
   readonly level: AccessLevel;
-}
-
-interface CommentRequest extends Invocation {
   readonly commands: readonly ParsedCommand[];
   readonly said: CommentWords | null;
   /** Looked for only if there may be words. */
@@ -266,6 +263,9 @@ type CommandResult = Result<Answer, string>;
 const answerWith = (words: string): CommandResult =>
   ok({ words: words && `${words}\n\n${keptMark}`, result: "answered" });
 
+const withoutWords = (started: Result<string, string>): CommandResult =>
+  started.ok ? ok({ words: "", result: started.value }) : started;
+
 /** What follows a refused command may rely on it, so only stops and questions still count. */
 async function carryOutAll(
   invocation: CommentRequest,
@@ -307,7 +307,7 @@ const isAlwaysSafe = ({ command }: Extract<ParsedCommand, { kind: "command" }>):
 
 /** @param key the same for every delivery of this command. */
 async function carryOutCommand(
-  invocation: Invocation,
+  invocation: CommentRequest,
   parsed: ParsedCommand,
   key: string,
 ): Promise<CommandResult> {
@@ -323,7 +323,7 @@ async function carryOutCommand(
 }
 
 async function performEffect(
-  invocation: Invocation,
+  invocation: CommentRequest,
   effect: CommandEffect,
   key: string,
 ): Promise<CommandResult> {
@@ -342,19 +342,15 @@ async function performEffect(
     case "start": {
       if (issue.isPull) return no(startsOnIssuesText);
       const wish = { ...effect, place, issue, sender, cause: key, at: Date.parse(comment.at) };
-      const started = await requestRun(context, wish);
-      return started.ok ? ok({ words: "", result: started.value }) : started;
+      return withoutWords(await requestRun(context, wish));
     }
     case "check": {
       if (!issue.isPull) return no("A check is about a pull request: write the command there.");
       const command = { place, number: issue.number, sender, key, seen: Date.parse(comment.at) };
-      const started = await requestCheck(context, command);
-      return started.ok ? ok({ words: "", result: started.value }) : started;
+      return withoutWords(await requestCheck(context, command));
     }
-    case "vote": {
-      const started = await requestVote(context, comment, effect.pulls, key);
-      return started.ok ? ok({ words: "", result: started.value }) : started;
-    }
+    case "vote":
+      return withoutWords(await requestVote(context, comment, effect.pulls, key));
     case "fixFindings": {
       // In a thread of Quorum's own pull request, it means the finding above, and a poll reads it.
       const isInThread = comment.thread !== undefined && effect.nth === null;
@@ -373,7 +369,7 @@ async function performEffect(
 }
 
 async function addressRun(
-  { context, comment }: Invocation,
+  { context, comment }: CommentRequest,
   effect: Extract<CommandEffect, { readonly kind: "report" | "tell" }>,
   key: string,
 ): Promise<CommandResult> {

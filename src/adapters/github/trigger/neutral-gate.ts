@@ -27,7 +27,7 @@ import type { Api } from "../api/request.ts";
 import { gateIds, suiteCheck, type OwnChecks } from "../repository/ci-and-own-checks.ts";
 import { readPullAs } from "../repository/pull-record.ts";
 import type { Runs } from "../runs-port.ts";
-import type { OpenPullHead } from "../webhook/payload.ts";
+import type { OpenPullHead, RepositoryPlace } from "../webhook/payload.ts";
 
 interface GateParts {
   readonly runs: Runs;
@@ -41,7 +41,7 @@ export interface NeutralGates {
   pull(pull: OpenPullHead): Promise<string>;
   mergeGroup(ref: RepositoryRef, head: Sha, pull: number): Promise<string>;
   /** For the pull requests that were open before the rule, or whose webhook was lost. */
-  sweep(repo: RepositoryRef & { readonly defaultBranch: string }): Promise<void>;
+  sweep(place: RepositoryPlace): Promise<void>;
 }
 
 /** How old known rules may be for a webhook, and for a sweep outside the default branch. */
@@ -85,7 +85,7 @@ export function makeNeutralGates(
       await parts.repository(ref).checkOnce({ ...(draft ?? neutralGateOf(parts, pull)), head });
       return draft?.conclusion ?? "neutral";
     },
-    async sweep(repo) {
+    async sweep({ repository: repo, defaultBranch }) {
       const open = (await list(repo))?.filter((pull) => !isJudgedByLiveRun(parts, pull));
       if (!open) return;
       const done = new Set(open.map(({ head }) => head).filter((h) => gated.get(repo.id)?.has(h)));
@@ -93,7 +93,7 @@ export function makeNeutralGates(
       const due: OpenPullHead[] = [];
       const rest = open.filter(({ head }) => !done.has(head));
       for (const [base, pulls] of Map.groupBy(rest, (pull) => pull.base)) {
-        const ageMs = base === repo.defaultBranch ? 0 : sweptMs;
+        const ageMs = base === defaultBranch ? 0 : sweptMs;
         if (await isRequired(repo, base, ageMs)) due.push(...pulls);
       }
       let posted = 0;
@@ -236,12 +236,9 @@ const listPulls = (api: Api): Promise<readonly OpenPullHead[]> =>
 
 // GitHub creates a check suite for Quorum on every push, where it would stay queued.
 
-interface SuiteParts {
+interface SuiteParts extends GateParts {
   readonly appId: number;
-  readonly clock: Clock;
   readonly log: Log;
-  api(ref: RepositoryRef): Api;
-  repository(ref: RepositoryRef): OwnChecks;
 }
 
 const dayMs = 24 * 3_600_000;

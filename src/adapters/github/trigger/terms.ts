@@ -29,7 +29,7 @@ interface Base {
   readonly rules: RunRules | null;
 }
 
-const branchesOf = (base: string, run: RunId) => ({
+export const branchesOf = (base: string, run: RunId) => ({
   base,
   line: runBranch(run),
   unit: unitBranch(run, { id: "u1", title: "some unit" }),

@@ -102,7 +102,7 @@ const pullEventShape = z.object({
  * A backlog watches its issues like its final pull request. Whoever asks for the status may have
  * done what no webhook tells, such as adding a sub-issue or resolving a thread.
  */
-function wakeWatchers({ context: { runs } }: HandlerParts, outcome: WebhookOutcome): void {
+function wakeWatchers({ runs }: TriggerContext, outcome: WebhookOutcome): void {
   const asksStatus = outcome.kind === "comment" && /^\s*\S+ status\s*$/iu.test(outcome.body);
   if (outcome.kind === "halt" || outcome.kind === "edited" || asksStatus)
     runs.wake({ repositoryId: outcome.place.repository.id, pull: outcome.issue.number });
@@ -116,25 +116,26 @@ async function actOnOutcome(
   event: WebhookEvent,
   unsent: Map<number, string>,
 ): Promise<string> {
-  wakeWatchers(parts, outcome);
+  const { context } = parts;
+  wakeWatchers(context, outcome);
   switch (outcome.kind) {
     case "ignored":
       return outcome.why;
     case "trigger":
-      return await handleLabel(parts.context, outcome);
+      return await handleLabel(context, outcome);
     case "comment":
-      if (outcome.review) parts.context.runs.wake(outcome.review);
-      return await handleComment(parts.context, outcome, unsent);
+      if (outcome.review) context.runs.wake(outcome.review);
+      return await handleComment(context, outcome, unsent);
     case "mentioned":
-      return await declineDescription(parts.context, outcome);
+      return await declineDescription(context, outcome);
     case "edited":
-      return await handleIssueEdit(parts.context, outcome);
+      return await handleIssueEdit(context, outcome);
     case "ticked":
-      return await handleTicks(parts.context, outcome);
+      return await handleTicks(context, outcome);
     case "halt":
-      return await handleHalt(parts.context, outcome);
+      return await handleHalt(context, outcome);
     case "wake": {
-      parts.context.runs.wake(outcome.where);
+      context.runs.wake(outcome.where);
       const { pull, where } = outcome;
       if (!pull) return "woken";
       const gate = await tryToPostCheck(parts, () => parts.gates.pull(pull));
@@ -143,12 +144,7 @@ async function actOnOutcome(
     }
     case "pressed": {
       const key = `check:${digest(JSON.stringify(event.payload))}`;
-      return await handleButton(
-        parts.context,
-        parts.ownChecks(outcome.place.repository),
-        outcome,
-        key,
-      );
+      return await handleButton(context, parts.ownChecks(outcome.place.repository), outcome, key);
     }
     case "suite":
       return await tryToPostCheck(parts, () => parts.suite(outcome.repository, outcome.head));

@@ -109,6 +109,15 @@ export function repositoryOf({
   return { installation: installation.id, id: repo.id, owner: repo.owner.login, name: repo.name };
 }
 
+/** The fields by which a webhook from this repository would name it. */
+export function payloadFieldsOf({ repository, defaultBranch }: RepositoryPlace) {
+  const { installation, id, owner, name } = repository;
+  return {
+    repository: { id, name, owner: { login: owner }, default_branch: defaultBranch },
+    installation: { id: installation },
+  };
+}
+
 export const isFromBot = ({ sender }: WebhookPayload): boolean =>
   !!sender && (sender.type === "Bot" || sender.login.endsWith("[bot]"));
 

@@ -3,37 +3,34 @@ import { z } from "zod";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Inbox } from "../../../engine/inbox.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
-import type { Clock, Repository } from "../../../engine/ports.ts";
-import { soleShare, type RepositoryShare } from "../../../engine/stores.ts";
-import type { AsApp, InstalledRepository } from "../api/app.ts";
+import type { RepositoryShare } from "../../../engine/stores.ts";
+import type { AsApp } from "../api/app.ts";
 import type { Api } from "../api/request.ts";
 import { listIssueEvents } from "../repository/related-issues.ts";
-import type { Runs } from "../runs-port.ts";
 import type { Takeovers } from "../takeover/watch.ts";
 import type { NeutralGates } from "../trigger/neutral-gate.ts";
 import type { PullChecks } from "../trigger/pull-checks-and-forks.ts";
 import { missedLabel } from "../trigger/refusal-texts.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { followBlockers } from "../trigger/waiting-runs.ts";
-import { identifyDelivery, labelKey, parsePayload, type Labels } from "./payload.ts";
+import {
+  identifyDelivery,
+  labelKey,
+  parsePayload,
+  payloadFieldsOf,
+  type RepositoryPlace,
+} from "./payload.ts";
 import { makeRedeliver, redeliveryReachMs } from "./redeliver.ts";
 
-interface SweepParts {
+interface SweepParts extends TriggerContext {
   readonly asApp: AsApp;
   readonly inbox: Inbox;
-  readonly runs: Runs;
-  readonly clock: Clock;
   readonly log: Log;
-  readonly labels: Labels;
   readonly gates: Pick<NeutralGates, "sweep">;
   readonly checks: Pick<PullChecks, "sweep">;
   readonly takeovers: Pick<Takeovers, "sweep" | "seen">;
-  /** For the runs that wait for other issues. */
-  readonly context?: TriggerContext;
-  api(ref: RepositoryRef): Api;
-  repository(ref: RepositoryRef): Repository;
   learn(ref: RepositoryRef): void;
-  readonly share?: RepositoryShare;
+  readonly share: RepositoryShare;
   readonly arrived: () => void;
   readonly relay?: { isConnected(): boolean } | undefined;
 }
@@ -49,7 +46,7 @@ const sameMs = 2000;
  * continues from there the next time. It never throws: what fails is logged and done again later.
  */
 export function makeSweep(parts: SweepParts): () => Promise<void> {
-  const { share = soleShare } = parts;
+  const { share } = parts;
   const redeliver = makeRedeliver(parts);
   const read: Labellings = new Map();
   let next = 0;
@@ -69,20 +66,17 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
     });
     await guarded("labels", async () => {
       const all = await parts.asApp.repositories();
-      for (const { installation, id, owner, name } of all) {
-        parts.learn({ installation, id, owner, name });
-      }
+      for (const { repository } of all) parts.learn(repository);
       const from = next < all.length ? next : 0;
       next = from + repositoriesMax;
-      for (const repo of all.slice(from, next)) {
-        await share.ifOwned(repo.id, async () => {
-          if (!(await parts.takeovers.sweep(repo))) return;
-          await guarded(`labels in ${repo.id}`, () => findLostLabels(parts, repo, read));
-          await guarded(`gates in ${repo.id}`, () => parts.gates.sweep(repo));
-          const { defaultBranch, installation, id, owner, name } = repo;
-          const place = { repository: { installation, id, owner, name }, defaultBranch };
+      for (const place of all.slice(from, next)) {
+        const { id } = place.repository;
+        await share.ifOwned(id, async () => {
+          if (!(await parts.takeovers.sweep(place))) return;
+          await guarded(`labels in ${id}`, () => findLostLabels(parts, place, read));
+          await guarded(`gates in ${id}`, () => parts.gates.sweep(place));
           await guarded(`checks in ${id}`, () => parts.checks.sweep(place));
-          if (parts.context) await followBlockers(parts.context, place, parts.log);
+          await followBlockers(parts, place, parts.log);
         });
       }
     });
@@ -108,11 +102,8 @@ type Labelling = z.output<typeof eventShape>;
 /** By repository and label, then by issue and its last change: an unchanged one is read once. */
 type Labellings = Map<string, ReadonlyMap<string, Labelling>>;
 
-async function findLostLabels(
-  parts: SweepParts,
-  repo: InstalledRepository,
-  read: Labellings,
-): Promise<void> {
+async function findLostLabels(parts: SweepParts, place: RepositoryPlace, read: Labellings) {
+  const { repository: repo } = place;
   for (const label of [parts.labels.plan, parts.labels.auto]) {
     const issues = await parts.api(repo).want({
       route: "GET /repos/{owner}/{repo}/issues",
@@ -127,10 +118,10 @@ async function findLostLabels(
       const open = runs.some((one) => one.standing !== "over");
       if (open || (issue.pull_request ?? null) !== null) continue;
       const key = `${issue.id} ${issue.updated_at}`;
-      const labelled = before?.get(key) ?? (await findLastLabelling(parts, repo, issue, label));
+      const labelled = before?.get(key) ?? (await findLastLabelling(parts.api(repo), issue, label));
       if (labelled === null) continue;
       found.set(key, labelled);
-      await rebuildWebhook(parts, repo, issue, labelled.label?.name ?? label, labelled);
+      await rebuildWebhook(parts, place, issue, labelled.label?.name ?? label, labelled);
     }
   }
 }
@@ -138,11 +129,12 @@ async function findLostLabels(
 /** Puts the webhook that never came into the inbox, made from what GitHub says now. */
 async function rebuildWebhook(
   parts: SweepParts,
-  repo: InstalledRepository,
+  place: RepositoryPlace,
   issue: Issue,
   label: string,
   labelled: Labelling,
 ): Promise<void> {
+  const { repository: repo } = place;
   const at = Date.parse(labelled.created_at);
   const now = parts.clock.now();
   const young = at > now - redeliveryReachMs;
@@ -154,19 +146,8 @@ async function rebuildWebhook(
     await parts.repository(repo).comment(issue.number, marker, missedLabel(label));
     return;
   }
-  const body = {
-    action: "labeled",
-    issue,
-    label: { name: label },
-    repository: {
-      id: repo.id,
-      name: repo.name,
-      owner: { login: repo.owner },
-      default_branch: repo.defaultBranch,
-    },
-    installation: { id: repo.installation },
-    sender: labelled.actor,
-  };
+  const fields = { action: "labeled", issue, label: { name: label } };
+  const body = { ...fields, ...payloadFieldsOf(place), sender: labelled.actor };
   const delivery = `sweep-${repo.id}-${issue.number}-${at}`;
   const payload = JSON.stringify(body);
   const { key } = identifyDelivery(parsePayload(body), delivery);
@@ -175,14 +156,9 @@ async function rebuildWebhook(
   parts.arrived();
 }
 
-async function findLastLabelling(
-  parts: SweepParts,
-  repo: InstalledRepository,
-  issue: Issue,
-  label: string,
-) {
+async function findLastLabelling(api: Api, issue: Issue, label: string) {
   const doing = `reading who labelled #${issue.number}`;
-  const events = await listIssueEvents(parts.api(repo), issue.number, doing, eventShape);
+  const events = await listIssueEvents(api, issue.number, doing, eventShape);
   return (
     events
       .filter((one) => one.event === "labeled" && one.actor !== null)
