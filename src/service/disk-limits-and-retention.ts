@@ -9,7 +9,7 @@ import {
 } from "../engine/journal/forgetting.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import type { Clock } from "../engine/ports.ts";
-import type { RepositoryShare } from "../engine/stores.ts";
+import { soleShare, type RepositoryShare } from "../engine/stores.ts";
 import type { Retention, StorageSettings } from "./settings.ts";
 
 interface MaintenanceParts {
@@ -29,7 +29,7 @@ const retentionMs = 3_600_000;
 
 /** @returns a function that ends it. A round that is under way then deletes nothing more. */
 export function startMaintenance(parts: MaintenanceParts): () => void {
-  const { retention, eraser, share, clock, log } = parts;
+  const { retention, eraser, share = soleShare, clock, log } = parts;
   const families = openFamilies(eraser);
   let [retentionAt, isStopped] = [0, false];
   let cancel = clock.at(clock.now(), () => void round());
@@ -54,9 +54,7 @@ export function startMaintenance(parts: MaintenanceParts): () => void {
 
   async function round(): Promise<void> {
     if (retention && clock.now() >= retentionAt) {
-      await (
-        share ? share.ifOwned(0, () => forgetExpired(retention)) : forgetExpired(retention)
-      ).catch(logFailure);
+      await share.ifOwned(0, () => forgetExpired(retention)).catch(logFailure);
     }
     if (!isStopped) await parts.hasRoom();
     if (!isStopped) cancel = clock.at(clock.now() + roundMs, () => void round());

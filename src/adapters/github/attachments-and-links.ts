@@ -18,8 +18,9 @@ import {
 } from "../../features/linked-material/model/references.ts";
 import { httpFetch } from "../http.ts";
 import { defaultPacing, makeRateLimit } from "./api/rate-limit.ts";
-import { makeApi, makeOctokit, type Api } from "./api/request.ts";
+import { givenTokens, makeApi, makeOctokit, type Api } from "./api/request.ts";
 import { askForIssue, makeMayWrite } from "./api/user-access.ts";
+import { partOf } from "./repository/related-issues.ts";
 import { isBareCommand, wasWrittenBefore } from "./trigger/start.ts";
 
 /** Permissions are asked live, once for each person in a thread. */
@@ -44,14 +45,10 @@ export function makePersonalSources(
 ): Sources {
   const { send, requireUsable } = makeImpatientFetch(apiUrl, token);
   const [owner = "", name = ""] = site.repository?.split("/") ?? [];
-  const tokens = {
-    token: () =>
-      Promise.resolve()
-        .then(requireUsable)
-        .then(() => token),
-    grants: () => Promise.resolve(true),
-    drop: () => undefined,
-  };
+  const tokens = givenTokens(async () => {
+    requireUsable();
+    return token;
+  });
   // A person at a terminal does not wait for a rate limit to end.
   const rateLimit = { ...makeRateLimit(clock, defaultPacing), pause: () => undefined };
   const parts = { octokit: makeOctokit(apiUrl, send), tokens, rateLimit, clock };
@@ -247,26 +244,16 @@ async function findSignedAddress(api: Api, site: IssueSite, id: string, number: 
     expected: [301, 404, 410],
   });
   if (!issue.ok) return undefined;
-  const inList = async (route: string, parameters: object) =>
-    signedIn(
-      await api.list({
-        ...call,
-        route,
-        parameters: { ...parameters, mediaType },
-        shape: z.array(renderedShape),
-      }),
+  const inList = async (kind: CommentAnchor["kind"]) => {
+    const { route, parameters } = postsCall(kind, number);
+    const shape = z.array(renderedShape);
+    return signedIn(
+      await api.list({ ...call, route, parameters: { ...parameters, mediaType }, shape }),
     );
-  const signed =
-    signedIn([issue.value]) ??
-    (await inList("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", {
-      issue_number: number,
-    }));
+  };
+  const signed = signedIn([issue.value]) ?? (await inList("issuecomment"));
   if (signed !== undefined || !issue.value.pull_request) return signed;
-  const pull = { pull_number: number };
-  return (
-    (await inList("GET /repos/{owner}/{repo}/pulls/{pull_number}/comments", pull)) ??
-    (await inList("GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews", pull))
-  );
+  return (await inList("discussion_r")) ?? (await inList("pullrequestreview"));
 }
 
 // Reads an issue, a pull request or a comment that an issue refers to, as far as it is trusted.
@@ -371,18 +358,19 @@ async function readIssue(api: Api, number: number) {
   const issue = await askForIssue(api, number, `reading #${number}`, issueShape);
   if (!issue.ok) return no(noSuchThread);
   // GitHub redirects to an issue that was transferred.
-  const { owner, name } = api.repository;
-  const isHere = issue.value.repository_url
-    .toLowerCase()
-    .endsWith(`/${owner}/${name}`.toLowerCase());
+  const isHere = typeof partOf(api, { ...issue.value, number }) === "number";
   return isHere ? issue : no("it was moved to another repository");
 }
 
+const postsCall = (kind: CommentAnchor["kind"], number: number) => ({
+  route: listRoutes[kind],
+  parameters: kind === "issuecomment" ? { issue_number: number } : { pull_number: number },
+});
+
 const listPosts = (api: Api, kind: CommentAnchor["kind"], number: number) =>
   api.list({
-    route: listRoutes[kind],
+    ...postsCall(kind, number),
     doing: `reading the comments on #${number}`,
-    parameters: kind === "issuecomment" ? { issue_number: number } : { pull_number: number },
     shape: z.array(postShape),
   });
 

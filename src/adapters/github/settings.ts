@@ -95,33 +95,41 @@ export function readGithubSettings(
   const previousKey = readPreviousKey(env["PRIVATE_KEY_PREVIOUS_PATH"], readFile, complain);
   const secrets = readSecrets(env, complain);
   registerSecrets([privateKey, previousKey, ...secrets.filter((one) => !isWeak(one))]);
-  const service = readServiceSettings(env);
-  if (!service.ok || mistakes.length > 0)
-    return no([...mistakes, ...(service.ok ? [] : service.error)]);
-  return ok({ appId, privateKey, secrets, ...(previousKey && { previousKey }), ...service.value });
+  const service = readService(env, complain);
+  if (mistakes.length > 0) return no(mistakes);
+  return ok({ appId, privateKey, secrets, ...(previousKey && { previousKey }), ...service });
 }
 
 /** The App's settings other than its credentials. */
-export function readServiceSettings(
+export const readServiceSettings = (env: Environment) => readWith(env, readService);
+
+/** The settings that the App and the Action share. */
+export const readCommonSettings = (env: Environment) => readWith(env, readCommon);
+
+function readWith<T>(
   env: Environment,
-): Result<Omit<GithubSettings, "appId" | "privateKey" | "secrets">, readonly string[]> {
+  read: (env: Environment, complain: ComplainAbout) => T,
+): Result<T, readonly string[]> {
   const { mistakes, complain } = complaintsOn(githubVariables);
+  const settings = read(env, complain);
+  return mistakes.length > 0 ? no(mistakes) : ok(settings);
+}
+
+function readService(env: Environment, complain: ComplainAbout) {
   const paused = readPaused(env["QUORUM_PAUSED"]?.trim(), complain);
   const accounts = readAccounts(env["QUORUM_ACCOUNTS"]?.trim(), complain);
   const [webhookPath, channel] = [env["WEBHOOK_PATH"]?.trim(), env["WEBHOOK_PROXY_URL"]?.trim()];
   if (webhookPath && !/^\/(?!(?:healthz|readyz)$)[\w./~-]*$/.test(webhookPath))
     complain("WEBHOOK_PATH", "is not a free path that begins with a slash");
   if (channel && !isChannel(channel)) complain("WEBHOOK_PROXY_URL", "is not a channel's address");
-  const common = readCommonSettings(env);
-  if (!common.ok || mistakes.length > 0)
-    return no([...mistakes, ...(common.ok ? [] : common.error)]);
-  const optional = {
+  return {
+    ...readCommon(env, complain),
+    sweepMs: 300_000,
     ...(paused && { paused }),
     ...(accounts && { accounts }),
     ...(webhookPath && { webhookPath }),
     ...(channel && { channel }),
   };
-  return ok({ ...common.value, sweepMs: 300_000, ...optional });
 }
 
 /** Encrypted, or on this machine. */
@@ -134,16 +142,11 @@ export function isChannel(text: string): boolean {
   return url !== null && isSafeUrl(text) && !url.username && !["/", "/new"].includes(url.pathname);
 }
 
-/** The settings that the App and the Action share. */
-export function readCommonSettings(
-  env: Environment,
-): Result<Pick<GithubSettings, "apiUrl" | "labels" | "pacing">, readonly string[]> {
-  const { mistakes, complain } = complaintsOn(githubVariables);
+function readCommon(env: Environment, complain: ComplainAbout) {
   const apiUrl = readApiUrl(env, complain);
   const labels = readLabels(env, complain);
   const spacingMs = readSpacing(env["QUORUM_WRITE_SPACING_MS"], complain);
-  const pacing = { ...defaultPacing, spacingMs };
-  return mistakes.length > 0 ? no(mistakes) : ok({ apiUrl, labels, pacing });
+  return { apiUrl, labels, pacing: { ...defaultPacing, spacingMs } };
 }
 
 function readAppId(text: string | undefined, complain: ComplainAbout): number {

@@ -234,10 +234,8 @@ function openConversationFiles(
       keys: (run) =>
         foldersOf(run).flatMap(([name, { key }]) => (unsaved.get(name) === null ? [] : key)),
       async load(run, key) {
-        const [folder, newer] = [
-          folders.get(folderNameOf(run, key)),
-          unsaved.get(folderNameOf(run, key)),
-        ];
+        const name = folderNameOf(run, key);
+        const [folder, newer] = [folders.get(name), unsaved.get(name)];
         if (newer !== undefined || !folder) return newer ?? null;
         return (folder.text ??= await readText(ref, snapshot, folder));
       },

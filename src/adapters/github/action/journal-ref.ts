@@ -17,12 +17,7 @@ import { lastingError, OutsideError } from "../../../engine/ports.ts";
 import { appTreeLimits } from "../../../engine/tree/size-limits.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
-import {
-  gitFetch,
-  listPackedFiles,
-  objectNotSentError,
-  packetLine,
-} from "../repository/git-protocol.ts";
+import { fetchTexts, gitFetch, listPackedFiles, packetLine } from "../repository/git-protocol.ts";
 
 export const journalRef = "refs/quorum/journal";
 
@@ -37,7 +32,6 @@ export interface JournalRef {
   write(addition: JournalAddition): Promise<Result<JournalSnapshot, "moved">>;
 }
 
-const wantsMax = 500;
 const jobLimits = { ...appTreeLimits, entriesMax: 1_000_000 };
 
 /** @param url where the server serves Git, without a slash at its end. */
@@ -54,19 +48,7 @@ export function makeJournalRef(api: Api, url: string, limits = jobLimits): Journ
       const files = listPackedFiles(await fetch([`want ${commit}`, "deepen 1"]), commit, limits);
       return { commit, files: new Map(files.map(({ path, id }) => [path, id])) };
     },
-    async read(ids) {
-      const [wanted, texts] = [[...new Set(ids)], new Map<string, string>()];
-      while (wanted.length > 0) {
-        const some = wanted.splice(0, wantsMax);
-        const { objects } = await fetch(some.map((id) => `want ${id}`));
-        for (const id of some) {
-          const object = objects.get(id);
-          if (!object) throw objectNotSentError(id);
-          texts.set(id, object.bytes.toString());
-        }
-      }
-      return texts;
-    },
+    read: (ids) => fetchTexts([...new Set(ids)], fetch),
     write: (addition) => pushAddition(api, url, addition),
   };
 }

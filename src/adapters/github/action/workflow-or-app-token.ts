@@ -8,7 +8,7 @@ import type { Clock } from "../../../engine/ports.ts";
 import { makeAsApp } from "../api/app.ts";
 import { makeRepositoryAddresses } from "../api/clients.ts";
 import { makeRateLimit, type Pacing, type RateLimit } from "../api/rate-limit.ts";
-import { makeApi, makeOctokit, type Api } from "../api/request.ts";
+import { givenTokens, makeApi, makeOctokit, type Api } from "../api/request.ts";
 import { makeTokens, repositoryShape } from "../api/tokens.ts";
 import { readIssueNow, readPermission } from "../api/user-access.ts";
 import { openOutbound } from "../outbound.ts";
@@ -51,11 +51,7 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
   const { apiUrl, app, labels, pacing } = settings;
   const { fetch, revokeTokens } = openOutbound(settings, log);
   const octokit = makeOctokit(apiUrl, fetch);
-  const given = {
-    token: () => Promise.resolve(settings.token),
-    grants: () => Promise.resolve(true),
-    drop: () => undefined,
-  };
+  const given = givenTokens(() => Promise.resolve(settings.token));
   const named = { installation: 0, id: 0, owner: settings.owner, name: settings.name };
   // Its own rate limit: a save must not wait behind writes, or for the API's limit to reset.
   const unpaced = { ...pacing, spacingMs: 0, writesPerMinuteMax: 1e6, writesPerHourMax: 1e6 };

@@ -148,6 +148,13 @@ interface Parts {
   readonly onRequest?: () => void;
 }
 
+/** For a token that Quorum did not ask for, and so can neither scope nor renew. */
+export const givenTokens = (token: () => Promise<string>): Parts["tokens"] => ({
+  token,
+  grants: () => Promise.resolve(true),
+  drop: () => undefined,
+});
+
 /** Source: GitHub docs, "Authenticating as a GitHub App installation"; gitprotocol-http(5). */
 const gitHeaders = (token: string, service = "git-upload-pack") => ({
   authorization: `Basic ${btoa(`x-access-token:${token}`)}`,

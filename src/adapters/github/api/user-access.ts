@@ -2,6 +2,7 @@
 // matched by numeric id, and the state of an issue.
 import type { z } from "zod";
 import type { AccessLevel } from "../../../core/command/command.ts";
+import type { Result } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import type { IssueNow } from "../webhook/payload.ts";
 import type { Api } from "./request.ts";
@@ -13,24 +14,29 @@ const levels: readonly AccessLevel[] = ["none", "read", "triage", "write", "admi
 export const atLeast = (has: AccessLevel, needs: AccessLevel): boolean =>
   levels.indexOf(has) >= levels.indexOf(needs);
 
+/** Null if GitHub refuses both times. One stray refusal must not drop a command or an issue. */
+export async function askTwice<T>(ask: () => Promise<Result<T, unknown>>): Promise<T | null> {
+  const answer = await ask().then((first) => (first.ok ? first : ask()));
+  return answer.ok ? answer.value : null;
+}
+
 /**
  * The live permission. A login that now belongs to somebody else has none, and so has an unknown
  * one. Throws OutsideError when GitHub gives no answer: then nobody may do anything.
  * Source: GitHub docs, "Get repository permissions for a user"; `triage` shows as role_name only.
  */
 export async function readPermission(api: Api, actor: Actor): Promise<AccessLevel> {
-  const ask = () =>
+  const answer = await askTwice(() =>
     api.call({
       route: "GET /repos/{owner}/{repo}/collaborators/{username}/permission",
       doing: `checking the permissions of ${actor.login}`,
       parameters: { username: actor.login },
       shape: answers.permission,
       expected: [404],
-    });
-  // One stray 404 must not drop a command or a request for changes.
-  const answer = await ask().then((first) => (first.ok ? first : ask()));
-  if (!answer.ok || answer.value.user?.id !== actor.id) return "none";
-  const { permission, role_name: role } = answer.value;
+    }),
+  );
+  if (answer?.user?.id !== actor.id) return "none";
+  const { permission, role_name: role } = answer;
   if (permission === "admin" || permission === "write") return permission;
   if (permission === "read") return role === "triage" ? "triage" : "read";
   return "none";

@@ -59,6 +59,28 @@ export async function gitFetch(api: Api, url: string, fetch: FetchRequest): Prom
   }
 }
 
+const wantsMax = 500;
+
+/** The text of each blob, by its id. Throws OutsideError. */
+export async function fetchTexts(
+  ids: readonly string[],
+  fetch: (lines: readonly string[], bytesRead: number) => Promise<GitPack>,
+) {
+  const texts = new Map<string, string>();
+  for (let [from, bytesRead] = [0, 0]; from < ids.length; from += wantsMax) {
+    const some = ids.slice(from, from + wantsMax);
+    const wants = some.map((id) => `want ${id}`);
+    const { objects } = await fetch(wants, bytesRead);
+    for (const id of some) {
+      const bytes = objects.get(id)?.bytes;
+      if (!bytes) throw objectNotSentError(id);
+      bytesRead += bytes.length;
+      texts.set(id, bytes.toString());
+    }
+  }
+  return texts;
+}
+
 export const packetLine = (line: string): string =>
   `${(line.length + 5).toString(16).padStart(4, "0")}${line}\n`;
 

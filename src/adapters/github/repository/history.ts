@@ -15,6 +15,7 @@ import type { Api } from "../api/request.ts";
 import { readHead } from "./branches-and-pushes.ts";
 import type { BotIdentity } from "./comments.ts";
 import {
+  fetchTexts,
   gitFetch,
   modeOfBits,
   objectNotSentError,
@@ -25,7 +26,6 @@ import {
 const bytesMax = 256 * 1024 * 1024;
 /** Each is tried until one reaches back far enough. */
 const depths = [100, 1000, 10_000];
-const wantsMax = 500;
 
 const tooLongError = () =>
   lastingError("The history is too large to read here. Run `quorum odds --repo` on a clone.");
@@ -49,23 +49,7 @@ export function makeCommitLog(api: Api, url: string, signal: AbortSignal): Commi
       }
       throw tooLongError();
     },
-    async texts(ids) {
-      const texts = new Map<string, string>();
-      for (let [from, room] = [0, bytesMax]; from < ids.length; from += wantsMax) {
-        const some = ids.slice(from, from + wantsMax);
-        const { objects } = await fetch(
-          some.map((id) => `want ${id}`),
-          room,
-        );
-        for (const id of some) {
-          const bytes = objects.get(id)?.bytes;
-          if (!bytes) throw objectNotSentError(id);
-          room -= bytes.length;
-          texts.set(id, bytes.toString());
-        }
-      }
-      return texts;
-    },
+    texts: (ids) => fetchTexts(ids, (lines, bytesRead) => fetch(lines, bytesMax - bytesRead)),
   };
 }
 

@@ -1,11 +1,10 @@
 // Reads an issue, its events, sub-issues and blockers, and tells how an issue was closed.
 // Source: GitHub docs, "REST API endpoints for sub-issues" and "… for issue dependencies".
 import { z } from "zod";
-import type { Result } from "../../../core/kernel.ts";
 import type { LeftOut } from "../../../features/backlog/model.ts";
 import type { Omission } from "../../../features/backlog/run/event.ts";
 import type { Api } from "../api/request.ts";
-import { askForIssue } from "../api/user-access.ts";
+import { askForIssue, askTwice } from "../api/user-access.ts";
 
 const issueShape = z.object({
   number: z.int(),
@@ -30,12 +29,6 @@ export function closingOf({ state_reason: reason }: Issue): Omission {
 
 export const isDone = (issue: Issue): boolean =>
   issue.state !== "open" && !!closingOf(issue).isDone;
-
-/** Null if GitHub refuses both times. One stray refusal must not take a part out. */
-async function askTwice<T>(ask: () => Promise<Result<T, unknown>>): Promise<T | null> {
-  const answer = await ask().then((first) => (first.ok ? first : ask()));
-  return answer.ok ? answer.value : null;
-}
 
 export const readIssue = (api: Api, number: number): Promise<Issue | null> =>
   askTwice(() => askForIssue(api, number, `reading #${number}`, issueShape));
@@ -77,7 +70,7 @@ export async function readRelated(
 export const isHere = ({ repository: { owner, name } }: Api, repository: string): boolean =>
   repository.toLowerCase() === `${owner}/${name}`.toLowerCase();
 
-export function partOf(api: Api, { number, repository_url: url }: Issue): LeftOut["part"] {
-  const repository = url.split("/").slice(-2).join("/");
-  return isHere(api, repository) ? number : `${repository}#${number}`;
+export function partOf(api: Api, issue: Pick<Issue, "number" | "repository_url">): LeftOut["part"] {
+  const repository = issue.repository_url.split("/").slice(-2).join("/");
+  return isHere(api, repository) ? issue.number : `${repository}#${issue.number}`;
 }

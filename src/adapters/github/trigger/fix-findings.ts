@@ -7,7 +7,7 @@ import { code, fitLines } from "../../../core/report/markdown.ts";
 import { runOfBranch } from "../../../core/run/names.ts";
 import type { CorrectedPull } from "../../../core/run/started.ts";
 import { suiteFilesIn, testsReaching } from "../../../core/verify/affected-tests.ts";
-import { OutsideError, type Repository } from "../../../engine/ports.ts";
+import { ifLasting, type Repository } from "../../../engine/ports.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { claimMarkdown } from "../../../features/check/report/claims.ts";
 import type { CheckResult } from "../../../features/check/model.ts";
@@ -54,12 +54,13 @@ export async function fixFindings(
   const title = `Correct what the check of #${number} found`;
   const body = `Base branch: ${code(branch)}\n\n${text}`;
   const draft = { title, body: `${body}\n\n${marker}`, marker, since: check.started.at };
+  const repository = context.repository(place.repository);
   const opened = await context
-    .turns(marker, () => context.repository(place.repository).openIssue(draft))
-    .then(ok, (error: unknown) => {
-      if (!(error instanceof OutsideError && error.lasting)) throw error;
-      return no(error.message.replace("/quorum retry", "/quorum fix"));
-    });
+    .turns(marker, () => repository.openIssue(draft))
+    .then(
+      ok,
+      ifLasting(({ message }) => no(message.replace("/quorum retry", "/quorum fix"))),
+    );
   if (!opened.ok) return opened;
   // Without an author, its text is not trusted to be merged without an approval.
   const issue = {
@@ -72,11 +73,7 @@ export async function fixFindings(
     isPull: false,
   };
   const wish = { place, issue, sender, mode: "auto", cause: key, at: Date.parse(written) } as const;
-  const corrects = await readCorrected(
-    context.repository(place.repository),
-    check.started.base.head,
-    pull.head,
-  );
+  const corrects = await readCorrected(repository, check.started.base.head, pull.head);
   const started = await requestRun(context, { ...wish, ...(corrects && { corrects }) });
   return started.ok
     ? ok(`#${issue.number} has the run for this fix. Its pull request goes into ${code(branch)}.`)

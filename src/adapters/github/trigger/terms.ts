@@ -12,7 +12,7 @@ import { checkName, gateName, runBranch, unitBranch, type RunId } from "../../..
 import type { Actor, Started } from "../../../core/run/started.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
-import { OutsideError, type Repository } from "../../../engine/ports.ts";
+import { ifLasting, type Repository } from "../../../engine/ports.ts";
 import { conventionsIn, noreplyAddress } from "../../../features/conventions/model/find.ts";
 import {
   historyMax,
@@ -150,7 +150,7 @@ export async function readRecentChecks(
   repository: Pick<Repository, "checks">,
   head: Sha,
 ): Promise<readonly Check[]> {
-  try {
+  const read = async () => {
     const commits = await api.want({
       route: "GET /repos/{owner}/{repo}/commits",
       doing: "reading the latest commits of the base branch",
@@ -159,8 +159,6 @@ export async function readRecentChecks(
     });
     const shas = commits.flatMap(({ sha }) => parseSha(sha) ?? []);
     return (await Promise.all(shas.map((sha) => repository.checks(sha)))).flat();
-  } catch (error) {
-    if (error instanceof OutsideError && error.lasting) return [];
-    throw error;
-  }
+  };
+  return await read().catch(ifLasting(() => []));
 }
