@@ -3,7 +3,7 @@ import type { RepositoryRef } from "../../core/run/names.ts";
 import type { Inbox } from "../../engine/inbox.ts";
 import { openKeyedLock } from "../../engine/limits/queues.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
-import type { Clock, Repository } from "../../engine/ports.ts";
+import type { Clock } from "../../engine/ports.ts";
 import { soleShare, type WelcomeStore } from "../../engine/stores.ts";
 import { makeAsApp } from "./api/app.ts";
 import { keepClients, makeRepositoryAddresses } from "./api/clients.ts";
@@ -29,33 +29,13 @@ import { makeReplyLimit } from "./trigger/reply.ts";
 import { checkSettings } from "./trigger/settings-check.ts";
 import { readDiscussion, type TriggerContext } from "./trigger/start.ts";
 import { readRecentChecks } from "./trigger/terms.ts";
-import { makeIngress, type HttpHandler } from "./webhook-endpoint.ts";
+import { makeIngress } from "./webhook-endpoint.ts";
 import { makeDispatcher, makeReceiver } from "./webhook/dispatch.ts";
 import { makeWebhookHandler } from "./webhook/handle.ts";
 import { makeSweep } from "./webhook/sweep-missed-webhooks.ts";
 import { makeWelcomes } from "./welcome.ts";
 
-export interface GithubEdge {
-  /** For node:http: webhooks, /healthz, /readyz. */
-  readonly handler: HttpHandler;
-  /** For an endpoint other than `handler`: a new delivery is in the inbox. */
-  readonly arrived: () => void;
-  /** The app was installed, removed, suspended or unsuspended. */
-  installation(id: number, gone: boolean): void;
-  /** The share of this process has grown. */
-  gained(): void;
-  /** Processes what waits in the inbox and sweeps, now and on a timer. */
-  start(): void;
-  /** Takes nothing new; resolves when the deliveries in progress are finished. */
-  drain(): Promise<void>;
-  /** For the end of the process: revokes its installation tokens. Never rejects. */
-  revokeTokens(): Promise<void>;
-  repository(ref: RepositoryRef): Repository;
-  /** One look for lost webhooks and for changes to the repositories of live runs. Never throws. */
-  sweep(): Promise<void>;
-  /** Writes sent so far. */
-  figures(): { readonly writes: number };
-}
+export type GithubEdge = ReturnType<typeof openGithubEdge>;
 
 export function openGithubEdge(
   settings: GithubSettings,
@@ -67,7 +47,7 @@ export function openGithubEdge(
   home?: ImportTarget,
   /** Without it, new repositories get neither labels nor a welcome issue. */
   welcomed?: WelcomeStore,
-): GithubEdge {
+) {
   const earlier = (id: number) => (home && readTakeoverRecord(home.store, id)?.logins) ?? [];
   const outside = makeOutside(settings, runs, clock, log, earlier);
   const { labels, share = soleShare } = settings;
@@ -127,6 +107,7 @@ export function openGithubEdge(
   let stopSweeping = (): Promise<void> => Promise.resolve();
 
   return {
+    /** For node:http: webhooks, /healthz, /readyz. */
     handler: makeIngress({
       secrets: settings.secrets,
       inbox,
@@ -135,9 +116,13 @@ export function openGithubEdge(
       arrived,
       unready: () => (state === "started" ? null : state),
     }),
+    /** For an endpoint other than `handler`: a new delivery is in the inbox. */
     arrived,
+    /** The app was installed, removed, suspended or unsuspended. */
     installation,
+    /** The share of this process has grown. */
     gained: () => void (state === "started" && welcomes?.start()),
+    /** Processes what waits in the inbox and sweeps, now and on a timer. */
     start() {
       state = "started";
       outside.identity().catch((error: unknown) => {
@@ -147,14 +132,18 @@ export function openGithubEdge(
       dispatcher.wake();
       stopSweeping = repeatWithPauses(clock, settings.sweepMs, sweep);
     },
+    /** Takes nothing new; resolves when the deliveries in progress are finished. */
     async drain() {
       state = "draining";
       stopping.abort();
       await Promise.all([takeovers.stop(), welcomes?.stop(), stopSweeping(), dispatcher.drain()]);
     },
+    /** For the end of the process: revokes its installation tokens. Never rejects. */
     revokeTokens: outside.revokeTokens,
-    repository: (ref) => lifecycle.following(ref, outside.repository(ref)),
+    repository: (ref: RepositoryRef) => lifecycle.following(ref, outside.repository(ref)),
+    /** One look for lost webhooks and for changed repositories of live runs. Never throws. */
     sweep,
+    /** Writes sent so far. */
     figures: () => ({ writes: outside.writes() }),
   };
 }

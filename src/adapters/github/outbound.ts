@@ -9,12 +9,6 @@ import { apiVersion } from "./api/request.ts";
 import { isPaused } from "./paused-installations.ts";
 import type { GithubSettings } from "./settings.ts";
 
-interface Outbound {
-  readonly fetch: typeof fetch;
-  /** Revokes the installation tokens that have not expired, for up to 2 s. Never rejects. */
-  readonly revokeTokens: () => Promise<void>;
-}
-
 /** Files and the names of branches must arrive as they are, whatever they look like. */
 const verbatimFields = ["content", "contents", "path", "ref", "head", "base", "branch"];
 const tokenRoute = /\/app\/installations\/(\d+)\/access_tokens$/;
@@ -33,7 +27,7 @@ interface Scope {
 
 type Settings = Pick<GithubSettings, "apiUrl" | "paused" | "fetch" | "previousKey">;
 
-export function openOutbound(settings: Settings, log: Log): Outbound {
+export function openOutbound(settings: Settings, log: Log) {
   const send = withPreviousKey(settings, log);
   const tokens = new Map<string, { readonly scope: Scope; readonly at: number }>();
 
@@ -78,6 +72,7 @@ export function openOutbound(settings: Settings, log: Log): Outbound {
 
   return {
     fetch: guarded,
+    /** Revokes the installation tokens that have not expired, for up to 2 s. Never rejects. */
     async revokeTokens() {
       const signal = AbortSignal.timeout(revokeMs);
       const live = [...tokens].filter(([, { at }]) => at > performance.now() - tokenLifeMs);

@@ -22,23 +22,14 @@ interface Parts {
   api(ref: RepositoryRef): Api;
 }
 
-export interface Lifecycle {
-  /** Checks the repositories that have live runs and match the filter. Never throws. */
-  check(wanted: (ref: RepositoryRef) => boolean): Promise<void>;
-  /** Checks some of them, and others the next time. Never throws. */
-  sweep(): Promise<void>;
-  /** Why a request to this address was refused; null when the repository is accessible there. */
-  readonly explain: (ref: RepositoryRef) => Promise<OutsideError | null>;
-  /** The same repository, whose missing base branch is first checked for a rename. */
-  following(ref: RepositoryRef, repository: Repository): Repository;
-}
+export type Lifecycle = ReturnType<typeof makeLifecycle>;
 
 /**
  * Repositories in one sweep. Each costs two requests of the app's own limit, which tokens need too.
  */
 const sweptMax = 50;
 
-export function makeLifecycle(parts: Parts): Lifecycle {
+export function makeLifecycle(parts: Parts) {
   const { places, runs, log } = parts;
   const share = makeSharedReads<Result<RepositoryPlace, Denied>>();
   const locate = (ref: RepositoryRef) => share(String(ref.id), () => locateOrBlock(parts, ref));
@@ -70,7 +61,9 @@ export function makeLifecycle(parts: Parts): Lifecycle {
   let lastSwept = 0;
 
   return {
-    check: (wanted) => checkAll(liveRepositories().filter(wanted)),
+    /** Checks the repositories that have live runs and match the filter. Never throws. */
+    check: (wanted: (ref: RepositoryRef) => boolean) => checkAll(liveRepositories().filter(wanted)),
+    /** Checks some of them, and others the next time. Never throws. */
     sweep() {
       const all = liveRepositories().toSorted((a, b) => a.id - b.id);
       const from = Math.max(
@@ -81,7 +74,8 @@ export function makeLifecycle(parts: Parts): Lifecycle {
       lastSwept = next.at(-1)?.id ?? 0;
       return checkAll(next);
     },
-    async explain(ref) {
+    /** Why a request to this address was refused; null when the repository is accessible there. */
+    async explain(ref: RepositoryRef): Promise<OutsideError | null> {
       const found = await locate(ref);
       if (!found.ok) return found.error;
       const { installation, owner, name } = found.value.repository;
@@ -91,7 +85,8 @@ export function makeLifecycle(parts: Parts): Lifecycle {
         `The repository is now ${owner}/${name} in installation ${installation}.`,
       );
     },
-    following: (ref, repository) => ({
+    /** The same repository, whose missing base branch is first checked for a rename. */
+    following: (ref: RepositoryRef, repository: Repository): Repository => ({
       ...repository,
       async head(branch) {
         const head = await repository.head(branch);

@@ -39,14 +39,6 @@ interface Parts {
   mayWrite(ref: RepositoryRef): boolean;
 }
 
-interface Welcomes {
-  /** Queues the repositories that a webhook adds. Throws when they cannot be stored. */
-  heard(event: WebhookEvent): void;
-  start(): void;
-  /** Resolves when no repository is being worked on. */
-  stop(): Promise<void>;
-}
-
 /** Whoever adds more at once does not want an issue in each. */
 const issuesMax = 5;
 const pauseMs = 5000;
@@ -86,7 +78,7 @@ function repositoriesAddedBy({ name, payload }: WebhookEvent): readonly QueuedWe
   return all.map((one) => ({ ref: { installation, owner, ...one }, ...wish, tries: 0, dueAt: 0 }));
 }
 
-export function makeWelcomes(parts: Parts): Welcomes {
+export function makeWelcomes(parts: Parts) {
   const { store, context, log } = parts;
   const { clock } = context;
   const waiting = () => store.waiting().map((json) => waitingShape.parse(JSON.parse(json)));
@@ -134,7 +126,8 @@ export function makeWelcomes(parts: Parts): Welcomes {
   };
 
   return {
-    heard(event) {
+    /** Queues the repositories that a webhook adds. Throws when they cannot be stored. */
+    heard(event: WebhookEvent) {
       const added = repositoriesAddedBy(event);
       if (added.length === 0) return;
       // A repository that is queued already keeps its time, because a write to it may be under way.
@@ -146,6 +139,7 @@ export function makeWelcomes(parts: Parts): Welcomes {
       isStarted = true;
       plan();
     },
+    /** Resolves when no repository is being worked on. */
     async stop() {
       isStarted = false;
       cancel?.();

@@ -11,20 +11,11 @@ import type { Feed, FeedItem } from "./read-commands-and-labels.ts";
 import { retryJobRequest } from "./retry.ts";
 
 /** What the next job needs to continue; `Requests` changes it in place. */
-export interface FeedCursor extends Pick<JournalState, "since" | "handled" | "createdAt"> {
+interface FeedCursor extends Pick<JournalState, "since" | "handled" | "createdAt"> {
   readonly unsent: Map<number, string>;
 }
 
-export interface JobRequests {
-  /** Reads the feed and starts on what is new. Throws OutsideError. */
-  read(withEvents: boolean, mayWait?: boolean): Promise<{ readonly isBehind: boolean }>;
-  /** Every command that was written before this instant has taken effect. */
-  seenAt(): Instant;
-  /** `applying`: some have not taken effect yet. `replying`: only their replies are left. */
-  status(): "applying" | "replying" | "done";
-  /** For each item that was given up, a message. No job tries it again. */
-  readonly failures: readonly string[];
-}
+export type JobRequests = ReturnType<typeof openRequests>;
 
 interface Parts {
   readonly feed: Feed;
@@ -46,7 +37,7 @@ interface PendingItem {
 /** For lists that lag, and for GitHub's clock. The cursor moves in such steps. */
 const marginMs = 600_000;
 
-export function openRequests(parts: Parts): JobRequests {
+export function openRequests(parts: Parts) {
   const { feed, cursor, context } = parts;
   const pending = new Map<string, PendingItem>();
   /** By issue: resolves when its newest item has taken effect. */
@@ -74,8 +65,10 @@ export function openRequests(parts: Parts): JobRequests {
   const unapplied = () => [...pending.values()].filter((one) => !one.isApplied);
 
   return {
+    /** For each item that was given up, a message. No job tries it again. */
     failures,
-    async read(withEvents, mayWait = false) {
+    /** Reads the feed and starts on what is new. Throws OutsideError. */
+    async read(withEvents: boolean, mayWait = false) {
       const at = context.clock.now();
       const since = Math.max(cursor.since, at - ageMsMax);
       const wish = { since, now: at, createdAt: cursor.createdAt, withEvents, mayWait };
@@ -89,8 +82,10 @@ export function openRequests(parts: Parts): JobRequests {
         advanceCursor(cursor, Math.min(at, ...[...pending.values()].map((p) => p.item.at)));
       return { isBehind };
     },
-    seenAt: () =>
+    /** Every command that was written before this instant has taken effect. */
+    seenAt: (): Instant =>
       Math.min(readAt, ...unapplied().flatMap((one) => (one.item.isComment ? one.seenAt : []))),
+    /** `applying`: some have not taken effect yet. `replying`: only their replies are left. */
     status() {
       if (pending.size === 0) return "done";
       return unapplied().length > 0 ? "applying" : "replying";

@@ -189,13 +189,6 @@ function relatedIssues({ events, ended }: KeptRun): number[] {
 // `conversations/<repository>/<run>/<key>/<number>.json`. Git keeps every save for good, so each
 // file holds only the difference from the text that the files before it give.
 
-interface ConversationFiles {
-  readonly store: ConversationStore;
-  removeAll(run: RunId): void;
-  /** The files for what has changed since the last call, by path; null removes one. */
-  takeUnsaved(): Map<string, string | null>;
-}
-
 interface Folder {
   readonly run: RunId;
   readonly key: string;
@@ -222,7 +215,7 @@ function openConversationFiles(
   ref: Pick<JournalRef, "read">,
   snapshot: JournalSnapshot | null,
   isLive: (run: RunId) => boolean,
-): ConversationFiles {
+) {
   const folders = indexConversations(snapshot);
   /** The newest text by the folder's name, longest waiting first; null to remove the folder. */
   const unsaved = new Map<string, string | null>();
@@ -244,8 +237,9 @@ function openConversationFiles(
         if (!folders.has(name)) folders.set(name, { run, key, paths: [], text: null });
         unsaved.set(name, json);
       },
-    },
-    removeAll: (run) => foldersOf(run).forEach(([name]) => unsaved.set(name, null)),
+    } satisfies ConversationStore,
+    removeAll: (run: RunId) => foldersOf(run).forEach(([name]) => unsaved.set(name, null)),
+    /** The files for what has changed since the last call, by path; null removes one. */
     takeUnsaved() {
       const files = new Map<string, string | null>();
       let room = pushCharsMax;

@@ -5,12 +5,11 @@ import { issueOf } from "../../../core/run/names.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock, type Journal } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
-import { dayOf, memoryDays, type DayStore } from "../../../engine/stores.ts";
+import { dayOf, memoryDays } from "../../../engine/stores.ts";
 import { wait } from "../../../engine/wait.ts";
 import type { BotIdentity } from "../repository/comments.ts";
 import { leftToNextJob } from "../trigger/reply.ts";
 import { redeliveryReachMs } from "../webhook/redeliver.ts";
-import type { FeedCursor } from "./carry-out-commands.ts";
 import {
   openRunFiles,
   readStoredJournal,
@@ -22,19 +21,6 @@ import {
 import type { JournalAddition, JournalRef, JournalSnapshot } from "./journal-ref.ts";
 import { leaseMs, type JobTimes } from "./retry.ts";
 
-interface Lease {
-  /** Resolves when all changes so far are in the ref. Rejects with OutsideError. */
-  readonly flush: () => Promise<void>;
-  /** Resolves at once while the lease is recent, else after renewing it. Rejects like `flush`. */
-  readonly held: () => Promise<void>;
-  /** Sends a write to GitHub under the lease. Rejects like `flush`, and then sends nothing. */
-  readonly fence: <T>(send: () => Promise<T>) => Promise<T>;
-  /** The last save: the next job may act as soon as this one's writes can be read. */
-  release(): Promise<void>;
-  /** Null while it can be renewed. `moved`: somebody else has written the ref. */
-  lost(): "moved" | OutsideError | null;
-}
-
 interface Parts extends Pick<SessionParts, "ref" | "clock" | "log" | "times" | "job"> {
   readonly snapshot: JournalSnapshot | null;
   readonly files: Pick<RunFiles, "takeUnsaved" | "hasUnsaved">;
@@ -45,7 +31,7 @@ interface Parts extends Pick<SessionParts, "ref" | "clock" | "log" | "times" | "
 const triesMax = 34;
 
 /** The first `flush` takes the lease; from then on it is renewed on a timer. */
-function openLease(parts: Parts): Lease {
+function openLease(parts: Parts) {
   const { clock, times } = parts;
   const saver = makeSaver(parts, () => until());
   const writes = { inFlight: 0, visibleAt: 0 };
@@ -65,13 +51,16 @@ function openLease(parts: Parts): Lease {
   };
 
   return {
+    /** Resolves at once while the lease is recent, else after renewing it. Rejects like `flush`. */
     held,
+    /** Resolves when all changes so far are in the ref. Rejects with OutsideError. */
     async flush() {
       check();
       if (saver.isBehind()) await saver.save();
       await held();
     },
-    async fence(send) {
+    /** Sends a write to GitHub under the lease. Rejects like `flush`, and then sends nothing. */
+    async fence<T>(send: () => Promise<T>): Promise<T> {
       await held();
       check();
       writes.inFlight += 1;
@@ -82,11 +71,13 @@ function openLease(parts: Parts): Lease {
         writes.visibleAt = clock.now() + times.lagMs;
       }
     },
+    /** The last save: the next job may act as soon as this one's writes can be read. */
     release() {
       isReleased = true;
       saver.stopRenewing();
       return saver.save();
     },
+    /** Null while it can be renewed. `moved`: somebody else has written the ref. */
     lost: saver.lost,
   };
 }
@@ -102,7 +93,7 @@ function makeSaver(parts: Parts, until: () => Instant) {
   const { clock, times, files } = parts;
   let parent = parts.snapshot;
   let saved = { at: -Infinity, state: "" };
-  let lost: ReturnType<Lease["lost"]> = null;
+  let lost: "moved" | OutsideError | null = null;
   let [running, next]: (Promise<void> | null)[] = [null, null];
   let cancel: (() => void) | null = () => undefined;
 
@@ -159,20 +150,7 @@ async function writeWithRetries({ ref, clock, log, times }: Parts, addition: Jou
 
 // Takes the journal for one job: waits for the job before it, loads, and takes the lease.
 
-export interface JobSession {
-  readonly journal: Journal;
-  readonly days: DayStore;
-  readonly cursor: FeedCursor;
-  readonly lease: Lease;
-  /** All accounts that jobs have written as, this job's included. */
-  readonly identities: readonly BotIdentity[];
-  /** No job has worked in this repository before. */
-  readonly isFirst: boolean;
-  /** The end of approved CI is known to start a job here. */
-  readonly hearsApprovedCi: boolean;
-  /** Loads the runs of an issue that have ended. Throws OutsideError. */
-  readonly load: (issue: number) => Promise<void>;
-}
+export type JobSession = NonNullable<Awaited<ReturnType<typeof takeSession>>>;
 
 export interface SessionParts {
   readonly ref: JournalRef;
@@ -219,10 +197,7 @@ export async function openSession(
 }
 
 /** Null when another job was faster. */
-async function takeSession(
-  parts: SessionParts,
-  { snapshot, state }: StoredJournal,
-): Promise<JobSession | null> {
+async function takeSession(parts: SessionParts, { snapshot, state }: StoredJournal) {
   const { ref, repository, identity, clock } = parts;
   const files = openRunFiles(ref, snapshot, repository);
   await files.load((_, { ended, newer }) => !ended || newer < historyMax);
@@ -255,15 +230,20 @@ async function takeSession(
     if (lease.lost() === "moved") return null;
     throw error;
   }
+  const journal: Journal = { ...files.journal, flush: lease.flush };
   return {
-    journal: { ...files.journal, flush: lease.flush },
+    journal,
     days: memoryDays(days),
     cursor,
     lease,
+    /** All accounts that jobs have written as, this job's included. */
     identities,
+    /** No job has worked in this repository before. */
     isFirst: !state,
+    /** The end of approved CI is known to start a job here. */
     hearsApprovedCi,
-    load: (issue) => files.load((run) => issueOf(run) === issue),
+    /** Loads the runs of an issue that have ended. Throws OutsideError. */
+    load: (issue: number) => files.load((run) => issueOf(run) === issue),
   };
 }
 

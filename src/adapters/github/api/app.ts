@@ -27,18 +27,7 @@ import {
 
 export type DeliveryAttempt = Readonly<z.output<typeof attemptShape>>;
 
-export interface AsApp {
-  identity(): Promise<BotIdentity>;
-  /** One page of deliveries, newest first, and the next page's cursor. Null reads the first. */
-  attempts(
-    cursor: string | null,
-  ): Promise<{ attempts: readonly DeliveryAttempt[]; next: string | null }>;
-  redeliver(id: string): Promise<void>;
-  /** Everything that the app can work on. An installation that fails is logged and left out. */
-  repositories(): Promise<readonly RepositoryPlace[]>;
-  /** Where a repository is now. Throws Denied when the app cannot work on it. */
-  locate(ref: RepositoryRef): Promise<RepositoryPlace>;
-}
+export type AsApp = ReturnType<typeof makeAsApp>;
 
 const attemptShape = z.object({
   // Octokit parses an integer above 2^53 as a bigint.
@@ -134,7 +123,7 @@ interface Parts {
 }
 
 /** Every method throws OutsideError; all but redeliver only look. */
-export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appId: number): AsApp {
+export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appId: number) {
   const send = makeSend(octokit, clock);
 
   const asApp = async <T>(route: string, parameters: object, shape: z.ZodType<T>): Promise<T> =>
@@ -160,7 +149,7 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
   };
 
   return {
-    async identity() {
+    async identity(): Promise<BotIdentity> {
       const self = await asApp("GET /app", {}, answers.self);
       return {
         appId,
@@ -168,7 +157,8 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
         ...(self.events && { events: self.events }),
       };
     },
-    async attempts(cursor) {
+    /** One page of deliveries, newest first, and the next page's cursor. Null reads the first. */
+    async attempts(cursor: string | null) {
       const { data, link } = await send(
         "GET /app/hook/deliveries",
         `bearer ${await tokens.app()}`,
@@ -177,10 +167,11 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
       );
       return { attempts: data, next: nextCursor(link) };
     },
-    async redeliver(id) {
+    async redeliver(id: string) {
       const route = "POST /app/hook/deliveries/{delivery_id}/attempts";
       await asApp(route, { delivery_id: id }, answers.anything);
     },
+    /** Everything that the app can work on. An installation that fails is logged and left out. */
     async repositories() {
       const all = await readPages((page) =>
         asApp("GET /app/installations", { per_page: perPage, page }, installationsShape),
@@ -199,7 +190,8 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
       }
       return lists.flat();
     },
-    locate: (ref) => locateRepository(send, tokens, accounts, ref),
+    /** Where a repository is now. Throws Denied when the app cannot work on it. */
+    locate: (ref: RepositoryRef) => locateRepository(send, tokens, accounts, ref),
   };
 }
 

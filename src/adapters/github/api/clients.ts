@@ -44,30 +44,25 @@ export function keepClients<Client extends object>(clock: Pick<Clock, "now">) {
 }
 
 /** Each repository's current name and installation, by its id. */
-export interface RepositoryAddresses {
-  learn(ref: RepositoryRef): void;
-  /** An installation was removed or suspended, or is back. */
-  markGone(installation: number, isGone: boolean): void;
-  /** The same repository under its newest name and installation, as far as is known. */
-  current(ref: RepositoryRef): RepositoryRef;
-  /** Ids of the repositories that were last seen in an installation. */
-  under(installation: number): readonly number[];
-}
+export type RepositoryAddresses = ReturnType<typeof makeRepositoryAddresses>;
 
 /** A run keeps the name that its repository had when it began; GitHub redirects it for a while. */
-export function makeRepositoryAddresses(): RepositoryAddresses {
+export function makeRepositoryAddresses() {
   const known = new Map<number, RepositoryRef>();
   const gone = new Set<number>();
   return {
-    learn(ref) {
+    learn(ref: RepositoryRef) {
       // A delivery that is retried may name an installation that another has replaced since.
       const installation = known.get(ref.id)?.installation ?? ref.installation;
       if (installation === ref.installation || !gone.has(ref.installation)) known.set(ref.id, ref);
     },
-    markGone: (installation, isGone) =>
+    /** An installation was removed or suspended, or is back. */
+    markGone: (installation: number, isGone: boolean) =>
       void (isGone ? gone.add(installation) : gone.delete(installation)),
-    current: (ref) => known.get(ref.id) ?? ref,
-    under: (installation) =>
+    /** The same repository under its newest name and installation, as far as is known. */
+    current: (ref: RepositoryRef) => known.get(ref.id) ?? ref,
+    /** Ids of the repositories that were last seen in an installation. */
+    under: (installation: number) =>
       [...known.values()].filter((one) => one.installation === installation).map((one) => one.id),
   };
 }

@@ -11,41 +11,23 @@ import type {
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import { wait } from "../../../engine/wait.ts";
 
-export interface Pacing {
-  /** Least time between the starts of two writes. */
-  readonly spacingMs: number;
-  readonly writesPerMinuteMax: number;
-  readonly writesPerHourMax: number;
-  readonly readsAtOnceMax: number;
-  /** A write that would wait longer than this fails instead, and is asked for again later. */
-  readonly waitMsMax: number;
-}
+export type Pacing = Readonly<typeof defaultPacing>;
 
 /**
  * Below GitHub's own limits of 80 content writes a minute and 500 an hour.
  * Source: GitHub docs, "Rate limits for the REST API", secondary rate limits.
  */
-export const defaultPacing: Pacing = {
+export const defaultPacing = {
+  /** Least time between the starts of two writes. */
   spacingMs: 1000,
   writesPerMinuteMax: 60,
   writesPerHourMax: 400,
   readsAtOnceMax: 10,
+  /** A write that would wait longer than this fails instead, and is asked for again later. */
   waitMsMax: 90_000,
 };
 
-export interface RateLimit {
-  /** Runs the write when the limit allows it. Throws OutsideError when that is too far away. */
-  write<T>(job: () => Promise<T>, repository?: number): Promise<T>;
-  read<T>(job: () => Promise<T>): Promise<T>;
-  /** Whether nothing was written just now, and at most a quarter of the hour's writes is used. */
-  isIdle(): boolean;
-  /** Whether half of the hour's writes is used. */
-  isShort(): boolean;
-  /** Nothing is sent before this instant. */
-  pause(until: Instant): void;
-  /** How many writes this process sent. */
-  figures(): { readonly writes: number };
-}
+export type RateLimit = ReturnType<typeof makeRateLimit>;
 
 const idleMs = 3000;
 const minuteMs = 60_000;
@@ -73,13 +55,14 @@ export function makeRateLimit(
   pacing: Pacing,
   limits: Limits = localLimits(clock),
   installation = 0,
-): RateLimit {
+) {
   const limit = limits.open(`installation ${installation}`, ruleOf(pacing));
   const reads = pLimit(pacing.readsAtOnceMax);
   let writes = 0;
 
   return {
-    async write(job, repository) {
+    /** Runs the write when the limit allows it. Throws OutsideError when that is too far away. */
+    async write<T>(job: () => Promise<T>, repository?: number): Promise<T> {
       const entry = await limit.enter({ repository });
       if (entry.kind === "tooFar") throw rateLimitError(entry.waitMs);
       if (entry.kind === "ended") throw new OutsideError(entry.because, { outcome: "none" });
@@ -90,7 +73,7 @@ export function makeRateLimit(
         entry.leave();
       }
     },
-    async read(job) {
+    async read<T>(job: () => Promise<T>): Promise<T> {
       await limit.known;
       for (let ms = limit.view().pausedMs; ms > 0; ms = limit.view().pausedMs) {
         if (ms > pacing.waitMsMax) throw rateLimitError(Math.ceil(ms));
@@ -98,14 +81,18 @@ export function makeRateLimit(
       }
       return await reads(job);
     },
+    /** Whether nothing was written just now, and at most a quarter of the hour's writes is used. */
     isIdle() {
       const { running, waiting, readyInMs, starts } = limit.view();
       return (
         running + waiting === 0 && readyInMs <= -idleMs && starts < pacing.writesPerHourMax / 4
       );
     },
+    /** Whether half of the hour's writes is used. */
     isShort: () => limit.view().starts >= pacing.writesPerHourMax / 2,
-    pause: (until) => limit.pause(until - clock.now()),
+    /** Nothing is sent before this instant. */
+    pause: (until: Instant) => limit.pause(until - clock.now()),
+    /** How many writes this process sent. */
     figures: () => ({ writes }),
   };
 }
@@ -133,5 +120,3 @@ function rateLimitError(ms: number): OutsideError {
     { outcome: "none", retryAfterMs: ms },
   );
 }
-
-// A promise that resolves when the clock reaches an instant.

@@ -84,24 +84,14 @@ const installationShape = grantsShape.extend({
 
 type App = z.output<typeof appShape>;
 type Installation = z.output<typeof installationShape>;
+type Registration = ReturnType<typeof registrationOf>;
 
-interface Registration {
-  readonly name: string;
-  readonly owner: string;
+function registrationOf(app: App, installations: readonly Installation[], accounts: Accounts) {
   /** The accounts that have installed the app. */
-  readonly installedOn: readonly string[];
-  /** What is wrong and what to do. None of it stops the app from starting. */
-  readonly warnings: readonly string[];
-}
-
-function registrationOf(
-  app: App,
-  installations: readonly Installation[],
-  accounts: Accounts,
-): Registration {
   const installedOn = installations.map((one) => one.account);
   const allowed = installations.filter((one) => isAccountAllowed(accounts, one.account));
   const unregistered = missingGrants(app);
+  /** What is wrong and what to do. None of it stops the app from starting. */
   const warnings = [
     ...reachWarnings(app.owner, installedOn, accounts),
     ...allowed.flatMap((one) => [...installationWarnings(one, unregistered)]),

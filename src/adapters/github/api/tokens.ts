@@ -66,20 +66,7 @@ const tokenShape = z.object({
   repositories: z.array(repositoryShape).catch([]),
 });
 
-export interface Tokens {
-  /** A token for exactly this repository. Throws OutsideError when GitHub gives none. */
-  token(repository: RepositoryRef, phase: TokenPhase): Promise<string>;
-  /** Whether the installation accepted a phase's permissions. Throws like token() otherwise. */
-  grants(repository: RepositoryRef, phase: TokenPhase): Promise<boolean>;
-  /** A token that can list an installation's repositories and nothing else. */
-  listing(installation: number): Promise<string>;
-  /** The repository with this id as GitHub shows it now. Throws like token(). */
-  describe(repository: RepositoryRef): Promise<RepositoryDescription>;
-  /** The app's own short-lived JWT, for /app routes. */
-  app(): Promise<string>;
-  /** Forgets every token of an installation. */
-  drop(installation: number): void;
-}
+export type Tokens = ReturnType<typeof makeTokens>;
 
 /** A token was asked for with more than the installation accepted. */
 class NotGranted extends Denied {}
@@ -139,7 +126,7 @@ export function makeTokens(
   app: { readonly appId: number; readonly privateKey: string },
   octokit: Octokit,
   clock: Clock,
-): Tokens {
+) {
   const auth = createAppAuth({ ...app, request: octokit.request });
   const kept = new Map<string, { readonly token: Promise<string>; readonly until: number }>();
 
@@ -193,14 +180,23 @@ export function makeTokens(
     return token;
   };
 
+  /** A token for exactly this repository. Throws OutsideError when GitHub gives none. */
+  const token = ({ installation, id }: RepositoryRef, phase: TokenPhase) =>
+    keep(installation, id, phase);
+
   return {
-    token: (repository, phase) => keep(repository.installation, repository.id, phase),
-    grants: (repository, phase) => isGranted(keep(repository.installation, repository.id, phase)),
-    listing: (installation) => keep(installation, null, "list"),
-    describe: async ({ installation, id }) =>
+    token,
+    /** Whether the installation accepted a phase's permissions. Throws like token() otherwise. */
+    grants: (repository: RepositoryRef, phase: TokenPhase) => isGranted(token(repository, phase)),
+    /** A token that can list an installation's repositories and nothing else. */
+    listing: (installation: number) => keep(installation, null, "list"),
+    /** The repository with this id as GitHub shows it now. Throws like token(). */
+    describe: async ({ installation, id }: RepositoryRef) =>
       (await mint(installation, id, "list")).repositories[0] ?? throwUnreadable(),
+    /** The app's own short-lived JWT, for /app routes. */
     app: sign,
-    drop(installation) {
+    /** Forgets every token of an installation. */
+    drop(installation: number) {
       for (const key of kept.keys()) if (key.startsWith(`${installation}/`)) kept.delete(key);
     },
   };

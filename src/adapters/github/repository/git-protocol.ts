@@ -254,17 +254,13 @@ class Malformed extends Error {
   override readonly name = "Malformed";
 }
 
-interface ByteReader {
-  /** At least `length` bytes without consuming them; fewer only at the end of the stream. */
-  peek(length: number): Promise<Buffer>;
-  /** Consumes exactly `length` bytes. Throws Malformed if the stream ends first. */
-  take(length: number): Promise<Buffer>;
-}
+type ByteReader = ReturnType<typeof makeByteReader>;
 
-function makeByteReader(chunks: AsyncIterable<Uint8Array>): ByteReader {
+function makeByteReader(chunks: AsyncIterable<Uint8Array>) {
   const source = chunks[Symbol.asyncIterator]();
   let held: Buffer = Buffer.alloc(0);
 
+  /** At least `length` bytes without consuming them; fewer only at the end of the stream. */
   const peek = async (length: number): Promise<Buffer> => {
     const parts: Uint8Array[] = [held];
     for (let size = held.length; size < length;) {
@@ -279,7 +275,8 @@ function makeByteReader(chunks: AsyncIterable<Uint8Array>): ByteReader {
 
   return {
     peek,
-    async take(length) {
+    /** Consumes exactly `length` bytes. Throws Malformed if the stream ends first. */
+    async take(length: number) {
       const bytes = await peek(length);
       if (bytes.length < length) throw new Malformed("the response ended early");
       held = bytes.subarray(length);

@@ -121,12 +121,7 @@ function landedCommitsOf(pack: GitPack, head: string, countMax: number) {
 
 // The commits in a pack, and the files in which their trees differ.
 
-interface PackedCommit {
-  readonly tree: string;
-  readonly parents: readonly string[];
-  readonly at: number;
-  readonly message: string;
-}
+type PackedCommit = NonNullable<ReturnType<typeof parseCommit>>;
 
 /** A few tree objects that repeat each other can describe billions of entries. */
 const entriesMax = 3_000_000;
@@ -134,7 +129,7 @@ const pathCharsMax = 4096;
 const filesMax = 200_000;
 
 /** Null if the pack lacks it. Source: Pro Git, "Git Objects". */
-function parseCommit({ objects }: GitPack, id: string): PackedCommit | null {
+function parseCommit({ objects }: GitPack, id: string) {
   const text = objects.get(id)?.bytes.toString();
   if (text === undefined) return null;
   const [header = ""] = text.split("\n\n", 1);

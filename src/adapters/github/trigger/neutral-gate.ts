@@ -36,13 +36,7 @@ interface GateParts {
   repository(ref: RepositoryRef): Pick<Repository, "rules"> & OwnChecks;
 }
 
-/** Results are for the log. Every method throws OutsideError when it has to be tried again. */
-export interface NeutralGates {
-  pull(pull: OpenPullHead): Promise<string>;
-  mergeGroup(ref: RepositoryRef, head: Sha, pull: number): Promise<string>;
-  /** For the pull requests that were open before the rule, or whose webhook was lost. */
-  sweep(place: RepositoryPlace): Promise<void>;
-}
+export type NeutralGates = ReturnType<typeof makeNeutralGates>;
 
 /** How old known rules may be for a webhook, and for a sweep outside the default branch. */
 const [freshMs, sweptMs] = [60_000, 30 * 60_000];
@@ -52,10 +46,8 @@ const postsPerSweepMax = 10;
 /** Sweeps to skip after a list was too long to read, which has cost as many pages. */
 const skipsAfterRefusal = 30;
 
-export function makeNeutralGates(
-  parts: GateParts,
-  limits = localLimits(parts.clock),
-): NeutralGates {
+/** Results are for the log. Every method throws OutsideError when it has to be tried again. */
+export function makeNeutralGates(parts: GateParts, limits = localLimits(parts.clock)) {
   const isRequired = makeIsGateRequired(parts);
   const list = makePullLister(parts);
   const rule = allowanceRule({ max: postsPerHourMax, ms: 3_600_000 });
@@ -66,12 +58,12 @@ export function makeNeutralGates(
   /** By repository: the heads of open pull requests that have a gate. */
   const gated = new Map<number, ReadonlySet<Sha>>();
   return {
-    async pull(pull) {
+    async pull(pull: OpenPullHead) {
       if (isJudgedByLiveRun(parts, pull)) return "a live run's";
       if (!(await isRequired(pull.repository, pull.base, freshMs))) return "no gate required";
       return await post(pull);
     },
-    async mergeGroup(ref, head, number) {
+    async mergeGroup(ref: RepositoryRef, head: Sha, number: number) {
       const api = parts.api(ref);
       const pull = await readPullAs(api, number, pullShape(api.repository));
       const own = await parts.repository(ref).ownChecks(pull.head);
@@ -85,7 +77,8 @@ export function makeNeutralGates(
       await parts.repository(ref).checkOnce({ ...(draft ?? neutralGateOf(parts, pull)), head });
       return draft?.conclusion ?? "neutral";
     },
-    async sweep({ repository: repo, defaultBranch }) {
+    /** For the pull requests that were open before the rule, or whose webhook was lost. */
+    async sweep({ repository: repo, defaultBranch }: RepositoryPlace) {
       const open = (await list(repo))?.filter((pull) => !isJudgedByLiveRun(parts, pull));
       if (!open) return;
       const done = new Set(open.map(({ head }) => head).filter((h) => gated.get(repo.id)?.has(h)));

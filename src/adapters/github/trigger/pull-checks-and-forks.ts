@@ -85,13 +85,8 @@ export async function readLastCheck(
   return newest ? await retryUntilLoaded(() => runs.read(newest.id)) : null;
 }
 
-/** Both throw OutsideError when they have to be tried again. */
-export interface PullChecks {
-  /** Ends the check of an outdated commit, and starts the one that is due. */
-  follow(place: RepositoryPlace, hint: PullNow): Promise<void>;
-  /** The same for the pull requests that changed lately, and those that are being checked. */
-  sweep(place: RepositoryPlace): Promise<void>;
-}
+/** Both methods throw OutsideError when they have to be tried again. */
+export type PullChecks = ReturnType<typeof makePullChecks>;
 
 /** How long a pull request may show its head from before a push. */
 const lagMs = 60_000;
@@ -101,7 +96,7 @@ export function makePullChecks(
   context: TriggerContext,
   prepare: (place: RepositoryPlace, number: number) => Promise<boolean>,
   checksOf: (ref: RepositoryPlace["repository"]) => OwnChecks,
-): PullChecks {
+) {
   const isCovered = makeCoverage(context);
 
   /** A check run belongs to a commit, and anybody can open another pull request with it. */
@@ -135,7 +130,7 @@ export function makePullChecks(
     });
   };
 
-  const follow: PullChecks["follow"] = async (place, hint) => {
+  const follow = async (place: RepositoryPlace, hint: PullNow): Promise<void> => {
     const hasRuns = context.runs.runsOf(place.repository.id, hint.number).length > 0;
     if (hasRuns || checkLabelOf(hint) || (await isCovered(place, hint))) {
       await update(place, hint.number, hint);
@@ -143,8 +138,10 @@ export function makePullChecks(
   };
 
   return {
+    /** Ends the check of an outdated commit, and starts the one that is due. */
     follow,
-    async sweep(place) {
+    /** The same for the pull requests that changed lately, and those that are being checked. */
+    async sweep(place: RepositoryPlace) {
       const { runs, clock } = context;
       const open = await listRecentPulls(context.api(place.repository));
       // One that cannot be read must not keep the others from being checked.

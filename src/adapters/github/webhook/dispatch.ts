@@ -9,15 +9,6 @@ import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import type { GithubSettings } from "../settings.ts";
 import type { WebhookEvent } from "./payload.ts";
 
-interface Dispatcher {
-  /** Something new may be in the inbox. */
-  wake(): void;
-  /** Frees the slot of a delivery that has only its reply left, so that no stop waits for it. */
-  release(delivery: string): void;
-  /** Takes nothing new; resolves when what is in progress is finished. */
-  drain(): Promise<void>;
-}
-
 interface Parts {
   readonly inbox: Inbox;
   readonly clock: Clock;
@@ -34,7 +25,7 @@ const quietMs = 60_000;
 /** Most deliveries need no I/O, so without a pause a backlog would block new webhooks. */
 const deliveriesBetweenPauses = 8;
 
-export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher {
+export function makeDispatcher({ inbox, clock, log, handle }: Parts) {
   const active = new Set<Promise<void>>();
   const slots = new Set<string>();
   const hasRoom = (): boolean => slots.size < atOnceMax && active.size < activeMax;
@@ -79,10 +70,13 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts): Dispatcher
   };
 
   return {
+    /** Something new may be in the inbox. */
     wake: pump,
-    release(delivery) {
+    /** Frees the slot of a delivery that has only its reply left, so that no stop waits for it. */
+    release(delivery: string) {
       if (slots.delete(delivery)) pump();
     },
+    /** Takes nothing new; resolves when what is in progress is finished. */
     async drain() {
       draining = true;
       cancel();

@@ -7,6 +7,7 @@ import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import type { BoxEdit } from "../../../features/decisions/run/ticks.ts";
+import type * as answers from "../api/responses.ts";
 import type { NewsAddress } from "../runs-port.ts";
 
 /** Undefined when absent, null when malformed: a bad field only affects the events that need it. */
@@ -194,14 +195,7 @@ export interface WebhookIssue {
 }
 
 /** An issue as GitHub shows it now. */
-export interface IssueNow {
-  readonly id: number;
-  readonly state: "open" | "closed";
-  readonly labels: readonly string[];
-  readonly title: string;
-  readonly body: string;
-  readonly updatedAt: Instant;
-}
+export type IssueNow = Readonly<z.output<typeof answers.issue>>;
 
 export interface RepositoryPlace {
   readonly repository: RepositoryRef;

@@ -16,12 +16,7 @@ interface RelayParts {
   readonly log: Log;
 }
 
-export interface Relay {
-  /** Resolves when the first attempt to connect has succeeded or failed. */
-  readonly tried: Promise<void>;
-  isConnected(): boolean;
-  close(): Promise<void>;
-}
+export type Relay = ReturnType<typeof openRelay>;
 
 const connectMs = 10_000;
 /** smee pings every 30 seconds. After a laptop's sleep, silence is the only sign of a dead line. */
@@ -36,7 +31,7 @@ const messageShape = z.object({
 });
 
 /** Reconnects until it is closed. The log names only the channel's host. */
-export function openRelay(parts: RelayParts): Relay {
+export function openRelay(parts: RelayParts) {
   const { clock, log } = parts;
   const { host } = new URL(parts.channel);
   const tried = Promise.withResolvers<void>();
@@ -61,6 +56,7 @@ export function openRelay(parts: RelayParts): Relay {
   let current = connect();
 
   return {
+    /** Resolves when the first attempt to connect has succeeded or failed. */
     tried: tried.promise,
     isConnected: () => isConnected,
     close() {
