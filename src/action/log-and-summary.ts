@@ -12,27 +12,23 @@ import { redact } from "../engine/secrets.ts";
 import { openLog } from "../service/log.ts";
 import type { Environment } from "../service/settings.ts";
 
-export interface JobLog {
-  readonly log: Log;
-  readonly watch: Watcher;
-  /** Where each run stands that changed in this job. */
-  standings(): readonly string[];
-}
+export type JobLog = ReturnType<typeof openJobLog>;
 
 /** At `debug` and `trace` it is the App's JSON log, which also has each write to GitHub. */
-export function openJobLog(level: string): JobLog {
+export function openJobLog(level: string) {
   const runs = new Map<string, Run>();
   const said = new Set<string>();
   const isDetailed = level === "debug" || level === "trace";
   return {
     log: isDetailed ? openLog(level, null) : plainLog,
-    watch(event, run) {
+    watch(...[event, run]: Parameters<Watcher>) {
       runs.set(run.started.run, run);
       const words = eventLine(event, run);
       const line = `#${run.started.issue.number} ${words}`;
       if (words !== null && !said.has(line)) console.log(redact(line));
       said.add(line);
     },
+    /** Where each run stands that changed in this job. */
     standings: () =>
       [...runs.values()].map((run) => `#${run.started.issue.number}: ${statusLine(run)}`),
   };
@@ -74,21 +70,17 @@ export interface Annotation {
   readonly line?: number;
 }
 
-export interface JobOutput {
-  /** Ends the log with a notice, or with an error for each line. @returns the exit code. */
-  end(kind: "notice" | "error", lines: readonly string[]): number;
-  /** Ends the log with these annotations. @param summary Markdown for the job's page. */
-  report(annotations: readonly Annotation[], summary: string): void;
-}
+export type JobOutput = ReturnType<typeof openOutput>;
 
 /**
  * The log quotes people and models, so the runner takes no workflow command from it until its end.
  * Source: GitHub docs, "Workflow commands for GitHub Actions".
  */
-export function openOutput(env: Environment): JobOutput {
+export function openOutput(env: Environment) {
   const resume = randomUUID();
   console.log(`::stop-commands::${resume}`);
-  const report: JobOutput["report"] = (annotations, summary) => {
+  /** Ends the log with these annotations. @param summary Markdown for the job's page. */
+  const report = (annotations: readonly Annotation[], summary: string): void => {
     console.log(`::${resume}::`);
     for (const one of annotations) console.log(commandOf(one));
     console.log(`::stop-commands::${randomUUID()}`);
@@ -97,7 +89,8 @@ export function openOutput(env: Environment): JobOutput {
   };
   return {
     report,
-    end(level, lines) {
+    /** Ends the log with a notice, or with an error for each line. @returns the exit code. */
+    end(level: "notice" | "error", lines: readonly string[]): number {
       const annotations = lines.map((message) => ({ level, message }));
       report(annotations, lines.join("\n\n"));
       return level === "error" ? 1 : 0;

@@ -1,6 +1,6 @@
 // The App's ports: for webhooks, probes and the dashboard, for metrics, and for the operator.
 import { machineClock } from "../adapters/clock.ts";
-import { handlerOf, type Site } from "../adapters/dashboard/http.ts";
+import { handlerOf } from "../adapters/dashboard/http.ts";
 import { loopbackSite } from "../adapters/dashboard/operator-port.ts";
 import { makePages, withErrorPage } from "../adapters/dashboard/routes.ts";
 import { dashboardVariables } from "../adapters/dashboard/settings.ts";
@@ -10,23 +10,14 @@ import { openCommitLogs } from "../adapters/github/commit-logs.ts";
 import { openSignIn } from "../adapters/github/dashboard-sign-in.ts";
 import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
 import { variableComplaint } from "../core/config/variables.ts";
-import { no, ok, type Result } from "../core/kernel.ts";
+import { no, ok } from "../core/kernel.ts";
 import { causeOf } from "../engine/log.ts";
 import type { Backend, Service } from "./backend.ts";
 import { openEndpoint } from "./endpoint.ts";
 import { openServer, type HttpServer } from "./http-server.ts";
 import { listenFailureText, variables } from "./settings.ts";
 
-interface OpenPorts {
-  readonly url: string;
-  readonly metricsUrl: string | undefined;
-  close(): Promise<unknown>;
-}
-
-export async function openPorts(
-  service: Service,
-  backend: Backend,
-): Promise<Result<OpenPorts, readonly string[]>> {
+export async function openPorts(service: Service, backend: Backend) {
   const { github, own, log, metrics } = service;
   const opened = await openDashboard(service, backend);
   if (!opened.ok) return opened;
@@ -61,17 +52,11 @@ export async function openPorts(
   }
 }
 
-interface Dashboard {
-  /** For the public port; absent without sign-in through GitHub. */
-  readonly site?: Site;
-  close(): Promise<void>;
-}
-
 /** Connects the dashboard to the storage and to GitHub, as far as its settings turn it on. */
 async function openDashboard(
   { github, own, log, dashboard = {} }: Service,
   { archive, health }: Backend,
-): Promise<Result<Dashboard, readonly string[]>> {
+) {
   const { public: open, loopback } = own.role === "worker" ? {} : dashboard;
   const { now } = machineClock;
   const stopped = new AbortController();
@@ -83,13 +68,14 @@ async function openDashboard(
     const server = operator && (await openServer(handlerOf(operator), "127.0.0.1", loopback.port));
     if (open ?? server) log.info({ dashboard: open?.url, operator: server?.url }, "dashboard");
     const signIn = open && openSignIn(github.apiUrl, open.client);
+    // For the public port; absent without sign-in through GitHub.
     const site =
       signIn && publicSite({ url: open.url, secret: open.client.secret, signIn, pages, now });
     const close = async (): Promise<void> => {
       stopped.abort();
       await Promise.all([server?.close(), logs.close()]);
     };
-    return ok({ ...(site && { site: withErrorPage(site, log) }), close });
+    return ok({ site: site && withErrorPage(site, log), close });
   } catch (error) {
     const because = `${loopback?.port} cannot be listened on (${causeOf(error)})`;
     return no([variableComplaint(dashboardVariables, "QUORUM_DASHBOARD_PORT", because)]);

@@ -15,7 +15,6 @@ import { postgresLimits } from "../adapters/postgres/shared-rate-limits.ts";
 import { openStores } from "../adapters/postgres/stores.ts";
 import { joinWorkers, type Member } from "../adapters/postgres/worker-lease.ts";
 import { holdsData } from "../adapters/sqlite/folder.ts";
-import type { RunSnapshot } from "../core/run/snapshot.ts";
 import { DayLedger } from "../engine/budget/daily-limits.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import { OutsideError } from "../engine/ports.ts";
@@ -135,13 +134,7 @@ function keepJoined(open: () => Promise<Worker>, log: Log) {
 
 // One worker for the time of one lease: an engine and a GitHub edge over its shards.
 
-interface Worker {
-  runs(): readonly RunSnapshot[];
-  /** Resolves when the lease has ended. The worker has then dropped all its work. */
-  readonly lost: Promise<void>;
-  /** Finishes what it can and frees its shards for the other workers. Never rejects. */
-  stop(): Promise<void>;
-}
+type Worker = Awaited<ReturnType<typeof startWorker>>;
 
 /** The process ends 9 s after a signal. By then, the shards must be free and the tokens revoked. */
 const finishMs = 7000;
@@ -213,9 +206,11 @@ async function startWorker(service: Service, db: Database, member: Member, machi
   });
   return {
     runs: () => engine.snapshots(),
+    /** Resolves when the lease has ended. The worker has then dropped all its work. */
     lost,
+    /** Finishes what it can and frees its shards for the other workers. Never rejects. */
     stop: () => (stopping ??= stop()),
-  } satisfies Worker;
+  };
 }
 
 /**

@@ -1,7 +1,7 @@
 // Opens what a process needs to work on runs: its sandbox, parsers and agents once, and the engine
 // and the GitHub edge on the given stores.
 import { machineClock, machineTimeSlices } from "../adapters/clock.ts";
-import { openGithubEdge, type GithubEdge } from "../adapters/github/edge.ts";
+import { openGithubEdge } from "../adapters/github/edge.ts";
 import { pausedInbox, pausedJournal } from "../adapters/github/paused-installations.ts";
 import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
 import { makeTryOut } from "../adapters/github/takeover/try-out.ts";
@@ -12,14 +12,13 @@ import {
   readInstallSettings,
   type InstallSettings,
 } from "../adapters/sandbox/install/registries.ts";
-import { openSandbox, type OpenSandbox } from "../adapters/sandbox/sandbox.ts";
+import { openSandbox } from "../adapters/sandbox/sandbox.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import type { Agents } from "../engine/agents/agents.ts";
 import { openAgents } from "../engine/agents/microagents.ts";
 import type { Inbox } from "../engine/inbox.ts";
-import type { Engine } from "../engine/interface.ts";
 import type { RunEraser } from "../engine/journal/forgetting.ts";
 import type { Journal, Model, Ports } from "../engine/ports.ts";
 import type { DayStore, TakeoverStore, WelcomeStore } from "../engine/stores.ts";
@@ -41,15 +40,8 @@ interface WorkParts {
   readonly sandbox: Sandbox | null;
 }
 
-interface Work {
-  readonly engine: Engine;
-  readonly edge: GithubEdge;
-  /** Starts the retention and the watch on the disk. @returns a function that ends them. */
-  readonly maintain: () => () => void;
-}
-
 /** Nothing is started yet. */
-export function openWork({ github, own, log, metrics, traces }: Service, parts: WorkParts): Work {
+export function openWork({ github, own, log, metrics, traces }: Service, parts: WorkParts) {
   const { journal, days, agents, sandbox } = parts;
   const { pushUnverified } = own;
   const observer = combineObservers(metrics, traces);
@@ -80,7 +72,9 @@ export function openWork({ github, own, log, metrics, traces }: Service, parts: 
   const edge = openGithubEdge(counted, limited, waiting, machineClock, log, home, parts.welcomes);
   const { share, paused } = github;
   const upkeep = { retention: own.retention, eraser: parts.eraser, share, paused, hasRoom, log };
-  return { engine, edge, maintain: () => startMaintenance({ ...upkeep, clock: machineClock }) };
+  /** Starts the retention and the watch on the disk. @returns a function that ends them. */
+  const maintain = () => startMaintenance({ ...upkeep, clock: machineClock });
+  return { engine, edge, maintain };
 }
 
 export interface MachineSettings {
@@ -88,12 +82,7 @@ export interface MachineSettings {
   readonly install: InstallSettings;
 }
 
-export interface Machine {
-  readonly models: ModelSettings;
-  readonly agents: Agents;
-  /** Null where its self-test failed. */
-  readonly sandbox: OpenSandbox | null;
-}
+export type Machine = Awaited<ReturnType<typeof openMachine>>;
 
 export function readMachine(
   env: Environment,
@@ -105,10 +94,11 @@ export function readMachine(
   return no([models, install].flatMap((read) => (read.ok ? [] : read.error)));
 }
 
+/** Its sandbox is null where the self-test failed. */
 export async function openMachine(
   { models, install }: MachineSettings,
   { github, own, log }: Service,
-): Promise<Machine> {
+) {
   const failed = ({ because }: { because: string }): void =>
     log.error({ because }, "the sandbox runs no jobs until its self-test passes again");
   const sandbox = await openSandbox({ install, site: gitUrl(github.apiUrl), retest: { failed } });

@@ -108,9 +108,9 @@ function applyEvent(folded: FoldedRun, event: StoredEvent, focus: string): void 
     const day = dayOf(event.at);
     folded.days.set(day, addUsage(folded.days.get(day) ?? noUsage, used));
   }
-  notePoll(folded.polls, { before, event, after, used }, focus);
-  if (after.revision !== before.revision)
-    noteOutcome(folded.polls, { before, event, after, used }, focus);
+  const step = { before, event, after, used };
+  notePoll(folded.polls, step, focus);
+  if (after.revision !== before.revision) noteOutcome(folded.polls, step, focus);
   noteModel(folded.models, event, after);
 }
 
@@ -236,24 +236,17 @@ function resultOf({ unit, outcome, of }: ElectionResult, run: Run): Poll["result
 }
 
 /** What model calls took: of a day, a run or an election. Child runs have their own journals. */
-export interface Usage {
-  /** Millionths of a dollar. */
-  readonly microUsd: number;
-  readonly calls: number;
-  readonly inputTokens: number;
-  /** A part of `inputTokens`. */
-  readonly cachedTokens: number;
-  readonly outputTokens: number;
-  /** The most that calls without an answer may have cost besides. */
-  readonly interruptedMicroUsd: number;
-}
+export type Usage = Readonly<typeof noUsage>;
 
-export const noUsage: Usage = {
+export const noUsage = {
+  /** Millionths of a dollar. */
   microUsd: 0,
   calls: 0,
   inputTokens: 0,
+  /** A part of `inputTokens`. */
   cachedTokens: 0,
   outputTokens: 0,
+  /** The most that calls without an answer may have cost besides. */
   interruptedMicroUsd: 0,
 };
 

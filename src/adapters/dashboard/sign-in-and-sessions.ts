@@ -113,17 +113,9 @@ interface CookieTerms<T> {
   readonly now: () => Instant;
 }
 
-interface Cookie<T> {
-  /** @returns the value of a Set-Cookie header. */
-  set(value: T): string;
-  readonly cleared: string;
-  /** @param header the Cookie header. @returns null if it is missing, changed or expired. */
-  read(header: string): T | null;
-}
-
 const [ivBytes, tagBytes] = [12, 16];
 
-export function makeCookie<T>(terms: CookieTerms<T>): Cookie<T> {
+export function makeCookie<T>(terms: CookieTerms<T>) {
   const { secret, shape, path, isSecure, lifeMs, now } = terms;
   // With this prefix, browsers let no other subdomain set the cookie.
   const name = isSecure ? `__Host-${terms.name}` : terms.name;
@@ -148,14 +140,16 @@ export function makeCookie<T>(terms: CookieTerms<T>): Cookie<T> {
 
   return {
     cleared: line("", 0),
-    set(value) {
+    /** @returns the value of a Set-Cookie header. */
+    set(value: T): string {
       const iv = randomBytes(ivBytes);
       const cipher = createCipheriv("aes-256-gcm", key, iv);
       const hidden = [cipher.update(JSON.stringify([now() + lifeMs, value])), cipher.final()];
       const bytes = Buffer.concat([iv, ...hidden, cipher.getAuthTag()]);
       return line(bytes.toString("base64url"), lifeMs);
     },
-    read(header) {
+    /** @param header the Cookie header. @returns null if it is missing, changed or expired. */
+    read(header: string): T | null {
       const pair = header.split("; ").find((one) => one.startsWith(`${name}=`));
       return pair === undefined ? null : decrypt(pair.slice(name.length + 1));
     },

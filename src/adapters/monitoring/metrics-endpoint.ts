@@ -4,6 +4,7 @@ import type { RequestListener } from "node:http";
 import type { RunSnapshot } from "../../core/run/snapshot.ts";
 import type { Inbox } from "../../engine/inbox.ts";
 import type { Log } from "../../engine/log.ts";
+import type { Ports } from "../../engine/ports.ts";
 import {
   countArrivals,
   countEvents,
@@ -12,7 +13,7 @@ import {
   countRequests,
 } from "./counting.ts";
 import { metricDefinitions, openMeter, type Meter } from "./metric-definitions.ts";
-import { version, type Observer } from "./observer.ts";
+import { version } from "./observer.ts";
 
 /** What the gauges are read from, at each scrape. */
 interface Sources {
@@ -40,22 +41,13 @@ interface ProcessInfo {
   readonly data: string;
 }
 
-export interface Metrics extends Observer {
-  /** These return what they are given, counting its use. */
-  log(log: Log): Log;
-  arrivals(inbox: Pick<Inbox, "put">, events: readonly string[]): Pick<Inbox, "put">;
-  handling(inbox: Inbox): Inbox;
-  room(hasRoom: () => Promise<boolean>): () => Promise<boolean>;
-  leaseLost(): void;
-  /** Answers `/metrics`, with Node's standard metrics as well. */
-  handler(sources: Sources, about: ProcessInfo): RequestListener;
-}
+export type Metrics = ReturnType<typeof makeMetrics>;
 
 /** Prometheus gives a scrape 10 s by default. */
 const patienceMs = 3000;
 const contentType = "text/plain; version=0.0.4; charset=utf-8";
 
-export function makeMetrics(): Metrics {
+export function makeMetrics() {
   const meter = openMeter();
   const { add } = meter;
   const requests = countRequests(meter);
@@ -91,15 +83,18 @@ export function makeMetrics(): Metrics {
 
   return {
     watch: countEvents(meter),
-    ports: (ports, models) => countPorts(meter, ports, models),
+    ports: (ports: Ports, models: readonly string[]) => countPorts(meter, ports, models),
     fetch: requests.fetch,
-    log: (log) => ({ ...log, warn: counted(log, "warn"), error: counted(log, "error") }),
-    arrivals: (inbox, events) => countArrivals(meter, inbox, events),
-    handling: (inbox) => countHandling(meter, inbox),
-    room: (hasRoom) => async () => (hadRoom = await hasRoom()),
+    /** These return what they are given, counting its use. */
+    log: (log: Log): Log => ({ ...log, warn: counted(log, "warn"), error: counted(log, "error") }),
+    arrivals: (inbox: Pick<Inbox, "put">, events: readonly string[]) =>
+      countArrivals(meter, inbox, events),
+    handling: (inbox: Inbox) => countHandling(meter, inbox),
+    room: (hasRoom: () => Promise<boolean>) => async () => (hadRoom = await hasRoom()),
     leaseLost: () => add("quorum_leases_lost_total", {}),
+    /** Answers `/metrics`, with Node's standard metrics as well. */
     handler:
-      (sources, about) =>
+      (sources: Sources, about: ProcessInfo): RequestListener =>
       ({ url }, response) => {
         if (url?.split("?")[0] !== "/metrics") return void response.writeHead(404).end();
         scrape(sources, about).then(

@@ -5,18 +5,12 @@ import { httpFetch } from "../http.ts";
 import { version } from "./observer.ts";
 import type { TraceSettings } from "./trace-settings.ts";
 
-interface Exporter {
-  readonly add: (span: Span) => void;
-  /** Tries once more to send what waits. Never rejects. */
-  readonly close: () => Promise<void>;
-}
-
 const batchMax = 512;
 const goodbyeMs = 2000;
 /** Source: OTLP specification, "Retryable Response Codes". */
 const retryable = [429, 502, 503, 504];
 
-export function openExporter(settings: TraceSettings, resource: Attributes, log: Log): Exporter {
+export function openExporter(settings: TraceSettings, resource: Attributes, log: Log) {
   const queue: Span[] = [];
   const end = new AbortController();
   let sending: Promise<void> | null = null;
@@ -60,10 +54,11 @@ export function openExporter(settings: TraceSettings, resource: Attributes, log:
   const timer = setInterval(() => void send(), settings.delayMs).unref();
 
   return {
-    add(span) {
+    add(span: Span) {
       if (queue.length >= settings.spansMax) dropped += 1;
       else if (queue.push(span) >= batchMax && !isFailing) void send();
     },
+    /** Tries once more to send what waits. Never rejects. */
     async close() {
       clearInterval(timer);
       const late = setTimeout(() => end.abort(), goodbyeMs);

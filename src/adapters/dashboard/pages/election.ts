@@ -12,7 +12,7 @@ import {
   type Patch,
 } from "../../../core/election/election.ts";
 import type { Claim } from "../../../core/election/examination.ts";
-import { emptyCount, type Count } from "../../../core/election/outcome.ts";
+import { emptyCount } from "../../../core/election/outcome.ts";
 import { majorityOf, panelOf } from "../../../core/election/samples.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import { capitalize, many } from "../../../core/report/numbers.ts";
@@ -343,12 +343,7 @@ function isByBallots({ election = emptyElection, decided }: Poll): boolean {
   return !roles.has("examine") && (isCounted || roles.has("script") || roles.has("review"));
 }
 
-interface Standing {
-  readonly count: Count;
-  /** Each text once, in the order of their samples. */
-  readonly versions: readonly Patch[];
-  readonly winner: string | null;
-}
+type Standing = ReturnType<typeof standingOf>;
 
 const rowsMax = 50;
 
@@ -379,7 +374,7 @@ function versionSections(poll: Poll): HtmlValue {
 }
 
 /** The count as it was recorded. An election without an outcome has none. */
-function standingOf(poll: Poll): Standing {
+function standingOf(poll: Poll) {
   const { election = emptyElection, decided } = poll;
   const ended = decided?.of === "code" ? decided : null;
   const patches = election.samples.flatMap(({ answer }) => (answer.kind === "code" ? answer : []));
