@@ -22,7 +22,7 @@ import { makeNeutralGates } from "../trigger/neutral-gate.ts";
 import { readDiscussion } from "../trigger/start.ts";
 import { readRecentChecks } from "../trigger/terms.ts";
 import { startsOnTicks } from "../trigger/workflow-filters.ts";
-import { parsePayload, type Labels, type RepositoryPlace } from "../webhook/payload.ts";
+import { parsePayload, type Labels } from "../webhook/payload.ts";
 import { createLabels } from "../welcome.ts";
 import { endsApprovedCi, type JobConnection, type JobParts } from "./job.ts";
 import { makeJournalRef } from "./journal-ref.ts";
@@ -68,14 +68,7 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
   const about = { place, own: identity, labels, event };
   const open = (rateLimit: RateLimit, earlier: readonly string[] = []): JobConnection => {
     const api = makeApi({ octokit, tokens: tokens ?? given, rateLimit, clock }, repository);
-    const reading = { ...about, api, graph: makeGraphqlClient(api, graphqlUrl(apiUrl)) };
-    const self = { ...identity, earlier };
-    return {
-      feed: makeFeed(reading),
-      followEdit: (context, run) => followIssueEdit(reading, context, run),
-      createLabels: () => createLabels(api, labels),
-      ...connectionOver(api, { apiUrl, place, identity: self, clock, log }),
-    };
+    return connectionOver(api, { ...about, apiUrl, clock, log }, { ...identity, earlier });
   };
   const paced = makeRateLimit(clock, pacing);
   const connect: JobParts["connect"] = ({ lease, identities }) =>
@@ -104,19 +97,15 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
 
 export type ConnectedJob = Awaited<ReturnType<typeof connectJob>>;
 
-interface ConnectionParts {
+interface ConnectionParts extends Omit<Parameters<typeof makeFeed>[0], "api" | "graph"> {
   readonly apiUrl: string;
-  readonly place: RepositoryPlace;
-  readonly identity: BotIdentity;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-function connectionOver(
-  api: Api,
-  about: ConnectionParts,
-): Omit<JobConnection, "feed" | "createLabels"> {
-  const { apiUrl, place, identity, clock, log } = about;
+function connectionOver(api: Api, about: ConnectionParts, identity: BotIdentity): JobConnection {
+  const { apiUrl, place, labels, clock, log } = about;
+  const reading = { ...about, api, graph: makeGraphqlClient(api, graphqlUrl(apiUrl)) };
   const repository = makeRepository({
     api,
     appId: identity.appId,
@@ -130,6 +119,9 @@ function connectionOver(
     repository,
     ownChecks: () => repository,
     place,
+    feed: makeFeed(reading),
+    followEdit: (context, run) => followIssueEdit(reading, context, run),
+    createLabels: () => createLabels(api, labels),
     api: () => api,
     hearsTicks: ({ tree, branch }) => Promise.resolve(startsOnTicks(tree, branch)),
     threads: () => repository.threads,
