@@ -1,5 +1,6 @@
 // Reads a repository's workflows: which way CI will see a run, according to their `on:` filters,
 // and whether one of them runs Quorum's action.
+import { RE2JS } from "re2js";
 import { parse, parseDocument } from "yaml";
 import { z } from "zod";
 import type { Config } from "../../../core/config/settings.ts";
@@ -151,23 +152,21 @@ function passesBranchFilter(read: Filters, branch: string): boolean {
 // GitHub's filter patterns for branches. Matching takes at most the pattern's length times the
 // name's.
 
-type PatternPiece =
-  | { readonly kind: "set"; readonly has: (char: string) => boolean; readonly times: Times }
-  /** `*` stops at a slash, `**` does not. */
-  | { readonly kind: "star"; readonly slashes: boolean };
-
-type Times = "one" | "optional" | "many";
+/** Stars, or else a set or one character, with the signs that repeat it. */
+const patternPiece = /(\*+)|(?:\[(.[^\]]*)\]|\\?(.))([?+]*)/gsu;
 
 /**
  * `*`, `**`, `?` (none or one of the character before), `+` (one or more of it), `[a-z]`, `\`.
  * Source: GitHub docs, "Workflow syntax", filter pattern cheat sheet.
  */
 export function matchesBranchPattern(pattern: string, name: string): boolean {
-  const pieces = parsePattern(pattern.slice(0, 500));
-  /** Positions in the name that the pieces so far can reach. */
-  let reached = new Set([0]);
-  for (const piece of pieces) reached = advance(piece, reached, name);
-  return reached.has(name.length);
+  const pieces = [...pattern.slice(0, 500).matchAll(patternPiece)];
+  const sources = pieces.map(([, stars, set, char = "", repeats = ""]) => {
+    // `*` stops at a slash, `**` does not.
+    if (stars) return stars === "*" ? "[^/]*" : ".*";
+    return (set ? characterClassOf(set) : escaped(char)) + repeats.slice(-1);
+  });
+  return RE2JS.compile(sources.join(""), RE2JS.DOTALL).matches(name);
 }
 
 /** Patterns in order: the last one that matches decides, `!` takes away. Empty admits nothing. */
@@ -180,61 +179,16 @@ export function admitsBranch(patterns: readonly string[], name: string): boolean
   return admitted;
 }
 
-function advance(piece: PatternPiece, from: ReadonlySet<number>, name: string): Set<number> {
-  const reached = new Set<number>();
-  for (let at = 0; at <= name.length; at += 1) {
-    const char = name[at - 1];
-    const before = reached.has(at - 1);
-    if (piece.kind === "star") {
-      const runs = before && char !== undefined && (piece.slashes || char !== "/");
-      if (from.has(at) || runs) reached.add(at);
-      continue;
-    }
-    const fits = char !== undefined && piece.has(char);
-    const first = fits && from.has(at - 1);
-    const again = fits && piece.times === "many" && before;
-    if (first || again || (piece.times === "optional" && from.has(at))) reached.add(at);
-  }
-  return reached;
-}
+const escaped = (char: string): string => `\\x{${char.codePointAt(0)?.toString(16)}}`;
+const noCharacter = "[^\\s\\S]";
 
-function parsePattern(pattern: string): PatternPiece[] {
-  const pieces: PatternPiece[] = [];
-  for (let at = 0; at < pattern.length; at += 1) {
-    const char = pattern[at] ?? "";
-    const last = pieces.at(-1);
-    if (char === "*") {
-      if (last?.kind === "star") pieces.pop();
-      pieces.push({ kind: "star", slashes: pattern[at - 1] === "*" });
-    } else if ((char === "?" || char === "+") && last?.kind === "set") {
-      pieces.pop();
-      pieces.push({ ...last, times: char === "?" ? "optional" : "many" });
-    } else if (char === "[" && pattern.indexOf("]", at + 2) !== -1) {
-      const end = pattern.indexOf("]", at + 2);
-      pieces.push({
-        kind: "set",
-        has: parseCharacterSet(pattern.slice(at + 1, end)),
-        times: "one",
-      });
-      at = end;
-    } else {
-      if (char === "\\" && at + 1 < pattern.length) at += 1;
-      const exactly = pattern[at];
-      pieces.push({ kind: "set", has: (one) => one === exactly, times: "one" });
-    }
-  }
-  return pieces;
-}
-
-function parseCharacterSet(inside: string): (char: string) => boolean {
-  const ranges: (readonly [string, string])[] = [];
-  for (let at = 0; at < inside.length; at += 1) {
-    const from = inside[at] ?? "";
-    const to = inside[at + 1] === "-" ? inside[at + 2] : undefined;
-    ranges.push([from, to ?? from]);
-    if (to !== undefined) at += 2;
-  }
-  return (char) => ranges.some(([from, to]) => from <= char && char <= to);
+/** A range that runs backwards holds nothing. */
+function characterClassOf(set: string): string {
+  const ranges = [...set.matchAll(/(.)(?:-(.))?/gsu)].flatMap(([, from = "", to = from]) => {
+    const [low = 0, high = 0] = [from.codePointAt(0), to.codePointAt(0)];
+    return low <= high ? `${escaped(from)}-${escaped(to)}` : [];
+  });
+  return ranges.length > 0 ? `[${ranges.join("")}]` : noCharacter;
 }
 
 // Whether a repository has a workflow in which Quorum's action handles labels and commands.
