@@ -109,25 +109,44 @@ export const variables = {
 
 type ComplainOfSetting = Complain<typeof variables>;
 
+type Form = readonly [fits: (text: string) => boolean, otherwise: string];
+
+const forms = {
+  port: [(text) => /^\d{1,5}$/.test(text) && Number(text) <= 65_535, "is no port number"],
+  host: [(text) => /^[A-Za-z0-9:.%_-]{1,253}$/.test(text), "is no host name or address"],
+  flag: [(text) => text === "0" || text === "1", "is neither 0 nor 1"],
+  count: [(text) => /^[1-9]\d{0,3}$/.test(text), "is out of range"],
+} satisfies Record<string, Form>;
+
 /** @returns the settings, or one sentence for each mistake, each naming its variable. */
 export function readProcess(env: Environment): Result<ProcessSettings, readonly string[]> {
   const { mistakes, complain } = complaintsOn(variables);
+  /** The variable or else its default, with a complaint if it has another form. */
+  const read = (
+    name: keyof typeof variables,
+    standard: string | number,
+    [fits, otherwise]: Form,
+  ) => {
+    const text = env[name]?.trim() || String(standard);
+    if (!fits(text)) complain(name, otherwise);
+    return text;
+  };
+  const readAddress = (prefix: "" | "QUORUM_METRICS_") => ({
+    port: Number(read(`${prefix}PORT`, defaults.port, forms.port)),
+    host: read(`${prefix}HOST`, defaults.host, forms.host),
+  });
   const settings = {
-    port: readPort(env, "PORT", complain),
-    host: readHost(env, "HOST", complain),
-    ...(env["QUORUM_METRICS_PORT"]?.trim() && {
-      metrics: {
-        port: readPort(env, "QUORUM_METRICS_PORT", complain),
-        host: readHost(env, "QUORUM_METRICS_HOST", complain),
-      },
-    }),
+    ...readAddress(""),
+    ...(env["QUORUM_METRICS_PORT"]?.trim() && { metrics: readAddress("QUORUM_METRICS_") }),
     data: dataFolder(env),
     ...readCluster(env, complain),
     ...readStorage(env, complain),
     level: readLevel(env["LOG_LEVEL"], complain),
     logStyle: readLogStyle(env),
-    pushUnverified: readPush(env["QUORUM_PUSH_UNVERIFIED"], complain),
-    repositoriesAtOnce: readAtOnce(env["QUORUM_REPOSITORIES_AT_ONCE"], complain),
+    pushUnverified: read("QUORUM_PUSH_UNVERIFIED", 0, forms.flag) === "1",
+    repositoriesAtOnce: Number(
+      read("QUORUM_REPOSITORIES_AT_ONCE", defaults.repositoriesAtOnce, forms.count),
+    ),
   };
   return mistakes.length > 0 ? no(mistakes) : ok(settings);
 }
@@ -184,43 +203,11 @@ function readLogStyle(env: Environment): LogStyle {
   };
 }
 
-function readPort(
-  env: Environment,
-  name: keyof typeof variables,
-  complain: ComplainOfSetting,
-): number {
-  const port = env[name]?.trim() || String(defaults.port);
-  if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) complain(name, "is no port number");
-  return Number(port);
-}
-
-function readHost(
-  env: Environment,
-  name: keyof typeof variables,
-  complain: ComplainOfSetting,
-): string {
-  const host = env[name]?.trim() || defaults.host;
-  if (!/^[A-Za-z0-9:.%_-]{1,253}$/.test(host)) complain(name, "is no host name or address");
-  return host;
-}
-
 function readLevel(text: string | undefined, complain: ComplainOfSetting): Level {
   const wanted = text?.trim() || defaults.level;
   const level = levels.find((one) => one === wanted);
   if (level === undefined) complain("LOG_LEVEL", "is no level");
   return level ?? defaults.level;
-}
-
-function readPush(text: string | undefined, complain: ComplainOfSetting): boolean {
-  const wanted = text?.trim() || "0";
-  if (wanted !== "0" && wanted !== "1") complain("QUORUM_PUSH_UNVERIFIED", "is neither 0 nor 1");
-  return wanted === "1";
-}
-
-function readAtOnce(text: string | undefined, complain: ComplainOfSetting): number {
-  const count = text?.trim() || String(defaults.repositoriesAtOnce);
-  if (!/^[1-9]\d{0,3}$/.test(count)) complain("QUORUM_REPOSITORIES_AT_ONCE", "is out of range");
-  return Number(count);
 }
 
 /** Why the app cannot listen, as a line that names the setting. */
