@@ -50,16 +50,12 @@ export function openGithubEdge(
 ) {
   const earlier = (id: number) => (home && readTakeoverRecord(home.store, id)?.logins) ?? [];
   const outside = makeOutside(settings, runs, clock, log, earlier);
-  const { labels, share = soleShare } = settings;
+  const { apiUrl, relay, share = soleShare } = settings;
   const { places, lifecycle } = outside;
   const gates = makeNeutralGates({ ...outside, runs, clock }, settings.limits);
   const stopping = new AbortController();
-  const context = makeTriggerContext(
-    outside,
-    { runs, clock, labels, ended: stopping.signal },
-    settings.limits,
-  );
-  const [{ apiUrl, relay }, { replyLimit }] = [settings, context];
+  const context = makeTriggerContext(settings, outside, { runs, clock, ended: stopping.signal });
+  const { replyLimit } = context;
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
   const checks = makePullChecks(context, takeovers.sweep, outside.repository);
   const handle = makeWebhookHandler({
@@ -149,11 +145,12 @@ export function openGithubEdge(
 }
 
 const makeTriggerContext = (
+  { labels, limits }: GithubSettings,
   outside: ReturnType<typeof makeOutside>,
-  given: Pick<TriggerContext, "runs" | "clock" | "labels" | "ended">,
-  limits: GithubSettings["limits"],
+  given: Pick<TriggerContext, "runs" | "clock" | "ended">,
 ): TriggerContext => ({
   ...given,
+  labels,
   turns: openKeyedLock(),
   hearsTicks: async () => (await outside.identity()).events?.includes("pull_request") === true,
   api: outside.api,

@@ -15,15 +15,11 @@ interface FeedCursor extends Pick<JournalState, "since" | "handled" | "createdAt
   readonly unsent: Map<number, string>;
 }
 
-export type JobRequests = ReturnType<typeof openRequests>;
-
 interface Parts {
   readonly feed: Feed;
   readonly cursor: FeedCursor;
   readonly context: TriggerContext;
   readonly log: Log;
-  /** Loads the runs of an issue. */
-  readonly load: (issue: number) => Promise<void>;
   readonly isOver: () => boolean;
 }
 
@@ -114,7 +110,7 @@ async function handleWithRetries(
   const { context, cursor, log } = parts;
   const { key, issue } = item;
   const handle = async (): Promise<string | null> => {
-    await parts.load(issue);
+    await context.load?.(issue);
     const outcome = await item.outcome();
     return parts.isOver() ? null : await actOnOutcome({ ...context, replying }, outcome, cursor);
   };

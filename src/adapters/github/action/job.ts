@@ -28,7 +28,7 @@ import { makeReplyLimit } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { followBlockers } from "../trigger/waiting-runs.ts";
 import type { Labels, RepositoryPlace } from "../webhook/payload.ts";
-import { openRequests, type JobRequests } from "./carry-out-commands.ts";
+import { openRequests } from "./carry-out-commands.ts";
 import { openSession, type JobSession, type SessionParts } from "./lease.ts";
 import type { Feed } from "./read-commands-and-labels.ts";
 import { retryJobRequest, retryUntilCancelled } from "./retry.ts";
@@ -158,8 +158,8 @@ function assembleJob(parts: JobParts, session: JobSession) {
   const { clock, log, labels, times } = parts;
   const { cursor, lease, load, journal, days } = session;
   const github = parts.connect(session);
-  let isOver = false;
   const stopping = new AbortController();
+  const isOver = () => stopping.signal.aborted;
   const maySpend = async (): Promise<boolean> => {
     await lease.held();
     return requests.seenAt() > clock.now() - times.stopMs;
@@ -169,7 +169,7 @@ function assembleJob(parts: JobParts, session: JobSession) {
     async sample(prompt, draw, ended, onWait) {
       for (;;) {
         const may = await maySpend().catch(() => false);
-        if (isOver || ended?.aborted) return notStarted;
+        if (isOver() || ended?.aborted) return notStarted;
         if (may) return await model.sample(prompt, draw, ended, onWait);
         await wait(clock, times.idleMs);
       }
@@ -193,24 +193,16 @@ function assembleJob(parts: JobParts, session: JobSession) {
     ended: stopping.signal,
     ...replying,
   };
-  const { feed } = github;
-  const requests: JobRequests = openRequests({
-    feed,
-    cursor,
-    context,
-    log,
-    load,
-    isOver: () => isOver,
-  });
+  const requests = openRequests({ feed: github.feed, cursor, context, log, isOver });
   const checks = makePullChecks(
     context,
-    (_, pull) => load(pull).then(() => !isOver),
+    (_, pull) => load(pull).then(() => !isOver()),
     github.ownChecks,
   );
-  const retry = (step: () => Promise<void>) => retryJobRequest(parts, step, () => !isOver);
+  const retry = (step: () => Promise<void>) => retryJobRequest(parts, step, () => !isOver());
   const followPulls = (): Promise<void> =>
     retry(() => checks.sweep(github.place)).catch((error: unknown) => {
-      if (!isOver) log.warn({ because: causeOf(error) }, "pull requests not checked");
+      if (!isOver()) log.warn({ because: causeOf(error) }, "pull requests not checked");
     });
   return {
     ...opened,
@@ -221,15 +213,12 @@ function assembleJob(parts: JobParts, session: JobSession) {
     async followEdits(): Promise<void> {
       for (const run of opened.engine.live()) {
         await github.followEdit?.(context, run).catch((error: unknown) => {
-          if (!isOver) log.warn({ because: causeOf(error) }, "issue not compared");
+          if (!isOver()) log.warn({ because: causeOf(error) }, "issue not compared");
         });
       }
     },
-    isOver: () => isOver,
-    end() {
-      isOver = true;
-      stopping.abort();
-    },
+    isOver,
+    end: () => stopping.abort(),
   };
 }
 

@@ -146,8 +146,7 @@ const readCheckRuns = (api: Api, head: Sha, doing: string, query: object) =>
 async function listOwnChecks(api: Api, appId: number, head: Sha) {
   const doing = `reading Quorum's checks on ${shortSha(head)}`;
   const runs = await readCheckRuns(api, head, doing, { app_id: appId });
-  const where = { appId, repositoryId: api.repository.id, head };
-  return runs.filter((run) => run.app?.id === appId && isOwnCheck(run, where));
+  return runs.filter((run) => run.app?.id === appId && isOwnCheck(api, appId, head, run));
 }
 
 /**
@@ -266,18 +265,11 @@ export const settingsCheck = { name: "quorum/settings", externalId: "settings" }
 /** The external ids of gates that no run posts. */
 export const gateIds = { neutral: "neutral", group: "group" } as const;
 
-interface CheckPlace {
-  /** The app that Quorum acts as now. */
-  readonly appId: number;
-  readonly repositoryId: number;
-  readonly head: Sha;
-}
-
 /**
  * By name and external id, whichever app posted it: CI may be the same app, and Quorum may have
  * been another. A job can take the gate's name, but GitHub sets its external id.
  */
-function isOwnCheck(run: answers.CheckRun, { appId, repositoryId, head }: CheckPlace): boolean {
+function isOwnCheck(api: Api, appId: number, head: Sha, run: answers.CheckRun): boolean {
   const id = run.external_id ?? "";
   const isNeutral = run.conclusion === "neutral";
   if (run.name === suiteCheck.name) return id === suiteCheck.externalId && isNeutral;
@@ -285,7 +277,7 @@ function isOwnCheck(run: answers.CheckRun, { appId, repositoryId, head }: CheckP
   if (run.app?.id === appId && appId !== actionsApp.id) return true;
   if (id === gateIds.neutral) return isNeutral;
   if (id === gateIds.group) return isNeutral || run.conclusion === "success";
-  const isOfRepository = runOfCheck(id)?.startsWith(`${repositoryId}/`) === true;
+  const isOfRepository = runOfCheck(id)?.startsWith(`${api.repository.id}/`) === true;
   return isOfRepository && id.endsWith(`:${shortSha(head)}`);
 }
 
@@ -336,10 +328,9 @@ export async function listCheckRuns(api: Api, appId: number, head: Sha) {
   // In a suite of CI, the gate would hide an older job of the same name.
   const query = appId === actionsApp.id ? { filter: "all" } : {};
   const runs = await readCheckRuns(api, head, `reading the checks of ${shortSha(head)}`, query);
-  const where = { appId, repositoryId: api.repository.id, head };
   return {
-    own: runs.filter((run) => isOwnCheck(run, where)),
-    others: runs.filter((run) => !isOwnCheck(run, where)),
+    own: runs.filter((run) => isOwnCheck(api, appId, head, run)),
+    others: runs.filter((run) => !isOwnCheck(api, appId, head, run)),
   };
 }
 

@@ -259,8 +259,7 @@ async function catchUp(steps: TakeoverContext, record: TakeoverRecord, items: re
   const done: Record<string, number> = {};
   const cursor = { since, createdAt, handled: done, unsent: new Map(record.unsent) };
   const feed: Feed = () => Promise.resolve({ items, isBehind: false });
-  const load = () => Promise.resolve();
-  const requests = openRequests({ feed, cursor, context, log, load, isOver });
+  const requests = openRequests({ feed, cursor, context, log, isOver });
   await requests.read(false);
   let saved = 0;
   for (; !isOver(); await wait(context.clock, checkMs)) {

@@ -56,7 +56,6 @@ async function handled(commentAt: number, withEvents: boolean): Promise<readonly
       },
     },
     log: { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} },
-    load: async () => {},
     isOver: () => false,
   });
   await requests.read(withEvents);
