@@ -7,8 +7,8 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import { packageFile } from "../../core/package-files.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 import { httpFetch } from "../http.ts";
-import { readFailure, shortMessage, timeoutMs } from "./api/errors.ts";
-import { makeOctokit } from "./api/request.ts";
+import { readFailure, shortMessage } from "./api/errors.ts";
+import { makeOctokit, sendInTime } from "./api/request.ts";
 import { gitUrl } from "./repository/git-protocol.ts";
 
 const manifestShape = z.object({
@@ -83,10 +83,8 @@ export async function exchangeManifestCode(
   code: string,
 ): Promise<Result<CreatedApp, string>> {
   try {
-    const answer = await makeOctokit(apiUrl, httpFetch).request(
-      "POST /app-manifests/{code}/conversions",
-      { code, request: { signal: AbortSignal.timeout(timeoutMs) } },
-    );
+    const route = "POST /app-manifests/{code}/conversions";
+    const answer = await sendInTime(makeOctokit(apiUrl, httpFetch), route, { code });
     const app = createdShape.safeParse(answer.data).data;
     if (!app) return no("GitHub's response holds no private key or no webhook secret.");
     const { id: appId, pem: privateKey, webhook_secret: webhookSecret } = app;

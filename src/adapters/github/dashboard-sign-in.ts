@@ -4,8 +4,8 @@ import { z } from "zod";
 import type { SignIn } from "../../engine/dashboard-ports.ts";
 import { lastingError, OutsideError } from "../../engine/ports.ts";
 import { httpFetch } from "../http.ts";
-import { rateLimitMs, readFailure, shortMessage, timeoutMs } from "./api/errors.ts";
-import { makeOctokit } from "./api/request.ts";
+import { rateLimitMs, readFailure, shortMessage } from "./api/errors.ts";
+import { makeOctokit, sendInTime } from "./api/request.ts";
 import { gitUrl } from "./repository/git-protocol.ts";
 
 interface Client {
@@ -20,10 +20,8 @@ const grantShape = z.object({ access_token: z.string().optional(), error: z.stri
 export function openSignIn(apiUrl: string, client: Client, fetcher = httpFetch): SignIn {
   const site = gitUrl(apiUrl);
   const octokit = makeOctokit(apiUrl, fetcher);
-  const send = async (route: string, parameters: object): Promise<unknown> => {
-    const request = { signal: AbortSignal.timeout(timeoutMs) };
-    return (await octokit.request(route, { ...parameters, request })).data;
-  };
+  const send = async (route: string, parameters: object): Promise<unknown> =>
+    (await sendInTime(octokit, route, parameters)).data;
   const list = async (route: string, key: string, parameters: object): Promise<number[]> => {
     const all: number[] = [];
     for (let page = 1; all.length === (page - 1) * perPage; page += 1) {

@@ -14,10 +14,10 @@ import {
   Denied,
   NotFound,
   readFailure,
-  timeoutMs,
   toOutsideError,
 } from "./errors.ts";
 import * as answers from "./responses.ts";
+import { sendInTime } from "./request.ts";
 import {
   phasePermissions,
   repositoryShape,
@@ -83,11 +83,8 @@ const makeSend =
   async (route, authorization, parameters, shape) => {
     const doing = `asking for ${route}`;
     try {
-      const answer = await octokit.request(route, {
-        ...parameters,
-        headers: { authorization },
-        request: { signal: AbortSignal.timeout(timeoutMs) },
-      });
+      const headers = { authorization };
+      const answer = await sendInTime(octokit, route, { ...parameters, headers });
       return { data: shape.parse(answer.data), link: answer.headers.link ?? "" };
     } catch (error) {
       if (error instanceof z.ZodError) {

@@ -94,10 +94,11 @@ export function toOutsideError(
   const { status } = failure;
   const open = write ? "unknown" : "none";
   const say = (what: string, then: string): string => `While ${doing}, ${what}. ${then}`;
+  const retried = (what: string): string => say(what, "Quorum retries automatically.");
   if (status === null) {
     const outcome = failure.code !== null && neverSent.has(failure.code) ? "none" : open;
     const what = `GitHub did not respond (${failure.code ?? shortMessage(failure.message)})`;
-    return new OutsideError(say(what, "Quorum retries automatically."), { outcome });
+    return new OutsideError(retried(what), { outcome });
   }
   const how = failure.code === "GraphQL" ? "with a GraphQL error" : String(status);
   const limited = rateLimitMs(failure, now);
@@ -111,14 +112,10 @@ export function toOutsideError(
   const what = `GitHub answered ${how} (${shortMessage(failure.message)})`;
   const denial = denialOf(failure);
   if (denial !== null) return new Denied(say(what, denial));
-  if (status >= 500) {
-    return new OutsideError(say(what, "Quorum retries automatically."), {
-      outcome: open,
-    });
-  }
+  if (status >= 500) return new OutsideError(retried(what), { outcome: open });
   const then = adviceFor(failure, isWorkflow);
   if (then !== null) return lastingError(say(what, then));
-  const message = say(what, "Quorum retries automatically.");
+  const message = retried(what);
   if (status === 404) return new NotFound(message, { outcome: "none", retryAfterMs: 15_000 });
   return new OutsideError(message, { outcome: "none", retryAfterMs: 1000 });
 }

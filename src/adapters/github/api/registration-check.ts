@@ -7,8 +7,8 @@ import { httpFetch } from "../../http.ts";
 import { events, permissions as manifestPermissions } from "../app-manifest.ts";
 import { accountName, isAccountAllowed, type Accounts, type GithubSettings } from "../settings.ts";
 import { perPage, readPages } from "./app.ts";
-import { readFailure, timeoutMs } from "./errors.ts";
-import { makeOctokit } from "./request.ts";
+import { readFailure } from "./errors.ts";
+import { makeOctokit, sendInTime } from "./request.ts";
 import { makeTokens } from "./tokens.ts";
 
 /**
@@ -25,11 +25,8 @@ export async function readRegistration(
   const octokit = makeOctokit(apiUrl, settings.fetch ?? httpFetch);
   const tokens = makeTokens(settings, octokit, clock);
   const get = async <T>(path: string, shape: z.ZodType<T>): Promise<T> => {
-    const answer = await octokit.request(`GET ${path}`, {
-      headers: { authorization: `bearer ${await tokens.app()}` },
-      request: { signal: AbortSignal.timeout(timeoutMs) },
-    });
-    return shape.parse(answer.data);
+    const headers = { authorization: `bearer ${await tokens.app()}` };
+    return shape.parse((await sendInTime(octokit, `GET ${path}`, { headers })).data);
   };
   try {
     const app = await get("/app", appShape);

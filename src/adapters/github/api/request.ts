@@ -111,6 +111,10 @@ export function makeOctokit(baseUrl: string, fetcher: typeof fetch): Octokit {
   return octokit;
 }
 
+/** For requests that need no installation token. Throws what Octokit throws. */
+export const sendInTime = (octokit: Octokit, route: string, parameters: object) =>
+  octokit.request(route, { ...parameters, request: { signal: AbortSignal.timeout(timeoutMs) } });
+
 /**
  * Git's services keep no state, so Quorum saves the request for `info/refs` with which git begins.
  * Where a server refuses the service without it, both are sent in git's order.

@@ -159,15 +159,13 @@ export const issue = z
     labels: labels.flatMap((one) => (typeof one === "string" ? one : (one.name ?? []))),
   }));
 
-const comment = z.object({
+export const comment = z.object({
   id: z.number(),
   body: z.string().nullish(),
   user,
   performed_via_github_app: app,
 });
 export type Comment = z.output<typeof comment>;
-
-export const comments = z.array(comment);
 
 export const permission = z.object({
   permission: z.string(),

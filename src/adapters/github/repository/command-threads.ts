@@ -53,7 +53,7 @@ const reactionRoutes = {
   reviewComment: ["POST /repos/{owner}/{repo}/pulls/comments/{comment_id}/reactions", "comment_id"],
 } as const;
 
-const commentShape = answers.comments.element.extend({ updated_at: z.string() });
+const commentShape = answers.comment.extend({ updated_at: z.string() });
 
 export function makeThreads(
   api: Api,

@@ -89,7 +89,7 @@ async function findOwnComments(
   marker: string,
 ): Promise<readonly answers.Comment[]> {
   const doing = `looking for our comment on #${issue}`;
-  const all = await listIssueComments(api, issue, doing, answers.comments.element);
+  const all = await listIssueComments(api, issue, doing, answers.comment);
   const ours = all.filter((one) => isWrittenBy(identity, one));
   const byId = new Map(ours.map((one) => [one.id, one]));
   return [...byId.values()]
