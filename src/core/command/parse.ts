@@ -104,12 +104,6 @@ function takesLine(parsed: ParsedCommand, line: string, above?: string): boolean
   return command.takesLine?.(line, args, above ?? args) ?? command.multiline === true;
 }
 
-/** The first command of a comment; `none` if it is addressed to somebody else. */
-export const parseCommand = (
-  comment: string,
-  app?: string,
-): ParsedCommand | { readonly kind: "none" } => parseCommands(comment, app)[0] ?? { kind: "none" };
-
 /** A vote is a run too. */
 export const startsRunIn = (comment: string, app?: string): boolean =>
   parseCommands(comment, app).some(

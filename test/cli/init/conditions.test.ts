@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import { holds } from "../../../lab/forge/actions/expressions.ts";
 import type { JsonObject } from "../../../lab/forge/json.ts";
 import { renderWorkflow } from "../../../src/cli/init/workflow.ts";
-import { parseCommand } from "../../../src/core/command/parse.ts";
+import { parseCommands } from "../../../src/core/command/parse.ts";
 
 // One quote each: the library, unlike GitHub's documentation, unescapes only a string's first.
 const labels = { plan: "bot's turn", auto: "') || true || (" };
@@ -126,6 +126,6 @@ it("starts a runner for every comment that is a command", () => {
   const commands = fc
     .tuple(space, call, space)
     .map((parts) => parts.join(""))
-    .filter((body) => parseCommand(body).kind !== "none");
+    .filter((body) => parseCommands(body).length > 0);
   fc.assert(fc.property(commands, (body) => plain("issue_comment", comment(body))));
 });

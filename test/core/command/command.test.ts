@@ -1,7 +1,7 @@
 // What is a command, what is none, and what each one comes to.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parseCommand } from "../../../src/core/command/parse.ts";
+import { parseCommands } from "../../../src/core/command/parse.ts";
 import {
   helpReply,
   misusedReply,
@@ -11,6 +11,8 @@ import {
 import { commandOf, commands } from "../../../src/core/command/table.ts";
 import { commandTable } from "../../manual-tables.ts";
 import { processorMs } from "../../processor.ts";
+
+const parseCommand = (text: string) => parseCommands(text)[0] ?? ({ kind: "none" } as const);
 
 const sent = { at: 5, by: { id: 9, login: "ann" }, key: "comment:1" };
 const chosen = (text: string) => ({

@@ -1,6 +1,6 @@
 // Contracts in the life of a run: people's edits, whom they bind, the question, and the reports.
 import { describe, expect, it } from "vitest";
-import { parseCommand } from "../../../src/core/command/parse.ts";
+import { parseCommands } from "../../../src/core/command/parse.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { commandRefusalOf } from "../../../src/core/report/command-replies.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
@@ -58,7 +58,7 @@ const narrower = roundText.replace("-40", "1");
 
 /** The run after a comment, and the reply if it is refused. */
 function commented(run: Run, comment: string): { run: Run; reply: string | null } {
-  const parsed = parseCommand(comment);
+  const parsed = parseCommands(comment)[0] ?? ({ kind: "none" } as const);
   assert(parsed.kind === "command", "the comment has a command");
   const effect = parsed.command.effect(parsed.args, { at: 1, by: maintainer });
   if (effect.kind === "misused") return { run, reply: effect.problem };

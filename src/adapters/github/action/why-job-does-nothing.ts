@@ -1,9 +1,8 @@
 // What a job that does no work says on the issue, where the person who asked for it is looking.
-import { parseCommand } from "../../../core/command/parse.ts";
 import { quoteWord } from "../../../core/command/replies.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { atLeast } from "../api/user-access.ts";
-import { wordsIn } from "../trigger/message.ts";
+import { addressesQuorum } from "../trigger/message.ts";
 import { readStoredJournal, stateFile } from "./journal-files.ts";
 import type { ConnectedJob } from "./workflow-or-app-token.ts";
 
@@ -47,12 +46,7 @@ const noticeMarker = (name: string): string => `<!-- quorum-workflow:${name} -->
 /** The issue on which a person with write access set this job off with a label or command. */
 async function findAskingIssue({ outcome, unfenced }: ConnectedJob): Promise<number | null> {
   if (outcome.kind !== "trigger" && outcome.kind !== "comment") return null;
-  if (
-    outcome.kind === "comment" &&
-    parseCommand(outcome.body, outcome.app).kind === "none" &&
-    !wordsIn(outcome)?.isAddressed
-  )
-    return null;
+  if (outcome.kind === "comment" && !addressesQuorum(outcome)) return null;
   const level = await unfenced().permission(outcome.place.repository, outcome.sender);
   return atLeast(level, "write") ? outcome.issue.number : null;
 }

@@ -1,6 +1,6 @@
 // Keeps the App from acting in a repository while jobs of the Action may, and from repeating them.
 import pLimit from "p-limit";
-import { parseCommand, startsRunIn } from "../../../core/command/parse.ts";
+import { startsRunIn } from "../../../core/command/parse.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import { isOwnBranch, type RepositoryRef } from "../../../core/run/names.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
@@ -10,7 +10,7 @@ import { journalRef, readRefs } from "../action/journal-ref.ts";
 import { Denied } from "../api/errors.ts";
 import { atLeast } from "../api/user-access.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
-import { wordsIn } from "../trigger/message.ts";
+import { addressesQuorum } from "../trigger/message.ts";
 import { postReply } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { commitUsesAction, treeUsesAction } from "../trigger/workflow-filters.ts";
@@ -172,8 +172,7 @@ function makeSettler(parts: TakeoverParts) {
 
 const isRequest = (outcome: WebhookOutcome): outcome is PersonRequest =>
   outcome.kind === "comment"
-    ? parseCommand(outcome.body, outcome.app).kind !== "none" ||
-      wordsIn(outcome)?.isAddressed === true
+    ? addressesQuorum(outcome)
     : outcome.kind === "trigger" || outcome.kind === "halt";
 
 const startsRun = (request: PersonRequest): boolean =>

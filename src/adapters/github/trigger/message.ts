@@ -46,6 +46,11 @@ export function wordsIn(
   return { text, isAddressed: addressee === "quorum" || commands.length > 0 };
 }
 
+/** Whether a comment has a command, or words that name Quorum as their addressee. */
+export const addressesQuorum = (comment: Pick<CommentOutcome, "body" | "app">): boolean =>
+  parseComment(comment.body, comment.app).commands.length > 0 ||
+  wordsIn(comment)?.isAddressed === true;
+
 /** Whether a comment has a command, or words that a run may have to hear. */
 export const concernsQuorum = (comment: Pick<CommentOutcome, "body" | "app">): boolean =>
   parseComment(comment.body, comment.app).commands.length > 0 ||

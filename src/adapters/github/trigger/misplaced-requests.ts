@@ -1,9 +1,8 @@
 // Tells a maintainer why a request was not carried out: it was in a quotation, in code or in a
 // description, or it came through an app.
-import { parseCommands } from "../../../core/command/parse.ts";
 import { atLeast } from "../api/user-access.ts";
 import { modeOfLabel, type WebhookOutcome } from "../webhook/payload.ts";
-import { splitQuote, wordsIn } from "./message.ts";
+import { addressesQuorum, splitQuote } from "./message.ts";
 import {
   addReaction,
   answerInThread,
@@ -54,8 +53,8 @@ export async function declineCode(context: TriggerContext, comment: CommentOutco
  * every comment, so the reason is posted only once a day for each person and issue.
  */
 export async function declineThroughApp(context: TriggerContext, comment: CommentOutcome) {
-  const { body, app, sender, at, commentId: id, thread } = comment;
-  if (parseCommands(body, app).length === 0 && !wordsIn(comment)?.isAddressed) return "no command";
+  const { sender, at, commentId: id, thread } = comment;
+  if (!addressesQuorum(comment)) return "no command";
   const why = await whyUnanswered(context, comment);
   if (why) return why;
   const marker = `<!-- quorum:through-app ${sender.id} ${at.slice(0, 10)} -->`;
