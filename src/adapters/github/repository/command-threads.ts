@@ -8,6 +8,7 @@ import * as answers from "../api/responses.ts";
 import { isWrittenBy, listIssueComments, type BotIdentity } from "./comments.ts";
 import { readEditHistory } from "./edit-history.ts";
 import { listPulls, readPull, type GraphqlClient, type PullRecord } from "./pull-record.ts";
+import { isHere } from "./related-issues.ts";
 
 export interface PostedComment {
   readonly id: number;
@@ -142,10 +143,9 @@ async function listClosingPulls(
   });
   if (!found.ok) return found;
   const nodes = found.value.issue?.closedByPullRequestsReferences.nodes ?? [];
-  const here = `${api.repository.owner}/${api.repository.name}`.toLowerCase();
   const pulls = nodes.flatMap((one) => {
     const place = one?.repository.nameWithOwner ?? "";
-    return one ? { ...one, place: place.toLowerCase() === here ? "" : place } : [];
+    return one ? { ...one, place: isHere(api, place) ? "" : place } : [];
   });
   return ok(pulls);
 }

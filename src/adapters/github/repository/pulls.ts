@@ -84,14 +84,14 @@ export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient)
       requireOwnBranch(pull.head.ref);
       const words = descriptionFor(pull, draft);
       if (pull.title !== words.title || pull.body !== words.body) {
-        await updatePull(api, number, "describing", words);
+        await api.want(pullUpdate(number, "describing", words));
       }
       if (!draft.draft && pull.state === "open") await markPullReady(graph, pull);
     },
     async close(number) {
       const pull = await readPull(api, number);
       requireOwnBranch(pull.head.ref);
-      if (pull.state === "open") await updatePull(api, number, "closing", { state: "closed" });
+      if (pull.state === "open") await api.want(pullUpdate(number, "closing", { state: "closed" }));
     },
     async openPulls(base) {
       const doing = `listing the pull requests into ${base}`;
@@ -117,7 +117,7 @@ const makeWording = (api: Api): WordingPort => ({
       ...(dropsBoxes && body !== pull.body && { body }),
       ...(!isThere && { body: `${body}\n\n${addition}` }),
     };
-    if (Object.keys(fields).length > 0) await updatePull(api, number, "rewording", fields);
+    if (Object.keys(fields).length > 0) await api.want(pullUpdate(number, "rewording", fields));
   },
 });
 
@@ -146,16 +146,8 @@ const isOpenOrMerged = (pull: PullRecord): boolean =>
 
 /** @returns false where GitHub cannot reopen it because its branch was recreated. */
 async function reopenPull(api: Api, pull: PullRecord, draft: PullDraft): Promise<boolean> {
-  const { number } = pull;
-  const done = await api.call({
-    route: "PATCH /repos/{owner}/{repo}/pulls/{pull_number}",
-    phase: "talk",
-    doing: `reopening pull request #${number}`,
-    parameters: { pull_number: number, state: "open", ...descriptionFor(pull, draft) },
-    shape: answers.anything,
-    expected: [422],
-  });
-  return done.ok;
+  const fields = { state: "open", ...descriptionFor(pull, draft) };
+  return (await api.call({ ...pullUpdate(pull.number, "reopening", fields), expected: [422] })).ok;
 }
 
 async function findExistingPull(api: Api, draft: PullDraft): Promise<Result<number, never>> {
@@ -187,14 +179,14 @@ function forbiddenError(message: string): OutsideError {
   return lastingError(`GitHub refused the pull request${why}`);
 }
 
-const updatePull = (api: Api, number: number, doing: string, fields: object) =>
-  api.want({
+const pullUpdate = (number: number, doing: string, fields: object) =>
+  ({
     route: "PATCH /repos/{owner}/{repo}/pulls/{pull_number}",
     phase: "talk",
     doing: `${doing} pull request #${number}`,
     parameters: { pull_number: number, ...fields },
     shape: answers.anything,
-  });
+  }) as const;
 
 /** Finds the open pull requests of a run, and deletes its merged branches. */
 export function makeLeftovers(api: Api, identity: () => Promise<BotIdentity>): Leftovers {
