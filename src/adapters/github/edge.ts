@@ -10,7 +10,6 @@ import { keepClients, makeRepositoryAddresses } from "./api/clients.ts";
 import { makeRateLimit, type RateLimit } from "./api/rate-limit.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
 import { makeTokens } from "./api/tokens.ts";
-import { readIssueNow, readPermission } from "./api/user-access.ts";
 import { openOutbound } from "./outbound.ts";
 import { isPaused } from "./paused-installations.ts";
 import { makeLifecycle, type Lifecycle } from "./renames-and-lost-access.ts";
@@ -22,13 +21,11 @@ import { isAccountAllowed, onlyAllowedAccounts, type GithubSettings } from "./se
 import type { ImportTarget } from "./takeover/import.ts";
 import { readTakeoverRecord } from "./takeover/record.ts";
 import { makeTakeovers, noTakeovers } from "./takeover/watch.ts";
-import { makeTargetReads } from "./trigger/choose-base-branch.ts";
 import { makeNeutralGates, makeSuiteCompleter } from "./trigger/neutral-gate.ts";
 import { makePullChecks } from "./trigger/pull-checks-and-forks.ts";
 import { makeReplyLimit } from "./trigger/reply.ts";
 import { checkSettings } from "./trigger/settings-check.ts";
-import { readDiscussion, type TriggerContext } from "./trigger/start.ts";
-import { readRecentChecks } from "./trigger/terms.ts";
+import { makeTriggerReads, type TriggerContext } from "./trigger/start.ts";
 import { makeIngress } from "./webhook-endpoint.ts";
 import { makeDispatcher, makeReceiver } from "./webhook/dispatch.ts";
 import { makeWebhookHandler } from "./webhook/handle.ts";
@@ -50,12 +47,22 @@ export function openGithubEdge(
 ) {
   const earlier = (id: number) => (home && readTakeoverRecord(home.store, id)?.logins) ?? [];
   const outside = makeOutside(settings, runs, clock, log, earlier);
-  const { apiUrl, relay, share = soleShare } = settings;
+  const { apiUrl, relay, labels, share = soleShare } = settings;
   const { places, lifecycle } = outside;
   const gates = makeNeutralGates({ ...outside, runs, clock }, settings.limits);
   const stopping = new AbortController();
-  const context = makeTriggerContext(settings, outside, { runs, clock, ended: stopping.signal });
-  const { replyLimit } = context;
+  const replyLimit = makeReplyLimit(clock, settings.limits);
+  const context: TriggerContext = {
+    runs,
+    clock,
+    labels,
+    replyLimit,
+    ended: stopping.signal,
+    turns: openKeyedLock(),
+    hearsTicks: async () => (await outside.identity()).events?.includes("pull_request") === true,
+    repository: outside.repository,
+    ...makeTriggerReads(outside.api, outside.repository),
+  };
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
   const checks = makePullChecks(context, takeovers.sweep, outside.repository);
   const handle = makeWebhookHandler({
@@ -143,26 +150,6 @@ export function openGithubEdge(
     figures: () => ({ writes: outside.writes() }),
   };
 }
-
-const makeTriggerContext = (
-  { labels, limits }: GithubSettings,
-  outside: ReturnType<typeof makeOutside>,
-  given: Pick<TriggerContext, "runs" | "clock" | "ended">,
-): TriggerContext => ({
-  ...given,
-  labels,
-  turns: openKeyedLock(),
-  hearsTicks: async () => (await outside.identity()).events?.includes("pull_request") === true,
-  api: outside.api,
-  replyLimit: makeReplyLimit(given.clock, limits),
-  repository: outside.repository,
-  threads: (ref) => outside.repository(ref).threads,
-  permission: (ref, actor) => readPermission(outside.api(ref), actor),
-  discussion: (ref, issue, until) => readDiscussion(outside.api(ref), issue, until),
-  recentChecks: (ref, head) => readRecentChecks(outside.api(ref), outside.repository(ref), head),
-  issue: (ref, number) => readIssueNow(outside.api(ref), number),
-  ...makeTargetReads(outside.api),
-});
 
 /**
  * Does a job that never rejects now and again after each pause.

@@ -25,7 +25,7 @@ import type { Threads } from "../repository/command-threads.ts";
 import type { Runs } from "../runs-port.ts";
 import { makePullChecks } from "../trigger/pull-checks-and-forks.ts";
 import { makeReplyLimit } from "../trigger/reply.ts";
-import type { TriggerContext } from "../trigger/start.ts";
+import type { TriggerContext, TriggerReads } from "../trigger/start.ts";
 import { followBlockers } from "../trigger/waiting-runs.ts";
 import type { Labels, RepositoryPlace } from "../webhook/payload.ts";
 import { openRequests } from "./carry-out-commands.ts";
@@ -34,18 +34,7 @@ import type { Feed } from "./read-commands-and-labels.ts";
 import { retryJobRequest, retryUntilCancelled } from "./retry.ts";
 
 /** The job's repository on GitHub. */
-export interface JobConnection extends Pick<
-  TriggerContext,
-  | "api"
-  | "threads"
-  | "permission"
-  | "discussion"
-  | "recentChecks"
-  | "issue"
-  | "branches"
-  | "labeller"
-  | "hearsTicks"
-> {
+export interface JobConnection extends TriggerReads, Pick<TriggerContext, "hearsTicks"> {
   readonly repository: Repository;
   ownChecks(): OwnChecks;
   readonly place: RepositoryPlace;

@@ -1,7 +1,6 @@
 // A job's access to its repository: the journal with the workflow's token, and everything else
 // with that token or as a GitHub App.
 import { z } from "zod";
-import type { RepositoryRef } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import type { Log } from "../../../engine/log.ts";
 import type { Clock } from "../../../engine/ports.ts";
@@ -10,17 +9,14 @@ import { makeRepositoryAddresses } from "../api/clients.ts";
 import { makeRateLimit, type Pacing, type RateLimit } from "../api/rate-limit.ts";
 import { givenTokens, makeApi, makeOctokit, type Api } from "../api/request.ts";
 import { makeTokens, repositoryShape } from "../api/tokens.ts";
-import { readIssueNow, readPermission } from "../api/user-access.ts";
 import { openOutbound } from "../outbound.ts";
 import { makeLifecycle } from "../renames-and-lost-access.ts";
 import type { BotIdentity } from "../repository/comments.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
 import { makeGraphqlClient } from "../repository/pull-record.ts";
 import { graphqlUrl, makeRepository } from "../repository/repository.ts";
-import { makeTargetReads } from "../trigger/choose-base-branch.ts";
 import { makeNeutralGates } from "../trigger/neutral-gate.ts";
-import { readDiscussion } from "../trigger/start.ts";
-import { readRecentChecks } from "../trigger/terms.ts";
+import { makeTriggerReads } from "../trigger/start.ts";
 import { startsOnTicks } from "../trigger/workflow-filters.ts";
 import { parsePayload, type Labels } from "../webhook/payload.ts";
 import { createLabels } from "../welcome.ts";
@@ -122,14 +118,8 @@ function connectionOver(api: Api, about: ConnectionParts, identity: BotIdentity)
     feed: makeFeed(reading),
     followEdit: (context, run) => followIssueEdit(reading, context, run),
     createLabels: () => createLabels(api, labels),
-    api: () => api,
     hearsTicks: ({ tree, branch }) => Promise.resolve(startsOnTicks(tree, branch)),
-    threads: () => repository.threads,
-    permission: (_: RepositoryRef, actor) => readPermission(api, actor),
-    discussion: (_, issue, until) => readDiscussion(api, issue, until),
-    recentChecks: (_, head) => readRecentChecks(api, repository, head),
-    issue: (_, number) => readIssueNow(api, number),
-    ...makeTargetReads(() => api),
+    ...makeTriggerReads(shared.api, shared.repository),
     followRename: (runs) =>
       makeLifecycle({ ...shared, asApp, places: makeRepositoryAddresses(), runs }).check(
         () => true,

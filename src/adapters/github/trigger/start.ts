@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { z } from "zod";
 import { parseCommands } from "../../../core/command/parse.ts";
+import type { Threads } from "../repository/command-threads.ts";
 import { listIssueComments } from "../repository/comments.ts";
 import * as refusals from "./refusal-texts.ts";
 import { issueRefusal } from "../../../core/brief/issue.ts";
@@ -28,7 +29,7 @@ import type { Clock, Repository } from "../../../engine/ports.ts";
 import { listedNumbers, type Backlog } from "../../../features/backlog/model.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import type { Api } from "../api/request.ts";
-import { atLeast, makeMayWrite } from "../api/user-access.ts";
+import { atLeast, makeMayWrite, readIssueNow, readPermission } from "../api/user-access.ts";
 import type { Runs } from "../runs-port.ts";
 import type {
   IssueNow,
@@ -40,6 +41,7 @@ import type {
 import { hasUnvouchedPart, readBacklog } from "./backlog.ts";
 import { openBlockers } from "./blockers.ts";
 import {
+  makeTargetReads,
   readBranchHead,
   readTarget,
   refuseIfUnreadable,
@@ -49,9 +51,16 @@ import {
 } from "./choose-base-branch.ts";
 import { addReaction, postReply, type ReplyContext } from "./reply.ts";
 import { busyRefusal, limitRefusal, openPullQuestion } from "./run-limits-and-duplicates.ts";
-import { ciTerms, readHistoryTerms, readRunRules, runRefusal, skipsDrafts } from "./terms.ts";
+import {
+  ciTerms,
+  readHistoryTerms,
+  readRecentChecks,
+  readRunRules,
+  runRefusal,
+  skipsDrafts,
+} from "./terms.ts";
 
-export interface TriggerContext extends ReplyContext, TargetContext {
+export interface TriggerContext extends ReplyContext, TriggerReads {
   readonly runs: Runs;
   readonly clock: Clock;
   readonly labels: Labels;
@@ -61,7 +70,12 @@ export interface TriggerContext extends ReplyContext, TargetContext {
   readonly load?: (issue: number) => Promise<void>;
   /** Whether edits of a pull request into this branch reach Quorum. Throws OutsideError. */
   readonly hearsTicks?: (base: Pick<RunTarget, "branch" | "tree">) => Promise<boolean>;
+}
+
+/** What a context reads from GitHub through the client of a repository. */
+export interface TriggerReads extends Omit<TargetContext, "repository"> {
   api(ref: RepositoryRef): Api;
+  threads(ref: RepositoryRef): Threads;
   /** The comments that belong to an issue, up to an instant. */
   discussion(ref: RepositoryRef, issue: WebhookIssue, until: Instant): Promise<Discussion>;
   /** The checks of the latest commits up to a head. */
@@ -69,6 +83,19 @@ export interface TriggerContext extends ReplyContext, TargetContext {
   /** An issue as it is now; null when it is gone from there. */
   issue(ref: RepositoryRef, number: number): Promise<IssueNow | null>;
 }
+
+export const makeTriggerReads = (
+  api: TriggerReads["api"],
+  repository: (ref: RepositoryRef) => Repository & { readonly threads: Threads },
+): TriggerReads => ({
+  api,
+  threads: (ref) => repository(ref).threads,
+  permission: (ref, actor) => readPermission(api(ref), actor),
+  discussion: (ref, issue, until) => readDiscussion(api(ref), issue, until),
+  recentChecks: (ref, head) => readRecentChecks(api(ref), repository(ref), head),
+  issue: (ref, number) => readIssueNow(api(ref), number),
+  ...makeTargetReads(api),
+});
 
 interface RunRequest extends Pick<Started, "corrects" | "followsUp"> {
   readonly place: RepositoryPlace;
