@@ -6,60 +6,30 @@ import { OutsideError, type Ports } from "../ports.ts";
 import { DayLedger } from "./daily-limits.ts";
 import { addSums } from "./reasoning-headroom.ts";
 
-interface Account {
-  readonly limit: number | null;
-  readonly spent: number;
-  /** This call's share included. */
-  readonly promised: number;
-  readonly call: number;
-  readonly unit: number | null;
-  /** `the run's budget of $5.00`, and what was spent of it. */
-  readonly describe: (limit: number, spent: number) => readonly [name: string, spent: string];
-  readonly key: BudgetLimit;
-}
-
 /**
  * Throws OutsideError if a call, already included in `promised`, could exceed the run's token
  * budget or a budget of its unit. The error is lasting only if no other call is in flight.
  */
 export function checkBudgets(loaded: LoadedRun, unit: number | null, call: SpendSum): void {
-  const { run } = loaded;
-  const budget = budgetOf(run);
-  const tokens = (whose: string) => (limit: number, spent: number) =>
-    [`${whose} budget of ${limit} tokens`, `${spent} taken`] as const;
-  requireWithinLimit({
-    limit: budget.runTokens,
-    spent: run.spend.tokens + run.spend.granted.tokens,
-    promised: loaded.promised.tokens,
-    call: call.tokens,
-    unit: null,
-    describe: (limit, spent) => describeRunBudget(run, `${limit} tokens`, `${spent} taken`),
-    key: "runTokens",
-  });
-  const state = unit === null ? undefined : run.units[unit];
-  if (unit === null || !state) return;
-  const promised = loaded.promisedOf.get(unit) ?? call;
-  requireWithinLimit({
-    limit: budget.unitUsd === null ? null : budget.unitUsd * 1e6,
-    spent: state.spend.microUsd,
-    promised: promised.microUsd,
-    call: call.microUsd,
-    unit,
-    describe: (limit, spent) => [
-      `the unit's budget of $${microUsdText(limit)}`,
-      `$${microUsdText(spent)} spent`,
-    ],
-    key: "unitUsd",
-  });
-  requireWithinLimit({
-    limit: budget.unitTokens,
-    spent: state.spend.tokens,
-    promised: promised.tokens,
-    call: call.tokens,
-    unit,
-    describe: tokens("the unit's"),
-    key: "unitTokens",
-  });
+  const { run, promised } = loaded;
+  const { runTokens, unitUsd, unitTokens } = budgetOf(run);
+  const taken = run.spend.tokens + run.spend.granted.tokens;
+  if (runTokens !== null && taken + promised.tokens > runTokens) {
+    const [name, sum] = describeRunBudget(run, `${runTokens} tokens`, `${taken} taken`);
+    throw overBudgetError(promised.tokens - call.tokens >= 1, name, sum, "runTokens");
+  }
+  const spent = unit === null ? undefined : run.units[unit]?.spend;
+  if (unit === null || !spent) return;
+  const ofUnit = loaded.promisedOf.get(unit) ?? call;
+  if (unitUsd !== null && spent.microUsd + ofUnit.microUsd > unitUsd * 1e6) {
+    const name = `the unit's budget of $${microUsdText(unitUsd * 1e6)}`;
+    const sum = `$${microUsdText(spent.microUsd)} spent`;
+    throw overBudgetError(ofUnit.microUsd - call.microUsd >= 1, name, sum, "unitUsd", unit);
+  }
+  if (unitTokens !== null && spent.tokens + ofUnit.tokens > unitTokens) {
+    const [name, sum] = [`the unit's budget of ${unitTokens} tokens`, `${spent.tokens} taken`];
+    throw overBudgetError(ofUnit.tokens - call.tokens >= 1, name, sum, "unitTokens", unit);
+  }
 }
 
 /** Whether every budget has room for a call that may take `need`, beside the run's other calls. */
@@ -86,12 +56,6 @@ export function hasRoom(
   }
   const ledger = ledgerOf(run, ports);
   return ledger === null || headroom.allows(need, ledger.left());
-}
-
-function requireWithinLimit({ limit, spent, promised, call, unit, describe, key }: Account): void {
-  if (limit === null || spent + promised <= limit) return;
-  const [name, sum] = describe(limit, spent);
-  throw overBudgetError(promised - call >= 1, name, sum, key, unit);
 }
 
 /** A child run has only a share, which nobody has set, so it names no amount. */
