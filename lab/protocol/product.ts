@@ -10,7 +10,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import type { Entry, Path } from "../../src/core/tree.ts";
 import { openPerformer } from "../../src/engine/actions/perform.ts";
 import { openConversations } from "../../src/engine/loop/conversations.ts";
-import { newLoadedRun, type LoadedRun } from "../../src/engine/loop/loaded-run.ts";
+import { LoadedRun } from "../../src/engine/loop/loaded-run.ts";
 import { openWakes } from "../../src/engine/loop/wakes.ts";
 import type { Ports, Repository } from "../../src/engine/ports.ts";
 import { branchOf } from "../../src/features/child-runs/run/parent.ts";
@@ -225,7 +225,7 @@ const silent = { debug() {}, info() {}, warn() {}, error() {} };
 
 /** The model has no conversations, so none outlasts a crash. */
 const loadAnew = (run: Run): LoadedRun =>
-  newLoadedRun(run, 0, openConversations(memoryJournal().conversations, run.started.run, silent));
+  new LoadedRun(run, 0, openConversations(memoryJournal().conversations, run.started.run, silent));
 
 const fileSaying = (name: string): [Path, Entry] => [
   pathOf(name),

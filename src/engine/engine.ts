@@ -32,12 +32,11 @@ import {
   failureEvent,
   journalKey,
   markDirty,
-  newLoadedRun,
+  LoadedRun,
   requestChildPoll,
   requestChildPolls,
   takeDueActions,
   workAt,
-  type LoadedRun,
 } from "./loop/loaded-run.ts";
 import { monotonicClock } from "./loop/monotonic-clock.ts";
 import { trackRunning } from "./loop/shutdown.ts";
@@ -229,14 +228,21 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     heartbeat.start();
     running.begin(action, loaded.run.started.run, key);
     const isHeld = actions[action.kind].access === "compute" && awaitsStop(loaded.run, runs);
-    (isHeld ? Promise.resolve([]) : perform(loaded, action)).then(
-      (events) => finishAction(loaded, action, key, events),
-      (error: unknown) => {
-        const isAborted = error instanceof Aborted;
-        const failure = isAborted ? [] : [failureEvent(loaded.run, key, error, clock.now(), log)];
-        finishAction(loaded, action, key, failure);
-      },
+    (isHeld ? Promise.resolve([]) : perform(loaded, action)).then(finish, (error: unknown) =>
+      finish(
+        error instanceof Aborted ? [] : [failureEvent(loaded.run, key, error, clock.now(), log)],
+      ),
     );
+
+    function finish(events: readonly Event[]): void {
+      running.end(action);
+      loaded.steps.delete(action);
+      loaded.inFlight.delete(laneOf(action, key));
+      if (action.kind === "sample") slots.release(loaded);
+      if (runs.get(loaded.run.started.run) !== loaded) return;
+      for (const event of events) note(loaded, event);
+      if (events.length === 0 && !stopping) setTimer(loaded, clock.now() + 1);
+    }
   }
 
   const spending = {
@@ -247,21 +253,6 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     charge: note,
   };
   const perform = openPerformer(ports, agents, spending, { start, read, tell, loaded: find });
-
-  function finishAction(
-    loaded: LoadedRun,
-    action: Action,
-    key: string,
-    events: readonly Event[],
-  ): void {
-    running.end(action);
-    loaded.steps.delete(action);
-    loaded.inFlight.delete(laneOf(action, key));
-    if (action.kind === "sample") slots.release(loaded);
-    if (runs.get(loaded.run.started.run) !== loaded) return;
-    for (const event of events) note(loaded, event);
-    if (events.length === 0 && !stopping) setTimer(loaded, clock.now() + 1);
-  }
 
   function foldOpen(id: RunId): { run: Run; version: Version } | null {
     const { run, version, unreadable } = folds.take(id);
@@ -278,7 +269,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const slept = dormant.remove(id);
     if (!folded) return null;
     clock.notBefore(folded.run.at);
-    const loaded = newLoadedRun(folded.run, folded.version, conversationsOf(id));
+    const loaded = new LoadedRun(folded.run, folded.version, conversationsOf(id));
     const resumedAt = slept ? slept.resumedAt : clock.now();
     if (adopted.delete(id)) requestChildPolls(loaded);
     else if (resumedAt !== null) loaded.noted.push({ kind: "resumed", at: resumedAt });
@@ -330,7 +321,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     // A resume during the flush may have found the run in the journal.
     if (runs.has(event.run)) return "started";
     dormant.remove(event.run);
-    const loaded = newLoadedRun(evolve(null, event), appended.value, conversationsOf(event.run));
+    const loaded = new LoadedRun(evolve(null, event), appended.value, conversationsOf(event.run));
     runs.set(event.run, loaded);
     if (watch) watch(event, loaded.run, null);
     startDue(loaded);

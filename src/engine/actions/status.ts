@@ -28,7 +28,7 @@ export async function publishStatus(
     return [{ kind: "published", at: now(), revision, comment, progress }];
   }
   const { issue, run: id } = run.started;
-  const live = liveStatusOf({ ...context.loaded, run }, context.runs.loaded, now());
+  const live = liveStatusOf({ run, steps: context.loaded.steps }, context.runs.loaded, now());
   const text = statusComment(live.run, live.wait);
   const comment = await github.comment(issue.number, statusMarker(id), text);
   const shown = { at: now(), revision, comment, progress: progressOf(run) };

@@ -8,8 +8,10 @@ import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import { redact } from "../secrets.ts";
 import type { FindLoaded, LoadedRun } from "./loaded-run.ts";
 
+type RunAtWork = Pick<LoadedRun, "run" | "steps">;
+
 /** What agents and the sandbox are doing for the run and its descendants. */
-export const workInProgress = ({ run, steps }: LoadedRun, find: FindLoaded): [Action, Step][] => [
+export const workInProgress = ({ run, steps }: RunAtWork, find: FindLoaded): [Action, Step][] => [
   ...[...steps].filter(([{ kind }]) => actions[kind].access === "compute"),
   ...liveChildren(run).flatMap(([, known]) => {
     const child = known.run && find(known.run);
@@ -24,7 +26,7 @@ export function nextStatusRefresh(loaded: LoadedRun, find: FindLoaded): DueActio
   return one && !loaded.inFlight.has(laneOf(one.action, one.key)) ? one : null;
 }
 
-export function liveStatusOf(loaded: LoadedRun, find: FindLoaded, now: Instant): LiveStatus {
+export function liveStatusOf(loaded: RunAtWork, find: FindLoaded, now: Instant): LiveStatus {
   const { run } = loaded;
   const steps = workInProgress(loaded, find);
   if (steps.length === 0 || statusRefreshAt(run) === null) return { run, wait: null };

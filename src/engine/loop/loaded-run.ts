@@ -22,71 +22,51 @@ import { isOver, type Run } from "../../core/run/state.ts";
 import { childOrders, childRunId } from "../../features/child-runs/run/parent.ts";
 import { addSums, Headroom } from "../budget/reasoning-headroom.ts";
 import type { Log } from "../log.ts";
-import { OutsideError, type Version } from "../ports.ts";
+import { lastingError, OutsideError, type Version } from "../ports.ts";
 import { redact } from "../secrets.ts";
 import type { Conversations } from "./conversations.ts";
 
-export interface LoadedRun {
+export class LoadedRun {
   run: Run;
   version: Version;
   /** Lanes of the actions in progress. */
-  readonly inFlight: Set<string>;
+  readonly inFlight = new Set<string>();
   /** The same actions, each with the step that its agent has reported last, as it was said. */
-  readonly steps: Map<Action, Step>;
+  readonly steps = new Map<Action, Step>();
   /** Aborts the model calls and sandbox jobs of the actions in progress. */
-  work: AbortController;
+  work = new AbortController();
   readonly conversations: Conversations;
   /** The models whose output limit was raised, by index. */
-  readonly raisedLimits: Set<number>;
+  readonly raisedLimits = new Set<number>();
   /** What samples may take that are in flight or not yet folded. */
-  promised: SpendSum;
+  promised: SpendSum = { microUsd: 0, tokens: 0 };
   /** The same for each unit that has samples in progress. */
-  readonly promisedOf: Map<number, SpendSum>;
-  readonly headroom: Headroom;
+  readonly promisedOf = new Map<number, SpendSum>();
+  readonly headroom = new Headroom();
   /** Resolves once all reservations are durable; null until a call asks for that flush. */
-  covered: Promise<void> | null;
+  covered: Promise<void> | null = null;
   /** Facts that were noted and are not yet appended. */
-  noted: Event[];
-  draining: boolean;
+  noted: Event[] = [];
+  draining = false;
   /** Places whose actions must be asked for again. */
-  readonly dirty: Set<RunPlace>;
-  allDirty: boolean;
+  readonly dirty = new Set<RunPlace>();
+  allDirty = true;
   /** All polls are due now, and so are the actions that GitHub refused. */
-  woken: boolean;
+  woken = false;
   /** The lanes that were busy then. A refusal that was already on its way is out of date. */
-  readonly wokenLanes: Set<string>;
+  readonly wokenLanes = new Set<string>();
   /** By key: when a poll was asked for. One that is running then is repeated. */
-  readonly pollAt: Map<string, Instant>;
+  readonly pollAt = new Map<string, Instant>();
   /** Heads and names of the checks that have passed, according to webhooks. */
-  readonly passed: Set<string>;
-  cancelTimer: () => void;
-  timerAt: number;
-}
+  readonly passed = new Set<string>();
+  cancelTimer = (): void => {};
+  timerAt = Infinity;
 
-export function newLoadedRun(run: Run, version: Version, conversations: Conversations): LoadedRun {
-  return {
-    run,
-    version,
-    inFlight: new Set(),
-    steps: new Map(),
-    work: new AbortController(),
-    conversations,
-    raisedLimits: new Set(),
-    promised: { microUsd: 0, tokens: 0 },
-    promisedOf: new Map(),
-    headroom: new Headroom(),
-    covered: null,
-    noted: [],
-    draining: false,
-    dirty: new Set(),
-    allDirty: true,
-    woken: false,
-    wokenLanes: new Set(),
-    pollAt: new Map(),
-    passed: new Set(),
-    cancelTimer: () => {},
-    timerAt: Infinity,
-  };
+  constructor(run: Run, version: Version, conversations: Conversations) {
+    this.run = run;
+    this.version = version;
+    this.conversations = conversations;
+  }
 }
 
 /** Adds to what samples may take, of the run and of the unit that they are for. */
@@ -241,32 +221,26 @@ export const journalKey = "its journal";
 export function failureEvent(run: Run, key: string, error: unknown, at: Instant, log: Log): Event {
   const id = run.started.run;
   if (error instanceof OutsideError) {
-    const { message: because, outcome, retryAfterMs, lasting, model, unit, budget } = error;
-    log.warn({ run: id, key, because, outcome }, "an action failed");
-    const event = { kind: "faltered", at, key, because, outcome, retryAfterMs, lasting } as const;
-    return {
-      ...event,
-      ...(model === null ? {} : { model }),
-      ...(unit === null ? {} : { unit }),
-      ...(budget === null ? {} : { budget }),
-      ...(error.followsProgress && { followsProgress: true }),
-    };
+    log.warn({ run: id, key, because: error.message, outcome: error.outcome }, "an action failed");
+    return falteredEvent(key, error, at);
   }
   const because = redact(error instanceof Error ? error.message : String(error));
   log.error({ run: id, key, because, stack: error instanceof Error ? error.stack : "" }, "a bug");
   // A failed run delivers too, so failing it would only repeat the action.
-  if (isDeliveryKey(key)) {
-    return {
-      kind: "faltered",
-      at,
-      key,
-      because,
-      outcome: "none",
-      retryAfterMs: null,
-      lasting: true,
-    };
-  }
+  if (isDeliveryKey(key)) return falteredEvent(key, lastingError(because), at);
   const { keepsResults, check } = run.started;
   const delivers = keepsResults && !check && key !== journalKey && { isBug: true as const };
   return { kind: "failed", at, because: `${key}: ${because}`, ...delivers };
+}
+
+function falteredEvent(key: string, error: OutsideError, at: Instant): Event {
+  const { message: because, outcome, retryAfterMs, lasting, model, unit, budget } = error;
+  const event = { kind: "faltered", at, key, because, outcome, retryAfterMs, lasting } as const;
+  return {
+    ...event,
+    ...(model === null ? {} : { model }),
+    ...(unit === null ? {} : { unit }),
+    ...(budget === null ? {} : { budget }),
+    ...(error.followsProgress && { followsProgress: true }),
+  };
 }

@@ -80,7 +80,7 @@ function askModel(
         message,
         place,
         call,
-        liveStatusOf({ ...loaded, run }, runs.loaded, now()),
+        liveStatusOf({ run, steps: loaded.steps }, runs.loaded, now()),
       ),
     pushed,
   );
