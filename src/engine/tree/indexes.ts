@@ -1,5 +1,6 @@
 // Indexes and parses the trees that the engine works on, in time slices that do not block the event
 // loop. A text is read once, whatever commits hold it.
+import { LRUCache } from "lru-cache";
 import {
   bytesOf,
   factsOf,
@@ -60,8 +61,7 @@ export function openIndexes(
 ): Indexes {
   const built = new WeakMap<Tree, Promise<RepositoryIndex>>();
   const seen = new WeakMap<Entry, FileFacts>();
-  const byBlob = new Map<string, TextFacts>();
-  let bytes = 0;
+  const byBlob = new LRUCache<string, TextFacts>({ maxSize: bytesMax, sizeCalculation: bytesOf });
 
   /** Cached by content and language, since the same text has other facts in another language. */
   function factsAt(path: Path, entry: Entry, text: string): { facts: TextFacts; givenUp: boolean } {
@@ -72,20 +72,9 @@ export function openIndexes(
     const kept = byBlob.get(key);
     const names = kept || language === null ? null : syntax.names(language, text);
     const facts = kept ?? factsOf(text, names, supportAt(path)?.testing.importsIn?.(text));
-    byBlob.delete(key);
     byBlob.set(key, facts);
-    if (!kept) bytes += bytesOf(facts);
-    forget();
     seen.set(entry, { language, facts });
     return { facts, givenUp: !kept && language !== null && names === null };
-  }
-
-  function forget(): void {
-    for (const [key, facts] of byBlob) {
-      if (bytes <= bytesMax) return;
-      byBlob.delete(key);
-      bytes -= bytesOf(facts);
-    }
   }
 
   async function build(tree: Tree): Promise<RepositoryIndex> {
