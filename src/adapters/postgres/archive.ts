@@ -1,6 +1,6 @@
 // Reads runs from PostgreSQL, for the Archive or whole with their hashes, and copies runs into it.
 import { parseRecord, type Archive, type JournalHead } from "../../engine/journal/archive.ts";
-import type { StoredRecord, StoredRun, StoredRuns } from "../../engine/journal/chain.ts";
+import type { ChainEnd, StoredRecord, StoredRun, StoredRuns } from "../../engine/journal/chain.ts";
 import type { Database, Query } from "./database.ts";
 
 export const openArchive = (db: Database): Archive => ({
@@ -16,14 +16,6 @@ export const openArchive = (db: Database): Archive => ({
   },
 });
 
-interface RunRow {
-  readonly version: number;
-  readonly ended: boolean;
-  readonly hash: string;
-  readonly late: string;
-  readonly forgottenAt: number | null;
-}
-
 export const storedRunsOf = (db: Database): StoredRuns => ({
   async ids() {
     const rows = await db.query<{ id: string }>("select id from quorum.run order by number");
@@ -33,7 +25,7 @@ export const storedRunsOf = (db: Database): StoredRuns => ({
     db.transaction(async (query) => {
       // A worker may append between the two reads.
       await query("set transaction isolation level repeatable read, read only");
-      const [row] = await query<RunRow>(
+      const [row] = await query<ChainEnd & Pick<StoredRun, "ended">>(
         'select version, ended, hash, late, forgotten_at as "forgottenAt" ' +
           "from quorum.run where id = $1",
         [run],

@@ -5,7 +5,7 @@ import { no, ok } from "../../core/kernel.ts";
 import { issuePrefix, prefixOf, type RunId } from "../../core/run/names.ts";
 import { parseSnapshot, takeSnapshot, type RunSnapshot } from "../../core/run/snapshot.ts";
 import { parseRecord } from "../../engine/journal/archive.ts";
-import { chainStart, recordHash } from "../../engine/journal/chain.ts";
+import { chainStart, recordHash, type StoredRecord } from "../../engine/journal/chain.ts";
 import { foldJournal, NotLoaded } from "../../engine/journal/fold.ts";
 import {
   lastingError,
@@ -218,15 +218,9 @@ class RunIndex {
 // The statements that read and write the journal's rows.
 
 /** The events of one append. `version` counts the run's events, these included. */
-interface RecordRow {
-  readonly version: number;
-  readonly body: string;
-}
+type RecordRow = Omit<StoredRecord, "hash">;
 
-interface AppendedRow extends RecordRow {
-  readonly run: RunId;
-  readonly hash: string;
-}
+type AppendedRow = StoredRecord & { readonly run: RunId };
 
 type RunRow = Readonly<Pick<Entry, "id" | "number" | "version" | "ended" | "hash">>;
 
@@ -349,14 +343,7 @@ const selectConversationKeys = `
   select run, key from quorum.conversation join quorum.run on id = run
   where repository % ${shards} = $1`;
 
-interface PostgresConversations extends ShardedStore {
-  readonly store: ConversationStore;
-  /** The run has ended, whereupon the database removes its conversations. */
-  ended(run: RunId): void;
-}
-
-function openConversations(parts: ShardParts): PostgresConversations {
-  const { db, member, writer, owned } = parts;
+function openConversations({ db, member, writer, owned }: ShardParts) {
   const keys = new Map<RunId, Set<string>>();
   const add = (run: RunId, key: string) => keys.set(run, (keys.get(run) ?? new Set()).add(key));
   let failure: { readonly error: unknown } | null = null;
@@ -392,13 +379,14 @@ function openConversations(parts: ShardParts): PostgresConversations {
         failure = null;
         if (earlier) throw earlier.error;
       },
-    },
-    ended: (run) => void keys.delete(run),
-    async load(shard) {
+    } satisfies ConversationStore,
+    /** The run has ended, whereupon the database removes its conversations. */
+    ended: (run: RunId) => void keys.delete(run),
+    async load(shard: number) {
       const rows = await db.query<Omit<ConversationRow, "json">>(selectConversationKeys, [shard]);
       return () => rows.forEach(({ run, key }) => add(run, key));
     },
-    drop(shard) {
+    drop(shard: number) {
       for (const run of keys.keys()) if (shardOf(repositoryOf(run)) === shard) keys.delete(run);
     },
   };

@@ -11,12 +11,12 @@ import {
   type StoreSource,
   type StoreTarget,
 } from "../../engine/stored-data.ts";
-import { openDays, type SqliteDays } from "./daily-spending.ts";
+import { openDays } from "./daily-spending.ts";
 import { eraserOf } from "./forget.ts";
 import { insertRun, storedRunsOf } from "./hash-chain.ts";
-import { openInbox, type SqliteInbox } from "./inbox.ts";
+import { openInbox } from "./inbox.ts";
 import { lockJournal, openJournal, type SqliteJournal } from "./journal.ts";
-import { openTakeovers, openWelcomes, type SqliteTakeovers } from "./takeovers-and-welcomes.ts";
+import { openTakeovers, openWelcomes } from "./takeovers-and-welcomes.ts";
 
 const files = {
   journal: "journal.db",
@@ -45,9 +45,9 @@ export function openFolder(folder: string) {
 
 function openFiles(folder: string) {
   const journal = openJournal(join(folder, files.journal));
-  const inbox: SqliteInbox = openInbox(join(folder, files.inbox));
-  const days: SqliteDays = openDays(join(folder, files.day));
-  const takeovers: SqliteTakeovers = openTakeovers(join(folder, files.takeover));
+  const inbox = openInbox(join(folder, files.inbox));
+  const days = openDays(join(folder, files.day));
+  const takeovers = openTakeovers(join(folder, files.takeover));
   const welcomes = openWelcomes(join(folder, files.welcome));
   const close = (): void => {
     for (const file of [inbox, welcomes, takeovers, days, journal]) file.close();

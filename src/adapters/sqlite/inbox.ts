@@ -31,7 +31,7 @@ interface PendingDelivery extends QueuedDelivery {
   readonly tries: number;
 }
 
-export interface SqliteInbox extends Inbox {
+interface SqliteInbox extends Inbox {
   holds(delivery: string): boolean;
   seen(semanticPrefix: string, since: Instant): boolean;
   prune(before: Instant): void;
@@ -119,15 +119,6 @@ export function openInbox(file: string, diskOf = openDisk): SqliteInbox {
 
 type Mark = () => unknown;
 
-interface GroupCommit {
-  readonly put: Inbox["put"];
-  /** Writes with the next commit, at most a moment later: nobody waits for it. */
-  readonly mark: (mark: Mark) => void;
-  readonly flush: () => void;
-  /** A last commit; what it cannot write is lost. */
-  readonly close: () => void;
-}
-
 const marksMs = 50;
 /** Between tries to write marks on a disk that is full. */
 const againMs = 1000;
@@ -138,7 +129,7 @@ function makeGroupCommit(
   disk: Disk,
   keepOne: (one: IncomingDelivery) => PendingDelivery | null,
   queue: InboxQueue<PendingDelivery>,
-): GroupCommit {
+) {
   let waiting: WaitingPut[] = [];
   let marks: Mark[] = [];
   let closed = false;
@@ -176,17 +167,19 @@ function makeGroupCommit(
   };
 
   return {
-    put: (incoming) =>
-      new Promise((resolve, reject) => {
+    put: (incoming: IncomingDelivery) =>
+      new Promise<"new" | "duplicate">((resolve, reject) => {
         if (closed) return reject(new Error("the inbox is closed"));
         waiting.push({ incoming, resolve, reject });
         scheduled ??= setImmediate(commit);
       }),
-    mark(mark) {
+    /** Writes with the next commit, at most a moment later: nobody waits for it. */
+    mark(mark: Mark) {
       marks.push(mark);
       later ??= setTimeout(commit, marksMs);
     },
     flush: commit,
+    /** A last commit; what it cannot write is lost. */
     close() {
       closed = true;
       commit();

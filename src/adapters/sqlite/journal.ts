@@ -99,7 +99,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     if (timer) clearTimeout(timer);
     timer = null;
     if (unseen) throw takeUnseen(unseen);
-    try {
+    orGiveUp(() => {
       disk.check();
       if (!db.isTransaction && snapshots.hasChanges()) db.exec("begin immediate");
       if (db.isTransaction) {
@@ -111,9 +111,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
         rows = 0;
       }
       conversations.write();
-    } catch (error) {
-      throw giveUp(error);
-    }
+    });
   }
 
   function writeHead(run: RunId, entry: Head): void {
@@ -142,6 +140,14 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
       outcome: "none",
       cause: error,
     });
+  }
+
+  function orGiveUp<T>(work: () => T): T {
+    try {
+      return work();
+    } catch (error) {
+      throw giveUp(error);
+    }
   }
 
   function write(run: RunId, seen: number, events: readonly Event[]) {
@@ -219,13 +225,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     readable(() => db.prepare(sql).all()).flatMap((row) => parseRunId(String(row["id"])) ?? []);
 
   return {
-    append(run, seen, events) {
-      try {
-        return write(run, seen, events);
-      } catch (error) {
-        throw giveUp(error);
-      }
-    },
+    append: (run, seen, events) => orGiveUp(() => write(run, seen, events)),
     async flush() {
       commit();
       try {
@@ -269,11 +269,7 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     maintain(work) {
       commit();
       known.clear();
-      try {
-        return work(db);
-      } catch (error) {
-        throw giveUp(error);
-      }
+      return orGiveUp(() => work(db));
     },
     lastHash: (run) => known.get(run)?.hash ?? chains.end(run)?.hash ?? null,
     close() {
@@ -336,17 +332,8 @@ const snapshotSchema = `
     begin delete from snapshot where run = new.id; end;
 `;
 
-interface SqliteSnapshots {
-  readonly store: SnapshotStore;
-  /** Writes what has changed, within the transaction of the events that changed it. */
-  write(): void;
-  hasChanges(): boolean;
-  /** The events before the changes were lost. */
-  discard(): void;
-}
-
 /** @param changed asks for a `write` soon. */
-function openSnapshots(db: DatabaseSync, changed: () => void): SqliteSnapshots {
+function openSnapshots(db: DatabaseSync, changed: () => void) {
   const find = db.prepare(
     "select body from snapshot join run using (version) where id = ?1 and snapshot.run = ?1",
   );
@@ -361,12 +348,14 @@ function openSnapshots(db: DatabaseSync, changed: () => void): SqliteSnapshots {
         unwritten.set(snapshot.id, [version, snapshot]);
         changed();
       },
-    },
+    } satisfies SnapshotStore,
+    /** Writes what has changed, within the transaction of the events that changed it. */
     write() {
       for (const [run, [version, one]] of unwritten) put.run(version, JSON.stringify(one), run);
       unwritten.clear();
     },
     hasChanges: () => unwritten.size > 0,
+    /** The events before the changes were lost. */
     discard: () => unwritten.clear(),
   };
 }
@@ -379,20 +368,8 @@ const conversationSchema = `
   ) strict;
 `;
 
-interface SqliteConversations {
-  readonly store: ConversationStore;
-  /**
-   * Writes what has changed, outside any transaction: a full disk then undoes no events. Never
-   * throws; the next `save` reports a failure.
-   */
-  write(): void;
-  /** The events before the changes were lost. */
-  discard(): void;
-  removeAll(run: RunId): void;
-}
-
 /** @param changed asks for a `write` soon. A sample that answers before it costs no write. */
-function openConversations(db: DatabaseSync, changed: () => void): SqliteConversations {
+function openConversations(db: DatabaseSync, changed: () => void) {
   // Otherwise the text of a removed conversation would outlast the deletion of its run.
   db.exec("pragma secure_delete = on");
   const list = db.prepare("select key from conversation where run = ?");
@@ -424,7 +401,11 @@ function openConversations(db: DatabaseSync, changed: () => void): SqliteConvers
         failure = null;
         if (earlier) throw earlier.error;
       },
-    },
+    } satisfies ConversationStore,
+    /**
+     * Writes what has changed, outside any transaction: a full disk then undoes no events. Never
+     * throws; the next `save` reports a failure.
+     */
     write() {
       for (const [run, all] of unwritten) {
         for (const [key, json] of all) {
@@ -438,7 +419,8 @@ function openConversations(db: DatabaseSync, changed: () => void): SqliteConvers
       }
       unwritten.clear();
     },
+    /** The events before the changes were lost. */
     discard: () => unwritten.clear(),
-    removeAll: (run) => void removeAll.run(run),
+    removeAll: (run: RunId) => void removeAll.run(run),
   };
 }

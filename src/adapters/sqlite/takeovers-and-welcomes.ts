@@ -1,13 +1,7 @@
 // What node:sqlite keeps for each repository, durable at once: its takeover and its welcome.
 import { DatabaseSync } from "node:sqlite";
-import type { TakeoverStore, WelcomeStore } from "../../engine/stores.ts";
+import type { WelcomeStore } from "../../engine/stores.ts";
 import { makeGuard } from "./guard.ts";
-
-export interface SqliteTakeovers extends TakeoverStore {
-  /** Deletes the texts of a repository. Its row stays, so that its runs are not imported again. */
-  forget(repository: number): void;
-  close(): void;
-}
 
 const takeoverSchema = `
   pragma busy_timeout = 2000; pragma synchronous = full; pragma secure_delete = on;
@@ -18,16 +12,18 @@ const eraseTexts =
   "'$.step', 'done') where repository = ?";
 
 /** Opens the file, or memory with ":memory:". Throws OutsideError, as every call does. */
-export function openTakeovers(file: string): SqliteTakeovers {
+export function openTakeovers(file: string) {
   const guarded = makeGuard(`the record of takeovers, ${file}, cannot be used`);
   const db = guarded(() => new DatabaseSync(file));
   guarded(() => db.exec(takeoverSchema));
   const select = db.prepare("select body from takeover where repository = ?");
   const upsert = db.prepare("insert or replace into takeover values (?, ?)");
   return {
-    read: (repository) => guarded(() => select.get(repository)?.["body"]?.toString() ?? null),
-    write: (repository, json) => guarded(() => void upsert.run(repository, json)),
-    forget: (repository) => guarded(() => void db.prepare(eraseTexts).run(repository)),
+    read: (repository: number) =>
+      guarded(() => select.get(repository)?.["body"]?.toString() ?? null),
+    write: (repository: number, json: string) => guarded(() => void upsert.run(repository, json)),
+    /** Deletes the texts of a repository. Its row stays, so its runs are not imported again. */
+    forget: (repository: number) => guarded(() => void db.prepare(eraseTexts).run(repository)),
     close: () => db.close(),
   };
 }

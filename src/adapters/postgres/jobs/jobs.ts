@@ -1,6 +1,5 @@
 // Spreads model calls and sandbox jobs over all workers: one worker's ports and its performers.
 import { setTimeout as delay } from "node:timers/promises";
-import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
 import type { Model } from "../../../engine/ports.ts";
 import { openAsking, openLoop, serveQueue } from "./ask-and-perform.ts";
 import { modelPerformer, queuedModel } from "./model.ts";
@@ -12,13 +11,6 @@ import {
   type QueueWorker,
 } from "./queue.ts";
 import { openTreeCache, queuedSandbox, sandboxPerformer, type LocalSandbox } from "./sandbox.ts";
-
-interface Jobs {
-  readonly model: Model;
-  readonly sandbox: Required<Sandbox>;
-  /** Hands the running jobs back. Call it after the engine has stopped and before leaving. */
-  close(): Promise<void>;
-}
 
 export interface JobOptions {
   /** The backstop for notifications, and how soon a lost worker is noticed. */
@@ -38,7 +30,7 @@ export async function openJobs(
   place: QueueWorker,
   local: { readonly model: Model; readonly sandbox: LocalSandbox | null },
   { pollMs = 1000, abortMs = 1000, sandboxWaitMs = 60_000 }: JobOptions = {},
-): Promise<Jobs> {
+) {
   const { db, member } = place;
   const presence = openPresence(place, local.sandbox, sandboxWaitMs);
   await member.persist(() => presence.refresh());
@@ -59,9 +51,10 @@ export async function openJobs(
     ...(local.sandbox
       ? [serveQueue(queue, sandboxPerformer(local.sandbox, trees, member.id), pollMs)]
       : []),
-    () => upkeep.stop(),
-    () => sweep.stop(),
+    upkeep.stop,
+    sweep.stop,
   ];
+  /** Hands the running jobs back. Call it after the engine has stopped and before leaving. */
   async function close(): Promise<void> {
     const stopped = Promise.all(stops.map((one) => one())).then(stop);
     await Promise.race([stopped.then(() => queue.close()), delay(closeMs, null, { ref: false })]);

@@ -31,10 +31,7 @@ export interface NewJob {
   readonly performer?: string | undefined;
 }
 
-export interface JobRef {
-  readonly id: string;
-  readonly queue: QueueName;
-}
+export type JobRef = Pick<NewJob, "id" | "queue">;
 
 /** What a performer stores as a job's result. */
 export type JobReply<T> =
@@ -43,14 +40,7 @@ export type JobReply<T> =
   | { readonly kind: "failed"; readonly because: string };
 
 /** Each method rejects with OutsideError. */
-export interface Queue extends QueueWorker {
-  /** Safe to repeat. */
-  send(job: NewJob): Promise<void>;
-  /** Makes this worker the performer of up to `count` jobs. @returns whether any were waiting. */
-  take(queue: QueueName, count: number): Promise<boolean>;
-  remove(jobs: readonly JobRef[]): Promise<void>;
-  close(): Promise<void>;
-}
+export type Queue = Awaited<ReturnType<typeof openQueue>>;
 
 /**
  * Start-time fair queuing (Goyal, Vin and Cheng, 1996). `turn` is a job's place in the fair queue:
@@ -83,12 +73,13 @@ const bossDatabaseOf = (query: Query) => ({
 });
 
 /** Installs pg-boss's schema if needed. Waits for the database while the lease holds. */
-export async function openQueue(place: QueueWorker): Promise<Queue> {
+export async function openQueue(place: QueueWorker) {
   const { db, member } = place;
   const boss = await member.persist(() => startBoss(place));
   return {
     ...place,
-    send: ({ id, queue, repository, request, performer }) =>
+    /** Safe to repeat. */
+    send: ({ id, queue, repository, request, performer }: NewJob) =>
       db.transaction(async (query) => {
         const values = [id, queue, repository, member.id, request];
         if (performer !== undefined)
@@ -97,7 +88,8 @@ export async function openQueue(place: QueueWorker): Promise<Queue> {
         if (row)
           await boss.send(queue, null, { id, priority: 0 - row.turn, db: bossDatabaseOf(query) });
       }),
-    take: (queue, batchSize) =>
+    /** Makes this worker the performer of some jobs. @returns whether any were waiting. */
+    take: (queue: QueueName, batchSize: number) =>
       db.transaction(async (query) => {
         const jobs = await boss.fetch(queue, { batchSize, db: bossDatabaseOf(query) });
         if (jobs.length === 0) return false;
@@ -111,7 +103,7 @@ export async function openQueue(place: QueueWorker): Promise<Queue> {
           await boss.deleteJob(queue, unwanted, { db: bossDatabaseOf(query) });
         return true;
       }),
-    async remove(jobs) {
+    async remove(jobs: readonly JobRef[]) {
       if (jobs.length === 0) return;
       // In the order in which `take` locks the rows.
       await db.transaction(async (query) => {
@@ -251,26 +243,12 @@ export async function getBlobs<T>(
 }
 
 /** Whether any worker has a working sandbox, judged by the time at which one last said so. */
-export interface SandboxPresence {
-  /**
-   * Whether new runs count on a sandbox. It outlasts restarts and outages, so that they make runs
-   * wait, and never leave their verification to CI alone.
-   */
-  readonly isKnown: () => boolean;
-  /** Calls `giveUp` once no sandbox has been seen for `waitMs`. @returns a way to cancel. */
-  watch(giveUp: () => void): () => void;
-  /** Reports this worker's sandbox and reads the others'. Rejects with OutsideError. */
-  refresh(): Promise<void>;
-}
+export type SandboxPresence = ReturnType<typeof openPresence>;
 
 const knownMs = 24 * 3_600_000;
 const probeMs = 60_000;
 
-export function openPresence(
-  { db }: QueueWorker,
-  local: Sandbox | null,
-  waitMs: number,
-): SandboxPresence {
+export function openPresence({ db }: QueueWorker, local: Sandbox | null, waitMs: number) {
   const watchers = new Map<() => void, number>();
   let ageMs = Infinity;
   let probedAt = performance.now();
@@ -283,11 +261,17 @@ export function openPresence(
   }
 
   return {
+    /**
+     * Whether new runs count on a sandbox. It outlasts restarts and outages, so that they make runs
+     * wait, and never leave their verification to CI alone.
+     */
     isKnown: () => ageMs < knownMs,
-    watch(giveUp) {
+    /** Calls `giveUp` once no sandbox has been seen for `waitMs`. @returns a way to cancel. */
+    watch(giveUp: () => void): () => void {
       watchers.set(giveUp, performance.now());
       return () => void watchers.delete(giveUp);
     },
+    /** Reports this worker's sandbox and reads the others'. Rejects with OutsideError. */
     async refresh() {
       if (local?.isAvailable?.() === false) probe();
       else if (local) await db.query("update quorum.sandbox set seen = now()");
