@@ -52,6 +52,9 @@ export interface Ports {
   readonly around?: Around | undefined;
 }
 
+type OutsideErrorFacts = Pick<OutsideError, "outcome"> &
+  Partial<Pick<OutsideError, "retryAfterMs" | "lasting" | "model" | "unit" | "budget" | "cause">>;
+
 /**
  * An external service failed. It is recorded as an event, and the run's state decides on a retry.
  */
@@ -72,18 +75,7 @@ export class OutsideError extends Error {
   /** The action got a reply from its model first, so this is no failure in a row. */
   followsProgress = false;
 
-  constructor(
-    message: string,
-    more: {
-      readonly outcome: "none" | "unknown";
-      readonly retryAfterMs?: number | null;
-      readonly lasting?: boolean;
-      readonly model?: number;
-      readonly unit?: number | null;
-      readonly budget?: BudgetLimit;
-      readonly cause?: unknown;
-    },
-  ) {
+  constructor(message: string, more: OutsideErrorFacts) {
     super(redact(message), { cause: more.cause });
     this.outcome = more.outcome;
     this.retryAfterMs = more.retryAfterMs ?? null;

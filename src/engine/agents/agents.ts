@@ -50,6 +50,13 @@ export type CallModel = (prompt: Prompt) => Promise<AnsweredSample>;
 
 export const tooLong = "the prompt exceeds the model's context";
 
+/** An agent that runs no code. The error says why it gave no usable answer. */
+type ReadingAgent<Subject, Value> = (
+  subject: Subject,
+  place: Workplace,
+  call: CallModel,
+) => Promise<Result<Value, string>>;
+
 export interface Agents {
   /** Names of the configured models, at least one, in the order of their indices. */
   readonly models: readonly string[];
@@ -63,23 +70,11 @@ export interface Agents {
     call: CallModel,
     status: LiveStatus,
   ): Promise<Result<Reading, string>>;
-  /** The numbers of the unfinished issues on which this one of a backlog builds. */
-  findNeeds?(
-    unit: number,
-    place: Workplace,
-    call: CallModel,
-  ): Promise<Result<readonly number[], string>>;
+  /** The numbers of the unfinished issues on which this unit of a backlog builds. */
+  readonly findNeeds?: ReadingAgent<number, readonly number[]>;
   /** The tested commits into which a patch is ordered, or why there are none. */
-  edit?(
-    editing: Editing,
-    place: Workplace,
-    call: CallModel,
-  ): Promise<Result<readonly PlannedCommit[], string>>;
-  describe?(
-    action: ActionOf<"describe">,
-    place: Workplace,
-    call: CallModel,
-  ): Promise<Result<Text, string>>;
+  readonly edit?: ReadingAgent<Editing, readonly PlannedCommit[]>;
+  readonly describe?: ReadingAgent<ActionOf<"describe">, Text>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
   /** The red flags on changes that people made to a unit's tree. */

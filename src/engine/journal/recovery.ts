@@ -2,15 +2,6 @@
 import type { Log } from "../log.ts";
 import { OutsideError, type Clock, type Journal } from "../ports.ts";
 
-interface Recovery {
-  /** The journal, whose failed flushes pause the runs. */
-  readonly journal: Journal;
-  /** Does work on the journal that may fail; then the runs are paused. */
-  guarded(work: () => void): void;
-  /** Unloads all runs, because memory may hold events that the journal lost. */
-  pause(error: unknown): void;
-}
-
 /** How long the journal is left alone after it failed. */
 const pauseMs = 5000;
 const remedy = "check where it is stored; the runs resume automatically from the journal";
@@ -25,9 +16,10 @@ export function openRecovery(
   log: Log,
   unloadAll: () => void,
   resume: () => void,
-): Recovery {
+) {
   let paused = false;
 
+  /** Unloads all runs, because memory may hold events that the journal lost. */
   function pause(error: unknown): void {
     const because = error instanceof Error ? error.message : String(error);
     log.error({ because, pauseMs, remedy }, "the journal cannot be used; runs are paused");
@@ -40,6 +32,7 @@ export function openRecovery(
     });
   }
 
+  /** Does work on the journal that may fail; then the runs are paused. */
   function guarded(work: () => void): void {
     try {
       work();
@@ -49,6 +42,7 @@ export function openRecovery(
   }
 
   return {
+    /** The journal, whose failed flushes pause the runs. */
     journal: {
       ...journal,
       async flush() {

@@ -22,23 +22,12 @@ export interface SavedConversation {
   save(json: string): Promise<void>;
 }
 
-export interface Conversations {
-  /** @param key of the sample's action. */
-  of(key: string): SavedConversation;
-  /** At the first call: the events that keep an earlier release's solvers at work on a revision. */
-  resumeSolvers(run: Run, at: Instant): readonly Event[];
-  /** Call it once the event is appended, so that no removal outlives its answer in a crash. */
-  removeAnswered(event: Event): void;
-  /** Removes those of samples that are neither in progress nor due, nor waiting for a person. */
-  removeObsolete(run: Run, inFlight: ReadonlySet<string>): void;
-  /** The run was unloaded. The cost of later replies is not recorded, so they are not saved. */
-  close(): void;
-}
+export type Conversations = ReturnType<typeof openConversations>;
 
 /** A longer conversation is continued by this process only. */
 const storedCharsMax = 4_000_000;
 
-export function openConversations(store: ConversationStore, id: RunId, log: Log): Conversations {
+export function openConversations(store: ConversationStore, id: RunId, log: Log) {
   /** The newest text of each, in case the store fails; null where only the store has it. */
   const known = new Map<string, string | null>();
   let [isOpen, hasWarned] = [true, false];
@@ -76,7 +65,8 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
   useStore(() => store.keys(id).forEach((key) => known.set(key, null)));
   const inherited = [...known.keys()];
   return {
-    of: (key) => ({
+    /** @param key of the sample's action. */
+    of: (key: string): SavedConversation => ({
       load: () => load(key),
       async save(json) {
         known.set(key, json);
@@ -85,11 +75,14 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
         useStore(() => store.save(id, key, json));
       },
     }),
-    resumeSolvers: (run, at) => resumeSolvers(run, inherited.splice(0), at),
-    removeAnswered(event) {
+    /** At the first call: the events that keep an earlier release's solvers on a revision. */
+    resumeSolvers: (run: Run, at: Instant) => resumeSolvers(run, inherited.splice(0), at),
+    /** Call it once the event is appended, so that no removal outlives its answer in a crash. */
+    removeAnswered(event: Event): void {
       if (event.kind === "answered" && known.size > 0) remove(sampleKey(event, event.sample));
     },
-    removeObsolete(run, inFlight) {
+    /** Removes those of samples that are neither in progress nor due, nor waiting for a person. */
+    removeObsolete(run: Run, inFlight: ReadonlySet<string>): void {
       // The conversations of a check all belong to one action, and go when the run ends.
       if (run.started.check) return;
       const idle = [...known.keys()].filter((key) => !inFlight.has(key) && !isPaused(run, key));
@@ -97,6 +90,7 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
       const due = new Set(allDueActions(run).map(({ key }) => key));
       for (const key of idle) if (!due.has(key)) remove(key);
     },
+    /** The run was unloaded. The cost of later replies is not recorded, so they are not saved. */
     close: () => void (isOpen = false),
   };
 }

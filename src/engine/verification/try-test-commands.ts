@@ -96,7 +96,7 @@ export type Inspection =
   | ({ readonly kind: "unavailable"; readonly because: string } & Unserved);
 
 /** Why no tests were found, for a text that shows the notes elsewhere. */
-export const causeWithoutNotes = (failure: Exclude<Inspection, { kind: "found" }>): string =>
+export const causeWithoutNotes = (failure: FailedInspection): string =>
   ("cause" in failure ? failure.cause : undefined) ?? failure.because;
 
 export interface InspectionProgress {

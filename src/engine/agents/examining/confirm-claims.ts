@@ -195,7 +195,7 @@ function runClaims(written: WrittenClaims, { task, prober, after, demands }: Con
       // Only a fault inherits the quote of its lead, because a quote would excuse anything else.
       const lead = one.kind === "fault" ? numberedLead(leadsOf(task), one.call) : undefined;
       const quoted = { ...one, quote: one.quote || (lead?.quote ?? "") };
-      return { ...one, ...(await runClaim(quoted, locate(one), { prober, tree: after, demands })) };
+      return { ...one, ...(await runClaim(quoted, locate(one), after, { prober, demands })) };
     }),
   );
 }

@@ -202,11 +202,8 @@ export const unconfirmedText = ({ says, call }: Claim): string =>
 export async function runClaim(
   { says, quote }: WrittenClaim,
   call: Located | null,
-  {
-    prober,
-    tree,
-    demands,
-  }: { readonly prober: Prober; readonly tree: Tree; readonly demands: string },
+  tree: Tree,
+  { prober, demands }: { readonly prober: Prober; readonly demands: string },
 ): Promise<Claim> {
   return {
     says,

@@ -216,7 +216,7 @@ interface Voting extends Pick<ExaminedWork, "tree" | "demands"> {
 
 /** The vote on a patch that stays as it is. An objection counts only if Quorum can reproduce it. */
 export async function confirmVote(written: WrittenClaims, voting: Voting) {
-  const { prober, code, demands, isTold } = voting;
+  const { prober, code, isTold } = voting;
   const locate = locateCalls(prober, written);
   const [objections, remote, problems]: [Objection[], Claim[], string[]] = [[], [], []];
   const [decisions, accepted]: [Decision[], NonNullable<Vote["accepted"]>[number][]] = [[], []];
@@ -228,7 +228,7 @@ export async function confirmVote(written: WrittenClaims, voting: Voting) {
     }),
   );
   for (const one of written.claims) {
-    const claim = await runClaim(one, locate(one), { prober, tree: code, demands });
+    const claim = await runClaim(one, locate(one), code, voting);
     const { kind, others, isRare } = one;
     if (kind === "fault") {
       const { objection, problem } = await confirmObjection(claim, one.should, voting, isTold);
