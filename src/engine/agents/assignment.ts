@@ -10,7 +10,6 @@ import {
 } from "../../core/brief/text.ts";
 import { guideCharsMax, guidesText } from "../../core/context/agents-md-instructions.ts";
 import { isDocument } from "../../core/context/documents.ts";
-import { codeExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import type { Sources } from "../../core/context/file.ts";
 import { parseRef } from "../../core/context/parts.ts";
 import { lookUp } from "../../core/context/requests.ts";
@@ -298,16 +297,6 @@ export function overviewChars(
 export function refsToRead({ files }: Pick<Unit, "files">): Pick<Unit, "files" | "context"> {
   const code = files.filter((ref) => !isDocument(parseRef(ref)?.path ?? ""));
   return { files: code.length > 0 ? code : files, context: [] };
-}
-
-/** The code that changes and then, in the room that it leaves, the code around it. */
-export function codeOf(
-  { files, context }: Pick<Unit, "files" | "context">,
-  sources: Sources,
-  words: string,
-  charsMax: number,
-): string {
-  return codeExcerpts(files, sources, words, charsMax, context);
 }
 
 /** The conversation of a sample in an election. */

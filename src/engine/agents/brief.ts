@@ -13,6 +13,7 @@ import { openPointsOf, requirementsText, unitText } from "../../core/brief/text.
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { isSlip } from "../../core/comparison/script-output.ts";
 import { installSettings, unitFilesMax, unitLinesMax } from "../../core/config/settings.ts";
+import { codeExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import { faultsOfRefusedBriefs } from "../../core/election/briefs.ts";
 import type { Answer, TaskOf } from "../../core/election/election.ts";
@@ -65,7 +66,6 @@ import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 import {
   codeCharsFor,
-  codeOf,
   faultsSection,
   issueOf,
   issueSections,
@@ -223,7 +223,7 @@ export async function approvalAssignment(
   const [words, chars] = [issueOf(run), codeCharsFor(context, 5000)];
   const code = await read(tree, (sources) =>
     refs.files.length > 0
-      ? codeOf(refsWithTheorems(refs, context), sources, words, chars)
+      ? codeExcerpts(refsWithTheorems(refs, context).files, sources, words, chars)
       : repositoryOverview(sources, words, chars, { folder: run.started.project?.path }).text,
   );
   return {

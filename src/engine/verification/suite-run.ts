@@ -79,16 +79,10 @@ export async function runSuite(
   scope?: TestScope,
 ): Promise<SuiteOutcome> {
   const outcome = await tests(tree, time, scope);
-  switch (outcome.kind) {
-    case "unavailable":
-      return outcome;
-    case "limit":
-      return { kind: "limit", because: limitText(outcome) };
-    case "finished": {
-      const ran = { ...readOutcome(outcome, outcome.byExitCode), code: outcome.code };
-      return { kind: "ran", ran, output: outcome.output };
-    }
-  }
+  if (outcome.kind === "unavailable") return outcome;
+  if (outcome.kind === "limit") return { kind: "limit", because: limitText(outcome) };
+  const ran = { ...readOutcome(outcome, outcome.byExitCode), code: outcome.code };
+  return { kind: "ran", ran, output: outcome.output };
 }
 
 export interface ComparedRuns {

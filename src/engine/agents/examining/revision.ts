@@ -1,5 +1,6 @@
 // The agents of a revision: what its corrector and its voters are shown, and what its answer owes.
 import { numberedDiff } from "../../../core/comparison/readable-diff.ts";
+import { codeExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import type { Solution } from "../../../core/election/election.ts";
 import { solutionOf, type Revision } from "../../../core/election/revision.ts";
 import { lostLinesOf, omitsEdits, refitEdits, rejectedText } from "../../../core/patch/refit.ts";
@@ -19,7 +20,6 @@ import { openRounds } from "../../../features/review-comments/run/remarks.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import {
   codeCharsFor,
-  codeOf,
   searchesItself,
   type AgentAssignment,
   type UnitContext,
@@ -86,11 +86,11 @@ export async function correctorSections(
     .filter((one) => !words.includes(one));
   const { conflicts = [] } = run.units[index] ?? {};
   const rejected = startOf(revision, context).rejected.map(({ path }) => path);
-  const refs = { files: [...new Set([...conflicts, ...rejected])], context: [] };
+  const refs = [...new Set([...conflicts, ...rejected])];
   const code =
-    refs.files[0] &&
+    refs[0] &&
     (await context.read(whole, (sources) =>
-      codeOf(refs, sources, words, codeCharsFor(context, 12_000)),
+      codeExcerpts(refs, sources, words, codeCharsFor(context, 12_000)),
     ));
   return [
     ["the patch", patchText(whole, words, context)],

@@ -1,6 +1,6 @@
 // The assignment of writing code, and of a unit whose work is only tests. A try runs
 // types, tests and contracts.
-import { testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
+import { codeExcerpts, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import { isDocument } from "../../../core/context/documents.ts";
 import type { Patch, Suite, TaskOf } from "../../../core/election/election.ts";
 import { smallFixLinesMax } from "../../../core/election/revision.ts";
@@ -36,7 +36,6 @@ import { allEnded, requireRan, type RunSandbox } from "../../verification/sandbo
 import { testsNearIn } from "../../verification/verify-winner.ts";
 import {
   codeCharsFor,
-  codeOf,
   evidenceSections,
   isLargeUnit,
   issueOf,
@@ -344,7 +343,7 @@ async function onlyTestsAssignment(
     patches.tree(),
     (sources) =>
       [
-        ["code", codeOf({ files: unit.context, context: [] }, sources, words, chars)],
+        ["code", codeExcerpts(unit.context, sources, words, chars)],
         ["test files", testExcerpts(unit.files, sources, words, chars)],
       ] as const,
   );
