@@ -129,6 +129,10 @@ export function pickAnswer(entry: BookEntry, told: boolean, chance: Chance, i = 
   return answer ?? entry.right[0] ?? { text: "", weight: 0 };
 }
 
+/** Whether a ballot is right, errs on one item, or accepts nothing. */
+export const ballotSide = ({ book, chance }: BookQuestion) =>
+  drawWeighted(["right", "other", "none"] as const, (one) => book.choice[one], chance("ballot"));
+
 export interface BookQuestion {
   readonly book: Book;
   readonly prompt: Prompt;

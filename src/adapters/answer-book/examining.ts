@@ -5,7 +5,7 @@ import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import {
-  drawWeighted,
+  ballotSide,
   pickAnswer,
   type BookEntry,
   type BookQuestion,
@@ -118,9 +118,8 @@ export function voterReply(
   { patch, history }: TaskOf<"vote">,
   entry: UnitEntry,
 ): string {
-  const { book, prompt, chance } = asking;
-  const sides = ["right", "other", "none"] as const;
-  const side = drawWeighted(sides, (one) => book.choice[one], chance("ballot"));
+  const { prompt } = asking;
+  const side = ballotSide(asking);
   // A lead without a call stays until an agent withdraws it.
   const lifted = (history?.objections ?? []).flatMap((one) =>
     one.call ? [] : `lifted: ${one.says}`,

@@ -5,7 +5,7 @@ import { parsePath } from "../../core/tree.ts";
 import { usableShare, type Book, type BookAnswer, type BookEntry, type UnitEntry } from "./book.ts";
 import { answer, head, line, ownOdds, share, text } from "./format.ts";
 import type { SymbolTarget } from "./format1-symbols.ts";
-import { entryOf, type BookProblem, type ReportProblem } from "./resolve.ts";
+import { entryOf, totalWeight, type BookProblem, type ReportProblem } from "./resolve.ts";
 
 // What is written: requirements and plans as JSON, and one text for each step.
 
@@ -237,9 +237,6 @@ function briefsOf(requirements: BookEntry, plan: BookEntry): BookEntry {
   const retry = { right: usable * totalWeight(right), wrong: usable * totalWeight(wrong) };
   return { odds: { ...odds, ...retry }, retry, right, wrong };
 }
-
-const totalWeight = (answers: readonly BookAnswer[]): number =>
-  answers.reduce((n, a) => n + a.weight, 0);
 
 /** All answers, each with its probability as its weight. */
 const answersWithProbability = (entry: BookEntry) =>

@@ -5,14 +5,13 @@ import type { TaskOf } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Prompt } from "../../core/prompts/prompt.ts";
 import {
-  drawWeighted,
+  ballotSide,
   entryFor,
   pickAnswer,
   usableShare,
   type Book,
   type BookEntry,
   type BookQuestion,
-  type Chance,
   type Odds,
   type UnitEntry,
 } from "./book.ts";
@@ -80,8 +79,7 @@ function briefReply(asking: BookQuestion): Reply {
   const entry = unit ? entryFor(book, unit)?.brief : briefEntryOf(asking);
   const title = unit?.title ?? part;
   if (!entry) return no(`has no entry for a brief${title === null ? "" : ` for "${title}"`}`);
-  if (task.role === "approval")
-    return reply(approvalBallot(task, entry, book.choice, chance), entry.odds);
+  if (task.role === "approval") return reply(approvalBallot(task, entry, asking), entry.odds);
   const tried = triedIn(prompt);
   const stands = entry.right.find(({ text }) => text === tried);
   if (stands) return reply(stands.text, entry.odds, "as it is");
@@ -147,17 +145,9 @@ function patchReply(
 // The book's ballots: they judge by what it calls right, never by position or count, and may err.
 
 /** Whether the ballot accepts each item, given whether it should. */
-function castBallot(
-  truth: readonly boolean[],
-  odds: Book["choice"],
-  chance: Chance,
-): readonly boolean[] {
-  const side = drawWeighted(
-    ["right", "other", "none"] as const,
-    (one) => odds[one],
-    chance("ballot"),
-  );
-  const mistaken = side === "other" ? Math.floor(chance("mistake") * truth.length) : -1;
+function castBallot(truth: readonly boolean[], asking: BookQuestion): readonly boolean[] {
+  const side = ballotSide(asking);
+  const mistaken = side === "other" ? Math.floor(asking.chance("mistake") * truth.length) : -1;
   return truth.map((right, i) => side !== "none" && right !== (i === mistaken));
 }
 
@@ -165,14 +155,13 @@ function castBallot(
 function approvalBallot(
   { briefs }: TaskOf<"approval">,
   entry: BookEntry,
-  odds: Book["choice"],
-  chance: Chance,
+  asking: BookQuestion,
 ): string {
   const rights = entry.right.map(({ text }) => readBrief(text, []));
   const truth = briefs.map((brief) =>
     rights.some((one) => one.ok && isSameBrief(brief, one.value)),
   );
-  const votes = castBallot(truth, odds, chance);
+  const votes = castBallot(truth, asking);
   const letters = (vote: boolean) => votes.flatMap((one, i) => (one === vote ? letterOf(i) : []));
   return [
     `demand: what the issue asks => ${letters(true)

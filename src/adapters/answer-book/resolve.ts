@@ -80,9 +80,9 @@ function checkOdds(
   at: BookProblem["at"],
   report: ReportProblem,
 ): void {
-  if (sum(Object.values(odds)) === 0) report([...at, "odds"], "all shares are 0");
-  if (sum(right.map((a) => a.weight)) === 0) report([...at, "right"], "all weights are 0");
-  if (odds.wrong > 0 && sum(wrong.map((a) => a.weight)) === 0) {
+  if (Object.values(odds).every((n) => n === 0)) report([...at, "odds"], "all shares are 0");
+  if (totalWeight(right) === 0) report([...at, "right"], "all weights are 0");
+  if (odds.wrong > 0 && totalWeight(wrong) === 0) {
     const advice = 'write a wrong answer, or "odds: { wrong: 0 }"';
     report(at, `wrong answers have a share of ${odds.wrong} but there is none to draw; ${advice}`);
   }
@@ -131,4 +131,6 @@ function textOf(
 }
 
 const quoteStart = (text: string): string => JSON.stringify(text.slice(0, 60));
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+export const totalWeight = (answers: readonly BookAnswer[]): number =>
+  answers.reduce((n, a) => n + a.weight, 0);
