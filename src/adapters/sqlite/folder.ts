@@ -14,7 +14,7 @@ import {
 import { openDays } from "./daily-spending.ts";
 import { eraserOf } from "./forget.ts";
 import { insertRun, storedRunsOf } from "./hash-chain.ts";
-import { openInbox } from "./inbox.ts";
+import { openInbox, type SqliteInbox } from "./inbox.ts";
 import { lockJournal, openJournal, type SqliteJournal } from "./journal.ts";
 import { openTakeovers, openWelcomes } from "./takeovers-and-welcomes.ts";
 
@@ -45,7 +45,7 @@ export function openFolder(folder: string) {
 
 function openFiles(folder: string) {
   const journal = openJournal(join(folder, files.journal));
-  const inbox = openInbox(join(folder, files.inbox));
+  const inbox: SqliteInbox = openInbox(join(folder, files.inbox));
   const days = openDays(join(folder, files.day));
   const takeovers = openTakeovers(join(folder, files.takeover));
   const welcomes = openWelcomes(join(folder, files.welcome));

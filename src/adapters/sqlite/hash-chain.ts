@@ -12,8 +12,7 @@ import {
   type StoredRun,
   type StoredRuns,
 } from "../../engine/journal/chain.ts";
-import { causeOf } from "../../engine/log.ts";
-import { lastingError } from "../../engine/ports.ts";
+import { readable } from "./guard.ts";
 
 /**
  * `chain` has each run's whole last hash, which covers all its records. A record's own hash only
@@ -148,22 +147,13 @@ export function storedRunsOf(db: DatabaseSync, file: string): StoredRuns {
     return { run, version, ended, chain, records };
   }
 
-  async function reading<T>(work: () => T): Promise<T> {
-    try {
-      return work();
-    } catch (cause) {
-      const message = `the journal ${file} is damaged: ${causeOf(cause)}. Restore it from a backup`;
-      throw lastingError(message, cause);
-    }
-  }
-
   return {
-    ids: () =>
-      reading(() => [
+    ids: async () =>
+      readable(file, () => [
         ...(isChained ? column(orphans) : []),
         ...column("select id from run order by number"),
       ]),
-    stored: (run) => reading(() => stored(run)),
+    stored: async (run) => readable(file, () => stored(run)),
   };
 }
 

@@ -31,7 +31,7 @@ interface PendingDelivery extends QueuedDelivery {
   readonly tries: number;
 }
 
-interface SqliteInbox extends Inbox {
+export interface SqliteInbox extends Inbox {
   holds(delivery: string): boolean;
   seen(semanticPrefix: string, since: Instant): boolean;
   prune(before: Instant): void;

@@ -17,6 +17,7 @@ import {
 } from "../../engine/ports.ts";
 import { redactedEvent } from "../../engine/secrets.ts";
 import { openDisk } from "./flush-to-disk.ts";
+import { damagedError, readable } from "./guard.ts";
 import { chainOlderEvents, chainSchema, linksMax, openChains, type Link } from "./hash-chain.ts";
 import { archiveOf } from "./reader.ts";
 
@@ -201,9 +202,9 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
       damagedError(file, `of ${entry.version} events of the run ${run} only ${there} are there`);
     let after = 0;
     for (;;) {
-      const found = readable(() => page.all(number, after, chunkRows));
+      const found = readable(file, () => page.all(number, after, chunkRows));
       for (const row of found) {
-        const events = readable(() => JSON.parse(String(row["body"])) as readonly Event[]);
+        const events = readable(file, () => JSON.parse(String(row["body"])) as readonly Event[]);
         if (after + events.length !== Number(row["version"])) throw missing(after);
         after += events.length;
         yield events;
@@ -213,16 +214,10 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
     if (after !== entry.version) throw missing(after);
   }
 
-  function readable<T>(work: () => T): T {
-    try {
-      return work();
-    } catch (error) {
-      throw damagedError(file, error instanceof Error ? error.message : String(error));
-    }
-  }
-
   const ids = (sql: string): RunId[] =>
-    readable(() => db.prepare(sql).all()).flatMap((row) => parseRunId(String(row["id"])) ?? []);
+    readable(file, () => db.prepare(sql).all()).flatMap(
+      (row) => parseRunId(String(row["id"])) ?? [],
+    );
 
   return {
     append: (run, seen, events) => orGiveUp(() => write(run, seen, events)),
@@ -283,9 +278,6 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
 /** The least text that is greater than every one with this beginning; the beginning is ASCII. */
 const prefixEnd = (prefix: string): string =>
   prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
-
-const damagedError = (file: string, what: string): OutsideError =>
-  lastingError(`the journal ${file} is damaged: ${what}. Restore it from a backup`);
 
 /** The database, chained, for this process alone. Throws OutsideError when another one has it. */
 export function lockJournal(file: string): DatabaseSync {
