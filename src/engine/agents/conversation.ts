@@ -162,20 +162,7 @@ interface Progress {
   readonly memory: NonNullable<Dialogue["memory"]>;
 }
 
-interface Conversation {
-  readonly assignment: Dialogue;
-  readonly context: Surroundings;
-  readonly nonce: string;
-  readonly tools: readonly ToolName[];
-  readonly draft: AgentDraft;
-  /** Null where the agent can only read. */
-  readonly workspace: Workspace | null;
-  /** Characters that the turns may hold. */
-  readonly free: number;
-  /** Quoted sections of the question that its first messages lack. The next turn brings them. */
-  readonly news: string[];
-  readonly progress: Progress;
-}
+type Conversation = Omit<Awaited<ReturnType<typeof beginConversation>>, "prompt">;
 
 /**
  * Calls `work` with the characters that its conversation may hold. The model's window may be
@@ -239,7 +226,8 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
   const draft = assignment.draft ?? openDraft(assignment.tree?.() ?? about.tree);
   const mayRun = sandbox !== null && !assignment.opening && !assignment.readsOnly && replies !== 1;
   const shellSeconds = commandLimitMs(limits) / 1000;
-  const workspace = mayRun
+  // Null where the agent can only read.
+  const workspace: Workspace | null = mayRun
     ? { name: terms.workspace, draft, sandbox, limitSeconds: shellSeconds }
     : null;
   const own: ToolName[] = ownTools.filter((name) => assignment.tools?.[name]);
@@ -284,6 +272,7 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
     ...(mayRun && { tools: describeTools(tools) }),
     outputTokensMax,
   };
+  // Characters that the turns may hold.
   const free = room + guides[1].length - messages.system.length - messages.user.length;
   return { prompt, assignment, context, nonce, tools, draft, workspace, free, news, progress };
 }
@@ -291,6 +280,7 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
 /**
  * A conversation that goes on under another question keeps its first messages while they fit, so
  * that the provider's cache holds. What has been found out since is told at its end.
+ * @returns in `news`, the quoted sections that the first messages lack. The next turn brings them.
  */
 function keepOpening(
   progress: Progress,

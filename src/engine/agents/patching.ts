@@ -445,14 +445,13 @@ function flagEdits(
   );
   const excess = findExcessFiles(context, byHand, moves.size + docs);
   if (excess) return failTry(spoilSample("format", excess), excess);
-  const ownDiff = movesText(moves) + diffOf(withMoves(tree, moves), byHand);
+  const moved = withMoves(tree, moves);
+  const ownDiff = movesText(moves) + diffOf(moved, byHand);
   const diff = clipText(ownDiff, diffCharsMax) + showGenerated(tree, made, built, generation);
-  const lines = changedLines(withMoves(tree, moves), byHand);
+  const lines = changedLines(moved, byHand);
   const stale = generation?.stale ?? [];
   const whole = treeAfterEdits(tree, withoutGenerated(context.beside ?? [], [...regenerated]));
-  const isCut =
-    ownDiff.length > diffCharsMax &&
-    orderedDiff(withMoves(tree, moves), byHand).length > diffCharsMax;
+  const isCut = ownDiff.length > diffCharsMax && orderedDiff(moved, byHand).length > diffCharsMax;
   const patchLinesMax = linesAllowed(context, byHand);
   const change = { role, changes, moves, stale, isCut, patchLinesMax };
   const flags = flagWithGenerated(

@@ -100,28 +100,19 @@ export async function runCalls(patch: Patch, written: WrittenClaims, examining: 
 /** @returns the examination, and what its author should hear about the rest of its answer. */
 export async function confirmClaims(patch: Solution, written: WrittenClaims, examining: Examining) {
   const { prober, taken, marks } = examining;
-  const [confirming, probes] = [withTrees(patch, examining), probesOf(examining)];
+  const [confirming, probes] = [withTrees(patch, written, examining), probesOf(examining)];
   await runCalls(patch, written, examining);
   const claims = await runClaims(written, confirming);
   const isSound = (one: RunClaim): boolean =>
     isShown(one, prober) && (one.kind !== "decision" || one.others.length > 0);
   const of = (kind: RunClaim["kind"]) => claims.filter((one) => one.kind === kind && isSound(one));
-  const found = await confirmFaults(
-    claims,
-    earlierOf(confirming)?.dismissed ?? [],
-    written.lifted ?? [],
-    confirming,
-  );
+  const found = await confirmFaults(claims, earlierOf(confirming)?.dismissed ?? [], confirming);
   const { faults, unshown, dismissed, lifted, undone } = found;
   marks.keep([...found.left, ...found.remote]);
   const listed = [...faults, ...dismissed, ...found.remote, ...of("decision"), ...of("surprise")];
   const remote = [...found.remote, ...(await marks.leftIn(confirming.after, listed))];
   const accepted = withoutClaims(of("surprise"), found.left);
-  const { surprises, outdated } = await confirmSurprises(
-    accepted,
-    written.lifted ?? [],
-    confirming,
-  );
+  const { surprises, outdated } = await confirmSurprises(accepted, confirming);
   // The next voters see what the calls of all faults give now.
   const called = [
     ...faults.map((one) => ({ ...one, kind: "fault" }) as const),
@@ -203,7 +194,11 @@ function runClaims(written: WrittenClaims, { task, prober, after, demands }: Con
 const treeOf = (tree: Tree, edits: readonly Edit[]): Tree =>
   applyEdits(tree, edits).ok ? treeAfterEdits(tree, edits) : tree;
 
-function withTrees(patch: Solution, examining: Examining): Confirming {
+function withTrees(
+  patch: Solution,
+  { lifted = [] }: WrittenClaims,
+  examining: Examining,
+): Confirming {
   const { taken, tree } = examining;
   const wholeOf = ({ edits, suite }: Solution) =>
     treeOf(tree, combineEdits(edits, suite?.edits ?? []));
@@ -212,7 +207,7 @@ function withTrees(patch: Solution, examining: Examining): Confirming {
   const newOptionIn = openNewOptions(tree, examining.demands, patch.diff);
   const usesNewOption: Correction["usesNewOption"] = ({ input, script }) =>
     newOptionIn([...setupFor(input, script), input].join("\n")) !== undefined;
-  return { ...examining, before, after, isCorrected, usesNewOption };
+  return { ...examining, before, after, isCorrected, lifted, usesNewOption };
 }
 
 /** What the last examination of this patch left, also where that was in an earlier election. */
@@ -225,12 +220,8 @@ const listClaims = (heading: string, some: readonly Claim[]): readonly string[] 
  * A surprise holds if its call gives another result today. Earlier ones run again: where the result
  * has changed since, the sentence is `outdated`, and only the comparison reports the call.
  */
-async function confirmSurprises(
-  claimed: readonly Claim[],
-  lifted: readonly string[],
-  confirming: Confirming,
-) {
-  const { prober, tree, after } = confirming;
+async function confirmSurprises(claimed: readonly Claim[], confirming: Confirming) {
+  const { prober, tree, after, lifted } = confirming;
   const [surprises, outdated]: [Surprise[], Claim[]] = [[], []];
   for (const claim of claimed) {
     const before = claim.call ? (await prober.run(claim.call, tree, false)).result : "";

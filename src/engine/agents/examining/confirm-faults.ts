@@ -35,12 +35,14 @@ import { hasResult, isShown, unconfirmedText, type Prober } from "./probe-tool.t
 /** A written claim, with its call's result on the agent's patch. */
 export type RunClaim = Claim & Pick<WrittenClaim, "kind" | "others" | "should" | "isRare">;
 
-/** The code of a patch before and after an agent's edits. */
+/** The code of a patch before and after an agent's answer. */
 export interface Correction {
   readonly before: Tree;
   readonly after: Tree;
   /** The agent has changed code or tests. */
   readonly isCorrected: boolean;
+  /** The keys of the leads that the agent withdraws. */
+  readonly lifted: readonly string[];
   /** Today's code ignores an option that the patch brings, so no caller relies on that result. */
   usesNewOption(call: Pick<Call, "input" | "script">): boolean;
 }
@@ -54,18 +56,16 @@ type Confirming = Probing & Pick<ExaminedWork, "syntax"> & Correction & { readon
 
 /**
  * @param earlier the objections that the last agent left, also in an earlier election.
- * @param lifted the keys of the leads that the agent withdraws.
  * @returns `left` has the objections that are new, `dismissed` all that are not corrected, and
  * `unshown` what the agent is told of each claim that shows nothing.
  */
 export async function confirmFaults(
   claims: readonly RunClaim[],
   earlier: readonly Objection[],
-  lifted: readonly string[],
   confirming: Confirming,
 ) {
   const own = await confirmOwnFaults(claims, confirming);
-  const leads = await confirmLeads(own.faults, earlier, lifted, confirming);
+  const leads = await confirmLeads(own.faults, earlier, confirming);
   const { undone, broken } = await findUndone(confirming);
   const left = [...own.left, ...broken, ...(await findRegressions(claims, confirming))];
   const rare = keepsCode(confirming) && ({ isRare: true } as const);
@@ -160,10 +160,9 @@ async function confirmOwnFaults(claims: readonly RunClaim[], confirming: Confirm
 async function confirmLeads(
   own: readonly Fault[],
   earlier: readonly Objection[],
-  lifted: readonly string[],
   confirming: Confirming,
 ) {
-  const { task, prober, after, isCorrected } = confirming;
+  const { task, prober, after, isCorrected, lifted } = confirming;
   const [faults, open, gone]: [Fault[], Objection[], Claim[]] = [[...own], [], []];
   const doubted: Lead[] = [];
   for (const lead of distinctClaims([

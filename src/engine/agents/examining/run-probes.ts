@@ -35,14 +35,12 @@ export async function runProbe({ harness, script }: Probe, { tree, sandbox }: Si
   const first = requireRan(await sandbox.command(job, time));
   // The harness itself ends a row that hangs, so a job that runs out of time has a slow machine.
   const isLate = first.kind === "limit" && first.which === "wall";
-  const {
-    output,
-    ms,
-    savedMs = 0,
-  } = isLate ? requireRan(await sandbox.command(job, time, true)) : first;
+  const last = isLate ? requireRan(await sandbox.command(job, time, true)) : first;
   const read =
-    "rowsIn" in harness ? { rows: harness.rowsIn(output), ended: true, noise: "" } : null;
-  return { ...(read ?? readRows(output)), ms: ms - savedMs };
+    "rowsIn" in harness
+      ? { rows: harness.rowsIn(last.output), ended: true, noise: "" }
+      : readRows(last.output);
+  return { ...read, ms: last.ms - (last.savedMs ?? 0) };
 }
 
 /** Repeats a run with more time if it stopped a row that is only slow. A hang gets no more. */
