@@ -90,6 +90,10 @@ export class OutsideError extends Error {
 export const lastingError = (message: string, cause?: unknown): OutsideError =>
   new OutsideError(message, { outcome: "none", lasting: true, cause });
 
+/** Nothing was done, and trying again may help. */
+export const passingError = (message: string): OutsideError =>
+  new OutsideError(message, { outcome: "none" });
+
 /** For `catch`: turns a lasting OutsideError into a value, and throws any other error again. */
 export const ifLasting =
   <T>(handle: (error: OutsideError) => T) =>
@@ -107,7 +111,7 @@ export interface Clock {
   at(when: Instant, wake: () => void): () => void;
 }
 
-interface RunKept {
+export interface RunKept {
   readonly run: RunId;
   readonly ended: boolean;
 }

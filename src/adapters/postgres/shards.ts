@@ -2,7 +2,7 @@
 import pLimit from "p-limit";
 import type { RunId } from "../../core/run/names.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { passingError } from "../../engine/ports.ts";
 import type { Database } from "./database.ts";
 import { shardOf, shards } from "./schema.ts";
 import type { Member } from "./worker-lease.ts";
@@ -20,7 +20,7 @@ export class OwnedShards {
   /** Throws OutsideError for another worker's repository. */
   demand(repository: number): void {
     if (this.has(repository)) return;
-    throw new OutsideError(`another worker owns the repository ${repository}`, { outcome: "none" });
+    throw passingError(`another worker owns the repository ${repository}`);
   }
 
   /** Keeps the repository's shard here. @returns a function that ends this; call it once. */

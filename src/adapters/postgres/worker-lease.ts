@@ -3,7 +3,7 @@
 // runs, so it needs time to stop.
 import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
-import { OutsideError } from "../../engine/ports.ts";
+import { OutsideError, passingError } from "../../engine/ports.ts";
 import type { Database } from "./database.ts";
 
 export interface Member {
@@ -45,7 +45,7 @@ export async function joinWorkers(
 
   function lose(because: string): void {
     clearInterval(timer);
-    end.abort(new OutsideError(`this worker's lease has ended: ${because}`, { outcome: "none" }));
+    end.abort(passingError(`this worker's lease has ended: ${because}`));
   }
 
   function holds(): boolean {

@@ -19,7 +19,7 @@ import type { Event } from "../../core/run/event.ts";
 import { parseRunId } from "../../core/run/names.ts";
 import { parseRecord, type Archive, type JournalHead } from "../../engine/journal/archive.ts";
 import type { StoredRuns } from "../../engine/journal/chain.ts";
-import { lastingError, OutsideError, type Journal } from "../../engine/ports.ts";
+import { lastingError, passingError, type Journal, type OutsideError } from "../../engine/ports.ts";
 import { makeGuard } from "./guard.ts";
 import { storedRunsOf } from "./hash-chain.ts";
 
@@ -73,7 +73,7 @@ function copyWhole(file: string, copy: string, copyOne: CopyFile): void {
     if (before === null ? after === null : after !== null && before.equals(after)) return;
   }
   const what = `the journal ${file} is written faster than it can be read; try again later`;
-  throw new OutsideError(what, { outcome: "none" });
+  throw passingError(what);
 }
 
 /** The owner removes its log when it ends: then the headers differ, and there is another round. */

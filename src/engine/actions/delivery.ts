@@ -12,7 +12,7 @@ import type { DeliveredPart, PushedResult } from "../../core/run/event.ts";
 import { draftBranch } from "../../core/run/names.ts";
 import type { Delivery, Run } from "../../core/run/state.ts";
 import { commitByRules } from "../../features/conventions/engine.ts";
-import { lastingError, OutsideError } from "../ports.ts";
+import { lastingError, OutsideError, passingError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { closeUntouchedPull } from "./cleanup.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
@@ -70,7 +70,7 @@ export async function commitResult(
     context,
   );
   if (pushed.ok) return ok({ ...draft, head: pushed.value });
-  throw new OutsideError(`GitHub does not show yet where ${branch} moved`, { outcome: "none" });
+  throw passingError(`GitHub does not show yet where ${branch} moved`);
 }
 
 /** Where the base has moved away from under every result, the first one's own commit serves. */

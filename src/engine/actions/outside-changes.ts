@@ -6,7 +6,7 @@ import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
-import { OutsideError, type PullState } from "../ports.ts";
+import { OutsideError, passingError, type PullState } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { GitHubContext, TreeContext } from "./context.ts";
 
@@ -79,7 +79,7 @@ export async function detectBranchMove({
  */
 export function missingBranchEvent(run: Run, now: Instant): EventOf<"lineMoved"> {
   if (now < run.branch.openedAt + run.started.pace.quietMs) {
-    throw new OutsideError("GitHub does not show the target branch yet", { outcome: "none" });
+    throw passingError("GitHub does not show the target branch yet");
   }
   return { kind: "lineMoved", at: now, head: null };
 }
@@ -92,15 +92,13 @@ export async function adoptMerge(
 ): Promise<EventOf<"merged" | "lineMoved">[]> {
   const commit = pull.mergeCommit;
   if (commit === null) {
-    throw new OutsideError("GitHub does not name the merge commit yet", { outcome: "none" });
+    throw passingError("GitHub does not name the merge commit yet");
   }
   const seen = await github.head(run.branch.name);
   if (seen === null) return [missingBranchEvent(run, now())];
   const { heads } = run.branch;
   if (seen !== commit && heads.includes(seen) && heads.indexOf(seen) >= heads.indexOf(commit)) {
-    throw new OutsideError("GitHub still shows an older head of the target branch", {
-      outcome: "none",
-    });
+    throw passingError("GitHub still shows an older head of the target branch");
   }
   return [{ kind: "merged", at: now(), unit, head: pull.head, commit, line: seen }];
 }

@@ -16,7 +16,7 @@ import { runsWorkflows } from "../../core/run/unit/terms.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import type { PolledCi } from "../../features/red-ci/engine.ts";
 import { pollNewReviews, pollUnmetRequests } from "../../features/review-comments/engine.ts";
-import { lastingError, OutsideError, type PullState } from "../ports.ts";
+import { lastingError, passingError, type OutsideError, type PullState } from "../ports.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {
   adoptMerge,
@@ -93,7 +93,7 @@ type FoundPull = PullState & { readonly number: number };
 type Reading = Reviews & { readonly head: Sha; readonly ci: PolledCi };
 
 const lagError = (pull: number): OutsideError =>
-  new OutsideError(`#${pull} does not show its latest change yet`, { outcome: "none" });
+  passingError(`#${pull} does not show its latest change yet`);
 
 const closedText = (pull: number): string =>
   `somebody closed #${pull}; \`/quorum retry\` opens it again`;

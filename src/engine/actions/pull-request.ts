@@ -16,7 +16,7 @@ import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { commitByRules } from "../../features/conventions/engine.ts";
 import { commitsOfPush } from "../../features/editor/engine/actions.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
-import { lastingError, OutsideError, type PullDraft } from "../ports.ts";
+import { lastingError, passingError, type PullDraft } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {
@@ -69,7 +69,7 @@ export async function pushUnit(
   if (pushed.ok) return [{ kind: "pushed", at: now(), unit, attempt, head: pushed.value, onto }];
   const head = await github.head(branch);
   if (head === state.branch) {
-    throw new OutsideError(`GitHub does not show yet where ${branch} moved`, { outcome: "none" });
+    throw passingError(`GitHub does not show yet where ${branch} moved`);
   }
   const earlier = await recognizeOwnPush(unit, head, context);
   if (earlier) return [earlier];
@@ -127,7 +127,7 @@ export async function openUnitPull(
   const made = await github.propose(draft);
   if (made.ok) return [{ ...opened, at: now(), pull: made.value }];
   if (made.error.mayLag && isJustPushed(context, state)) {
-    throw new OutsideError(`GitHub does not show ${draft.head} yet`, { outcome: "none" });
+    throw passingError(`GitHub does not show ${draft.head} yet`);
   }
   const detail = `${made.error.because}; \`/quorum retry\` tries it again`;
   return [await diagnoseDisplacement(unit, { because: "pull closed", detail }, context)];
@@ -156,8 +156,7 @@ export async function mergeUnit(
     const pull = await github.pull(pass.pull);
     if (pull.state === "merged") return adoptMerge(unit, pull, context);
     if (target !== null && run.branch.heads.includes(target)) {
-      const message = "GitHub still shows an older head of the target branch";
-      throw new OutsideError(message, { outcome: "none" });
+      throw passingError("GitHub still shows an older head of the target branch");
     }
     const at = now();
     return [
@@ -203,7 +202,7 @@ async function findMovedBranch(
     return [{ kind: "lineMoved", at: now(), head: target }];
   }
   const message = "GitHub refused the merge because a head moved, and does not show yet which";
-  throw new OutsideError(message, { outcome: "none" });
+  throw passingError(message);
 }
 
 export async function dequeueUnit(

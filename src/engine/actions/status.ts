@@ -7,7 +7,7 @@ import { hasAgentsAtWork, progressOf } from "../../core/run/poll-and-status-inte
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
 import { publishVote } from "../../features/vote/engine/pull-requests.ts";
 import { liveStatusOf, workInProgress } from "../loop/live-status.ts";
-import { OutsideError } from "../ports.ts";
+import { ifLasting } from "../ports.ts";
 import type { ActionContext, ActionOutcome, GitHubContext } from "./context.ts";
 
 export async function publishStatus(
@@ -48,12 +48,8 @@ async function postNotices({ run, github }: GitHubContext, status: number) {
   // After a crash or a failure, the status comment may have been created without these words.
   const isCreated = run.published === null && run.resumedAt === null && !run.retries.has("publish");
   for (const { marker, body, pull } of isCreated ? [] : notices.comments) {
-    try {
-      await github.comment(pull ?? number, marker, body);
-    } catch (error) {
-      // A locked conversation takes no new comment, which is no reason to block the run.
-      if (!(error instanceof OutsideError && error.lasting)) throw error;
-    }
+    // A locked conversation takes no new comment, which is no reason to block the run.
+    await github.comment(pull ?? number, marker, body).catch(ifLasting(() => {}));
   }
   return { asked: notices.asked };
 }

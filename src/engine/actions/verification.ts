@@ -31,7 +31,7 @@ import { starterIn } from "../../features/new-project/run.ts";
 import { judgeWithProofs } from "../../features/proofs/engine.ts";
 import { hasSpentShare, type SetupAgent } from "../../features/setup-agent/engine/agent.ts";
 import { Aborted } from "../loop/loaded-run.ts";
-import { OutsideError } from "../ports.ts";
+import { passingError } from "../ports.ts";
 import { treeDigest } from "../tree/digest.ts";
 import { withFiles } from "../tree/trees.ts";
 import type { SetupMeans } from "../verification/find-tests.ts";
@@ -102,7 +102,7 @@ export async function testBase(
       asksQuestion(run.started.issue);
     return [{ ...event, because: result.because, ...(mayAnswer && { mayAnswer }) }];
   }
-  throw new OutsideError(result.because, { outcome: "none" });
+  throw passingError(result.because);
 }
 
 /** Lets the brief and the early solutions begin while a long suite runs. */
@@ -329,8 +329,7 @@ async function takeReadings(
   const list: MeasureReading[] = [];
   for (const { requirement, measure: wanted, command } of of) {
     const outcome = await runJob(sandbox, { tree, project, command, setup, limitMs, signal });
-    if (outcome.kind === "unavailable")
-      throw new OutsideError(outcome.because, { outcome: "none" });
+    if (outcome.kind === "unavailable") throw passingError(outcome.because);
     list.push({ requirement, ...readingOf(outcome, wanted.metric) });
   }
   return list;

@@ -16,7 +16,7 @@ import type { CallModel } from "../agents/agents.ts";
 import { needsRaisedLimit, withRaisedLimit } from "../agents/temperature-and-reasoning.ts";
 import { recordWait } from "../limits/wait-reports.ts";
 import { Aborted } from "../loop/loaded-run.ts";
-import { OutsideError } from "../ports.ts";
+import { OutsideError, passingError } from "../ports.ts";
 import { wait } from "../wait.ts";
 import {
   callModel,
@@ -150,7 +150,7 @@ async function callWithinBudget(
   if (wasRaised || !needsRaisedLimit(prompt, reply)) return reply;
   loaded.raisedLimits.add(drawn.model);
   const cause = `${agent.modelName}: ${thinkingUsedUpText(prompt.outputTokensMax)}`;
-  throw new OutsideError(`${cause}; it is now ${sent().outputTokensMax}`, { outcome: "none" });
+  throw passingError(`${cause}; it is now ${sent().outputTokensMax}`);
 }
 
 function requireDue({ action, loaded, unit }: Agent): void {

@@ -2,7 +2,7 @@
 import type { BudgetLimit, SpendSum } from "../../core/run/spend.ts";
 import { budgetOf, type Run } from "../../core/run/state.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
-import { OutsideError, type Ports } from "../ports.ts";
+import { OutsideError, passingError, type Ports } from "../ports.ts";
 import { DayLedger } from "./daily-limits.ts";
 import { addSums } from "./reasoning-headroom.ts";
 
@@ -105,7 +105,7 @@ export async function reserveDay(
     measure === "tokens" ? `${sum} tokens` : `$${microUsdText(sum)}`;
   const name = `today's budget of this repository, ${format(limit)},`;
   if (inFlight[measure] - most[measure] >= 1) {
-    throw new OutsideError(`${name} is promised to calls in flight`, { outcome: "none" });
+    throw passingError(`${name} is promised to calls in flight`);
   }
   const key = measure === "tokens" ? "repositoryDayTokens" : "repositoryDayUsd";
   const because =

@@ -2,13 +2,11 @@
 import type { Instant } from "../../core/kernel.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
-import { OutsideError, type Journal, type Version } from "../ports.ts";
+import { OutsideError, type Journal, type RunKept, type Version } from "../ports.ts";
 import { NotLoaded } from "./fold.ts";
 
-export interface JournalHead {
-  readonly run: RunId;
+export interface JournalHead extends RunKept {
   readonly version: Version;
-  readonly ended: boolean;
 }
 
 /** Both methods reject with OutsideError. */

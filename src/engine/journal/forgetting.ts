@@ -1,6 +1,7 @@
 // Chooses the runs to forget. A parent and its children are always forgotten together.
 import { orElse, type Instant } from "../../core/kernel.ts";
 import type { RunId } from "../../core/run/names.ts";
+import type { RunKept } from "../ports.ts";
 import { parseRecord } from "./archive.ts";
 
 /** Whose data; all of it where neither is given. */
@@ -17,7 +18,7 @@ export interface ForgottenRun {
 /** Every method rejects with OutsideError. */
 export interface RunEraser {
   /** The runs that are not forgotten, oldest first. */
-  kept(): Promise<readonly { readonly run: RunId; readonly ended: boolean }[]>;
+  kept(): Promise<readonly RunKept[]>;
   /** The bodies of a run's first and last record; empty where there is none. */
   outerRecords(run: RunId): Promise<readonly [first: string, last: string]>;
   /** Deletes the events of all these runs or of none. Ids and last hashes stay. */
@@ -41,10 +42,8 @@ interface NamedRepository {
   readonly name: string;
 }
 
-interface RunFacts {
-  readonly run: RunId;
+interface RunFacts extends RunKept {
   readonly repository: NamedRepository;
-  readonly ended: boolean;
   readonly installation: number | null;
   readonly parent: RunId | null;
   /** The time of its last event. Infinity if that or its start, with its owner, cannot be read. */

@@ -1,6 +1,6 @@
 // Recovery from journal errors: all runs are unloaded and, after a pause, resumed as after a crash.
 import type { Log } from "../log.ts";
-import { OutsideError, type Clock, type Journal } from "../ports.ts";
+import { passingError, type Clock, type Journal, type OutsideError } from "../ports.ts";
 
 /** How long the journal is left alone after it failed. */
 const pauseMs = 5000;
@@ -61,4 +61,4 @@ export function openRecovery(
 
 /** Thrown to a caller whose fact or reservation is in no journal. */
 export const notRecordedError = (): OutsideError =>
-  new OutsideError("the journal could not be written; nothing was done", { outcome: "none" });
+  passingError("the journal could not be written; nothing was done");

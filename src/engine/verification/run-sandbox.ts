@@ -31,6 +31,7 @@ import {
   type TestScope,
   type TrialSandbox,
 } from "./sandbox.ts";
+import type { ScriptCheck } from "./test-script.ts";
 
 const isPart = (scope: TestScope): boolean => scope === "part" || scope === "part alone";
 
@@ -55,12 +56,7 @@ export interface ActionSandbox extends RunSandbox {
   /** For trying test commands: `tests` reuses the outcome of the one that is chosen. */
   readonly trials: TrialSandbox;
   /** A command of the test script, which includes the build that it needs. */
-  readonly step: (
-    command: string,
-    tree: Tree,
-    time: number,
-    base?: Tree,
-  ) => Promise<SandboxOutcome>;
+  readonly step: ScriptCheck["run"];
 }
 
 /**

@@ -5,7 +5,7 @@ import { deserialize, serialize } from "node:v8";
 import { PgBoss } from "pg-boss";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { passingError } from "../../../engine/ports.ts";
 import type { Database, Query } from "../database.ts";
 import type { Member } from "../worker-lease.ts";
 
@@ -95,7 +95,7 @@ export async function openQueue(place: QueueWorker) {
         if (jobs.length === 0) return false;
         // The lease may have ended since this step began. The rollback leaves the jobs to others.
         if ((await query(lockWorker, [member.id])).length === 0)
-          throw new OutsideError("this worker's lease has ended", { outcome: "none" });
+          throw passingError("this worker's lease has ended");
         const ids = jobs.map(({ id }) => id);
         const claimed = await query<{ id: string }>(claimJobs, [ids, member.id]);
         const unwanted = ids.filter((id) => !claimed.some((row) => row.id === id));
