@@ -151,8 +151,6 @@ export interface PropertyRunner {
   readonly library: Library;
   /** Installs the library outside the tree; absent where it is a dependency of Quorum. */
   readonly install?: Install;
-  /** The program, by path. */
-  readonly files?: Readonly<Record<string, string>>;
   /** The languages whose `programs` folders hold the program. */
   readonly programs?: readonly string[];
   /** A constant: the shell words that start it. */

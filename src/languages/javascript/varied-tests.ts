@@ -168,7 +168,7 @@ function isTestOfItsOwn(node: SyntaxNode, { text, within, hasTests, symbols }: S
 function renderStatementAsTest(node: SyntaxNode, scope: Scope): string {
   const id = scope.add({ kind: "test", title: "", ...spanOf(node) });
   const code = render(node, { ...scope, within: "test" });
-  return someNode(node, ({ type }) => type === "await_expression") && isAwaiting(node)
+  return isAwaiting(node)
     ? `await $quorum().test(${id}, async () => { ${code}\n});`
     : `$quorum().test(${id}, () => { ${code}\n});`;
 }

@@ -313,13 +313,10 @@ const otherNames: Readonly<Record<string, string>> = {
   bs4: "beautifulsoup",
   Crypto: "pycrypto",
   cv2: "opencv",
-  dateutil: "dateutil",
   docx: "pythondocx",
-  dotenv: "dotenv",
   fitz: "pymupdf",
   gi: "pygobject",
   git: "gitpython",
-  jwt: "jwt",
   magic: "pythonmagic",
   MySQLdb: "mysqlclient",
   OpenSSL: "pyopenssl",
@@ -329,8 +326,6 @@ const otherNames: Readonly<Record<string, string>> = {
   serial: "pyserial",
   skimage: "scikitimage",
   sklearn: "scikitlearn",
-  yaml: "yaml",
-  zmq: "zmq",
 };
 
 const pythonManifests = new RegExp(

@@ -67,7 +67,6 @@ export function contractJob(tree: Tree, contract: Contract): Result<ProbeJob, Co
     inputsMax,
   };
   const files = {
-    ...runner.files,
     ".quorum-contracts.cjs": supervisor,
     ".quorum-contracts.json": JSON.stringify({ run, limits }),
   };
