@@ -198,27 +198,25 @@ interface Frames {
 export interface Declaration {
   readonly name: string;
   readonly kind: SymbolSpan["kind"];
-  /** The first and the last sibling that belong to it. */
-  readonly first: SyntaxNode;
-  readonly last: SyntaxNode;
+  readonly node: SyntaxNode;
+  /** An earlier sibling with which it starts, such as the first of its overloads. */
+  readonly first?: SyntaxNode;
   /** The siblings that they are among; absent for the children of the owner's body. */
   readonly among?: readonly SyntaxNode[];
   readonly exported: boolean;
   /** Where its signature ends. */
   readonly bodyStart: number;
-  /** What holds its members; null when it has none. */
-  readonly body: SyntaxNode | null;
+  /** What holds its members, if it has any. */
+  readonly body?: SyntaxNode | undefined;
 }
 
 export interface DeclarationFinder {
-  /** The declarations of a file, in its order. */
-  top(root: SyntaxNode, text: string): readonly Declaration[];
-  /** The members of a declaration that has a body. */
-  members(owner: Declaration, text: string): readonly Declaration[];
+  /** The declarations in a file's root, or in the body of their owner, in order. */
+  within(body: SyntaxNode, text: string, owner?: Declaration): readonly Declaration[];
   /** The node type of a decorator that is a sibling of its declaration. */
   readonly decorator?: string;
-  /** Where a declaration ends, if that can differ from the end of its last node. */
-  readonly endOf?: (last: SyntaxNode, text: string) => number;
+  /** Where a declaration ends, if that can differ from the end of its node. */
+  readonly endOf?: (node: SyntaxNode, text: string) => number;
 }
 
 // What a language states so that markers can show which of its lines ran.

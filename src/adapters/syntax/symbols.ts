@@ -29,20 +29,22 @@ export function symbolsIn(
     const ordinal = counts.get(name) ?? 0;
     counts.set(name, ordinal + 1);
     const span = spanWith(declarations, d, d.among ?? siblings, text);
-    const signature = text.slice(d.first.start, d.bodyStart).replace(/(?<![\s=])[\s=]+$/, "");
+    const signature = text
+      .slice((d.first ?? d.node).start, d.bodyStart)
+      .replace(/(?<![\s=])[\s=]+$/, "");
     symbols.push({ name, ordinal, kind: d.kind, ...span, exported: d.exported, signature });
-    for (const member of d.body === null ? [] : declarations.members(d, text)) {
+    for (const member of d.body ? declarations.within(d.body, text, d) : []) {
       add(member, `${name}.`, d.body?.children ?? []);
     }
   };
-  for (const declared of declarations.top(root, text)) add(declared, "", root.children);
+  for (const declared of declarations.within(root, text)) add(declared, "", root.children);
   return symbols.sort((a, b) => a.start - b.start || b.end - a.end);
 }
 
 /** A declaration with its doc comment, decorators and closing semicolon. */
 function spanWith(
   { decorator, endOf }: DeclarationFinder,
-  { first, last }: Declaration,
+  { node: last, first = last }: Declaration,
   siblings: readonly SyntaxNode[],
   text: string,
 ): { readonly start: number; readonly end: number } {

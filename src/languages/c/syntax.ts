@@ -120,9 +120,8 @@ export const declarations: DeclarationFinder = {
   // The node of a directive includes its line ending.
   endOf: (last, text) =>
     last.type.startsWith("preproc") ? last.start + textOf(last, text).trimEnd().length : last.end,
-  top: (root, text) => withoutRedundantPrototypes(declaredIn(root, text, false)),
-  members: ({ body, kind }, text) =>
-    body ? withoutRedundantPrototypes(declaredIn(body, text, kind === "class")) : [],
+  within: (body, text, owner) =>
+    withoutRedundantPrototypes(declaredIn(body, text, owner?.kind === "class")),
 };
 
 /** A prototype is no symbol of its own where the function is defined. */
@@ -131,106 +130,73 @@ function withoutRedundantPrototypes(list: readonly Declaration[]): readonly Decl
   return list.filter((d) => !isPrototype(d) || !bodies.has(d.name));
 }
 
-const isPrototype = ({ kind, bodyStart, last }: Declaration): boolean =>
-  (kind === "function" || kind === "method") && bodyStart === last.end;
+const isPrototype = ({ kind, bodyStart, node }: Declaration): boolean =>
+  (kind === "function" || kind === "method") && bodyStart === node.end;
 
 function declaredIn(body: SyntaxNode, text: string, member: boolean): readonly Declaration[] {
   return body.children.flatMap((node): readonly Declaration[] => {
     const anonymous = node.type === "namespace_definition" && !childAt(node, "name");
     if (wrappers.has(node.type) || anonymous) return declaredIn(node, text, member);
-    const declared = fromStatement(node, node, text, member);
-    return declared.map((one) => ({ ...one, among: body.children }));
+    return fromStatement(node, text, member)
+      .filter(({ name }) => name !== "")
+      .map((one) => ({ ...one, node, among: body.children }));
   });
 }
 
-function fromStatement(
-  node: SyntaxNode,
-  whole: SyntaxNode,
-  text: string,
-  member: boolean,
-): readonly Declaration[] {
+function fromStatement(node: SyntaxNode, text: string, member: boolean): readonly Declaration[] {
   const exported = node.children.every((child) => textOf(child, text) !== "static");
-  const place = { first: whole, last: whole, exported };
-  const named = (
-    name: string,
-    kind: SymbolSpan["kind"],
-    own?: SyntaxNode,
-  ): readonly Declaration[] => {
-    const members = kind === "class" || node.type === "namespace_definition";
-    const bodyStart = own?.start ?? node.end;
-    return name === ""
-      ? []
-      : [{ ...place, name, kind, bodyStart, body: members ? (own ?? null) : null }];
+  const named = (name: string, kind: SymbolSpan["kind"], own?: SyntaxNode): Declaration => ({
+    name,
+    kind,
+    node,
+    exported,
+    bodyStart: own?.start ?? node.end,
+    body: kind === "class" || node.type === "namespace_definition" ? own : undefined,
+  });
+  const defined = (type: SyntaxNode | undefined): readonly Declaration[] => {
+    const members = bodyOfType(type);
+    if (!type || !members) return [];
+    const kind = type.type === "enum_specifier" ? "type" : "class";
+    return [named(textOf(childAt(type, "name"), text), kind, members)];
   };
-  const body = childAt(node, "body");
+  const name = textOf(childAt(node, "name"), text);
+  const declarator = childAt(node, "declarator");
+  const functionKind = member ? "method" : "function";
   switch (node.type) {
     case "template_declaration":
-      return node.children.flatMap((child) => fromStatement(child, whole, text, member));
+      return node.children.flatMap((child) => fromStatement(child, text, member));
     case "namespace_definition":
-      return named(textOf(childAt(node, "name"), text).replaceAll("::", "."), "type", body);
+      return [named(name.replaceAll("::", "."), "type", childAt(node, "body"))];
     case "function_definition": {
       const start = node.children.find((child) => child.type === "field_initializer_list");
-      return named(
-        nameOf(childAt(node, "declarator"), text),
-        member ? "method" : "function",
-        start ?? body,
-      );
+      return [named(nameOf(declarator, text), functionKind, start ?? childAt(node, "body"))];
     }
     case "declaration":
-    case "field_declaration":
-      return [...typeIn(node, place, text), ...variablesIn(node, place, text, member)];
-    case "type_definition":
-      return named(nameOf(childAt(node, "declarator"), text), "type", bodyOfType(node));
-    case "alias_declaration":
-      return named(textOf(childAt(node, "name"), text), "type", childAt(node, "type"));
-    case "preproc_def":
-    case "preproc_function_def": {
-      const kind = node.type === "preproc_def" ? "variable" : "function";
-      return named(textOf(childAt(node, "name"), text), kind, childAt(node, "value"));
+    case "field_declaration": {
+      const variables = node.children.flatMap((child, n) => {
+        if (child.field !== "declarator") return [];
+        const own = child.type === "init_declarator" ? childAt(child, "value") : undefined;
+        const given = own ?? node.children.slice(n).find((c) => c.field === "default_value");
+        return named(nameOf(child, text), isFunction(child) ? functionKind : "variable", given);
+      });
+      // `struct S { … } s;` declares a type too.
+      return [...defined(childAt(node, "type")), ...variables];
     }
+    case "type_definition":
+      return [named(nameOf(declarator, text), "type", bodyOfType(childAt(node, "type")))];
+    case "alias_declaration":
+      return [named(name, "type", childAt(node, "type"))];
+    case "preproc_def":
+      return [named(name, "variable", childAt(node, "value"))];
+    case "preproc_function_def":
+      return [named(name, "function", childAt(node, "value"))];
     default:
-      if (!types.has(node.type) || !body) return [];
-      return named(
-        textOf(childAt(node, "name"), text),
-        node.type === "enum_specifier" ? "type" : "class",
-        body,
-      );
+      return defined(node);
   }
 }
 
-type Position = Pick<Declaration, "first" | "last" | "exported">;
-
-/** `struct S { … } s;` declares a type too. */
-function typeIn(node: SyntaxNode, place: Position, text: string): readonly Declaration[] {
-  const type = childAt(node, "type");
-  const body = type && types.has(type.type) ? childAt(type, "body") : undefined;
-  const name = type ? textOf(childAt(type, "name"), text) : "";
-  if (!body || name === "") return [];
-  const kind = type?.type === "enum_specifier" ? "type" : "class";
-  return [{ ...place, name, kind, bodyStart: body.start, body: kind === "class" ? body : null }];
-}
-
-const bodyOfType = (node: SyntaxNode): SyntaxNode | undefined => {
-  const type = childAt(node, "type");
-  return type && types.has(type.type) ? childAt(type, "body") : undefined;
-};
-
-function variablesIn(
-  node: SyntaxNode,
-  place: Position,
-  text: string,
-  member: boolean,
-): readonly Declaration[] {
-  return node.children.flatMap((child, n): readonly Declaration[] => {
-    if (child.field !== "declarator") return [];
-    const name = nameOf(child, text);
-    if (name === "") return [];
-    const own = child.type === "init_declarator" ? childAt(child, "value") : undefined;
-    const given = own ?? node.children.slice(n).find((c) => c.field === "default_value");
-    const kind = isFunction(child) ? (member ? "method" : "function") : "variable";
-    return [{ ...place, name, kind, bodyStart: given?.start ?? node.end, body: null }];
-  });
-}
+const bodyOfType = (type: SyntaxNode | undefined): SyntaxNode | undefined =>
+  type && types.has(type.type) ? childAt(type, "body") : undefined;
 
 /** `*f(int)` is a function, `(*f)(int)` a variable. */
 function isFunction(node: SyntaxNode): boolean {
@@ -247,10 +213,9 @@ function isFunction(node: SyntaxNode): boolean {
 function nameOf(node: SyntaxNode | undefined, text: string): string {
   let at = node;
   while (at?.type.endsWith("_declarator")) {
-    const inner: SyntaxNode | undefined =
+    at =
       childAt(at, "declarator") ??
       at.children.find((c) => /declarator$|identifier$|_name$/.test(c.type));
-    at = inner;
   }
   return textOf(at, text)
     .replace(/<[^<>]*(?:<[^<>]*>[^<>]*)*>/g, "")

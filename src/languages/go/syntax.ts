@@ -99,8 +99,7 @@ export const rules: SyntaxRules = {
 const groups = new Set(["const_declaration", "type_declaration", "var_declaration"]);
 
 export const declarations: DeclarationFinder = {
-  top: (root, text) => root.children.flatMap((node) => fromStatement(node, text)),
-  members: () => [],
+  within: (root, text) => root.children.flatMap((node) => fromStatement(node, text)),
 };
 
 const isExported = (name: string): boolean => /^\p{Lu}/u.test(name);
@@ -117,7 +116,7 @@ function fromStatement(node: SyntaxNode, text: string): readonly Declaration[] {
   const bodyStart = childAt(node, "body")?.start ?? node.end;
   const shown = isFunction ? name : `${owner?.[1] ?? ""}.${name}`;
   const kind = isFunction ? "function" : "method";
-  return [{ name: shown, kind, first: node, last: node, exported, bodyStart, body: null }];
+  return [{ name: shown, kind, node, exported, bodyStart }];
 }
 
 /** A group in parentheses holds several; each is a symbol of its own. */
@@ -126,9 +125,7 @@ function fromGroup(node: SyntaxNode, text: string): readonly Declaration[] {
   const grouped = node.children.some((child) => child.type === "(") || list !== node;
   const specs = list.children.filter((child) => /_(?:spec|alias)$/.test(child.type));
   return specs.flatMap((spec) => {
-    const place = grouped
-      ? { first: spec, last: spec, among: list.children }
-      : { first: node, last: node };
+    const place = grouped ? { node: spec, among: list.children } : { node };
     const type = spec.type.startsWith("type");
     const value = childAt(spec, type ? "type" : "value");
     const bodyStart = value?.start ?? spec.end;
@@ -137,7 +134,7 @@ function fromGroup(node: SyntaxNode, text: string): readonly Declaration[] {
       .map((child): Declaration => {
         const name = textOf(child, text);
         const kind = type ? "type" : "variable";
-        return { name, kind, ...place, exported: isExported(name), bodyStart, body: null };
+        return { name, kind, ...place, exported: isExported(name), bodyStart };
       });
   });
 }
@@ -167,7 +164,7 @@ export const marking: Marking = {
   ],
   marker: ({ id, file, helper }) => `${helper}(${id}, "${file}")`,
   declare(text, helper, count, root) {
-    const at = root.children.find(({ type }) => type === "package_clause")?.end ?? 0;
+    const at = headEnd(root);
     const imports = '; import (quorumAtomic "sync/atomic"; quorumSyscall "syscall")';
     return `${text.slice(0, at)}${imports}${text.slice(at)}
 var ${helper}Seen [${count}]uint32

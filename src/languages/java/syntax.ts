@@ -83,10 +83,7 @@ const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
 };
 const fields = new Set(["constant_declaration", "field_declaration"]);
 
-export const declarations: DeclarationFinder = {
-  top: (root, text) => declaredIn(root, text),
-  members: ({ body }, text) => (body ? declaredIn(body, text) : []),
-};
+export const declarations: DeclarationFinder = { within: declaredIn };
 
 function modifiersOf({ children }: SyntaxNode, text: string): string {
   const modifiers = children.find(({ type }) => type === "modifiers");
@@ -98,29 +95,28 @@ function declaredIn(body: SyntaxNode, text: string): readonly Declaration[] {
     if (node.type === "enum_body_declarations") return declaredIn(node, text);
     const modifiers = modifiersOf(node, text);
     const exported = /\b(?:public|protected)\b/.test(modifiers) || body.type === "interface_body";
-    const place = { first: node, last: node, among: body.children, exported };
-    if (fields.has(node.type)) return fromField(node, place, text);
+    const place = { node, among: body.children, exported };
+    if (fields.has(node.type)) return fromField(place, text);
     const kind = Object.hasOwn(kinds, node.type) ? kinds[node.type] : undefined;
     if (kind === undefined) return [];
     const own = childAt(node, "body");
     const type = kind === "class" || kind === "type";
     const name = textOf(childAt(node, "name"), text);
     const bodyStart = own?.start ?? node.end;
-    return [{ ...place, name, kind, bodyStart, body: type && own ? own : null }];
+    return [{ ...place, name, kind, bodyStart, body: type ? own : undefined }];
   });
 }
 
-type Position = Pick<Declaration, "first" | "last" | "among" | "exported">;
+type Position = Pick<Declaration, "node" | "among" | "exported">;
 
-function fromField(node: SyntaxNode, place: Position, text: string): readonly Declaration[] {
-  return node.children
+function fromField(place: Position, text: string): readonly Declaration[] {
+  return place.node.children
     .filter((child) => child.field === "declarator")
     .map((child) => ({
       ...place,
       name: textOf(childAt(child, "name"), text),
       kind: "variable",
-      bodyStart: childAt(child, "value")?.start ?? node.end,
-      body: null,
+      bodyStart: childAt(child, "value")?.start ?? place.node.end,
     }));
 }
 

@@ -123,17 +123,16 @@ const members = new Set([
 /** Names in `export { a, b as c }` without a source (the local ones) are exported. */
 export const declarations: DeclarationFinder = {
   decorator: "decorator",
-  top(root, text) {
-    const listed = exportedNames(root, text);
-    const all = root.children.flatMap((node) => fromStatement(node, node, false, text));
+  within(body, text, owner) {
+    if (owner) return joinOverloads(body.children.flatMap((node) => fromMember(node, owner, text)));
+    const listed = exportedNames(body, text);
+    const all = body.children.flatMap((node) =>
+      fromStatement(node, { node, exported: false }, text),
+    );
     return joinOverloads(all).map((declared) => ({
       ...declared,
       exported: declared.exported || listed.has(declared.name.split(".")[0] ?? declared.name),
     }));
-  },
-  members: (owner, text) => {
-    const all = owner.body?.children.flatMap((node) => fromMember(node, text)) ?? [];
-    return joinOverloads(all).map((member) => ({ ...member, exported: owner.exported }));
   },
 };
 
@@ -150,31 +149,23 @@ function exportedNames(root: SyntaxNode, text: string): ReadonlySet<string> {
   return names;
 }
 
-function fromStatement(
-  node: SyntaxNode,
-  whole: SyntaxNode,
-  exported: boolean,
-  text: string,
-): Declaration[] {
-  const base = { first: whole, last: whole, exported };
-  const declared = (name: SyntaxNode | undefined, kind: SymbolSpan["kind"]): Declaration[] => {
-    const body = childAt(node, "body");
-    const members = kind === "class" && body ? body : null;
-    const shown = name ? nameAt(name, text) : exported ? "default" : null;
-    if (shown === null) return [];
-    return [
-      { ...base, name: shown, kind, bodyStart: bodyOf(node)?.start ?? node.end, body: members },
-    ];
+/** The whole statement that holds a declaration, and whether it exports it. */
+type Base = Pick<Declaration, "node" | "exported">;
+
+function fromStatement(node: SyntaxNode, base: Base, text: string): Declaration[] {
+  const declared = (kind: SymbolSpan["kind"]): Declaration[] => {
+    const given = childAt(node, "name");
+    const name = given ? nameAt(given, text) : base.exported ? "default" : null;
+    const body = kind === "class" ? childAt(node, "body") : undefined;
+    if (name === null) return [];
+    return [{ ...base, name, kind, bodyStart: bodyOf(node)?.start ?? node.end, body }];
   };
   if (node.type === "export_statement") return fromExport(node, text);
-  if (functions.has(node.type)) return declared(childAt(node, "name"), "function");
-  if (node.type === "function_signature") {
-    return declared(childAt(node, "name"), "function").map((d) => ({ ...d, bodyStart: node.end }));
-  }
-  if (classes.has(node.type)) return declared(childAt(node, "name"), "class");
-  if (types.has(node.type)) return declared(childAt(node, "name"), "type");
+  if (functions.has(node.type) || node.type === "function_signature") return declared("function");
+  if (classes.has(node.type)) return declared("class");
+  if (types.has(node.type)) return declared("type");
   if (node.type === "ambient_declaration") {
-    return node.children.flatMap((child) => fromStatement(child, whole, exported, text));
+    return node.children.flatMap((child) => fromStatement(child, base, text));
   }
   if (lists.has(node.type)) {
     const each = node.children.filter((child) => child.type === "variable_declarator");
@@ -187,13 +178,10 @@ function fromStatement(
 function fromExport(node: SyntaxNode, text: string): Declaration[] {
   const inner = childAt(node, "declaration") ?? childAt(node, "value");
   if (!inner) return [];
-  const found = fromStatement(inner, node, true, text);
+  const found = fromStatement(inner, { node, exported: true }, text);
   if (found.length > 0 || childAt(node, "value") === undefined) return found;
-  const place = { first: node, last: node, exported: true, body: null };
-  return [{ ...place, name: "default", kind: "variable", bodyStart: inner.start }];
+  return [{ name: "default", kind: "variable", node, exported: true, bodyStart: inner.start }];
 }
-
-type Base = Pick<Declaration, "first" | "last" | "exported">;
 
 function fromDeclarator(node: SyntaxNode, base: Base, text: string): Declaration[] {
   const name = childAt(node, "name");
@@ -208,20 +196,17 @@ function declarationOfValue(
   base: Base,
 ): Declaration {
   const body = value && bodyOf(value);
-  if (value && functions.has(value.type)) {
-    return { ...base, name, kind: "function", bodyStart: body?.start ?? node.end, body: null };
-  }
-  if (value && classes.has(value.type)) {
-    return { ...base, name, kind: "class", bodyStart: body?.start ?? node.end, body: body ?? null };
-  }
-  return { ...base, name, kind: "variable", bodyStart: value?.start ?? node.end, body: null };
+  const bodyStart = body?.start ?? node.end;
+  if (value && functions.has(value.type)) return { ...base, name, kind: "function", bodyStart };
+  if (value && classes.has(value.type)) return { ...base, name, kind: "class", bodyStart, body };
+  return { ...base, name, kind: "variable", bodyStart: value?.start ?? node.end };
 }
 
 /** `namespace N {}`; a function or class given to `exports.f`, `F.m` or `F.prototype.m`. */
 function fromExpression(node: SyntaxNode, base: Base, text: string): Declaration[] {
   const [inner] = node.children;
   if (!inner) return [];
-  if (types.has(inner.type)) return fromStatement(inner, base.first, base.exported, text);
+  if (types.has(inner.type)) return fromStatement(inner, base, text);
   const left = childAt(inner, "left");
   const right = childAt(inner, "right");
   if (inner.type !== "assignment_expression" || !left || !right) return [];
@@ -233,19 +218,19 @@ function fromExpression(node: SyntaxNode, base: Base, text: string): Declaration
   return owner && method ? [declarationOfValue(`${owner}.${method}`, right, inner, base)] : [];
 }
 
-function fromMember(node: SyntaxNode, text: string): Declaration[] {
+function fromMember(node: SyntaxNode, owner: Declaration, text: string): Declaration[] {
   if (!members.has(node.type)) return [];
   const name = childAt(node, "name") ?? childAt(node, "property");
   const shown = name ? nameAt(name, text) : null;
   if (shown === null) return [];
   const value = childAt(node, "value");
-  const base = { first: node, last: node, exported: false };
+  const base = { node, exported: owner.exported };
   if (node.type.endsWith("field_definition")) {
     const field = declarationOfValue(shown, value, node, base);
-    return [{ ...field, kind: field.kind === "function" ? "method" : "variable", body: null }];
+    return [{ ...field, kind: field.kind === "function" ? "method" : "variable", body: undefined }];
   }
   const bodyStart = bodyOf(node)?.start ?? node.end;
-  return [{ ...base, name: shown, kind: "method", bodyStart, body: null }];
+  return [{ ...base, name: shown, kind: "method", bodyStart }];
 }
 
 const bodyOf = (node: SyntaxNode): SyntaxNode | undefined =>
@@ -263,8 +248,8 @@ function joinOverloads(list: readonly Declaration[]): readonly Declaration[] {
   const groups: Declaration[] = [];
   for (const item of list) {
     const before = groups.at(-1);
-    const overloaded = before && isSignature(before.last) && before.name === item.name;
-    if (before && overloaded) groups.splice(-1, 1, { ...item, first: before.first });
+    const overloaded = before && isSignature(before.node) && before.name === item.name;
+    if (before && overloaded) groups.splice(-1, 1, { ...item, first: before.first ?? before.node });
     else groups.push(item);
   }
   return groups;

@@ -109,39 +109,30 @@ const kinds = new Map<string, SymbolSpan["kind"]>([
   ["enum_case", "variable"],
 ]);
 
-export const declarations: DeclarationFinder = {
-  top: declaredIn,
-  members: ({ body }, text) => (body ? declaredIn(body, text) : []),
-};
+export const declarations: DeclarationFinder = { within: declaredIn };
 
 function declaredIn({ children }: SyntaxNode, text: string): readonly Declaration[] {
   return children.flatMap((node): readonly Declaration[] => {
-    const body = childAt(node, "body") ?? null;
+    const body = childAt(node, "body");
     // Functions are often declared under `if (!function_exists(…))`.
     if (node.type === "namespace_definition" || node.type === "if_statement") {
       return body ? declaredIn(body, text) : [];
     }
     const visibility = node.children.find(({ type }) => type === "visibility_modifier");
     const exported = textOf(visibility, text).toLowerCase() !== "private";
-    const place = { first: node, last: node, among: children, exported };
+    const place = { node, among: children, exported };
     const kind = kinds.get(node.type);
     if (kind !== undefined) {
       const name = textOf(childAt(node, "name"), text);
       const bodyStart = (body ?? childAt(node, "value"))?.start ?? node.end;
-      return [{ ...place, name, kind, bodyStart, body: kind === "class" ? body : null }];
+      return [{ ...place, name, kind, bodyStart, body: kind === "class" ? body : undefined }];
     }
     return node.children
       .filter(({ type }) => type === "const_element" || type === "property_element")
       .map((element) => {
         const [variable, value] = partsOf(element);
         const name = textOf(variable, text).replace("$", "");
-        return {
-          ...place,
-          name,
-          kind: "variable",
-          bodyStart: value?.start ?? element.end,
-          body: null,
-        };
+        return { ...place, name, kind: "variable", bodyStart: value?.start ?? element.end };
       });
   });
 }

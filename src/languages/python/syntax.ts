@@ -106,8 +106,7 @@ const branches = new Set([
 
 export const declarations: DeclarationFinder = {
   decorator: "decorator",
-  top: (root, text) => declarationsIn(root, text, false),
-  members: ({ body }, text) => (body ? declarationsIn(body, text, true) : []),
+  within: (body, text, owner) => declarationsIn(body, text, owner !== undefined),
 };
 
 /** @param owner a file, class or branch; comments at its top stand before its body. */
@@ -125,16 +124,16 @@ function declarationsIn(owner: SyntaxNode, text: string, member: boolean): reado
 function fromStatement(node: SyntaxNode, text: string, member: boolean): Declaration | null {
   const inner = childAt(node, "definition") ?? node;
   const name = textOf(childAt(inner, "name"), text);
-  const place = { first: node, last: node, exported: !name.startsWith("_") };
+  const place = { node, exported: !name.startsWith("_") };
   const bodyStart = childAt(inner, "body")?.start ?? node.end;
   switch (inner.type) {
     case "function_definition":
-      return { ...place, name, kind: member ? "method" : "function", bodyStart, body: null };
+      return { ...place, name, kind: member ? "method" : "function", bodyStart };
     case "class_definition":
       return { ...place, name, kind: "class", bodyStart, body: inner };
     case "type_alias_statement": {
       const left = textOf(childAt(inner, "left"), text);
-      return { ...place, name: left, kind: "type", bodyStart: node.end, body: null };
+      return { ...place, name: left, kind: "type", bodyStart: node.end };
     }
     default:
       return fromAssignment(inner, text);
@@ -148,8 +147,7 @@ function fromAssignment(node: SyntaxNode, text: string): Declaration | null {
   if (!assigned || left?.type !== "identifier") return null;
   const name = textOf(left, text);
   const bodyStart = childAt(assigned, "right")?.start ?? node.end;
-  const place = { first: node, last: node, exported: !name.startsWith("_") };
-  return { ...place, name, kind: "variable", bodyStart, body: null };
+  return { name, kind: "variable", node, exported: !name.startsWith("_"), bodyStart };
 }
 
 // Checks Python's indentation rules, which the grammar does not enforce.

@@ -89,8 +89,7 @@ export const rules: SyntaxRules = {
 // Declarations of Ruby: modules and classes with their methods and constants.
 
 export const declarations: DeclarationFinder = {
-  top: (root, text) => declaredIn(root, text, false),
-  members: ({ body }, text) => (body ? declaredIn(body, text, true) : []),
+  within: (body, text, owner) => declaredIn(body, text, owner !== undefined),
 };
 
 /** @param owner a file or a class; comments at the top of a class stand before its body. */
@@ -101,26 +100,21 @@ function declaredIn(owner: SyntaxNode, text: string, member: boolean): readonly 
   return among.flatMap((node): readonly Declaration[] => {
     if (!node.named) return [];
     if (node.type === "singleton_class") return declaredIn(node, text, member);
-    const declared = fromStatement(node, node, text, member);
-    return declared === null ? [] : [{ ...declared, among }];
+    const declared = fromStatement(node, text, member);
+    return declared === null ? [] : [{ ...declared, node, among }];
   });
 }
 
-function fromStatement(
-  node: SyntaxNode,
-  whole: SyntaxNode,
-  text: string,
-  member: boolean,
-): Declaration | null {
+function fromStatement(node: SyntaxNode, text: string, member: boolean): Declaration | null {
   const name = textOf(childAt(node, "name"), text).replaceAll("::", ".");
-  const place = { first: whole, last: whole, exported: true };
+  const place = { node, exported: true };
   const body = childAt(node, "body");
   const end = node.children.at(-1);
   const bodyStart = body?.start ?? (end?.type === "end" ? end.start : node.end);
   switch (node.type) {
     case "method":
     case "singleton_method":
-      return { ...place, name, kind: member ? "method" : "function", bodyStart, body: null };
+      return { ...place, name, kind: member ? "method" : "function", bodyStart };
     case "class":
     case "module":
       return { ...place, name, kind: "class", bodyStart, body: node };
@@ -128,14 +122,14 @@ function fromStatement(
       const left = childAt(node, "left");
       if (left?.type !== "constant") return null;
       const start = childAt(node, "right")?.start ?? node.end;
-      return { ...place, name: textOf(left, text), kind: "variable", bodyStart: start, body: null };
+      return { ...place, name: textOf(left, text), kind: "variable", bodyStart: start };
     }
     // `private def a`.
     case "call": {
       const list = childAt(node, "arguments");
       const only = list && onlyPart(list);
       const defines = only?.type === "method" || only?.type === "singleton_method";
-      return defines ? fromStatement(only, whole, text, member) : null;
+      return defines ? fromStatement(only, text, member) : null;
     }
     default:
       return null;

@@ -130,17 +130,9 @@ const kinds: Readonly<Record<string, SymbolSpan["kind"]>> = {
 };
 const owners = new Set(["impl_item", "mod_item", "trait_item"]);
 
-export const declarations: DeclarationFinder = {
-  decorator: "attribute_item",
-  top: (root, text) => declaredIn(root, text, null),
-  members: (owner, text) => (owner.body ? declaredIn(owner.body, text, owner) : []),
-};
+export const declarations: DeclarationFinder = { decorator: "attribute_item", within: declaredIn };
 
-function declaredIn(
-  body: SyntaxNode,
-  text: string,
-  owner: Declaration | null,
-): readonly Declaration[] {
+function declaredIn(body: SyntaxNode, text: string, owner?: Declaration): readonly Declaration[] {
   return body.children.flatMap((node): Declaration | [] => {
     const kind = Object.hasOwn(kinds, node.type) ? kinds[node.type] : undefined;
     if (kind === undefined) return [];
@@ -151,11 +143,10 @@ function declaredIn(
     return {
       name: nameOf(node, text),
       kind: inside ? "method" : kind,
-      first: node,
-      last: node,
-      exported: visible || (owner !== null && owner.kind === "class" && owner.exported),
+      node,
+      exported: visible || (owner?.kind === "class" && owner.exported),
       bodyStart: own?.start ?? value?.start ?? node.end,
-      body: own && owners.has(node.type) ? own : null,
+      body: owners.has(node.type) ? own : undefined,
     };
   });
 }
