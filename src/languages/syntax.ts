@@ -181,6 +181,10 @@ export interface SyntaxRules {
   testNames(parsed: SyntaxTree): readonly string[];
 }
 
+/** The names of tests, with that of their suite before each. */
+export const inSuite = (suite: string, names: readonly string[]): readonly string[] =>
+  names.map((name) => `${suite} > ${name}`);
+
 /** One import: the node that is removed with it, and the statement after which others go. */
 export interface ImportNode {
   readonly node: SyntaxNode;

@@ -20,7 +20,6 @@ import {
   partsOf,
   statement,
   textOf,
-  visit,
   withText,
   type Declaration,
   type DeclarationFinder,
@@ -29,7 +28,6 @@ import {
   type SymbolSpan,
   type SyntaxNode,
   type SyntaxRules,
-  type SyntaxTree,
 } from "../syntax.ts";
 
 const commaLists = new Set(["enumerator_list", "initializer_list"]);
@@ -100,7 +98,7 @@ export const rules: SyntaxRules = {
       "namespace n { § {} }",
     ],
   },
-  testNames,
+  testNames: ({ root, text }) => testNames(root, text),
 };
 
 // Declarations of C and C++: functions, types with members, variables, macros; in any namespace.
@@ -490,14 +488,9 @@ const macro =
   /^\s*(?:TEST|TEST_F|TYPED_TEST)\s*\(\s*(\w+)\s*,\s*(\w+)\s*\)|^\s*TEST_CASE\s*\(\s*"([^"\\]*)"/;
 
 /** Tests in the order of the text; those with parameters have names made at run time. */
-function testNames({ root, text }: SyntaxTree): readonly string[] {
-  const found: string[] = [];
-  visit(root, (node) => {
-    if (!/^(?:function_definition|expression_statement)$/.test(node.type)) return true;
-    const [all, suite, name, title] = macro.exec(textOf(node, text)) ?? [];
-    if (all === undefined) return true;
-    found.push(title ?? `${suite} > ${name}`);
-    return false;
-  });
-  return found;
+function testNames(node: SyntaxNode, text: string): readonly string[] {
+  const mayBeTest = /^(?:function_definition|expression_statement)$/.test(node.type);
+  const [all, suite, name, title] = (mayBeTest && macro.exec(textOf(node, text))) || [];
+  if (all === undefined) return node.children.flatMap((child) => testNames(child, text));
+  return [title ?? `${suite} > ${name}`];
 }

@@ -13,13 +13,13 @@ import {
   braced,
   childAt,
   errorsWhere,
+  inSuite,
   laterBranch,
   markerRunsMax,
   partsOf,
   quoteNode,
   statement,
   textOf,
-  visit,
   withText,
   type Declaration,
   type DeclarationFinder,
@@ -242,22 +242,16 @@ function testNames({ root, text }: SyntaxTree): readonly string[] {
     const shown = textOf(name, text);
     if (!testName.test(shown) || shown === "TestMain") return [];
     const body = childAt(node, "body");
-    return [shown, ...(body ? subtestsIn(body, [shown], text) : [])];
+    return [shown, ...(body ? inSuite(shown, subtestsIn(body, text)) : [])];
   });
 }
 
 /** Subtests in a loop are left out, because each iteration has a name of its own. */
-function subtestsIn(body: SyntaxNode, above: readonly string[], text: string): readonly string[] {
-  const found: string[] = [];
-  visit(body, (node) => {
-    if (node.type === "for_statement") return false;
-    const name = node.type === "call_expression" ? subtestNameOf(node, text) : null;
-    if (name === null) return true;
-    const path = [...above, name];
-    found.push(path.join(" > "), ...partsOf(node).flatMap((part) => subtestsIn(part, path, text)));
-    return false;
-  });
-  return found;
+function subtestsIn(node: SyntaxNode, text: string): readonly string[] {
+  if (node.type === "for_statement") return [];
+  const name = node.type === "call_expression" ? subtestNameOf(node, text) : null;
+  const inner = partsOf(node).flatMap((part) => subtestsIn(part, text));
+  return name === null ? inner : [name, ...inSuite(name, inner)];
 }
 
 function subtestNameOf(call: SyntaxNode, text: string): string | null {

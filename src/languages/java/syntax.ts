@@ -14,6 +14,7 @@ import { wordSet } from "../red-flags.ts";
 import {
   braced,
   childAt,
+  inSuite,
   laterBranch,
   matchesSelector,
   statement,
@@ -25,7 +26,6 @@ import {
   type SymbolSpan,
   type SyntaxNode,
   type SyntaxRules,
-  type SyntaxTree,
 } from "../syntax.ts";
 
 const comments = new Set(["line_comment", "block_comment"]);
@@ -64,7 +64,7 @@ export const rules: SyntaxRules = {
     top: ["§ {}", "§;", "§"],
     member: ["class C { § {} }", "interface C { §; }", "class C { §; }", "enum C { § }"],
   },
-  testNames,
+  testNames: ({ root, text }) => testNames(root, text),
 };
 
 // Declarations of Java: types with their fields, constructors, methods and constants.
@@ -273,25 +273,14 @@ const testAnnotation =
   /@(?:\w+\.)*(?:Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate)\b/;
 
 /** Methods under a test annotation, and `test…` of a `TestCase`; nested classes below theirs. */
-function testNames({ root, text }: SyntaxTree): readonly string[] {
-  const found: string[] = [];
-  const walk = (body: SyntaxNode, above: readonly string[], isTestCase: boolean): void => {
-    for (const node of body.children) {
-      const name = textOf(childAt(node, "name"), text);
-      const inside = node.type === "class_declaration" ? childAt(node, "body") : undefined;
-      if (inside) {
-        walk(
-          inside,
-          [...above, name],
-          /\bTestCase$/.test(textOf(childAt(node, "superclass"), text)),
-        );
-      }
-      if (node.type !== "method_declaration") continue;
-      const modifiers = modifiersOf(node, text);
-      const test = testAnnotation.test(modifiers) || (isTestCase && name.startsWith("test"));
-      if (test) found.push([...above, name].join(" > "));
-    }
-  };
-  walk(root, [], false);
-  return found;
+function testNames(body: SyntaxNode, text: string, isTestCase = false): readonly string[] {
+  return body.children.flatMap((node) => {
+    const name = textOf(childAt(node, "name"), text);
+    const inside = node.type === "class_declaration" ? childAt(node, "body") : undefined;
+    const parent = textOf(childAt(node, "superclass"), text);
+    if (inside) return inSuite(name, testNames(inside, text, /\bTestCase$/.test(parent)));
+    if (node.type !== "method_declaration") return [];
+    const isMarked = testAnnotation.test(modifiersOf(node, text));
+    return isMarked || (isTestCase && name.startsWith("test")) ? name : [];
+  });
 }

@@ -3,6 +3,7 @@
 import {
   braced,
   childAt,
+  inSuite,
   laterBranch,
   matchesSelector,
   splitList,
@@ -16,7 +17,6 @@ import {
   type SymbolSpan,
   type SyntaxNode,
   type SyntaxRules,
-  type SyntaxTree,
 } from "../syntax.ts";
 import { anyFile, anyProgram, moduleName } from "../testing.ts";
 
@@ -91,7 +91,7 @@ export const rules: SyntaxRules = {
     top: ["§ {}", "§", "§ = 0", "§ 0"],
     member: ["class C { § {} }", "class C { § }", "class C { § = 0 }"],
   },
-  testNames,
+  testNames: ({ root, text }) => testNames(root, text),
 };
 
 // Declarations, by the node types of the grammars.
@@ -359,17 +359,12 @@ const testContexts = new Set(["t", "tt", "ctx", "context", "tc", "testContext"])
  * such as `test.only(…)` and `t.test(…)` count. Names made at run time (`each`, variables,
  * templates) do not, nor does anything inside a suite or test of such a name.
  */
-function testNames(parsed: SyntaxTree): readonly string[] {
-  const found: string[] = [];
-  const walk = (node: SyntaxNode, above: readonly string[]): void => {
-    const call = node.type === "call_expression" ? callOf(node, parsed.text) : null;
-    if (call?.name === null) return;
-    if (call?.kind === "test") found.push([...above, call.name].join(" > "));
-    const within = call === null ? above : [...above, call.name];
-    for (const child of node.children) walk(child, within);
-  };
-  walk(parsed.root, []);
-  return found;
+function testNames(node: SyntaxNode, text: string): readonly string[] {
+  const call = node.type === "call_expression" ? callOf(node, text) : null;
+  if (call?.name === null) return [];
+  const inner = node.children.flatMap((child) => testNames(child, text));
+  if (call === null) return inner;
+  return [...(call.kind === "test" ? [call.name] : []), ...inSuite(call.name, inner)];
 }
 
 interface TestCall {

@@ -16,6 +16,7 @@ import {
 import { wordSet } from "../red-flags.ts";
 import {
   childAt,
+  inSuite,
   laterBranch,
   onlyPart,
   partsOf,
@@ -27,7 +28,6 @@ import {
   type NodePlace,
   type SyntaxNode,
   type SyntaxRules,
-  type SyntaxTree,
 } from "../syntax.ts";
 import { anyFile, anyProgram } from "../testing.ts";
 
@@ -89,7 +89,7 @@ export const rules: SyntaxRules = {
     top: ["§\n pass", "§ = 0", "§"],
     member: ["class C:\n  §\n   pass", "class C:\n  §", "class C:\n  § = 0"],
   },
-  testNames,
+  testNames: ({ root, text }) => testNames(root, text),
 };
 
 // Declarations are functions, classes and assigned names, also inside `if` and `try`.
@@ -388,24 +388,14 @@ const standardLibrary = wordSet([
 // The tests of a Python file as pytest names them: `test_a`, `TestB > test_c`.
 
 /** Functions `test…` of the top level and of classes `Test…` or subclasses of a `TestCase`. */
-function testNames({ root, text }: SyntaxTree): readonly string[] {
-  const found: string[] = [];
-  const walk = (body: SyntaxNode, above: readonly string[]): void => {
-    for (const node of partsOf(body)) {
-      const inner = childAt(node, "definition") ?? node;
-      const name = childAt(inner, "name");
-      const shown = textOf(name, text);
-      const block = childAt(inner, "body");
-      if (inner.type === "function_definition" && shown.startsWith("test")) {
-        found.push([...above, shown].join(" > "));
-      }
-      if (inner.type === "class_definition" && block && isSuite(inner, shown, text)) {
-        walk(block, [...above, shown]);
-      }
-    }
-  };
-  walk(root, []);
-  return found;
+function testNames(body: SyntaxNode, text: string): readonly string[] {
+  return partsOf(body).flatMap((node) => {
+    const inner = childAt(node, "definition") ?? node;
+    const name = textOf(childAt(inner, "name"), text);
+    if (inner.type === "function_definition") return name.startsWith("test") ? name : [];
+    const block = inner.type === "class_definition" && childAt(inner, "body");
+    return block && isSuite(inner, name, text) ? inSuite(name, testNames(block, text)) : [];
+  });
 }
 
 function isSuite(node: SyntaxNode, name: string, text: string): boolean {

@@ -19,6 +19,7 @@ import { wordSet } from "../red-flags.ts";
 import {
   childAt,
   errorsWhere,
+  inSuite,
   laterBranch,
   onlyPart,
   partsOf,
@@ -31,7 +32,6 @@ import {
   type Marking,
   type SyntaxNode,
   type SyntaxRules,
-  type SyntaxTree,
 } from "../syntax.ts";
 
 /** Comments that Ruby itself reads. */
@@ -83,7 +83,7 @@ export const rules: SyntaxRules = {
   lineComment: "#",
   blankLines: 1,
   frames: { top: ["§\nend", "§ 0", "§"], member: ["class C\n§\nend\nend", "class C\n§ 0\nend"] },
-  testNames,
+  testNames: ({ root, text }) => testNames(root, text),
 };
 
 // Declarations of Ruby: modules and classes with their methods and constants.
@@ -225,31 +225,18 @@ const groups = new Set(["describe", "context", "feature"]);
 const cases = new Set(["it", "specify", "example", "scenario", "test", "should"]);
 
 /** A group whose name is computed is left out with all its tests. */
-function testNames({ root, text }: SyntaxTree): readonly string[] {
-  const found: string[] = [];
-  const walk = (node: SyntaxNode, above: readonly string[]): void => {
-    const name = childAt(node, "name");
-    if (node.type === "class" && name) {
-      const body = childAt(node, "body");
-      return body ? walk(body, [...above, textOf(name, text)]) : undefined;
-    }
-    if (node.type === "method" && name && textOf(name, text).startsWith("test_")) {
-      found.push([...above, textOf(name, text)].join(" > "));
-      return;
-    }
-    const method = node.type === "call" ? childAt(node, "method") : undefined;
-    const kind = textOf(method, text);
-    if (!groups.has(kind) && !(cases.has(kind) && childAt(node, "block"))) {
-      return partsOf(node).forEach((child) => walk(child, above));
-    }
-    const title = titleOf(childAt(node, "arguments"), text);
-    if (title === null) return;
-    if (cases.has(kind)) found.push([...above, title].join(" > "));
-    const block = childAt(node, "block");
-    if (block) walk(block, [...above, title]);
-  };
-  walk(root, []);
-  return found;
+function testNames(node: SyntaxNode, text: string): readonly string[] {
+  const namesIn = (part: SyntaxNode | undefined) => (part ? testNames(part, text) : []);
+  const name = childAt(node, "name");
+  const shown = textOf(name, text);
+  if (node.type === "class" && name) return inSuite(shown, namesIn(childAt(node, "body")));
+  if (node.type === "method" && shown.startsWith("test_")) return [shown];
+  const kind = node.type === "call" ? textOf(childAt(node, "method"), text) : "";
+  const block = childAt(node, "block");
+  if (!groups.has(kind) && !(cases.has(kind) && block)) return partsOf(node).flatMap(namesIn);
+  const title = titleOf(childAt(node, "arguments"), text);
+  if (title === null) return [];
+  return [...(cases.has(kind) ? [title] : []), ...inSuite(title, namesIn(block))];
 }
 
 function titleOf(list: SyntaxNode | undefined, text: string): string | null {

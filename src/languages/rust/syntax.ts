@@ -15,8 +15,10 @@ import { wordSet } from "../red-flags.ts";
 import {
   braced,
   childAt,
+  inSuite,
   laterBranch,
   markerRunsMax,
+  partsOf,
   statement,
   textOf,
   withText,
@@ -26,7 +28,6 @@ import {
   type SymbolSpan,
   type SyntaxNode,
   type SyntaxRules,
-  type SyntaxTree,
 } from "../syntax.ts";
 
 const comments = new Set(["line_comment", "block_comment"]);
@@ -108,7 +109,7 @@ export const rules: SyntaxRules = {
       "mod x { §; }",
     ],
   },
-  testNames,
+  testNames: ({ root, text }) => testNames(root, text),
 };
 
 // Declarations of Rust: items, the members of traits and modules, and of `impl` by their type.
@@ -225,24 +226,18 @@ const standardLibrary = wordSet(["std core alloc proc_macro test crate self supe
 // Test names as `cargo test` prints them below the file's module: `tests > it_works`.
 
 /** Functions under an attribute that ends in `test`, such as `#[test]` or `#[tokio::test]`. */
-function testNames({ root, text }: SyntaxTree): readonly string[] {
-  const found: string[] = [];
-  const walk = (body: SyntaxNode, above: readonly string[]): void => {
-    let marked = false;
-    for (const node of body.children) {
-      if (!node.named || node.type.endsWith("comment")) continue;
-      const name = childAt(node, "name");
-      const shown = textOf(name, text);
-      if (node.type === "attribute_item") {
-        marked ||= /^#\[\s*(?:\w+\s*::\s*)*(?:\w*_)?test\b/.test(textOf(node, text));
-        continue;
-      }
-      if (node.type === "function_item" && marked) found.push([...above, shown].join(" > "));
-      const inside = node.type === "mod_item" ? childAt(node, "body") : undefined;
-      if (inside) walk(inside, [...above, shown]);
-      marked = false;
+function testNames(body: SyntaxNode, text: string): readonly string[] {
+  let marked = false;
+  return partsOf(body).flatMap((node) => {
+    if (node.type === "attribute_item") {
+      marked ||= /^#\[\s*(?:\w+\s*::\s*)*(?:\w*_)?test\b/.test(textOf(node, text));
+      return [];
     }
-  };
-  walk(root, []);
-  return found;
+    const name = textOf(childAt(node, "name"), text);
+    const isTest = node.type === "function_item" && marked;
+    marked = false;
+    const inside = node.type === "mod_item" && childAt(node, "body");
+    if (inside) return inSuite(name, testNames(inside, text));
+    return isTest ? name : [];
+  });
 }
