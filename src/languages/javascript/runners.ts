@@ -19,6 +19,12 @@ import {
 import { withoutAvaFile } from "../../core/test-output/tap.ts";
 import { failuresIn, jestDocuments, mochaDocuments, nameMax, reportOf } from "./json-reports.ts";
 
+/** By the mark that starts the line of a result. Mocha numbers its failures instead. */
+function statusOf(mark: string): TestStatus {
+  if (/^[✓✔√]/u.test(mark)) return "passed";
+  return /^[✕×✘✖\d]/u.test(mark) ? "failed" : "skipped";
+}
+
 // Ava's default reporter. Its `--tap` output is read as TAP.
 
 const avaResult = /^ {2}(✔(?: \[expected fail\])?|✘ \[[\w ]+\]:|- \[(?:skip|todo)\]) (.+)$/u;
@@ -41,7 +47,7 @@ export const readAva: ReportReader = (lines) => {
   for (const line of lines) {
     const [, mark, text = ""] = avaResult.exec(line) ?? [];
     if (mark === undefined) continue;
-    const status = avaStatusOf(mark);
+    const status = statusOf(mark);
     const name =
       status === "failed" ? titleIn(text, titles) : text.replace(/ \([\d. ms]+s\)$/u, "");
     found.add([withoutAvaFile(name)], status);
@@ -57,11 +63,6 @@ export const readAva: ReportReader = (lines) => {
     (failed > 0 || passed === sum("passed", "known"));
   return { runner: "ava", tests: found.tests, complete };
 };
-
-function avaStatusOf(mark: string): TestStatus {
-  if (mark.startsWith("✔")) return "passed";
-  return mark.startsWith("✘") ? "failed" : "skipped";
-}
 
 const isHeading = (lines: readonly string[], i: number): boolean =>
   lines[i - 1] === "" && (lines[i - 2] === avaRule || lines[i - 2] === "") && lines[i] !== "";
@@ -106,7 +107,7 @@ const readJestRun: ReportReader = (lines) => {
     const match = jestResult.exec(text);
     const depth = ((match?.[1] ?? /^ */u.exec(text)?.[0] ?? "").length / 2) | 0;
     path = path.slice(0, depth);
-    if (match) found.add([...path, match[3] ?? ""], jestStatusOf(match[2] ?? ""));
+    if (match) found.add([...path, match[3] ?? ""], statusOf(match[2] ?? ""));
     else path.push(text.trim());
   }
   const hit = onlyMatch(lines, jestSummary)?.match;
@@ -118,11 +119,6 @@ const readJestRun: ReportReader = (lines) => {
     found.counts.failed === numberIn(/(\d+) failed/u.exec(text));
   return { runner: "jest", tests: found.tests, complete };
 };
-
-function jestStatusOf(glyph: string): TestStatus {
-  if (glyph === "○" || glyph === "✎") return "skipped";
-  return glyph === "✕" || glyph === "×" ? "failed" : "passed";
-}
 
 const jestBullet = /^ {2}● (.+)$/u;
 
@@ -154,7 +150,7 @@ export const whyJest: FailureReader = (lines, whole) =>
 
 // Mocha's JSON, or its spec reporter: suites by indentation, failures numbered, counts at the end.
 
-const mochaResult = /^((?: {2})+)(?:([✓✔√])|(-)|(\d+)\)) (.+?)(?: \(\d+ms\))?$/u;
+const mochaResult = /^((?: {2})+)([✓✔√-]|\d+\)) (.+?)(?: \(\d+ms\))?$/u;
 const mochaSummary = /^ {2}(\d+) passing \(\d+\w+\)$/u;
 /** What a test printed without a line break, in front of the next result. */
 const printedPrefix = /^\S.*?(?=(?: {2})+(?:[✓✔√]|\d+\)) )/u;
@@ -171,7 +167,7 @@ const readMochaRun: ReportReader = (lines) => {
     const opened = match ?? mochaSuite.exec(text);
     if (!opened) continue;
     path = path.slice(0, (opened[1] ?? "").length / 2 - 1);
-    if (match) found.add([...path, match[5] ?? ""], mochaStatusOf(match));
+    if (match) found.add([...path, match[3] ?? ""], statusOf(match[2] ?? ""));
     else path.push(opened[2] ?? "");
   }
   const tail = lines.slice(passing.index);
@@ -183,11 +179,6 @@ const readMochaRun: ReportReader = (lines) => {
     found.counts.failed === countOf("failing");
   return { runner: "mocha", tests: found.tests, complete };
 };
-
-function mochaStatusOf(match: RegExpExecArray): TestStatus {
-  if (match[2] !== undefined) return "passed";
-  return match[3] === undefined ? "failed" : "skipped";
-}
 
 /** Below `n failing`: a number, the suites and the name in lines of their own, up to a colon. */
 const mochaFailuresIn: FailureReader = (lines) => {
@@ -286,7 +277,7 @@ function readNodeRun(lines: readonly string[]): TestReport | null {
       closedFailed ||= mark === "✖";
     } else {
       garbled ||= depth !== open.length;
-      found.add([...open.slice(0, depth), name], nodeStatusOf(mark, directive));
+      found.add([...open.slice(0, depth), name], directive ? "skipped" : statusOf(mark));
     }
   }
   const total = found.tests.size + closed;
@@ -300,11 +291,6 @@ function readNodeRun(lines: readonly string[]): TestReport | null {
     tests: found.tests,
     complete: agrees && !garbled && open.length === 0,
   };
-}
-
-function nodeStatusOf(mark: string, directive: string | undefined): TestStatus {
-  if (directive !== undefined || mark === "﹣" || mark === "⚠") return "skipped";
-  return mark === "✔" ? "passed" : "failed";
 }
 
 /** The seven counts in their order, closed by the duration; null when any is missing. */
@@ -353,7 +339,7 @@ const readVitestRun: ReportReader = (lines, whole) => {
     if (text === "") printed = false;
     const [, glyph = "", name = ""] = vitestResult.exec(text) ?? [];
     if (!printed && name.includes(nameSeparator))
-      found.add([name.replace(measurements, "").slice(0, nameMax)], vitestStatusOf(glyph));
+      found.add([name.replace(measurements, "").slice(0, nameMax)], statusOf(glyph));
   }
   const hit = onlyMatch(lines, vitestSummary)?.match;
   const text = hit?.[1] ?? "";
@@ -365,11 +351,6 @@ const readVitestRun: ReportReader = (lines, whole) => {
     found.counts.failed === numberIn(/(\d+) failed/u.exec(text));
   return { runner: "vitest", tests: found.tests, complete };
 };
-
-function vitestStatusOf(glyph: string): TestStatus {
-  if (glyph === "✓" || glyph === "✔") return "passed";
-  return glyph === "×" ? "failed" : "skipped";
-}
 
 /** Each failure opens with ` FAIL  file > suite > name`; several tests may share one error. */
 const vitestFailuresIn: FailureReader = (lines) => {
