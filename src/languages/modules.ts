@@ -2,6 +2,7 @@
 // those that the brief announces.
 import { decodeText } from "../core/text/encoding.ts";
 import { parseStoredPath, textAt, type Path, type Tree } from "../core/tree.ts";
+import { pathFrom } from "./manifests.ts";
 import { childAt, textOf, type SyntaxNode } from "./syntax.ts";
 
 export interface Modules {
@@ -64,13 +65,18 @@ export const folderOf = (path: string): string => path.slice(0, Math.max(0, path
 
 /** Resolves a path relative to a folder; null if it leaves the repository. */
 export function joinInRepository(folder: string, more: string): string | null {
-  const parts = folder === "" ? [] : folder.split("/");
-  for (const part of more.split("/")) {
-    if (part === "" || part === ".") continue;
-    if (part !== "..") parts.push(part);
-    else if (parts.pop() === undefined) return null;
-  }
-  return parts.join("/");
+  const path = pathFrom(folder && `${folder}/`, more);
+  return path.split("/")[0] === ".." ? null : path;
+}
+
+/**
+ * Whether any of the manifests has one of the names; null without manifests.
+ * @param shape matches the names of manifests.
+ */
+export function isInManifests(place: ImportPlace, shape: RegExp, names: readonly string[]) {
+  const manifests = textsOfFilesLike(place, shape).map(normalizePackageName);
+  if (manifests.length === 0) return null;
+  return names.some((name) => manifests.some((text) => text.includes(normalizePackageName(name))));
 }
 
 /** A package's name without case and separators, in which manifests and imports may differ. */

@@ -4,8 +4,7 @@ import { packageText } from "../../core/package-files.ts";
 import {
   hasPathWhere,
   importNamed,
-  normalizePackageName,
-  textsOfFilesLike,
+  isInManifests,
   type ImportedName,
   type ImportPlace,
   type ImportResolution,
@@ -440,10 +439,7 @@ function resolve({ name, relative }: ImportedName, place: ImportPlace): ImportRe
     return file === last || file === `${last}.in` || file === `${last}.cmake`;
   });
   if (own || relative) return own;
-  const manifests = textsOfFilesLike(place, buildFiles).map(normalizePackageName);
-  if (manifests.length === 0) return null;
-  const library = normalizePackageName(name.replace(/\/.*|\.\w+$/g, ""));
-  return manifests.some((text) => text.includes(library));
+  return isInManifests(place, buildFiles, [name.replace(/\/.*|\.\w+$/g, "")]);
 }
 
 /** Folders of operating systems and their tools, and headers of Windows and Qt. */

@@ -191,15 +191,11 @@ function resolve(named: ImportedName, place: ImportPlace): ImportResolution {
   if (own !== null) return isDeclared(own, place);
   const [first = "", second = ""] = name.split(".");
   const folder = `${first}/${second}`;
-  if (
-    hasPathWhere(place, (path) => path.startsWith(`${folder}/`) || path.includes(`/${folder}/`))
-  ) {
-    return true;
-  }
+  if (hasPathWhere(place, (path) => `/${path}`.includes(`/${folder}/`))) return true;
   const shape = /^pom\.xml$|\.gradle(?:\.kts)?$|^BUILD(?:\.bazel)?$|^libs\.versions\.toml$/;
   const manifests = textsOfFilesLike(place, shape);
   if (manifests.length === 0) return null;
-  return manifests.some((text) => text.includes(`${first}.${second}`) || text.includes(second));
+  return manifests.some((text) => text.includes(second));
 }
 
 /** The package: what precedes the first capitalized name. Null if there is no such name. */

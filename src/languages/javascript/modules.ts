@@ -1,8 +1,8 @@
 // Finds the imports of JavaScript and TypeScript, checks that they exist, and resolves them to
 // the repository's source files.
-import { z } from "zod";
 import { jsonIn } from "../../core/text/json.ts";
 import { findPath, textAt, type Path, type Tree } from "../../core/tree.ts";
+import { field } from "../manifests.ts";
 import {
   folderOf,
   hasOrPlansFile,
@@ -18,7 +18,7 @@ import {
   type ImportResolution,
   type Modules,
 } from "../modules.ts";
-import { wordSet } from "../red-flags.ts";
+import { escapeRegExp, wordSet } from "../red-flags.ts";
 import { childAt, textOf } from "../syntax.ts";
 
 export const modules: Modules = {
@@ -84,12 +84,8 @@ function isMapped(root: string, place: ImportPlace): boolean {
     /^(?:[jt]sconfig.*\.json|(?:vite|webpack|rollup|jest|next)\..*|babel.*)$/,
   );
   const [first = root] = root.split("/");
-  if (
-    maps.some((text) =>
-      new RegExp(`["'\`]${first.replace(/[.*+?^$|()[\]\\{}]/g, "\\$&")}\\b`).test(text),
-    )
-  )
-    return true;
+  const quoted = new RegExp(`["'\`]${escapeRegExp(first)}\\b`);
+  if (maps.some((text) => quoted.test(text))) return true;
   if (
     !maps.some((text) => /"(?:baseUrl|paths)"|\balias\b|moduleDirectories|modulePaths/.test(text))
   )
@@ -104,17 +100,10 @@ function checkRelativeImport(name: string, place: ImportPlace): ImportResolution
   if (target === null) return false;
   if (outputFolder.test(target)) return null;
   const bare = target.replace(/\.(?:[cm]?js|jsx)$/, "");
-  const tried = [
-    target,
-    ...importEndings.map((e) => `${target}.${e}`),
-    ...importEndings.map((e) => `${bare}.${e}`),
-  ];
   const folder = target === "" ? "" : `${target}/`;
-  const indexes = [
-    `${folder}package.json`,
-    ...importEndings.map((ending) => `${folder}index.${ending}`),
-  ];
-  return [...tried, ...indexes].some((path) => hasOrPlansFile(place, path));
+  const stems = [target, bare, `${folder}index`];
+  const files = stems.flatMap((stem) => importEndings.map((ending) => `${stem}.${ending}`));
+  return [target, `${folder}package.json`, ...files].some((path) => hasOrPlansFile(place, path));
 }
 
 /** The modules of Node.js, without the prefix `node:` and without subpaths. */
@@ -160,16 +149,13 @@ export function sourceAt(tree: Tree, path: string): Path | undefined {
 const stringsIn = (value: unknown): readonly string[] =>
   typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(stringsIn);
 
-const readManifest = (text: string | null) =>
-  z.record(z.string(), z.unknown()).safeParse(jsonIn(text ?? "")).data ?? {};
-
 function packageAt(tree: Tree, manifest: Path): SourcePackage {
   const folder = manifest.replace(/package\.json$/u, "");
-  const { exports, main, module, ...rest } = readManifest(textAt(tree, manifest));
-  const [name = ""] = stringsIn(rest["name"]);
+  const fields = jsonIn(textAt(tree, manifest) ?? "");
+  const [name = ""] = stringsIn(field(fields, "name"));
   const find = (paths: readonly string[]) =>
     paths.flatMap((one) => sourceAt(tree, folder + one) ?? []);
-  const targets = stringsIn([main, exports, module]);
+  const targets = ["main", "exports", "module"].flatMap((key) => stringsIn(field(fields, key)));
   const usual = ["index", "src/index", "source/index", "lib/index", `src/${name}`, "src/main"];
   const first = find([...targets.slice(0, 1), ...(targets.length > 0 ? usual : ["index"])]);
   const readme = [...tree.keys()].find((one) => one.toLowerCase() === `${folder}readme.md`);

@@ -1,11 +1,10 @@
 // What PHP syntax trees mean: vote keys, declarations, markers of coverage, imports and test names.
 import { textAt } from "../../core/tree.ts";
+import { pathFrom } from "../manifests.ts";
 import {
-  folderOf,
   hasOrPlansFile,
   hasPathWhere,
   importNamed,
-  joinInRepository,
   textsOfFilesLike,
   type ImportedName,
   type ImportPlace,
@@ -205,8 +204,7 @@ const preinstalled = wordSet([
 function resolve({ name, relative }: ImportedName, place: ImportPlace): ImportResolution {
   if (relative) {
     if (/(?:^|\/)vendor\//.test(name)) return null;
-    const target = joinInRepository(folderOf(place.path), name);
-    return target !== null && hasOrPlansFile(place, target);
+    return hasOrPlansFile(place, pathFrom(place.path, name));
   }
   const root = rootOf(name).toLowerCase();
   // Any extension can declare a global name.

@@ -2,12 +2,10 @@
 // coverage markers, imports, and the names of tests.
 import {
   folderOf,
-  hasOrPlansFile,
   hasPathWhere,
   importNamed,
+  isInManifests,
   joinInRepository,
-  normalizePackageName,
-  textsOfFilesLike,
   type ImportedName,
   type ImportPlace,
   type ImportResolution,
@@ -338,12 +336,8 @@ function checkImport({ name, relative }: ImportedName, place: ImportPlace): Impo
   const own = (path: string): boolean =>
     path.split("/").some((part) => part === top || part.split(".")[0] === top);
   if (hasPathWhere(place, own)) return true;
-  const manifests = textsOfFilesLike(place, pythonManifests).map(normalizePackageName);
-  if (manifests.length === 0) return null;
-  const called = normalizePackageName(
-    Object.hasOwn(otherNames, top) ? (otherNames[top] ?? top) : top,
-  );
-  return manifests.some((text) => text.includes(called));
+  const called = Object.hasOwn(otherNames, top) ? otherNames[top] : undefined;
+  return isInManifests(place, pythonManifests, [called ?? top]);
 }
 
 function checkRelativeImport(name: string, place: ImportPlace): ImportResolution {
@@ -353,8 +347,6 @@ function checkRelativeImport(name: string, place: ImportPlace): ImportResolution
   const module = name.slice(dots).replaceAll(".", "/");
   if (module === "") return true;
   const target = folder === "" ? module : `${folder}/${module}`;
-  if (["py", "pyi", "pyx", "so"].some((ending) => hasOrPlansFile(place, `${target}.${ending}`)))
-    return true;
   return hasPathWhere(
     place,
     (path) => path.startsWith(`${target}/`) || path.startsWith(`${target}.`),

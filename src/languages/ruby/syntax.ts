@@ -1,15 +1,13 @@
 // What Ruby syntax trees mean: vote keys, declarations, markers of coverage, imports and test
 // names.
+import { pathFrom } from "../manifests.ts";
 import {
-  folderOf,
   hasOrPlansFile,
   hasPathWhere,
   importNamed,
+  isInManifests,
   isRelative,
-  joinInRepository,
-  normalizePackageName,
   onlyStringArgument,
-  textsOfFilesLike,
   type ImportedName,
   type ImportPlace,
   type ImportResolution,
@@ -192,19 +190,12 @@ export const modules: Modules = {
 
 function resolve({ name, relative }: ImportedName, place: ImportPlace): ImportResolution {
   const file = name.endsWith(".rb") ? name : `${name}.rb`;
-  if (relative) {
-    const target = joinInRepository(folderOf(place.path), file);
-    return target !== null && hasOrPlansFile(place, target);
-  }
+  if (relative) return hasOrPlansFile(place, pathFrom(place.path, file));
   const top = (name.split("/")[0] ?? name).replace(/\.(?:rb|so)$/, "");
   if (standardLibrary.has(top)) return true;
   if (hasPathWhere(place, (path) => path === file || path.endsWith(`/${file}`))) return true;
-  const manifests = textsOfFilesLike(place, /^Gemfile(?:\.lock)?$|\.gemspec$|^gems\.rb$/).map(
-    normalizePackageName,
-  );
-  if (manifests.length === 0) return null;
-  const rails = /^(?:active|action)_?[a-z]+$/.test(top) ? "rails" : normalizePackageName(top);
-  return manifests.some((text) => text.includes(normalizePackageName(top)) || text.includes(rails));
+  const gems = /^(?:active|action)_?[a-z]+$/.test(top) ? [top, "rails"] : [top];
+  return isInManifests(place, /^Gemfile(?:\.lock)?$|\.gemspec$|^gems\.rb$/, gems);
 }
 
 /** The first part of each path that needs no gem, including the gems that Ruby bundles. */
