@@ -15,12 +15,8 @@ const buildScripts =
   "build compile generate codegen prepare postinstall build:node build:lib build:cjs".split(" ");
 
 /** The first of the usual scripts that does more than lint or set up git hooks. */
-export function buildOf(
-  tree: Tree,
-  workspace: Workspace,
-  manager: PackageManager,
-): FoundCommand | null {
-  if (hasFile(tree, "binding.gyp")) {
+export function buildOf(workspace: Workspace, manager: PackageManager): FoundCommand | null {
+  if (hasFile(workspace.tree, "binding.gyp")) {
     return {
       command: `${localHeaders} npx -c 'node-gyp rebuild'`,
       shown: "node-gyp rebuild",
@@ -49,12 +45,12 @@ function buildAll({ program, isBerry }: PackageManager): string {
  * The build of only the workspaces that tests can reach, and the build of each other one.
  * @returns null if that leaves out none, or if the repository's build does anything else.
  */
-export function neededBuildOf(tree: Tree, workspace: Workspace, manager: PackageManager) {
+export function neededBuildOf(workspace: Workspace, manager: PackageManager) {
   const { root, members } = workspace;
   const buildable = members.filter(({ scripts }) => scripts.has("build"));
   const withDependencies = (some: readonly WorkspacePackage[]) =>
     inBuildOrder(some, members).filter((one) => buildable.includes(one));
-  const needed = withDependencies(usedByTests(tree, workspace));
+  const needed = withDependencies(usedByTests(workspace));
   const own = buildScripts.find((name) => root.scripts.has(name));
   const isPlain = own === undefined || buildsEach.test(root.scripts.get(own) ?? "");
   if (!isPlain || root.scripts.has("prebuild") || root.scripts.has("postbuild")) return null;
@@ -85,7 +81,7 @@ const outputFolders = ["dist/", "build/", "out/", "cjs/", "esm/"];
 const ownOutput = /["'/](?:dist|build|out|cjs|esm|bin)["'/]|\.\.\/lib\b|["']\.\.[./]*["']/u;
 
 /** The workspaces whose output a test may read. */
-function usedByTests(tree: Tree, { root, members }: Workspace): readonly WorkspacePackage[] {
+function usedByTests({ tree, root, members }: Workspace): readonly WorkspacePackage[] {
   const paths = [...tree.keys()];
   const tests = paths.filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path));
   const textsIn = (folder: string): string =>
@@ -135,8 +131,8 @@ const importedName = /\b(?:from |require\(|import\()["']([^"'\n]{1,200})["']/gu;
  * another workspace. Without the build, they would fail or test a committed, older one.
  * @param test where given, only the tests that this command runs count.
  */
-export function needsBuild(tree: Tree, workspace: Workspace, test?: FoundCommand): boolean {
-  const { root, members } = workspace;
+export function needsBuild(workspace: Workspace, test?: FoundCommand): boolean {
+  const { tree, root, members } = workspace;
   const paths = [...tree.keys()];
   const folders = new Set(paths.flatMap((path) => path.split("/").slice(0, -1)));
   const isOutput = (path: string): boolean => {
@@ -160,7 +156,7 @@ export function needsBuild(tree: Tree, workspace: Workspace, test?: FoundCommand
   return (
     hasFile(tree, "binding.gyp") ||
     members.some((one) => one.scripts.has("test") && one.dependencies.some(isBuilt)) ||
-    (hasOutput || !test ? tests : loadedBy(test, tests, tree, workspace)).some((path) =>
+    (hasOutput || !test ? tests : loadedBy(test, tests, workspace)).some((path) =>
       importsOf(tree, path).some(isBuilt),
     )
   );
@@ -173,7 +169,6 @@ const importsOf = (tree: Tree, path: Path): readonly string[] =>
 function loadedBy(
   { command, shown = command }: FoundCommand,
   tests: readonly Path[],
-  tree: Tree,
   workspace: Workspace,
 ): readonly Path[] {
   if (workspace.members.length > 0 || /\bcd /u.test(command)) return tests;
@@ -199,7 +194,7 @@ function loadedBy(
   );
   // A set's iterator also visits what is added meanwhile.
   for (const path of loaded) {
-    for (const name of importsOf(tree, path))
+    for (const name of importsOf(workspace.tree, path))
       for (const helper of helpers.get(moduleName(name)) ?? []) loaded.add(helper);
   }
   return [...loaded];

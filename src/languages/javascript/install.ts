@@ -67,10 +67,10 @@ export function planNodeInstalls(tree: Tree, options: InstallOptions): readonly 
   const packages = [workspace.root, ...workspace.members];
   if (packages.length === 1 && workspace.root.dependencies.length === 0) return [];
   const manager = managerOf(tree, options);
-  const local = localPackages(tree, workspace);
+  const local = localPackages(workspace);
   // Other package managers hoist the packages of all workspaces, so any test may use them.
   const mayFilter = options.isForTop && manager.program === "pnpm" && local.length === 0;
-  const unused = mayFilter ? unusedMembers(tree, workspace) : [];
+  const unused = mayFilter ? unusedMembers(workspace) : [];
   const filters = unused.map(({ folder }) => ` --filter ${shellWord(`!./${folder.slice(0, -1)}`)}`);
   const files = new Set([
     manager.lockfile,
@@ -81,7 +81,7 @@ export function planNodeInstalls(tree: Tree, options: InstallOptions): readonly 
   const build = [
     `export ${localHeaders} JOBS=max`,
     ...(packsFromGit(tree, manager) ? [withoutGitChecksums] : []),
-    ...scriptSteps(tree, workspace.root, manager),
+    ...scriptSteps(workspace, manager),
     `${removeOwnBuild} || true`,
   ];
   const steps = [
@@ -320,11 +320,7 @@ function allowedPackages(tree: Tree, { manifest }: WorkspacePackage): readonly s
 }
 
 /** Of the repository's own scripts, only the patches of its dependencies belong to the install. */
-function scriptSteps(
-  tree: Tree,
-  root: WorkspacePackage,
-  { isBerry }: PackageManager,
-): readonly string[] {
+function scriptSteps({ tree, root }: Workspace, { isBerry }: PackageManager): readonly string[] {
   if (isBerry) return [berryScripts];
   const allowed = allowedPackages(tree, root);
   const patches = ["postinstall", "prepare"].some((name) =>
@@ -349,7 +345,7 @@ interface LocalPackage {
 }
 
 /** `file:` dependencies, and the workspaces that pnpm injects. */
-function localPackages(tree: Tree, { root, members }: Workspace): readonly LocalPackage[] {
+function localPackages({ tree, root, members }: Workspace): readonly LocalPackage[] {
   const injectsAll = [".npmrc", "pnpm-workspace.yaml"].some((file) =>
     /^inject-?workspace-?packages\W+true/imu.test(readText(tree, file) ?? ""),
   );
@@ -396,6 +392,7 @@ export interface WorkspacePackage {
 }
 
 export interface Workspace {
+  readonly tree: Tree;
   readonly root: WorkspacePackage;
   readonly members: readonly WorkspacePackage[];
   /** Any package, by the steps that lead to its folder. It need not be a member. */
@@ -422,7 +419,7 @@ export function workspaceOf(tree: Tree): Workspace | null {
     const folder = manifest.slice(0, -"package.json".length);
     return [root, ...members].find((one) => one.folder === folder) ?? packageAt(tree, folder);
   };
-  return { root, members, find };
+  return { tree, root, members, find };
 }
 
 /** Calls a script or a program in other packages, whichever they are. */
@@ -433,7 +430,7 @@ const ownTest = /(?:^|\/)(?:__)?(?:tests?|specs?)(?:__)?\/|[._-](?:test|spec)\.\
  * The workspaces beside a tested top package that have no tests and that nothing else names, such
  * as a website. Their packages are often most of the install.
  */
-function unusedMembers(tree: Tree, { root, members }: Workspace): readonly WorkspacePackage[] {
+function unusedMembers({ tree, root, members }: Workspace): readonly WorkspacePackage[] {
   const scripts = [...root.scripts].filter(([name]) =>
     /test|build|compile|generate|codegen|prepare|install|lint|type|check/u.test(name),
   );

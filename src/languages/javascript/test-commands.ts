@@ -54,11 +54,11 @@ export function testCandidates(
       ),
   ];
   const hinted = hints.flatMap(({ command, source }) => parts("hint", command, source));
-  const build = buildOf(tree, workspace, manager);
-  const needed = build && neededBuildOf(tree, workspace, manager);
-  const isOutputTested = build !== null && needsBuild(tree, workspace);
+  const build = buildOf(workspace, manager);
+  const needed = build && neededBuildOf(workspace, manager);
+  const isOutputTested = build !== null && needsBuild(workspace);
   const buildsFor = (test: FoundCommand) =>
-    isOutputTested && needsBuild(tree, workspace, test)
+    isOutputTested && needsBuild(workspace, test)
       ? [needed?.build ?? build, build, null]
       : [null, build];
   const all = [...own, ...others.slice(0, 2), ...hinted.slice(0, 2)].flatMap((one) =>
@@ -70,13 +70,8 @@ export function testCandidates(
   const distinct = all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i);
   const placed = <T extends FoundCommand>(one: T): T => (commitsPackages(tree) ? onPath(one) : one);
   return distinct.map((one) => {
-    const beside = scriptBeside(
-      tree,
-      one,
-      [build, needed?.build].includes(one.build) ? one.build : null,
-      workspace,
-      manager,
-    );
+    const unrun = [build, needed?.build].includes(one.build) ? one.build : null;
+    const beside = scriptBeside(one, unrun, workspace, manager);
     // What these tests do without is still built once, for the winner.
     const isLeftOut = isOutputTested && one.build === null && buildsFor(one)[0] === null;
     const rest = isLeftOut
@@ -120,7 +115,6 @@ function plainCall(runner: string, tree: Tree): string {
  * @param build one that the script needs and does not run.
  */
 function scriptBeside(
-  tree: Tree,
   candidate: TestCandidate,
   build: FoundCommand | null,
   workspace: Workspace,
@@ -148,7 +142,7 @@ function scriptBeside(
   const isOmitted =
     command === candidate.command ||
     // The whole script would run the suite once more, and could show nothing new.
-    (candidate.source === testScript && !mayDemandCoverage(tree)) ||
+    (candidate.source === testScript && !mayDemandCoverage(workspace.tree)) ||
     all.some(({ wasEndless, text }) => wasEndless || needsNetwork.test(text));
   if (isOmitted && steps.length === 0) return null;
   return { whole: isOmitted ? null : built(command, [command]), steps };
