@@ -7,6 +7,8 @@ import {
   nameSeparator,
   plainLines,
   testFailureOf,
+  type FailureReader,
+  type ReportReader,
   type TestFailure,
   type TestReport,
   type TestStatus,
@@ -58,7 +60,7 @@ const jestShape = z.object({
 const firstKeys = { jest: '"numFailedTestSuites":', vitest: '"numTotalTestSuites":' };
 
 /** Each report is one line, except that Vitest indents it before version 1. */
-export function jestDocuments(lines: readonly string[], runner: keyof typeof firstKeys) {
+function jestDocuments(lines: readonly string[], runner: keyof typeof firstKeys) {
   const start = `{${firstKeys[runner]}`;
   const compact = lines
     .filter((line) => line.includes(start))
@@ -119,9 +121,6 @@ const mochaLists = [
 ] as const;
 const mochaStart = '{\n  "stats": {\n    "suites":';
 
-export const mochaDocuments = (lines: readonly string[]): readonly Document[] =>
-  indentedReports(lines, mochaStart).map(mochaDocument);
-
 function mochaDocument(text: string): Document {
   const report = mochaShape.safeParse(jsonIn(text)).data;
   if (!report || mochaLists.some(([key]) => report[key].length !== report.stats[key])) return null;
@@ -141,8 +140,24 @@ function mochaError(error: Readonly<Record<string, unknown>>): string {
   return [message, ...compared.map((key) => `${key}: ${text(error[key])}`), ...frames].join("\n");
 }
 
+/** Readers of a runner's JSON, which fall back on the given ones for its text. */
+export function preferringJson(
+  runner: "jest" | "vitest" | "mocha",
+  read: ReportReader,
+  why: FailureReader,
+): { read: ReportReader; why: FailureReader } {
+  const documentsIn = (lines: readonly string[]) =>
+    runner === "mocha"
+      ? indentedReports(lines, mochaStart).map(mochaDocument)
+      : jestDocuments(lines, runner);
+  return {
+    read: (lines, whole) => reportOf(runner, documentsIn(whole)) ?? read(lines, whole),
+    why: (lines, whole) => failuresIn(documentsIn(whole), why(lines, whole)),
+  };
+}
+
 /** The sum of the documents; null if there are none. */
-export function reportOf(runner: string, documents: readonly Document[]): TestReport | null {
+function reportOf(runner: string, documents: readonly Document[]): TestReport | null {
   if (documents.length === 0) return null;
   const found = collectTests();
   for (const { name, status } of documents.flatMap((one) => one ?? [])) found.add([name], status);
@@ -150,7 +165,7 @@ export function reportOf(runner: string, documents: readonly Document[]): TestRe
 }
 
 /** @param printed the failures in the runner's text, which are preferred for their diffs. */
-export function failuresIn(
+function failuresIn(
   documents: readonly Document[],
   printed: readonly TestFailure[],
 ): readonly TestFailure[] {

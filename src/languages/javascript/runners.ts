@@ -16,8 +16,9 @@ import {
   type TestReport,
   type TestStatus,
 } from "../../core/test-output/reader.ts";
-import { withoutAvaFile } from "../../core/test-output/tap.ts";
-import { failuresIn, jestDocuments, mochaDocuments, nameMax, reportOf } from "./json-reports.ts";
+import { readTap, whyTap, withoutAvaFile } from "../../core/test-output/tap.ts";
+import type { Runner } from "../testing.ts";
+import { nameMax, preferringJson } from "./json-reports.ts";
 
 /** By the mark that starts the line of a result. Mocha numbers its failures instead. */
 function statusOf(mark: string): TestStatus {
@@ -35,7 +36,7 @@ const avaPendingCount = /^ {2}(\d+) tests? remained pending after a timeout$/u;
 const avaRule = "  ─";
 
 /** Ava counts passed tests only when none failed. */
-export const readAva: ReportReader = (lines) => {
+const readAva: ReportReader = (lines) => {
   const counts = lines.map((line) => avaCount.exec(line)).filter((one) => one !== null);
   if (counts.length === 0 || !lines.includes(avaRule)) return null;
   const sum = (...words: readonly string[]): number =>
@@ -77,7 +78,7 @@ const titleIn = (text: string, titles: ReadonlySet<string>): string =>
     .map((_, i, words) => words.slice(0, i + 1).join(" "))
     .findLast((title) => titles.has(title)) ?? text;
 
-export const whyAva: FailureReader = (lines) =>
+const whyAva: FailureReader = (lines) =>
   splitBlocks(
     lines,
     (line, i) => (isHeading(lines, i) && !avaCount.test(line) ? line.trim() : null),
@@ -137,16 +138,6 @@ const jestFailuresIn: FailureReader = (lines) =>
     const name = head.replaceAll(" › ", nameSeparator);
     return testFailureOf(name, assertion ? [assertionPrefix, ...bare] : bare);
   });
-
-const readJestRuns = readEachPart(readJestRun, (lines) =>
-  rangesOf(lines, (i) => jestSummary.test(lines[i - 1] ?? "")),
-);
-
-export const readJest: ReportReader = (lines, whole) =>
-  reportOf("jest", jestDocuments(whole, "jest")) ?? readJestRuns(lines, whole);
-
-export const whyJest: FailureReader = (lines, whole) =>
-  failuresIn(jestDocuments(whole, "jest"), jestFailuresIn(lines, whole));
 
 // Mocha's JSON, or its spec reporter: suites by indentation, failures numbered, counts at the end.
 
@@ -214,21 +205,13 @@ function mochaRunsIn(lines: readonly string[]) {
   });
 }
 
-const readMochaRuns = readEachPart(readMochaRun, mochaRunsIn);
-
-export const readMocha: ReportReader = (lines, whole) =>
-  reportOf("mocha", mochaDocuments(whole)) ?? readMochaRuns(lines, whole);
-
-export const whyMocha: FailureReader = (lines, whole) =>
-  failuresIn(mochaDocuments(whole), mochaFailuresIn(lines, whole));
-
 // The spec reporter of `node --test`. What tests print could imitate the reporter's own lines.
 
 const nodeResult =
   /^( *)([✔✖﹣⚠▶]) (.*?)(?: \([\d.]+ms\))?(?: # (SKIP|TODO|EXPECTED FAILURE|(?<=ms\) # ).).*)?$/u;
 const nodeCountNames = ["tests", "suites", "pass", "fail", "cancelled", "skipped", "todo"] as const;
 
-export const readNodeSpec: ReportReader = (lines) => {
+const readNodeSpec: ReportReader = (lines) => {
   const report = readNodeRun(lines);
   return report?.complete === false ? readNodeRun(lines.map(withoutPrinted)) : report;
 };
@@ -306,7 +289,7 @@ function readNodeSummary(lines: readonly string[], from: number) {
 }
 
 /** Below `failing tests:` each failure opens with its place and its mark. */
-export const whyNodeSpec: FailureReader = (lines) => {
+const whyNodeSpec: FailureReader = (lines) => {
   const start = lines.findIndex((line) => line === "✖ failing tests:");
   if (start < 0) return [];
   const below = lines.slice(start + 1);
@@ -367,12 +350,59 @@ const vitestFailuresIn: FailureReader = (lines) => {
   return fromLast.toReversed();
 };
 
-const readVitestRuns = readEachPart(readVitestRun, (lines) =>
-  rangesOf(lines, (i) => vitestSummary.test(lines[i - 1] ?? "")),
-);
+/** A report ends with its summary. */
+const runsUpTo = (summary: RegExp) => (lines: readonly string[]) =>
+  rangesOf(lines, (i) => summary.test(lines[i - 1] ?? ""));
 
-export const readVitest: ReportReader = (lines, whole) =>
-  reportOf("vitest", jestDocuments(whole, "vitest")) ?? readVitestRuns(lines, whole);
-
-export const whyVitest: FailureReader = (lines, whole) =>
-  failuresIn(jestDocuments(whole, "vitest"), vitestFailuresIn(lines, whole));
+export const runners: readonly Runner[] = [
+  {
+    id: "node-spec",
+    name: "node --test",
+    command: "node --test",
+    read: readNodeSpec,
+    why: whyNodeSpec,
+    reportLine: /[✔✖﹣⚠▶ℹ] /u,
+    isExample: true,
+  },
+  {
+    id: "tap",
+    name: "TAP",
+    command: "node --test --test-reporter=tap",
+    read: readTap,
+    why: whyTap,
+    reportLine: new RegExp(
+      String.raw`\bok \d|^ *(?:ok$|1\.\.\d|---$|\.\.\.$|# Subtest: )|` +
+        String.raw`^(?:TAP version|# (?:tests|pass|fail|duration_ms) |# time=)`,
+      "u",
+    ),
+  },
+  {
+    id: "vitest",
+    name: "vitest",
+    command: "vitest run --reporter=verbose",
+    ...preferringJson(
+      "vitest",
+      readEachPart(readVitestRun, runsUpTo(vitestSummary)),
+      vitestFailuresIn,
+    ),
+    none: /^No test files found, exiting with code \d$/u,
+    isExample: true,
+  },
+  {
+    id: "jest",
+    name: "jest",
+    command: "jest --verbose",
+    ...preferringJson("jest", readEachPart(readJestRun, runsUpTo(jestSummary)), jestFailuresIn),
+    // Vitest writes the same report.
+    reportLine: /\{"num\w+TestSuites":/u,
+    none: /^No tests found, exiting with code \d$/u,
+  },
+  {
+    id: "mocha",
+    name: "mocha",
+    command: "mocha --reporter spec",
+    ...preferringJson("mocha", readEachPart(readMochaRun, mochaRunsIn), mochaFailuresIn),
+    none: /^Error: No test files found(?:: .*)?$/u,
+  },
+  { id: "ava", name: "ava", command: "ava --tap", read: readAva, why: whyAva },
+];

@@ -1,22 +1,10 @@
 // How tests in JavaScript and TypeScript are found, run and read.
 import { z } from "zod";
-import { readTap, whyTap } from "../../core/test-output/tap.ts";
 import { jsonIn } from "../../core/text/json.ts";
 import { parsePath, type Entry, type Tree } from "../../core/tree.ts";
 import { shellWord } from "../manifests.ts";
 import { appendLines, type Testing } from "../testing.ts";
-import {
-  readAva,
-  readJest,
-  readMocha,
-  readNodeSpec,
-  readVitest,
-  whyAva,
-  whyJest,
-  whyMocha,
-  whyNodeSpec,
-  whyVitest,
-} from "./runners.ts";
+import { runners } from "./runners.ts";
 import { importsIn } from "./syntax.ts";
 
 /** The end of `node:assert/strict` names no file of the repository. */
@@ -82,57 +70,7 @@ export const testing: Testing = {
     ],
     toolVariables: /^(?:NPM|YARN|PNPM|COREPACK|TURBO|NX)_/iu,
   },
-  runners: [
-    {
-      id: "node-spec",
-      name: "node --test",
-      command: "node --test",
-      read: readNodeSpec,
-      why: whyNodeSpec,
-      reportLine: /[✔✖﹣⚠▶ℹ] /u,
-      isExample: true,
-    },
-    {
-      id: "tap",
-      name: "TAP",
-      command: "node --test --test-reporter=tap",
-      read: readTap,
-      why: whyTap,
-      reportLine: new RegExp(
-        String.raw`\bok \d|^ *(?:ok$|1\.\.\d|---$|\.\.\.$|# Subtest: )|` +
-          String.raw`^(?:TAP version|# (?:tests|pass|fail|duration_ms) |# time=)`,
-        "u",
-      ),
-    },
-    {
-      id: "vitest",
-      name: "vitest",
-      command: "vitest run --reporter=verbose",
-      read: readVitest,
-      why: whyVitest,
-      none: /^No test files found, exiting with code \d$/u,
-      isExample: true,
-    },
-    {
-      id: "jest",
-      name: "jest",
-      command: "jest --verbose",
-      read: readJest,
-      why: whyJest,
-      // Vitest writes the same report.
-      reportLine: /\{"num\w+TestSuites":/u,
-      none: /^No tests found, exiting with code \d$/u,
-    },
-    {
-      id: "mocha",
-      name: "mocha",
-      command: "mocha --reporter spec",
-      read: readMocha,
-      why: whyMocha,
-      none: /^Error: No test files found(?:: .*)?$/u,
-    },
-    { id: "ava", name: "ava", command: "ava --tap", read: readAva, why: whyAva },
-  ],
+  runners,
   withFailingTest,
   importsIn,
   withoutBuiltInPaths: (text) => text.replace(builtInPath, "$1"),

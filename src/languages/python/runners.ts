@@ -17,6 +17,7 @@ import {
   type TestReport,
   type TestStatus,
 } from "../../core/test-output/reader.ts";
+import type { Runner } from "../testing.ts";
 
 const resultWords = "PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN";
 const nodeId = String.raw`\S(?:[^:]|:[^:])*::.+?`;
@@ -44,7 +45,7 @@ const sums = "no tests ran|\\d+ [a-z ]+(?:, \\d+ [a-z ]+)*";
 const pytestSummary = new RegExp(`^(?:=+ )?(${sums}) in [\\d.]+s(?: \\([\\d:]+\\))?(?: =+)?$`, "u");
 
 /** Prefers the XML, then the lines of -v (xdist's too), then the short summary of -rA. */
-export const readPytest: ReportReader = (lines, whole) =>
+const readPytest: ReportReader = (lines, whole) =>
   readPytestXml(whole) ??
   readEachRun(
     readPytestRun,
@@ -160,7 +161,7 @@ const place = /^(\S.*?:\d+): (?:in .*|(\w[\w.]*))?$/u;
  * Each failure has a title, its source, lines that begin with E, and a place; what the test printed
  * comes below and is left out.
  */
-export const whyPytest: FailureReader = (lines, whole) => {
+const whyPytest: FailureReader = (lines, whole) => {
   const inXml = tracebacksInXml(whole);
   if (inXml.length > 0)
     return inXml.map(({ head, lines: own }) => testFailureOf(head, condenseTraceback(own)));
@@ -336,7 +337,7 @@ const readUnittestRun: ReportReader = (lines) => {
   return { runner: "unittest", tests: found.tests, complete };
 };
 
-export const readUnittest = readEachRun(
+const readUnittest = readEachRun(
   readUnittestRun,
   (_, i, lines) => unittestSummary.test(lines[i - 2] ?? ""),
   unittestStart,
@@ -385,7 +386,7 @@ function unittestStatusOf(said: string): TestStatus {
 }
 
 /** A title, a rule and a traceback, whose last line at the margin is the error; then its output. */
-export const whyUnittest: FailureReader = (lines) =>
+const whyUnittest: FailureReader = (lines) =>
   splitBlocks(
     lines,
     (line) => {
@@ -400,3 +401,28 @@ export const whyUnittest: FailureReader = (lines) =>
     const places = below.filter((line) => line.startsWith("  File "));
     return testFailureOf(head, from < 0 ? own : [...below.slice(from), ...places]);
   });
+
+export const runners: readonly Runner[] = [
+  {
+    id: "pytest",
+    name: "pytest",
+    command: "pytest -v",
+    read: readPytest,
+    why: whyPytest,
+    reportLine: /^\S+\.py::|PASSED|FAILED|SKIPPED|XFAIL|XPASS|ERROR \S+\.py|ERROR +\[|^=+ .* =+$/u,
+    replaces: ["junit"],
+    isExample: true,
+  },
+  {
+    id: "unittest",
+    name: "unittest",
+    command: "python3 -m unittest -v",
+    read: readUnittest,
+    why: whyUnittest,
+    reportLine: new RegExp(
+      String.raw` \.\.\.(?: |$)|^ *\w+ \([\w.]+\)|(?:ok|FAIL|ERROR)$|` +
+        String.raw`^(?:Ran \d|OK|FAILED|(?:FAIL|ERROR): \w+ \(|[=-]{70}$)`,
+      "u",
+    ),
+  },
+];

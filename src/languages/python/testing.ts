@@ -3,7 +3,7 @@ import { packageText } from "../../core/package-files.ts";
 import type { Tree } from "../../core/tree.ts";
 import { shellWord } from "../manifests.ts";
 import { appendLines, type Testing } from "../testing.ts";
-import { readPytest, readUnittest, whyPytest, whyUnittest } from "./runners.ts";
+import { runners } from "./runners.ts";
 import { importsIn } from "./syntax.ts";
 
 export const testing: Testing = {
@@ -19,31 +19,7 @@ export const testing: Testing = {
     ],
     toolVariables: /^(?:(?:PIP|UV|POETRY|PDM|HATCH|CIBW)_|TOX|PYTEST_ADDOPTS|PYTHON(?:HOME|WARN))/u,
   },
-  runners: [
-    {
-      id: "pytest",
-      name: "pytest",
-      command: "pytest -v",
-      read: readPytest,
-      why: whyPytest,
-      reportLine:
-        /^\S+\.py::|PASSED|FAILED|SKIPPED|XFAIL|XPASS|ERROR \S+\.py|ERROR +\[|^=+ .* =+$/u,
-      replaces: ["junit"],
-      isExample: true,
-    },
-    {
-      id: "unittest",
-      name: "unittest",
-      command: "python3 -m unittest -v",
-      read: readUnittest,
-      why: whyUnittest,
-      reportLine: new RegExp(
-        String.raw` \.\.\.(?: |$)|^ *\w+ \([\w.]+\)|(?:ok|FAIL|ERROR)$|` +
-          String.raw`^(?:Ran \d|OK|FAILED|(?:FAIL|ERROR): \w+ \(|[=-]{70}$)`,
-        "u",
-      ),
-    },
-  ],
+  runners,
   withFailingTest,
   importsIn,
   optionalPackages: {

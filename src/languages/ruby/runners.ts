@@ -18,6 +18,7 @@ import {
   type TestStatus,
 } from "../../core/test-output/reader.ts";
 import { jsonIn } from "../../core/text/json.ts";
+import type { Runner } from "../testing.ts";
 
 // Reads minitest's verbose output: a name, what the test prints, its result; then a sum.
 
@@ -61,7 +62,7 @@ const readMinitestRun: ReportReader = (lines) => {
   return { runner: "minitest", tests: found.tests, complete };
 };
 
-export const readMinitest = readEachRun(
+const readMinitest = readEachRun(
   readMinitestRun,
   (line) => minitestSummary.test(line),
   /^# Running:$/u,
@@ -75,7 +76,7 @@ function minitestStatusOf(letter: string): TestStatus {
 const minitestFailureTitle = /^(\S(?:[^#\r]|# )*)#(\S.*?)(?: \[.*\])?:$/u;
 
 /** Minitest calls a failed assertion a Failure, and any other exception an Error. */
-export const whyMinitest: FailureReader = (lines) =>
+const whyMinitest: FailureReader = (lines) =>
   splitBlocks(
     lines,
     (line, i) => {
@@ -126,7 +127,7 @@ const readRspecRun: ReportReader = (lines) => {
   return { runner: "rspec", tests: found.tests, complete };
 };
 
-export const readRspec: ReportReader = (lines, whole) =>
+const readRspec: ReportReader = (lines, whole) =>
   readRspecJson(whole) ??
   readEachRun(readRspecRun, (text) => rspecSummary.test(text), /\(FAILED - \d+\)$/u)(lines, whole);
 
@@ -147,7 +148,7 @@ function rspecStatusOf(mark: string | undefined): TestStatus {
 const rspecFailureTitle = /^ +\d+\) (\S.*)$/u;
 
 /** Each entry below `Failures:` shows the source, then the error's type on a line of its own. */
-export const whyRspec: FailureReader = (lines, whole) => {
+const whyRspec: FailureReader = (lines, whole) => {
   const inJson = failuresInJson(whole);
   if (inJson.length > 0) return inJson;
   const start = lines.indexOf("Failures:");
@@ -283,13 +284,13 @@ const readTestUnitRun: ReportReader = (lines) => {
   return { runner: "test-unit", tests: found.tests, complete };
 };
 
-export const readTestUnit = readEachRun(
+const readTestUnit = readEachRun(
   readTestUnitRun,
   (line) => testUnitSummary.test(line),
   /^Loaded suite /u,
 );
 
-export const whyTestUnit: FailureReader = (lines) =>
+const whyTestUnit: FailureReader = (lines) =>
   splitBlocks(
     lines,
     (line) => /^(Failure|Error): (.+?)\([A-Z][^()]*\):? ?(.*)$/u.exec(line),
@@ -297,3 +298,29 @@ export const whyTestUnit: FailureReader = (lines) =>
   ).map(({ head: [, word, name = "", message = ""], lines: own }) =>
     testFailureOf(name, [(word === "Failure" ? assertionPrefix : "") + message, ...own]),
   );
+
+export const runners: readonly Runner[] = [
+  {
+    id: "rspec",
+    name: "rspec",
+    command: "rspec --format documentation",
+    read: readRspec,
+    why: whyRspec,
+    reportLine: /\{"version":"/u,
+  },
+  {
+    id: "minitest",
+    name: "minitest",
+    command: "rake test TESTOPTS=-v",
+    read: readMinitest,
+    why: whyMinitest,
+    reportLine: /#test_.* = |\d s = [.FES]$|^(?:# Running:|Finished in |\d+ runs, )/u,
+  },
+  {
+    id: "test-unit",
+    name: "test-unit",
+    command: "rake test TESTOPTS=-v",
+    read: readTestUnit,
+    why: whyTestUnit,
+  },
+];

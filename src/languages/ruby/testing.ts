@@ -1,13 +1,6 @@
 // How tests in Ruby are found, run and read.
 import { appendLines, type Testing } from "../testing.ts";
-import {
-  readMinitest,
-  readRspec,
-  readTestUnit,
-  whyMinitest,
-  whyRspec,
-  whyTestUnit,
-} from "./runners.ts";
+import { runners } from "./runners.ts";
 
 export const testing: Testing = {
   inWorkflows: {
@@ -17,31 +10,7 @@ export const testing: Testing = {
     ],
     toolVariables: /^(?:BUNDLE|GEM)_/u,
   },
-  runners: [
-    {
-      id: "rspec",
-      name: "rspec",
-      command: "rspec --format documentation",
-      read: readRspec,
-      why: whyRspec,
-      reportLine: /\{"version":"/u,
-    },
-    {
-      id: "minitest",
-      name: "minitest",
-      command: "rake test TESTOPTS=-v",
-      read: readMinitest,
-      why: whyMinitest,
-      reportLine: /#test_.* = |\d s = [.FES]$|^(?:# Running:|Finished in |\d+ runs, )/u,
-    },
-    {
-      id: "test-unit",
-      name: "test-unit",
-      command: "rake test TESTOPTS=-v",
-      read: readTestUnit,
-      why: whyTestUnit,
-    },
-  ],
+  runners,
   withFailingTest,
   standalonePaths: /(?:[._](?:test|spec)|(?:^|\/)test_[^/]*)\.rb$/,
   noise: /"summary_line":"\d+ example|\d s = \.$/u,
