@@ -63,14 +63,11 @@ const title = /^\[\w+\] (\S.*?) +-- Time elapsed: [\d.]+ s <<< (FAILURE|ERROR)!/
 const whySurefire: FailureReader = (lines) =>
   splitBlocks(
     lines,
-    (line) => {
-      const [, name, word = ""] = title.exec(line) ?? [];
-      return name === undefined ? null : { name, word };
-    },
+    (line) => title.exec(line),
     (line) => line === "",
-  ).map(({ head, lines: own }) => {
-    const test = head.name.replace(/^[\w.$]+/u, (path) => path.split(/[.$]/u).join(nameSeparator));
-    return testFailureOf(test, head.word === "FAILURE" ? [assertionPrefix, ...own] : own);
+  ).map(({ head: [, name = "", word], lines: own }) => {
+    const test = name.replace(/^[\w.$]+/u, (path) => path.split(/[.$]/u).join(nameSeparator));
+    return testFailureOf(test, word === "FAILURE" ? [assertionPrefix, ...own] : own);
   });
 
 export const testing: Testing = {

@@ -1,20 +1,19 @@
 // The public modules of Python packages, and which of their names a library offers to its users.
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
-import { field, hasFile, readText, readToml, stringsOf, subtree } from "../manifests.ts";
-import { folderOf, normalizePackageName } from "../modules.ts";
+import {
+  field,
+  foldersUpFrom,
+  hasFile,
+  readText,
+  readToml,
+  stringsOf,
+  subtree,
+} from "../manifests.ts";
+import { normalizePackageName } from "../modules.ts";
 import type { PublicModuleFinder, PublicName } from "../public-names.ts";
 import { withFiles } from "../supervisor.ts";
 import { isPackage, testFilesOf } from "./manifests.ts";
 import { moduleOf, pythonHarness, pythonProgram } from "./scripts.ts";
-
-interface PublicModule {
-  readonly name: string;
-  readonly root: string;
-  readonly source: string;
-  readonly isPackage: boolean;
-  /** Its package exports nothing, so users have to import the modules below it. */
-  readonly isOnlyWay: boolean;
-}
 
 const modulesMax = 100;
 const applicationPackage = /^(?:apps?|src|api|backend|server|config|core|main|scripts|tools)$/u;
@@ -70,7 +69,7 @@ export const findPublicModules: PublicModuleFinder = ({ base, paths }) => {
 };
 
 /** The public ones of a file's module and of the packages that may export its names again. */
-function modulesAbove(path: Path, tree: Tree): readonly PublicModule[] {
+function modulesAbove(path: Path, tree: Tree) {
   const { root, name } = moduleOf(path, tree);
   const parts = name.split(".");
   const [top = ""] = parts;
@@ -94,6 +93,7 @@ function modulesAbove(path: Path, tree: Tree): readonly PublicModule[] {
         root,
         source: init ?? readText(tree, fileOf(module, ".py")) ?? "",
         isPackage: init !== null && !project.hasCommands,
+        // Its package exports nothing, so users have to import the modules below it.
         isOnlyWay: exportsNothing && isNamed && !project.hasCommands,
       };
     });
@@ -102,11 +102,8 @@ function modulesAbove(path: Path, tree: Tree): readonly PublicModule[] {
 /** What the nearest manifest at or above a folder says. */
 function describeProject(whole: Tree, start: string) {
   const manifests = ["pyproject.toml", "setup.py", "setup.cfg"];
-  let folder = start;
-  while (folder && !manifests.some((one) => hasFile(whole, `${folder}/${one}`))) {
-    folder = folderOf(folder);
-  }
-  const tree = folder ? subtree(whole, folder) : whole;
+  const hasManifest = (at: string) => manifests.some((one) => hasFile(whole, `${at}/${one}`));
+  const tree = subtree(whole, foldersUpFrom(start).find(hasManifest) ?? "");
   const settings = readToml(tree, "pyproject.toml");
   const text = manifests.map((one) => readText(tree, one) ?? "").join("\n");
   const [name = /\bname\s*=\s*["']?([\w.-]+)/u.exec(text)?.[1] ?? ""] = stringsOf(

@@ -309,7 +309,7 @@ const readUnittestRun: ReportReader = (lines) => {
   let garbled = false;
   for (const { path, isFixture, lines: own } of segmentsIn(lines)) {
     const said = own.flatMap((text) => unittestResult.exec(text)?.[0] ?? []).at(-1) ?? "";
-    const status = said === "" ? "failed" : unittestStatusOf(said);
+    const status = unittestStatusOf(said);
     found.add(path, status);
     counts.ran += isFixture ? 0 : 1;
     counts.expected += said === "expected failure" ? 1 : 0;
@@ -389,17 +389,15 @@ function unittestStatusOf(said: string): TestStatus {
 const whyUnittest: FailureReader = (lines) =>
   splitBlocks(
     lines,
-    (line) => {
-      const [, , name, group = ""] = unittestFailure.exec(line) ?? [];
-      return name === undefined ? null : unittestPath(name, group).join(nameSeparator);
-    },
+    (line) => unittestFailure.exec(line),
     (line) => /^={70}$|^Std(?:out|err):$|^Ran \d+ tests?\b/u.test(line),
-  ).map(({ head, lines: own }) => {
+  ).map(({ head: [, , name = "", group = ""], lines: own }) => {
+    const test = unittestPath(name, group).join(nameSeparator);
     const trace = own.findLastIndex((line) => line.startsWith("Traceback "));
     const below = own.slice(trace + 1);
     const from = below.findIndex((line) => /^\S/u.test(line));
     const places = below.filter((line) => line.startsWith("  File "));
-    return testFailureOf(head, from < 0 ? own : [...below.slice(from), ...places]);
+    return testFailureOf(test, from < 0 ? own : [...below.slice(from), ...places]);
   });
 
 export const runners: readonly Runner[] = [

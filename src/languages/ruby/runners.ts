@@ -97,12 +97,6 @@ const whyMinitest: FailureReader = (lines) =>
 const rspecSummary = /^(\d+) examples?, (\d+) failures?(?:, (\d+) pending)?(?:, \d+ errors? .*)?$/u;
 const rspecLine = /^((?: {2})*)(\S.*?)(?: \((FAILED - \d+|PENDING: .*)\))?$/u;
 
-interface Entry {
-  readonly depth: number;
-  readonly name: string;
-  readonly mark: string | undefined;
-}
-
 /**
  * An entry with a deeper one below it is a group; any other is an example. Outermost groups follow
  * an empty line, so other lines without indentation are the tests' own output. Indented output is
@@ -131,7 +125,7 @@ const readRspec: ReportReader = (lines, whole) =>
   readRspecJson(whole) ??
   readEachRun(readRspecRun, (text) => rspecSummary.test(text), /\(FAILED - \d+\)$/u)(lines, whole);
 
-function entriesOf(lines: readonly string[]): readonly Entry[] {
+function entriesOf(lines: readonly string[]) {
   return lines.flatMap((text, i) => {
     const [, indent = "", name, mark] = rspecLine.exec(text) ?? [];
     const outermost = (lines[i - 1] ?? "") === "";
