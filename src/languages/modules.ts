@@ -90,8 +90,8 @@ export function stringContentOf(node: SyntaxNode | undefined, text: string): str
 }
 
 /** One import, or none without a name. */
-export const importNamed = (name: string | null, relative: boolean): readonly ImportedName[] =>
-  name === null || name === "" ? [] : [{ name, relative }];
+export const importNamed = (name?: string | null, relative = false): readonly ImportedName[] =>
+  name ? [{ name, relative }] : [];
 
 export const isRelative = (name: string | null): boolean => /^\.{1,2}(?:\/|$)/.test(name ?? "");
 

@@ -417,8 +417,8 @@ const isIncludeGuard = (node: SyntaxNode, text: string): boolean =>
 
 const headerOf = (path: string): readonly ImportedName[] =>
   path.startsWith("<")
-    ? importNamed(/^<([^<>\n]+)>$/.exec(path)?.[1] ?? null, false)
-    : importNamed(/^"([^"\n]+)"$/.exec(path)?.[1] ?? null, true);
+    ? importNamed(/^<([^<>\n]+)>$/.exec(path)?.[1])
+    : importNamed(/^"([^"\n]+)"$/.exec(path)?.[1], true);
 
 /** Headers that a build generates. */
 const generatedHeader = /config|version|^(?:moc|ui|qrc)_|\.pb\.h|generated|\.tab\.h|\.inc$/i;

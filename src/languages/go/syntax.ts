@@ -185,7 +185,7 @@ func ${helper}(id int, file string) bool {
 export const modules: Modules = {
   namedBy(node, text) {
     return node.type === "import_spec"
-      ? importNamed(stringContentOf(childAt(node, "path"), text), false)
+      ? importNamed(stringContentOf(childAt(node, "path"), text))
       : [];
   },
   packageOf: ({ name }) => name.split("/").slice(0, 3).join("/"),

@@ -172,10 +172,7 @@ final class ${helper} {
 export const modules: Modules = {
   namedBy(node, text) {
     if (node.type !== "import_declaration") return [];
-    return importNamed(
-      /^import\s+(?:static\s+)?([\w.]+)/.exec(textOf(node, text))?.[1] ?? null,
-      false,
-    );
+    return importNamed(/^import\s+(?:static\s+)?([\w.]+)/.exec(textOf(node, text))?.[1]);
   },
   packageOf: (named, place) =>
     ownClassOf(named, place) ?? named.name.split(".").slice(0, 2).join("."),

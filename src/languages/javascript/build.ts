@@ -83,7 +83,7 @@ const ownOutput = /["'/](?:dist|build|out|cjs|esm|bin)["'/]|\.\.\/lib\b|["']\.\.
 /** The workspaces whose output a test may read. */
 function usedByTests({ tree, root, members }: Workspace): readonly WorkspacePackage[] {
   const paths = [...tree.keys()];
-  const tests = paths.filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path));
+  const tests = paths.filter(isTestCode);
   const textsIn = (folder: string): string =>
     tests.flatMap((path) => (path.startsWith(folder) ? textAt(tree, path) : [])).join("\n");
   const all = textsIn("");
@@ -121,6 +121,7 @@ function inBuildOrder(
 }
 
 const testFile = /(?:^|[/._-])(?:tests?|specs?)(?=[/._-])/u;
+const isTestCode = (path: string): boolean => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path);
 const runnerSettings = /^(?:vite|vitest|jest)\.config\.\w+$/u;
 /** These usually map package names to sources. If not, the build is the next candidate. */
 const aliases = /\b(?:alias|moduleNameMapper|tsconfigPaths)\b/u;
@@ -151,7 +152,7 @@ export function needsBuild(workspace: Workspace, test?: FoundCommand): boolean {
     return name.startsWith(".") ? isOutput(name) : names.has(name);
   };
   const tests = paths
-    .filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path))
+    .filter(isTestCode)
     .filter((path) => !/perf|bench|fixture|example|test-d/u.test(path));
   return (
     hasFile(tree, "binding.gyp") ||

@@ -55,8 +55,7 @@ const packsFromGit = (tree: Tree, { isBerry }: PackageManager): boolean =>
   (readText(tree, "yarn.lock") ?? "").includes("#commit=") &&
   !hasFolder(tree, ".yarn/cache");
 
-export const commitsPackages = (tree: Tree): boolean =>
-  [...tree.keys()].some((path) => path.startsWith("node_modules/"));
+export const commitsPackages = (tree: Tree): boolean => hasFolder(tree, "node_modules");
 
 /** None for a package without dependencies, or one that commits them. */
 export function planNodeInstalls(tree: Tree, options: InstallOptions): readonly Install[] {

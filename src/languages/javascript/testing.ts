@@ -1,8 +1,8 @@
 // How tests in JavaScript and TypeScript are found, run and read.
 import { z } from "zod";
 import { jsonIn } from "../../core/text/json.ts";
-import { parsePath, type Entry, type Tree } from "../../core/tree.ts";
-import { shellWord } from "../manifests.ts";
+import type { Entry, Tree } from "../../core/tree.ts";
+import { hasFile, shellWord } from "../manifests.ts";
 import { appendLines, type Testing } from "../testing.ts";
 import { runners } from "./runners.ts";
 import { importsIn } from "./syntax.ts";
@@ -108,10 +108,8 @@ function withFailingTest(text: string): string | null {
 /** The command that checks a tree's types with its own compiler; null where none is needed. */
 function typeCommand(tree: Tree, changed: readonly string[]): string | null {
   const typed = changed.some((path) => /\.[cm]?tsx?$/u.test(path));
-  const settings = parsePath("tsconfig.json");
-  const configured = settings !== null && tree.has(settings);
   const tsc = "node_modules/.bin/tsc";
-  return typed && configured
+  return typed && hasFile(tree, "tsconfig.json")
     ? `[ ! -x ${tsc} ] || ${tsc} --noEmit --skipLibCheck --pretty false`
     : null;
 }

@@ -185,13 +185,13 @@ export const modules: Modules = {
 function namedBy(node: SyntaxNode, text: string): readonly ImportedName[] {
   if (/^(?:require|include)(?:_once)?_expression$/.test(node.type)) {
     const path = /^\w+[\s(]+__DIR__\s*\.\s*["']\/([\w./-]+)["'][\s)]*$/.exec(textOf(node, text));
-    return importNamed(path?.[1] ?? null, true);
+    return importNamed(path?.[1], true);
   }
   if (node.type !== "namespace_use_declaration") return [];
   const group = childAt(node, "body");
   const prefix = group ? `${textOf(partsOf(node)[0], text)}\\` : "";
   return partsOf(group ?? node).flatMap((clause) =>
-    importNamed((prefix + textOf(partsOf(clause)[0], text)).replace(/^\\/, ""), false),
+    importNamed((prefix + textOf(partsOf(clause)[0], text)).replace(/^\\/, "")),
   );
 }
 

@@ -293,7 +293,7 @@ export const modules: Modules = {
   namedBy(node, text) {
     if (node.type === "import_statement") {
       const names = node.children.filter((child) => child.field === "name");
-      return names.flatMap((one) => importNamed(textOf(childAt(one, "name") ?? one, text), false));
+      return names.flatMap((one) => importNamed(textOf(childAt(one, "name") ?? one, text)));
     }
     if (node.type !== "import_from_statement") return [];
     const name = textOf(childAt(node, "module_name"), text);

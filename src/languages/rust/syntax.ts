@@ -191,7 +191,7 @@ export const modules: Modules = {
   namedBy(node, text) {
     if (node.type === "use_declaration") return cratesOf(textOf(childAt(node, "argument"), text));
     if (node.type !== "extern_crate_declaration") return [];
-    return importNamed(textOf(childAt(node, "name"), text), false);
+    return importNamed(textOf(childAt(node, "name"), text));
   },
   packageOf: ({ name }) => name,
   resolve,
@@ -200,10 +200,10 @@ export const modules: Modules = {
 /** The first segment, usually a crate, of each path in a `use`. */
 function cratesOf(argument: string): readonly ImportedName[] {
   const first = /^\s*(?:::)?\s*(\w+)/.exec(argument)?.[1];
-  if (first !== undefined) return importNamed(first, false);
+  if (first !== undefined) return importNamed(first);
   const inner = /^\s*\{([\s\S]*)\}\s*$/.exec(argument)?.[1] ?? "";
   return [...inner.matchAll(/(?:^|,)\s*(\w+)(?=\s*(?:::|,|$))/g)].flatMap(([, one]) =>
-    importNamed(one ?? null, false),
+    importNamed(one),
   );
 }
 
