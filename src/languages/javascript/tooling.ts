@@ -408,10 +408,9 @@ const packageScripts = (tree: Tree) =>
 const quietUnlessLimited = (options: string): string =>
   /-warnings/u.test(options) ? options : `${options} --quiet`;
 
-export const style: readonly StyleRow[] = [
+const styleTools: readonly StyleRow[] = [
   {
     name: "prettier",
-    scripts: packageScripts,
     extensions: `${codeExtensions} json css scss less html vue md mdx yaml yml`,
     options: new RegExp(
       "--(?:no-semi|single-quote|use-tabs|no-bracket-spacing)|--(?:config|ignore-path|" +
@@ -426,7 +425,6 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "biome",
-    scripts: packageScripts,
     extensions: `${codeExtensions} json jsonc css`,
     call: /^biome\b/u,
     configuredIn: findSettings(/^\.?biome\.jsonc?$/u),
@@ -438,7 +436,6 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "eslint",
-    scripts: packageScripts,
     extensions: `${codeExtensions} vue`,
     options: /(?:-c|--config|--ignore-path|--rulesdir|--max-warnings)[ =]\S+/u,
     configuredIn: findSettings(/^\.eslintrc|^eslint\.config\./u, "eslintConfig"),
@@ -451,7 +448,6 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "xo",
-    scripts: packageScripts,
     extensions: codeExtensions,
     options: /--(?:space(?:=\d)?|no-semicolon|prettier)/u,
     configuredIn: findSettings(/^\.xo-config|^xo\.config\./u, "xo"),
@@ -464,7 +460,6 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "standard",
-    scripts: packageScripts,
     extensions: "js jsx mjs cjs",
     options: /--(?:env|global|parser|plugin)[ =]\S+/u,
     configuredIn: findSettings(null, "standard"),
@@ -476,7 +471,6 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "oxlint",
-    scripts: packageScripts,
     extensions: codeExtensions,
     options: /--(?:type-aware|deny-warnings)|(?:-[cADW]|--config|--max-warnings)[ =]\S+/u,
     configuredIn: findSettings(/^\.oxlintrc\.jsonc?$|^oxlint\.config\./u),
@@ -487,3 +481,5 @@ export const style: readonly StyleRow[] = [
     }),
   },
 ];
+
+export const style = styleTools.map((row): StyleRow => ({ ...row, scripts: packageScripts }));

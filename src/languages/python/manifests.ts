@@ -392,10 +392,9 @@ const sharedSettings = ["setup.cfg", "tox.ini"];
 const toxCommands = (tree: Tree) =>
   linesAsCommands(tree, "tox.ini", /(?<=^commands ?=|^[ \t]) *\w[\w.-]* [\w{.-].*/gmu);
 
-export const style: readonly StyleRow[] = [
+const styleTools: readonly StyleRow[] = [
   {
     name: "isort",
-    scripts: toxCommands,
     extensions,
     options: /(?:--profile|--line-length|-l)[ =]\S+/u,
     configuredIn: (tree) =>
@@ -408,7 +407,6 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "black",
-    scripts: toxCommands,
     extensions,
     call: /^black(?:-jupyter)?(?= |$)/u,
     options: /-[SC]\b|--(?:skip-[\w-]+|preview)|(?:-[lt]|--line-length|--target-version)[ =]\S+/u,
@@ -417,7 +415,6 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "ruff format",
-    scripts: toxCommands,
     extensions,
     call: /^ruff[ -]format\b/u,
     options: /--preview|--(?:config|line-length)[ =]\S+/u,
@@ -434,7 +431,6 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "ruff check",
-    scripts: toxCommands,
     extensions,
     call: /^ruff(?:-check)?(?= (?!format)|$)/u,
     options: /--preview|--(?:config|line-length|(?:extend-)?select|ignore)[ =]\S+/u,
@@ -448,7 +444,6 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "flake8",
-    scripts: toxCommands,
     extensions: "py",
     options: /--(?:config|max-line-length|(?:extend-)?(?:select|ignore))[ =]\S+/u,
     configuredIn: (tree) => fileWith(tree, [".flake8", ...sharedSettings], /^\[flake8\]/mu),
@@ -459,7 +454,6 @@ export const style: readonly StyleRow[] = [
   },
   {
     name: "mypy",
-    scripts: toxCommands,
     extensions,
     // It checks what the repository names, since other files, such as tests, often have no types.
     call: /^mypy (?:.* )?[\w.]/u,
@@ -472,6 +466,8 @@ export const style: readonly StyleRow[] = [
     }),
   },
 ];
+
+export const style = styleTools.map((row): StyleRow => ({ ...row, scripts: toxCommands }));
 
 /** The tools as requirements, at the versions that pre-commit or a project's file pins. */
 export function styleRequirements(tree: Tree): readonly string[] {
