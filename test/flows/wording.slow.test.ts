@@ -27,7 +27,7 @@ it("names the red check for which agents found no fix, and continues after a re-
   await s.admin.disturbCi(name, () => failure("Error: read ECONNRESET"));
   await s.admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { more: "1\n" });
   const status = await s.says(states.needsPerson);
-  expect(status).toContain("found nothing to change for test (Error: read ECONNRESET)");
+  expect(status).toContain("test (Error: read ECONNRESET). Re-run");
   expect(status).toContain(excuseAsk(s.run(1), { kind: "interrupted", of: "" }, 4));
   expect(status).toContain(ciNotes(s.run(1))[0]);
   expect(status).toMatch(/^- u3 .*test \w+: Error: read/mu);
