@@ -47,22 +47,11 @@ export function openGithubEdge(
 ) {
   const earlier = (id: number) => (home && readTakeoverRecord(home.store, id)?.logins) ?? [];
   const outside = makeOutside(settings, runs, clock, log, earlier);
-  const { apiUrl, relay, labels, share = soleShare } = settings;
+  const { apiUrl, relay, share = soleShare } = settings;
   const { places, lifecycle } = outside;
   const gates = makeNeutralGates({ ...outside, runs, clock }, settings.limits);
   const stopping = new AbortController();
-  const replyLimit = makeReplyLimit(clock, settings.limits);
-  const context: TriggerContext = {
-    runs,
-    clock,
-    labels,
-    replyLimit,
-    ended: stopping.signal,
-    turns: openKeyedLock(),
-    hearsTicks: async () => (await outside.identity()).events?.includes("pull_request") === true,
-    repository: outside.repository,
-    ...makeTriggerReads(outside.api, outside.repository),
-  };
+  const context = makeTriggerContext(settings, outside, { runs, clock, ended: stopping.signal });
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
   const checks = makePullChecks(context, takeovers.sweep, outside.repository);
   const handle = makeWebhookHandler({
@@ -71,7 +60,7 @@ export function openGithubEdge(
     excuse: takeovers.excuse,
     ownChecks: outside.repository,
     suite: makeSuiteCompleter({ ...outside, appId: settings.appId, runs, clock, log }),
-    settings: (pull, number) => checkSettings({ ...outside, replyLimit }, pull, number),
+    settings: (pull, number) => checkSettings({ ...context, ...outside }, pull, number),
     context,
     log,
     own: () => ({ appId: settings.appId, login: outside.login() }),
@@ -104,6 +93,7 @@ export function openGithubEdge(
   const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
+  const unready = () => (state === "started" ? null : state);
   const shared = { gates, checks, takeovers, inbox, log, arrived, share, relay };
   const findLost = makeSweep({ ...context, ...shared, asApp: outside.asApp, learn: places.learn });
   const sweep = () => findLost().then(() => lifecycle.sweep());
@@ -111,14 +101,7 @@ export function openGithubEdge(
 
   return {
     /** For node:http: webhooks, /healthz, /readyz. */
-    handler: makeIngress({
-      secrets: settings.secrets,
-      inbox,
-      clock,
-      log,
-      arrived,
-      unready: () => (state === "started" ? null : state),
-    }),
+    handler: makeIngress({ secrets: settings.secrets, inbox, clock, log, arrived, unready }),
     /** For an endpoint other than `handler`: a new delivery is in the inbox. */
     arrived,
     /** The app was installed, removed, suspended or unsuspended. */
@@ -150,6 +133,20 @@ export function openGithubEdge(
     figures: () => ({ writes: outside.writes() }),
   };
 }
+
+const makeTriggerContext = (
+  { labels, limits }: GithubSettings,
+  { api, repository, identity }: ReturnType<typeof makeOutside>,
+  given: Pick<TriggerContext, "runs" | "clock" | "ended">,
+): TriggerContext => ({
+  ...given,
+  labels,
+  turns: openKeyedLock(),
+  hearsTicks: async () => (await identity()).events?.includes("pull_request") === true,
+  replyLimit: makeReplyLimit(given.clock, limits),
+  repository,
+  ...makeTriggerReads(api, repository),
+});
 
 /**
  * Does a job that never rejects now and again after each pause.
