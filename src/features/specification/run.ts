@@ -26,7 +26,9 @@ import {
   type Coverage,
   type Specification,
   type SpecLoaded,
+  type SpecRequirement,
   type SpecSection,
+  type SpecWork,
 } from "./model/section.ts";
 import { citationRule, wholeReading } from "./prompts.ts";
 
@@ -200,10 +202,17 @@ export function coverageOf(run: Run): Coverage {
   };
 }
 
-export type CoverageRow = ReturnType<typeof coverageRows>[number];
+export interface CoverageRow {
+  readonly section: SpecSection;
+  readonly requirement: SpecRequirement;
+  readonly work: readonly SpecWork[];
+  readonly tests: readonly string[];
+  /** Why a brief gave the section to no unit; empty if none says. */
+  readonly because: string;
+}
 
 /** A row for each requirement: first those without a unit, then those without a test. */
-export function coverageRows(run: Run) {
+export function coverageRows(run: Run): readonly CoverageRow[] {
   const all = run.spec?.sections ?? [];
   const { work, unassigned } = coverageOf(run);
   const assigned = Map.groupBy(
@@ -220,19 +229,17 @@ export function coverageRows(run: Run) {
     unassigned.flatMap((one) => sectionsNamed(all, one.sections).map((s) => [s, one.because])),
   );
   const rows = all.flatMap((section) =>
-    requirementsIn(section).map((requirement) => {
+    requirementsIn(section).map((requirement): CoverageRow => {
       const tests = cited.get(requirement.id.toLowerCase()) ?? [];
       return {
         section,
         requirement,
         work: [...new Set([...tests, ...(assigned.get(section.id) ?? [])].map(({ by }) => by))],
         tests: [...new Set(tests.map(({ name }) => name))],
-        /** Why a brief gave the section to no unit; empty if none says. */
         because: reasons.get(section) ?? "",
       };
     }),
   );
-  const rank = (row: (typeof rows)[number]) =>
-    Math.sign(row.work.length) + Math.sign(row.tests.length);
+  const rank = (row: CoverageRow) => Math.sign(row.work.length) + Math.sign(row.tests.length);
   return rows.toSorted((a, b) => rank(a) - rank(b));
 }

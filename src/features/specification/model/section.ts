@@ -25,7 +25,7 @@ export interface SectionReading {
 
 export type SectionReadings = readonly (SectionReading & { readonly id: string })[];
 
-interface SpecRequirement {
+export interface SpecRequirement {
   /** The section's id and a letter, such as `2.3.1b`. Test names cite it. */
   readonly id: string;
   readonly says: string;
@@ -144,7 +144,7 @@ export function sectionsText(sections: readonly SpecSection[], charsMax = Infini
 // The evidence for a requirement: test names that cite it.
 
 /** What one unit did for the specification. */
-interface SpecWork {
+export interface SpecWork {
   /** `u2`, or `u3/u1` in the child run of u3. */
   readonly unit: string;
   readonly sections: readonly string[];
