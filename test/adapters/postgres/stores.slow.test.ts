@@ -26,14 +26,19 @@ const run = runNamed(1);
 let shared: Promise<Database> | undefined;
 afterAll(async () => await (await shared)?.close());
 
+/** A worker that lived on without its row would lock shards while the next one takes them. */
+let leaveLast: (() => Promise<void>) | undefined;
+
 async function keptIn(db: Database): Promise<Kept & KeptInbox> {
   const { journal, inbox, leave } = await owner(db);
+  leaveLast = leave;
   const reopened = () => leave().then(() => keptIn(db));
   return { journal, inbox, reopened, settled: () => journal.flush(), close: leave };
 }
 
 async function emptied() {
   const db = await (shared ??= postgres.create().then((url) => openDatabase(url)));
+  await leaveLast?.();
   await db.query("delete from quorum.worker; delete from quorum.run; delete from quorum.inbox");
   // The contracts name only these repositories, and open the stores a hundred times.
   await leaveShards(db, [0, 1, 7, 8, 11]);
