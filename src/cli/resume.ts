@@ -235,7 +235,7 @@ async function tellAll({ runs }: LocalApp, run: Run, events: readonly CommandEve
   }
 }
 
-/** Throws Refusal where the amount is not above the run's limit. */
+/** Throws Refusal where the run does not take the amount. */
 async function raiseBudget({ runs }: LocalApp, run: Run, budget: BudgetAmount): Promise<void> {
   const event = { kind: "budgetRaised", ...originOf(run), ...budget } as const;
   const told = await runs.tell(run.started.run, event);
