@@ -45,7 +45,9 @@ export const withFlakyCi = (agents: Agents, seed: number): Agents => ({
     if (answer.kind !== "code" || pushed.key === "unportable") return answer;
     if (task.role === "examine" && task.purpose === "repair")
       return seed % 8 === 1 ? { ...leaveUnchanged(task), kind: "code" } : failedTry;
-    if (task.role !== "code") return answer;
+    const others = place.run.plan.units.flatMap(({ files }, i) => (i === unit ? [] : files));
+    const wasSplit = pushed.code.some(({ path }) => others.includes(path));
+    if (task.role !== "code" || wasSplit) return answer;
     const same: Partial<Solution> = { key: pushed.key, edits: pushed.code, diff: pushed.diff };
     return {
       ...answer,

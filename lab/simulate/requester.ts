@@ -1,7 +1,8 @@
 // A maintainer who asks for changes on open pull requests, and decides what to do when one fails.
 import type { Sha } from "../../src/core/kernel.ts";
-import { finalNumberOf } from "../../src/core/pull-request/state.ts";
+import { finalCiOf, finalNumberOf } from "../../src/core/pull-request/state.ts";
 import { isOver, type Run } from "../../src/core/run/state.ts";
+import { electedPhaseOf } from "../../src/core/run/unit/state.ts";
 import { decisionsOnPull } from "../../src/features/decisions/run/listed.ts";
 import { hasManualCode } from "./describer.ts";
 import { approve, standsAt, type Hub, type Pull } from "./hub.ts";
@@ -151,11 +152,11 @@ export function startRequester(around: Around, chance: Random, channels: Channel
   lookForFailures();
 }
 
-const awaitsRerun = ({ units }: Run, { number }: Pull): boolean =>
-  units.some(
-    ({ pull, phase }) =>
-      pull === number && phase.kind === "elected" && phase.status?.excused?.kind === "interrupted",
-  );
+function awaitsRerun(run: Run, { number }: Pull): boolean {
+  const unit = run.units.find(({ pull }) => pull === number);
+  const ci = run.final.ready && number === run.final.number ? finalCiOf(run) : null;
+  return (ci ?? electedPhaseOf(unit)?.status)?.excused?.kind === "interrupted";
+}
 
 /** As the status comment lists it. */
 const hasFailedRequest = ({ remarks }: Run, { number }: Pull): boolean =>
