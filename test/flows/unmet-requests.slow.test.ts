@@ -146,3 +146,25 @@ it("goes back to the pushed commit when a request before the first pass is waive
   expect(await s.say("/quorum fix Do the impossible.")).toBe("failure");
   expect([await s.approve(), await s.head()]).toEqual(["success", head]);
 });
+
+it("asks a corrector although a person has only reworded the commit of a blocked unit", async () => {
+  const files = { ".github/quorum.yml": "merge: {approvals: 1}\n" };
+  const s = await reviewed({ files }, false);
+  await s.say("/quorum fix Do the impossible.");
+  const [{ head: { ref: branch = "" } = {} } = {}] = await s.pulls();
+  const order = { branch, from: "main", force: true, message: "Say it" };
+  await s.admin.pushCommit(name, "ann", order, { [path]: "right\n", "test/u1.txt": "right\n" });
+  await s.say("/quorum fix Shout instead.");
+  expect(s.run(1).remarks?.rounds.at(-1)?.outcome).toMatchObject({ kind: "pushed", paths: [path] });
+});
+
+it("does not take the approval that came with a request for its waiver", async () => {
+  const files = { ".github/quorum.yml": "merge: {approvals: 1}\n" };
+  const s = await reviewed({ files }, false);
+  const [{ head: { ref: branch = "" } = {} } = {}] = await s.pulls();
+  const order = { branch, message: "Add a note" };
+  await s.after(s.admin.pushCommit(name, "ann", order, { "note.txt": "right\n" }));
+  await s.admin.review(name, "ann", pull, "APPROVE", "");
+  expect(await s.say("/quorum fix Shout.")).toBe("action_required");
+  expect(await s.approve()).toBe("success");
+});

@@ -1,5 +1,10 @@
 // The transitions of a unit after people pushed to its branch; no election replaces their changes.
-import { blockedPhase, electedPhase, type UnitState } from "../../core/run/unit/state.ts";
+import {
+  blockedPhase,
+  electedPhase,
+  type TransitionContext,
+  type UnitState,
+} from "../../core/run/unit/state.ts";
 import type { ManualCommit, ManualCommitsRead } from "./model.ts";
 
 /** Whether the unit's work, or that of its child run, includes changes by people. */
@@ -30,14 +35,17 @@ export function requestBranchRead(state: UnitState): UnitState {
 export function adoptManualCommits(
   state: UnitState,
   { attempt, head, manual }: ManualCommitsRead,
+  { answersRequest }: TransitionContext,
 ): UnitState {
   const { takeover, manual: _before, pushedWon, ...rest } = state;
   const { kind } = state.phase;
   if (!takeover || attempt !== state.attempt || kind === "blocked" || kind === "merged")
     return state;
   if (head === null) return { ...rest, branch: null, pull: null };
-  if (takeover.ifMoved && head === state.branch) {
-    return { ...rest, ...(pushedWon && { pushedWon }) };
+  // An earlier winner does not answer a request, so that attempt goes on where no code has changed.
+  const isAsked = answersRequest && kind === "voting" && !manual;
+  if (isAsked || (takeover.ifMoved && head === state.branch)) {
+    return { ...rest, ...(pushedWon && { pushedWon }), branch: head };
   }
   // People built on the winner that was pushed, which need not be the latest one.
   const pushed = pushedWon ?? takeover.won;

@@ -141,9 +141,10 @@ export async function pollUnmetRequests(
     return keys.length > 0 ? [{ kind: "requestsEnded", at: now(), keys, because }] : [];
   }
   const stoppedAt = run.phase.kind === "stopped" ? run.final.polled?.since : undefined;
-  // Only who could see the failure can waive it. GitHub's times are whole seconds.
+  // Only who could see the failure can waive it. GitHub's times are whole seconds, and an approval
+  // from the second of the failure may be the one that came with the request.
   const { waived = [], held = [] } = Object.groupBy(rounds, ({ unmetSince, queuedAt = 0 }) =>
-    approvedAt + 1000 > (unmetSince ?? stoppedAt ?? queuedAt) && approvedBy[0] ? "waived" : "held",
+    approvedAt > (unmetSince ?? stoppedAt ?? queuedAt) && approvedBy[0] ? "waived" : "held",
   );
   const withdrawn = held[0] && (await github.remarks?.withdrawn?.(pull, remarksOf(held)));
   return [

@@ -236,6 +236,8 @@ export interface TransitionContext {
   /** As in `Started`. */
   readonly keepsResults?: boolean;
   readonly keepsRequests?: boolean;
+  /** The attempt in progress is for a change that people have asked for. */
+  readonly answersRequest?: boolean;
   /** The unit's pull request is the run's only one, and people merge it. */
   readonly single: boolean;
 }

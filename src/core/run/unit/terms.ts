@@ -1,5 +1,6 @@
 // The terms of a unit's work: its requirements, who writes its tests, and whether the sandbox or
 // CI verifies it.
+import { openRounds } from "../../../features/review-comments/run/remarks.ts";
 import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import type { Requirement } from "../../brief/brief.ts";
 import { isKnownSystem } from "../../ci/what-counts-as-ci.ts";
@@ -43,6 +44,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
       !planUnit.starter && !run.started.followsUp && vote.replan && (!duty || duty.kind === "fix"),
     keepsResults: run.started.keepsResults === true,
     keepsRequests: run.started.keepsRequests === true,
+    answersRequest: run.started.keepsRequests === true && openRounds(run, i).length > 0,
     single: isSingle(run) && !gathersDoubts(run),
   };
 }
