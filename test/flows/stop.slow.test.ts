@@ -2,6 +2,7 @@
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { machineClock } from "../../src/adapters/clock.ts";
 import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
+import { thinkingLog, usageUnread } from "../../src/adapters/models/call-cost.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
 import { pingReply } from "../../src/core/command/replies.ts";
 import type { Model } from "../../src/engine/ports.ts";
@@ -21,12 +22,15 @@ async function waiting(scene: Scene = {}) {
   onTestFinished(server.close);
   const env = { OPENAI_BASE_URL: server.url, QUORUM_MODEL_CONCURRENCY: "1" };
   const client = openModel(settings(env), machineClock, null);
-  const asked: { readonly costMax: number; readonly ended: Promise<unknown> }[] = [];
+  const [setting] = settings(env).models;
+  const thinking = thinkingLog(setting.tiers[0].output, machineClock);
+  const priced = { setting, thinking, surcharge: 1, hasServedFlex: false };
+  const asked: { readonly unreadCost: number; readonly ended: Promise<unknown> }[] = [];
   const model: Model = {
     ...client,
     sample(prompt, draw, signal) {
       const ended = client.sample(prompt, draw, signal);
-      asked.push({ costMax: client.costMax(prompt, draw), ended });
+      asked.push({ unreadCost: usageUnread(prompt, priced).microUsd, ended });
       return ended;
     },
   };
@@ -51,7 +55,7 @@ it.each<[string, (s: Stage, issue: number) => Promise<unknown>]>([
   const { spend } = s.run(issue);
   const interrupted = { calls: 1, microUsd: spend.spent };
   expect(spend).toMatchObject({ calls: 1, samples: 0, interrupted });
-  expect(spend.spent / (asked[0]?.costMax ?? 0)).toSatisfy((share) => share > 0.5 && share <= 1);
+  expect(spend.spent).toBe(asked[0]?.unreadCost);
 
   await s.command("ann", issue, "/quorum retry");
   await until("a brief is elected", () => phase(s, issue) === "approval");

@@ -256,7 +256,7 @@ export const commands: readonly Command[] = [
     verb: "budget",
     usage: "budget <amount> [tokens] [per unit]",
     needs: "write",
-    help: "Raises the budget to a new total, such as `30` dollars, and resumes work it blocked.",
+    help: "Sets the budget to a new total, such as `30` dollars, and resumes work it blocked.",
     effect(args, sent) {
       const parsed = parseBudget(args);
       return parsed.ok
