@@ -78,7 +78,33 @@ function digestOfWork(run: Run, i: number | undefined): string | null {
     if (j !== (i ?? j) || skipped || (isAmendment(run, j) && phase.kind !== "merged")) return [];
     return winnerOf(state)?.key ?? (phase.kind === "merged" && i === undefined ? phase.head : []);
   });
-  return keys.length > 0 ? digest(keys.join()).slice(0, 12) : null;
+  return keys.length > 0 ? digestOfKeys(keys) : null;
+}
+
+const digestOfKeys = (keys: readonly string[]): string => digest(keys.join()).slice(0, 12);
+
+/**
+ * The commit with the work that a description is about; null if it is no longer known. The latest
+ * gate does not tell, because a correction can get one before the editor has seen it.
+ * @param unit null for the final pull request.
+ */
+export function commitOfWork(run: Run, unit: number | null, work: string): Sha | null {
+  if (unit !== null) {
+    const { pushedWon, manual, branch = null } = run.units[unit] ?? {};
+    return pushedWon && !manual && digestOfKeys([pushedWon.key]) === work ? branch : null;
+  }
+  const last = run.units.findIndex(
+    (_, j) => digestOfWork({ ...run, units: run.units.slice(0, j + 1) }, undefined) === work,
+  );
+  if (last < 0) return null;
+  const [own, ...later] = run.units
+    .slice(last)
+    .flatMap(({ phase, skipped }) => (phase.kind === "merged" && !skipped ? phase.head : []));
+  if (isAmendment(run, last)) return own ?? null;
+  // The planned units are merged in any order, so their work ends where the amendments begin.
+  const { heads } = run.branch;
+  const beforeAmendments = heads.find((_, n) => n > 0 && heads[n - 1] === later[0]);
+  return run.final.ready?.first ?? beforeAmendments ?? null;
 }
 
 /** It may be about work that has changed since. */

@@ -1,13 +1,19 @@
 // The editor's description in a run. Quorum lists whatever it leaves out, and never waits in vain.
 import { expect, it } from "vitest";
+import { patchOf } from "../../../lab/simulate/examining.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
+import { requestTexts, withRequests } from "../../../lab/simulate/requests.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import { reviewNotesText } from "../../../src/core/report/review-notes.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { currentRules } from "../../../src/core/run/rules.ts";
+import type { Agents } from "../../../src/engine/agents/agents.ts";
+import { openAgents } from "../../../src/engine/agents/microagents.ts";
+import { withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
+import { syntax } from "../../core/context/repository.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
 import { minute, type Play, type Stage } from "../../engine/stage.ts";
 import { choice } from "../decisions/facts.ts";
@@ -98,6 +104,80 @@ it("keeps the earlier text, and names its commit, if a correction gets no new on
   answers[0] = outage;
   await overrule(one);
   expect(one.bodies.at(-1)).toMatch(new RegExp(`^> .*${described}.*\n\nIt is new\\.`, "u"));
+});
+
+/** Agents who do what requests say, and give each commit a subject. */
+const obliging: Play = {
+  terms: currentRules,
+  agents: (usual) => ({
+    ...openAgents(syntax, withoutPauses, usual.models),
+    ...usual,
+    async sample(...asked) {
+      const answer = await withRequests(usual).sample(...asked);
+      return answer.kind === "code" ? { ...answer, stated: { commit: "Say it" } } : answer;
+    },
+  }),
+};
+
+/** Each attempt's patch has a file of its own. */
+const correctingAnew = (usual: Agents): Agents => ({
+  ...usual,
+  async sample(action, ...rest) {
+    const answer = await usual.sample(action, ...rest);
+    if (answer.kind !== "code" || action.attempt === 1) return answer;
+    const key = `attempt${action.attempt}`;
+    return { ...answer, key, edits: [...answer.edits, ...patchOf([key], "right").edits] };
+  },
+});
+
+function request(one: Stage, text: string): void {
+  const [at, terms] = [one.time.now(), { holdsGate: true, joins: true } as const];
+  const event = { kind: "fixRequested", at, by: maintainer, key: `${at}`, text, ...terms } as const;
+  void one.engine().tell(one.started.run, event);
+}
+
+/** The second request arrives when the first is pushed, before the editor has described that. */
+async function requestTwice(
+  second: string,
+  laterAnswer: string,
+  terms: Play["terms"] = currentRules,
+) {
+  const [answers, waiting] = [[whole], [second]];
+  const one: Awaited<ReturnType<typeof played>> = await played(answers, {
+    ...obliging,
+    terms,
+    watch({ kind }) {
+      const text = kind === "finalPushed" && waiting.pop();
+      if (text) request(one, text);
+    },
+  });
+  const described = one.run().branch.head?.slice(0, 12) ?? "";
+  answers[0] = laterAnswer;
+  request(one, requestTexts.easy);
+  await one.play(60 * minute);
+  return { described, body: one.bodies.at(-1) };
+}
+
+it("names the commit that the text is about, not a later one that got a gate", async () => {
+  const { described, body } = await requestTwice(requestTexts.easy, outage);
+  expect(body).toMatch(new RegExp(`^> .*${described}.*\n\nIt is new\\.`, "u"));
+});
+
+it("names the commit of the latest text, even if that commit never got a gate", async () => {
+  const answers = [whole];
+  const heads: string[] = [];
+  const one = await played(answers, {
+    ...obliging,
+    // Each of the first two commits fails in CI, and gets a correction.
+    green: (_, n) => n > 2,
+    agents: (usual) => correctingAnew(obliging.agents?.(usual) ?? usual),
+    watch(event) {
+      if (event.kind === "pushed") heads.push(event.head.slice(0, 12));
+      if (event.kind === "opened" && heads.length === 2) answers[0] = outage;
+    },
+  });
+  expect(new Set(heads).size).toBe(3);
+  expect(one.bodies.at(-1)).toMatch(new RegExp(`^> .*${heads[1]}.*\n\nIt is new\\.`, "u"));
 });
 
 it("takes a new title from the editor only after a correction", async () => {

@@ -1,11 +1,10 @@
 // The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
 import { sharesOfTexts } from "../../../core/context/view.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
-import { no, ok, parseSha } from "../../../core/kernel.ts";
+import { no, ok } from "../../../core/kernel.ts";
 import { splitOverview } from "../../../core/prompts/overview.ts";
 import { describeTask } from "../../../core/prompts/prompt.ts";
 import type { Section } from "../../../core/prompts/question.ts";
-import { pullRequestOf } from "../../../core/pull-request/record.ts";
 import { isAmendment, isSingle } from "../../../core/pull-request/state.ts";
 import { countUnfoldedWords, inTerminal, onGitHub } from "../../../core/report/medium.ts";
 import { finalPull, unitPull } from "../../../core/report/pull-request.ts";
@@ -31,7 +30,7 @@ import { summariesOf } from "../../summary/report.ts";
 import { readDescription, type Description, type Text } from "../model/description.ts";
 import { describerFeedback, describerQuestion } from "../prompts.ts";
 import { descriptionText } from "../report.ts";
-import { latestDescriptionOf, scopeOf } from "../run.ts";
+import { commitOfWork, latestDescriptionOf, scopeOf } from "../run.ts";
 
 export async function describePull(
   action: ActionOf<"describe">,
@@ -56,8 +55,7 @@ function earlierText(run: Run, unit: number | null): Omit<Description, "work"> {
   const i = scopeOf(run, unit);
   const earlier = latestDescriptionOf(run, i);
   if (!earlier?.parts[0] || !laterChanges(run, i)) return { parts: [], told: [] };
-  const [gated = ""] = pullRequestOf(run, unit ?? "final").postedGate?.split(":") ?? [];
-  return { writtenFor: parseSha(gated) ?? run.final.ready?.first ?? null, ...earlier };
+  return { writtenFor: commitOfWork(run, unit, earlier.work), ...earlier };
 }
 
 const listOf = (lines: readonly string[]): string =>
