@@ -33,7 +33,8 @@ export async function gateFinal(
 ): ActionOutcome<"gateFinal"> {
   const { run, github, now } = context;
   const [from, described] = [run.final.ready?.described ?? 0, run.merged];
-  const isAmended = run.units.slice(from, described).some(({ skipped }) => !skipped);
+  // Even an amendment that changed nothing may have kept the editor from describing the one before.
+  const isAmended = from < described;
   const [changes, before] = [gate, run.final.ready?.gate].map((one) => one?.split(":")[2]);
   // Only a person can have made it a draft by now, so it is not marked ready.
   if (isAmended || changes !== before || run.branch.foreign.length > 0)

@@ -180,6 +180,14 @@ it("names the commit of the latest text, even if that commit never got a gate", 
   expect(one.bodies.at(-1)).toMatch(new RegExp(`^> .*${heads[1]}.*\n\nIt is new\\.`, "u"));
 });
 
+it("publishes the text of a correction after a later request has changed nothing", async () => {
+  const changed = whole.replace("It is new.", "It has changed.");
+  // An unmet request would have the description published anyway.
+  const { keepsRequests: _kept, ...terms } = currentRules;
+  const { body } = await requestTwice(requestTexts.question, changed, terms);
+  expect(body).toMatch(/^It has changed\./u);
+});
+
 it("takes a new title from the editor only after a correction", async () => {
   const one = await played([`title: Refuse days\n${whole}`], disputed);
   expect(unitPull(one.run(), 0).title).toBe("Unit u1");
