@@ -4,6 +4,7 @@ import type { Sha } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
+import { decisionsBefore } from "../../src/features/decisions/run/listed.ts";
 import type { Clock } from "../../src/engine/ports.ts";
 import { changesBetween } from "../../src/engine/tree/merge.ts";
 import { isDraftBranch } from "./delivery.ts";
@@ -43,8 +44,10 @@ export const withFlakyCi = (agents: Agents, seed: number): Agents => ({
     const pushed = place.run.units[unit ?? -1]?.pushedWon;
     if (!hasFlakyCi(seed) || !pushed || !isAfterRedCi(place.run, unit)) return answer;
     if (answer.kind !== "code" || pushed.key === "unportable") return answer;
-    if (task.role === "examine" && task.purpose === "repair")
-      return seed % 8 === 1 ? { ...leaveUnchanged(task), kind: "code" } : failedTry;
+    if (task.role === "examine" && task.purpose === "repair") {
+      const known = decisionsBefore(place.run, unit ?? 0);
+      return seed % 8 === 1 ? { ...leaveUnchanged(task, known), kind: "code" } : failedTry;
+    }
     const others = place.run.plan.units.flatMap(({ files }, i) => (i === unit ? [] : files));
     const wasSplit = pushed.code.some(({ path }) => others.includes(path));
     if (task.role !== "code" || wasSplit) return answer;

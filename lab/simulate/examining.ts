@@ -124,9 +124,9 @@ export function examine(task: Review, examiner: Examiner): Solution {
   return { ...patch, examination };
 }
 
-/** A corrector's answer that keeps the patch as it is. */
-export const leaveUnchanged = (task: Review): Solution =>
-  examine(task, { overlooks: true, isAmbiguous: false, known: [], revisedLines: 0 });
+/** A corrector's answer that keeps the patch as it is, with the decisions that people have seen. */
+export const leaveUnchanged = (task: Review, known: readonly Decision[]): Solution =>
+  examine(task, { overlooks: true, isAmbiguous: false, known, revisedLines: 0 });
 
 export const approval: Vote = { kind: "vote", objections: [], remote: [] };
 

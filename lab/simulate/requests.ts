@@ -7,6 +7,7 @@ import { evolve } from "../../src/core/run/evolve.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
+import { decisionsBefore } from "../../src/features/decisions/run/listed.ts";
 import { readNotes, type Remark } from "../../src/features/review-comments/prompts.ts";
 import { openRounds } from "../../src/features/review-comments/run/remarks.ts";
 import { chosenWord, leaveUnchanged, patchOf, showsFault } from "./examining.ts";
@@ -64,7 +65,8 @@ export const withRequests = (agents: Agents): Agents => ({
     );
     const { task } = action;
     const isIdle = doable.length === 0 && task.role === "examine" && task.purpose === "review";
-    const solution = isIdle ? leaveUnchanged(task) : withProofs(answer, doable, place.tree);
+    const known = decisionsBefore(place.run, action.unit ?? 0);
+    const solution = isIdle ? leaveUnchanged(task, known) : withProofs(answer, doable, place.tree);
     return { ...solution, kind: "code", notes: readNotes(lines.join("\n"), remarks) };
   },
 });
