@@ -10,7 +10,7 @@ export function recordGate(hub: Hub, check: Parameters<Repository["check"]>[0], 
   if (conclusion === "success") hub.passed.add(head);
   const passes = conclusion === "success" || conclusion === "neutral";
   for (const { number, state, branch } of hub.pulls)
-    if (state === "open" && standsAt(hub, branch) === head)
+    if ((state === "open" || (state === "closed" && !passes)) && standsAt(hub, branch) === head)
       hub.gates.push({ at: now, pull: number, head, passes });
   const [, run, name] = /^(\d+\/(.+)):final:/.exec(externalId) ?? [];
   if (!run || !passes) return;

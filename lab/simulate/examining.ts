@@ -6,6 +6,7 @@ import type { Edit } from "../../src/core/patch/edit.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath } from "../../src/core/tree.ts";
 import { answersIn } from "../../src/features/decisions/run/listed.ts";
+import { hash } from "./random.ts";
 
 export function patchOf(files: readonly string[], text: string): Patch {
   const edits = files.map((file): Edit => {
@@ -54,7 +55,8 @@ export function withAnswers(patch: Solution, run: Run, isRevision: boolean): Sol
   if (files.length === 0) return patch;
   const chosen = patchOf([...new Set(files)], chosenWord);
   const kept = patch.edits.filter(({ path }) => !files.includes(path));
-  const key = showsFault(patch) ? patch.key : chosen.key;
+  // Like a real key, it differs wherever the code does.
+  const key = showsFault(patch) ? patch.key : `${chosen.key} ${hash(JSON.stringify(kept))}`;
   const changed = { ...patch, key, diff: chosen.diff, edits: [...kept, ...chosen.edits] };
   if (!patch.examination) return changed;
   const decisions = patch.examination.decisions.map((one): Decision =>

@@ -115,7 +115,10 @@ export interface Hub {
   readonly ci: Map<Sha, { readonly at: number; readonly green: boolean }>;
   /** Commits that the gate passed, by its check or by a merge request. */
   readonly passed: Set<Sha>;
-  /** Each gate on the head of a pull request that was open then. A neutral one passes too. */
+  /**
+   * Each gate on the head of a pull request that was open then. A neutral one passes too. One that
+   * does not pass also counts for a closed pull request, which may be reopened.
+   */
   readonly gates: {
     readonly at: number;
     readonly pull: number;

@@ -38,8 +38,11 @@ export function reportingPurchases(agents: Agents, bought: (one: Purchase) => vo
     sample: (action, place, call) =>
       agents.sample(action, place, reporting(place, keyOf(action), call)),
     ...(describe && {
-      describe: (action, place, call) =>
-        describe(action, place, reporting(place, keyOf(action), call)),
+      // The editor looks things up in the tree, so another tree begins another conversation.
+      describe(action, place, call) {
+        const key = `${keyOf(action)}/${treeDigest(place.tree)}`;
+        return describe(action, place, reporting(place, key, call));
+      },
     }),
     ...(edit && {
       edit(editing, place, call) {

@@ -154,7 +154,7 @@ export function startRequester(around: Around, chance: Random, channels: Channel
 
 function awaitsRerun(run: Run, { number }: Pull): boolean {
   const unit = run.units.find(({ pull }) => pull === number);
-  const ci = run.final.ready && number === run.final.number ? finalCiOf(run) : null;
+  const ci = number === finalNumberOf(run) ? finalCiOf(run) : null;
   return (ci ?? electedPhaseOf(unit)?.status)?.excused?.kind === "interrupted";
 }
 

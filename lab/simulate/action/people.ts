@@ -158,13 +158,16 @@ export function wantedCommand(run: Run, family: readonly Run[]): string | null {
 const answerFor = ({ question }: Pick<OpenQuestion, "question">): string =>
   question.options.length > 0 ? "A" : "as the issue says";
 
-/** A person fixes what fails on the run branch, where Quorum cannot. */
+/** A person fixes what fails on the run branch where Quorum cannot, or re-runs a flaky check. */
 function fix(scene: Scene, { startCi }: Around, { branch, phase, final }: Run): void {
-  const tip = standsAt(scene.github, branch.name);
-  const tree = tip && scene.github.commits.get(tip)?.tree;
+  const { github } = scene;
+  const tip = standsAt(github, branch.name);
+  const tree = tip && github.commits.get(tip)?.tree;
   const isFailing = final.ci?.ci === "red" || final.problem !== undefined;
-  if (phase.kind !== "blocked" || !isFailing || !tree || passesEverywhere(tree)) return;
-  const head = pushFix(scene, branch.name);
+  if (phase.kind !== "blocked" || !isFailing || !tree) return;
+  const isFlaky = passesEverywhere(tree) && github.ci.get(tip)?.green === false;
+  if (isFlaky) github.ci.delete(tip);
+  const head = isFlaky ? tip : !passesEverywhere(tree) && pushFix(scene, branch.name);
   if (head) startCi(head);
 }
 
