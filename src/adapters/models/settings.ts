@@ -82,7 +82,7 @@ export const variables = {
   QUORUM_MODEL_TOKENS_PER_MINUTE:
     "tokens per minute, cached ones too, per model; by default as the server allows",
   QUORUM_MODEL_TIMEOUT_SECONDS:
-    "longest wait for one whole answer, 1 to 3600; by default 600, 900 on Flex, or 3600 while it is arriving",
+    "longest wait for an answer, 1 to 3600; by default 600, 900 on Flex, or 3600 while it arrives",
   QUORUM_DAY_USD: "dollars that may be spent on one UTC day, over all runs; default 25",
   QUORUM_DAY_TOKENS:
     "input and output tokens that may be used on one UTC day, over all runs; no limit by default",
