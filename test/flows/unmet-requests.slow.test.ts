@@ -1,7 +1,9 @@
 // A request holds the gate until it is met, withdrawn, or waived by an approval.
 import { afterEach, expect, it } from "vitest";
+import { unit } from "../../lab/simulate/plans.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { hasBecomeReady } from "../../src/core/pull-request/state.ts";
+import { planOf } from "../core/run/facts.ts";
 import { phrases } from "../pins/phrases.ts";
 import { mendingStage } from "./mending.ts";
 import { name, tearDown, type Scene } from "./stage.ts";
@@ -147,11 +149,11 @@ it("goes back to the pushed commit when a request before the first pass is waive
   expect([await s.approve(), await s.head()]).toEqual(["success", head]);
 });
 
-it("asks a corrector although a person has only reworded the commit of a blocked unit", async () => {
+it("asks a corrector after a person has reworded the commit of a blocked unit", async () => {
   const files = { ".github/quorum.yml": "merge: {approvals: 1}\n" };
   const s = await reviewed({ files }, false);
   await s.say("/quorum fix Do the impossible.");
-  const [{ head: { ref: branch = "" } = {} } = {}] = await s.pulls();
+  const branch = (await s.pulls())[0]?.head.ref ?? "";
   const order = { branch, from: "main", force: true, message: "Say it" };
   await s.admin.pushCommit(name, "ann", order, { [path]: "right\n", "test/u1.txt": "right\n" });
   await s.say("/quorum fix Shout instead.");
@@ -161,10 +163,19 @@ it("asks a corrector although a person has only reworded the commit of a blocked
 it("does not take the approval that came with a request for its waiver", async () => {
   const files = { ".github/quorum.yml": "merge: {approvals: 1}\n" };
   const s = await reviewed({ files }, false);
-  const [{ head: { ref: branch = "" } = {} } = {}] = await s.pulls();
+  const branch = (await s.pulls())[0]?.head.ref ?? "";
   const order = { branch, message: "Add a note" };
   await s.after(s.admin.pushCommit(name, "ann", order, { "note.txt": "right\n" }));
   await s.admin.review(name, "ann", pull, "APPROVE", "");
   expect(await s.say("/quorum fix Shout.")).toBe("action_required");
   expect(await s.approve()).toBe("success");
+});
+
+it("hears a waiver on the pull request of one blocked unit among several", async () => {
+  const plan = planOf(unit("u1"), unit("u2", ["u1"]));
+  const files = { ".github/quorum.yml": "merge: {into: base, approvals: 1}\n" };
+  const s = await reviewed({ plan, files }, false);
+  expect(await s.say("/quorum fix Do the impossible.")).toBe("failure");
+  await s.approve();
+  expect(s.run(1).units[0]?.phase.kind).toBe("merged");
 });

@@ -228,20 +228,18 @@ const awaitsFirstPoll = ({ started, phase, final: { polled, ready }, retries }: 
 
 /**
  * A blocked unit's gate fails. In a stopped run, a gate that has not passed is cancelled. One that
- * has passed waits again when a person asks for a change.
+ * may have passed waits again when a person asks for a change.
  */
 export function haltedGateActions(run: Run, unit: number): TimedAction[] {
   const state = run.units[unit];
   if (!state || state.pull === null || state.branch === null) return [];
   const { branch: head, gatePosted, phase } = state;
   const shows = (conclusion: string): boolean => gatePosted === `${head}:${conclusion}`;
-  if (
-    run.phase.kind === "stopped" &&
-    (shows("action_required") || shows("failure") || shows("pending"))
-  ) {
+  const isOutdated = (shows("success") || shows("unknown")) && awaitsRound(run, state.pull);
+  const isOpen = shows("action_required") || shows("failure") || shows("pending");
+  if (run.phase.kind === "stopped" && (isOpen || isOutdated))
     return [[{ kind: "postGate", unit, head, conclusion: "cancelled" }, 0]];
-  }
-  if (run.phase.kind === "units" && shows("success") && awaitsRound(run, state.pull)) {
+  if (run.phase.kind === "units" && isOutdated) {
     const isUndecided =
       phase.kind === "elected" && conclusionOf(verdictOf(run, unit)) === "pending";
     if (phase.kind === "voting" || isUndecided)
@@ -279,6 +277,12 @@ function pollActions(run: Run, unit: PullPlace): TimedAction[] {
 export function pollWhenWoken(i: number, { phase, pull }: UnitState): TimedAction[] {
   if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
   return [[{ kind: "pollPull", unit: i, head: phase.push.head }, Infinity]];
+}
+
+/** A review may lift a unit's block: it asks for something else, or waives what has failed. */
+export function pollOfBlocked(run: Run, unit: number, { pull, branch }: UnitState): TimedAction[] {
+  const isUnwatched = pull !== null && branch !== null && watchedPull(run) !== pull;
+  return isUnwatched ? [[{ kind: "pollPull", unit, head: branch }, Infinity]] : [];
 }
 
 /** With GitHub's pace, the wait for a lost webhook doubles from 16 minutes to 6 hours. */

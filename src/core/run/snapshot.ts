@@ -160,10 +160,10 @@ export interface GitHubNews {
  */
 export function placesOf(run: Run, { head, branch, pull, ci }: GitHubNews): readonly RunPlace[] {
   const units = run.active.filter((i) => {
-    const state = run.units[i];
-    if (state?.phase.kind !== "elected" || state.phase.push === null) return false;
-    if (pull !== undefined) return state.pull === pull;
-    return branch === undefined ? state.phase.push.head === head : branchOf(run, i) === branch;
+    const polled = polledHeadOf(run.units[i]);
+    if (!polled) return false;
+    if (pull !== undefined) return run.units[i]?.pull === pull;
+    return branch === undefined ? polled === head : branchOf(run, i) === branch;
   });
   const watched = watchedPull(run);
   // Only a run that could act on it looks at each push to its base.
@@ -173,6 +173,10 @@ export function placesOf(run: Run, { head, branch, pull, ci }: GitHubNews): read
   const isWatched = watchedNumbers(run).includes(pull ?? 0) || (watched !== null && isOfReview);
   return isWatched || (ci && run.branch.head === head) ? ["run", ...units] : units;
 }
+
+/** A blocked unit's pull request is polled too, for reviews. */
+const polledHeadOf = (state: UnitState | undefined): Sha | null =>
+  state?.phase.kind === "blocked" ? state.branch : (electedPhaseOf(state)?.push?.head ?? null);
 
 /** The final pull request, and the issues of a backlog that it follows. They share one series. */
 function watchedNumbers(run: Run): readonly number[] {
@@ -190,8 +194,7 @@ interface Subjects {
 function subjectsOf(run: Run): Subjects {
   const watched = watchedPull(run);
   const pushed = run.active.flatMap((i) => {
-    const { phase, pull = null } = run.units[i] ?? {};
-    const head = phase?.kind === "elected" ? phase.push?.head : undefined;
+    const [head, pull = null] = [polledHeadOf(run.units[i]), run.units[i]?.pull];
     return head ? [{ head, branch: branchOf(run, i), pull }] : [];
   });
   const own = watched === null ? [] : [run.branch.name, run.started.base.branch];

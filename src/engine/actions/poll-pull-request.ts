@@ -55,6 +55,7 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
     ...(shown.state === "closed" || isAnswered ? [] : await pollNewReviews(number, shown, context)),
     ...(await pollUnmetRequests(number, shown, context)),
   ];
+  if (place !== "final" && unit?.phase.kind === "blocked") return seen;
   const pressed = unit ? approversOf(unit, shown.head) : [];
   // An approval from before an issue was called off says nothing about that.
   const isOutdated = (shown.approvedAt ?? Infinity) + 1000 <= (run.lateChanges?.calledOffAt ?? 0);

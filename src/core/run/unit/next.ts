@@ -4,7 +4,7 @@ import { isUnprepared, mayPrepare } from "../../../features/new-packages/run.ts"
 import type { Election } from "../../election/election.ts";
 import type { Sha } from "../../kernel.ts";
 import { mustDequeue } from "../../pull-request/deferred-merge.ts";
-import { pollWhenWoken, pullRequestActions } from "../../pull-request/next.ts";
+import { pollOfBlocked, pollWhenWoken, pullRequestActions } from "../../pull-request/next.ts";
 import { isSingle } from "../../pull-request/state.ts";
 import { type Action, type TimedAction } from "../action.ts";
 import { awaitsEarlySolution } from "../early-solutions.ts";
@@ -34,6 +34,7 @@ export function unitActions(run: Run, i: number): TimedAction[] {
   }
   if (phase.kind === "voting") return votingActions(run, i, state);
   if (phase.kind === "child") return childActions(run, i, state);
+  if (phase.kind === "blocked") return pollOfBlocked(run, i, state);
   if (phase.kind === "briefing") {
     return briefActions(run, phase.election, { unit: i, attempt: state.attempt, onto: phase.onto });
   }
