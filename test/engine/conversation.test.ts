@@ -143,6 +143,18 @@ describe("a saved conversation", () => {
     expect(keysOf(one)).toEqual(["sample/run/1/brief.0/0"]);
   });
 
+  it("of the final editor outlasts the work on a unit", async () => {
+    const one = stage();
+    await one.play(1);
+    await one.time.run(() => one.run().phase.kind === "units", 10 * minute);
+    one.journal.conversations.save(one.started.run, "describe/final/abc", "1");
+    void one.journal.flush();
+    await one.play(10);
+    one.die();
+    await one.play(1100);
+    expect(keysOf(one)).toContain("describe/final/abc");
+  });
+
   it("is kept in memory, with one warning, while the store fails", async () => {
     const save = (): never => {
       throw new Error("no space left on device");

@@ -41,6 +41,8 @@ export interface Play extends Partial<Problem> {
   readonly config?: Partial<Config>;
   readonly days?: DayStore;
   readonly loadedMax?: number;
+  /** The next process takes the runs over as a job of the Action does. */
+  readonly adopts?: boolean;
   /** Stands between the engine and the journal, the model, the sandbox, the clock, GitHub. */
   readonly journal?: (journal: MemoryJournal) => Journal;
   readonly model?: (model: Model) => Model;
@@ -119,6 +121,7 @@ export function stage(play: Play = {}): Stage {
     journal.crash();
     time.at(time.now() + 1000, () => {
       engine = born();
+      if (play.adopts) engine.adopt();
       begin();
     });
   }

@@ -111,5 +111,7 @@ function isPaused(run: Run, key: string): boolean {
   const { phase, units } = run;
   if (phase.kind === "stopped" || phase.kind === "blocked") return true;
   if (isEarlySolutionConversation(run, key)) return true;
+  // A request interrupts the editor, whose text is still wanted if that request changes nothing.
+  if (phase.kind === "units" && key.startsWith("describe/final/")) return true;
   return units[Number(unitOfKey(key))]?.phase.kind === "blocked";
 }

@@ -232,10 +232,14 @@ export function advanceRounds(run: Run, { at }: Pick<Event, "at">): Run {
 const keepsRequests = ({ started }: Run): boolean =>
   started.keepsRequests === true && (started.follows === true || started.parent !== undefined);
 
-/** An attempt ends with the last of its requests. */
+/** An attempt ends with the last of its requests, unless its change may be pushed already. */
 function endRequests(run: Run, { keys, because }: EventOf<"requestsEnded">): Run {
+  const isElected = (round: RemarkRound): boolean =>
+    run.phase.kind !== "stopped" &&
+    isRoundOpen(round) &&
+    run.units[round.unit ?? -1]?.phase.kind === "elected";
   const isEnded = (one: Remark, round: RemarkRound): boolean =>
-    keys.includes(one.key) && unmetRounds(run, round.pull).includes(round);
+    keys.includes(one.key) && unmetRounds(run, round.pull).includes(round) && !isElected(round);
   return (run.remarks?.rounds ?? [])
     .filter((round) => isRoundOpen(round) && round.remarks.some((one) => isEnded(one, round)))
     .reduce(
