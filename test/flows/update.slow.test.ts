@@ -234,6 +234,36 @@ it.each([
   expect(pulls.find(({ number }) => number === r.pull)?.body).toContain(firstAmendmentTitle(r));
 });
 
+it("fails the gate while it holds a commit that a force-push took from the base", async () => {
+  const r = await reviewing();
+  const [clean, first] = [git(r, "rev-parse", "main"), await r.head()];
+  const removed = await r.push("main", { "dump.txt": "right" });
+  await passes(r, 1);
+  await r.admin.review(name, "ann", r.pull, "APPROVE", "");
+  const rewrite = (branch: string, from: string) =>
+    r.admin.pushCommit(name, "ann", { branch, from, force: true, message: "Anew" }, other);
+  await rewrite("main", clean);
+  await passes(r, 1, "failure");
+  await r.says(`built on ${removed.slice(0, 12)}`);
+  await r.admin.comment(name, "ann", r.pull, "/quorum fix Say more.");
+  await r.s.pass(120 * minute);
+  expect([r.pushes(), await r.gate()]).toEqual([2, "failure"]);
+  await rewrite(r.branch, first);
+  await r.says(states.ready);
+});
+
+it("fails the gate on a new base that lacks commits of the old one, until it is back", async () => {
+  const r = await reviewing();
+  await r.push("release", other);
+  await r.push("main", { "newer.txt": "right" });
+  await passes(r, 1);
+  await r.admin.editPull(name, "ann", r.pull, { base: "release" });
+  await passes(r, 1, "failure");
+  await r.says("onto `release`");
+  await r.admin.editPull(name, "ann", r.pull, { base: "main" });
+  await passes(r, 1);
+});
+
 it("keeps a person's title and text when an amendment is described", async () => {
   let isRed = false;
   const ci = finalCi(({ dir }) => isRed && readFileSync(join(dir, own), "utf8") === "right");

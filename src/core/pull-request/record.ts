@@ -24,7 +24,7 @@ import {
   openRounds,
   unmetRounds,
 } from "../../features/review-comments/run/remarks.ts";
-import { digest } from "../kernel.ts";
+import { digest, shortSha } from "../kernel.ts";
 import { reasonsOf } from "../red-flags/doubts.ts";
 import { runBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
@@ -105,6 +105,7 @@ function finalPullRequestOf(run: Run): PullRequest {
   const { number = null, ready, problem, draftGate = null } = run.final;
   const [{ started, branch }, ci] = [run, finalCiOf(run)];
   const doubt = whyUnvouched(run);
+  const fault = problem?.head === branch.head ? problem.because : strayProblemOf(run);
   return {
     number,
     branch: runBranch(started.run),
@@ -114,7 +115,7 @@ function finalPullRequestOf(run: Run): PullRequest {
     isBehind: false,
     awaits: workBeforeFinal(run),
     ...unmetField(run, number),
-    ...(problem?.head === branch.head && { problem: problem.because }),
+    ...(fault !== undefined && { problem: fault }),
     isAbandoned:
       ready !== undefined && run.phase.kind === "stopped" && !isGathering(run, number ?? 0),
     // Where the sandbox has not judged this head, the gate says why instead.
@@ -136,6 +137,13 @@ function finalPullRequestOf(run: Run): PullRequest {
     toAccept: [],
     postedGate: ready ? ready.gate : draftGate,
   };
+}
+
+export function strayProblemOf(run: Run): string | undefined {
+  const { head, stray } = baseReadingOf(run) ?? {};
+  if (!stray || head !== run.branch.head) return undefined;
+  const base = run.started.base.branch;
+  return `it needs a rebase: it was built on ${shortSha(stray)}, which ${base} does not have`;
 }
 
 function workBeforeFinal(run: Run): string | null {

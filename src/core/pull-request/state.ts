@@ -150,6 +150,8 @@ export interface BaseReading extends BaseMerge {
   readonly blocksMerge: boolean;
   /** As in `PullState`. */
   readonly stack?: "lowest" | "upper";
+  /** A commit that it took from its base, which has since been rewritten or exchanged. */
+  readonly stray?: Sha;
 }
 
 /** When the final pull request was polled. */

@@ -8,6 +8,7 @@ import {
   baseReadingOf,
   isPushingUpdate,
   isSingle,
+  type BaseReading,
   type Reviews,
 } from "../../core/pull-request/state.ts";
 import type { ActionOf } from "../../core/run/action.ts";
@@ -221,7 +222,19 @@ async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContex
       ? known
       : await compareWithBase(target, head, context);
   const reading = { head, base, common, commits, overlaps, blocksMerge, ...(stack && { stack }) };
-  return [{ ...looked, found: { ...read, base: reading, startsReruns: true } }];
+  const stray = stack ? undefined : findStrayCommit(run, reading);
+  const compared = { ...reading, ...(stray && { stray }) };
+  return [{ ...looked, found: { ...read, base: compared, startsReruns: true } }];
+}
+
+/** A commit that was the base's, or that joins the pull request without a push, is not its own. */
+function findStrayCommit(run: Run, { head, commits }: BaseReading): Sha | undefined {
+  const known = baseReadingOf(run);
+  const updatedTo = run.final.ready?.updates?.base;
+  const ofBase = [known?.stray, known?.common ?? run.started.base.head, updatedTo];
+  const hasJoined = (sha: Sha): boolean =>
+    known?.head === head && !known.commits.some((one) => one.sha === sha);
+  return commits.find(({ sha }) => ofBase.includes(sha) || hasJoined(sha))?.sha;
 }
 
 async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) {

@@ -4,7 +4,12 @@ import { shortSha } from "../../core/kernel.ts";
 import { finalDoubtsOf } from "../../core/pull-request/doubts.ts";
 import type { FinalPullEvent } from "../../core/pull-request/events.ts";
 import { needsApproval } from "../../core/pull-request/gate.ts";
-import { finalStandingOf, pullRequestOf, verdictOf } from "../../core/pull-request/record.ts";
+import {
+  finalStandingOf,
+  pullRequestOf,
+  strayProblemOf,
+  verdictOf,
+} from "../../core/pull-request/record.ts";
 import { withoutJobHint } from "../../core/pull-request/report.ts";
 import {
   baseReadingOf,
@@ -18,7 +23,7 @@ import {
   problemOf,
 } from "../../core/pull-request/state.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
-import { plainIn, prose } from "../../core/report/markdown.ts";
+import { code, plainIn, prose } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { approvalRequest } from "../../core/report/workflow-token-notes.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -39,8 +44,8 @@ export function finalHeadline(run: Run) {
   const halted = (why: string) =>
     ({ state: "needs a person", doing: `on ${pull}, ${why}` }) as const;
   if (isFinalClosed(run)) return working(`reopening ${pull}`);
-  const [excuse] = finalExcuseAsks(run);
-  if (excuse) return halted(excuse.because);
+  const [obstacle] = obstaclesOf(run);
+  if (obstacle) return halted(obstacle.because);
   const isWaiting = finalStandingOf(run) === "waiting";
   if (!isWaiting && unmetRounds(run, finalNumberOf(run))[0])
     return halted("a requested change is not made");
@@ -49,6 +54,15 @@ export function finalHeadline(run: Run) {
   if (isWaiting) return working(`${pull} has changed; waiting for ${awaitedCheckOf(run)}`);
   const state = finalCiOf(run)?.unapproved ? "needs a person" : "ready for review";
   return { state, doing: `${pull} is waiting for your review` } as const;
+}
+
+/** What a person has to settle before a review makes sense. */
+function obstaclesOf(run: Run): readonly { because: string; ask: string }[] {
+  const [own, base] = [code(run.branch.name, 120), code(run.started.base.branch, 120)];
+  const because = strayProblemOf(run);
+  if (because)
+    return [{ because, ask: `Rebase ${own} onto ${base}, and keep only its own commits.` }];
+  return finalExcuseAsks(run);
 }
 
 /** The progress to show while the final pull request is open, when no unit counts as merged yet. */
@@ -69,7 +83,7 @@ export function finalAsks(
   run: Run,
 ): readonly { because?: string; ask: string; heldPull?: number }[] {
   if (finalHeadline(run).state === "working") return [];
-  if (finalExcuseAsks(run).length > 0) return finalExcuseAsks(run);
+  if (obstaclesOf(run).length > 0) return obstaclesOf(run);
   const [unmet] = unmetRounds(run, finalNumberOf(run));
   if (unmet) return [{ because: "The reply to the request says why.", ask: unmetAsk(run, unmet) }];
   const unapproved = finalCiOf(run)?.unapproved;
