@@ -264,6 +264,18 @@ it("fails the gate on a new base that lacks commits of the old one, until it is 
   await passes(r, 1);
 });
 
+it("says that nothing is left to merge once the base has the same change", async () => {
+  const r = await reviewing();
+  const paths = git(r, "diff", "--name-only", `main...${r.branch}`).split("\n");
+  const textOf = (path: string) =>
+    execFileSync("git", ["-C", r.s.forge.repositoryDir(name), "show", `${r.branch}:${path}`]);
+  await r.push("main", Object.fromEntries(paths.map((path) => [path, String(textOf(path))])));
+  await r.says("no change is left to merge");
+  await r.s.pass(10 * minute);
+  expect(await r.status()).not.toContain("Review and merge");
+  expect((await r.admin.comments(name, r.issue)).at(-1)).toMatch(/@ann[^]*no change is left/iu);
+});
+
 it("keeps a person's title and text when an amendment is described", async () => {
   let isRed = false;
   const ci = finalCi(({ dir }) => isRed && readFileSync(join(dir, own), "utf8") === "right");

@@ -152,6 +152,8 @@ export interface BaseReading extends BaseMerge {
   readonly stack?: "lowest" | "upper";
   /** A commit that it took from its base, which has since been rewritten or exchanged. */
   readonly stray?: Sha;
+  /** It changes no file. */
+  readonly isEmpty?: true;
 }
 
 /** When the final pull request was polled. */

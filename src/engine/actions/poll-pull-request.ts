@@ -217,13 +217,13 @@ async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContex
   // GitHub closes a pull request whose base branch is gone.
   if (target === null) return [looked];
   const known = baseReadingOf(run);
-  const { base, common, commits, overlaps } =
+  const { base, common, commits, overlaps, isEmpty } =
     known?.head === head && known.base === target
       ? known
       : await compareWithBase(target, head, context);
   const reading = { head, base, common, commits, overlaps, blocksMerge, ...(stack && { stack }) };
   const stray = stack ? undefined : findStrayCommit(run, reading);
-  const compared = { ...reading, ...(stray && { stray }) };
+  const compared = { ...reading, ...(stray && { stray }), ...(isEmpty && { isEmpty }) };
   return [{ ...looked, found: { ...read, base: compared, startsReruns: true } }];
 }
 
@@ -240,5 +240,7 @@ function findStrayCommit(run: Run, { head, commits }: BaseReading): Sha | undefi
 async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) {
   const { base: common, commits, paths } = await github.compare(base, head);
   const theirs = common === base ? [] : (await github.compare(head, base)).paths;
-  return { base, common, commits, overlaps: theirs.some((path) => paths.includes(path)) };
+  const overlaps = theirs.some((path) => paths.includes(path));
+  // A pull request that has just been merged has no commits of its own left.
+  return { base, common, commits, overlaps, isEmpty: paths.length === 0 && common !== head };
 }

@@ -62,7 +62,10 @@ function obstaclesOf(run: Run): readonly { because: string; ask: string }[] {
   const because = strayProblemOf(run);
   if (because)
     return [{ because, ask: `Rebase ${own} onto ${base}, and keep only its own commits.` }];
-  return finalExcuseAsks(run);
+  const { head, isEmpty } = baseReadingOf(run) ?? {};
+  if (!isEmpty || head !== run.branch.head) return finalExcuseAsks(run);
+  const ask = `Close ${pullOf(run)}, and the issue too if ${base} has the change already.`;
+  return [{ because: "no change is left to merge", ask }];
 }
 
 /** The progress to show while the final pull request is open, when no unit counts as merged yet. */
