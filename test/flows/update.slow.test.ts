@@ -276,6 +276,24 @@ it("says that nothing is left to merge once the base has the same change", async
   expect((await r.admin.comments(name, r.issue)).at(-1)).toMatch(/@ann[^]*no change is left/iu);
 });
 
+it("marks a correction that a person has removed, also after the next one", async () => {
+  const r = await reviewing();
+  const first = await r.head();
+  await r.admin.comment(name, "ann", r.pull, "/quorum fix Say more.");
+  await passes(r, 1);
+  const removed = (await r.head()).slice(0, 12);
+  await fetch(`${r.s.forge.url}/repos/${name}/git/refs/heads/${r.branch}`, {
+    method: "PATCH",
+    headers: { authorization: `token ${await r.admin.createUserToken("ann")}` },
+    body: JSON.stringify({ sha: first, force: true }),
+  });
+  await passes(r, 1, "neutral");
+  await r.admin.comment(name, "ann", r.pull, "/quorum fix Say something else.");
+  await passes(r, 2, "neutral");
+  const [pull] = await r.s.pulls();
+  expect(pull?.body?.match(/\w+(?= \(\*\*removed)/gu)).toEqual([removed]);
+});
+
 it("keeps a person's title and text when an amendment is described", async () => {
   let isRed = false;
   const ci = finalCi(({ dir }) => isRed && readFileSync(join(dir, own), "utf8") === "right");

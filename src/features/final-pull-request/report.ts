@@ -1,6 +1,6 @@
 // What people read about the final pull request: the run's headline, its requests to a person, and
 // the list of amendments.
-import { shortSha } from "../../core/kernel.ts";
+import { shortSha, type Sha } from "../../core/kernel.ts";
 import { finalDoubtsOf } from "../../core/pull-request/doubts.ts";
 import type { FinalPullEvent } from "../../core/pull-request/events.ts";
 import { needsApproval } from "../../core/pull-request/gate.ts";
@@ -130,11 +130,20 @@ export function haltAsk(run: Run): string | null {
 const amendmentText = (run: Run, i: number): string =>
   prose(winnerOf(run.units[i])?.summary ?? run.plan.units[i]?.title ?? "", 400);
 
+/** Whether the branch was set back to a head from before this commit. */
+function isDropped({ branch: { heads } }: Run, commit: Sha): boolean {
+  const later = heads.slice(0, Math.max(0, heads.indexOf(commit)));
+  return later.some((head) => heads.lastIndexOf(head) > heads.lastIndexOf(commit));
+}
+
+const droppedNote = " (**removed by a force-push**; the text above may still describe it)";
+
 /** A list of the amendments that were pushed; none without. */
 function amendmentList(run: Run): readonly string[] {
+  const nameOf = (commit: Sha) => shortSha(commit) + (isDropped(run, commit) ? droppedNote : "");
   const lines = run.units.flatMap(({ phase, skipped }, i) =>
     isAmendment(run, i) && phase.kind === "merged" && !skipped
-      ? [`- ${shortSha(phase.commit)}: ${amendmentText(run, i)}`]
+      ? [`- ${nameOf(phase.commit)}: ${amendmentText(run, i)}`]
       : [],
   );
   return lines.length === 0
