@@ -44,7 +44,7 @@ export function finalHeadline(run: Run) {
   const halted = (why: string) =>
     ({ state: "needs a person", doing: `on ${pull}, ${why}` }) as const;
   if (isFinalClosed(run)) return working(`reopening ${pull}`);
-  const [obstacle] = obstaclesOf(run);
+  const obstacle = misfitOf(run) ?? finalExcuseAsks(run)[0];
   if (obstacle) return halted(obstacle.because);
   const isWaiting = finalStandingOf(run) === "waiting";
   if (!isWaiting && unmetRounds(run, finalNumberOf(run))[0])
@@ -56,16 +56,17 @@ export function finalHeadline(run: Run) {
   return { state, doing: `${pull} is waiting for your review` } as const;
 }
 
-/** What a person has to settle before a review makes sense. */
-function obstaclesOf(run: Run): readonly { because: string; ask: string }[] {
+/** Why it should not be merged into the base branch as that is now; null if nothing is wrong. */
+function misfitOf(run: Run): { because: string; ask: string } | null {
   const [own, base] = [code(run.branch.name, 120), code(run.started.base.branch, 120)];
   const because = strayProblemOf(run);
   if (because)
-    return [{ because, ask: `Rebase ${own} onto ${base}, and keep only its own commits.` }];
+    return { because, ask: `Rebase ${own} onto ${base}, and keep only its own commits.` };
   const { head, isEmpty } = baseReadingOf(run) ?? {};
-  if (!isEmpty || head !== run.branch.head) return finalExcuseAsks(run);
   const ask = `Close ${pullOf(run)}, and the issue too if ${base} has the change already.`;
-  return [{ because: "no change is left to merge", ask }];
+  return isEmpty && head === run.branch.head
+    ? { because: "no change is left to merge", ask }
+    : null;
 }
 
 /** The progress to show while the final pull request is open, when no unit counts as merged yet. */
@@ -86,7 +87,9 @@ export function finalAsks(
   run: Run,
 ): readonly { because?: string; ask: string; heldPull?: number }[] {
   if (finalHeadline(run).state === "working") return [];
-  if (obstaclesOf(run).length > 0) return obstaclesOf(run);
+  const misfit = misfitOf(run);
+  if (misfit) return [{ ask: misfit.ask }];
+  if (finalExcuseAsks(run).length > 0) return finalExcuseAsks(run);
   const [unmet] = unmetRounds(run, finalNumberOf(run));
   if (unmet) return [{ because: "The reply to the request says why.", ask: unmetAsk(run, unmet) }];
   const unapproved = finalCiOf(run)?.unapproved;
