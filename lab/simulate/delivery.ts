@@ -49,6 +49,9 @@ export function undelivered(run: Run, events: readonly Event[], hub: Hub): reado
   const isTold = published?.revision === revision && events.at(-1)?.kind === "published";
   const isRetrying = [...run.retries.values()].some(({ lasting }) => !lasting);
   if (!started.keepsResults || !isHalted || !isTold || isRetrying || run.final.ready) return [];
+  // The work on an issue that was closed is not wanted.
+  if (phase.kind === "stopped" && events.findLast((one) => one.kind === "stopped")?.closesPulls)
+    return [];
   const branch = draftBranch(started.run);
   if (hub.history.some((one) => one.kind === "ref" && one.branch === branch && one.by === "person"))
     return [];

@@ -4,6 +4,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import type { RunId } from "../../src/core/run/names.ts";
 import type { Agents, CallModel, Workplace } from "../../src/engine/agents/agents.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
+import { hash } from "./random.ts";
 
 export interface Purchase {
   /** The run and the key of the action. */
@@ -38,11 +39,12 @@ export function reportingPurchases(agents: Agents, bought: (one: Purchase) => vo
     sample: (action, place, call) =>
       agents.sample(action, place, reporting(place, keyOf(action), call)),
     ...(describe && {
-      // The editor looks things up in the tree, so another tree begins another conversation.
-      describe(action, place, call) {
-        const key = `${keyOf(action)}/${treeDigest(place.tree)}`;
-        return describe(action, place, reporting(place, key, call));
-      },
+      // Another tree or another question begins another conversation.
+      describe: (action, place, call) =>
+        describe(action, place, (prompt) => {
+          const key = `${keyOf(action)}/${treeDigest(place.tree)}/${hash(prompt.user)}`;
+          return reporting(place, key, call)(prompt);
+        }),
     }),
     ...(edit && {
       edit(editing, place, call) {

@@ -184,13 +184,20 @@ const takeBackMs = 2 * 60_000;
 /** The passes from before a request that GitHub still shows long after it has failed. */
 function standingPasses(hub: Hub, events: readonly Event[], request: Request): readonly Pass[] {
   const { pull, failedAt = Infinity } = request;
+  const branch = hub.pulls.find(({ number }) => number === pull)?.branch;
   // A request may come before the run has heard of its own merge.
   const mergedAt = passesIn(hub).find((one) => one.pull === pull && one.what === "was merged")?.at;
   const [first, ...later] = events.filter(({ kind, at }) => kind === "published" && at > failedAt);
   return later.flatMap(({ at }) => {
     const gate = hub.gates.findLast((one) => one.pull === pull && one.at <= at);
     const isLate = first !== undefined && at > first.at + takeBackMs && at < (mergedAt ?? Infinity);
-    return isLate && gate?.passes ? { ...gate, at, what: "kept its passed gate" } : [];
+    const isReplaced = hub.history.some(
+      (one) =>
+        one.kind === "ref" && one.branch === branch && one.from === gate?.head && one.at <= at,
+    );
+    return isLate && gate?.passes && !isReplaced
+      ? { ...gate, at, what: "kept its passed gate" }
+      : [];
   });
 }
 
