@@ -1,5 +1,5 @@
 // The engine's loop: folds the journal, starts the actions that are due and appends their events.
-import { forgetUnsureGates } from "../core/pull-request/next.ts";
+import { postsGate } from "../core/pull-request/next.ts";
 import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import { evolve, mustRaiseFormat } from "../core/run/evolve.ts";
@@ -274,10 +274,12 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const resumedAt = slept ? slept.resumedAt : clock.now();
     const isAdopted = adopted.delete(id);
     if (isAdopted) requestChildPolls(loaded);
-    // The previous owner may have posted a gate that it could not record any more.
-    const isUnsure = !isAdopted || forgetUnsureGates(folded.run) !== folded.run;
-    if (isUnsure && resumedAt !== null) loaded.noted.push({ kind: "resumed", at: resumedAt });
     runs.set(id, loaded);
+    failOnBug(loaded, () => {
+      // The previous owner may have posted a gate that it could not record any more.
+      const isUnsure = !isAdopted || allDueActions(loaded.run).some(postsGate);
+      if (isUnsure && resumedAt !== null) loaded.noted.push({ kind: "resumed", at: resumedAt });
+    });
     for (const then of slept?.waiting ?? []) failOnBug(loaded, () => then(loaded));
     return loaded;
   }

@@ -1,6 +1,7 @@
 // A request for a change that meets a crash or a waiver at the worst moment.
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { minute, stage, type Play, type Stage } from "./stage.ts";
@@ -56,4 +57,17 @@ it("pushes a change that was elected just before its request was waived", async 
   tell(one, { kind: "requestsEnded", keys: ["fix 1"], because: "it was approved" });
   await one.play(20 * minute);
   expect(one.run().remarks?.rounds.map(({ outcome }) => outcome?.kind)).toEqual(["pushed"]);
+});
+
+it("adds nothing to the journal of a stopped run that a job takes over", async () => {
+  const merge = { ...defaultConfig.merge, into: "base", approvals: 1 } as const;
+  const one = stage({ terms, adopts: true, commitMs: 20, config: { merge } });
+  await one.play(10 * minute);
+  expect(one.run().units[0]?.gatePosted).toContain("action_required");
+  tell(one, { kind: "stopped", by: maintainer });
+  await one.play(10 * minute);
+  one.die();
+  await one.play(minute);
+  const events = [...one.journal.read(one.started.run)].flat();
+  expect(events.filter(({ kind }) => kind === "resumed")).toEqual([]);
 });

@@ -171,11 +171,23 @@ it("does not take the approval that came with a request for its waiver", async (
   expect(await s.approve()).toBe("success");
 });
 
-it("hears a waiver on the pull request of one blocked unit among several", async () => {
+async function blockedAmongSeveral() {
   const plan = planOf(unit("u1"), unit("u2", ["u1"]));
   const files = { ".github/quorum.yml": "merge: {into: base, approvals: 1}\n" };
   const s = await reviewed({ plan, files }, false);
   expect(await s.say("/quorum fix Do the impossible.")).toBe("failure");
+  return s;
+}
+
+it("goes on when a person merges a unit whose request has failed", async () => {
+  const s = await blockedAmongSeveral();
+  await s.after(s.admin.mergePull(name, "ann", pull, "squash"));
+  expect(s.run(1).units[0]?.phase.kind).toBe("merged");
+  expect(await s.replies()).toEqual([expect.stringContaining("merged first")]);
+});
+
+it("hears a waiver on the pull request of one blocked unit among several", async () => {
+  const s = await blockedAmongSeveral();
   await s.approve();
   expect(s.run(1).units[0]?.phase.kind).toBe("merged");
 });

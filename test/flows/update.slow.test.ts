@@ -252,6 +252,20 @@ it("fails the gate while it holds a commit that a force-push took from the base"
   await r.says(states.ready);
 });
 
+it("takes a later approval for the commits that the base has lost", async () => {
+  const r = await reviewing();
+  const clean = git(r, "rev-parse", "main");
+  await r.push("main", other);
+  await passes(r, 1);
+  const squash = { branch: "main", from: clean, force: true, message: "Squashed" };
+  await r.admin.pushCommit(name, "ann", squash, other);
+  await passes(r, 1, "failure");
+  await r.s.pass(minute);
+  await r.admin.review(name, "ann", r.pull, "APPROVE", "");
+  await r.says(states.ready);
+  expect(await r.gate()).toBe("success");
+});
+
 it("fails the gate on a new base that lacks commits of the old one, until it is back", async () => {
   const r = await reviewing();
   await r.push("release", other);

@@ -12,7 +12,7 @@ import {
 import { isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
 import { measuredBarsOf } from "../../features/measurements/run/unit.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
-import { awaitsRound } from "../../features/review-comments/run/remarks.ts";
+import { awaitsRound, unmetRounds } from "../../features/review-comments/run/remarks.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Action, TimedAction } from "../run/action.ts";
 import { nextPollAt } from "../run/poll-and-status-intervals.ts";
@@ -195,6 +195,9 @@ function gateActions(run: Run, place: PullPlace): TimedAction[] {
   return isNews ? [[{ kind: "gateFinal", pull: number, head, gate }, 0]] : [];
 }
 
+export const postsGate = ({ action }: { readonly action: Action }): boolean =>
+  ["openFinal", "gateFinal", "postGate"].includes(action.kind);
+
 /**
  * After a crash or a lost answer, GitHub may show a gate that the journal does not know. It is
  * posted again even if the verdict returns to the recorded one.
@@ -279,14 +282,22 @@ export function pollWhenWoken(i: number, { phase, pull }: UnitState): TimedActio
   return [[{ kind: "pollPull", unit: i, head: phase.push.head }, Infinity]];
 }
 
-/** A review may lift a unit's block: it asks for something else, or waives what has failed. */
-export function pollOfBlocked(run: Run, unit: number, { pull, branch }: UnitState): TimedAction[] {
-  const isUnwatched = pull !== null && branch !== null && watchedPull(run) !== pull;
-  return isUnwatched ? [[{ kind: "pollPull", unit, head: branch }, Infinity]] : [];
-}
-
 /** With GitHub's pace, the wait for a lost webhook doubles from 16 minutes to 6 hours. */
 const [looksMin, looksMax] = [8, 180];
+
+function slowPollAt(run: Run, { at, since }: { at: Instant; since: Instant }): Instant {
+  const { lookMs } = run.started.pace;
+  return at + Math.min(Math.max(at - since, looksMin * lookMs), looksMax * lookMs);
+}
+
+/** A review may lift a unit's block: it asks for something else, or waives what has failed. */
+export function pollOfBlocked(run: Run, unit: number, state: UnitState): TimedAction[] {
+  const { phase, pull, branch: head } = state;
+  if (phase.kind !== "blocked" || !run.started.keepsRequests) return [];
+  if (pull === null || head === null || watchedPull(run) === pull) return [];
+  const from = phase.polled ? slowPollAt(run, phase.polled) : 0;
+  return [[{ kind: "pollPull", unit, head }, unmetRounds(run, pull)[0] ? from : Infinity]];
+}
 
 function finalPollAt(run: Run): Instant {
   const [{ polled }, ci] = [run.final, finalCiOf(run)];
@@ -297,10 +308,9 @@ function finalPollAt(run: Run): Instant {
   if (!polled) return Math.min(forCi, run.at + looksMax * lookMs);
   if (polled.at === 0) return 0;
   if (polled.isClosed) return Infinity;
-  const waitMs = Math.min(Math.max(polled.at - polled.since, looksMin * lookMs), looksMax * lookMs);
   // A poll may read only the state and leave CI unread. The next must not be due at once then.
   const soonest = polled.at + Math.ceil(lookMs / 8);
-  return Math.max(soonest, Math.min(polled.at + waitMs, forCi, updateAt(run)));
+  return Math.max(soonest, Math.min(slowPollAt(run, polled), forCi, updateAt(run)));
 }
 
 /** Whether the final pull request is not ready yet, but has a gate that follows its CI. */

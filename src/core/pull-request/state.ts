@@ -151,7 +151,7 @@ export interface BaseReading extends BaseMerge {
   /** As in `PullState`. */
   readonly stack?: "lowest" | "upper";
   /** A commit that it took from its base, which has since been rewritten or exchanged. */
-  readonly stray?: Sha;
+  readonly stray?: { readonly commit: Sha; readonly since: Instant };
   /** It changes no file. */
   readonly isEmpty?: true;
 }

@@ -4,6 +4,7 @@ import { noteCommits } from "../../features/editor/run.ts";
 import { blockUntilBranchRead, hasManualCommits } from "../../features/manual-commits/run.ts";
 import { linesToAccept } from "../../features/measurements/run/unit.ts";
 import { ciLogsOf } from "../../features/red-ci/model/failure-logs.ts";
+import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { isChild } from "../brief/brief.ts";
 import { awaitsCi, awaitsStart, readingOf } from "../ci/ci-passed-or-failed.ts";
 import { shortSha } from "../kernel.ts";
@@ -131,6 +132,11 @@ export function markUnitMerged(
 
 /** The status comment changes only if the CI result or the unit's phase did. */
 export function recordPullPoll(run: Run, event: EventOf<"looked">): Run {
+  const phase = run.units[event.unit]?.phase;
+  if (phase?.kind === "blocked" && run.started.keepsRequests) {
+    const polled = { at: event.at, since: phase.polled?.since ?? event.at };
+    return withUnit(run, event.unit, (state) => ({ ...state, phase: { ...phase, polled } }));
+  }
   const failed = event.ci === "red" ? event.failed : run.ci.failed;
   const seen = withCiHistory(withSilentCi(run, event), { failed });
   const before = run.units[event.unit];
@@ -159,7 +165,16 @@ export function recordPostedGate(
 
 /** A poll that began before a newer merge reports an older head, which is ignored. */
 export function recordUnitMerge(run: Run, event: Omit<EventOf<"merged">, "kind" | "at">): Run {
-  if (run.units[event.unit]?.phase.kind !== "elected") return run;
+  if (run.units[event.unit]?.phase.kind !== "elected") {
+    // The merge has overtaken a request, so the unit is as it was before that.
+    const phase = run.started.keepsRequests && openRounds(run, event.unit)[0]?.before?.phase;
+    return phase
+      ? recordUnitMerge(
+          withUnit(run, event.unit, (state) => ({ ...state, phase })),
+          event,
+        )
+      : run;
+  }
   const branch = withMergeCommit(run.branch, event.commit, event.line);
   const after = finishUnit({ ...run, branch }, event.unit, event);
   // Its merge closes the issue, which may have stopped the run first.

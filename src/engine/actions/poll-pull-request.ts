@@ -56,7 +56,8 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
     ...(shown.state === "closed" || isAnswered ? [] : await pollNewReviews(number, shown, context)),
     ...(await pollUnmetRequests(number, shown, context)),
   ];
-  if (place !== "final" && unit?.phase.kind === "blocked") return seen;
+  if (place !== "final" && unit?.phase.kind === "blocked")
+    return [...(await blockedEvents(place, shown, context)), ...seen];
   const pressed = unit ? approversOf(unit, shown.head) : [];
   // An approval from before an issue was called off says nothing about that.
   const isOutdated = (shown.approvedAt ?? Infinity) + 1000 <= (run.lateChanges?.calledOffAt ?? 0);
@@ -99,6 +100,16 @@ const lagError = (pull: number): OutsideError =>
 
 const closedText = (pull: number): string =>
   `somebody closed #${pull}; \`/quorum retry\` opens it again`;
+
+/** A blocked unit's CI and branch are read after a retry. */
+async function blockedEvents(unit: number, pull: PullState, context: GitHubContext): Outcome {
+  const { head, approvedBy, changesRequestedBy } = pull;
+  const unread = { ci: "pending", because: "", failed: [] } as const;
+  return [
+    { kind: "looked", at: context.now(), unit, head, approvedBy, changesRequestedBy, ...unread },
+    ...(pull.state === "merged" ? await adoptMerge(unit, pull, context) : []),
+  ];
+}
 
 /** Null if it is open, at the head that Quorum has pushed. */
 async function changesOfUnit(
@@ -222,19 +233,23 @@ async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContex
       ? known
       : await compareWithBase(target, head, context);
   const reading = { head, base, common, commits, overlaps, blocksMerge, ...(stack && { stack }) };
-  const stray = stack ? undefined : findStrayCommit(run, reading);
+  const stray = stack ? undefined : await findStrayCommit(pull, reading, context);
   const compared = { ...reading, ...(stray && { stray }), ...(isEmpty && { isEmpty }) };
   return [{ ...looked, found: { ...read, base: compared, startsReruns: true } }];
 }
 
-/** A commit that was the base's, or that joins the pull request without a push, is not its own. */
-function findStrayCommit(run: Run, { head, commits }: BaseReading): Sha | undefined {
+/** The base's commit that the pull request still has, although the base has lost it. */
+async function findStrayCommit(
+  { approvedAt = 0, approvedBy }: FoundPull,
+  { head, base, common }: BaseReading,
+  { run, github, now }: GitHubContext,
+): Promise<BaseReading["stray"]> {
   const known = baseReadingOf(run);
-  const updatedTo = run.final.ready?.updates?.base;
-  const ofBase = [known?.stray, known?.common ?? run.started.base.head, updatedTo];
-  const hasJoined = (sha: Sha): boolean =>
-    known?.head === head && !known.commits.some((one) => one.sha === sha);
-  return commits.find(({ sha }) => ofBase.includes(sha) || hasJoined(sha))?.sha;
+  const stray = known?.stray ?? { commit: known?.common ?? run.started.base.head, since: now() };
+  const isWaived = known?.stray && approvedBy[0] && approvedAt > stray.since;
+  if (stray.commit === common || isWaived) return undefined;
+  const isIn = async (tip: Sha) => (await github.compare(tip, stray.commit)).base === stray.commit;
+  return !(await isIn(base)) && (await isIn(head)) ? stray : undefined;
 }
 
 async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) {

@@ -112,6 +112,6 @@ function isPaused(run: Run, key: string): boolean {
   if (phase.kind === "stopped" || phase.kind === "blocked") return true;
   if (isEarlySolutionConversation(run, key)) return true;
   // A request interrupts the editor, whose text is still wanted if that request changes nothing.
-  if (phase.kind === "units" && key.startsWith("describe/final/")) return true;
+  if (phase.kind === "units" && key.startsWith("describe/")) return true;
   return units[Number(unitOfKey(key))]?.phase.kind === "blocked";
 }

@@ -61,7 +61,10 @@ function misfitOf(run: Run): { because: string; ask: string } | null {
   const [own, base] = [code(run.branch.name, 120), code(run.started.base.branch, 120)];
   const because = strayProblemOf(run);
   if (because)
-    return { because, ask: `Rebase ${own} onto ${base}, and keep only its own commits.` };
+    return {
+      because,
+      ask: `Rebase ${own} onto ${base} with only its own commits, or approve ${pullOf(run)} as it is.`,
+    };
   const { head, isEmpty } = baseReadingOf(run) ?? {};
   const ask = `Close ${pullOf(run)}, and the issue too if ${base} has the change already.`;
   return isEmpty && head === run.branch.head

@@ -166,6 +166,8 @@ export type UnitPhase =
       readonly draft: string | null;
       /** Its attempts are used up, and the last one failed in CI. */
       readonly failedInCi?: true;
+      /** When its pull request was polled last, and first. */
+      readonly polled?: { readonly at: Instant; readonly since: Instant };
       /** Nothing was found against its winner, so a retry continues with that. */
       readonly resumes?: ElectedPhase;
       /** Its own budget blocks it: the limit, and the election to continue. */
