@@ -284,7 +284,7 @@ it("says that nothing is left to merge once the base has the same change", async
   const textOf = (path: string) =>
     execFileSync("git", ["-C", r.s.forge.repositoryDir(name), "show", `${r.branch}:${path}`]);
   await r.push("main", Object.fromEntries(paths.map((path) => [path, String(textOf(path))])));
-  await r.says("no change is left to merge");
+  await r.says(phrases.nothingToMerge);
   await r.s.pass(10 * minute);
   expect(await r.status()).not.toContain("Review and merge");
   expect((await r.admin.comments(name, r.issue)).at(-1)).toMatch(/@ann[^]*no change is left/iu);

@@ -117,6 +117,7 @@ export const phrases = {
   addressBlocked: "IP allow list blocks",
   signOnRequired: "requires SAML",
   permissionMissing: "lacks a permission",
+  nothingToMerge: "no change is left to merge",
   workflowPushRefused: "push the workflow files",
   pauseAskedFor: "asked for a pause of",
 

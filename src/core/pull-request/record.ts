@@ -142,8 +142,8 @@ function finalPullRequestOf(run: Run): PullRequest {
 export function strayProblemOf(run: Run): string | undefined {
   const { head, stray } = baseReadingOf(run) ?? {};
   if (!stray || head !== run.branch.head) return undefined;
-  const base = run.started.base.branch;
-  return `it needs a rebase: it was built on ${shortSha(stray.commit)}, which ${base} does not have`;
+  const [commit, base] = [shortSha(stray.commit), run.started.base.branch];
+  return `it needs a rebase: it was built on ${commit}, which ${base} does not have`;
 }
 
 function workBeforeFinal(run: Run): string | null {

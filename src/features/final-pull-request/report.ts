@@ -59,14 +59,11 @@ export function finalHeadline(run: Run) {
 /** Why it should not be merged into the base branch as that is now; null if nothing is wrong. */
 function misfitOf(run: Run): { because: string; ask: string } | null {
   const [own, base] = [code(run.branch.name, 120), code(run.started.base.branch, 120)];
-  const because = strayProblemOf(run);
-  if (because)
-    return {
-      because,
-      ask: `Rebase ${own} onto ${base} with only its own commits, or approve ${pullOf(run)} as it is.`,
-    };
+  const [because, pull] = [strayProblemOf(run), pullOf(run)];
+  const rebase = `Rebase ${own} onto ${base} with only its own commits`;
+  if (because) return { because, ask: `${rebase}, or approve ${pull} as it is.` };
   const { head, isEmpty } = baseReadingOf(run) ?? {};
-  const ask = `Close ${pullOf(run)}, and the issue too if ${base} has the change already.`;
+  const ask = `Close ${pull}, and the issue too if ${base} has the change already.`;
   return isEmpty && head === run.branch.head
     ? { because: "no change is left to merge", ask }
     : null;
