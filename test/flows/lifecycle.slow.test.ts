@@ -7,6 +7,7 @@ import type { FaultPlan } from "../../lab/forge/forge.ts";
 import { permissions } from "../../src/adapters/github/app-manifest.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { phrases } from "../pins/phrases.ts";
+import { until } from "../until.ts";
 import { oneUnit, phase } from "./held.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";
@@ -161,7 +162,14 @@ describe.each([
 
   it("an open pull request is merged into the renamed default branch", async () => {
     const files = { ".github/quorum.yml": `${settings}merge: {into: base}\n` };
-    const { s, admin, issue, silence, release } = await voting({ files });
+    // CI ends after the first poll, or that poll could merge before the rename.
+    let hasPolled = (): boolean => true;
+    const ci = async () => {
+      await until("the first poll", () => hasPolled());
+      return { conclusion: "success", output: "" } as const;
+    };
+    const { s, admin, issue, silence, release } = await voting({ files, ci });
+    hasPolled = () => s.events.some(({ kind }) => kind === "looked");
     silence.on = true;
     release();
     await s.within(10_000, async () => (await s.pulls()).length > 0);
