@@ -191,3 +191,12 @@ it("hears a waiver on the pull request of one blocked unit among several", async
   await s.approve();
   expect(s.run(1).units[0]?.phase.kind).toBe("merged");
 });
+
+it("does not let an approval in a stopped run waive a request that comes after it", async () => {
+  const s = await reviewed();
+  await s.say("/quorum stop");
+  await s.approve();
+  await s.after(s.admin.review(name, "ann", pull, "COMMENT", "Shout."));
+  expect(await s.say("/quorum status")).toBe("action_required");
+  expect(await s.approve()).not.toBe("action_required");
+});

@@ -144,7 +144,9 @@ export async function pollUnmetRequests(
   // Only who could see the failure can waive it. GitHub's times are whole seconds, and an approval
   // from the second of the failure may be the one that came with the request.
   const { waived = [], held = [] } = Object.groupBy(rounds, ({ unmetSince, queuedAt = 0 }) =>
-    approvedAt > (unmetSince ?? stoppedAt ?? queuedAt) && approvedBy[0] ? "waived" : "held",
+    approvedAt > Math.max(unmetSince ?? stoppedAt ?? 0, queuedAt) && approvedBy[0]
+      ? "waived"
+      : "held",
   );
   const withdrawn = held[0] && (await github.remarks?.withdrawn?.(pull, remarksOf(held)));
   return [
