@@ -171,10 +171,10 @@ it("does not take the approval that came with a request for its waiver", async (
   expect(await s.approve()).toBe("success");
 });
 
-async function blockedAmongSeveral() {
+async function blockedAmongSeveral(scene: Scene = {}) {
   const plan = planOf(unit("u1"), unit("u2", ["u1"]));
   const files = { ".github/quorum.yml": "merge: {into: base, approvals: 1}\n" };
-  const s = await reviewed({ plan, files }, false);
+  const s = await reviewed({ ...scene, plan, files }, false);
   expect(await s.say("/quorum fix Do the impossible.")).toBe("failure");
   return s;
 }
@@ -189,6 +189,17 @@ it("goes on when a person merges a unit whose request has failed", async () => {
 it("hears a waiver on the pull request of one blocked unit among several", async () => {
   const s = await blockedAmongSeveral();
   await s.approve();
+  expect(s.run(1).units[0]?.phase.kind).toBe("merged");
+});
+
+it("finds the waiver for a blocked unit although its webhook is lost", async () => {
+  let isSilent = false;
+  const s = await blockedAmongSeveral({
+    faults: { delivery: () => (isSilent ? { kind: "lost" } : null) },
+  });
+  isSilent = true;
+  await s.approve();
+  await s.pass(60 * minute);
   expect(s.run(1).units[0]?.phase.kind).toBe("merged");
 });
 
