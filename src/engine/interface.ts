@@ -31,7 +31,7 @@ export interface Engine {
   resume(): void;
   /** Unloads the runs of these repositories, unless one is busy. @returns whether it did. */
   release(wanted: (repository: number) => boolean): boolean;
-  /** Every write of the previous owner can be read by now, so resumed runs need not wait. */
+  /** Every write of the previous owner can be read by now, so only runs with a due gate wait. */
   adopt(): void;
   /** When work is due next; Infinity where only people or CI are awaited. */
   workAt(): Instant;
