@@ -1,6 +1,7 @@
 // `merge.approvals`: people's approvals of the exact commit, before anything reaches the base.
 import { afterEach, expect, it } from "vitest";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
+import { conditionNames } from "../../src/core/pull-request/gate.ts";
 import { flagging } from "../engine/flagging.ts";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
@@ -75,6 +76,20 @@ it.each([
   expect(await gate()).toMatchObject({ conclusion: "action_required" });
   await approve("octo");
   expect(await gate()).toMatchObject({ conclusion: "neutral" });
+});
+
+it.each([
+  ["one unit", oneUnit],
+  ["several units", twoUnits],
+])("keeps the gate's text current while it waits for approvals, with %s", async (_, plan) => {
+  const { s, pull, after, gate } = await proposed("approvals: 1", { plan });
+  const awaited = async () => (await gate())?.output.summary?.match(/⏳[^:]*/gu);
+  const [approval, reviews] = [conditionNames.approval, conditionNames.reviews];
+  expect(await awaited()).toEqual([`⏳ ${approval}`]);
+
+  const { number } = await pull();
+  await after(s.forge.admin.review(name, "ann", number, "REQUEST_CHANGES", "Why so?"));
+  expect(await awaited()).toContain(`⏳ ${reviews}`);
 });
 
 const agents = flagging("capability")(simulatedAgents({ plan: twoUnits }));

@@ -41,7 +41,8 @@ export function countEvents({ add }: Meter): Watcher {
     if (event.kind === "answered") countSample(event.sample);
     if (event.kind === "verified") add("quorum_verifications_total", { verdict: event.verdict });
     if (event.kind === "gatePosted" && event.conclusion !== "pending") {
-      add("quorum_gate_decisions_total", { conclusion: event.conclusion });
+      const isNew = run.units[event.unit]?.gatePosted !== before?.units[event.unit]?.gatePosted;
+      if (isNew) add("quorum_gate_decisions_total", { conclusion: event.conclusion });
     }
   };
 }

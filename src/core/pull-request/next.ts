@@ -183,7 +183,11 @@ function gateActions(run: Run, place: PullPlace): TimedAction[] {
   if (place !== "final") {
     const conclusion = conclusionOf(verdict);
     const isShown = conclusion !== "pending" || postedGate === `${head}:unknown`;
-    const isNews = isShown && postedGate !== `${head}:${conclusion}`;
+    const standing = standingOf(verdict);
+    // A gate asks a person before CI has ended, and its text must not stay at that.
+    const isOutdated =
+      conclusion === "action_required" && (run.units[place]?.gateStanding ?? standing) !== standing;
+    const isNews = isShown && (postedGate !== `${head}:${conclusion}` || isOutdated);
     return isNews ? [[{ kind: "postGate", unit: place, head, conclusion }, 0]] : [];
   }
   const gate = [head, standingOf(verdict), digestOfChanges(run)].filter(Boolean).join(":");

@@ -133,7 +133,7 @@ function finalNotes(run: Run): readonly string[] {
 function titleOf({ kind, conditions }: GateVerdict, won: Winner | null): string {
   if (kind === "neutral") return "Not fully verified";
   const unmet = conditions.filter(({ state }) => state !== "holds" && state !== "unknown");
-  // The check is not posted again when CI ends, so a waiting one names what a person must do.
+  // People need not wait for CI, so the title names what they must do.
   const asked = kind === "waiting" && unmet[0]?.kind !== "work" ? unmet.filter(needsPerson) : [];
   const first = asked.find((one) => one.kind !== "ci") ?? asked[0] ?? unmet[0];
   if (kind === "shut") return `Blocked: ${unmet.find(({ state }) => state === "fails")?.detail}`;

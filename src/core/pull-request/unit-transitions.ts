@@ -152,9 +152,13 @@ export function recordPullPoll(run: Run, event: EventOf<"looked">): Run {
 /** An open gate makes a run of one unit ready: its commit is the run branch, and people merge. */
 export function recordPostedGate(
   run: Run,
-  { unit: i, head, conclusion }: EventOf<"gatePosted">,
+  { unit: i, head, conclusion, standing }: EventOf<"gatePosted">,
 ): Run {
-  const after = withUnit(run, i, (s) => ({ ...s, gatePosted: `${head}:${conclusion}` }));
+  const shown = {
+    gatePosted: `${head}:${conclusion}`,
+    ...(standing && { gateStanding: standing }),
+  };
+  const after = withUnit(run, i, (state) => ({ ...state, ...shown }));
   const phase = run.units[i]?.phase;
   const passed = conclusion === "success" && phase?.kind === "elected" && phase.push?.head === head;
   if (!isSingle(run) || !passed) return after;

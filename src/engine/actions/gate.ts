@@ -1,8 +1,9 @@
 // Posts the check run `quorum/gate`.
 import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
 import { parseSha, type Sha } from "../../core/kernel.ts";
+import { standingOf } from "../../core/pull-request/gate.ts";
 import { isDraftTarget } from "../../core/pull-request/merge-order-and-drafts.ts";
-import { pullRequestOf } from "../../core/pull-request/record.ts";
+import { pullRequestOf, verdictOf } from "../../core/pull-request/record.ts";
 import { gateCheck, replacedGate } from "../../core/pull-request/report.ts";
 import { hasBecomeReady, isSingle, type PullPlace } from "../../core/pull-request/state.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
@@ -19,12 +20,14 @@ export async function postGate(
 ): ActionOutcome<"postGate"> {
   const { run, github, now } = context;
   const { unit, head, conclusion } = action;
-  const pull = run.units[unit]?.pull;
+  const { pull, gatePosted } = run.units[unit] ?? {};
+  const standing = conclusion === "action_required" && standingOf(verdictOf(run, unit));
+  const beginsToAsk = standing && gatePosted !== `${head}:${conclusion}`;
   // The gate asks a person to review the pull request, so it must not stay a draft.
-  if (pull && conclusion === "action_required" && isDraftTarget(run, run.branch.name))
+  if (pull && beginsToAsk && isDraftTarget(run, run.branch.name))
     await github.describe(pull, await pullDraft(context, unit));
   await showVerdict(context, unit, head, conclusion);
-  return [{ kind: "gatePosted", at: now(), unit, head, conclusion }];
+  return [{ kind: "gatePosted", at: now(), unit, head, conclusion, ...(standing && { standing }) }];
 }
 
 export async function gateFinal(

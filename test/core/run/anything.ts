@@ -232,7 +232,13 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     manual: fc.constant(null),
   }),
   ...aboutChildren,
-  record("gatePosted", { at, unit: place, head, conclusion: fc.constant("success") }),
+  record("gatePosted", {
+    at,
+    unit: place,
+    head,
+    conclusion: fc.constant("success"),
+    standing: fc.constant("waiting"),
+  }),
   { weight: 2, arbitrary: record("lineOpened", { at, head }) },
   record("lineMoved", {
     at,
