@@ -308,6 +308,16 @@ it("marks a correction that a person has removed, also after the next one", asyn
   expect(pull?.body?.match(/\w+(?= \(\*\*removed)/gu)).toEqual([removed]);
 });
 
+it("still names the described commit when an update follows a person's push", async () => {
+  const r = await reviewing();
+  const described = (await r.head()).slice(0, 12);
+  await r.push(r.branch, { "note.txt": "right" });
+  await passes(r, 0, "neutral");
+  await r.push("main", other);
+  await passes(r, 1, "neutral");
+  expect((await r.s.pulls())[0]?.body).toMatch(new RegExp(`^> .*${described}`, "mu"));
+});
+
 it("keeps a person's title and text when an amendment is described", async () => {
   let isRed = false;
   const ci = finalCi(({ dir }) => isRed && readFileSync(join(dir, own), "utf8") === "right");

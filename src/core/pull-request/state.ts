@@ -258,3 +258,14 @@ export function withFinalDescription<R extends WithFinal & { readonly merged: nu
 /** Changes nothing before it has become ready. */
 export const withReadyFinal = <R extends WithFinal>(run: R, change: Partial<ReadyFinal>): R =>
   run.final.ready ? withFinal(run, { ready: { ...run.final.ready, ...change } }) : run;
+
+/** The place in `heads` of a person's first push after the agents' latest work; -1 without one. */
+export function firstPushSinceWork(run: Run): number {
+  const [{ heads, foreign }, { ready }] = [run.branch, run.final];
+  if (!ready) return -1;
+  const amended = run.units.flatMap(({ phase, skipped }, j) =>
+    isAmendment(run, j) && phase.kind === "merged" && !skipped ? phase.commit : [],
+  );
+  const work = heads.indexOf(amended.at(-1) ?? ready.first);
+  return heads.findLastIndex((one, n) => (work < 0 || n <= work) && foreign.includes(one));
+}

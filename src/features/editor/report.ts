@@ -2,7 +2,7 @@
 import { onGitHub, type Medium } from "../../core/report/medium.ts";
 import { capitalize } from "../../core/report/numbers.ts";
 import { shortSha } from "../../core/kernel.ts";
-import { hasBecomeReady, isSingle } from "../../core/pull-request/state.ts";
+import { firstPushSinceWork, isSingle } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { clipAround } from "../../core/text/clip.ts";
 import type { ResultRow, Text } from "./model/description.ts";
@@ -42,10 +42,12 @@ function tableOf(rows: readonly ResultRow[], medium: Medium): string {
 /** Says which commit a description is about, if that is not the head. Empty otherwise. */
 export function describedCommitNote(run: Run, i: number | undefined): string {
   const { writtenFor } = descriptionOf(run, i) ?? {};
-  const { heads, foreign, head } = run.branch;
-  const isPushedTo = i === undefined && hasBecomeReady(run) && foreign[0] === head;
+  const { heads, foreign } = run.branch;
+  const push = i === undefined ? firstPushSinceWork(run) : -1;
+  const isPushedTo = push >= 0;
   if (writtenFor === undefined && !isPushedTo) return "";
-  const own = writtenFor === undefined ? heads.find((one) => !foreign.includes(one)) : writtenFor;
+  const own =
+    writtenFor === undefined ? heads.slice(push).find((one) => !foreign.includes(one)) : writtenFor;
   const commit = own ? `commit ${shortSha(own)}` : "an earlier commit";
   const cause = isPushedTo
     ? "Somebody has pushed since"
