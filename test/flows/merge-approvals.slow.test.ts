@@ -92,6 +92,27 @@ it.each([
   expect(await awaited()).toContain(`⏳ ${reviews}`);
 });
 
+it("asks once for another approval when updates have voided one", async () => {
+  const policy = { rulesets: [{ branches: ["main"], checks: ["test"], upToDate: true }] } as const;
+  const { s, issue, pull, after, gate, approve } = await proposed("approvals: 1", { policy });
+  const { admin } = s.forge;
+  const moveBase = (path: string) =>
+    after(admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { [path]: "a\n" }));
+  const notices = async () =>
+    (await admin.comments(name, (await pull()).number)).filter((one) => one.includes("quorum:ask"));
+  await approve("ann");
+  await moveBase("a.txt");
+  expect(await gate()).toMatchObject({ conclusion: "action_required" });
+  expect(await notices()).toEqual([expect.stringContaining((await pull()).head.sha.slice(0, 12))]);
+  expect((await s.status(issue))?.body).toMatch(/approving review[^]*\| pull request \|/u);
+
+  await moveBase("b.txt");
+  expect(await notices()).toHaveLength(1);
+  await approve("ann");
+  await moveBase("c.txt");
+  expect(await notices()).toHaveLength(2);
+});
+
 const agents = flagging("capability")(simulatedAgents({ plan: twoUnits }));
 
 it("asks once for the red flags of all units, and only people with write access", async () => {

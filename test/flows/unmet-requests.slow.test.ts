@@ -211,3 +211,16 @@ it("does not let an approval in a stopped run waive a request that comes after i
   expect(await s.say("/quorum status")).toBe("action_required");
   expect(await s.approve()).not.toBe("action_required");
 });
+
+it("asks the reviewer who requested changes to look at the correction", async () => {
+  const s = await reviewed();
+  const notices = async () =>
+    (await s.admin.comments(name, pull)).filter((one) => one.includes("quorum:ask"));
+  expect(await s.after(s.admin.review(name, "octo", pull, "REQUEST_CHANGES", "Shout."))).toBe(
+    "action_required",
+  );
+  const head = (await s.head()).slice(0, 12);
+  expect(await notices()).toEqual([expect.stringMatching(new RegExp(`${head}.*@octo`, "u"))]);
+  expect(await s.after(s.admin.review(name, "octo", pull, "APPROVE", ""))).toBe("success");
+  expect(await notices()).toHaveLength(1);
+});

@@ -1,6 +1,7 @@
 // The short new comments that tell a person what waits for them: an edit notifies nobody.
 import { blockersMarkdown, isWaitStuck } from "../../features/blockers/report.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
+import { reviewAgainNotice } from "../../features/final-pull-request/report.ts";
 import { unansweredPoints } from "../../features/open-points/report.ts";
 import { digest } from "../kernel.ts";
 import { conclusionOf } from "../pull-request/gate.ts";
@@ -57,9 +58,11 @@ export function noticesOf(run: Run, link: string): Notices | null {
   const isPaused = phase.kind === "stopped" || phase.kind === "blocked";
   // A unit stops asking while its CI runs again, and then asks for the same.
   const isProposed = run.active.some((i) => run.units[i]?.phase.kind === "elected");
+  const again = reviewAgainNotice(run);
   const kept = open.filter(
     (key) =>
       key === readyKey ||
+      (again && key === digest(again.key).slice(0, 12)) ||
       (phase.kind === "briefing" && key === digest(planKeyOf(run)).slice(0, 12)) ||
       (isPaused ? !isOfBlock(run, key) : isProposed && !blockKeys.includes(key)),
   );
@@ -117,8 +120,11 @@ function needsOf(run: Run): readonly Need[] {
       if (state === "needs a person") return [{ key: next, words: said }];
       // The pull request of an older run may have been ready for weeks.
       if (state !== "ready for review" || !run.started.worksAhead) return [];
-      const words = `Pull request #${finalNumberOf(run) ?? ""} is ready for your review.`;
-      return [{ key: "ready", words }];
+      const [pull, again] = [finalNumberOf(run), reviewAgainNotice(run)];
+      return [
+        { key: "ready", words: `Pull request #${pull ?? ""} is ready for your review.` },
+        ...(pull && again?.words ? [{ key: again.key, words: again.words, pull }] : []),
+      ];
     }
     default:
       return [];

@@ -66,6 +66,9 @@ const isCheckedAgain = (run: Run): boolean =>
   run.phase.kind === "review" &&
   ["waiting", "unapproved", "failed"].includes(finalStandingOf(run));
 
+const mayBeMergedNow = (run: Run): boolean =>
+  run.phase.kind === "review" && ["passed", "unjudged"].includes(finalStandingOf(run));
+
 /** What CI, or the sandbox where CI does not gate units, said about the unit's head. */
 function evidenceText(run: Run, state: UnitState | undefined): string {
   const phase = state?.phase;
@@ -127,9 +130,7 @@ export function stageText(run: Run, i: number): string {
       if (!isSingle(run) || phase.commit !== phase.head) return "merged";
       if (run.started.parent) return "verified";
       if (isFinalClosed(run)) return "closed";
-      return (hasBecomeReady(run) && run.phase.kind !== "review") || isCheckedAgain(run)
-        ? "pull request"
-        : "ready to merge";
+      return hasBecomeReady(run) && !mayBeMergedNow(run) ? "pull request" : "ready to merge";
     case "child": {
       const child = run.units[i]?.child ?? null;
       if (child === null) return "child run";

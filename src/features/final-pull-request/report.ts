@@ -31,7 +31,7 @@ import { winnerOf } from "../../core/run/unit/state.ts";
 import { creditsOf } from "../conventions/run.ts";
 import type { Feature } from "../feature.ts";
 import { finalExcuseAsks } from "../red-ci/report.ts";
-import { unmetAsk } from "../review-comments/report.ts";
+import { mention, unmetAsk } from "../review-comments/report.ts";
 import { unmetRounds } from "../review-comments/run/remarks.ts";
 import { isUpdating } from "./run/updates-from-base.ts";
 
@@ -51,7 +51,7 @@ export function finalHeadline(run: Run) {
     return halted("a requested change is not made");
   if (baseReadingOf(run)?.blocksMerge && isUpdating(run))
     return working(`merging ${run.started.base.branch} into ${pull}`);
-  if (isWaiting) return working(`${pull} has changed; waiting for ${awaitedCheckOf(run)}`);
+  if (isWaiting) return working(`${pull} is waiting for ${awaitedCheckOf(run)}`);
   const state = finalCiOf(run)?.unapproved ? "needs a person" : "ready for review";
   return { state, doing: `${pull} is waiting for your review` } as const;
 }
@@ -100,12 +100,32 @@ export function finalAsks(
     ...(stack === "upper" ? ["Merging it also merges the pull requests below it."] : []),
     ...(finalStandingOf(run) === "opposed" ? [opposedText + withoutJobHint(run)] : []),
   ].join(" ");
-  const hasDoubts = verdictOf(run, "final").conditions.some(needsApproval) && finalDoubtsOf(run)[0];
-  const first = hasDoubts ? " Its gate lists doubts, which need an approving review first." : "";
+  const approval = finalDoubtsOf(run)[0]
+    ? " Its gate lists doubts, which need an approving review first."
+    : " Its gate needs an approving review of the latest commit first.";
+  const first = verdictOf(run, "final").conditions.some(needsApproval) ? approval : "";
   return [
     ...(unapproved ? [approvalRequest(run, finalNumberOf(run) ?? null, unapproved)] : []),
     { because, ask: `Review and merge ${pullOf(run)}.${first}` },
   ];
+}
+
+/**
+ * The call for another review of a pull request that has changed since it became ready. A
+ * correction is a new occasion. An update is one only if the gate had passed before it.
+ * @returns null while the gate passes; no `words` while it waits for something else.
+ */
+export function reviewAgainNotice(run: Run): { key: string; words?: string } | null {
+  const [{ head }, { ready }] = [run.branch, run.final];
+  if (!ready || !head || head === ready.first) return null;
+  const standing = finalStandingOf(run);
+  if (standing === "passed" || standing === "unjudged") return null;
+  const corrections = run.remarks?.rounds.filter(({ outcome }) => outcome?.kind === "pushed") ?? [];
+  const key = `review ${corrections.length}`;
+  if (standing !== "opposed" && standing !== "unreviewed") return { key };
+  const reviewers = (ready.changesRequestedBy ?? []).map(mention).join(", ");
+  const awaited = reviewers ? `${reviewers} to review it again` : "an approving review of it";
+  return { key, words: `The latest commit is ${shortSha(head)}. The gate waits for ${awaited}.` };
 }
 
 /** What to do about a run that is halted for its pull request; null for any other cause. */

@@ -22,7 +22,7 @@ import { fixablePulls } from "./run/rounds.ts";
 
 export const replyMarker = ({ key }: Pick<Remark, "key">): string => `<!-- quorum:reply ${key} -->`;
 
-const mention = (login: string): string => `@${login.replace(/[^\w-]/gu, "")}`;
+export const mention = (login: string): string => `@${login.replace(/[^\w-]/gu, "")}`;
 
 export const receiptText = ({ by }: Receipt): string =>
   `${mention(by)} Quorum has your review. The result follows here, and the gate waits for it.`;
