@@ -100,17 +100,26 @@ it("asks once for another approval when updates have voided one", async () => {
     after(admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { [path]: "a\n" }));
   const notices = async () =>
     (await admin.comments(name, (await pull()).number)).filter((one) => one.includes("quorum:ask"));
-  await approve("ann");
+  const approved = (await pull()).head.sha.slice(0, 12);
+  await approve("octo");
+  expect(await notices()).toEqual([]);
   await moveBase("a.txt");
   expect(await gate()).toMatchObject({ conclusion: "action_required" });
-  expect(await notices()).toEqual([expect.stringContaining((await pull()).head.sha.slice(0, 12))]);
-  expect((await s.status(issue))?.body).toMatch(/approving review[^]*\| pull request \|/u);
+  expect(await notices()).toEqual([expect.stringMatching(`@octo .*${approved}`)]);
+  expect((await s.status(issue))?.body).toMatch(/needs approval[^]*\| pull request \|/u);
 
   await moveBase("b.txt");
   expect(await notices()).toHaveLength(1);
   await approve("ann");
   await moveBase("c.txt");
   expect(await notices()).toHaveLength(2);
+});
+
+it("stops asking for an approval that it has, while another review holds the gate", async () => {
+  const { s, pull, after, gate, approve } = await proposed("approvals: 1");
+  await after(s.forge.admin.review(name, "ann", (await pull()).number, "REQUEST_CHANGES", "Why?"));
+  await approve("octo");
+  expect((await gate())?.output.summary).toContain(`✅ ${conditionNames.approval}`);
 });
 
 const agents = flagging("capability")(simulatedAgents({ plan: twoUnits }));

@@ -212,15 +212,15 @@ it("does not let an approval in a stopped run waive a request that comes after i
   expect(await s.approve()).not.toBe("action_required");
 });
 
-it("asks the reviewer who requested changes to look at the correction", async () => {
-  const s = await reviewed();
-  const notices = async () =>
-    (await s.admin.comments(name, pull)).filter((one) => one.includes("quorum:ask"));
-  expect(await s.after(s.admin.review(name, "octo", pull, "REQUEST_CHANGES", "Shout."))).toBe(
-    "action_required",
-  );
-  const head = (await s.head()).slice(0, 12);
-  expect(await notices()).toEqual([expect.stringMatching(new RegExp(`${head}.*@octo`, "u"))]);
+it.each([
+  ["after", {}, true],
+  ["before", { ".github/quorum.yml": "merge: {approvals: 1}\n" }, false],
+])("asks once for a new review of a correction, %s the first pass", async (_, files, isReady) => {
+  const s = await reviewed({ files }, isReady);
+  const comments = ["Mind it.", "Shout it."].map((body) => ({ path, body }));
+  const review = { event: "REQUEST_CHANGES", body: "", comments } as const;
+  expect(await s.after(s.admin.reviewLines(name, "octo", pull, review))).toBe("action_required");
+  const threads = await s.admin.threads(name, pull);
+  expect(threads.map((one) => one.comments.at(-1)?.body.includes("@octo"))).toEqual([false, true]);
   expect(await s.after(s.admin.review(name, "octo", pull, "APPROVE", ""))).toBe("success");
-  expect(await notices()).toHaveLength(1);
 });

@@ -213,7 +213,9 @@ function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run
   const known = ready?.verified;
   const isWhole = !!merge || !known || (known.head === before.branch.head && !known.doubt);
   const verified = isWhole ? { head } : known;
-  const change = { verified, update: null, updates, approvedBy: [], wroteAt: at };
+  const [by = [], approved] = [ready?.approvedBy, before.branch.head];
+  const voided = by.length > 0 && approved && { voided: { by, head: approved } };
+  const change = { verified, update: null, updates, approvedBy: [], ...voided, wroteAt: at };
   const pushed = withReadyFinal({ ...before, branch: withBranchHead(before.branch, head) }, change);
   const run = markStatusStale(
     withFinal(pushed, { problem: undefined, ...(ready && { polled: { at: 0, since: at } }) }),

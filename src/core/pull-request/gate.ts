@@ -1,5 +1,5 @@
 // The gate: when may a pull request merge? Nothing else judges that, or creates a Pass.
-import { shortSha, type Brand, type Sha } from "../kernel.ts";
+import { digest, shortSha, type Brand, type Sha } from "../kernel.ts";
 import type { MergeTerms, PullRequest } from "./state.ts";
 
 /** Permits merging one pull request at one exact head onto one exact target head. */
@@ -193,4 +193,10 @@ export function standingOf({ kind, conditions }: GateVerdict): Standing {
   if (asked.includes("ci") && !awaitsWork(conditions)) return "unapproved";
   if (asked.length === 0 || conditions.some(({ state }) => state === "waits")) return "waiting";
   return asked.includes("reviews") || asked.includes("requests") ? "opposed" : "unreviewed";
+}
+
+/** Changes with what a verdict waits for first, and with what it asks of people. */
+export function digestOfAsks(verdict: GateVerdict): string {
+  const asks = verdict.conditions.filter(needsPerson).map(({ detail }) => detail);
+  return digest([standingOf(verdict), ...asks].join("\n")).slice(0, 8);
 }

@@ -22,7 +22,7 @@ import type { UnitState } from "../run/unit/state.ts";
 import { ciRouteOf, usesSandbox } from "../run/unit/terms.ts";
 import { deferralOf, recheckAt } from "./deferred-merge.ts";
 import { gatheredDoubts } from "./doubts.ts";
-import { conclusionOf, evaluateGate, standingOf } from "./gate.ts";
+import { conclusionOf, digestOfAsks, evaluateGate, standingOf } from "./gate.ts";
 import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
 import { watchedPull } from "./ready-for-review.ts";
 import { digestOfChanges, finalStandingOf, pullRequestOf, verdictOf } from "./record.ts";
@@ -183,10 +183,10 @@ function gateActions(run: Run, place: PullPlace): TimedAction[] {
   if (place !== "final") {
     const conclusion = conclusionOf(verdict);
     const isShown = conclusion !== "pending" || postedGate === `${head}:unknown`;
-    const standing = standingOf(verdict);
+    const posted = run.units[place]?.gateAsks;
     // A gate asks a person before CI has ended, and its text must not stay at that.
     const isOutdated =
-      conclusion === "action_required" && (run.units[place]?.gateStanding ?? standing) !== standing;
+      conclusion === "action_required" && posted && posted !== digestOfAsks(verdict);
     const isNews = isShown && (postedGate !== `${head}:${conclusion}` || isOutdated);
     return isNews ? [[{ kind: "postGate", unit: place, head, conclusion }, 0]] : [];
   }

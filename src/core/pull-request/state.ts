@@ -123,6 +123,8 @@ interface ReadyFinal {
   /** Updates since a person last acted, and the latest of them. */
   readonly updates: { readonly times: number; readonly at: Instant; readonly base: Sha } | null;
   readonly approvedBy: readonly string[];
+  /** The latest approvals that a push of Quorum's has voided, and the head that they were for. */
+  readonly voided?: { readonly by: readonly string[]; readonly head: Sha };
   /** Absent until somebody has requested changes. Unlike an approval, that outlasts a push. */
   readonly changesRequestedBy?: readonly string[];
   /** The latest gate, as `head:conclusion`; null while the first one stands. */
@@ -212,6 +214,11 @@ export const hasBecomeReady = ({ final }: WithFinal): boolean => final.ready !==
 /** How it differs from the base branch, as far as a poll has found. */
 export const baseReadingOf = ({ final }: WithFinal) => final.ready?.base ?? null;
 
+/** The head with which it became ready. */
+export const firstReadyHeadOf = ({ final }: WithFinal): Sha | undefined => final.ready?.first;
+
+export const voidedApprovalsOf = ({ final }: WithFinal) => final.ready?.voided;
+
 export const finalDescriptionOf = ({ final }: WithFinal) => final.description;
 
 export const problemOf = ({ final }: WithFinal): FinalProblem | undefined => final.problem;
@@ -258,14 +265,3 @@ export function withFinalDescription<R extends WithFinal & { readonly merged: nu
 /** Changes nothing before it has become ready. */
 export const withReadyFinal = <R extends WithFinal>(run: R, change: Partial<ReadyFinal>): R =>
   run.final.ready ? withFinal(run, { ready: { ...run.final.ready, ...change } }) : run;
-
-/** The place in `heads` of a person's first push after the agents' latest work; -1 without one. */
-export function firstPushSinceWork(run: Run): number {
-  const [{ heads, foreign }, { ready }] = [run.branch, run.final];
-  if (!ready) return -1;
-  const amended = run.units.flatMap(({ phase, skipped }, j) =>
-    isAmendment(run, j) && phase.kind === "merged" && !skipped ? phase.commit : [],
-  );
-  const work = heads.indexOf(amended.at(-1) ?? ready.first);
-  return heads.findLastIndex((one, n) => (work < 0 || n <= work) && foreign.includes(one));
-}

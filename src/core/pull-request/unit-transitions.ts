@@ -152,11 +152,11 @@ export function recordPullPoll(run: Run, event: EventOf<"looked">): Run {
 /** An open gate makes a run of one unit ready: its commit is the run branch, and people merge. */
 export function recordPostedGate(
   run: Run,
-  { unit: i, head, conclusion, standing }: EventOf<"gatePosted">,
+  { unit: i, head, conclusion, asks }: EventOf<"gatePosted">,
 ): Run {
   const shown = {
     gatePosted: `${head}:${conclusion}`,
-    ...(standing && { gateStanding: standing }),
+    ...(asks && { gateAsks: asks }),
   };
   const after = withUnit(run, i, (state) => ({ ...state, ...shown }));
   const phase = run.units[i]?.phase;

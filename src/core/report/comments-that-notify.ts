@@ -1,19 +1,19 @@
 // The short new comments that tell a person what waits for them: an edit notifies nobody.
 import { blockersMarkdown, isWaitStuck } from "../../features/blockers/report.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
-import { reviewAgainNotice } from "../../features/final-pull-request/report.ts";
+import { voidedApprovalNotice } from "../../features/final-pull-request/report.ts";
 import { unansweredPoints } from "../../features/open-points/report.ts";
 import { digest } from "../kernel.ts";
 import { conclusionOf } from "../pull-request/gate.ts";
 import { verdictOf } from "../pull-request/record.ts";
-import { finalNumberOf, isSingle } from "../pull-request/state.ts";
+import { finalNumberOf, isSingle, voidedApprovalsOf } from "../pull-request/state.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { chooseAsk, questionBlock } from "./blocked.ts";
 import { draftLink } from "./delivery.ts";
 import { asksOf, headlineOf, headlineSentence, waitsBelow } from "./headline.ts";
-import { neutral, sentence } from "./markdown.ts";
+import { mentionOf, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { unitName, unitWait } from "./waits.ts";
 import { approvalNotice } from "./workflow-token-notes.ts";
@@ -44,13 +44,15 @@ export function noticesOf(run: Run, link: string): Notices | null {
   if (!notifies || parent) return null;
   const { open = [], count = 0 } = run.asked ?? {};
   const needs = new Map(needsOf(run).map((one) => [digest(one.key).slice(0, 12), one]));
-  const isPerson = /^[\w-]{1,39}$/u.test(by.login);
-  const mention = isPerson ? `@${by.login}` : neutral(by.login, 40);
   const comments = [...needs]
     .filter(([key]) => !open.includes(key))
     .map(([key, { words, pull }]) => {
       const marker = `<!-- quorum:ask ${id} ${count} ${key} -->`;
-      const parts = [`${mention} ${words}`, ...draftLink(run), `[Status and details](${link})`];
+      const parts = [
+        `${mentionOf(by.login)} ${words}`,
+        ...draftLink(run),
+        `[Status and details](${link})`,
+      ];
       return { marker, body: `${marker}\n${parts.join("\n\n")}`, ...(pull && { pull }) };
     });
   // What was asked before a stop or a block is still open when the run resumes.
@@ -58,11 +60,10 @@ export function noticesOf(run: Run, link: string): Notices | null {
   const isPaused = phase.kind === "stopped" || phase.kind === "blocked";
   // A unit stops asking while its CI runs again, and then asks for the same.
   const isProposed = run.active.some((i) => run.units[i]?.phase.kind === "elected");
-  const again = reviewAgainNotice(run);
   const kept = open.filter(
     (key) =>
       key === readyKey ||
-      (again && key === digest(again.key).slice(0, 12)) ||
+      key === digest(voidedKeyOf(run)).slice(0, 12) ||
       (phase.kind === "briefing" && key === digest(planKeyOf(run)).slice(0, 12)) ||
       (isPaused ? !isOfBlock(run, key) : isProposed && !blockKeys.includes(key)),
   );
@@ -72,6 +73,9 @@ export function noticesOf(run: Run, link: string): Notices | null {
 /** Somebody who was asked to approve is not asked again for each of their own edits. */
 const planKeyOf = ({ briefing, planning }: Run): string =>
   `brief ${briefing.attempt - (planning?.starterEdits ?? 0)}`;
+
+/** Further updates void nothing until somebody has approved again. */
+const voidedKeyOf = (run: Run): string => `voided ${voidedApprovalsOf(run)?.head ?? ""}`;
 
 /** It is said once, although the pull request is ready again after each update. */
 const readyKey = digest("ready").slice(0, 12);
@@ -120,10 +124,10 @@ function needsOf(run: Run): readonly Need[] {
       if (state === "needs a person") return [{ key: next, words: said }];
       // The pull request of an older run may have been ready for weeks.
       if (state !== "ready for review" || !run.started.worksAhead) return [];
-      const [pull, again] = [finalNumberOf(run), reviewAgainNotice(run)];
+      const [pull, voided] = [finalNumberOf(run), voidedApprovalNotice(run)];
       return [
         { key: "ready", words: `Pull request #${pull ?? ""} is ready for your review.` },
-        ...(pull && again?.words ? [{ key: again.key, words: again.words, pull }] : []),
+        ...(pull && voided ? [{ key: voidedKeyOf(run), words: voided, pull }] : []),
       ];
     }
     default:

@@ -236,3 +236,7 @@ function withBold(text: string, max: number): string {
   const bold = /(`[^`]+`)|(?<!\S)\\\*\\\*([^\s*][^*]*?)(?<![\s\\])\\\*\\\*/gu;
   return prose(text, max).replace(bold, (all, span, words) => (span ? all : `**${words}**`));
 }
+
+/** Notifies a person. A bot is only named. */
+export const mentionOf = (login: string): string =>
+  /^[\w-]{1,39}$/u.test(login) ? `@${login}` : neutral(login, 40);

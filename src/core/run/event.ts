@@ -275,8 +275,8 @@ type Fact =
       readonly unit: number;
       readonly head: Sha;
       readonly conclusion: string;
-      /** What a gate that asks a person waits for first; absent in older journals. */
-      readonly standing?: string;
+      /** The digest of what a gate asks of people; absent in older journals. */
+      readonly asks?: string;
     }
   /** An action failed with an outside error. */
   | {

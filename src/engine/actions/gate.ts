@@ -1,7 +1,7 @@
 // Posts the check run `quorum/gate`.
 import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
 import { parseSha, type Sha } from "../../core/kernel.ts";
-import { standingOf } from "../../core/pull-request/gate.ts";
+import { digestOfAsks } from "../../core/pull-request/gate.ts";
 import { isDraftTarget } from "../../core/pull-request/merge-order-and-drafts.ts";
 import { pullRequestOf, verdictOf } from "../../core/pull-request/record.ts";
 import { gateCheck, replacedGate } from "../../core/pull-request/report.ts";
@@ -21,13 +21,13 @@ export async function postGate(
   const { run, github, now } = context;
   const { unit, head, conclusion } = action;
   const { pull, gatePosted } = run.units[unit] ?? {};
-  const standing = conclusion === "action_required" && standingOf(verdictOf(run, unit));
-  const beginsToAsk = standing && gatePosted !== `${head}:${conclusion}`;
+  const asks = conclusion === "action_required" && digestOfAsks(verdictOf(run, unit));
+  const beginsToAsk = asks && gatePosted !== `${head}:${conclusion}`;
   // The gate asks a person to review the pull request, so it must not stay a draft.
   if (pull && beginsToAsk && isDraftTarget(run, run.branch.name))
     await github.describe(pull, await pullDraft(context, unit));
   await showVerdict(context, unit, head, conclusion);
-  return [{ kind: "gatePosted", at: now(), unit, head, conclusion, ...(standing && { standing }) }];
+  return [{ kind: "gatePosted", at: now(), unit, head, conclusion, ...(asks && { asks }) }];
 }
 
 export async function gateFinal(

@@ -21,9 +21,10 @@ import {
   isFinalMerged,
   plannedUnitCount,
   problemOf,
+  voidedApprovalsOf,
 } from "../../core/pull-request/state.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
-import { code, plainIn, prose } from "../../core/report/markdown.ts";
+import { code, mentionOf, plainIn, prose } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { approvalRequest } from "../../core/report/workflow-token-notes.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -31,7 +32,7 @@ import { winnerOf } from "../../core/run/unit/state.ts";
 import { creditsOf } from "../conventions/run.ts";
 import type { Feature } from "../feature.ts";
 import { finalExcuseAsks } from "../red-ci/report.ts";
-import { mention, unmetAsk } from "../review-comments/report.ts";
+import { unmetAsk } from "../review-comments/report.ts";
 import { unmetRounds } from "../review-comments/run/remarks.ts";
 import { isUpdating } from "./run/updates-from-base.ts";
 
@@ -102,7 +103,7 @@ export function finalAsks(
   ].join(" ");
   const approval = finalDoubtsOf(run)[0]
     ? " Its gate lists doubts, which need an approving review first."
-    : " Its gate needs an approving review of the latest commit first.";
+    : " Its gate needs approval of the latest commit first.";
   const first = verdictOf(run, "final").conditions.some(needsApproval) ? approval : "";
   return [
     ...(unapproved ? [approvalRequest(run, finalNumberOf(run) ?? null, unapproved)] : []),
@@ -110,22 +111,15 @@ export function finalAsks(
   ];
 }
 
-/**
- * The call for another review of a pull request that has changed since it became ready. A
- * correction is a new occasion. An update is one only if the gate had passed before it.
- * @returns null while the gate passes; no `words` while it waits for something else.
- */
-export function reviewAgainNotice(run: Run): { key: string; words?: string } | null {
-  const [{ head }, { ready }] = [run.branch, run.final];
-  if (!ready || !head || head === ready.first) return null;
-  const standing = finalStandingOf(run);
-  if (standing === "passed" || standing === "unjudged") return null;
-  const corrections = run.remarks?.rounds.filter(({ outcome }) => outcome?.kind === "pushed") ?? [];
-  const key = `review ${corrections.length}`;
-  if (standing !== "opposed" && standing !== "unreviewed") return { key };
-  const reviewers = (ready.changesRequestedBy ?? []).map(mention).join(", ");
-  const awaited = reviewers ? `${reviewers} to review it again` : "an approving review of it";
-  return { key, words: `The latest commit is ${shortSha(head)}. The gate waits for ${awaited}.` };
+/** Tells those whose approval no longer counts, if the gate needs another. */
+export function voidedApprovalNotice(run: Run): string | null {
+  const voided = voidedApprovalsOf(run);
+  if (!voided || finalStandingOf(run) !== "unreviewed") return null;
+  const by = voided.by.map(mentionOf).join(", ");
+  return (
+    `Quorum has pushed since ${by} approved ${shortSha(voided.head)}. ` +
+    "The gate needs approval of the latest commit."
+  );
 }
 
 /** What to do about a run that is halted for its pull request; null for any other cause. */

@@ -24,7 +24,13 @@ import {
   remarksText,
   type Remark,
 } from "./prompts.ts";
-import { receiptText, remarkReply, replyMarker, requestedWording } from "./report.ts";
+import {
+  receiptText,
+  remarkReply,
+  replyMarker,
+  requestedWording,
+  reviewAgainText,
+} from "./report.ts";
 import { isUnread, openRounds, receiptOf, receiptsDue, unmetRounds } from "./run/remarks.ts";
 
 export async function readRemarks(
@@ -92,8 +98,13 @@ export async function answerRemark(
   if (!remark || !outcome) return [];
   const wording = requestedWording(run, remark, outcome);
   if (wording) await github.wording?.change(pull, wording);
-  const [marker, body] = [replyMarker(remark), remarkReply(run, remark, outcome)];
-  if (body !== null) {
+  const [marker, reply] = [replyMarker(remark), remarkReply(run, remark, outcome)];
+  if (reply !== null) {
+    const isLast = remarks.findLastIndex(({ by }) => by === remark.by) === nth;
+    const endsReview = isLast && outcome.kind === "pushed" && remark.commandOn === undefined;
+    const shown = endsReview ? await github.pull(pull) : null;
+    const isOpposed = shown?.state === "open" && shown.changesRequestedBy.includes(remark.by);
+    const body = isOpposed ? `${reply}\n\n${reviewAgainText(remark)}` : reply;
     await (remark.thread
       ? github.remarks?.reply(pull, remark.thread.id, marker, body)
       : github.comment(remark.commandOn ?? pull, marker, body).catch((error: unknown) => {

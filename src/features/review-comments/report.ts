@@ -4,7 +4,7 @@ import { shortSha } from "../../core/kernel.ts";
 import { watchedPull } from "../../core/pull-request/ready-for-review.ts";
 import { finalNumberOf, isFinalMerged, isSingle } from "../../core/pull-request/state.ts";
 import { readableCause } from "../../core/report/blocked.ts";
-import { code, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
+import { code, mentionOf, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import { offersFinishedParts } from "../backlog/run/offer.ts";
@@ -22,10 +22,8 @@ import { fixablePulls } from "./run/rounds.ts";
 
 export const replyMarker = ({ key }: Pick<Remark, "key">): string => `<!-- quorum:reply ${key} -->`;
 
-export const mention = (login: string): string => `@${login.replace(/[^\w-]/gu, "")}`;
-
 export const receiptText = ({ by }: Receipt): string =>
-  `${mention(by)} Quorum has your review. The result follows here, and the gate waits for it.`;
+  `${mentionOf(by)} Quorum has your review. The result follows here, and the gate waits for it.`;
 
 /** The answers to decisions that a new commit carries out; empty if the remark gave none. */
 function carriedOutText(run: Run, remark: Remark, { kind, notes }: RoundOutcome): string {
@@ -33,6 +31,9 @@ function carriedOutText(run: Run, remark: Remark, { kind, notes }: RoundOutcome)
   const { pull } = run.remarks?.rounds.find(({ remarks }) => remarks.includes(remark)) ?? {};
   return answersText(remark.answers ?? answersNotedIn(notes, remark), decisionsOnPull(run, pull));
 }
+
+export const reviewAgainText = ({ by }: Remark): string =>
+  `${mentionOf(by)} Please review again: your request for changes still holds the gate.`;
 
 /** The winner's note on the remark, then what its edits show. Null where no reply is due. */
 export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): string | null {
@@ -61,7 +62,7 @@ export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): st
     remark.isCut && "The comment was too long to read whole: send its end again.",
   ];
   const where = run.started.followsUp ? " in the follow-up" : "";
-  const done = `${mention(remark.by)} Carried out${where}`;
+  const done = `${mentionOf(remark.by)} Carried out${where}`;
   const parts = [
     // A list of answers was said back already, so its first line is enough.
     remark.answers && carriedOut

@@ -237,7 +237,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     unit: place,
     head,
     conclusion: fc.constant("success"),
-    standing: fc.constant("waiting"),
+    asks: because,
   }),
   { weight: 2, arbitrary: record("lineOpened", { at, head }) },
   record("lineMoved", {

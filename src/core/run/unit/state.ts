@@ -87,7 +87,7 @@ export interface UnitState {
   readonly saysFixes?: true;
   readonly gatePosted: string | null;
   /** As in the latest `gatePosted` that has one. */
-  readonly gateStanding?: string;
+  readonly gateAsks?: string;
   /** GitHub deferred the merge of this head. It outlasts the attempt, as the merge queue does. */
   readonly deferred?: Deferral & { readonly head: Sha; readonly at: Instant };
   /** What its samples took since it began, or since a person asked for another try. */
