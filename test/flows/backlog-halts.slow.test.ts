@@ -2,10 +2,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
+import type { FaultPlan } from "../../lab/forge/faults.ts";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { isFinalOffered } from "../../src/core/pull-request/state.ts";
+import { offersFinishedParts } from "../../src/features/backlog/run/offer.ts";
 import { finalExcuseAsks } from "../../src/features/red-ci/report.ts";
 import { planOf } from "../core/run/facts.ts";
 import { firstIsUnclear } from "../features/backlog/backlog.ts";
@@ -66,6 +68,24 @@ it.each(["open", "closed"])("completes an offer that is %s when the run goes on"
   await b.passes();
   const final = await b.final();
   expect([final?.number, final?.state, closedBy(final?.body)]).toEqual([offer, "open", [3, 1, 2]]);
+});
+
+it("completes an offer that GitHub has opened without an answer", async () => {
+  const outage = { hasBegun: false, isDue: () => false };
+  const api: FaultPlan["api"] = ({ method, path }) => {
+    if (!path.endsWith("/pulls") || !outage.isDue()) return null;
+    outage.hasBegun ||= method === "POST";
+    return outage.hasBegun ? { kind: "error", status: 502, when: "after" } : null;
+  };
+  const agents = firstIsUnclear(simulatedAgents({ plan }));
+  const { s, admin, parent, ...b } = await twoIssues({ agents, faults: { api } });
+  await s.within(minute, () => s.events.length > 0);
+  outage.isDue = () => offersFinishedParts(s.run(parent));
+  await s.within(30 * minute, () => outage.hasBegun);
+  expect(isFinalOffered(s.run(parent))).toBe(false);
+  await admin.comment(name, "ann", 1, "/quorum choose A");
+  await shown(s, parent, isReady);
+  expect(closedBy((await b.final())?.body)).toEqual([3, 1, 2]);
 });
 
 it("keeps a request for changes on an offer when the run goes on", async () => {

@@ -77,7 +77,8 @@ export async function openFinal(
     const message = `GitHub refused the final pull request: ${made.error.because}`;
     throw new OutsideError(message, { outcome: "none", lasting: !made.error.mayLag });
   }
-  if (finalNumberOf(run) && isFullyDescribed(run, isEarly))
+  // Even one that the journal does not know may be an earlier offer, whose answer was lost.
+  if (isFullyDescribed(run, isEarly))
     await github.describe(made.value, { ...wanted, draft: isEarly || wanted.draft });
   if (!draft) await closeMergedUnits(action, context);
   const gate = isGated && draft && { gated: head, standing: finalStandingOf(run) };
