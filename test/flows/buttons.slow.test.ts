@@ -76,17 +76,23 @@ it("Approve never counts for a later head, and Retry resumes a blocked unit", as
   const { s, issue, pull, tab, admin, gate, press, replies } = await asking();
   const review = await admin.review(name, "octo", pull.number, "REQUEST_CHANGES", "No.");
   await press("ann", "Approve");
-  const order = { branch: pull.head.ref, message: "More" };
-  const later = gateOn(await admin.pushCommit(name, "ann", order, { "u1/more.txt": "more" }));
-  await s.pass(2 * minute);
+  expect(tab.buttons(gate)).toEqual(["Stop"]);
+  async function pushAndRetry(path: string) {
+    const order = { branch: pull.head.ref, message: "More" };
+    const pushed = gateOn(await admin.pushCommit(name, "ann", order, { [path]: "more" }));
+    await s.pass(2 * minute);
+    expect(tab.buttons(pushed)).toEqual(["Retry", "Stop"]);
+    await press("ann", "Retry", pushed);
+    expect(tab.buttons(pushed)).toEqual(["Approve", "Stop"]);
+    return pushed;
+  }
+  const later = await pushAndRetry("u1/more.txt");
   await admin.dismissReview(name, "octo", pull.number, review);
-  expect(tab.buttons(later)).toEqual(["Retry", "Stop"]);
-  await press("ann", "Retry", later);
-  expect(tab.buttons(later)).toEqual(["Approve", "Stop"]);
-  await press("octo", "Approve");
-  expectIn(await replies(), [gate.sha.slice(0, 12), phrases.headOutdated]);
+  const latest = await pushAndRetry("u1/most.txt");
+  await press("octo", "Approve", later);
+  expectIn(await replies(), [later.sha.slice(0, 12), phrases.headOutdated]);
   expect(s.run(issue).merged).toBe(0);
-  await press("ann", "Approve", later);
+  await press("ann", "Approve", latest);
   await s.within(5 * minute, () => phase(s, issue) === "review");
 });
 

@@ -12,6 +12,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import { remarksText } from "../../src/features/review-comments/prompts.ts";
 import {
   receiptText,
+  reviewAgainText,
   remarkList,
   unreadReviewText,
 } from "../../src/features/review-comments/report.ts";
@@ -111,7 +112,7 @@ it("answers the review of a unit with one attempt, and a reply to each comment",
   const { message } = (await readCommit(s.forge.repositoryDir(name), head)) ?? {};
   expect(message).toMatch(new RegExp(`^${phrases.reviewCommitTitle}\n\nann.*Close`, "u"));
   expect(await s.replies()).toEqual([
-    [changed("Shouted.", head)],
+    [`${changed("Shouted.", head)}\n\n${reviewAgainText({ key, by: "ann", text: "" })}`],
     [changed("Because @octo said so.", head)],
   ]);
   expect(JSON.stringify(await s.admin.threads(name, 2))).not.toContain("@octo");

@@ -83,7 +83,7 @@ const kinds = [
 describe("a campaign of 25 worlds", () => {
   it("meets every kind of fault and breaks no promise", async () => {
     // The last six bring what is rare, such as a waived measurement and a mere question.
-    const seeds = [...Array.from({ length: 19 }, (_, i) => i + 1), 24, 33, 41, 96, 84, 44];
+    const seeds = [...Array.from({ length: 19 }, (_, i) => i + 1), 24, 33, 41, 104, 84, 44];
     const report = await campaign(seeds, null, () => performance.now());
     expect(report.violations).toEqual([]);
     expect(Object.keys(report.faults).filter((kind) => !kinds.includes(kind))).toEqual([]);
