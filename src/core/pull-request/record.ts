@@ -24,7 +24,7 @@ import {
   openRounds,
   unmetRounds,
 } from "../../features/review-comments/run/remarks.ts";
-import { digest, shortSha } from "../kernel.ts";
+import { digest, shortSha, type Sha } from "../kernel.ts";
 import { reasonsOf } from "../red-flags/doubts.ts";
 import { runBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
@@ -166,11 +166,17 @@ function whyUnvouched(run: Run): string | null {
   return hasUngatedUnit(run) ? "a unit was merged before the gate had passed it" : null;
 }
 
+/** The amendments that have become a commit of the final pull request, oldest first. */
+export const pushedAmendments = (run: Run): readonly { unit: number; commit: Sha }[] =>
+  run.units.flatMap(({ phase, skipped }, unit) =>
+    isAmendment(run, unit) && phase.kind === "merged" && !skipped
+      ? { unit, commit: phase.commit }
+      : [],
+  );
+
 /** An amendment has passed no gate, and no CI has seen it unless the draft has carried that. */
 function restsOnUnits(run: Run): boolean {
-  const isAmended = run.units.some(
-    (one, i) => isAmendment(run, i) && one.phase.kind === "merged" && !one.skipped,
-  );
+  const isAmended = pushedAmendments(run).length > 0;
   const hasUnitCi = ciRouteOf(run) !== "line";
   if (run.ci.hasSetAside || (isAmended && hasUnitCi)) return false;
   return run.final.ready ? keepsFirstGate(run) : hasUnitCi && run.merged >= plannedUnitCount(run);

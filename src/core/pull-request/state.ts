@@ -214,9 +214,6 @@ export const hasBecomeReady = ({ final }: WithFinal): boolean => final.ready !==
 /** How it differs from the base branch, as far as a poll has found. */
 export const baseReadingOf = ({ final }: WithFinal) => final.ready?.base ?? null;
 
-/** The head with which it became ready. */
-export const firstReadyHeadOf = ({ final }: WithFinal): Sha | undefined => final.ready?.first;
-
 export const voidedApprovalsOf = ({ final }: WithFinal) => final.ready?.voided;
 
 export const finalDescriptionOf = ({ final }: WithFinal) => final.description;

@@ -2,12 +2,12 @@
 import { onGitHub, type Medium } from "../../core/report/medium.ts";
 import { capitalize } from "../../core/report/numbers.ts";
 import { shortSha } from "../../core/kernel.ts";
-import { firstReadyHeadOf, isAmendment, isSingle } from "../../core/pull-request/state.ts";
+import { isSingle } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { clipAround } from "../../core/text/clip.ts";
 import type { ResultRow, Text } from "./model/description.ts";
 import type { Series } from "./model/series.ts";
-import { descriptionOf } from "./run.ts";
+import { descriptionOf, firstPushSinceWork } from "./run.ts";
 
 /** The editor marks a refactoring for repositories whose subjects have a type. */
 export const withoutType = (subject: string): string =>
@@ -37,17 +37,6 @@ function tableOf(rows: readonly ResultRow[], medium: Medium): string {
   ]);
   const head = hasBefore ? ["Call", "Before", "After"] : ["Call", "Result"];
   return [head, head.map(() => "---"), ...lines].map((one) => `| ${one.join(" | ")} |`).join("\n");
-}
-
-/** The place in `heads` of a person's first push after the agents' latest work; -1 without one. */
-function firstPushSinceWork(run: Run): number {
-  const [{ heads, foreign }, first] = [run.branch, firstReadyHeadOf(run)];
-  if (!first) return -1;
-  const amended = run.units.flatMap(({ phase, skipped }, j) =>
-    isAmendment(run, j) && phase.kind === "merged" && !skipped ? phase.commit : [],
-  );
-  const work = heads.indexOf(amended.at(-1) ?? first);
-  return heads.findLastIndex((one, n) => (work < 0 || n <= work) && foreign.includes(one));
 }
 
 /** Says which commit a description is about, if that is not the head. Empty otherwise. */

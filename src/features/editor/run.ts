@@ -3,6 +3,7 @@ import type { Winner } from "../../core/election/outcome.ts";
 import { digest, type Sha } from "../../core/kernel.ts";
 import { linesOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
+import { pushedAmendments } from "../../core/pull-request/record.ts";
 import {
   finalDescriptionOf,
   hasBecomeReady,
@@ -105,6 +106,14 @@ export function commitOfWork(run: Run, unit: number | null, work: string): Sha |
   const { heads } = run.branch;
   const beforeAmendments = heads.find((_, n) => n > 0 && heads[n - 1] === later[0]);
   return run.final.ready?.first ?? beforeAmendments ?? null;
+}
+
+/** The place in `heads` of a person's first push after the agents' latest work; -1 without one. */
+export function firstPushSinceWork(run: Run): number {
+  const [{ heads, foreign }, { ready }] = [run.branch, run.final];
+  if (!ready) return -1;
+  const work = heads.indexOf(pushedAmendments(run).at(-1)?.commit ?? ready.first);
+  return heads.findLastIndex((one, n) => (work < 0 || n <= work) && foreign.includes(one));
 }
 
 /** It may be about work that has changed since. */

@@ -7,6 +7,7 @@ import { needsApproval } from "../../core/pull-request/gate.ts";
 import {
   finalStandingOf,
   pullRequestOf,
+  pushedAmendments,
   strayProblemOf,
   verdictOf,
 } from "../../core/pull-request/record.ts";
@@ -16,7 +17,6 @@ import {
   finalCiOf,
   finalNumberOf,
   hasBecomeReady,
-  isAmendment,
   isFinalClosed,
   isFinalMerged,
   plannedUnitCount,
@@ -158,10 +158,8 @@ const droppedNote = " (**removed by a force-push**; the text above may still des
 /** A list of the amendments that were pushed; none without. */
 function amendmentList(run: Run): readonly string[] {
   const nameOf = (commit: Sha) => shortSha(commit) + (isDropped(run, commit) ? droppedNote : "");
-  const lines = run.units.flatMap(({ phase, skipped }, i) =>
-    isAmendment(run, i) && phase.kind === "merged" && !skipped
-      ? [`- ${nameOf(phase.commit)}: ${amendmentText(run, i)}`]
-      : [],
+  const lines = pushedAmendments(run).map(
+    ({ unit, commit }) => `- ${nameOf(commit)}: ${amendmentText(run, unit)}`,
   );
   return lines.length === 0
     ? []
