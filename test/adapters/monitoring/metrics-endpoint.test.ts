@@ -1,9 +1,12 @@
 // What the metrics count of a run, over the processes that worked on it.
-import { describe, expect, it } from "vitest";
-import { openMeter } from "../../../src/adapters/monitoring/metric-definitions.ts";
+import { describe, expect, it, vi } from "vitest";
+import { countEvents } from "../../../src/adapters/monitoring/counting.ts";
+import { openMeter, type Meter } from "../../../src/adapters/monitoring/metric-definitions.ts";
 import { makeMetrics, type Metrics } from "../../../src/adapters/monitoring/metrics-endpoint.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { recordPostedGate } from "../../../src/core/pull-request/unit-transitions.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { takeSnapshot } from "../../../src/core/run/snapshot.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
@@ -47,6 +50,21 @@ describe("a run", () => {
     ];
     expect(pairs.map(([counted]) => counted)).toEqual(pairs.map(([, told]) => told));
     expect(pairs.flat()).not.toContain(0);
+  });
+
+  it("counts a gate once, although its text is posted again", async () => {
+    const { s, events } = await played({});
+    const passed = events.find((one) => one.kind === "gatePosted");
+    assert(passed !== undefined, "a gate was posted");
+    const event = { ...passed, conclusion: "action_required" };
+    const asking = recordPostedGate(s.run(), event);
+    const add = vi.fn<Meter["add"]>();
+    const count = countEvents({ ...openMeter(), add });
+    count(event, asking, s.run());
+    count(event, recordPostedGate(asking, event), asking);
+    expect(add.mock.calls).toEqual([
+      ["quorum_gate_decisions_total", { conclusion: "action_required" }],
+    ]);
   });
 
   it("is counted once, however many processes work on it", async () => {
