@@ -6,6 +6,7 @@ import type { Edit } from "../patch/edit.ts";
 import type { BlockedElection, Mark, Patch } from "./election.ts";
 import type {
   ChangedRow,
+  Claim,
   Decision,
   Departure,
   Fault,
@@ -131,6 +132,8 @@ export interface Winner extends Behaviour, FromPatch {
     readonly isVotedOn: boolean;
     readonly faults: readonly Fault[];
     readonly surprises?: readonly Surprise[];
+    /** What the voter did as a user, the most typical task first. */
+    readonly tasks?: readonly Claim[];
     readonly remote: readonly Lead[];
     readonly decisions: readonly Decision[];
     /** The decisions that only the full evidence lists. */
