@@ -53,7 +53,8 @@ import { withOutdatedTests } from "./solving/outdated-tests.ts";
 import { runOnVersion } from "./run-examples.ts";
 import { testsAssignment } from "./solving/tests.ts";
 import { judgeDecisions } from "./examining/judge-decisions.ts";
-import { examinerAssignment, tryPostponed, voterAssignment } from "./examining/unit-examiner.ts";
+import { tryPostponed } from "./examining/review-try.ts";
+import { examinerAssignment, voterAssignment } from "./examining/unit-examiner.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
 

@@ -1,0 +1,121 @@
+// The try of an examiner's, a voter's or a corrector's answer, which is that of a solver.
+import {
+  beginsRevision,
+  isVote,
+  type Answer,
+  type Review,
+  type Solution,
+} from "../../../core/election/election.ts";
+import { examinersMax } from "../../../core/election/revision.ts";
+import { failedCheckFlag } from "../../../core/election/stop-rule.ts";
+import { readEdits } from "../../../core/patch/format.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
+import { activeRevisionOf } from "../../../core/run/unit/revision.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import { combineEdits } from "../../../features/generated-files/model.ts";
+import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { withSummary } from "../../../features/summary/engine.ts";
+import type { AgentAssignment, UnitContext } from "../assignment.ts";
+import { openTries, type BesideTry } from "../solving/code.ts";
+import type { CheckedAnswer } from "../conversation.ts";
+import { withOutdatedTests } from "../solving/outdated-tests.ts";
+import { failTestRun, failTry } from "../patching.ts";
+import { failuresText } from "../solving/test-runs-in-tries.ts";
+import { runAuthorsTests } from "../solving/tests.ts";
+
+export async function openUnitTry(
+  version: Solution,
+  question: Pick<AgentAssignment, "task" | "asked">,
+  review: Review,
+  context: UnitContext,
+  beside: BesideTry,
+): Promise<AgentAssignment> {
+  const { withTests } = review;
+  const start = combineEdits(version.edits, version.suite?.edits ?? []);
+  const outdated = version.suite?.outdated ?? version.outdated ?? [];
+  // A revision may start on a branch that has moved, where its tests may pass.
+  const known = isVote(review) ? version.suite : undefined;
+  // The examiner has been sent back for these, and has kept them.
+  const knownFlags = version.examination ? [...version.flags, ...(version.suite?.flags ?? [])] : [];
+  const named = { withTests, outdated, affects: version.suite?.affects ?? [] };
+  const assignment = await withOutdatedTests(named, context, async (own) => {
+    const tries = openTries(own, start, withTests, { beside, known, knownFlags });
+    const check: AgentAssignment["check"] = async (reply) => {
+      const read = readEdits(reply.body, tries.tree());
+      if (!read.ok || read.value.length > 0) return tries.check(reply);
+      // A solution has passed its try already, and its breaches of contracts are counted.
+      const isTried = tries.draft.edits().length === 0 && !beginsRevision(review);
+      if (isTried && !version.suite?.isPostponed && reply.mode !== "again")
+        return { answer: { ...version, kind: "code", breaches: [] } };
+      const checked = await tries.check(reply);
+      return checked.malformed ? tries.check({ ...reply, mode: "as it is" }) : checked;
+    };
+    return withSummary({ ...question, effort: 1, ...tries, check }, own, version);
+  });
+  const check: AgentAssignment["check"] = async (reply) =>
+    requirePassingTests(await assignment.check(reply), review, context);
+  return { ...assignment, check };
+}
+
+/**
+ * If the last examiner fails the form too, the vote is on a solution as it is, which needs a try.
+ * @returns its answer with the first solution that passes, or else the first failure.
+ */
+export async function tryPostponed(
+  answer: Answer,
+  { task, asked }: AgentAssignment,
+  context: UnitContext,
+): Promise<Answer> {
+  if (task.role !== "examine" || (task.n + 1) % examinersMax !== 0) return answer;
+  if (answer.kind !== "spoiled" || answer.flag === failedCheckFlag) return answer;
+  if (!task.versions.every(({ suite }) => suite?.isPostponed)) return answer;
+  const failures: Answer[] = [];
+  for (const version of task.versions) {
+    const opened = await openUnitTry(version, { task, asked }, task, context, async () => {});
+    const { answer: tried } = await opened.check({ kind: "answer", body: "", mode: "as it is" });
+    if (tried.kind === "code") return { ...answer, tried: { ...version, ...tried } };
+    failures.push(tried);
+  }
+  return failures[0] ?? answer;
+}
+
+/**
+ * Only a reviewer can have a patch's tests removed. Those on the branch already cover an amendment.
+ */
+function needsTests({ withTests }: Review, { run, index, unit }: UnitContext): boolean {
+  const areInCode = unit.onlyTests || unit.duty?.kind === "refactoring";
+  if (!withTests || areInCode || openRounds(run, index).length > 0) return false;
+  const revision = activeRevisionOf(run, index);
+  return revision?.won
+    ? revision.won.tests.length > 0
+    : !revision?.merged?.length && !run.started.backlog;
+}
+
+/** A solution counts even with tests that fail on it. The patch that may be merged does not. */
+async function requirePassingTests(
+  checked: CheckedAnswer,
+  review: Review,
+  context: UnitContext,
+): Promise<CheckedAnswer> {
+  const [{ answer, feedback }, { sandbox, unit }] = [checked, context];
+  if (answer.kind !== "code") return checked;
+  const { suite, edits, diff: draft } = answer;
+  if (!suite && needsTests(review, context)) {
+    const cause = "the patch has no usable tests";
+    return failTry({ ...spoilSample("check", cause), draft }, feedback?.problem ?? cause);
+  }
+  if (!suite || !sandbox) return checked;
+  const ran = await runAuthorsTests({ ...context, sandbox }, unit, edits, suite);
+  const { passed: cases, failed, skipped } = ran;
+  // Failing on today's code, cases may have had other names, or none.
+  if (failed.length === 0)
+    return {
+      ...checked,
+      answer: { ...answer, suite: { ...suite, cases, ...(skipped && { skipped }) } },
+    };
+  const cause = `tests fail on the patch: ${shortList(failed.map(({ name }) => name))}`;
+  return failTestRun(
+    { ...spoilSample("check", cause), draft },
+    `These tests fail. The issue decides whether test or code is wrong:\n${failuresText(failed)}`,
+  );
+}
