@@ -31,7 +31,12 @@ import type { Tree } from "../../core/tree.ts";
 import { answerText } from "../../features/decisions/model.ts";
 import { answersIn, listedDecisions } from "../../features/decisions/run/listed.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
-import { isIssueRequest, lookUpIssues, withEarlierIssues } from "../../features/memory/prompts.ts";
+import {
+  earlierIssueSections,
+  isIssueRequest,
+  lookUpIssues,
+  withEarlierIssues,
+} from "../../features/memory/prompts.ts";
 import { decidedText, quotedText } from "../../features/messages/prompts.ts";
 import { standingDemandsOf } from "../../features/messages/run/state.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
@@ -125,6 +130,12 @@ export const issueSections = (run: Run): readonly Section[] => [
       .flatMap((one) => (one.route && one.route !== "round" ? quotedText(one) : []))
       .join("\n\n"),
   ],
+];
+
+/** For a reader who holds results against the issue, whose terms an earlier issue may define. */
+export const issueAndEarlierSections = ({ run, earlier = [] }: Workplace): readonly Section[] => [
+  ...issueSections(run),
+  ...earlierIssueSections(earlier, issueOf(run)),
 ];
 
 export const recipeSection = (run: Run): Section => [
@@ -349,10 +360,10 @@ export async function converse(
 const charsPerRequest = 5000;
 
 /** Look-ups, which need no sandbox: in the files, a specification and earlier issues. */
-async function serveRequests(
+export async function serveRequests(
   lines: readonly string[],
   files: Tree,
-  context: AgentContext,
+  context: Workplace & Pick<AgentContext, "read">,
   charsMax: number,
 ) {
   const { read, tree, run, earlier = [] } = context;

@@ -1,11 +1,10 @@
 // Agents that can look code up, but run none: the reader of people's words, and the editor.
-import { lookUp } from "../../core/context/requests.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { messageTask, type PromptSubject } from "../../core/prompts/prompt.ts";
 import { conversationTokens, nonceOf, type AgentQuestion } from "../../core/prompts/question.ts";
 import { OutsideError } from "../ports.ts";
 import type { CallModel, Workplace } from "./agents.ts";
-import type { AgentContext } from "./assignment.ts";
+import { serveRequests, type AgentContext } from "./assignment.ts";
 import {
   converseIn,
   inShrinkingRoom,
@@ -56,7 +55,7 @@ export async function askReader<T>(
   place: Workplace & Pick<AgentContext, "read">,
   call: CallModel,
 ): Promise<Result<T, string>> {
-  const { run, tree, read, windowTokens = null } = place;
+  const { run, tree, windowTokens = null } = place;
   const { config, seed } = run.started;
   const dialogue: Dialogue<{ kind: "read"; reading: T }> = {
     ...task,
@@ -73,7 +72,7 @@ export async function askReader<T>(
     about: { ...task.about, part: null, tree },
     limits: { ...config.limits, repliesMax },
     lookUp: (lines, files, charsMax) =>
-      read(files, (sources) => lookUp(lines, sources, Math.min(charsMax, sectionCharsMax))),
+      serveRequests(lines, files, place, Math.min(charsMax, sectionCharsMax)),
   };
   const terms = { nonce: nonceOf(seed, task.key), variant: null, workspace: "" };
   const tokens = Math.min(task.tokensMax ?? Infinity, conversationTokens(config, windowTokens));

@@ -23,15 +23,13 @@ const titleLine = ({ number, text }: EarlierIssue): string =>
   clipText(`#${number} ${text.split("\n", 1).join("")}`, 120);
 
 /**
- * The question with the rules of a series and, below its issue, the most relevant earlier ones.
+ * The most relevant earlier issues, and what they left open.
  * @param words what the agent works on.
- * @param isFinished all issues are done, and the agent changes their result.
  */
-export function withEarlierIssues(
-  asked: AgentQuestion,
+export function earlierIssueSections(
   earlier: readonly EarlierIssue[],
-  { words, isFinished }: { readonly words: string; readonly isFinished: boolean },
-): AgentQuestion {
+  words: string,
+): readonly Section[] {
   const { shown, named, points } = selectRelevant(earlier, words);
   const shares = sharesOf(
     shown.map(({ text }) => text.length),
@@ -45,6 +43,23 @@ export function withEarlierIssues(
     ];
   });
   const lines = points.map((one) => clipText(pointLine({ ...one, call: null }), lineCharsMax));
+  return [
+    ...issues,
+    ["some other earlier issues", named.map(titleLine).join("\n")],
+    ["points that earlier issues left open", lines.join("\n")],
+  ];
+}
+
+/**
+ * The question with the rules of a series and, below its issue, the most relevant earlier ones.
+ * @param words what the agent works on.
+ * @param isFinished all issues are done, and the agent changes their result.
+ */
+export function withEarlierIssues(
+  asked: AgentQuestion,
+  earlier: readonly EarlierIssue[],
+  { words, isFinished }: { readonly words: string; readonly isFinished: boolean },
+): AgentQuestion {
   const rules = [
     prompts("terms"),
     isFinished ? prompts("forFinishedWork") : prompts("forLaterIssue"),
@@ -55,13 +70,7 @@ export function withEarlierIssues(
     ...asked,
     task: `${task}\n${rules}`,
     taskWithoutProbes: `${taskWithoutProbes}\n${rules}`,
-    sections: sections.toSpliced(
-      1,
-      0,
-      ...issues,
-      ["some other earlier issues", named.map(titleLine).join("\n")],
-      ["points that earlier issues left open", lines.join("\n")],
-    ),
+    sections: sections.toSpliced(1, 0, ...earlierIssueSections(earlier, words)),
   };
 }
 

@@ -55,3 +55,13 @@ it("makes a rare fault of such a result if it hardly matters", async () => {
 it("is not asked about a small fix", async () => {
   expect((await judge(lost, "1: a", 40)).prompts).toHaveLength(1);
 });
+
+it("reads the earlier issues of a backlog, which define the terms, to their end", async () => {
+  const text = `Amounts\nA half is exactly 0.5.\n${"More.\n".repeat(1500)}Zero has no sign.`;
+  const place = { ...workplace(), earlier: [{ number: 6, text, points: [] }] };
+  const task = examining({ ...patchOf(swap(right)), lines: 100 });
+  const listed = `ANSWER as it is\ndecision: ${kept}\nor: ${lost}`;
+  const { seen, told } = await ask(place, task, listed, "READ #6", "ANSWER\n1: a b major");
+  expect(seen[1]).toContain("A half is exactly 0.5.");
+  expect(told[0]).toContain("Zero has no sign.");
+});

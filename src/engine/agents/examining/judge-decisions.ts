@@ -10,7 +10,7 @@ import { openPrompts } from "../../../core/text/templates.ts";
 import { optionLetter } from "../../../features/decisions/model.ts";
 import { decisionsBefore } from "../../../features/decisions/run/listed.ts";
 import type { CallModel } from "../agents.ts";
-import { issueSections, type UnitContext } from "../assignment.ts";
+import { issueAndEarlierSections, type UnitContext } from "../assignment.ts";
 import { askReader, type ReaderTask } from "../reader.ts";
 
 const prompts = openPrompts("src/engine/agents/examining/judge-decisions.yaml");
@@ -66,7 +66,7 @@ const shuffledReadings = ({ says, others }: Decision): readonly string[] =>
 
 function judgingTask(
   decisions: readonly Decision[],
-  { run, unit }: UnitContext,
+  context: UnitContext,
 ): ReaderTask<readonly (Verdict | null)[]> {
   const points = decisions.map((one, i) =>
     [
@@ -75,10 +75,10 @@ function judgingTask(
       ...shuffledReadings(one).map((reading, n) => `${optionLetter(n)}: ${reading}`),
     ].join("\n"),
   );
-  const sections = [...issueSections(run), ["points", points.join("\n\n")] as const];
+  const sections = [...issueAndEarlierSections(context), ["points", points.join("\n\n")] as const];
   return {
     key: `judge/${points.join()}`,
-    about: { task: judgeTask, unit },
+    about: { task: judgeTask, unit: context.unit },
     asked: { task: prompts("task"), form: prompts("form"), sections },
     parse(body) {
       const lines = [...body.matchAll(verdictLine)];
