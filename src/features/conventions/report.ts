@@ -39,8 +39,7 @@ const placeholder = new RegExp(
     String.raw`(?:${repository}?#.{0,40}|[<[({].{0,40}|https?:\S+|)|${repository}?#(?:X+|N+))\s*$`,
   "iu",
 );
-const instruction =
-  /^(?:[-*]|\d\.)\s*$|^[_*>\s]*(?:please )?(?:brief(?:ly)? |a )?(?:descri|list|explain|summari)/iu;
+const emptyItem = /^(?:[-*]|\d\.)\s*$/u;
 const box = /^(\s*(?:[-*+]|\d+\.) +)\[[ xX]?\](.*)$/u;
 
 /**
@@ -81,9 +80,11 @@ function fillPullTemplate(run: Run, reference: string, i?: number, summary?: str
     const own = topic === "issue" ? (first < 0 ? reference : "") : answers[topic];
     const answer = filled.has(topic) ? "" : own;
     filled.add(topic);
+    const isAnswered = answer !== "" || topic === "issue";
+    const requestEnd = isAnswered ? endOfRequest(lines) : 0;
     const kept = lines.flatMap((line, n) => {
       if (placeholder.test(line)) return n === first ? ["", reference, ""] : [];
-      if ((answer !== "" || topic === "issue") && instruction.test(line)) return [];
+      if (n < requestEnd || (isAnswered && emptyItem.test(line))) return [];
       const [, marker, claim = ""] = box.exec(line) ?? [];
       if (marker === undefined) return [defuseMentions(line)];
       const tick = isClaimShown(claim, shown, topic === "type") ? "x" : " ";
@@ -98,6 +99,27 @@ function fillPullTemplate(run: Run, reference: string, i?: number, summary?: str
     return [defuseMentions(heading), answer, rest].filter((part) => part !== "");
   });
   return blocks.flat().join("\n\n").trim();
+}
+
+/** A line of running text, which may be quoted, in italics or in brackets. */
+const plainLine = /^(?:> ?)?[_*[(]?\p{L}/u;
+/** A link, markup, a mention, or a label such as `Note:`. */
+const lastingText = /:\/\/|\]\(|\]\[|[<|@]|\*\*|^\W*[\w-]+:/u;
+
+/**
+ * The plain paragraph that opens a section asks for its content, so an answer takes its place.
+ * It stays if it holds more than a request can, states terms, or introduces lines that stay.
+ * @returns the index of the first line after it, or 0.
+ */
+function endOfRequest(lines: readonly string[]): number {
+  const start = lines.findIndex((line) => line.trim() !== "");
+  const isOver = (line: string) => !plainLine.test(line) || placeholder.test(line);
+  const end = [...lines, ""].findIndex((line, n) => n >= start && isOver(line));
+  const paragraph = lines.slice(start, end);
+  const next = lines.slice(end).find((line) => line.trim() !== "" && !emptyItem.test(line));
+  const introduces = paragraph.join("").trimEnd().endsWith(":") && next && !placeholder.test(next);
+  const stays = introduces || paragraph.some((one) => lastingText.test(one) || attests.test(one));
+  return stays ? 0 : end;
 }
 
 const headingWords = "[A-Z][a-z]+(?: (?!section|heading|(?:and|or|is|in) )[A-Za-z]+){0,5}[?]?";

@@ -44,6 +44,29 @@ it("keeps the headings, and answers those that it knows", () => {
   ]);
 });
 
+it.each([
+  ["Please include an outline of your change,\nwith its reason.", ""],
+  ["_Was ändert sich?_", ""],
+  ["> Tell us more:\n-\n-", ""],
+  ["What changes?\n- [ ] It is small", "- [ ] It is small"],
+  ["What changes?\n\nWe release on Mondays.", "We release on Mondays."],
+])("puts the summary in the place of the request %j", (section, rest) => {
+  expect(filled(`## Description\n\n${section}`)).toBe(
+    `## Description\n\nExport \`keyOf(cell)\`.\n\n${rest}`.trim(),
+  );
+});
+
+it.each([
+  "## Description\n\nIt touches:\n- [ ] the parser",
+  "## Description\n\nBy opening this, I agree to the terms.",
+  "## Description\n\nOur [guide](docs/guide.md) applies.",
+  "## Description\n\nNote: we release on Mondays.",
+  "## Description\n\n> [!WARNING]\n> The branch is frozen.",
+  "## Screenshots\n\nPlease add one for each theme.",
+])("keeps the maintainer's text in %j", (template) => {
+  expect(filled(template)).toContain(template.split("\n\n")[1]);
+});
+
 it("keeps the empty lines of an overview's code", () => {
   const run = runWith({ "pull_request_template.md": "## Summary\n\n\n## Checklist" });
   const summary = "```python\nimport a\n\n\ndef f(): ...\n```";
