@@ -196,7 +196,8 @@ function rowOf(run: Run, r: Requirement): TraceRow {
   const units = run.plan.units.flatMap((u, i) => (u.requirements.includes(r.id) ? [i] : []));
   const states = units.flatMap((i) => run.units[i] ?? []).filter(({ skipped }) => !skipped);
   const read = r.read || (r.kind === "must" && states.some((state) => winnerOf(state)?.read));
-  const result = read || r.measure ? untestedResult(run, r, states) : testedResult(run, states);
+  const isUntested = read || r.measure || run.findings?.test.isBuildOnly;
+  const result = isUntested ? untestedResult(run, r, states) : testedResult(run, states);
   return { id: r.id, must: r.kind === "must", units, ...result };
 }
 

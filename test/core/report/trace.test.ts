@@ -71,6 +71,11 @@ describe("the table from requirement to result", () => {
     expect(single.match(/check during review/g)).toHaveLength(2);
   });
 
+  it("says of no requirement that tests passed where only a build ran", () => {
+    const shown = table(facts.withoutTests(told([passed([])])));
+    expect(shown).toContain("| R1 (must) | u1 | awaiting review |");
+  });
+
   it("tells in the status who must look, and at which pull request", () => {
     const open = (value: number): string =>
       statusComment(

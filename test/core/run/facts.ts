@@ -319,3 +319,10 @@ export function wakeAt(run: Run, now: Instant): Instant | null {
   const later = allDueActions(run).filter((d) => d.due > now && d.due < Infinity);
   return later.length === 0 ? null : Math.min(...later.map((d) => d.due));
 }
+
+/** The same run in a repository whose only check is its build. */
+export function withoutTests(run: Run): Run {
+  const build = { command: "make", source: "Makefile", build: null, isBuildOnly: true } as const;
+  const counts = { passed: 1, failed: 0, skipped: 0 };
+  return { ...run, findings: { test: build, counts, red: [], lines: [], warnings: [] } };
+}

@@ -12,6 +12,7 @@ import {
 } from "../../../src/features/conventions/report.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import * as story from "../../core/report/story.ts";
+import * as facts from "../../core/run/facts.ts";
 
 function runWith(files: Readonly<Record<string, string>>, events = story.passed) {
   const conventions = conventionsIn(treeOf(files), []).found;
@@ -143,6 +144,21 @@ it.each([
     expected,
     false,
   ]);
+});
+
+it("claims no passed tests in a repository without tests", () => {
+  const conventions = conventionsIn(
+    treeOf({ "pull_request_template.md": "## Testing\n\n- [ ] All tests pass" }),
+    [],
+  ).found;
+  const opened = facts.opened(facts.planOf(facts.unit("u1")), {
+    sandboxed: true,
+    config: { test: "npm test" },
+  });
+  const verified = facts.plus(opened, facts.elect(0), facts.verified(0, "passed"));
+  const run = { ...verified, started: { ...verified.started, conventions } };
+  expect(templateAbove(run, [], 0)).toContain("- [x] All tests pass");
+  expect(templateAbove(facts.withoutTests(run), [], 0)).not.toMatch(/\[x\]|new test/u);
 });
 
 it("keeps what a person ticked when it rewrites the description, but no claim of its own", () => {
