@@ -111,7 +111,7 @@ describe.skipIf(!isolates)(`a unit${needsBubblewrap}`, { timeout: 240_000 }, () 
 
   it.each([
     [["show 'sh notes.sh'"], 'prints `"news'],
-    [[], "No calls were compared"],
+    [[], "read, not run"],
   ])("of a shell program is compared with a book's scripts %j", async (scripts, shown) => {
     const done = await deliver({
       brief: "does: Prints news.\nfiles: notes.sh\ntests: none",

@@ -160,7 +160,8 @@ export function overviewOf(run: Run, i?: number): Overview | null {
       !won && !state.skipped && !run.plan.units[j]?.starter && state.phase.kind === "merged",
   );
   const isNewProgram = run.withoutCode && i === undefined;
-  const isUncompared = !isNewProgram && unchanged + rows.length === 0;
+  // The sentence on a change that was only read says this too.
+  const isUncompared = !isNewProgram && unchanged + rows.length === 0 && read.length < units.length;
   const which = read.length < units.length ? `The change of ${idsText(read)}` : "This change";
   return {
     disputed: [...of("refused"), ...of("doubted")],

@@ -114,6 +114,14 @@ export function findingLines(
 
 /** At most 3,500 characters. Nothing before the base was tested. */
 export function findingsMarkdown(run: Run, fold = folded): readonly string[] {
+  const { findings, ciOnly, proverLines } = run;
+  const isTested = findings && !proverLines && ciOnly === undefined;
+  const weaker = isTested && weakerEvidence(findings.test, ciRunsTheRest(run));
+  return [...(weaker ? [`**Evidence:** ${weaker}`] : []), ...baseTestBlocks(run, fold)];
+}
+
+/** The same for a text that names the kind of evidence already. */
+export function baseTestBlocks(run: Run, fold = folded): readonly string[] {
   const { findings, ciOnly, plan, proverLines } = run;
   if (proverLines) {
     const list = proverLines.slice(0, 5).map((line) => `- ${neutral(line, 400)}`);
@@ -129,12 +137,8 @@ export function findingsMarkdown(run: Run, fold = folded): readonly string[] {
   const notes = warnings.length > 0 ? ", with notes" : "";
   const command = test.isBuildOnly ? "" : ` (${neutral(shortCommandText(test), 80)})`;
   const summary = `Tests on the base: ${resultText(findings)}${command}${notes}`;
-  const weaker = weakerEvidence(test, ciRunsTheRest(run));
   const list = findingLines({ ...findings, warnings }, null).map(
     (line) => `- ${neutral(line, 400)}`,
   );
-  return [
-    ...(weaker ? [`**Evidence:** ${weaker}`] : []),
-    fold(summary, fitLines(list, 2400).join("\n")),
-  ];
+  return [fold(summary, fitLines(list, 2400).join("\n"))];
 }

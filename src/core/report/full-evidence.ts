@@ -20,7 +20,7 @@ import { shortCommandText } from "../verify/usable-test-command.ts";
 import { changesMarkdown, overviewOf, rowsOf } from "./behaviour-changes.ts";
 import { decisionList, requirementLists, traceTable, unitLines } from "./brief.ts";
 import { usageText } from "./budget.ts";
-import { evidenceLines, findingsMarkdown, partLines } from "./evidence.ts";
+import { baseTestBlocks, evidenceLines, partLines } from "./evidence.ts";
 import { code, fenced, fitBlocks, fitLines, sentence } from "./markdown.ts";
 import { bulletList, callSentence, onGitHub } from "./medium.ts";
 import { many, scoreText } from "./numbers.ts";
@@ -109,7 +109,7 @@ function checkBlocks(run: Run, scope: number | undefined, only: number | undefin
   return [
     fitLines(lines, 8000).join("\n"),
     ...(only === undefined ? [reviewTable(run, 14_000)] : earlierAttemptBlocks(run, only)),
-    ...findingsMarkdown(run),
+    ...baseTestBlocks(run),
     ...contractsMarkdown(run, scope),
     ...(scope === undefined
       ? [riskLine(run), `${costMarkdown(run)} ${usageText(run.spend)}.`]

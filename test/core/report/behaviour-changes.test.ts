@@ -96,10 +96,11 @@ it("shows where long results differ", () => {
   expect(fullEvidence(run)).toMatch(/aOLDz.*aNEWz/);
 });
 
-it("says what was read and not run", () => {
-  const words = unitPull(won({ changed: [], unchanged: 0, read: true }), 0).body;
-  expect(words).toContain("No calls were compared with today's code.");
-  expect(words).toContain("This change was read, not run");
+it("says once what was not compared, or read and not run", () => {
+  const words = (read: boolean) => unitPull(won({ changed: [], unchanged: 0, read }), 0).body;
+  expect(words(false)).toContain("No calls were compared with today's code.");
+  expect(words(true)).toContain("This change was read, not run");
+  expect(words(true)).not.toContain("No calls were compared");
 });
 
 it("names changed lines that no compared call ran, unless another unit may have moved them", () => {
