@@ -56,13 +56,13 @@ export function bestEarlySolution(run: Run): BestResult | null {
 
 function bestInElection(election: Election, onto: Sha, count: Count): BestResult | null {
   const found = latestFindings(election);
-  if (found)
-    return {
-      ...triedResult(found.patch, onto),
-      ...withOpenFaults(found.objections.map(claimLine)),
-    };
-  for (const { answer } of election.samples)
-    if (answer.kind === "spoiled" && answer.tried) return triedResult(answer.tried, onto);
+  // A postponed try is made up for after an agent who fails.
+  const [tried] = election.samples.flatMap(({ answer }) =>
+    answer.kind === "spoiled" ? (answer.tried ?? []) : [],
+  );
+  const latest = found?.patch.suite?.isPostponed ? (tried ?? found.patch) : (found?.patch ?? tried);
+  const open = withOpenFaults(found?.objections.map(claimLine) ?? []);
+  if (latest) return { ...triedResult(latest, onto), ...open };
   const answers = ["code", "repair"]
     .flatMap((role) =>
       election.samples.filter((one) => one.role === role).sort((a, b) => a.n - b.n),

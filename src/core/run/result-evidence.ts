@@ -8,7 +8,7 @@ import type { Sha } from "../kernel.ts";
  * - elected: it has been through the vote, which may have left faults
  * - tried: it is a solution, so it got through its try
  * - refuted: a later check found a fault in a solution or a winner
- * - untried: it was written beside the brief, or its try was left to the examination
+ * - untried: it was written beside the brief, or its try was left to the next agent
  * - refused: it is an answer that failed its try, or the code of one whose tests a red flag
  *   refused. What a red flag refused is no result.
  */

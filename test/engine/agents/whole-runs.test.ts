@@ -11,6 +11,7 @@ import { countFailures, runsTests } from "../../../src/engine/agents/solving/pos
 import { testFilesFor } from "../../../src/engine/agents/solving/code.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
+import { rowMark } from "../../../src/languages/scripts.ts";
 import { repository as sourcesOf, syntax } from "../../core/context/repository.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { unit } from "../../core/run/facts.ts";
@@ -28,6 +29,7 @@ import {
   suite,
   swap,
   testCase,
+  votingOn,
   workplace,
 } from "./workplace.ts";
 
@@ -308,6 +310,105 @@ describe("a solver that has run the tests itself", () => {
       expect((await ask(place, { ...examining(answer), n: 1 }, "Hm.")).answer).toMatchObject(last);
     },
   );
+
+  describe("and then an examiner that has too", () => {
+    const objection = "ANSWER\nfault: It is wrong.\ncall: round(-2.5)\nquote: should be -3";
+    const output = `${rowMark}input "round(-2.5)"\n${rowMark}result "-2"\n`;
+    const showsMinusTwo = async () => ({ kind: "finished", code: 0, output, ms: 1 }) as const;
+    const failsInTry: Parameters<typeof repository>[0] = (title, { isFixed, workspace, tree }) =>
+      title !== "rounds halves up" ||
+      !isFixed ||
+      !!workspace ||
+      textAt(tree, pathAt(source))?.includes("+ 0") === true;
+
+    async function examined(resultOf?: Parameters<typeof repository>[0]) {
+      const { place, ...rest } = independent(resultOf);
+      const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
+      assert(answer.kind === "code", "the answer counts");
+      const replies = [`SHELL\n${fenced("npm test")}`, "ANSWER as it is"];
+      const { answer: patch } = await ask(place, examining(answer), ...replies);
+      assert(patch.kind === "code", "the examination counts");
+      return { place, patch, ...rest };
+    }
+
+    it("leave the tests to the voter's approval", async () => {
+      const { place, patch, jobs } = await examined();
+      expect([patch.suite?.isPostponed, jobs]).toEqual([true, []]);
+      const { answer, told } = await ask(place, votingOn(patch), "ANSWER\nIt works.\napprove");
+      expect(told).toEqual([]);
+      expect(answer).toMatchObject({
+        edits: patch.edits,
+        suite: { red: true, cases: [away] },
+        examination: { isCorrected: false },
+      });
+      expect(answer).not.toHaveProperty("suite.isPostponed");
+    });
+
+    it("have all of them run while the voter works", async () => {
+      const [usual, early] = [await examined(), await examined()];
+      await ask(usual.place, votingOn(usual.patch), "ANSWER\napprove");
+      const count = usual.jobs.length;
+      await expect(ask(early.place, votingOn(early.patch), new Error("gone"))).rejects.toThrow(
+        "gone",
+      );
+      await vi.waitFor(() => expect(early.jobs).toHaveLength(count), { timeout: 10_000 });
+      await ask(early.place, votingOn(early.patch), "ANSWER\napprove");
+      expect(early.jobs).toHaveLength(count);
+    });
+
+    it("leave a failure to the voter, whose correction stops the earlier tests", async () => {
+      const { place, patch, jobs } = await examined(failsInTry);
+      const replies = ["ANSWER\napprove", swap(`${right} + 0`, right)];
+      const { answer, told } = await ask(place, votingOn(patch), ...replies);
+      expect(told[0]).toContain("rounds halves up");
+      expect(answer).toMatchObject({ suite: { red: true }, examination: { isCorrected: true } });
+      expect(jobs.find(({ isFixed }) => isFixed)?.signal?.aborted).toBe(true);
+    });
+
+    it.each([
+      ["an approval", "ANSWER\napprove"],
+      ["an objection", objection],
+    ])("let no vote count while the tests fail, not even %s", async (_, reply) => {
+      const { place, patch } = await examined(failsInTry);
+      const { answer } = await ask(place, votingOn(patch), reply, "ANSWER as it is");
+      expect(answer).toMatchObject({ kind: "spoiled", flag: "check" });
+    });
+
+    it("have them run after a voter who fails, so that the patch can be a draft", async () => {
+      const { place, patch } = await examined();
+      const { answer } = await ask(place, votingOn(patch), "Hm.");
+      expect(answer).toMatchObject({ kind: "spoiled", tried: { suite: { red: true } } });
+      expect(answer).not.toHaveProperty("tried.suite.isPostponed");
+    });
+
+    it("do not count an objection whose correction fails as a vote", async () => {
+      const { place, patch } = await examined(
+        (_title, { tree }) => !textAt(tree, pathAt(source))?.includes("+ 1"),
+      );
+      const probed = { ...place, sandbox: { ...place.sandbox, command: showsMinusTwo } };
+      const reply = `${objection}\n${swap(`${right} + 1`, right)}`;
+      const { answer } = await ask(probed, votingOn(patch), reply, "ANSWER as it is");
+      expect(answer).toMatchObject({
+        kind: "spoiled",
+        cause: "its correction did not pass the try",
+        handover: { marks: [{ says: "It is wrong." }] },
+      });
+    });
+
+    it("still leave the linters to the examiner", async () => {
+      const { place } = independent();
+      const style = [{ name: "tidy", source: "", extensions: null, probe: ":", lint: "tidy-lint" }];
+      const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
+      const run = { ...place.run, findings: { ...place.run.findings, style } };
+      const styled = { ...place, run, sandbox: { ...place.sandbox, command } };
+      const { answer } = await ask(styled, solving, ...working, "ANSWER as it is");
+      assert(answer.kind === "code", "the answer counts");
+      const replies = [`SHELL\n${fenced("npm test")}`, "ANSWER as it is"];
+      const { answer: patch } = await ask(styled, examining(answer), ...replies);
+      expect(patch).toHaveProperty("suite.isPostponed");
+      expect(command.mock.calls.some(([job]) => job.command.includes("tidy-lint"))).toBe(true);
+    });
+  });
 
   it("has the tests that it names run then", async () => {
     const { place, wholeRuns } = independent(

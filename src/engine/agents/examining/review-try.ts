@@ -5,6 +5,7 @@ import {
   type Answer,
   type Review,
   type Solution,
+  type TaskOf,
 } from "../../../core/election/election.ts";
 import { examinersMax } from "../../../core/election/revision.ts";
 import { failedCheckFlag } from "../../../core/election/stop-rule.ts";
@@ -16,12 +17,13 @@ import { combineEdits } from "../../../features/generated-files/model.ts";
 import { openRounds } from "../../../features/review-comments/run/remarks.ts";
 import { withSummary } from "../../../features/summary/engine.ts";
 import type { AgentAssignment, UnitContext } from "../assignment.ts";
-import { openTries, type BesideTry } from "../solving/code.ts";
+import { finishTry, openTries, type BesideTry } from "../solving/code.ts";
 import type { CheckedAnswer } from "../conversation.ts";
 import { withOutdatedTests } from "../solving/outdated-tests.ts";
 import { failTestRun, failTry } from "../patching.ts";
 import { failuresText } from "../solving/test-runs-in-tries.ts";
 import { runAuthorsTests } from "../solving/tests.ts";
+import { reviewOf } from "./voter.ts";
 
 export async function openUnitTry(
   version: Solution,
@@ -38,15 +40,22 @@ export async function openUnitTry(
   // The examiner has been sent back for these, and has kept them.
   const knownFlags = version.examination ? [...version.flags, ...(version.suite?.flags ?? [])] : [];
   const named = { withTests, outdated, affects: version.suite?.affects ?? [] };
+  const next = review.purpose === "compare" ? "voter" : undefined;
+  const owesTests = version.examination !== undefined && version.suite?.isPostponed === true;
   const assignment = await withOutdatedTests(named, context, async (own) => {
-    const tries = openTries(own, start, withTests, { beside, known, knownFlags });
+    const tries = openTries(own, start, withTests, { next, beside, known, knownFlags });
+    const background = owesTests && isVote(review) ? startTests(version, own) : null;
     const check: AgentAssignment["check"] = async (reply) => {
       const read = readEdits(reply.body, tries.tree());
+      const hasEdits = read.ok && read.value.length + tries.draft.edits().length > 0;
+      if (hasEdits) background?.abort();
       if (!read.ok || read.value.length > 0) return tries.check(reply);
-      // A solution has passed its try already, and its breaches of contracts are counted.
-      const isTried = tries.draft.edits().length === 0 && !beginsRevision(review);
-      if (isTried && !version.suite?.isPostponed && reply.mode !== "again")
-        return { answer: { ...version, kind: "code", breaches: [] } };
+      if (!hasEdits && !beginsRevision(review) && reply.mode !== "again") {
+        // Its breaches of contracts are counted already.
+        const same = { ...version, kind: "code", breaches: [] } as const;
+        if (!version.suite?.isPostponed) return { answer: same };
+        if (owesTests) return finishTry(same, own);
+      }
       const checked = await tries.check(reply);
       return checked.malformed ? tries.check({ ...reply, mode: "as it is" }) : checked;
     };
@@ -58,6 +67,22 @@ export async function openUnitTry(
 }
 
 /**
+ * Starts the postponed tests of a patch. Nothing is judged here: an answer that leaves the patch as
+ * it is asks for the same jobs, and finds their outcomes or errors.
+ */
+function startTests(version: Solution, { onStep: _onStep, sandbox: given, ...rest }: UnitContext) {
+  const needless = new AbortController();
+  const sandbox: UnitContext["sandbox"] = given && {
+    ...given,
+    tests: (tree, time, scope, base) => given.tests(tree, time, scope, base, needless.signal),
+  };
+  finishTry(version, { ...rest, sandbox, namedTests: version.suite?.affects ?? [] }).catch(
+    () => {},
+  );
+  return needless;
+}
+
+/**
  * If the last examiner fails the form too, the vote is on a solution as it is, which needs a try.
  * @returns its answer with the first solution that passes, or else the first failure.
  */
@@ -66,17 +91,46 @@ export async function tryPostponed(
   { task, asked }: AgentAssignment,
   context: UnitContext,
 ): Promise<Answer> {
+  if (task.role === "vote" && task.patch.suite?.isPostponed && answer.kind !== "code")
+    return tryAfterFailedVoter(answer, { task, asked }, context);
   if (task.role !== "examine" || (task.n + 1) % examinersMax !== 0) return answer;
   if (answer.kind !== "spoiled" || answer.flag === failedCheckFlag) return answer;
   if (!task.versions.every(({ suite }) => suite?.isPostponed)) return answer;
   const failures: Answer[] = [];
   for (const version of task.versions) {
-    const opened = await openUnitTry(version, { task, asked }, task, context, async () => {});
-    const { answer: tried } = await opened.check({ kind: "answer", body: "", mode: "as it is" });
-    if (tried.kind === "code") return { ...answer, tried: { ...version, ...tried } };
+    const tried = await tryAsItIs(version, { task, asked }, task, context);
+    if (tried.kind === "code") return { ...answer, tried };
     failures.push(tried);
   }
   return failures[0] ?? answer;
+}
+
+/**
+ * Only an answer that passed the try counts as a vote on a patch with postponed tests, so none wins
+ * without them. The faults of any other answer reach the next voter as marks.
+ * @returns the patch too if it passes, so that it can be pushed as a draft if all voters fail.
+ */
+async function tryAfterFailedVoter(
+  answer: Answer,
+  question: { readonly task: TaskOf<"vote"> } & Pick<AgentAssignment, "asked">,
+  context: UnitContext,
+): Promise<Answer> {
+  const { task } = question;
+  const tried = await tryAsItIs(task.patch, question, reviewOf(task, false), context);
+  if (tried.kind !== "code") return tried;
+  const cause = "its correction did not pass the try";
+  return { ...(answer.kind === "spoiled" ? answer : spoilSample("check", cause)), tried };
+}
+
+async function tryAsItIs(
+  version: Solution,
+  question: Pick<AgentAssignment, "task" | "asked">,
+  review: Review,
+  context: UnitContext,
+): Promise<Answer> {
+  const opened = await openUnitTry(version, question, review, context, async () => {});
+  const { answer } = await opened.check({ kind: "answer", body: "", mode: "as it is" });
+  return answer.kind === "code" ? { ...version, ...answer } : answer;
 }
 
 /**
@@ -104,7 +158,7 @@ async function requirePassingTests(
     const cause = "the patch has no usable tests";
     return failTry({ ...spoilSample("check", cause), draft }, feedback?.problem ?? cause);
   }
-  if (!suite || !sandbox) return checked;
+  if (!suite || suite.isPostponed || !sandbox) return checked;
   const ran = await runAuthorsTests({ ...context, sandbox }, unit, edits, suite);
   const { passed: cases, failed, skipped } = ran;
   // Failing on today's code, cases may have had other names, or none.

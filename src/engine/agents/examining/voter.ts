@@ -79,15 +79,18 @@ export function asVoter(
       const head = rest.slice(0, editStart.exec(rest)?.index);
       const approves = approval.test(head);
       const hasEdits = head !== rest || (opened.draft?.edits().length ?? 0) > 0;
+      let isBare = false;
       if (!voting.hasAnswered && !hasEdits && claims.length === 0) {
         if (!approves && reply.mode !== "as it is")
           return refuseMalformed("The reply has neither a line `approve` nor a line `fault:`.");
         const vote = { kind: "vote", objections: [], remote: [] } as const;
         const { marks = [] } = handoverOf(opened.finish?.(vote) ?? vote) ?? {};
         const hasMarks = [...marks, ...leadsOf(reviewing.task)].some(({ isMarked }) => isMarked);
-        if (!hasMarks && !changesAccount(head, task.patch)) return { answer: vote };
+        isBare = !hasMarks && !changesAccount(head, task.patch);
+        if (isBare && !task.patch.suite?.isPostponed) return { answer: vote };
       }
       voting.hasAnswered = true;
+      if (isBare) return opened.check({ ...reply, body: "", mode: "as it is" });
       if (claims.some(({ kind }) => kind === "fault")) voting.written = { claims, setup };
       const body = reply.body.replace(/^\W{0,4}approved?\W*$\n?/imu, (line) =>
         approves ? "" : line,

@@ -2,8 +2,9 @@
 // types, tests and contracts.
 import { codeExcerpts, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import { isDocument } from "../../../core/context/documents.ts";
-import type { Patch, Suite, TaskOf } from "../../../core/election/election.ts";
+import type { Patch, Solution, Suite, TaskOf } from "../../../core/election/election.ts";
 import { smallFixLinesMax } from "../../../core/election/revision.ts";
+import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
@@ -82,9 +83,7 @@ export async function codeAssignment(
     ...reviewedEdits(context, "code"),
     ...(withTests ? reviewedEdits(context, "tests") : []),
   ];
-  const tries = openTries(context, start, withTests || shown !== context, {
-    mayPostpone: mayPostponeTry(context),
-  });
+  const tries = openTries(context, start, withTests || shown !== context, { next: "examiner" });
   const assignment = {
     task,
     asked: await codeQuestion(task, shown, start),
@@ -97,8 +96,8 @@ export async function codeAssignment(
 }
 
 /**
- * After a failed attempt, each solver gets its own try. So it does when the money may not last for
- * an examination, because only a tried solution is pushed as a draft.
+ * After a failed attempt, each author gets its own try. So it does when the money may not last for
+ * the next agent, because only a tried solution is pushed as a draft.
  */
 function mayPostponeTry({ run, index, unit, sandbox, mayNameOutdated }: UnitContext): boolean {
   const isOrdinary = sandbox !== null && mayNameOutdated === true && !unit.duty && !unit.interface;
@@ -107,8 +106,12 @@ function mayPostponeTry({ run, index, unit, sandbox, mayNameOutdated }: UnitCont
 }
 
 interface TryTerms {
-  /** Leaves out linters, tests and the type check if the author has run tests itself. */
-  readonly mayPostpone?: boolean;
+  /**
+   * Who is sure to get a large patch next, and so can meet its tests and its type check if the
+   * author has run tests itself. Only an examiner also gets the linters: their complaints are
+   * frequent, and a voter's correction needs another voter.
+   */
+  readonly next?: "examiner" | "voter" | undefined;
   readonly beside?: BesideTry;
   /** The tests that the agent continues, if they have been tried. */
   readonly known?: Suite | undefined;
@@ -121,7 +124,7 @@ export function openTries(
   context: UnitContext,
   start: readonly Edit[],
   withTests: boolean,
-  { mayPostpone = false, beside, known, knownFlags }: TryTerms = {},
+  { next, beside, known, knownFlags }: TryTerms = {},
 ): ReturnType<typeof openPatching> & Pick<AgentAssignment, "finish"> {
   const { unit } = context;
   if (unit.onlyTests) {
@@ -134,10 +137,12 @@ export function openTries(
     const isTested =
       (patches.draft.failuresSeen() ?? Infinity) <= (context.run.findings?.counts.failed ?? 0);
     // Small solutions that pass their tries and agree spare a vote, which costs more than a try.
-    return mayPostpone && isTested && lines > smallFixLinesMax;
+    return mayPostponeTry(context) && isTested && lines > smallFixLinesMax;
   }
-  async function attempt(own: Patch, added?: Patch, isPostponed = false) {
+  const skipsLinters = (patch: Patch): boolean => next === "examiner" && postpones(patch);
+  async function attempt(own: Patch, added?: Patch, isUnlinted = false) {
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
+    const isPostponed = isUnlinted || (next === "voter" && postpones(patch));
     const ownTests = isPostponed ? undefined : tests;
     const isRed = tests !== undefined && staysRed(known, tests, context.tree);
     // Once a check has spoiled the answer, the later ones return it as it is.
@@ -162,8 +167,22 @@ export function openTries(
     for (const check of checks) checked = await check(checked, context);
     return checked;
   }
-  const patches = openPatching(context, writes, start, attempt, postpones, knownFlags);
+  const patches = openPatching(context, writes, start, attempt, skipsLinters, knownFlags);
   return { ...patches, memory: { ...patches.memory, found }, finish };
+}
+
+/** What the try of an examiner's patch has left out. The edits stay exactly as they are. */
+export async function finishTry(
+  { suite, ...code }: Solution,
+  context: UnitContext,
+): Promise<CheckedAnswer> {
+  assert(suite !== undefined, "a try is postponed only with tests");
+  const { isPostponed: _isPostponed, affects: _affects, ...tests } = suite;
+  const [checked] = await allEnded([
+    tryCode(code, context, tests),
+    startSuite(code, tests, context),
+  ]);
+  return trySuite(checked, tests, context);
 }
 
 /**

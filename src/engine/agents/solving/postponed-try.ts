@@ -1,5 +1,6 @@
 // Of the solutions, the examiner takes one and usually changes it. So Quorum does not repeat the
-// tests that a solver has just run itself: the try is left to the version that is taken.
+// tests that a solver has just run itself: the try is left to the version that is taken. In the
+// same way, the tests of an examiner's patch run while its voter works.
 import { isDocument } from "../../../core/context/documents.ts";
 import { callsRunner } from "../../../core/recipe/job.ts";
 import type { Path } from "../../../core/tree.ts";
