@@ -18,7 +18,7 @@ it.each(["/quorum approve 1b 3: only ripe ones", "/quorum approve\n1b\n3: only r
   async (comment) => {
     const s = await waiting();
     expect(await s.say(comment)).toMatch(
-      /- \*\*1b\*\* The apples are dried\.\n- \*\*3\*\* Which plums\..* only ripe ones\./u,
+      /- \*\*1b\*\* Which apples\..* are dried\.\n- \*\*3\*\* Which plums\..* only ripe ones\./u,
     );
     expect(s.answers()).toEqual(["The apples are dried.", "only ripe ones"]);
     expect(s.now().phase.kind).not.toBe("approval");
@@ -29,10 +29,10 @@ it("takes answers before the approval, by numbers that an edit of the plan keeps
   const s = await waiting();
   await s.say("/quorum drop u1\n/quorum merge u2 u3\n/quorum choose 3b");
   expect([s.now().phase.kind, ...s.answers()]).toEqual(["approval", "The plums are dried."]);
-  expect((await s.shown()).match(/(?<=- \*\*)\da(?=\*\*)/gu)).toEqual(["2a"]);
+  expect((await s.shown()).match(/(?<=\*\*)\da(?=\*\*)/gu)).toEqual(["2a"]);
   expect(await s.say("/quorum choose 1: red")).toContain(`1 ${phrases.droppedPoint}`);
   expect((await s.comments(s.number)).map(({ body }) => body)).toContainEqual(
-    expect.stringMatching(/^<!-- quorum:answer [^]*\*\*3b\*\* The plums are dried/u),
+    expect.stringMatching(/^<!-- quorum:answer [^]*\*\*3b\*\* Which plums\..* are dried/u),
   );
   await s.say("/quorum approve 3a");
   expect(s.answers()).toEqual(["The plums are fresh."]);
@@ -72,6 +72,6 @@ it("takes answers in words that are read after the approval", async () => {
   await s.say("Dry the apples.");
   expect(s.now().phase.kind).not.toBe("approval");
   expect(s.now().messages).toMatchObject([
-    { reading: { demand: { says: "The apples are dried." } } },
+    { reading: { demand: { says: "Which apples. The apples are dried." } } },
   ]);
 });

@@ -38,8 +38,8 @@ openRule: >-
   not decide it, there or in a requirement.
 
 readerRule: |-
-  A maintainer who knows the issue reads unit, does, choice and the open points, and then approves. So does says in one or two sentences, at most 25 words, what users will get, without listing the issue's demands. Name at most four open points, first the one where a wrong guess would hurt most. A small fix has at most one, and a clear issue none. Follow each with its likely reading and an alternative. Each is a whole sentence of at most 14 words that names the result, and is clear without the line `open:`:
-  open: What rounding -0.4 gives.
+  A maintainer who knows the issue reads unit, does, choice and the open points, and then approves. So does says in one or two sentences, at most 25 words, what users will get, without listing the issue's demands. Name at most four open points, first the one where a wrong guess would hurt most. A small fix has at most one, and a clear issue none. Ask each as a question of at most 12 words that names the case. Follow it with its likely reading and an alternative. Each is a whole sentence of at most 12 words that names its subject and the result, and never begins with "It":
+  open: Does a negative number that rounds to zero keep its sign?
   likely: `round(-0.4)` gives `-0`, as today.
   or: `round(-0.4)` gives `0`.
 

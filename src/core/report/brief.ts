@@ -8,7 +8,6 @@ import {
   plannedMeasurementOf,
   readingsOf,
 } from "../../features/measurements/run/unit.ts";
-import { openPointsIn } from "../../features/open-points/run.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
 import { rejectionReasonsOf } from "../../features/plan-edits/run/what-approval-covers.ts";
 import { specSummary } from "../../features/specification/report.ts";
@@ -129,12 +128,10 @@ function exampleLine(run: Run, { kind, example }: Requirement): readonly string[
 
 /** What people dropped and decided in this run, as blocks. */
 export function decisionList(run: Run, isFolded = false): readonly string[] {
-  // An option of the plan is a whole sentence, and needs no topic before it.
-  const options = openPointsIn(run).flatMap((point) => point.options);
-  const lines = run.decisions.map(({ by, question, answer }) => {
-    const topic = options.includes(answer) ? "" : `${prose(question, 200)} `;
-    return `- ${topic}${neutral(by, 40)} chose: ${sentence(answer, 400)}`;
-  });
+  const lines = run.decisions.map(
+    ({ by, question, answer }) =>
+      `- ${prose(question, 200)} ${neutral(by, 40)} chose: ${sentence(answer, 400)}`,
+  );
   const [title, list] = ["Answered questions", fitLines(lines, 2000).join("\n")];
   const block = isFolded ? folded(title, list) : `**${title}**\n${list}`;
   return [...droppedList(run), ...(lines.length > 0 ? [block] : [])];

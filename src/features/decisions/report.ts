@@ -12,6 +12,7 @@ import {
 } from "../../core/report/medium.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import { questionBehind } from "../open-points/run.ts";
 import { boxOf, showsBoxes, tickHint } from "./run/boxes.ts";
 import { optionLetter, type ListedDecision } from "./model.ts";
 import { countUnlistedDecisions, listedDecisions, listsManyIssues } from "./run/listed.ts";
@@ -49,7 +50,7 @@ function readingText(decision: ListedDecision, medium: Medium): string {
   return `Instead of ${first}, ${chosen}${doubt}`;
 }
 
-function statementOf(decision: ListedDecision, i: number, medium: Medium): string {
+function statementOf(run: Run, decision: ListedDecision, i: number, medium: Medium): string {
   const { says, others, call, issue } = decision;
   // Earlier releases had each other reading end with what "the call" would give.
   const isCited = others.some((text) => /\bthe call\b/u.test(text));
@@ -62,7 +63,9 @@ function statementOf(decision: ListedDecision, i: number, medium: Medium): strin
         !(stands(decision) && statesResult(says, call.result))));
   const example = isShown ? ` ${callSentence(medium, call)}` : "";
   const origin = issue ? `(#${issue}) ` : "";
-  return `${i + 1}. ${origin}${readingText(decision, medium)}${example}`;
+  const question = questionBehind(run, i + 1, says);
+  const lead = question === null ? "" : `${sentenceIn(medium, question)} `;
+  return `${i + 1}. ${origin}${lead}${readingText(decision, medium)}${example}`;
 }
 
 function optionsOf(decision: ListedDecision, i: number, medium: Medium, hasBoxes = false) {
@@ -75,8 +78,14 @@ function optionsOf(decision: ListedDecision, i: number, medium: Medium, hasBoxes
   });
 }
 
-const withOptions = (decision: ListedDecision, i: number, medium: Medium, hasBoxes = false) =>
-  [statementOf(decision, i, medium), ...optionsOf(decision, i, medium, hasBoxes)].join(
+const withOptions = (
+  run: Run,
+  decision: ListedDecision,
+  i: number,
+  medium: Medium,
+  hasBoxes = false,
+) =>
+  [statementOf(run, decision, i, medium), ...optionsOf(decision, i, medium, hasBoxes)].join(
     `\n${" ".repeat(`${i + 1}. `.length)}`,
   );
 
@@ -119,7 +128,7 @@ export function decisionsSection(
   const groups = isGrouped ? byIssue : new Map([[undefined, [...decisions.keys()]]]);
   const shownMin = isGrouped ? Number(!isOnGitHub) : unfoldedMin;
   const all = decisions.map(({ issue, ...one }, n) =>
-    withOptions({ ...one, ...(issue && !isGrouped && { issue }) }, n, medium, hasBoxes),
+    withOptions(run, { ...one, ...(issue && !isGrouped && { issue }) }, n, medium, hasBoxes),
   );
   if (all.length === 0) return [];
   const items = isOnGitHub ? fitLines(all, listCharsOf(run)) : all;
@@ -156,7 +165,7 @@ export const decisionEvidence = (run: Run, i?: number): readonly string[] =>
   listedDecisions(run, i).map((decision, n) => {
     const { call, quote } = decision;
     return [
-      withOptions({ ...decision, call: null }, n, onGitHub),
+      withOptions(run, { ...decision, call: null }, n, onGitHub),
       ...(call ? [callSentence(onGitHub, call)] : []),
       ...(quote
         ? [`The issue says only “${onGitHub.prose(quote.replace(/\.$/u, ""), 400)}”.`]

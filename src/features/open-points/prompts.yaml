@@ -6,8 +6,8 @@ open: >-
 
 numbered: >-
   The plan calls point {{number}} open. Unless it is listed or a fault, list the patch's reading
-  as a decision, with a further line `point: {{number}}`. Add the letter of the reading below that
-  it takes, if there is one: {{topic}}
+  as a decision that names the case, with a further line `point: {{number}}`. Add the letter of the
+  reading below that it takes, if there is one: {{topic}}
 
 answered: >-
   Answered by the maintainer, so it is no decision, and any other result is a fault: {{topic}}

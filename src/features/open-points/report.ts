@@ -14,11 +14,13 @@ const charsMax = 4000;
 export const unansweredPoints = (run: Run): readonly OpenPoint[] =>
   openPointsIn(run).filter(({ answer }) => answer === undefined);
 
+/** The question comes first, because a reading such as "It is accepted" says nothing without it. */
 export function pointMarkdown({ number, topic, options }: OpenPoint): string {
-  const [likely, ...others] = options.map((one) => sentence(one, charsMax));
-  if (likely === undefined) return `- **${number}** ${sentence(topic, charsMax)}`;
-  const rest = others.map((one, i) => ` Or **${number}${optionLetter(i + 1)}:** ${one}`);
-  return `- **${number}a** (likely): ${likely}${rest.join("")}`;
+  const readings = options.map((one, i) => {
+    const name = `${number}${optionLetter(i)}`;
+    return `${i === 0 ? `**${name}** (likely):` : `Or **${name}:**`} ${sentence(one, charsMax)}`;
+  });
+  return [`- **${number}** ${sentence(topic, charsMax)}`, ...readings].join(" ");
 }
 
 /** Such as `1b 2: your own words`; empty without a point. */
@@ -48,9 +50,8 @@ function understoodList(run: Run, answers: readonly PlanAnswer[]): string {
     const [point, words] = [points.find((one) => one.topic === topic), sentence(answer, charsMax)];
     if (!point) return `- In addition to the issue: ${words}`;
     const option = point.options.indexOf(answer);
-    return option < 0
-      ? `- **${point.number}** ${sentence(point.topic, charsMax)} Your answer: ${words}`
-      : `- **${point.number}${optionLetter(option)}** ${words}`;
+    const name = `${point.number}${option < 0 ? "" : optionLetter(option)}`;
+    return `- **${name}** ${sentence(point.topic, charsMax)} Your answer: ${words}`;
   });
   return lines.join("\n");
 }

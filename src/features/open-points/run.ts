@@ -28,6 +28,11 @@ export function openPointsIn(run: Run, units: readonly Unit[] = run.plan.units):
   });
 }
 
+/** The question of the point with this number, if the sentence is one of its readings. */
+export const questionBehind = (run: Run, number: number, says: string): string | null =>
+  openPointsIn(run).find((one) => one.number === number && one.options.includes(says))?.topic ??
+  null;
+
 export function readReply(run: Run, reply: string): Result<readonly PlanAnswer[], string> {
   const [topics, points] = [numberedTopics(run), openPointsIn(run)];
   if (topics.length === 0) {

@@ -27,7 +27,7 @@ does: Refunds will round like charges, so the two cancel out.
 lines: 5
 files: src/round.js#round
 outdated: rounds -2.5 to -2
-open: What rounding -0.4 gives.
+open: Does a negative number that rounds to zero keep its sign?
 likely: \`round(-0.4)\` gives \`-0\`, as today.
 or: \`round(-0.4)\` gives \`0\`.`);
   expect(unfolded(comment)).toMatchInlineSnapshot(`
@@ -38,7 +38,7 @@ or: \`round(-0.4)\` gives \`0\`.`);
     About 5 lines in \`src/round.js\`. A first guess at the cost: $0.13, rarely more than $0.26.
 
     **Open points**
-    - **1a** (likely): \`round(-0.4)\` gives \`-0\`, as today. Or **1b:** \`round(-0.4)\` gives \`0\`.
+    - **1** Does a negative number that rounds to zero keep its sign? **1a** (likely): \`round(-0.4)\` gives \`-0\`, as today. Or **1b:** \`round(-0.4)\` gives \`0\`.
 
     **You also approve**
     - Rewriting these tests: \`rounds -2.5 to -2\`.
@@ -54,13 +54,13 @@ it("describes a feature", () => {
 does: Uploads get an option \`retries\`, and wait longer after each failure. Without it, nothing changes.
 lines: 240
 files: src/upload.js, src/retry.js, README.md
-open: Which failures are retried.
+open: Which failures are retried?
 likely: Only network errors and 5xx responses are retried.
 or: A 429 response is retried too.
-open: What the timeout covers.
+open: What does the timeout cover?
 likely: \`timeout\` applies to each attempt.
 or: \`timeout\` applies to all attempts together.
-open: Uploads from a stream.
+open: What about uploads from a stream?
 likely: An upload from a stream is never retried.
 or: A stream is kept in memory, so that it can be retried.`);
   expect(unfolded(comment)).toMatchInlineSnapshot(`
@@ -71,9 +71,9 @@ or: A stream is kept in memory, so that it can be retried.`);
     About 240 lines in 3 files. A first guess at the cost: $0.25, rarely more than $0.57.
 
     **Open points**
-    - **1a** (likely): Only network errors and 5xx responses are retried. Or **1b:** A 429 response is retried too.
-    - **2a** (likely): \`timeout\` applies to each attempt. Or **2b:** \`timeout\` applies to all attempts together.
-    - **3a** (likely): An upload from a stream is never retried. Or **3b:** A stream is kept in memory, so that it can be retried.
+    - **1** Which failures are retried? **1a** (likely): Only network errors and 5xx responses are retried. Or **1b:** A 429 response is retried too.
+    - **2** What does the timeout cover? **2a** (likely): \`timeout\` applies to each attempt. Or **2b:** \`timeout\` applies to all attempts together.
+    - **3** What about uploads from a stream? **3a** (likely): An upload from a stream is never retried. Or **3b:** A stream is kept in memory, so that it can be retried.
 
     Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason. To answer as well: \`/quorum approve 1b 2: your own words\`. Agents decide what you leave open.
 
@@ -87,7 +87,7 @@ does: It lists the rows that were added, removed or changed.
 lines: 600
 files: src/diff.js
 choice: \`diff(a, b)\` returns a list of \`Change\`.
-open: Whether order counts.
+open: Does the order of rows count?
 likely: A row that only moved is no change.
 or: A moved row counts as removed and added.
 unit: Merge tables
@@ -95,7 +95,7 @@ does: It joins the changes of two people, and reports conflicts.
 after: 1
 lines: 400
 files: src/merge.js
-open: What a conflict leaves in the table.
+open: What does a conflict leave in the table?
 likely: A cell with a conflict keeps its original value.
 or: It takes the first table's value.`);
   expect(unfolded(comment)).toMatchInlineSnapshot(`
@@ -108,8 +108,8 @@ or: It takes the first table's value.`);
     About 1000 lines in 2 files. A first guess at the cost: $0.93, rarely more than $2.26.
 
     **Open points**
-    - **1a** (likely): A row that only moved is no change. Or **1b:** A moved row counts as removed and added.
-    - **2a** (likely): A cell with a conflict keeps its original value. Or **2b:** It takes the first table's value.
+    - **1** Does the order of rows count? **1a** (likely): A row that only moved is no change. Or **1b:** A moved row counts as removed and added.
+    - **2** What does a conflict leave in the table? **2a** (likely): A cell with a conflict keeps its original value. Or **2b:** It takes the first table's value.
 
     **Agents must keep to**
     - \`diff(a, b)\` returns a list of \`Change\`.

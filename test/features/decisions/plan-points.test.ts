@@ -66,10 +66,18 @@ it.each([
   expect(answerTo(approved([even, { ...minute, point }]), text)).toBe(answer);
 });
 
+it("states the question before a reading that the examiner copied from the plan", () => {
+  const copied = { ...minute, says: "It is a minute.", call: null, point: "2b" };
+  expect(listOf(approved([copied]))).toContain("2. What m means. It is a minute.");
+});
+
 it("shows an answer from before the approval, which can still be overruled", () => {
   const answer = { by: "ann", question: "What zero gives.", answer: "Zero is refused." };
   const run = approved([], { decisions: [answer] });
-  expect(listOf(run)?.slice(0, 2)).toEqual(["1. Zero is refused.", "   - **1a:** Zero stays."]);
+  expect(listOf(run)?.slice(0, 2)).toEqual([
+    "1. What zero gives. Zero is refused.",
+    "   - **1a:** Zero stays.",
+  ]);
   expect(answerTo(run, "1a")).toBe("Zero stays.");
 });
 

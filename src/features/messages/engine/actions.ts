@@ -21,7 +21,7 @@ import { redact } from "../../../engine/secrets.ts";
 import { changesNothing } from "../../decisions/model.ts";
 import { listedDecisions } from "../../decisions/run/listed.ts";
 import { readOverruling } from "../../decisions/run/overrule.ts";
-import { keepsPointNumbers, openPointsIn, readReply } from "../../open-points/run.ts";
+import { keepsPointNumbers, readReply } from "../../open-points/run.ts";
 import { fixablePulls } from "../../review-comments/run/rounds.ts";
 import { fallbackReadingOf, fixedReadingOf } from "../model/fixed-rules.ts";
 import type { Reading } from "../model/message.ts";
@@ -95,10 +95,7 @@ function withLatePlanAnswers(run: Run, reading: Reading): Reading {
   if (!choice || run.phase.kind === "approval" || isOtherAsked) return reading;
   const read = readReply(run, choice);
   if (!read.ok) return reading;
-  const options = openPointsIn(run).flatMap((point) => point.options);
-  const answers = read.value.map(({ topic, answer }) =>
-    topic === null || options.includes(answer) ? answer : `${topic} ${answer}`,
-  );
+  const answers = read.value.map(({ topic, answer }) => (topic ? `${topic} ${answer}` : answer));
   const says = [...answers, rest.demand?.says ?? ""].join(" ").trim();
   return { ...rest, demand: { of: "code", says } };
 }
