@@ -1,7 +1,10 @@
 // What a pull request says of the files that generators wrote.
 import { expect, it } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
+import { generatedText } from "../../../src/features/generated-files/report.ts";
+import { pathAt } from "../../core/patch/trees.ts";
 import { stage } from "../../engine/stage.ts";
 import { commands } from "../../golden/commands.ts";
 
@@ -14,4 +17,30 @@ it("names the generator, its files and those that were left", async () => {
   }
   expect(fullEvidence(one.run(), 0)).toContain("Generator, run in the sandbox: `make assets`");
   expect(unitPull(one.run(), 1).body).not.toContain("Generated files");
+});
+
+const page = [pathAt("page.md")];
+const left = { regenerated: [], stale: [], drifting: page };
+const made = { regenerated: [{ command: "make", paths: page }], stale: [], drifting: [] };
+
+it.each([
+  ["the build left and another generator wrote", [{ ...made, drifting: page }], /^- Regen/],
+  ["only a later unit regenerated", [left, made], /^- Regen/],
+  ["a later unit left", [made, left], /^- Not regenerated/],
+  ["another generator may not write", [{ ...made, stale: page }], /^- Out of date/],
+])("names once a file that %s", async (_, generations, line) => {
+  const one = stage(commands);
+  await one.play();
+  const [state] = one.run().units;
+  assert(state !== undefined && "won" in state.phase && !!state.phase.won, "it has a winner");
+  const { phase } = state;
+  const { won } = state.phase;
+  const units = generations.map((generation) => ({
+    ...state,
+    phase: { ...phase, won: { ...won, generation } },
+  }));
+  const lines = generatedText({ ...one.run(), units })
+    .join()
+    .split("\n");
+  expect(lines.slice(1)).toEqual([expect.stringMatching(line)]);
 });
