@@ -187,6 +187,23 @@ it.each([
   expect(one.engine().status(one.started.run)?.run.retries.size).toBe(replies ? 0 : 1);
 });
 
+it.each([
+  ["says nothing of requests that were adjusted and sent again", 0, false],
+  ["names a server's error that recurs", null, true],
+])("%s", async (_, retryAfterMs, isShown) => {
+  const refusal = { kind: "faltered", because: "400", retryAfterMs } as const;
+  let calls = 0;
+  const one = stage({
+    model: (usual) => ({
+      ...usual,
+      sample: async () => ((calls += 1) <= 2 ? refusal : await never),
+    }),
+  });
+  await one.play(5 * minute);
+  expect(calls).toBe(3);
+  expect(one.github.comments[0]?.body.includes("**Retrying after:** 400")).toBe(isShown);
+});
+
 it("spends no scarce write on a long command", async () => {
   const { one, written } = stuckRun("command", { isShort: true });
   await one.play(3 * minute);

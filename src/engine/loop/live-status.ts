@@ -2,8 +2,10 @@
 import type { Instant } from "../../core/kernel.ts";
 import { longestWait, type LiveStatus, type Step } from "../../core/report/activity.ts";
 import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
+import { retriesMax } from "../../core/run/failed-action-retries.ts";
 import { statusRefreshOf } from "../../core/run/next.ts";
 import { statusRefreshAt } from "../../core/run/poll-and-status-intervals.ts";
+import type { Retry } from "../../core/run/state.ts";
 import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import { redact } from "../secrets.ts";
 import type { FindLoaded, LoadedRun } from "./loaded-run.ts";
@@ -26,13 +28,18 @@ export function nextStatusRefresh(loaded: LoadedRun, find: FindLoaded): DueActio
   return one && !loaded.inFlight.has(laneOf(one.action, one.key)) ? one : null;
 }
 
+const isSentAgainAtOnce = ({ model, retryAfterMs, times }: Retry): boolean =>
+  model > 0 && retryAfterMs === 0 && times < retriesMax;
+
 export function liveStatusOf(loaded: RunAtWork, find: FindLoaded, now: Instant): LiveStatus {
   const { run } = loaded;
-  const steps = workInProgress(loaded, find);
-  if (steps.length === 0 || statusRefreshAt(run) === null) return { run, wait: null };
-  // The journal keeps an agent's failure until its whole conversation has ended.
-  const retries = new Map(run.retries);
+  // The journal keeps an agent's failure until its whole conversation has ended. That is no news
+  // once the model has replied, or where the request was only adjusted and sent again at once.
+  const retries = new Map([...run.retries].filter(([, one]) => !isSentAgainAtOnce(one)));
   for (const [action, { hasReply }] of loaded.steps) if (hasReply) retries.delete(keyOf(action));
+  const steps = workInProgress(loaded, find);
+  if (steps.length === 0 || statusRefreshAt(run) === null)
+    return { run: { ...run, retries }, wait: null };
   const wait = longestWait(steps, now);
   return { run: { ...run, retries, at: now }, wait: wait && redact(wait) };
 }
