@@ -149,7 +149,7 @@ function lookUpAfter({ path, changes, after, syntax }: FileReading) {
 // Whether calls that fit an old signature still fit a new one.
 
 /** True where the declarations show that a caller breaks; named types are left to a type check. */
-function breaksCallers(
+export function breaksCallers(
   old: SymbolSpan,
   now: SymbolSpan,
   language: Language,
@@ -235,6 +235,13 @@ function parametersOf({ parameters }: SignatureParts, language: Language): reado
     const optional = rest || value !== undefined || name.endsWith("?") || (keyword && type !== "");
     return [{ name, type, optional, rest, named: !rest && (keyword || (star >= 0 && n > star)) }];
   });
+}
+
+/** The parameters that a caller passes, each as the words that declare it; null without a list. */
+export function parameterWordsOf(symbol: SymbolSpan, language: Language) {
+  const parts = splitSignature(symbol, language);
+  const all = parts && parametersOf(parts, language).map(({ name }) => name.match(/\w+/g) ?? []);
+  return all?.filter((words) => !words.some((word) => /^(?:self|cls)$/.test(word))) ?? null;
 }
 
 /** The canonical form of a signature, parsed with a dummy body and, for a member, a dummy class. */

@@ -5,6 +5,7 @@ import { harnessFor } from "../../core/comparison/harness.ts";
 import { isDocument } from "../../core/context/documents.ts";
 import { digest } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
+import type { Edit } from "../../core/patch/edit.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
 import { isAmendment } from "../../core/pull-request/state.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
@@ -97,38 +98,47 @@ export function documentationInstructions(context: UnitContext): readonly Instru
 
 /**
  * Continues the try of code. An answer with missing or wrong documentation counts, but its author
- * is told, complete ones are preferred, and the pull request names the fault.
+ * is told, and the pull request names the fault.
+ * @param start the patch that the agent continues. Its author has declined what it lacks.
  */
 export async function tryDocumentation(
   usual: CheckedAnswer,
   context: UnitContext,
+  start: readonly Edit[],
 ): Promise<CheckedAnswer> {
   const { answer: patch, feedback } = usual;
   const given = documentationContextOf(context);
   if (!given || patch.kind !== "code") return usual;
-  const after = treeAfterEdits(context.tree, patch.edits);
-  const changed = changesBetween(context.tree, after).map(({ path }) => path);
-  const { docs, missing, malformed } = assessDocumentation(given, after, changed);
+  const assess = (edits: readonly Edit[]) => {
+    const after = treeAfterEdits(context.tree, edits);
+    const changed = changesBetween(context.tree, after).map(({ path }) => path);
+    return { after, changed, ...assessDocumentation(given, after, changed) };
+  };
+  const { after, changed, docs, missing, malformed } = assess(patch.edits);
+  const declined = new Set(assess(start).missing.map(([, demand]) => demand));
+  const demands = missing.flatMap(([, demand]) => (declined.has(demand) ? [] : demand)).slice(0, 6);
   const runs = given.conventions.docs ? await runExamples(after, changed, context) : [];
   const texts = (kind: ExampleFault["kind"]) =>
     runs.flat().flatMap((one) => (one.kind === kind ? [one.text] : []));
   const told = feedback ? [feedback.problem] : [];
   const ran = runs.filter((faults) => faults.length === 0).length;
   const wrong = [...(malformed === "" ? [] : [malformed]), ...texts("wrong")];
-  const open = [...docs.lacks, ...wrong, ...(texts("throws").length > 0 ? ["examples"] : [])];
+  const parts = new Set(missing.map(([part]) => part));
+  const open = [...parts, ...wrong, ...(texts("throws").length > 0 ? ["examples"] : [])];
   // Answers with the same key count as one, so an incomplete answer gets a key of its own.
   const key = open.length === 0 ? patch.key : digest([patch.key, ...open].join());
   const unrun = runs.filter((faults) => faults.some(({ kind }) => kind !== "wrong")).length;
   const answer = { ...patch, key, docs: { ...docs, ran, unrun, ...(wrong[0] && { wrong }) } };
-  if (open.length === 0) return { ...usual, answer };
-  const problem = [...told, ...wrong, ...missing, ...texts("throws")].join("\n");
+  const faults = [...wrong, ...demands, ...texts("throws")];
+  if (faults.length === 0) return { ...usual, answer };
+  const problem = [...told, ...faults].join("\n");
   if (feedback) return { answer, feedback: { ...feedback, problem } };
   return failTry(
     answer,
     problem,
     wrong[0]
       ? "If the check is mistaken"
-      : "If users cannot see that change, or the sandbox lacks something",
+      : "If users need not be told of that change there, or the sandbox lacks something",
   );
 }
 

@@ -5,7 +5,7 @@ documentationRule: >-
   run: state results as `f(1) // => 2` or as doctests.
 
 readme: |-
-  If you add a public name or change a signature, describe it in {{path}}, which {{what}}:
+  If you add a public name, or change a signature that it spells out, update {{path}}, which {{what}}:
   `````
   {{shown}}
   `````

@@ -1,10 +1,12 @@
 // The documentation that comes with code, in an agent's try in the real sandbox.
 import { describe, expect, it } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
 import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
   ask,
   coding,
+  examining,
   inSandbox,
   passing,
   right,
@@ -96,7 +98,25 @@ describe.skipIf(!isolates)("a new public function", () => {
       ...replies,
     );
     expect(done.seen[0]?.includes("## `toCents(x)`")).toBe(isOwed);
-    expect(done.answer).toMatchObject({ docs: { lacks: isOwed ? ["readme"] : [] } });
+    expect(done.told.join().includes("Describe `half` in README.md")).toBe(isOwed);
+    expect(done.answer).toMatchObject({ docs: { lacks: [] } });
+  });
+
+  it("is not demanded again of an agent who continues a patch that lacks it", async () => {
+    const given = place({ ...library, ...log });
+    const { answer: declined } = await ask(given, coding, answer(half("")), "ANSWER as it is");
+    assert(declined.kind === "code", "the first answer counts");
+    const corrected = await ask(given, examining(declined), `ANSWER\n${fix}`);
+    expect(corrected.told).toEqual([]);
+    expect(corrected.answer).toMatchObject({ docs: { lacks: ["changelog", "comments"] } });
+    const third = write(
+      "src/money.mjs",
+      "export function third(x) {\n  return x / 3;\n}",
+      "append",
+    );
+    const added = await ask(given, examining(declined), `ANSWER\n${third}`, "ANSWER as it is");
+    expect(added.told).toEqual([expect.stringContaining("Describe `third`")]);
+    expect(added.told[0]).not.toContain("Describe `half`");
   });
 
   it("needs a doc comment and a README section like the others, with true examples", async () => {

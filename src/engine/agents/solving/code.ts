@@ -151,7 +151,7 @@ export function openTries(
       tryProofs,
       tryDuty,
       refuseFlaggedRefactoring,
-      tryDocumentation,
+      (checked) => tryDocumentation(checked, context, start),
       (checked) => trySuite(checked, ownTests, context, isRed ? known?.cases : null),
     ];
     // A refusal does not wait for these. If one fails, it does so again where it is read.

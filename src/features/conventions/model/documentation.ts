@@ -4,7 +4,12 @@ import type { readRows } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/documents.ts";
 import type { DocPart, DocsStatus } from "../../../core/election/election.ts";
 import { parsedAt, type Syntax } from "../../../core/patch/syntax-port.ts";
-import { isPublic, unpublishedPath } from "../../../core/red-flags/broken-references.ts";
+import {
+  breaksCallers,
+  isPublic,
+  parameterWordsOf,
+  unpublishedPath,
+} from "../../../core/red-flags/broken-references.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Path, Tree } from "../../../core/tree.ts";
@@ -101,8 +106,8 @@ export function assessDocumentation(
   changed: readonly Path[],
 ) {
   const { conventions, tree, syntax } = given;
-  const [old, now] = [tree, after].map((of) => changed.flatMap((p) => exportsOf(of, p, syntax)));
-  const was = (one: PublicSymbol) => (old ?? []).filter(({ name }) => name === one.name);
+  const [before, now] = [tree, after].map((of) => changed.flatMap((p) => exportsOf(of, p, syntax)));
+  const was = (one: PublicSymbol) => (before ?? []).filter(({ name }) => name === one.name);
   const added = (now ?? []).filter((one) => was(one).length === 0);
   const altered = (now ?? []).filter(
     (one) => !added.includes(one) && was(one).every(({ signature }) => signature !== one.signature),
@@ -113,18 +118,16 @@ export function assessDocumentation(
   const missing: readonly MissingPart[] = [
     ...(wanted && isDue && entry === null ? [["changelog", wanted.told] as const] : []),
     ...(conventions.docs ? added.flatMap((one) => missingFor(given, after, one)) : []),
-    ...altered.flatMap((one) => outdatedFor(given, after, one)),
+    ...altered.flatMap((one) => was(one).flatMap((old) => outdatedFor(given, after, old, one))),
   ];
   const brought: DocsStatus["brought"] = [
     ...(entry === "" ? (["changelog"] as const) : []),
     ...(added.some((one) => one.isDocumented) ? (["comments"] as const) : []),
     ...(changed.some((path) => /(?:^|\/)readme\./iu.test(path)) ? (["readme"] as const) : []),
   ];
-  return {
-    docs: { adds: added.length > 0, brought, lacks: [...new Set(missing.map(([part]) => part))] },
-    missing: missing.slice(0, 6).map(([, told]) => told),
-    malformed: entry ?? "",
-  };
+  // Only a reader can tell whether a README needs a change, so its author has the last word.
+  const lacks = [...new Set(missing.map(([part]) => part))].filter((part) => part !== "readme");
+  return { docs: { adds: added.length > 0, brought, lacks }, missing, malformed: entry ?? "" };
 }
 
 function missingFor(
@@ -146,15 +149,22 @@ function missingFor(
   return missing;
 }
 
+/** A README is out of date if its calls may break, or if it is the reference for the parameters. */
 function outdatedFor(
   given: DocumentationContext,
   after: Tree,
+  old: PublicSymbol,
   one: PublicSymbol,
 ): readonly MissingPart[] {
   const readme = one.kind === "type" ? null : writableReadme(given, one.path);
   const at =
     readme && readText(after, readme.path) === readme.text ? mentionIn(readme.text, one) : -1;
   if (!readme || at < 0) return [];
+  const named = new Set(readme.text.match(/\w+/gu));
+  const isReference =
+    describedIn(readme.text, neighborsOf(given.tree, old.path, given.syntax)) !== null &&
+    parameterWordsOf(old.span, old.language)?.every((words) => words.some((w) => named.has(w)));
+  if (!isReference && !breaksCallers(old.span, one.span, old.language, given.syntax)) return [];
   const told = `The signature of ${one.name} changed. Update ${readme.path}:`;
   return [["readme", `${told}\n${excerptAt(readme.text, at)}`]];
 }
@@ -187,9 +197,10 @@ export function exportsOf(tree: Tree, path: Path, syntax: Syntax) {
   );
   return [...Map.groupBy(symbols, ({ name }) => name)].flatMap(([name, all]) => {
     const signature = all.map((one) => one.signature.replace(/\s+|,(?=\s*\))/gu, "")).join();
-    return all[0]
-      ? [{ path, name, kind: all[0].kind, signature, isDocumented: all.some(has) }]
-      : [];
+    const [span] = all;
+    if (!span) return [];
+    const { language } = parsed;
+    return { path, name, kind: span.kind, signature, span, language, isDocumented: all.some(has) };
   });
 }
 
