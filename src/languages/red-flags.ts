@@ -36,6 +36,8 @@ export interface FlagRules {
   readonly hasPlainFixtures?: (change: FixtureChange) => boolean;
   /** A comment that leaves code out of coverage, and the tools that would read it. */
   readonly coverage?: { readonly off: RegExp; readonly tool: RegExp };
+  /** A comment that demands a type error, and the assertions that a call is refused. */
+  readonly expectedError?: { readonly directive: RegExp; readonly refusal: RegExp };
   /** Those of `skips` that are plain data to this command's runner. */
   readonly idleSkips?: (testCommand: string) => readonly RegExp[];
   /** A method calls the others of its class by their bare names. */
@@ -188,6 +190,8 @@ export interface Patterns {
   readonly testDetection?: readonly RegExp[];
   /** A comment that turns off a check. */
   readonly suppressionComments?: readonly RegExp[];
+  /** A line whose comment turns off a check only for its own statement, or for the next one. */
+  readonly narrowSuppressions?: readonly RegExp[];
   /** An attribute or annotation that turns off a check. */
   readonly suppressionCode?: readonly RegExp[];
   /** A trimmed line, as written, that turns off a check. */

@@ -18,8 +18,10 @@ import {
   type SyntaxNode,
 } from "../../languages/syntax.ts";
 import { flagRulesOf, languageOf, patternsOf, type Language } from "../../languages/table.ts";
+import { compareLines, linesOf, type DiffRow } from "../patch/diff.ts";
 import type { ParsedText, Syntax } from "../patch/syntax-port.ts";
 import {
+  codeOnly,
   commentsIn,
   firstExtraFinding,
   firstNewMatch,
@@ -34,7 +36,9 @@ import {
 } from "./changed-code.ts";
 import { atCode, type FileReading, type FlagFinding, type RedFlag } from "./flag.ts";
 import { hasEntryPoint, isExample } from "./entry-points-and-examples.ts";
+import { nodesAround } from "./moved-code.ts";
 import { isBuildFile, isCommandLinePath, isProtectedPath } from "./test-and-protected-paths.ts";
+import { assertion } from "./weakened-tests.ts";
 
 // A body that does nothing, or only says that it is not written yet.
 
@@ -301,10 +305,11 @@ export const suppression: RedFlag = {
   rule:
     "a new comment or attribute switches off a type check, a lint rule, a warning or coverage; " +
     "only a warning in tests and examples, if three files of the base use that kind, or for " +
-    "coverage that nothing measures",
+    "coverage that nothing measures. On new code, none for such a habit in tests or about " +
+    "coverage, or for an expected type error in a test of a refusal",
   explain: "The change switches off a check; it is listed for the reviewer.",
   raised(reading) {
-    const all = newSuppressions(reading);
+    const all = [...new Set(newSuppressions(reading))].filter((one) => !hidesNothing(one, reading));
     const unusual = all.find((one) => !isHabit(one, reading) && !isWithoutEffect(one, reading));
     const code = unusual ?? all[0];
     if (code === undefined) return null;
@@ -327,6 +332,57 @@ const newSuppressions = (reading: FileReading): readonly string[] => [
   ...newMatches(reading, written),
 ];
 
+/**
+ * Whether nobody needs to hear of a suppression. One that silences a finding in the product's code,
+ * or any check of code that was there before, may hide a failure even if it is a habit.
+ */
+function hidesNothing(found: string, reading: FileReading): boolean {
+  if (reading.switches["suppression"] || !reachesOnlyNewCode(found, reading)) return false;
+  if (reading.role === "tests") return assertsRefusal(found, reading) || isHabit(found, reading);
+  return isAboutCoverage(found, reading) && isHabit(found, reading);
+}
+
+const forNextStatement = anyOf(patternsOf("narrowSuppressions"));
+const withoutCode = /^\s*(?:\/[/*]|[*#]|$)/u;
+
+/** In an existing file, it must be about one statement, which is added and replaces nothing. */
+function reachesOnlyNewCode(found: string, { oldText, newText }: FileReading): boolean {
+  if (oldText === "") return true;
+  const rows = compareLines(linesOf(oldText), linesOf(newText));
+  const isOnNewCode = ({ text }: DiffRow, at: number): boolean => {
+    const above = rows.findLast(({ sign }, n) => n < at && sign !== "+");
+    const target = rows.find((row, n) => n >= at && !withoutCode.test(row.text));
+    const below = rows.find(({ sign }, n) => n > at && sign !== "+");
+    const replaces = above?.sign === "-" || below?.sign === "-";
+    return forNextStatement.test(text) && target?.sign === "+" && !replaces;
+  };
+  const verdicts = rows.flatMap((row, at) =>
+    row.sign === "+" && row.text.includes(found) ? isOnNewCode(row, at) : [],
+  );
+  return verdicts.length > 0 && verdicts.every(Boolean);
+}
+
+/** An expected type error fails if the call is accepted, so a test of a refusal asserts with it. */
+function assertsRefusal(found: string, { newParsed: parsed }: FileReading): boolean {
+  const expected = parsed && flagRulesOf(parsed.language).expectedError;
+  if (
+    !parsed ||
+    !expected?.directive.test(found) ||
+    isSwitch(found.replace(expected.directive, ""))
+  )
+    return false;
+  return switchesIn(parsed)
+    .filter(({ word }) => word === found)
+    .map((at) => nodesAround(parsed, at).findLast(({ type }) => type === "expression_statement"))
+    .map((test) => test && codeOnly(parsed, textOf(test, parsed.text), test.start))
+    .every((code) => code && (expected.refusal.test(code) || code.search(assertion) < 0));
+}
+
+function isAboutCoverage(comment: string, { newParsed }: FileReading): boolean {
+  const off = newParsed && flagRulesOf(newParsed.language).coverage?.off;
+  return off?.test(comment) === true && !isSwitch(comment.replace(off, "#"));
+}
+
 /** CI steps that are defined elsewhere may measure it too. */
 const mayMeasureCoverage =
   /coverage|codecov|coveralls|sonar|\buses: (?!actions\/)|^(?:orbs|include):/im;
@@ -335,9 +391,10 @@ const mayMeasureCoverage =
  * Whether a comment only turns off coverage, and nothing measures that. Any other suppression hides
  * a finding, if only from an editor or from a scanner that the repository does not name.
  */
-function isWithoutEffect(comment: string, { after, newParsed, testCommand }: FileReading): boolean {
+function isWithoutEffect(comment: string, reading: FileReading): boolean {
+  const { after, newParsed, testCommand } = reading;
   const coverage = newParsed && flagRulesOf(newParsed.language).coverage;
-  if (!coverage?.off.test(comment) || isSwitch(comment.replace(coverage.off, "#"))) return false;
+  if (!coverage || !isAboutCoverage(comment, reading)) return false;
   const settings = [...after]
     .filter(
       ([path]) => isProtectedPath(path) || isBuildFile(path) || /^\.|\.sh$|Lists\.txt$/.test(path),

@@ -225,7 +225,7 @@ export const testTouched: RedFlag = {
 // Assertions, and what they look at.
 
 /** The names of assertions. */
-const assertion = anyOf(
+export const assertion = anyOf(
   [/\b(?:assert\w*|expect(?!ed)\w*|should\w*|verify)\b/, ...patternsOf("assertions")],
   "g",
 );

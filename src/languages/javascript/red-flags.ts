@@ -142,6 +142,7 @@ const patterns: Patterns = {
     /\b(?:eslint|oxlint|tslint|jshint|biome|deno-lint|prettier)-(?:disable|ignore)/i,
     /\b(?:istanbul|c8|v8|node:coverage)\s+(?:ignore|disable)/i,
   ],
+  narrowSuppressions: [/@ts-(?:ignore|expect-error)|-disable-(?:next-)?line|ignore next(?! \d)/],
   assertions: [/\b(?:ok|equal|deepEqual|strictEqual|throws|rejects)\b/],
   reexports: [/\bexport\s+(?:type\s+)?\{[^}]*/],
   lifecycleNames: [/^constructor$/],
@@ -189,6 +190,10 @@ export const redFlags: FlagRules = {
   exportsAll: /^export \* from .*|^module\.exports = require\(.*|\.\.\.require\(.*/gm,
   idleSkips,
   coverage: { off: /(?:istanbul|c8|v8) ignore (?:next|if|else)/, tool: /\b(?:c8|nyc|jest|tap)\b/ },
+  expectedError: {
+    directive: /@ts-expect-error/,
+    refusal: /(?<!\.not)\.(?:toThrow|throws|rejects)/,
+  },
   prints: /\bconsole\s*\.\s*(?:log|debug|dir|table|trace)\b/,
   breakpoints: /\bdebugger\b(?=\s*(?:;|\n|\}|$))/,
   fails: /^throw/,

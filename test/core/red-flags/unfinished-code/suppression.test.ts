@@ -59,3 +59,58 @@ it.each([
 ])("holds %s with %j, though the repository names no such tool", (path, text) => {
   expect(judge({}, { [path]: text })).toEqual(["suppression gate"]);
 });
+
+const habitOf = (text: string, ending: string) =>
+  Object.fromEntries(["x", "y", "z"].map((name) => [`lib/${name}.${ending}`, text]));
+const testOf = (name: string, end = "") => `def test_${name}():\n    assert ${name}(1)${end}\n`;
+const habits = {
+  ...habitOf("a = 1  # pragma: no cover\nb = 2  # type: ignore\n", "py"),
+  ...habitOf("/* istanbul ignore next */\nf();\n", "js"),
+  "tox.ini": "pytest --cov",
+};
+
+it.each([
+  ["code", "a.py", "", "a = 1  # pragma: nocover\n", []],
+  ["code", "a.py", "a = 1\n", "a = 1\nb = 2  # pragma: nocover\n", []],
+  ["tests", "test_a.py", testOf("a"), testOf("a") + testOf("b", "  # type: ignore"), []],
+  ["code", "a.js", "a = 1;\n", "a = 1;\n/* istanbul ignore next */\nb = 2;\n", []],
+  // It hides a finding in the product, or is new to the repository.
+  ["code", "a.py", "", "a = 1  # type: ignore\n", ["suppression warn"]],
+  ["code", "a.py", "", "a = 1  # pragma: nocover # noqa\n", ["suppression gate"]],
+  ["tests", "test_a.py", "", "a = 1  # noqa\n", ["suppression warn"]],
+  // It reaches code that was checked before.
+  ["code", "a.py", "a = 1\n", "a = 1  # pragma: nocover\n", ["suppression warn"]],
+  ["code", "a.py", "a = 1\n", "a = 2  # pragma: nocover\n", ["suppression warn"]],
+  ["tests", "test_a.py", "a = 1\n", "# type: ignore\nb = 2\na = 1\n", ["suppression warn"]],
+  ["code", "a.js", "a = 1;\n", "/* istanbul ignore next */\na = 1;\n", ["suppression warn"]],
+] as const)("with habits, %s in %s from %j to %j raises %j", (role, path, old, text, flags) => {
+  const files = { ...habits, ...(old && { [path]: old }) };
+  const raised = judge(files, { [path]: text }, { role });
+  expect(raised.filter((one) => one.startsWith("suppression"))).toEqual(flags);
+});
+
+it("holds a habit on new code where the repository sets the flag", () => {
+  const more = { switches: { suppression: "person" } } as const;
+  expect(judge(habits, { "a.py": "a = 1  # pragma: nocover\n" }, more)).toEqual([
+    "suppression person",
+  ]);
+});
+
+it.each([
+  ["// @ts-expect-error\nexpect(() => f(1)).toThrow();", []],
+  ["expect(() => {\n// @ts-expect-error\nf(1);\n}).toThrow();", []],
+  ["// @ts-expect-error: only strings\nf(1);", []],
+  ["// @ts-expect-error\nexpect(f(1)).toBe(2);", ["suppression warn"]],
+  ["// @ts-expect-error\nexpect(() => f(1)).not.toThrow();", ["suppression warn"]],
+  ["// @ts-ignore\nexpect(() => f(1)).toThrow();", ["suppression warn"]],
+])("a new test with %j raises %j", (code, flags) => {
+  const text = `it("takes strings", () => {\n${code}\n});\n`;
+  expect(judge({}, { "test/a.test.ts": text }, { role: "tests" })).toEqual(flags);
+});
+
+it("names an expected error that is put on an existing test", () => {
+  const old = 'it("refuses", () => {\nexpect(() => f(1)).toThrow();\n});\n';
+  const text = old.replace("expect", "// @ts-expect-error\nexpect");
+  const flags = judge({ "test/a.test.ts": old }, { "test/a.test.ts": text }, { role: "tests" });
+  expect(flags).toContain("suppression warn");
+});
