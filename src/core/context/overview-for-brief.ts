@@ -25,7 +25,7 @@ import {
 } from "./parts.ts";
 import { entriesOf, pathsUnder, tierOf } from "./requests.ts";
 import { isAuxiliary } from "./vendored-files.ts";
-import { openView, takeFitting, type ExcerptView } from "./view.ts";
+import { openView, sharesOf, takeFitting, type ExcerptView } from "./view.ts";
 
 const filesMax = 10;
 const wholeFilesMax = 4;
@@ -34,13 +34,18 @@ const symbolsMax = 8;
 const guessedFilesMax = 2;
 /** A short issue seldom needs many files, and each is paid for with every reply. */
 const issueCharsPerGuess = 200;
-/** Of a longer file that is only a guess, an author reads parts. */
-const guessedFileCharsMax = 20_000;
+/**
+ * A long issue mostly asks for a feature, which changes a dozen files that rank anywhere among the
+ * first forty. Their code cannot fit, so its author gets an outline for every so many characters.
+ */
+const [issueCharsPerOutline, outlinesMax, outlineChars] = [25, 40, 300];
 const testStartCharsMax = 1500;
 /** With less room, a symbol that is not among the two likeliest is shown whole or not at all. */
 const excerptCharsMin = 2400;
 /** A symbol that scores less than this part of the best is not worth its tokens. */
 const scoreShareMin = 0.4;
+/** The same for a file and its outline. */
+const fileShareMin = 0.2;
 /** How surely a word must name a symbol: as code or in the title, and defined in few files. */
 const namedMin = 0.5;
 /** The weight of a file outside the project, or in a wordy folder that the title does not name. */
@@ -71,34 +76,49 @@ export function repositoryOverview(
     rankFiles(sources.index, query).map(({ path, score }) => [path, score * weight(path)]),
   );
   const names = namesIn(words, sources);
-  const files = likelyFiles(sources, words, { scores, names, weight });
+  const readsAll = hasShell && isForAuthor;
+  const spread = readsAll ? Math.min(outlinesMax, words.length / issueCharsPerOutline) : 0;
+  const ranked = likelyFiles(sources, words, { scores, names, weight }, Math.max(filesMax, spread));
+  const files = ranked.slice(0, filesMax);
   const symbols = likelySymbols(files, query, names, codeWordsIn(words));
   const ordered = [...new Set([...symbols, ...files].map(({ file }) => file))];
   const paths = ordered.map(({ path }) => path);
   const map = mapOf(sources, paths, charsMax * 0.08);
   const view = openView(charsMax - map.length - 1);
   const documents = namedDocuments(sources, words);
-  const meant = hasShell ? [...filesMeant(files, symbols, words), ...documents] : [];
-  const readsAll = hasShell && isForAuthor;
+  const meant = hasShell
+    ? [...filesMeant(files, readsAll ? [] : symbols, words), ...documents]
+    : [];
   const strong = files.filter(({ score }) => score > (files[0]?.score ?? 0) / 2);
   const likely = [...new Set([...symbols, ...strong].map(({ file }) => file))];
   const guessed = readsAll ? filesToRead(sources, files, likely, words) : [];
-  const short = guessed.filter((file) => textIn(file, file).length <= guessedFileCharsMax);
-  const wanted = readsAll ? [...filesMeant(files, [], words), ...short, ...documents] : meant;
-  // A tenth of the room is kept for outlines and the names of tests.
-  const whole = wanted.filter((file) => view.add(file, [file], view.room() - charsMax * 0.1));
-  const outlined = new Set([...meant, ...(symbols[0] ? symbols : files).map(({ file }) => file)]);
-  for (const file of [...outlined].filter((one) => !whole.includes(one)).slice(0, 4)) {
-    view.note(outlineOf(file, query, (charsMax * 0.14) / Math.min(4, outlined.size + 1)));
-  }
-  const others = likely.filter((file) => !outlined.has(file) && !whole.includes(file)).slice(0, 4);
+  const further = ranked
+    .slice(0, spread)
+    .filter(({ score }) => score > (files[0]?.score ?? 0) * fileShareMin);
+  const outlinesChars = Math.max(charsMax * 0.14, further.length * outlineChars);
+  // Room is kept for outlines and the names of tests, and more of it from a mere guess.
+  const whole = [
+    ...meant.filter((file) => view.add(file, [file], view.room() - charsMax * 0.1)),
+    ...guessed.filter((file) => view.add(file, [file], view.room() - outlinesChars)),
+  ];
+  const candidates = [
+    ...meant,
+    ...[...(symbols[0] ? symbols : files), ...further].map(({ file }) => file),
+  ];
+  const outlined = [...new Set(candidates)]
+    .filter((one) => !whole.includes(one))
+    .slice(0, Math.max(4, further.length));
+  addOutlines(view, outlined, query, Math.min(outlinesChars, view.room() * 0.9));
+  const others = likely
+    .filter((file) => !outlined.includes(file) && !whole.includes(file))
+    .slice(0, 4);
   const related = others.map(({ path }) => path).join(", ");
   view.note(related && `Possibly related: ${related}`);
   const tests = likelyTests(sources, scores, symbols);
   for (const file of tests) view.note(testNames(file, query, charsMax * 0.035));
   if (readsAll) {
     for (const { file, symbol } of symbols)
-      if (guessed.includes(file) || wanted.includes(file)) view.add(file, [symbol]);
+      if (guessed.includes(file) || meant.includes(file)) view.add(file, [symbol]);
     if (tests[0]) view.addStart(tests[0], tests[0], testStartCharsMax);
   }
   if (!hasShell) {
@@ -109,6 +129,18 @@ export function repositoryOverview(
     }
   }
   return { text: [map, view.text()].filter(Boolean).join("\n"), paths };
+}
+
+/** Short outlines leave their room to long ones. */
+function addOutlines(
+  view: ExcerptView,
+  files: readonly SourceFile[],
+  query: string,
+  charsMax: number,
+) {
+  const needs = files.map((file) => outlineOf(file, "", Infinity).length + 25);
+  const shares = sharesOf(needs, charsMax);
+  for (const [i, file] of files.entries()) view.note(outlineOf(file, query, shares[i] ?? 0));
 }
 
 /** The files that the issue names, the clear favourite, and those with a symbol that it names. */
@@ -209,7 +241,7 @@ interface Clues {
   readonly weight: (path: string) => number;
 }
 
-function likelyFiles(sources: Sources, words: string, clues: Clues): ScoredFile[] {
+function likelyFiles(sources: Sources, words: string, clues: Clues, count: number): ScoredFile[] {
   const { scores, names } = clues;
   const all = [...sources.tree.keys()].filter((path) => !sources.isTest(path));
   const pools = [
@@ -234,7 +266,7 @@ function likelyFiles(sources: Sources, words: string, clues: Clues): ScoredFile[
     })
     .filter(({ path }) => typeof sources.tree.get(path)?.content === "string")
     .sort((a, b) => b.score - a.score)
-    .slice(0, filesMax)
+    .slice(0, count)
     .flatMap(({ path, score }) => {
       const file = fileAt(path, sources);
       return file ? [{ file, score }] : [];

@@ -290,7 +290,7 @@ export const codeCharsFor = ({ room, run, unit }: AgentContext, wanted: number):
 /**
  * Characters for the overview of a repository. With a shell, a short issue gets a short one: for a
  * small fix, it would otherwise cost more than all the work.
- * @param isForAuthor it gets more, because it would fetch that code with its first reply.
+ * @param isForAuthor it gets room for the file of a small fix, or for the outlines of a feature.
  */
 export function overviewChars(
   context: AgentContext,
@@ -298,9 +298,7 @@ export function overviewChars(
   isForAuthor = false,
 ): number {
   const { length } = issueOf(context.run);
-  const byIssue = isForAuthor
-    ? Math.min(80_000, Math.max(16_000, 64 * length))
-    : Math.min(24_000, Math.max(8000, 8 * length));
+  const byIssue = isForAuthor ? 16_000 : Math.min(24_000, Math.max(8000, 8 * length));
   return codeCharsFor(context, searchesItself(context) ? byIssue : withoutShell);
 }
 

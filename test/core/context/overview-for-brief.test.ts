@@ -110,6 +110,18 @@ it("guesses fewer files for a short issue than for a long one", () => {
   expect([shown(1), shown(30)]).toEqual([1, 2]);
 });
 
+it("outlines the many files of a feature for its author, and few for a short issue", () => {
+  const files = Object.fromEntries(
+    Array.from({ length: 30 }, (_, n) => [
+      `src/step${n}.js`,
+      `function step${n}() {\n${rows(200, (i) => `  refund(${i});`)}}\n`,
+    ]),
+  );
+  const located = (times: number) =>
+    forAuthor(files, "A refund is lost. ".repeat(times)).match(/step\d+(?:\.js)? 1-202/g)?.length;
+  expect([located(1), located(60)]).toEqual([5, 30]);
+});
+
 const refund = "function settle() {\n  return refund + voucher + receipt;\n}\n";
 const lostRefund = `Lost money\n${"A refund by voucher has no receipt. ".repeat(30)}`;
 
