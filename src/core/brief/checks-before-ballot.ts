@@ -4,7 +4,6 @@ import {
   moduleMistakes,
   type ModuleBounds,
 } from "../../features/modules/model/brief.ts";
-import { designMistakes } from "../../features/modules/model/interface.ts";
 import {
   isSpecRequirement,
   sectionMistakes,
@@ -24,7 +23,7 @@ import {
 } from "./brief.ts";
 import { isQuoted } from "./issue.ts";
 
-/** What a brief has to keep to. */
+/** What a brief has to keep to. Its form must tell every limit by which it can be refused. */
 export interface BriefBounds {
   /** The issue as the agents see it. */
   readonly issue: string;
@@ -45,7 +44,8 @@ export interface BriefBounds {
   readonly isFollowed?: boolean;
   /** How its first unit may rearrange the code; empty or absent where it may not. */
   readonly rearrangeRule?: string;
-  readonly filesMax: number;
+  /** Of one unit; absent unless the repository has set a limit. */
+  readonly filesMax?: number | undefined;
   /** Whether a file only tells of the code; a few such may come on top of `filesMax`. */
   readonly isDocumentation?: (path: string) => boolean;
   readonly linesMax: number;
@@ -86,7 +86,6 @@ export function briefMistakes(brief: Brief, bounds: BriefBounds): readonly strin
       .filter(({ quote }) => !bounds.spec?.all.some(({ text }) => isQuoted(quote, text)))
       .map(({ says }) => `The \`quote:\` for "${says}" is missing, or not copied from the issue.`),
     ...sectionMistakes(brief, bounds.spec),
-    ...designMistakes(brief.design),
     ...(bounds.modules ? moduleMistakes(units, bounds.modules, bounds.linesMax) : []),
     ...(bounds.modules ? entryMistakes(brief, bounds.modules) : []),
     ...uncovered.map(({ id }) => `No unit covers ${id}.`),
@@ -97,7 +96,7 @@ export function briefMistakes(brief: Brief, bounds: BriefBounds): readonly strin
 }
 
 /** People must be able to read the whole command in the plan. */
-const commandCharsMax = 300;
+export const commandCharsMax = 300;
 
 function unitMistakes(
   unit: Unit,
@@ -105,7 +104,7 @@ function unitMistakes(
   bounds: BriefBounds,
 ): readonly string[] {
   const { parts, mayWrite, isTest, isDocumentation = () => false } = bounds;
-  const filesMax = filesMaxOf(unit, bounds.filesMax);
+  const filesMax = filesMaxOf(unit, bounds.filesMax ?? Infinity);
   const paths = codePathsOf(unit).filter((path) => !isTest(path));
   const files = paths.length - exemptFiles(paths.length, paths.filter(isDocumentation).length);
   const mixed = pathsOf({ ...unit, files: [] }).filter(
@@ -148,7 +147,7 @@ function unitMistakes(
   return [...mistakes, ...packageMistakes(unit, bounds)];
 }
 
-const packagesMax = 10;
+export const packagesMax = 10;
 
 function packageMistakes(unit: Unit, { packages }: BriefBounds): readonly string[] {
   if (!unit.packages) return [];

@@ -209,7 +209,7 @@ const limits = z.strictObject({
   attemptsMax: count(1, 10, 3),
   /** Absent: `unitLinesMax` is planned for, and a larger result needs no review. */
   patchLinesMax: optional(1, 5000),
-  /** Absent: `unitFilesMax` is planned for, and a solution may change any number. */
+  /** Absent: a unit may change any number. */
   filesPerUnitMax: optional(1, 50),
   outputTokensMax: count(100, 32_000, 8000),
   /** Model calls of one sample of a large unit; other samples get fewer. Absent: no limit. */
@@ -367,7 +367,7 @@ export const defaultConfig: Config = configSchema.parse({});
 /** The most changed lines that a brief plans for one unit. */
 export const unitLinesMax = ({ limits }: Config): number => limits.patchLinesMax ?? 800;
 
-/** The most files of code that a brief plans for one unit. */
+/** The most files of code in a unit that a person merges from several. */
 export const unitFilesMax = ({ limits }: Config): number => limits.filesPerUnitMax ?? 20;
 
 /** The same for a unit that Quorum plans itself, which no ballot approves. */

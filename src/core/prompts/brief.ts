@@ -5,7 +5,7 @@ import { approvalRule, modulesRule } from "../../features/modules/prompts.ts";
 import { sectionsRule } from "../../features/specification/model/brief.ts";
 import { packageForm } from "../../languages/packages.ts";
 import { letterOf, type Brief } from "../brief/brief.ts";
-import type { BriefBounds } from "../brief/checks-before-ballot.ts";
+import { commandCharsMax, packagesMax, type BriefBounds } from "../brief/checks-before-ballot.ts";
 import { firstLine, readFields } from "../brief/fields.ts";
 import { briefText } from "../brief/text.ts";
 import type { AnswerOf } from "../election/election.ts";
@@ -19,6 +19,7 @@ const prompts = openPrompts("src/core/prompts/brief.yaml");
 function packagesRule(manifests: readonly string[], parts: boolean): string {
   const rule = prompts("packagesRule", {
     packageForm,
+    packagesMax,
     manifests: manifests.slice(0, 3).join(", "),
   });
   return parts ? `${rule} ${prompts("packagesOfParts")}` : rule;
@@ -26,13 +27,13 @@ function packagesRule(manifests: readonly string[], parts: boolean): string {
 
 /** How the work is to be divided into units. */
 function unitsRule(bounds: BriefBounds): string {
-  const { unitsMax, linesMax, filesMax, modules, splits } = bounds;
+  const { unitsMax, linesMax, modules, splits } = bounds;
   if (unitsMax === 1) return prompts("oneUnit");
-  if (modules) return modulesRule(bounds, modules);
+  if (modules) return modulesRule(bounds, modules) + (splits ? `\n${prompts("severalUnits")}` : "");
   if (splits) return prompts("severalUnits");
   if (bounds.hasEarlySolutions) return prompts("unitsBesideEarlySolutions", { linesMax });
   if (bounds.awaitsApproval && !bounds.isFollowed) return prompts("unitsToApprove", { linesMax });
-  return prompts("fewUnits", { linesMax, filesMax });
+  return prompts("fewUnits", { linesMax });
 }
 
 /** @param setup an example of an import; null where no example can be run. */
@@ -41,7 +42,7 @@ export function askBrief(
   bounds: BriefBounds,
   setup: string | null,
 ): AgentQuestion {
-  const { given, unitsMax, parts, metrics, packages } = bounds;
+  const { given, unitsMax, filesMax, parts, metrics, packages } = bounds;
   const settled = given.length > 0;
   const stated =
     setup === null
@@ -61,16 +62,21 @@ export function askBrief(
     prompts("unitExample"),
     settled ? `covers: ${given[0]?.id}` : stated,
     "",
-    bounds.runsCommands ? `${prompts("keysRule")} ${prompts("generateRule")}` : prompts("keysRule"),
+    prompts("keysRule") +
+      (bounds.runsCommands ? ` ${prompts("generateRule", { commandCharsMax })}` : ""),
     prompts("openRule"),
     ...(bounds.awaitsApproval ? [prompts("readerRule")] : []),
     bounds.isFollowed ? prompts("choicesForAuthors") : prompts("choicesBetweenUnits"),
-    ...(packages ? [packagesRule(packages.manifests, parts)] : []),
+    packages ? packagesRule(packages.manifests, parts) : prompts("noPackages"),
     ...(settled ? [prompts("settledRule")] : own),
     ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),
     unitsRule(bounds),
+    ...(unitsMax > 1
+      ? [prompts("unitsLimit", { unitsMax, andParts: parts ? " and parts" : "" })]
+      : []),
+    ...(filesMax === undefined ? [] : [prompts("filesLimit", { filesMax })]),
     ...(bounds.rearrangeRule ? [bounds.rearrangeRule] : []),
-    ...(parts && !bounds.modules ? [prompts("partsRule", { unitsMax })] : []),
+    ...(parts && !bounds.modules ? [prompts("partsRule")] : []),
     prompts("questionRule"),
     ...(bounds.language ? [prompts("languageRule", { language: bounds.language })] : []),
     ...(bounds.contracts && !settled ? [contractRule] : []),

@@ -25,8 +25,8 @@ requirementsExample: |-
 
 keysRule: >-
   files: the path#symbol or path of all that changes besides tests, new files and documents too,
-  with commas; none where only tests change. Its authors are shown these. Protected files cannot
-  change. tests: where its tests belong, and snapshots that change, or `none`.
+  with commas and no folders; none where only tests change. Its authors are shown these. Protected
+  files cannot change. tests: its files that hold only tests, and snapshots that change, or `none`.
 
   Optional: context: what else its authors must see. facts: places and commands that you had to search or
   try, never advice. outdated (one a line): an existing test that asserts what the issue calls wrong; all
@@ -52,11 +52,15 @@ choicesForAuthors: >-
   following the code's habits, because tests or other units rely on it.
 
 generateRule: >-
-  `generate: npm run codegen` for a command that writes committed files which must change.
+  `generate: npm run codegen` for a command, of at most {{commandCharsMax}} characters, that writes
+  committed files which must change.
 
 packagesRule: >-
   Only if a unit cannot reasonably do without a new package, give it a line `package:
-  {{packageForm}}` ({{manifests}}) for each; it then waits for a person.
+  {{packageForm}}` ({{manifests}}) for each of at most {{packagesMax}} packages; it then waits for a person.
+
+noPackages: >-
+  No package can be added. If the work cannot reasonably do without a new one, ask a question.
 
 packagesOfParts: >-
   A part gets its packages from a unit before it.
@@ -89,7 +93,7 @@ severalUnits: >-
 
 fewUnits: >-
   Each unit costs several agents, so one fix or feature is one unit. Split only independent
-  features, or what exceeds {{linesMax}} lines or {{filesMax}} files of code, into as few units as
+  features, or what exceeds {{linesMax}} lines of code, into as few units as
   possible: repeat from `unit:`, with `after: 1` where one needs unit 1.
 
 unitsBesideEarlySolutions: >-
@@ -105,8 +109,14 @@ unitsToApprove: >-
   as few units as possible: repeat from `unit:`, with `after: 1` where one needs unit 1. Keep a brief
   of one unit short: group its demands into at most five requirements, with three calls in all.
 
+unitsLimit: >-
+  The brief may have at most {{unitsMax}} units{{andParts}}.
+
+filesLimit: >-
+  A unit may change at most {{filesMax}} files besides tests, unless it is `mechanical:`.
+
 partsRule: >-
-  Beyond {{unitsMax}} units, write `part:` for `unit:`; it is split later.
+  If the work needs more units, write `part:` for `unit:`; it is split later.
 
 questionRule: >-
   Only if readings of the issue differ so much that a guess would waste the work: `kind: question`,

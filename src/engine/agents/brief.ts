@@ -12,7 +12,7 @@ import {
 import { openPointsOf, requirementsText, unitText } from "../../core/brief/text.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { isSlip } from "../../core/comparison/script-output.ts";
-import { installSettings, unitFilesMax, unitLinesMax } from "../../core/config/settings.ts";
+import { installSettings, unitLinesMax } from "../../core/config/settings.ts";
 import { codeExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import { faultsOfRefusedBriefs } from "../../core/election/briefs.ts";
@@ -271,7 +271,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
     unitsMax: index === null ? unitsMax : free,
     ...specScopeOf(run, index === null ? null : (run.plan.units[index] ?? null)),
-    filesMax: unitFilesMax(config),
+    filesMax: config.limits.filesPerUnitMax,
     isDocumentation: (path) => conventions !== undefined && isDocumentation(conventions, path),
     linesMax: unitLinesMax(config),
     parts: index === null && (parent?.depth ?? 0) < runDepthMax,

@@ -7,16 +7,13 @@ const prompts = openPrompts("src/features/modules/prompts.yaml");
 
 /** How a brief divides large work. */
 export function modulesRule(bounds: BriefBounds, modules: ModuleBounds): string {
-  const { linesMax, filesMax, unitsMax, parts } = bounds;
+  const { linesMax, unitsMax, parts } = bounds;
   return [
     prompts("divide", { linesMax }),
     prompts("example"),
     prompts("moduleRules", {
       linesUsual: Math.round(linesMax * 0.7),
       linesMax,
-      filesMax,
-      unitsMax,
-      andParts: parts ? " and parts" : "",
     }),
     modules.continues ? prompts("designContinued") : prompts("design"),
     modules.continues ? prompts("interfacesContinued") : prompts("publicEntry"),

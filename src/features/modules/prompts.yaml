@@ -28,7 +28,7 @@ moduleRules: >-
   internals.
 
   - Plan few units, of about {{linesUsual}} formatted lines without tests, never over {{linesMax}}
-  lines or {{filesMax}} files. Each has its own files and test file, and is complete and testable
+  lines. Each has its own files and test file, and is complete and testable
   when merged: no stubs.
 
   - Draw files and folders as a maintainer wants them for good: one subject a file, named after it,
@@ -44,8 +44,6 @@ moduleRules: >-
   - Helpers that several tests need go in a file under `tests:` of the first unit that can write it,
   without an interface. The unit with the public entry adds one for tests of the whole program,
   which imports nothing else.
-
-  - The brief may have at most {{unitsMax}} units{{andParts}}.
 
   - Put each must below the unit that completes it.
 

@@ -5,6 +5,7 @@ import type { Requirement } from "../../../src/core/brief/brief.ts";
 import { briefMistakes } from "../../../src/core/brief/checks-before-ballot.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { dependencyOrderOf } from "../../../src/core/brief/unit-graph.ts";
+import { askBrief } from "../../../src/core/prompts/brief.ts";
 import { requirement } from "../run/answers.ts";
 import { bounds } from "./bounds.ts";
 
@@ -121,10 +122,39 @@ describe("the mistakes of a brief", () => {
     [unit("test/a.js") + must, "files:"],
     [unit("none") + must, "files:"],
     [plain.replace("unit:", "part:"), "part:"],
-    [`design: errors => ${"Throw. ".repeat(300)}\n${plain}`, 'note "errors" to 1500'],
-    [Array.from({ length: 21 }, (_, i) => `design: t${i} => So.\n`).join("") + plain, "at most 20"],
   ])("are named one by one: %#", (text, named) => {
     expect(briefMistakes(read(text), bounds)).toEqual([expect.stringContaining(named)]);
+  });
+
+  it("include no size that the form does not limit", () => {
+    const files = Array.from({ length: 25 }, (_, i) => `f${i}.js`).join(", ");
+    const notes = Array.from({ length: 25 }, (_, i) => `design: t${i} => ${"So. ".repeat(400)}\n`);
+    const brief = read(`${notes.join("")}${plain}files: ${files}`);
+    expect(briefMistakes(brief, { ...bounds, filesMax: undefined })).toEqual([]);
+  });
+
+  it.each([
+    {},
+    { hasEarlySolutions: true },
+    { awaitsApproval: true },
+    { splits: true },
+    {
+      splits: true,
+      modules: { promised: [], continues: false, tokensMax: 8000, isNew: () => true },
+    },
+  ])("name only limits that the form has told, with %j", (more) => {
+    const packages = { manifests: ["package.json"], mistake: () => null };
+    const all = { ...bounds, ...more, unitsMax: 7, filesMax: 4, runsCommands: true, packages };
+    const excess = [
+      plain,
+      "files: b.js, c.js, d.js, e.js",
+      `generate: ${"make ".repeat(70)}`,
+      ...Array.from({ length: 11 }, (_, i) => `package: p${i} in package.json`),
+    ].join("\n");
+    const said = [excess, plain.repeat(8)].flatMap((text) => briefMistakes(read(text), all)).join();
+    const limits = said.match(/(?:\d+|two) (?:units|files|characters|packages)/gu) ?? [];
+    expect(limits.length).toBeGreaterThanOrEqual(4);
+    for (const limit of limits) expect(askBrief([], all, null).form).toContain(limit);
   });
 
   it("do not count tests among the files", () => {

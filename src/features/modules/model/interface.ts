@@ -105,9 +105,6 @@ export interface DesignNote {
   readonly says: string;
 }
 
-/** Every agent reads all notes. */
-const [notesMax, noteCharsMax] = [20, 1500];
-
 /**
  * Reads the values of `design:` lines, and joins those on one topic. Without `topic =>`, the first
  * words are the topic.
@@ -127,14 +124,6 @@ export function readDesign(values: readonly string[]): readonly DesignNote[] {
     says: same.map(({ says }) => says).join("\n"),
   }));
 }
-
-/** Sentences for the brief's author. */
-export const designMistakes = (notes: readonly DesignNote[] = []): readonly string[] => [
-  ...(notes.length > notesMax ? [`There may be at most ${notesMax} \`design:\` lines.`] : []),
-  ...notes
-    .filter(({ says }) => says.length > noteCharsMax)
-    .map(({ topic }) => `Shorten the design note "${topic}" to ${noteCharsMax} chars.`),
-];
 
 /** The notes in force after later ones, each in the place where its topic first stood. */
 export const mergeDesign = (
