@@ -15,6 +15,7 @@ import { textAt } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { UnitContext } from "../../src/engine/agents/assignment.ts";
 import { ownEarlySolution } from "../../src/engine/agents/solving/reuse-early-solution.ts";
+import { awaitedPackages } from "../../src/features/new-packages/run.ts";
 import { rowMark } from "../../src/languages/scripts.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { maintainer } from "../core/run/facts.ts";
@@ -127,7 +128,7 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
         prompts.push(prompt);
         await sleep(scene.thinksMs?.[prompt.about.task.role] ?? 1000);
         const written = replyTo(prompt);
-        const text = /^(?:REUSE|PROBE)/u.test(written) ? written : `ANSWER\n${written}`;
+        const text = /^(?:REUSE|PROBE|READ)/u.test(written) ? written : `ANSWER\n${written}`;
         const calls = [{ id: "1", name: "answer", arguments: JSON.stringify({ answer: text }) }];
         const reply = scene.callsTools && prompt.tools ? { text: "", calls } : { text };
         return { kind: "answered", ...reply, finish: "stop", usage };
@@ -396,6 +397,61 @@ it("gives solvers the whole plan that a person has approved in an older run", as
   void one.engine().tell(one.started.run, { kind: "approved", at: one.time.now(), by: maintainer });
   await one.play(minute);
   expect(textOf(of("code")[0])).toMatch(/lookup table[^]*HALVES[^]*also filtered/u);
+});
+
+describe("work that needs a new package", () => {
+  const listing = { "requirements.txt": "six==1.0\n" };
+  const withPackage = `${oneUnit}package: decimals 2.0 in requirements.txt\n`;
+  const request = "needs package: decimals, for exact halves";
+  const hasPackage = ({ about }: Prompt) =>
+    [...about.tree.values()].some(({ content }) => content === "six==1.0\ndecimals==2.0\n");
+
+  async function approveAndFinish({ one, of }: ReturnType<typeof playing>) {
+    expect(awaitedPackages(one.run())).toMatchObject([{ name: "decimals" }]);
+    const before = of("code").length;
+    const sent = { at: one.time.now(), by: maintainer, packages: ["decimals"] };
+    void one.engine().tell(one.started.run, { kind: "approved", ...sent });
+    await one.play(10 * minute);
+    const later = of("code").slice(before);
+    expect(later.map((prompt) => [hasPackage(prompt), prompt.turns])).toEqual([
+      [true, []],
+      [true, []],
+    ]);
+    expect(textOf(later[0])).toMatch(/New package.*decimals/u);
+    expect(one.run().units[0]?.phase.kind).toBe("merged");
+  }
+
+  it("stops early solvers as soon as the brief asks for it", async () => {
+    const play = playing({
+      files: listing,
+      brief: () => withPackage,
+      code: (n, prompt) =>
+        hasPackage(prompt) ? solution(n) : `READ ${source} 1-${(prompt.turns?.length ?? 0) + 1}`,
+      thinksMs: { code: minute },
+    });
+    await play.one.play(10 * minute);
+    expect(play.of("code")).toHaveLength(2);
+    await approveAndFinish(play);
+  });
+
+  it.each([
+    ["asks for it too", () => withPackage],
+    [
+      "has to be written again",
+      (prompt: Prompt) => (textOf(prompt).includes("for exact halves") ? withPackage : oneUnit),
+    ],
+  ])("costs one reply of solvers who say so, if the brief %s", async (_, brief) => {
+    const play = playing({
+      files: listing,
+      brief,
+      code: (n, prompt) => (hasPackage(prompt) ? solution(n) : request),
+      thinksMs: { brief: minute },
+    });
+    await play.one.play(10 * minute);
+    expect(play.of("code")).toHaveLength(2);
+    expect(textOf(play.of("code")[0])).toContain("`needs package:");
+    await approveAndFinish(play);
+  });
 });
 
 describe("the tests on the base", () => {

@@ -1,10 +1,12 @@
 // The questions for a unit's code and its tests.
 import type { Unit } from "../brief/brief.ts";
-import type { TaskOf } from "../election/election.ts";
+import type { SpoiledAnswer, TaskOf } from "../election/election.ts";
 import { moveForm } from "../patch/apply.ts";
 import { editForm } from "../patch/format.ts";
+import { clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import type { AgentQuestion, Section } from "./question.ts";
+import { spoilSample } from "./tools.ts";
 
 const prompts = openPrompts("src/core/prompts/code.yaml");
 
@@ -48,11 +50,20 @@ export function askCode(
     ? [files, prompts("withTests"), testStyle(duties), duties?.rule ?? []]
     : [refactors ? prompts("refactoring") : prompts("noTests"), files];
   const write = readsIssue ? prompts("solveIssue") : prompts("writeCode");
+  const rules = [prompts("codeRules"), prompts("packagesRule"), ...tests.flat()];
   return {
-    task: [write, prompts("codeRules"), ...tests.flat(), ...rulesOf(instructions)].join(" "),
+    task: [write, ...rules, ...rulesOf(instructions)].join(" "),
     form: editForm + moveForm(request),
     sections: [...sections, ...(duties ? [duties.section] : []), ...sectionsOf(instructions)],
   };
+}
+
+/** A solver's request for a package, in place of edits. Two of them get the unit a new brief. */
+export function readPackageRequest(body: string): SpoiledAnswer | null {
+  const words = /^[`*]*needs package:[`* ]*(\S.*)/imu.exec(body)?.[1];
+  if (words === undefined || /^@@ /mu.test(body)) return null;
+  const cause = `a new package is needed: ${clipText(words, 500)}`;
+  return { ...spoilSample("declined", cause), objects: true };
 }
 
 /** What an examiner may do to tests, where that is not the usual. */

@@ -14,12 +14,17 @@ solveIssue: >-
 codeRules: >-
   Be thorough. Read the code that you change and its callers, and carry out every sentence, for all
   real input and together with the features that exist. Remove a cause where it arises, and reuse
-  what the repository has: of two designs that do all this, take the one with less new code. Import no package that the repository neither lists nor imports, even if
-  it is installed. What works today must keep its result, also with unusual input and other options.
+  what the repository has: of two designs that do all this, take the one with less new code. What works today must keep its result, also with unusual input and other options.
   That wins over what the unit says; only a result that the issue itself asks for wins over that.
   Update comments, types and documents that describe what you change. If you have a shell, run the
   tests near your change and try its edge cases before you answer; leave the whole suite to Quorum.
   If a check of your answer fails, you get its output and can correct your edits.
+
+packagesRule: >-
+  Import no package that the repository neither lists nor imports, even if it is installed. Never
+  rebuild one either, such as the reader of a file format. If a maintainer would add a package for
+  this work, and none has refused it, stop at once and answer with only this line:
+  `needs package: its name, and why`. The work starts again once it is installed.
 
 noTests: >-
   Change no test, even if the issue asks for tests: others write them.

@@ -83,6 +83,8 @@ export function isSolvedOnce(run: Run, { lines }: Unit): boolean {
 function lacksEarlySolution(run: Run, n: number): boolean {
   const { phase, plan, units } = run;
   if (run.merged > 0 || run.drafts?.[n]?.attempt === run.briefing.attempt) return false;
+  // Its author lacks the plan's packages, so it stops before its next reply.
+  if (plan.units.some(({ packages }) => packages)) return false;
   const isUnderWay = phase.kind === "units" && !plan.units.every(isChild);
   const isFirstTry = isUnderWay && units.every(({ attempt }) => attempt === 1);
   const isEarly = phase.kind === "briefing" ? run.branch.head === null : isFirstTry;

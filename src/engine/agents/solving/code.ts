@@ -8,8 +8,8 @@ import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
-import { askOnlyTests } from "../../../core/prompts/code.ts";
-import { spoilSample } from "../../../core/prompts/tools.ts";
+import { askOnlyTests, readPackageRequest } from "../../../core/prompts/code.ts";
+import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../../core/run/early-solutions.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
@@ -90,6 +90,10 @@ export async function codeAssignment(
     ...(solvesWholeIssue(run, index) && { subject: issueOf(run) }),
     effort: isLargeUnit(unit) || withTests ? 1 : 2 / 3,
     ...tries,
+    check(reply: HandedAnswer) {
+      const answer = readPackageRequest(reply.body);
+      return answer ? { answer } : tries.check(reply);
+    },
   };
   const tools = reuseTool(task, shown, assignment);
   return asModuleAssignment(withSummary({ ...assignment, ...tools }, context), context);

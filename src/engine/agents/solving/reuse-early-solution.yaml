@@ -2,4 +2,4 @@
 
 earlySolution: >-
   Your draft was written for the whole issue, before all of this was known. It is not in the code:
-  take from it what fits.
+  take from it what fits, and nothing that a new package can do.
