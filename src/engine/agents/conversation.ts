@@ -420,7 +420,7 @@ async function useTools(uses: readonly ToolUse[], talk: Conversation) {
   const isLast = progress.repliesLeft === 1;
   if (!answer && isLast) return { results: [], checked: await withoutAnswer(talk) };
   const used = digest(JSON.stringify([others, draft.edits()]));
-  const charsMax = Math.max(1000, Math.floor((talk.free * 0.7) / Math.max(1, others.length)));
+  const charsMax = Math.max(500, Math.floor((talk.free * 0.7) / Math.max(1, others.length)));
   const results = [...(progress.results ?? [])];
   let hasFailed = false;
   for (const use of progress.results ? [] : others) {
