@@ -21,10 +21,9 @@ codeRules: >-
   If a check of your answer fails, you get its output and can correct your edits.
 
 packagesRule: >-
-  Import no package that the repository neither lists nor imports, even if it is installed. Never
-  rebuild one either, such as the reader of a file format. If a maintainer would add a package for
-  this work, and none has refused it, stop at once and answer with only this line:
-  `needs package: its name, and why`. The work starts again once it is installed.
+  Import no package that the repository neither lists nor imports, even if it is installed, and never
+  rebuild one. If you need one that no maintainer has refused, stop at once and answer only
+  `needs package: name, why`.
 
 noTests: >-
   Change no test, even if the issue asks for tests: others write them.
