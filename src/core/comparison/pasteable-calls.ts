@@ -130,6 +130,15 @@ export function explainsItself(call: CallWithSetup & { readonly result: string }
   return setupFor(input, setup.join("\n")).every((one) => /^import |\brequire\(/u.test(one));
 }
 
+/** Whether code calls a function that only its script defines. Named data can be guessed. */
+export function callsHelper(code: string, setup: readonly string[] = []): boolean {
+  const helpers = statementsOf(setup.join("\n"))
+    .filter(({ text }) => !/^import |^[^=]*= *require\(|^(?:await )?[\w$]+[.[]/u.test(text))
+    .flatMap(({ names }) => names);
+  const called: readonly string[] = maskStrings(code).match(/(?<![\w$.])[\w$]+(?=\()/gu) ?? [];
+  return helpers.some((name) => called.includes(name));
+}
+
 /** The same for labels that differ only in spacing, quotes, or the number of a repeat. */
 export const callKey = (label: string): string =>
   label
@@ -155,7 +164,7 @@ export const missingNameIn = (error: string): string | undefined =>
  * @param call with its set-up.
  */
 export function callsNewCode(call: string, today: string, diff: string): boolean {
-  if (/^does not compile|^throws .*(?:Cannot find module '\.|No module named)/u.test(today)) {
+  if (/^does not compile|Cannot find module '[./]|^throws .*No module named/u.test(today)) {
     const path = /(?:find module|module named) '([^']*)'/u.exec(today)?.[1];
     const module =
       path

@@ -123,6 +123,10 @@ export const unsteady = "(differs from run to run)";
 export const absentCodeResult =
   /find module|module named|is not a function|^does not compile|^\(the script/u;
 
+/** Paths begin at the top of the repository, because no reader knows the sandbox. */
+export const withoutSandboxPaths = (result: string): string =>
+  result.replace(/(?<=^|[\s("'`]|\\n)(?:file:\/\/)?\/w\/(?=[\w./@-]+\.\w)/gu, "");
+
 /** Whether a result is a value, so that callers may rely on it. */
 export const isWorkingResult = (result: string): boolean =>
   !/^(?:throws|panics|does not compile|HTTP 5\d\d\b)/u.test(result) &&

@@ -17,10 +17,8 @@ import { requirementsOf } from "../run/unit/terms.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import { code, exact, fitLines, neutral, prose, sentence } from "./markdown.ts";
-import { bulletList } from "./medium.ts";
+import { bulletList, clipResult } from "./medium.ts";
 import { capitalize, many } from "./numbers.ts";
-
-const cellWidth = 200;
 
 const headings = {
   asked: "As the issue asks",
@@ -60,7 +58,7 @@ export function changesMarkdown(view: Overview | null, charsMax: number): readon
 function tableOf(rows: readonly ChangedRow[], charsMax: number): string {
   if (rows.length === 0) return "";
   const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
-  const cell = (text: string, other: string) => code(clipAround(text, [other], cellWidth), 400);
+  const cell = (text: string, other: string) => code(clipResult(text, other), 400);
   const [isNew, isDisputed] = [rows.every(isNewCodeRow), !rows.every(isAccepted)];
   const names = [
     "call",

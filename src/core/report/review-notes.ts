@@ -7,9 +7,9 @@ import { commitsSection } from "../../features/editor/report.ts";
 import { descriptionOf } from "../../features/editor/run.ts";
 import { limitationsIn, openingOf } from "../../features/summary/report.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
-import { callKey, explainsItself } from "../comparison/pasteable-calls.ts";
-import { isWorkingResult, reportsError } from "../comparison/script-output.ts";
-import type { ChangedRow, Claim, Surprise } from "../election/examination.ts";
+import { callKey, explainsItself, type CallWithSetup } from "../comparison/pasteable-calls.ts";
+import { isWorkingResult, notReached, reportsError } from "../comparison/script-output.ts";
+import { claimLine, type ChangedRow, type Claim, type Surprise } from "../election/examination.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { digest } from "../kernel.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
@@ -86,6 +86,16 @@ function sortChangedCalls(run: Run, i?: number) {
   return { risky, unexplained, asked, added: view?.added ?? [] };
 }
 
+/** A script that cannot load on today's code shows nothing of what that code does. */
+function resultToday(row: ChangedRow): string | undefined {
+  const isUnloaded = row.today === notReached || /find module|module named/u.test(row.today);
+  return isUnloaded || isNewCodeRow(row) ? undefined : row.today;
+}
+
+/** The description shows no script, so it leaves a call that needs one to the full evidence. */
+const standsAlone = (call: CallWithSetup): boolean =>
+  !call.setup?.[0] || explainsItself({ ...call, result: "" });
+
 const factKey = (text: string): string => digest(text).slice(0, 8);
 
 const rareFaultsIn = (run: Run, i?: number): readonly string[] =>
@@ -100,8 +110,8 @@ export function factsIn(run: Run, i?: number): readonly Fact[] {
   const { unexplained, asked, added } = sortChangedCalls(run, i);
   const stated = (kind: Fact["kind"]) => (says: string) => ({ kind, key: factKey(says), says });
   const compared = (kind: Fact["kind"]) => (row: ChangedRow) => {
-    const { input, setup = [], today, after } = row;
-    const call = { input, setup, after, ...(!isNewCodeRow(row) && { before: today }) };
+    const [{ input, setup = [], after }, before] = [row, resultToday(row)];
+    const call = { input, setup, after, ...(before !== undefined && { before }) };
     return { kind, key: factKey(input), says: "", call };
   };
   return [
@@ -190,14 +200,18 @@ export const evidenceName = (run: Run, i?: number): string =>
   examinedIn(run, i).faults[0] ? "Corrected faults and full evidence" : "Full evidence";
 
 const rowSentence = (medium: Medium, row: ChangedRow): string =>
-  callSentence(medium, { ...row, result: row.after }, isNewCodeRow(row) ? undefined : row.today);
+  callSentence(medium, { ...row, result: row.after }, resultToday(row));
 
 /** Quorum prints these itself, because they hold the gate. */
 export function objectionsIn(run: Run, i: number | undefined, medium: Medium): readonly string[] {
   const { disputed = [], objections = [] } = overviewOf(run, i) ?? {};
+  const obscure = winnersIn(run, i)
+    .flatMap((won) => won.examined?.dismissed ?? [])
+    .filter(({ call }) => call && !standsAlone(call));
+  const readable = (line: string) => obscure.find((one) => claimLine(one) === line)?.says ?? line;
   return [
     ...disputed.map((row) => `${rowSentence(medium, row)} ${sentenceIn(medium, objectionTo(row))}`),
-    ...objections.map((text) => sentenceIn(medium, capitalize(text))),
+    ...objections.map((text) => sentenceIn(medium, capitalize(readable(text)))),
   ];
 }
 
@@ -214,7 +228,7 @@ function callerItems(
   medium: Medium,
   isUntold?: (text: string) => boolean,
 ) {
-  const { surprises, decisions, remote } = examinedIn(run, i);
+  const surprises = surprisesIn(run, i);
   const { risky, unexplained, asked } = sortChangedCalls(run, i);
   const isPlain = (row: ChangedRow) =>
     [row.today, row.after].every((result) => explainsItself({ ...row, result }));
@@ -222,9 +236,13 @@ function callerItems(
   const examples = asked.filter(
     (row) => !isUntold && isPlain(row) && isWorkingResult(row.today) && !reportsError(row.today),
   );
-  const shown = pickVariedRows(unexplained.filter(isOpen), unexplainedMax);
-  const left = isUntold && !shown[0] ? 0 : risky.filter(isOpen).length - shown.length;
-  const claims = [...decisions.filter((one) => !one.isOutdated), ...remote];
+  const open = unexplained.filter(isOpen);
+  const shown = pickVariedRows(open.filter(standsAlone), unexplainedMax);
+  const left = isUntold && !open[0] ? 0 : risky.filter(isOpen).length - shown.length;
+  const rest =
+    shown[0] || !open[0]
+      ? `${many(left, "more call")} of this kind`
+      : `${many(left, "call")} with a new error, or a new result that the issue does not ask for`;
   return [
     ...surprises
       .filter(({ says }) => isUntold?.(says) ?? true)
@@ -236,11 +254,10 @@ function callerItems(
         return sentenceIn(medium, says) + (isShown ? ` ${callSentence(medium, call, before)}` : "");
       }),
     ...shown.map((row) => {
-      const claim = isPlain(row) ? undefined : claims.find((one) => isAbout(one, row));
-      const text = claim ? sentenceIn(medium, claim.says) : rowSentence(medium, row);
+      const text = rowSentence(medium, row);
       return row.kind === "also" ? `${text} The issue does not ask for this.` : text;
     }),
-    ...(left > 0 ? [`The full evidence has ${many(left, "more call")} of this kind.`] : []),
+    ...(left > 0 ? [`The full evidence has ${rest}.`] : []),
     ...pickVariedRows(examples, Math.max(0, examplesMax - surprises.length - shown.length)).map(
       (row) => rowSentence(medium, row),
     ),

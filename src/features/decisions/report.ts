@@ -1,5 +1,5 @@
 // The decisions of a change as people read them: a sentence each, and their other readings.
-import { explainsItself } from "../../core/comparison/pasteable-calls.ts";
+import { callsHelper, explainsItself } from "../../core/comparison/pasteable-calls.ts";
 import { decisionsMax, readingsOf } from "../../core/election/examination.ts";
 import { fitLines } from "../../core/report/markdown.ts";
 import {
@@ -57,6 +57,7 @@ function statementOf(run: Run, decision: ListedDecision, i: number, medium: Medi
   const isShown =
     call &&
     i < decisionsMax &&
+    !callsHelper(call.input, call.setup) &&
     (isCited ||
       (call.input.length <= callCharsMax &&
         explainsItself(call) &&

@@ -89,11 +89,12 @@ export const describerQuestion = (
 /** Null where nothing is wrong. */
 export function describerFeedback(flaws: Flaws, words: number, wordsMax: number) {
   const named = (numbers: readonly number[]) => numbers.map((number) => `F${number}`).join(", ");
-  const { missing, repeated, unknown, hasOwnTable } = flaws;
+  const { missing, repeated, unknown, obscure, hasOwnTable } = flaws;
   const problems = [
     missing[0] && prompts("missing", { facts: named(missing) }),
     repeated[0] && prompts("repeated", { facts: named(repeated) }),
     unknown[0] && prompts("unknown", { facts: named(unknown) }),
+    obscure[0] && prompts("obscure", { facts: named(obscure) }),
     hasOwnTable && prompts("ownTable"),
     words > wordsMax && prompts("tooLong", { words, wordsMax }),
   ].filter(Boolean);

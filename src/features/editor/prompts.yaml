@@ -45,8 +45,10 @@ describe: >-
   have one cause get one sentence. Use the other facts only where they help.
 
   State no result of a call yourself, neither in the text nor in a comment of a code block. To show
-  one, write a line `row F3: ` and that call as a user would write it, short but complete. Quorum
-  makes a table of such lines, with the results that it has seen.
+  one, write a line `row F3: ` and that call as a user would write it, short but complete. Readers
+  do not see what the calls rely on, so where a call needs a helper, say in words what the user does.
+  Quorum makes a table of such lines, with the results that it has seen. Show only results that a
+  reader understands at a glance.
 
 describeForm: |-
   Markdown between the lines <overview> and </overview>, of at most {{words}} words with the rows and their results. A small fix needs half of that, and no headings.
@@ -58,6 +60,7 @@ describeForm: |-
 missing: "Your text does not tell {{facts}}."
 repeated: "It tells {{facts}} more than once."
 unknown: "There is no fact {{facts}}."
+obscure: "The rows of {{facts}} were dropped, because readers do not know their helpers. Say in words what the user does."
 ownTable: "Its table was dropped. Use lines that begin with `row`."
 tooLong: "With its rows it has {{words}} words, and {{wordsMax}} are the most. Leave a topic out, and keep whole sentences."
 describeAgain: Answer again with the whole description.

@@ -1,10 +1,10 @@
 // What people read of the editor's work: its description, and the series of commits.
-import { onGitHub, type Medium } from "../../core/report/medium.ts";
+import { explainsItself, isCode } from "../../core/comparison/pasteable-calls.ts";
+import { clipResult, onGitHub, type Medium } from "../../core/report/medium.ts";
 import { capitalize } from "../../core/report/numbers.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
-import { clipAround } from "../../core/text/clip.ts";
 import type { ResultRow, Text } from "./model/description.ts";
 import type { Series } from "./model/series.ts";
 import { descriptionOf, firstPushSinceWork } from "./run.ts";
@@ -28,10 +28,12 @@ export function commitsSection(run: Run, i: number | undefined, medium: Medium):
 }
 
 function tableOf(rows: readonly ResultRow[], medium: Medium): string {
-  const cell = (text: string, other = "") => medium.code(clipAround(text, [other], 80), 200);
+  const cell = (text: string, other = "") => medium.code(clipResult(text, other, 80), 200);
+  const isCall = (input: string) =>
+    !input.includes("`") && (isCode(input) || explainsItself({ input, result: "" }));
   const hasBefore = rows.some(({ before }) => before !== undefined);
   const lines = rows.map(({ label, before, after }) => [
-    label.includes("`") ? medium.prose(label, 200) : medium.code(label, 200),
+    isCall(label) ? medium.code(label, 200) : medium.prose(label, 200),
     ...(hasBefore ? [before === undefined ? "–" : cell(before, after)] : []),
     cell(after, before),
   ]);

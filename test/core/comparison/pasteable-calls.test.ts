@@ -101,6 +101,7 @@ it.each([
   ["new Table().omit(1)", "throws TypeError: (intermediate value).omit is not a function", true],
   ["Lib.omit(1)", "throws NoMethodError: undefined method `omit' for Lib:Module", true],
   ["f(1)", "throws Error: Cannot find module './src/pick.js'", true],
+  ["f(1)", "throws Error: Cannot find module '/w/src/pick.js' imported from /w/p.mjs", true],
   ["f(1)", "throws Error: Cannot find module './src/mistyped.js'", false],
   ['f("omit")', "throws TypeError: cell.omit is not a function", false],
   ["f(None).strip()", "throws AttributeError: 'NoneType' object has no attribute 'strip'", false],

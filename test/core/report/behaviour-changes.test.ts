@@ -1,16 +1,17 @@
 // What changes for callers: sentences in the pull request, and every call in the full evidence.
 import { expect, it } from "vitest";
 import * as story from "./story.ts";
+import { claimLine } from "../../../src/core/election/examination.ts";
 import type { ChangedRow, Winner } from "../../../src/core/election/outcome.ts";
 import { gateCheck } from "../../../src/core/pull-request/report.ts";
 import { allChangesText, overviewOf } from "../../../src/core/report/behaviour-changes.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { onGitHub } from "../../../src/core/report/medium.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
-import { reviewNotes, reviewNotesText } from "../../../src/core/report/review-notes.ts";
+import { factsIn, reviewNotes, reviewNotesText } from "../../../src/core/report/review-notes.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
-import { decision, fault } from "../run/answers.ts";
+import { claim, decision, fault } from "../run/answers.ts";
 
 /** A run whose units are elected with these winners. */
 function won(...winners: readonly Partial<Winner>[]): Run {
@@ -191,6 +192,35 @@ it("shows helpers once and whole, and only in the full evidence", () => {
   });
   expect(fullEvidence(run).split(helper)).toHaveLength(2);
   expect(markdown(run) + text(run)).not.toContain("put");
+});
+
+it("warns of a call that needs a helper, without showing it", () => {
+  const call = {
+    input: "steps(2)",
+    setup: ["const steps = (n) => f(n);"],
+    script: "",
+    result: "0",
+  };
+  const objection = { ...claim("It counts no steps."), call, should: "2", isRegression: true };
+  const examined = { isComplete: true, isVotedOn: true, faults: [], remote: [], decisions: [] };
+  const shown = markdown(
+    won({
+      changed: [{ ...row("steps(3)", "3", "throws TypeError"), setup: call.setup }],
+      objections: [claimLine(objection)],
+      examined: { ...examined, probes: [], dismissed: [objection] },
+    }),
+  );
+  expect(shown).toMatch(/- It counts no steps\.\n[^]*has 1 call with a new error/u);
+  expect(shown).not.toContain("steps(");
+});
+
+it("takes a script that cannot load for no result of today, and shows no path of the sandbox", () => {
+  const run = won(
+    { changed: [row("f()", "throws Error: Cannot find module '/w/a.js'", "2")] },
+    { changed: [] },
+  );
+  expect(factsIn(run).map(({ call }) => call)).toEqual([{ input: "f()", setup: [], after: "2" }]);
+  expect(fullEvidence(run)).toContain("module 'a.js'");
 });
 
 it("lists a call once, however scripts spell it", () => {

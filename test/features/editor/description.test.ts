@@ -18,7 +18,7 @@ const facts: readonly Fact[] = [
 ];
 const read = (answer: string) => readDescription(answer, facts);
 const shown = (answer: string): string => descriptionText(read(answer).text, onGitHub);
-const noFlaws = { missing: [], repeated: [], unknown: [], hasOwnTable: false };
+const noFlaws = { missing: [], repeated: [], unknown: [], obscure: [], hasOwnTable: false };
 
 it("shows the editor each helper of the calls once", () => {
   const { sections } = describerQuestion([], [...facts, ...facts], 100);
@@ -40,6 +40,7 @@ it.each([
   ["It changes [F1].\ncovered: F2, F3", {}],
   ["It is limited [F2].\ncovered: F1", { missing: [1] }],
   ["It is limited [F2].\nrow F1: `f(1)`", {}],
+  ["It is limited [F2].\nrow F1: `run(1)`", { missing: [1], obscure: [1] }],
   ["It reads `list[F1]` [F2].\n```\nlist[F1]\n```", { missing: [1] }],
 ])("finds the flaws of %j", (answer, flaws) => {
   expect(read(answer).flaws).toEqual({ ...noFlaws, ...flaws });
@@ -61,6 +62,10 @@ it("fills a table with the results that Quorum has seen", () => {
       "Last.",
     ].join("\n"),
   );
+});
+
+it("shows words in place of a call that needs a helper", () => {
+  expect(shown("row F1: run(1)\nrow F1: Open it twice")).toMatch(/--- \|\n\| Open it twice \|.*$/u);
 });
 
 it("drops a table of the editor's own", () => {

@@ -1,5 +1,10 @@
 // How a check and a vote show faults, decisions and a branch with corrections.
-import { absentCodeResult, isSlip, notReached } from "../../../core/comparison/script-output.ts";
+import {
+  absentCodeResult,
+  isSlip,
+  notReached,
+  withoutSandboxPaths,
+} from "../../../core/comparison/script-output.ts";
 import { fenced, flat, folded, prose } from "../../../core/report/markdown.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { shellWord } from "../../../languages/manifests.ts";
@@ -7,10 +12,7 @@ import type { CheckDecision, CheckFault, Fix, ShownClaim } from "../model.ts";
 
 /** Every line of a result stands below its first, and paths start at the top of the repository. */
 export const labelled = (label: string, result: string): string =>
-  label +
-  result
-    .replace(/(?<=^|[\s("'`]|\\n)(?:file:\/\/)?\/w\/(?=[\w./@-]+\.\w)/gu, "")
-    .replaceAll("\n", `\n${" ".repeat(label.length)}`);
+  label + withoutSandboxPaths(result).replaceAll("\n", `\n${" ".repeat(label.length)}`);
 
 /** The lines to paste, and what they give. Code that is new has no earlier result worth showing. */
 function claimProof(claim: ShownClaim & { readonly should?: string }): string {

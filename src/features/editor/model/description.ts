@@ -1,5 +1,5 @@
 // The editor's description, which cites numbered facts. Quorum checks it by those numbers.
-import { explainsItself } from "../../../core/comparison/pasteable-calls.ts";
+import { callsHelper, explainsItself } from "../../../core/comparison/pasteable-calls.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 
@@ -65,7 +65,12 @@ function markCodeLines(text: string) {
 
 /** Takes the citations out. A table of the editor's own is dropped: Quorum has not run it. */
 export function readDescription(answer: string, facts: readonly Fact[]) {
-  const [cited, shown, covered]: [number[], number[], number[]] = [[], [], []];
+  const [cited, shown, obscure, covered]: [number[], number[], number[], number[]] = [
+    [],
+    [],
+    [],
+    [],
+  ];
   const lines: (string | ResultRow)[] = [];
   let hasOwnTable = false;
   for (const { line, isCode } of markCodeLines(clipText(answer, charsMax))) {
@@ -76,9 +81,11 @@ export function readDescription(answer: string, facts: readonly Fact[]) {
     else if (line.trim().startsWith("|")) hasOwnTable = true;
     else if (number === undefined) lines.push(withoutCitations(line, cited));
     else if ("after" in results && shown.length < rowsMax && !shown.includes(Number(number))) {
-      shown.push(Number(number));
       const isShown = explainsItself({ input, setup, result: "" }) && !input.includes("`");
-      lines.push({ label: isShown ? input : withoutCitations(label, []), ...results });
+      const isObscure = !isShown && callsHelper(label.replaceAll("`", ""), setup);
+      (isObscure ? obscure : shown).push(Number(number));
+      if (!isObscure)
+        lines.push({ label: isShown ? input : withoutCitations(label, []), ...results });
     }
   }
   // A change for today's callers must stand in the text, as a decision may be folded.
@@ -89,6 +96,7 @@ export function readDescription(answer: string, facts: readonly Fact[]) {
     missing: facts.flatMap((fact, at) => (isNeeded(fact) && !isTold(fact, at) ? at + 1 : [])),
     repeated: [...new Set(cited.filter((number, at) => cited.indexOf(number) < at))],
     unknown: [...new Set(cited.filter((number) => !facts[number - 1]))],
+    obscure,
     hasOwnTable,
   };
   const told = facts.filter(isTold).map(({ key }) => key);
