@@ -130,6 +130,13 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play(60 * minute);
     return one;
   },
+  async "described-with-asides"() {
+    const one = describing([
+      "<overview>\nDays are refused [F1].\nsame: F1\nkeep: none\n</overview>",
+    ]);
+    await one.play(60 * minute);
+    return one;
+  },
   "own-tests": () =>
     played({
       plan: diamond,

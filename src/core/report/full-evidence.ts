@@ -4,13 +4,14 @@ import { contractsMarkdown } from "../../features/contracts/report.ts";
 import { documentationLines } from "../../features/conventions/report.ts";
 import { costMarkdown } from "../../features/cost-estimate/report.ts";
 import { decisionEvidence } from "../../features/decisions/report.ts";
+import { descriptionOf } from "../../features/editor/run.ts";
 import { isDecidedByProver } from "../../features/proofs/run.ts";
 import { riskLine } from "../../features/risk/report.ts";
 import { coverageMarkdown } from "../../features/specification/report.ts";
 import { limitationsIn } from "../../features/summary/report.ts";
 import { wholeSetupFor } from "../comparison/pasteable-calls.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
-import type { Call, Claim, Fault } from "../election/examination.ts";
+import type { Call, Claim, Fault, Lead } from "../election/examination.ts";
 import { shortSha } from "../kernel.ts";
 import { hasBecomeReady, isAmendment, isSingle } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
@@ -24,7 +25,7 @@ import { baseTestBlocks, evidenceLines, partLines } from "./evidence.ts";
 import { code, fenced, fitBlocks, fitLines, sentence } from "./markdown.ts";
 import { bulletList, callSentence, onGitHub } from "./medium.ts";
 import { many, scoreText } from "./numbers.ts";
-import { examinedIn } from "./review-notes.ts";
+import { examinedIn, groupByCause } from "./review-notes.ts";
 import { winnersIn } from "./tested.ts";
 import { reviewTable } from "./unit-table.ts";
 
@@ -35,9 +36,13 @@ import { reviewTable } from "./unit-table.ts";
 export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string {
   const scope = isSingle(run) ? undefined : unit;
   const only = isSingle(run) ? 0 : unit;
-  const { surprises, faults, remote, old, minor } = examinedIn(run, scope);
+  const { surprises, tasks, faults, remote, old, minor } = examinedIn(run, scope);
   const share = bytesMax / 8;
   const limits = limitationsIn(run, scope).map((text) => sentence(text, 400));
+  const leadList = (all: readonly Lead[]) => {
+    const lines = groupByCause(all, descriptionOf(run, scope)).map(({ leads }) => claimText(leads));
+    return bulletList(lines, share);
+  };
   const sections: readonly (readonly [string, readonly string[]])[] = [
     ["How it was checked", checkBlocks(run, scope, only)],
     [
@@ -50,9 +55,10 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
       "What changes for callers",
       [claimList(surprises, share), ...changesMarkdown(overviewOf(run, scope), share)],
     ],
+    ["What was tried as a user", [claimList(tasks, share)]],
     ["Faults found and corrected", [claimList(faults, share)]],
-    ["Rare faults, not corrected", [claimList(remote, share)]],
-    ["Bugs that the base has too", [claimList(old, share)]],
+    ["Rare faults, not corrected", [leadList(remote)]],
+    ["Bugs that the base has too", [leadList(old)]],
     ["What these calls rely on", [helperBlock(run, scope)]],
     ["Requirements", requirementBlocks(run, only, share)],
     ["Coverage of the specification", scope === undefined ? coverageMarkdown(run, 3 * share) : []],
@@ -66,12 +72,17 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
   return fitBlocks([...(isPushedTo ? [note] : []), ...blocks], bytesMax).join("\n\n");
 }
 
-const claimList = (claims: readonly (Claim & Partial<Fault>)[], charsMax: number): string =>
+/** Claims of one cause share the sentence of the first. */
+function claimText(claims: readonly (Claim & Partial<Fault>)[]): string {
+  const calls = claims.flatMap(({ call, before }) =>
+    call ? callSentence(onGitHub, call, before) : [],
+  );
+  return `${sentence(claims[0]?.says ?? "", 400)} ${calls.join(" ") || "(Read, not run.)"}`;
+}
+
+const claimList = (claims: readonly Claim[], charsMax: number): string =>
   bulletList(
-    claims.map(({ says, call, before }) => {
-      const shown = call ? callSentence(onGitHub, call, before) : "(Read, not run.)";
-      return `${sentence(says, 400)} ${shown}`;
-    }),
+    claims.map((one) => claimText([one])),
     charsMax,
   );
 

@@ -2,20 +2,26 @@
 // terminal show these notes; the calls behind them are in `full-evidence.ts`.
 import { decisionsSection } from "../../features/decisions/report.ts";
 import { listedDecisions } from "../../features/decisions/run/listed.ts";
-import type { Fact } from "../../features/editor/model/description.ts";
+import type { Fact, Text } from "../../features/editor/model/description.ts";
 import { commitsSection } from "../../features/editor/report.ts";
 import { descriptionOf } from "../../features/editor/run.ts";
 import { limitationsIn, openingOf } from "../../features/summary/report.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
 import { callKey, explainsItself, type CallWithSetup } from "../comparison/pasteable-calls.ts";
 import { isWorkingResult, notReached, reportsError } from "../comparison/script-output.ts";
-import { claimLine, type ChangedRow, type Claim, type Surprise } from "../election/examination.ts";
+import {
+  claimLine,
+  type ChangedRow,
+  type Claim,
+  type Lead,
+  type Surprise,
+} from "../election/examination.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { digest } from "../kernel.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
-import { distinctSentences } from "../text/sentences.ts";
+import { wordsOf } from "../text/sentences.ts";
 import { isNewCodeRow, objectionTo, overviewOf, pickVariedRows } from "./behaviour-changes.ts";
 import {
   bulletList,
@@ -33,11 +39,14 @@ import { testedSentences, untestedSentences, winnersIn } from "./tested.ts";
 /** What examiners and voters found in unit `i`, or in the whole run. */
 export function examinedIn(run: Run, i?: number) {
   const all = winnersIn(run, i).flatMap((won) => won.examined ?? []);
-  const left = all.flatMap((one) => one.remote);
+  const left = all
+    .flatMap((one) => one.remote)
+    .map((one) => (one.isMarked ? { ...one, says: `Unconfirmed: ${one.says}` } : one));
   const { old = [], remote = [] } = Object.groupBy(left, (one) => (one.isOld ? "old" : "remote"));
   return {
     decisions: listedDecisions(run, i),
     surprises: surprisesIn(run, i),
+    tasks: tasksIn(run, i),
     faults: all.flatMap((one) => one.faults),
     remote,
     old,
@@ -57,7 +66,16 @@ export function surprisesIn(run: Run, i?: number): readonly Surprise[] {
     .filter((one) => !undoing.some((row) => isAbout(one, row) && row.after === one.before));
 }
 
-const isAbout = ({ call }: Claim, { input }: ChangedRow): boolean =>
+/** What voters did as users, unless a later unit has changed its result. */
+const tasksIn = (run: Run, i?: number): readonly Claim[] =>
+  winnersIn(run, i).flatMap((won, n, all) => {
+    const later = all.slice(n + 1).flatMap(({ changed }) => changed);
+    return (won.examined?.tasks ?? []).filter(
+      (task) => !later.some((row) => isAbout(task, row) && row.after !== task.call?.result),
+    );
+  });
+
+const isAbout = ({ call }: Claim, { input }: CallWithSetup): boolean =>
   call !== null && callKey(call.input) === callKey(input);
 
 export function unfoldedWordsMax(run: Run, i?: number): number {
@@ -66,9 +84,9 @@ export function unfoldedWordsMax(run: Run, i?: number): number {
   return isSmall && (i !== undefined || !run.units.some(({ child }) => child)) ? 200 : 350;
 }
 
-/** The compared calls whose results change, sorted by what that means for today's callers. */
+/** The calls whose results change, sorted by what that means for today's callers. */
 function sortChangedCalls(run: Run, i?: number) {
-  const [view, surprises] = [overviewOf(run, i), surprisesIn(run, i)];
+  const [view, { surprises, tasks, faults, remote }] = [overviewOf(run, i), examinedIn(run, i)];
   const rows = (view?.changed ?? [])
     // A backlog's own calls are those that answers have changed, and its decisions say that.
     .filter(({ kind }) => !run.started.backlog || kind === "also")
@@ -83,7 +101,18 @@ function sortChangedCalls(run: Run, i?: number) {
   const unexplained = risky.filter(
     ({ after }) => isWorkingResult(after) || !surprises.some(({ call }) => call?.result === after),
   );
-  return { risky, unexplained, asked, added: view?.added ?? [] };
+  // A rare input is no example, whether its fault is corrected or not.
+  const rare = [...faults.filter(({ isRare }) => isRare), ...remote];
+  const isTypical = (call: CallWithSetup) => !rare.some((one) => isAbout(one, call));
+  const done = tasks.filter(({ call }) => call && isTypical(call));
+  return {
+    risky,
+    unexplained,
+    tasks: done,
+    asked: asked.filter(isTypical),
+    // The calls of new code are mostly edge cases, so the tasks replace them.
+    added: done[0] ? [] : (view?.added ?? []).filter(isTypical),
+  };
 }
 
 /** A script that cannot load on today's code shows nothing of what that code does. */
@@ -98,32 +127,45 @@ const standsAlone = (call: CallWithSetup): boolean =>
 
 const factKey = (text: string): string => digest(text).slice(0, 8);
 
-const rareFaultsIn = (run: Run, i?: number): readonly string[] =>
-  distinctSentences(
-    examinedIn(run, i).remote.map(({ says, isMarked }) =>
-      isMarked ? `Unconfirmed: ${says}` : says,
-    ),
-  );
+/** Rare faults or old bugs, by their cause. The first of a group has the clearest sentence. */
+export function groupByCause(leads: readonly Lead[], description: Text | undefined) {
+  const keyOf = (lead: Lead) => factKey(lead.says);
+  const keysOf = (lead: Lead) => description?.same?.find((keys) => keys.includes(keyOf(lead)));
+  const causes = Map.groupBy(leads, (lead) => keysOf(lead) ?? wordsOf(lead.says));
+  return [...causes].map(([cause, group]) => {
+    const keys = typeof cause === "string" ? group.map(keyOf) : cause;
+    const place = (lead: Lead) => keys.indexOf(keyOf(lead));
+    return { keys, leads: group.toSorted((a, b) => place(a) - place(b)) };
+  });
+}
 
 /** What the editor gets. The calls that only help are limited, as each costs tokens. */
 export function factsIn(run: Run, i?: number): readonly Fact[] {
-  const { unexplained, asked, added } = sortChangedCalls(run, i);
+  const { unexplained, tasks, asked, added } = sortChangedCalls(run, i);
+  const { surprises, remote, old } = examinedIn(run, i);
+  const view = overviewOf(run, i);
+  const todayOf = (claim: Claim) => {
+    const row = view?.changed.find((one) => isAbout(claim, one));
+    return row && resultToday(row);
+  };
   const stated = (kind: Fact["kind"]) => (says: string) => ({ kind, key: factKey(says), says });
+  const claimed = (kind: Fact["kind"], lead: Lead, before = todayOf(lead)): Fact => {
+    const { input = "", setup = [], result: after = "" } = lead.call ?? {};
+    const call = { input, setup, after, ...(before !== undefined && { before }) };
+    return { ...stated(kind)(lead.says), ...(lead.call && { call }) };
+  };
   const compared = (kind: Fact["kind"]) => (row: ChangedRow) => {
     const [{ input, setup = [], after }, before] = [row, resultToday(row)];
     const call = { input, setup, after, ...(before !== undefined && { before }) };
     return { kind, key: factKey(input), says: "", call };
   };
   return [
-    ...surprisesIn(run, i).map(({ says, call, before }) => ({
-      ...stated("change")(says),
-      ...(call && {
-        call: { input: call.input, setup: call.setup ?? [], before, after: call.result },
-      }),
-    })),
+    ...surprises.map((one) => claimed("change", one, one.before)),
     ...pickVariedRows(unexplained, 20).map(compared("change")),
-    ...[...limitationsIn(run, i), ...(overviewOf(run, i)?.choices ?? [])].map(stated("limit")),
-    ...rareFaultsIn(run, i).map(stated("rare")),
+    ...[...limitationsIn(run, i), ...(view?.choices ?? [])].map(stated("limit")),
+    ...tasks.slice(0, 10).map((one, n) => claimed(n === 0 ? "example" : "task", one)),
+    ...remote.map((one) => claimed("rare", one)),
+    ...old.map((one) => claimed("old", one, one.call?.result)),
     ...[...pickVariedRows(asked, 50), ...pickVariedRows(added, 15)].map(compared("call")),
   ];
 }
@@ -138,14 +180,12 @@ export function reviewNotes(
   medium: Medium,
   beside: readonly string[],
 ) {
-  const told = descriptionOf(run, i)?.told;
+  const description = descriptionOf(run, i);
+  const told = description?.told;
   const isUntold = (text: string): boolean => !told?.includes(factKey(text));
   const untold = (texts: readonly string[] = []) =>
     texts.filter(isUntold).map((one) => sentenceIn(medium, one));
-  const rare = untold(rareFaultsIn(run, i));
-  const old = untold(distinctSentences(examinedIn(run, i).old.map(({ says }) => says)));
-  const folded = (items: readonly string[], noun: string, rest: string) =>
-    items[0] ? [medium.folded(`${many(items.length, noun)} ${rest}`, bulletList(items, 1500))] : [];
+  const [example] = sortChangedCalls(run, i).tasks;
   const before = [
     ...listSection(medium, "⚠️ Check these first", objectionsIn(run, i, medium)),
     ...listSection(
@@ -153,6 +193,9 @@ export function reviewNotes(
       "What changes for callers",
       callerItems(run, i, medium, told && isUntold),
     ),
+    ...(example && isUntold(example.says)
+      ? [medium.section("Example", claimSentence(medium, example))]
+      : []),
   ];
   const after = [
     ...listSection(
@@ -166,12 +209,40 @@ export function reviewNotes(
       ...untestedSentences(run, i, medium),
     ]),
     ...commitsSection(run, i, medium),
-    ...folded(rare, "rare fault", "not corrected"),
-    ...folded(old, "bug", "that the base has too"),
+    ...asideBlocks(examinedIn(run, i), description, medium),
   ];
   const wordsLeft =
     unfoldedWordsMax(run, i) - countUnfoldedWords([...beside, ...before, ...after].join("\n"));
   return [...before, ...decisionsSection(run, i, medium, wordsLeft), ...after];
+}
+
+const asidesMax = 3;
+
+/** Only the few that the editor has kept. The patch's own faults are at least counted. */
+function asideBlocks(
+  { remote, old }: Record<"remote" | "old", readonly Lead[]>,
+  description: Text | undefined,
+  medium: Medium,
+) {
+  const { told = [], kept } = description ?? {};
+  const list = (all: readonly Lead[]) => {
+    const causes = groupByCause(all, description).filter(({ keys }) =>
+      keys.every((key) => !told.includes(key)),
+    );
+    const items = causes
+      .filter(({ keys }) => kept?.some((key) => keys.includes(key)) ?? true)
+      .flatMap(({ leads: [first] }) => (first ? sentenceIn(medium, first.says) : []))
+      .slice(0, asidesMax);
+    const left = causes.length - items.length;
+    const more = `The full evidence lists ${items[0] ? `${left} more` : left > 1 ? "them" : "it"}.`;
+    const body = [bulletList(items), left > 0 ? more : ""].join("\n\n").trim();
+    return { count: causes.length, shown: items.length, body };
+  };
+  const [own, base] = [list(remote), list(old)];
+  return [
+    own.count > 0 && medium.folded(`${many(own.count, "rare fault")} not corrected`, own.body),
+    base.shown > 0 && medium.folded(`${many(base.shown, "bug")} that the base has too`, base.body),
+  ].filter((block) => block !== false);
 }
 
 /** A backlog names the issue of each limit, and folds all but the first of an issue. */
@@ -202,6 +273,16 @@ export const evidenceName = (run: Run, i?: number): string =>
 const rowSentence = (medium: Medium, row: ChangedRow): string =>
   callSentence(medium, { ...row, result: row.after }, resultToday(row));
 
+/** The call follows where it can be understood, and adds something. */
+function claimSentence(medium: Medium, { says, call, before }: Claim & { before?: string }) {
+  const results = [call?.result ?? "", before ?? []].flat();
+  const isShown =
+    call &&
+    results.every((result) => explainsItself({ ...call, result })) &&
+    !results.every((result) => statesResult(says, result));
+  return sentenceIn(medium, says) + (isShown ? ` ${callSentence(medium, call, before)}` : "");
+}
+
 /** Quorum prints these itself, because they hold the gate. */
 export function objectionsIn(run: Run, i: number | undefined, medium: Medium): readonly string[] {
   const { disputed = [], objections = [] } = overviewOf(run, i) ?? {};
@@ -229,12 +310,17 @@ function callerItems(
   isUntold?: (text: string) => boolean,
 ) {
   const surprises = surprisesIn(run, i);
-  const { risky, unexplained, asked } = sortChangedCalls(run, i);
+  const { risky, unexplained, tasks, asked } = sortChangedCalls(run, i);
   const isPlain = (row: ChangedRow) =>
     [row.today, row.after].every((result) => explainsItself({ ...row, result }));
   const isOpen = ({ input }: ChangedRow) => isUntold?.(input) ?? true;
   const examples = asked.filter(
-    (row) => !isUntold && isPlain(row) && isWorkingResult(row.today) && !reportsError(row.today),
+    (row) =>
+      !isUntold &&
+      !tasks[0] &&
+      isPlain(row) &&
+      isWorkingResult(row.today) &&
+      !reportsError(row.today),
   );
   const open = unexplained.filter(isOpen);
   const shown = pickVariedRows(open.filter(standsAlone), unexplainedMax);
@@ -246,13 +332,7 @@ function callerItems(
   return [
     ...surprises
       .filter(({ says }) => isUntold?.(says) ?? true)
-      .map(({ says, call, before }) => {
-        const isShown =
-          call &&
-          [call.result, before].every((result) => explainsItself({ ...call, result })) &&
-          ![call.result, before].every((result) => statesResult(says, result));
-        return sentenceIn(medium, says) + (isShown ? ` ${callSentence(medium, call, before)}` : "");
-      }),
+      .map((one) => claimSentence(medium, one)),
     ...shown.map((row) => {
       const text = rowSentence(medium, row);
       return row.kind === "also" ? `${text} The issue does not ask for this.` : text;

@@ -1,6 +1,7 @@
 // The questions to the editor, and how its commits are read.
 import { sharedSetupText } from "../../core/comparison/shared-setup.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
+import { clipResult } from "../../core/report/medium.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Fact, Flaws } from "./model/description.ts";
@@ -58,13 +59,17 @@ export function readCommits(answer: string): readonly PlannedCommit[] {
 const factNames = {
   change: "changes for today's callers",
   limit: "limit",
-  rare: "rare fault, not corrected",
+  example: "the most typical task of a user",
+  task: "task of a user",
+  rare: "rare fault or doubt",
+  old: "old bug",
   call: "call",
 } as const;
 
 function factLine({ kind, says, call }: Fact, at: number): string {
-  const before = call?.before === undefined ? "" : ` | before: ${clipText(call.before, 200)}`;
-  const ran = call && `${clipText(call.input, 400)}${before} | now: ${clipText(call.after, 200)}`;
+  const { input = "", before, after = "" } = call ?? {};
+  const past = before === undefined ? "" : ` | before: ${clipResult(before, after)}`;
+  const ran = call && `${clipText(input, 400)}${past} | now: ${clipResult(after, before)}`;
   const text = [says, ran].filter(Boolean).join(" Quorum ran: ");
   return `F${at + 1} (${factNames[kind]}): ${text.replace(/\s*\n\s*/gu, " ")}`;
 }
@@ -89,11 +94,12 @@ export const describerQuestion = (
 /** Null where nothing is wrong. */
 export function describerFeedback(flaws: Flaws, words: number, wordsMax: number) {
   const named = (numbers: readonly number[]) => numbers.map((number) => `F${number}`).join(", ");
-  const { missing, repeated, unknown, obscure, hasOwnTable } = flaws;
+  const { missing, repeated, unknown, unfolded, obscure, hasOwnTable } = flaws;
   const problems = [
     missing[0] && prompts("missing", { facts: named(missing) }),
     repeated[0] && prompts("repeated", { facts: named(repeated) }),
     unknown[0] && prompts("unknown", { facts: named(unknown) }),
+    unfolded[0] && prompts("unfolded", { facts: named(unfolded) }),
     obscure[0] && prompts("obscure", { facts: named(obscure) }),
     hasOwnTable && prompts("ownTable"),
     words > wordsMax && prompts("tooLong", { words, wordsMax }),

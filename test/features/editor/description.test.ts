@@ -18,11 +18,35 @@ const facts: readonly Fact[] = [
 ];
 const read = (answer: string) => readDescription(answer, facts);
 const shown = (answer: string): string => descriptionText(read(answer).text, onGitHub);
-const noFlaws = { missing: [], repeated: [], unknown: [], obscure: [], hasOwnTable: false };
+const noFlaws = {
+  missing: [],
+  repeated: [],
+  unknown: [],
+  unfolded: [],
+  obscure: [],
+  hasOwnTable: false,
+};
 
 it("shows the editor each helper of the calls once", () => {
   const { sections } = describerQuestion([], [...facts, ...facts], 100);
   expect(sections.at(-1)?.[1]).toBe("const run = (n) => f(n);");
+});
+
+it("shows the editor where today's result differs from the new one", () => {
+  const page = (middle: string) => `${"a".repeat(500)}${middle}${"z".repeat(500)}`;
+  const call = { input: "f()", setup: [], before: page("OLD"), after: page("NEW") };
+  const { sections } = describerQuestion([], [{ kind: "change", key: "", says: "", call }], 100);
+  expect(sections[0]?.[1]).toMatch(/before: .*OLD.* now: .*NEW/u);
+});
+
+it.each([
+  ["- **It breaks.** [F1]", "- **It breaks.**"],
+  ["- **Days break.** [F2]", "- Days break."],
+  ["- **Numbers break** in `f(**a, **b)` [F3]", "- Numbers break in `f(**a, **b)`"],
+  ["**All breaks.**", "All breaks."],
+  ["Keep: the F1 key.", "Keep: the F1 key."],
+])("leaves only a confirmed change in bold: %j", (answer, text) => {
+  expect(shown(answer)).toBe(text);
 });
 
 it("takes the citations out, and knows which facts are told", () => {
@@ -41,6 +65,7 @@ it.each([
   ["It is limited [F2].\ncovered: F1", { missing: [1] }],
   ["It is limited [F2].\nrow F1: `f(1)`", {}],
   ["It is limited [F2].\nrow F1: `run(1)`", { missing: [1], obscure: [1] }],
+  ["It changes [F1 F2].\n- Big numbers break [F3].", { unfolded: [3] }],
   ["It reads `list[F1]` [F2].\n```\nlist[F1]\n```", { missing: [1] }],
 ])("finds the flaws of %j", (answer, flaws) => {
   expect(read(answer).flaws).toEqual({ ...noFlaws, ...flaws });

@@ -81,6 +81,7 @@ function laterChanges(run: Run, i: number | undefined): string {
 function aboutWork(place: Workplace, i: number | undefined): readonly Section[] {
   const { run } = place;
   const { decisions, faults } = examinedIn(run, i);
+  const ordinary = faults.filter(({ isRare }) => !isRare);
   const earlier = latestDescriptionOf(run, i)?.parts.filter((one) => typeof one === "string");
   const later = earlier?.[0] && laterChanges(run, i);
   const work: readonly Section[] = later
@@ -99,7 +100,7 @@ function aboutWork(place: Workplace, i: number | undefined): readonly Section[] 
           clipText(text, sectionCharsMax),
         ]),
         ["the change, without its tests", diffText(winnersIn(run, i))],
-        ["corrected faults, which may explain some code", listOf(faults.map(({ says }) => says))],
+        ["corrected faults, which may explain some code", listOf(ordinary.map(({ says }) => says))],
       ];
   const printed = [
     ...objectionsIn(run, i, inTerminal),
