@@ -80,12 +80,16 @@ function describe(run: Run, opening: string, i?: number): string {
     forPrograms(i === undefined ? finalRecord(run) : unitRecord(run, i)),
   ];
   const summary = openingOf(run, scope, onGitHub);
-  const notes = reviewNotes(run, scope, onGitHub, [summary, ...above, ...below]);
-  const parts = [...above, ...notes, ...below].filter((part) => part !== "");
+  const partsBelow = (top: string) => {
+    const notes = reviewNotes(run, scope, onGitHub, [summary, ...above, ...below], top);
+    return [...above, ...notes, ...below].filter((part) => part !== "");
+  };
+  const whole = partsBelow("");
   const isReviewed = scope === undefined || !isOwnBranch(run.branch.name);
   const template = isReviewed
-    ? templateAbove(run, [...parts, summary], i, summary || undefined)
+    ? templateAbove(run, [...whole, summary], i, summary || undefined)
     : "";
+  const parts = template ? partsBelow(template) : whole;
   // A filled-in template may hold the summary already.
   const head = template.includes(summary) ? template : `${template}${summary}\n\n`;
   const note = describedCommitNote(run, scope);

@@ -173,12 +173,14 @@ export function factsIn(run: Run, i?: number): readonly Fact[] {
 /**
  * The notes on unit `i`, or on the whole run. They list the facts that the editor has not told.
  * @param beside the texts that are shown with them, and share their budget of words.
+ * @param template the filled-in template above them, which may name the tests already.
  */
 export function reviewNotes(
   run: Run,
   i: number | undefined,
   medium: Medium,
   beside: readonly string[],
+  template = "",
 ) {
   const description = descriptionOf(run, i);
   const told = description?.told;
@@ -205,7 +207,7 @@ export function reviewNotes(
     ),
     ...limitBlocks(run, limitationsIn(run, i).filter(isUntold), medium),
     ...listSection(medium, "Tests", [
-      ...testedSentences(run, i, medium),
+      ...testedSentences(run, i, medium).filter((one) => !template.includes(one)),
       ...untestedSentences(run, i, medium),
     ]),
     ...commitsSection(run, i, medium),

@@ -3,7 +3,9 @@
 import type { DocPart, DocsStatus } from "../../core/election/election.ts";
 import { regressionFlag } from "../../core/election/outcome.ts";
 import { code, fitLines, prose, sentence } from "../../core/report/markdown.ts";
+import { onGitHub } from "../../core/report/medium.ts";
 import { many } from "../../core/report/numbers.ts";
+import { testedSentences } from "../../core/report/tested.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
@@ -69,7 +71,7 @@ export function templateAbove(
 function fillPullTemplate(run: Run, reference: string, i?: number, summary?: string): string {
   const shown = factsShownBy(run, i);
   const text = templateFor(run, i);
-  const answers = answersOf(run, shown, summary);
+  const answers = answersOf(run, i, summary);
   const filled = new Set<Topic>();
   const sections = sectionsOf(text.replace(closing, "$1#…"));
   if (sections.every(({ heading }) => topicOf(heading) !== "description"))
@@ -137,7 +139,7 @@ export function sectionsNamedIn(
   i?: number,
 ): readonly string[] {
   const answers = {
-    ...answersOf(run, factsShownBy(run, i)),
+    ...answersOf(run, i),
     issue: `#${run.started.issue.number}`,
   };
   const sections = [...output.matchAll(namedHeading)].flatMap(([all, level = "##", name = all]) => {
@@ -182,23 +184,21 @@ const defuseMentions = (line: string): string =>
 
 function answersOf(
   run: Run,
-  shown: ShownFacts,
+  i: number | undefined,
   summary?: string,
 ): Record<Exclude<Topic, "issue">, string> {
   const list = (lines: readonly string[]): string => fitLines(lines, 2000).join("\n");
-  const { units, proofs } = shown;
+  const { units, proofs } = factsShownBy(run, i);
   const [only] = units.length === 1 ? units : [];
   const state = only && run.units[run.plan.units.indexOf(only)];
   const titles = list(units.map(({ title }) => `- ${prose(title, 120)}`));
-  const own = proofs.flatMap((proof) => proof.own).length;
-  const command = shown.command === "" ? "The tests" : code(shown.command);
-  const ran = `${command} ran in a sandbox, with ${many(own, "new test")} and no new failure.`;
+  const tested = proofs.length > 0 ? testedSentences(run, i, onGitHub).join(" ") : "";
   return {
     description: only ? (summary ?? sentence(summaryOf(only, winnerOf(state)), 1000)) : titles,
     why: `${prose(run.started.issue.title, 200)} (#${run.started.issue.number})`,
     changes: titles,
     entry: titles,
-    testing: proofs.length > 0 ? ran : "See this pull request's checks.",
+    testing: tested || "See this pull request's checks.",
     type: "",
     none: "",
   };

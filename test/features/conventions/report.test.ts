@@ -1,6 +1,8 @@
 // A repository's pull request template, filled in.
 import { expect, it } from "vitest";
 import { renderWorkflow } from "../../../src/cli/init/workflow.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { withFinal } from "../../../src/core/pull-request/state.ts";
 import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
@@ -146,7 +148,7 @@ it.each([
   ]);
 });
 
-it("claims no passed tests in a repository without tests", () => {
+it("names the tests once, and claims none in a repository without tests", () => {
   const conventions = conventionsIn(
     treeOf({ "pull_request_template.md": "## Testing\n\n- [ ] All tests pass" }),
     [],
@@ -157,8 +159,17 @@ it("claims no passed tests in a repository without tests", () => {
   });
   const verified = facts.plus(opened, facts.elect(0), facts.verified(0, "passed"));
   const run = { ...verified, started: { ...verified.started, conventions } };
+  const untested = facts.withoutTests(run);
+  const { findings } = untested;
+  assert(findings !== undefined, "the base was tested");
+  const { isBuildOnly: _, ...test } = findings.test;
+  const single = withFinal({ ...run, findings: { ...findings, test } }, { isOfOnlyUnit: true });
+  expect(unitPull(single, 0).body.match(/## Test.*|`make` passes/gu)).toEqual([
+    "## Testing",
+    "`make` passes",
+  ]);
   expect(templateAbove(run, [], 0)).toContain("- [x] All tests pass");
-  expect(templateAbove(facts.withoutTests(run), [], 0)).not.toMatch(/\[x\]|new test/u);
+  expect(templateAbove(untested, [], 0)).not.toMatch(/\[x\]|passes/u);
 });
 
 it("keeps what a person ticked when it rewrites the description, but no claim of its own", () => {
