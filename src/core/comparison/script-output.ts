@@ -1,6 +1,7 @@
 // What a script showed, read from the marked lines of its output.
 import { crashedText, rowMark, rowsMax, timedOutText } from "../../languages/scripts.ts";
 import { digest } from "../kernel.ts";
+import { clipAround } from "../text/clip.ts";
 import { jsonIn } from "../text/json.ts";
 
 export interface ScriptRow {
@@ -126,6 +127,10 @@ export const absentCodeResult =
 /** Paths begin at the top of the repository, because no reader knows the sandbox. */
 export const withoutSandboxPaths = (result: string): string =>
   result.replace(/(?<=^|[\s("'`]|\\n)(?:file:\/\/)?\/w\/(?=[\w./@-]+\.\w)/gu, "");
+
+/** A long result keeps the place where it differs from `other`. */
+export const clipResult = (result: string, other = "", charsMax = 200): string =>
+  clipAround(withoutSandboxPaths(result), [withoutSandboxPaths(other)], charsMax);
 
 /** Whether a result is a value, so that callers may rely on it. */
 export const isWorkingResult = (result: string): boolean =>

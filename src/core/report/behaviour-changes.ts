@@ -6,7 +6,7 @@ import {
   verifiesWhole,
 } from "../../features/whole-program/run/closing-units.ts";
 import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
-import { absentCodeResult } from "../comparison/script-output.ts";
+import { absentCodeResult, clipResult } from "../comparison/script-output.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
 import { isWrongGuess } from "../election/departures.ts";
 import type { Behaviour, ChangedRow, Departure, OpenResult, Winner } from "../election/outcome.ts";
@@ -17,7 +17,7 @@ import { requirementsOf } from "../run/unit/terms.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import { code, exact, fitLines, neutral, prose, sentence } from "./markdown.ts";
-import { bulletList, clipResult } from "./medium.ts";
+import { bulletList } from "./medium.ts";
 import { capitalize, many } from "./numbers.ts";
 
 const headings = {

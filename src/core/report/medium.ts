@@ -1,6 +1,6 @@
 // How the same notes are written for GitHub and for a terminal, with agents' text made safe.
-import { withoutSandboxPaths } from "../comparison/script-output.ts";
-import { clipAround, clipText } from "../text/clip.ts";
+import { clipResult } from "../comparison/script-output.ts";
+import { clipText } from "../text/clip.ts";
 import { redactShapes } from "../text/redact.ts";
 import { code, exact, fitLines, flat, folded, paragraphs, prose, visible } from "./markdown.ts";
 
@@ -66,14 +66,10 @@ const [callCharsMax, resultCharsMax] = [2000, 200];
 /** A command's output of one line, which is stored as a JSON string. */
 const printedLine = /^(?:exits with code (\d+), )?prints "((?:[^"\\]|\\["\\])+)\\n"$/u;
 
-/** A long result keeps the place where it differs from `other`. */
-export const clipResult = (result: string, other = "", charsMax = resultCharsMax): string =>
-  clipAround(withoutSandboxPaths(result), [withoutSandboxPaths(other)], charsMax);
-
 function resultText(medium: Medium, result: string, other: string, isPast: boolean): string {
   const [, status, line] = printedLine.exec(result) ?? [];
   const shown = (value: string, beside: string) =>
-    medium.code(clipResult(value, beside), 2 * resultCharsMax);
+    medium.code(clipResult(value, beside, resultCharsMax), 2 * resultCharsMax);
   // Beside another kind of result, the quotes or the line's end may be the difference.
   if (line?.includes("\\") && line === line.trim() && (other === "" || printedLine.test(other))) {
     const bare = (text = ""): string => text.replace(/\\(.)/gu, "$1");

@@ -1,7 +1,7 @@
 // The questions to the editor, and how its commits are read.
+import { clipResult } from "../../core/comparison/script-output.ts";
 import { sharedSetupText } from "../../core/comparison/shared-setup.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
-import { clipResult } from "../../core/report/medium.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Fact, Flaws } from "./model/description.ts";

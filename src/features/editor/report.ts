@@ -1,6 +1,7 @@
 // What people read of the editor's work: its description, and the series of commits.
 import { explainsItself, isCode } from "../../core/comparison/pasteable-calls.ts";
-import { clipResult, onGitHub, type Medium } from "../../core/report/medium.ts";
+import { clipResult } from "../../core/comparison/script-output.ts";
+import { onGitHub, type Medium } from "../../core/report/medium.ts";
 import { capitalize } from "../../core/report/numbers.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { isSingle } from "../../core/pull-request/state.ts";

@@ -214,7 +214,7 @@ it("warns of a call that needs a helper, without showing it", () => {
   expect(shown).not.toContain("steps(");
 });
 
-it("takes a script that cannot load for no result of today, and shows no path of the sandbox", () => {
+it("takes a failed import for no result of today, and shows no path of the sandbox", () => {
   const run = won(
     { changed: [row("f()", "throws Error: Cannot find module '/w/a.js'", "2")] },
     { changed: [] },
