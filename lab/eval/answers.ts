@@ -44,7 +44,7 @@ export function answerTo(task: Task, agent: Agent, brief: Proposal, truth: Truth
     }
     default: {
       assert(task.role === "examine" || task.role === "vote", `${task.role} is no role here`);
-      const review = task.role === "vote" ? reviewOf(task, false) : task;
+      const review = task.role === "vote" ? reviewOf(task) : task;
       const examined = examine(review, agent, (key) => truthOf(truth, key), task.role === "vote");
       if (!examined) return failed("a test fails");
       truth.set(examined.patch.key, examined.results);

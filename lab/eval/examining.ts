@@ -1,6 +1,7 @@
 // Simulated examiners and voters. They share the misreadings of those whom they judge.
 import type { Review, Solution } from "../../src/core/election/election.ts";
 import type { Comparison, Examination } from "../../src/core/election/examination.ts";
+import { withStatus } from "../../src/core/election/findings.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { failures, fixed, objectsTo, tried, type Agent } from "./agent.ts";
 import { examples } from "./ballots.ts";
@@ -50,7 +51,7 @@ function corrected(agent: Agent, results: Results, faults: readonly string[]) {
  * A voter does the same with its one version, and leaves what it cannot correct to the next.
  */
 export function examine(
-  { versions, objections, past }: Review,
+  { versions, objections, findings = [] }: Review,
   agent: Agent,
   resultsOf: (key: string) => Results,
   isVoter: boolean,
@@ -59,8 +60,8 @@ export function examine(
   const red = versions.flatMap(({ key, suite }) =>
     suite ? failures(resultsOf(suite.key), resultsOf(key)) : [],
   );
-  const leads = [...objections, ...(past?.corrected ?? [])].map(({ says }) => says);
-  const seen = [...new Set([...inputsSeen(agent, all), ...red, ...leads])];
+  const known = [...objections, ...withStatus(findings, "corrected")].map(({ says }) => says);
+  const seen = [...new Set([...inputsSeen(agent, all), ...red, ...known])];
   const judge = openJudgment(agent, seen);
   const [best] = versions
     .map((taken) => ({ taken, found: judge(resultsOf(taken.key)) }))

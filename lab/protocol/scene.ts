@@ -102,7 +102,7 @@ function answerTo({ task, unit, attempt }: ActionOf<"sample">, ballot: string): 
   if (ballot === "spoiled") return { kind: "spoiled", flag: "format", cause: `cause ${task.n}` };
   if (task.role === "vote") {
     if (ballot === "forA") return approval;
-    const faulty = reviewOf({ ...task, patch: { ...patch, key: "wrong" } }, false);
+    const faulty = reviewOf({ ...task, patch: { ...patch, key: "wrong" } });
     const { examination } = examine(faulty, { overlooks: false, isAmbiguous: false, known: [] });
     return { ...patch, ...(examination && { examination }), kind: "code" };
   }

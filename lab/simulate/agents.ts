@@ -158,7 +158,8 @@ function voterAnswer(task: TaskOf<"vote">, errs: boolean, examining: Examining):
   const { patch, n } = task;
   if (!usesSandbox(examining.run) || showsFault(patch) === errs) return approval;
   if (errs) return n === 0 && examining.word === "wrong" ? objectTo(patch) : approval;
-  const answer = examinerAnswer(reviewOf(task, false), examining);
+  if (task.onlyChecks) return objectTo(patch);
+  const answer = examinerAnswer(reviewOf(task), examining);
   return answer.kind === "code" && answer.examination?.isCorrected ? answer : objectTo(patch);
 }
 

@@ -1,6 +1,7 @@
 // Voters who correct a patch, and the checks that each correction is seen, recorded and delivered.
 // The checks count the journal's answers themselves, and use none of the election's rules.
 import type { DrawnSample, Solution } from "../../src/core/election/election.ts";
+import type { Claim } from "../../src/core/election/examination.ts";
 import { hasLostVote, type Winner } from "../../src/core/election/outcome.ts";
 import type { Sha } from "../../src/core/kernel.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
@@ -19,7 +20,7 @@ interface World {
   flag(what: string): void;
 }
 
-/** In every nineteenth world, voters go on finding faults until their rounds end. */
+/** In every nineteenth world, most voters find a fault. */
 const findingChanceOf = (seed: number): number => (seed % 19 === 7 ? 0.8 : 0.12);
 
 /** The same agents, whose voters also find faults that solvers and examiner could not see. */
@@ -34,7 +35,12 @@ export const withSearchingVoters = (agents: Agents, world: World): Agents => ({
     if (answer.kind === "code") return { ...withDecisionsRunAgain(answer), kind: "code" };
     const chance = random(`${world.seed}/${run.started.run}/${keyOf(action)}`);
     const approves = answer.kind === "vote" && answer.objections.length === 0;
-    if (!approves || !isRight(task.patch.key) || !chance.chance(findingChanceOf(world.seed)))
+    if (
+      task.onlyChecks ||
+      !approves ||
+      !isRight(task.patch.key) ||
+      !chance.chance(findingChanceOf(world.seed))
+    )
       return answer;
     return { ...correct(task.patch, task.n, chance.chance(0.4)), kind: "code" };
   },
@@ -108,6 +114,13 @@ function faultsOfWinner(won: Winner, votes: readonly DrawnSample[], lead: number
     .slice(restart + 1)
     .filter(({ role }) => role === "vote")
     .reduce((sum, one) => sum + (objects(one) ? -1 : 1), 0);
+  // An objection can become a decision that people see, if a later voter accepts that.
+  const isDecided = ({ call }: Claim): boolean =>
+    votes.at(-1)?.role === "vote" &&
+    !votes.slice(-1).some(objects) &&
+    (won.examined?.decisions ?? []).some((one) => one.call?.input === call?.input);
+  const staysOpen = ({ answer }: DrawnSample) =>
+    answer.kind === "vote" && !answer.objections.every(isDecided);
   const recorded = won.examined?.faults.map(({ call }) => call?.input) ?? [];
   const isHeld = hasLostVote(won);
   const faults = {
@@ -121,7 +134,7 @@ function faultsOfWinner(won: Winner, votes: readonly DrawnSample[], lead: number
       .flatMap(faultsIn)
       .some(({ call }) => !recorded.includes(call?.input)),
     "hides a voter's objection":
-      votes.slice(last + 1).some(objects) && !(isHeld && won.objections.length > 0),
+      votes.slice(last + 1).some(staysOpen) && !(isHeld && won.objections.length > 0),
   };
   return Object.entries(faults).flatMap(([what, is]) => (is ? what : []));
 }

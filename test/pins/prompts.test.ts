@@ -50,7 +50,11 @@ const roles: Readonly<Record<string, readonly [RoleTask, Scene?]>> = {
   examine: [examining(version, rival), { benches }],
   "examine-without-sandbox": [examining(version)],
   vote: [votingOn(version, { objections: [objection] }), { benches }],
-  "vote-on-correction": [{ ...votingOn(version, { before: rival }), isNarrow: true }, { benches }],
+  "vote-for-users": [votingOn({ ...version, lines: 41 }), { benches }],
+  "vote-on-correction": [
+    { ...votingOn(version, { before: rival }), onlyChecks: true },
+    { benches },
+  ],
 };
 
 async function firstPrompt(place: Workplace, assignment: RoleTask): Promise<Prompt | undefined> {

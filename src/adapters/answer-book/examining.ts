@@ -2,6 +2,7 @@
 // unit's scripts and results, which Quorum runs like any agent's calls.
 import { letterOf } from "../../core/brief/brief.ts";
 import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
+import type { Claim } from "../../core/election/examination.ts";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import {
@@ -75,6 +76,10 @@ function withOverlooked(entry: BookEntry): BookEntry {
   return { ...entry, right: [...entry.right, ...unseen] };
 }
 
+/** A fault without a call stays until an agent withdraws it. */
+const liftedLines = (faults: readonly Claim[]): readonly string[] =>
+  faults.flatMap(({ call, says }) => (call ? [] : `lifted: ${says}`));
+
 /** Takes a right version if there is one, and otherwise corrects the first. */
 export function examinerReply(
   asking: BookQuestion,
@@ -103,6 +108,7 @@ export function examinerReply(
     edits === "" ? "ANSWER as it is" : "ANSWER anew",
     `take: ${letterOf(index)}`,
     ...(isFaulty && task.purpose === "compare" ? [`fault: ${faultOf(asking, entry, taken)}`] : []),
+    ...(task.purpose === "correct" ? liftedLines(task.objections) : []),
     ...decisions,
     edits,
   ];
@@ -115,19 +121,16 @@ export function examinerReply(
  */
 export function voterReply(
   asking: BookQuestion,
-  { patch, history }: TaskOf<"vote">,
+  { patch, history, onlyChecks }: TaskOf<"vote">,
   entry: UnitEntry,
 ): string {
   const { prompt } = asking;
   const side = ballotSide(asking);
-  // A lead without a call stays until an agent withdraws it.
-  const lifted = (history?.objections ?? []).flatMap((one) =>
-    one.call ? [] : `lifted: ${one.says}`,
-  );
+  const lifted = liftedLines(history?.findings.filter(({ status }) => status === "blocking") ?? []);
   if (side !== "none" && isRight(asking, entry.code, patch) !== (side === "other"))
     return [approval, ...(side === "right" ? lifted : [])].join("\n");
   const correction = correctionOf(asking, patch, entry);
-  const edits = correction.ok ? correction.value : "";
+  const edits = correction.ok && !onlyChecks ? correction.value : "";
   const [, title = ""] = /^<issue \w+>\n(.*)/mu.exec(prompt.user) ?? [];
   const fault = [`fault: ${faultOf(asking, entry, patch)}`, `quote: ${title}`];
   const faults = [...entry.results].flatMap(([call, result]) => [

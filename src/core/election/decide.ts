@@ -1,5 +1,5 @@
-// The election of a unit's code: solve, examine and correct the best solution, then let voters
-// correct that patch until it has their lead. A revision begins with the correction.
+// The election of a unit's code: solve, examine and correct the best solution, then hold the vote
+// on that patch. A revision begins with the correction.
 import { contractQuestion } from "../../features/contracts/model/breaches.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
 import {
@@ -15,12 +15,13 @@ import {
   type SpoiledAnswer,
 } from "./election.ts";
 import { claimLine, type Vote } from "./examination.ts";
+import { addExamination, readFindings, withStatus } from "./findings.ts";
 import { emptyCount, type Count, type UnitOutcome, type Winner } from "./outcome.ts";
 import {
   beganWithSolvers,
   examinersMax,
   isWithCorrector,
-  pastObjections,
+  pastFindings,
   smallFixLinesMax,
   solutionOf,
   unchangedWinner,
@@ -31,10 +32,10 @@ import { drawSolutions, solutionsSoFar, solverSamples, type SolvingRules } from 
 import { failedCheckFlag } from "./stop-rule.ts";
 import {
   countVotes,
-  findingsAfter,
   needsVoter,
   nextCorrection,
   nextVote,
+  type ExaminedPatch,
   type VoteRules,
 } from "./vote.ts";
 import { winnerFrom, type WinnerRules } from "./winner.ts";
@@ -87,12 +88,12 @@ function decideRevision(
   rules: ElectionRules,
 ): ElectionOutcome {
   const task = examinerTask(revision.purpose, [solutionOf(revision)], rules);
-  const first = askExaminer(election, { ...task, past: pastObjections(revision) });
+  const first = askExaminer(election, { ...task, findings: pastFindings(revision) });
   if (first.kind === "failed") return blockElection(`no agent made the change: ${first.cause}`);
   if (first.kind === "open") return first;
   const won = unchangedWinner(
     revision,
-    winnerFrom(election, findingsIn(first.patch, rules), rules),
+    winnerFrom(election, beforeVote(first.patch, rules), rules),
   );
   return won ? { kind: "elected", won } : voteOn(first, task, election, rules);
 }
@@ -122,7 +123,7 @@ export function decideAmong(
     return voteOn({ patch: tried, corrector: null }, task, election, rules);
   }
   return areEnough && isSmallAndAgreed(first.patch, versions) && rules.approvalsMin === 0
-    ? { kind: "elected", won: winnerFrom(election, findingsIn(first.patch, rules), rules) }
+    ? { kind: "elected", won: winnerFrom(election, beforeVote(first.patch, rules), rules) }
     : voteOn(first, task, election, rules);
 }
 
@@ -148,16 +149,15 @@ function askExaminer(election: Election, task: ExaminerTask, firstSeat = 0) {
 /** Effort follows evidence: such a patch needs no vote. */
 function isSmallAndAgreed(patch: Solution, versions: readonly Solution[]): boolean {
   if (!patch.examination || patch.lines > smallFixLinesMax) return false;
-  const { isCorrected, hasUnshownFault, isUncompared, comparison, remote, dismissed } =
-    patch.examination;
+  const { isCorrected, hasUnshownFault, isUncompared, comparison } = patch.examination;
   const { changed, differences, departures } = comparison;
   const areAlike = versions.length === 1 || (changed.length > 0 && differences === 0);
   const listed = versions.flatMap(({ limitations = [] }) => limitations);
-  const leavesLead =
-    dismissed.length > 0 ||
-    [...remote, ...(patch.handover?.marks ?? [])].some(({ isOld }) => !isOld) ||
+  const leavesDoubt =
+    withStatus(readFindings(patch.examination), "blocking", "doubted").length > 0 ||
+    (patch.handover?.marks ?? []).length > 0 ||
     patch.limitations?.some((one) => !listed.includes(one));
-  const foundNothing = !isCorrected && !hasUnshownFault && !leavesLead && departures.length === 0;
+  const foundNothing = !isCorrected && !hasUnshownFault && !leavesDoubt && departures.length === 0;
   // One agent alone never accepts a side effect, a new failure, or a rewritten test.
   const needsSecondOpinion =
     changed.some(({ kind, today, after }) => kind !== "asked" || stopsWorking(today, after)) ||
@@ -166,9 +166,11 @@ function isSmallAndAgreed(patch: Solution, versions: readonly Solution[]): boole
 }
 
 /** What is known before the vote. A revision adds to what was found in its patch. */
-function findingsIn(patch: Solution, { revises }: VotingRules) {
-  const { faults = [], remote = [] } = revises?.won?.examined ?? {};
-  return findingsAfter({ faults, remote, objections: [] }, patch, revises?.won?.examined);
+function beforeVote(patch: Solution, { revises }: VotingRules): ExaminedPatch {
+  const earlier = revises?.won?.examined;
+  const known = readFindings(earlier).filter(({ status }) => status !== "blocking");
+  const { examination } = patch;
+  return { patch, findings: examination ? addExamination(known, examination, earlier) : known };
 }
 
 function voteOn(
@@ -177,8 +179,8 @@ function voteOn(
   election: Election,
   rules: VotingRules,
 ): ElectionOutcome {
-  const poll = countVotes(election, findingsIn(first.patch, rules), first.corrector, rules);
-  const { patch, failures, objections } = poll;
+  const poll = countVotes(election, beforeVote(first.patch, rules), first.corrector, rules);
+  const { patch, failures, findings } = poll;
   const correction = nextCorrection(election, poll);
   if (correction) return awaitTasks([{ ...correction, withTests }]);
   if (needsVoter(poll, rules)) {
@@ -188,7 +190,7 @@ function voteOn(
   }
   // A wrong contract leaves only wrong code, which no voter can correct.
   const answers = solverSamples(election).map(({ answer }) => answer);
-  const question = objections[0] && contractQuestion(answers, "", true);
+  const question = withStatus(findings, "blocking")[0] && contractQuestion(answers, "", true);
   if (question)
     return blockElection("voters object to what meets a contract", patch.diff, question);
   return { kind: "elected", won: winnerFrom(election, poll, rules) };

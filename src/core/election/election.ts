@@ -7,15 +7,8 @@ import type { Brief, Question } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { Generation } from "../patch/generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";
-import type {
-  Examination,
-  Fault,
-  Handover,
-  Lead,
-  Objection,
-  PastObjections,
-  Vote,
-} from "./examination.ts";
+import type { Examination, Handover, Objection, Vote } from "./examination.ts";
+import { withStatus, type Finding } from "./findings.ts";
 
 /** What a sample is asked for. */
 export type Role =
@@ -31,7 +24,7 @@ export type Role =
   | "code"
   /** Hold the solutions against the issue and correct the best, or change an elected patch. */
   | "examine"
-  /** Search the patch and correct it. In a check: approve it, or object with a call. */
+  /** Use the patch and correct it. On a correction, or in a check: approve, or object. */
   | "vote"
   // The roles below serve the check of a whole program, and stored journals.
   /** Write a script that prints what the code does. */
@@ -356,13 +349,11 @@ export interface FailingCase {
   readonly error: string;
 }
 
-/** What earlier agents have corrected in a patch, and what they have left. */
+/** What earlier agents have done to a patch. */
 interface PatchHistory {
-  /** The patch before the latest corrections by voters; null without any. */
+  /** The patch before the work that no other voter has seen; null without any. */
   readonly before: Solution | null;
-  readonly faults: readonly Fault[];
-  readonly objections: readonly Objection[];
-  readonly remote: readonly Lead[];
+  readonly findings: readonly Finding[];
   /** As in `Handover`. */
   readonly setup?: string;
 }
@@ -379,16 +370,17 @@ export type RoleTask =
   | { readonly role: "code"; readonly withTests?: true }
   | {
       readonly role: "examine";
-      /** `correct` what a searcher has left. The last three are those of a `Revision`. */
+      /** `correct` the blocking faults. The last three are those of a `Revision`. */
       readonly purpose: "compare" | "correct" | "repair" | "review" | "revise";
       readonly versions: readonly Solution[];
       /** Tests by authors of their own that no version has. */
       readonly suites: readonly Suite[];
-      /** What a searcher has left, or a check has found in somebody's change. */
+      /** The blocking faults, or what a check has found in somebody's change. */
       readonly objections: readonly Objection[];
       /** As in `Handover`. */
       readonly setup?: string;
-      readonly past?: PastObjections;
+      /** What else earlier agents have found. */
+      readonly findings?: readonly Finding[];
       /** Whether the patch comes with tests. Without, it may change none. */
       readonly withTests: boolean;
     }
@@ -400,8 +392,8 @@ export type RoleTask =
       /** Absent in a check, whose voters correct nothing. */
       readonly history?: PatchHistory;
       readonly withTests?: boolean;
-      /** The patch has been searched enough, so only the corrections and the leads are judged. */
-      readonly isNarrow?: true;
+      /** The patch has been searched enough. This voter accepts a correction, or sends it back. */
+      readonly onlyChecks?: true;
       /** An approval would end the election, and there is little left in which to find a fault. */
       readonly isLikelyLast?: true;
     }
@@ -420,22 +412,19 @@ export type TaskOf<R extends Task["role"]> = Extract<Task, { readonly role: R }>
 
 /** The work of an examiner or a voter: it looks at a patch, and may change it. */
 export interface Review extends Omit<TaskOf<"examine">, keyof Seat | "purpose"> {
-  readonly purpose: TaskOf<"examine">["purpose"] | "vote" | "voteOnCorrection";
-  /** What else earlier agents have left. */
-  readonly remote?: readonly Lead[];
+  readonly purpose: TaskOf<"examine">["purpose"] | "vote";
 }
 
-export const isVote = ({ purpose }: Review): boolean =>
-  purpose === "vote" || purpose === "voteOnCorrection";
+export const isVote = ({ purpose }: Review): boolean => purpose === "vote";
 
 /** Whether the agent makes the change that a revision is for. */
 export const beginsRevision = ({ purpose }: Review): boolean =>
   purpose === "repair" || purpose === "review" || purpose === "revise";
 
-/** What an agent has to settle, in the order of the numbers by which it names them. */
-export const leadsOf = ({ objections, remote = [] }: Review): readonly Lead[] => [
-  ...objections,
-  ...remote.filter(({ isOld }) => !isOld),
+/** The open findings that an agent is shown, in the order of the numbers by which it names them. */
+export const numberedFindings = ({ objections, findings = [] }: Review): readonly Finding[] => [
+  ...objections.map((one) => ({ ...one, status: "blocking" }) as const),
+  ...withStatus(findings, "doubted", "rare", "excused"),
 ];
 
 /** Scripts and tests that are to be run on one version; null is today's code. */

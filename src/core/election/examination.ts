@@ -29,18 +29,20 @@ export interface Objection extends Claim {
   readonly isRegression: boolean;
 }
 
-/** What is left and does not hold the gate. Without either field, it is a rare fault. */
-export interface Lead extends Claim {
-  /** An agent has marked the result as wrong or doubtful, and no other has judged it yet. */
-  readonly isMarked?: true;
-  /** Today's code gives the same result, so it is no fault of the patch. */
-  readonly isOld?: true;
+/** The findings of an answer or a winner, as stored. findings.ts gives each its status. */
+export interface StoredFindings {
+  /** Corrected. */
+  readonly faults: readonly Fault[];
+  /** Blocking: all so far whose calls still give the same result. */
+  readonly dismissed: readonly Objection[];
+  /** Doubted with `isMarked`, old with `isOld`, and otherwise rare. */
+  readonly remote: readonly (Claim & { readonly isMarked?: true; readonly isOld?: true })[];
 }
 
 /** What an agent passes to the next one, even if its answer is spoiled. */
 export interface Handover {
   /** The results that it has marked, unless its examination accounts for them. */
-  readonly marks: readonly Lead[];
+  readonly marks: readonly Claim[];
   /** The imports and helpers with which its probes have reached the code. */
   readonly setup: string;
 }
@@ -60,13 +62,6 @@ export interface Surprise extends Claim {
   readonly before: string;
   /** Its call works only since an earlier issue of the same backlog. */
   readonly isWithinBacklog?: true;
-}
-
-/** What a corrector must know, so that it does not undo an earlier correction. */
-export interface PastObjections {
-  /** Each call has the result after its correction. */
-  readonly corrected: readonly Fault[];
-  readonly dismissed: readonly Claim[];
 }
 
 /** A point that the issue leaves open. `says` is the reading that the patch takes. */
@@ -126,34 +121,31 @@ export interface Comparison {
 }
 
 /** One agent's work on a patch: the first examination, a vote, or a revision. */
-export interface Examination {
+export interface Examination extends StoredFindings {
   /** The key of the version that it started from. */
   readonly taken: string;
   /** It changed that version's code or tests. */
   readonly isCorrected: boolean;
-  /** It is a first examination, which has searched the patch as deeply as a voter does. */
+  /** It is a first examination, which has searched the code deeply. */
   readonly isDeep?: true;
   /** In a revision: the lines of code and tests that it changed. */
   readonly revisedLines?: number;
   /** In a revision: an assertion or a conflicting edit is gone, though nobody asked. */
   readonly dropsWork?: true;
-  readonly faults: readonly Fault[];
   /** All that still hold. */
   readonly surprises?: readonly Surprise[];
   /** It claimed a fault whose call showed no correction. */
   readonly hasUnshownFault: boolean;
   /** Calls could have run, and none did. */
   readonly isUncompared?: true;
-  /** What it has found and left, other than ordinary faults. */
-  readonly remote: readonly Lead[];
-  /** The leads of earlier agents that it has found to be no faults, or no longer. */
+  /** The findings of earlier agents that it withdraws, because they are no faults, or no longer. */
   readonly lifted?: readonly Claim[];
   /** Of the other versions. Each call has the result of this patch. */
   readonly faultsOfRivals?: readonly Claim[];
   /** The issue's own case, for a person who chooses among the versions. */
   readonly example?: Claim;
-  /** The ordinary faults and regressions so far whose calls still give the same result. */
-  readonly dismissed: readonly Objection[];
+  /** All that voters have done as users, the most typical first. */
+  readonly tasks?: readonly Claim[];
   /** All so far, the most doubtful first. */
   readonly decisions: readonly Decision[];
   readonly overruled?: readonly Overruling[];
@@ -164,6 +156,7 @@ export interface Examination {
 /** A vote that changes nothing. It approves the patch unless it has an objection. */
 export interface Vote {
   readonly kind: "vote";
+  /** Its blocking findings, and its rare ones. */
   readonly objections: readonly Objection[];
   readonly remote: readonly Claim[];
   readonly handover?: Handover;
@@ -194,21 +187,6 @@ export const distinctClaims = <C extends Claim>(claims: readonly C[]): readonly 
 /** Each of the claims once, unless it is among the others. */
 export const withoutClaims = <C extends Claim>(claims: readonly C[], others: readonly Claim[]) =>
   distinctClaims(claims).filter((one) => !others.some((other) => isSameClaim(one, other)));
-
-/**
- * The faults that hold the gate. One that an agent goes on to call a decision is shown as that, but
- * only the issue's own words excuse a regression.
- * @param listed what was listed before this agent's work. An objection to that stands.
- */
-export function openObjections(examination: Examination, listed: readonly Claim[]) {
-  const fresh = (claims: readonly Claim[] = []) =>
-    claims.filter(({ says }) => listed.every((one) => one.says !== says));
-  const decisions = fresh(examination.decisions);
-  const asked = [...decisions, ...fresh(examination.surprises)].filter(({ quote }) => quote !== "");
-  return examination.dismissed.filter(
-    (one) => !(one.isRegression ? asked : decisions).some((other) => isSameClaim(one, other)),
-  );
-}
 
 /** An input whose result the winner changes. */
 export interface ChangedRow {

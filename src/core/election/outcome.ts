@@ -9,10 +9,8 @@ import type {
   Claim,
   Decision,
   Departure,
-  Fault,
-  Lead,
-  Objection,
   Overruling,
+  StoredFindings,
   Surprise,
 } from "./examination.ts";
 
@@ -100,7 +98,7 @@ export interface Winner extends Behaviour, FromPatch {
   readonly notes?: { readonly code: Patch["notes"]; readonly tests: Patch["notes"] };
   /** Changed lines of code. */
   readonly lines: number;
-  /** Approvals and objections since an ordinary fault was last corrected. */
+  /** Approvals since the last ordinary fault, and objections since one was last corrected. */
   readonly votes: number;
   readonly runnerUp: number;
   /** Samples of code that were drawn, and how many texts were among them. */
@@ -125,30 +123,28 @@ export interface Winner extends Behaviour, FromPatch {
   readonly flags: readonly string[];
   readonly warned: readonly string[];
   /** Absent in the winners of earlier releases, whose votes are solutions that behaved alike. */
-  readonly examined?: {
+  readonly examined?: Omit<StoredFindings, "dismissed"> & {
     /** False where no agent gave a usable examination. */
     readonly isComplete: boolean;
     /** False for a small fix on which all agreed. Its votes are then its solutions. */
     readonly isVotedOn: boolean;
-    readonly faults: readonly Fault[];
     readonly surprises?: readonly Surprise[];
     /** What the voter did as a user, the most typical task first. */
     readonly tasks?: readonly Claim[];
-    readonly remote: readonly Lead[];
     readonly decisions: readonly Decision[];
     /** The decisions that only the full evidence lists. */
     readonly minor?: readonly Decision[];
     readonly overruled?: readonly Overruling[];
     readonly probes: readonly string[];
-    /** The objections that were not corrected. A revision runs them again. */
-    readonly dismissed?: readonly Objection[];
+    /** Absent without any. A revision runs their calls again. */
+    readonly dismissed?: StoredFindings["dismissed"];
   };
 }
 
 /** The flags of a winner with a known fault: it breaks a call, or misses the issue. */
 export const [regressionFlag, unmetFlag] = ["regression", "unmet"] as const;
 
-/** The flag of a winner whose voters were still finding faults when their rounds ended. */
+/** The flag of a winner whose vote reached `vote.votesMax` before it had its approvals. */
 export const unsettledFlag = "unsettled";
 
 export const hasLostVote = ({ flags }: Winner): boolean =>

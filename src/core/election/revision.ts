@@ -2,7 +2,8 @@
 // change. These rules say what it starts from, what it must remember, and how much voting it needs.
 import { definedFields } from "../kernel.ts";
 import { sampleAt, type Election, type Solution } from "./election.ts";
-import { distinctClaims, withoutClaims, type PastObjections } from "./examination.ts";
+import { distinctClaims } from "./examination.ts";
+import { readFindings, type Finding } from "./findings.ts";
 import { hasLostVote, type Winner } from "./outcome.ts";
 
 export interface Revision {
@@ -72,12 +73,8 @@ export const isSmallRevision = (revision: Revision, patch: Solution): boolean =>
   (patch.examination?.revisedLines ?? Infinity) <= smallFixLinesMax;
 
 /** What earlier elections have corrected and left in the work that a revision changes. */
-export function pastObjections({ merged = [], won }: Revision): PastObjections {
-  const reports = [...merged, won].flatMap((one) => one?.examined ?? []);
-  const faults = reports.flatMap((one) => one.faults).toReversed();
-  const left = reports.flatMap(({ dismissed = [], remote }) => [...dismissed, ...remote]);
-  return { corrected: distinctClaims(faults), dismissed: withoutClaims(left, faults) };
-}
+export const pastFindings = ({ merged = [], won }: Revision): readonly Finding[] =>
+  distinctClaims([...merged, won].toReversed().flatMap((one) => readFindings(one?.examined)));
 
 /** An attempt starts from the earlier edits, so a file that it did not touch has the same edits. */
 export function pathsChanged(before: Winner | null, after: Winner): readonly string[] {

@@ -3,10 +3,11 @@ import { definedFields } from "../kernel.ts";
 import { flaggedField } from "../red-flags/flag.ts";
 import { examinedPatches, type Election } from "./election.ts";
 import { claimLine, isWorthShowing, type Decision } from "./examination.ts";
+import { storeFindings } from "./findings.ts";
 import { regressionFlag, unmetFlag, unsettledFlag, type Winner } from "./outcome.ts";
 import type { Revision } from "./revision.ts";
 import { isLeftOut, solverSamples } from "./solutions.ts";
-import { isWon, type Findings, type Poll } from "./vote.ts";
+import { votersLacking, type ExaminedPatch, type Poll } from "./vote.ts";
 
 export interface WinnerRules {
   /** Whether a sandbox runs calls and tests. */
@@ -18,8 +19,13 @@ export interface WinnerRules {
 }
 
 /** @param found without votes where the patch needed none. */
-export function winnerFrom(election: Election, found: Findings | Poll, rules: WinnerRules): Winner {
-  const [{ observes, revises }, { patch, objections }] = [rules, found];
+export function winnerFrom(
+  election: Election,
+  found: ExaminedPatch | Poll,
+  rules: WinnerRules,
+): Winner {
+  const [{ observes, revises }, { patch, findings }] = [rules, found];
+  const { dismissed: objections } = storeFindings(findings);
   const poll = "approvals" in found ? found : null;
   const { key, edits, diff, lines, suite, docs, withheld, summary, stated, generation } = patch;
   const {
@@ -31,7 +37,7 @@ export function winnerFrom(election: Election, found: Findings | Poll, rules: Wi
   } = patch.examination?.comparison ?? {};
   const doubts = [
     ...objections.map(({ isRegression }) => (isRegression ? regressionFlag : unmetFlag)),
-    ...(poll && !isWon(poll) ? [unsettledFlag] : []),
+    ...(poll && votersLacking(poll) > 0 ? [unsettledFlag] : []),
   ];
   const isChecked = patch.typesOnly ?? patch.proves !== undefined;
   // Without a sandbox, CI is what runs the tests.
@@ -87,8 +93,14 @@ function scoreOf(election: Election, poll: Poll | null) {
   };
 }
 
-function reportOf(election: Election, found: Findings, isVotedOn: boolean, rules: WinnerRules) {
-  const { faults, objections, remote, patch } = found;
+function reportOf(
+  election: Election,
+  found: ExaminedPatch,
+  isVotedOn: boolean,
+  rules: WinnerRules,
+) {
+  const { patch } = found;
+  const { faults, dismissed: objections, remote } = storeFindings(found.findings);
   const revised = rules.revises?.won;
   // Without an examination, nobody has run their calls on this patch.
   const unchecked = (rules.listed ?? []).map((one): Decision => ({
@@ -97,7 +109,13 @@ function reportOf(election: Election, found: Findings, isVotedOn: boolean, rules
     isOutdated: true,
   }));
   const all = examinedPatches(election).flatMap(({ examination }) => examination ?? []);
-  const { decisions = unchecked, probes = [], surprises, overruled } = patch.examination ?? {};
+  const {
+    decisions = unchecked,
+    probes = [],
+    surprises,
+    overruled,
+    tasks,
+  } = patch.examination ?? {};
   const minor = decisions.filter((one) => !isWorthShowing(one));
   const isComplete =
     revised?.examined?.isComplete ??
@@ -115,7 +133,7 @@ function reportOf(election: Election, found: Findings, isVotedOn: boolean, rules
       decisions: decisions.filter(isWorthShowing),
       ...(minor[0] && { minor }),
       probes,
-      ...definedFields({ overruled, surprises }),
+      ...definedFields({ overruled, surprises, tasks }),
       ...(objections[0] && { dismissed: objections }),
     },
   };

@@ -1,8 +1,9 @@
 // The questions for examiners and voters, and how the claims in their answers are read.
 import type { Harness } from "../../languages/scripts.ts";
 import { collidingNames, withoutRedeclared } from "../comparison/shared-setup.ts";
-import { beginsRevision, leadsOf, type Review, type TaskOf } from "../election/election.ts";
+import { beginsRevision, isVote, numberedFindings, type Review } from "../election/election.ts";
 import { decisionsMax, type Claim, type Objection } from "../election/examination.ts";
+import { withStatus } from "../election/findings.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { editForm } from "../patch/format.ts";
 import { clipText } from "../text/clip.ts";
@@ -22,13 +23,14 @@ export const buildSection = (build: string | null | undefined): Section => [
 export const examinationTexts = {
   terms: prompts("terms"),
   decisions: prompts("decisions", { decisionsMax }),
-  searchOn: prompts("searchOn"),
+  nextVote: prompts("nextVote"),
   unprobed: prompts("unprobed"),
   unpinned: (paths: readonly string[]) => prompts("unpinned", { paths: paths.join(", ") }),
   newFailures: (rows: readonly string[]) => prompts("newFailures", { rows: rows.join("\n") }),
   unexplained: (rows: readonly string[]) => prompts("unexplained", { rows: rows.join("\n") }),
   nextExamination: prompts("nextExamination"),
   unshown: (rows: readonly string[]) => prompts("unshown", { rows: rows.join("\n") }),
+  stillWrong: (rows: readonly string[]) => prompts("stillWrong", { rows: rows.join("\n") }),
   left: (rows: readonly string[]) => prompts("left", { rows: rows.join("\n") }),
   unsettled: (rows: readonly string[]) => prompts("unsettled", { rows: rows.join("\n") }),
   undone: (rows: readonly string[]) => prompts("undone", { rows: rows.join("\n") }),
@@ -49,29 +51,27 @@ export const angleOf = ({ n }: { readonly n: number }): string =>
 export const isSmallFix = ({ versions }: Review): boolean =>
   versions.every(({ lines }) => lines <= smallFixLinesMax);
 
+/** A voter uses the program, unless the fix is so small that a short search covers it. */
+export const usesProgram = (review: Review): boolean => isVote(review) && !isSmallFix(review);
+
 function taskOf(review: Review, canProbe: boolean): readonly string[] {
-  const { purpose, versions } = review;
+  const { terms, decisions } = examinationTexts;
+  if (canProbe && usesProgram(review))
+    return [prompts("standForUsers"), terms, prompts("correctForUsers"), prompts("restraint")];
+  const isSmall = isSmallFix(review);
   const means = canProbe ? prompts("searchByProbes") : prompts("searchByReading");
-  const isDeep = canProbe && !isSmallFix(review);
-  const search = isDeep ? prompts("deepSearch") : `${prompts("search")} ${means}`;
-  const { terms } = examinationTexts;
-  const restrained = `${prompts("correct")} ${prompts("restraint")}`;
-  const settle = canProbe ? "with a probe" : "by reading";
+  const search = canProbe && !isSmall ? prompts("deepSearch") : `${prompts("search")} ${means}`;
+  const effort = canProbe ? [isSmall ? prompts("smallFix") : prompts("markAll")] : [];
+  const examiner = review.versions.length > 1 ? prompts("compare") : prompts("examine");
+  const correct = prompts("correct");
   return {
-    compare: [
-      versions.length > 1 ? prompts("compare") : prompts("examine"),
-      search,
-      terms,
-      `${prompts("correct")} ${prompts("tidy")}`,
-      examinationTexts.decisions,
-    ],
-    vote: [prompts("vote"), search, terms, restrained],
-    voteOnCorrection: [prompts("voteOnCorrection", { settle }), terms, prompts("restraint")],
-    correct: [prompts("correctLeads"), terms],
+    compare: [examiner, search, terms, `${correct} ${prompts("tidy")}`, decisions, ...effort],
+    vote: [prompts("vote"), search, terms, `${correct} ${prompts("restraint")}`, ...effort],
+    correct: [prompts("correctFaults"), terms, ...effort],
     repair: [prompts("repair")],
     review: [prompts("review")],
     revise: [prompts("revise")],
-  }[purpose];
+  }[review.purpose];
 }
 
 /** @param harness null where nothing can be called. */
@@ -81,65 +81,87 @@ export function askReview(
   harness: Harness | null,
   instructions: readonly Instruction[],
 ): AgentQuestion {
-  const { purpose, versions, objections, past, remote = [], setup = "" } = review;
   const makesClaims = !beginsRevision(review);
-  const effort = isSmallFix(review) ? prompts("smallFix") : prompts("markAll");
   const taskFor = (canProbe: boolean) =>
-    [
-      ...taskOf(review, canProbe),
-      ...(makesClaims && canProbe ? [effort] : []),
-      ...instructions.map(({ rule }) => rule),
-    ].join("\n");
-  const unless = purpose === "revise" ? ", unless an answer changes their result" : "";
+    [...taskOf(review, canProbe), ...instructions.map(({ rule }) => rule)].join("\n");
   const { setupExample, text, notes } = claimRules(harness);
   const form = [
-    ...(versions.length > 1 ? [prompts("takeLine")] : []),
+    ...(isVote(review) ? [prompts("approvalForm")] : []),
+    ...(review.versions.length > 1 ? [prompts("takeLine")] : []),
     ...(makesClaims
       ? [prompts("findingsForm", { setupExample }), text]
       : [prompts("revisionForm")]),
+    ...(harness && usesProgram(review) ? [prompts("tasksForm")] : []),
     editForm,
   ];
-  const leads = makesClaims
-    ? leadsOf(review).map((one, i) => `L${i + 1}: ${claimsText([one])}`)
-    : [];
-  const corrected = (past?.corrected ?? []).map((one) => clipText(shortClaimText(one), 400));
+  const settle = numberedFindings(review)[0] ? [prompts("settleFindings")] : [];
   return {
     task: taskFor(true),
     taskWithoutProbes: taskFor(false),
     form: form.join("\n"),
-    formNotes: [...(makesClaims ? notes : []), ...(leads[0] ? [prompts("settleLeads")] : [])],
+    formNotes: makesClaims ? [...notes, ...settle] : [],
     sections: [
       ...sections,
       ...instructions.flatMap(({ section }) => (section ? [section] : [])),
-      ["how to write a probe", harness?.instructions ?? ""],
-      ["the setup of an earlier agent's probes, which ran", setup],
-      [`earlier faults, which are corrected and must stay so${unless}`, corrected.join("\n")],
-      ["known faults that are not corrected", claimsText(past?.dismissed)],
-      [
-        "old bugs that are listed already",
-        [...new Set(remote.flatMap((one) => (one.isOld ? one.says : [])))].join("\n"),
-      ],
-      ["objections", makesClaims ? "" : objections.map(objectionText).join("\n\n")],
-      ["leads: noticed and left by earlier agents; judge each yourself", leads.join("\n\n")],
+      ...probeSections(review, harness),
     ],
   };
 }
 
-/** @param search the task of a voter who searches the whole patch, and so gets the next angle. */
-export const asVoteQuestion = (
-  asked: AgentQuestion,
-  search: TaskOf<"vote"> | null,
-): AgentQuestion => ({
-  ...asked,
-  ...(search && { angle: angleOf({ n: search.n + 1 }) }),
-  form: `${prompts("approvalForm")}\n${asked.form}`,
-});
+/** The question for a voter who accepts a correction, or sends it back. */
+export function askCheck(
+  sections: readonly Section[],
+  review: Review,
+  harness: Harness | null,
+): AgentQuestion {
+  const { setupExample, text, notes } = claimRules(harness);
+  const taskFor = (settle: string) =>
+    [prompts("checkCorrection", { settle }), examinationTexts.terms].join("\n");
+  return {
+    task: taskFor("with one probe"),
+    taskWithoutProbes: taskFor("by reading"),
+    form: [prompts("checkForm", { setupExample }), text].join("\n"),
+    formNotes: notes,
+    sections: [...sections, ...probeSections(review, harness)],
+  };
+}
 
-/** The patch has a test for a corrected fault, so its setup can be left out. */
+const probeSections = ({ setup = "" }: Review, harness: Harness | null): readonly Section[] => [
+  ["how to write a probe", harness?.instructions ?? ""],
+  ["the setup of an earlier agent's probes, which ran", setup],
+];
+
+/** What earlier agents have found. Only those who make claims need numbers to name them by. */
+export function findingSections(review: Review): readonly Section[] {
+  const { purpose, objections, findings = [] } = review;
+  const unless = purpose === "revise" ? ", unless an answer changes their result" : "";
+  const corrected = withStatus(findings, "corrected").map(shortClaimText);
+  const left = findings.filter(({ status }) => status !== "corrected");
+  const old = new Set(withStatus(findings, "old").map(({ says }) => says));
+  const numbered = numberedFindings(review).map((one, i) => {
+    const text = one.status === "rare" ? shortClaimText(one) : claimsText([one]);
+    return `F${i + 1}, ${one.status}: ${text}`;
+  });
+  const open: readonly Section[] = beginsRevision(review)
+    ? [
+        ["known faults that are not corrected", claimsText(left)],
+        ["objections", objections.map(objectionText).join("\n\n")],
+      ]
+    : [
+        ["old bugs that are listed already", [...old].join("\n")],
+        ["findings that earlier agents have left", numbered.join("\n\n")],
+      ];
+  return [
+    [`earlier faults, which are corrected and must stay so${unless}`, corrected.join("\n")],
+    ...open,
+  ];
+}
+
+/** For a finding that needs no work, so that its setup can be left out. */
 const shortClaimText = ({ says, call }: Claim): string =>
-  call ? `${says} Now ${call.input} gives ${call.result}` : says;
+  clipText(call ? `${says} Now ${call.input} gives ${call.result}` : says, 400);
 
-const claimsText = (claims: readonly Claim[] = []): string =>
+const claimsText = (claims: readonly Claim[]): string =>
   claims.map((one) => clipText(objectionText(one), 1500)).join("\n\n");
 
 const objectionText = ({ says, call, should, quote }: Claim & Partial<Objection>): string =>
@@ -158,6 +180,7 @@ const claimKinds = [
   "old",
   "decision",
   "surprise",
+  "task",
   "also",
   "worse",
   "asked",
@@ -182,7 +205,7 @@ export interface WrittenClaim {
 export interface WrittenClaims {
   readonly setup: readonly string[];
   readonly claims: readonly WrittenClaim[];
-  /** The keys of earlier surprises and leads that the agent withdraws. */
+  /** The keys of earlier surprises and findings that the agent withdraws. */
   readonly lifted?: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-# The questions for the examiner and the voters, who search a patch and correct what they find.
+# The questions for the examiner, who searches a patch's code, and for voters, who use the program.
 
 compare: >-
   You are the examiner. Independent agents have solved the issue, or the part of it that the unit
@@ -13,23 +13,36 @@ vote: >-
   You are a voter. The patch for the issue, or the part of it that the unit names, is applied in your
   workspace, and its tests pass. It is merged on your word, so you answer for every fault that stays.
 
-voteOnCorrection: >-
-  You are a voter. A finished patch is applied in your workspace, and its tests pass. You judge only
-  the correction and the leads that are shown. Does the correction do what it should, and keep what
-  the patch did? Does a lead contradict the issue's words? Settle a suspicion {{settle}}. Others have
-  searched the rest, so look no further, and do not extend the correction to ever rarer input. Each edit
-  needs another voter, so correct only an ordinary fault, what the correction has broken, and a lead
-  that a few lines cure, each with a short test. List any other rare fault instead.
+standForUsers: |-
+  You are a voter, and you stand for the people who use this project. A patch for the issue, or the part of it that the unit names, is applied in your workspace. An examiner has searched its code with odd input, so do not do that again. What nobody has found out is whether it works in real use.
+  1. Before you look at the patch, see how the project is used: the README, and the examples, demo data and guides nearest to the issue. Note which features, idioms and kinds of data occur there most.
+  2. With the tool tasks, write down five to eight things that real users will do with the change, each with the result that they expect. Take data, idioms and options from what you have just read, and invent none. Together the tasks use all that the issue asks for, combine it with the project's common features, and start once from files, data or code that were written for today's version.
+  3. Do each task from start to end in the real program, through its public interface: run the command, send the request, adapt the example. Read the whole result. Then take the user's next step: follow what you made to wherever it is shown, changed, copied, exported, saved and loaded again, and make the mistake that a newcomer would make.
+  4. Then read the patch once, for an everyday use that it handles wrongly or not at all, and try that.
+  5. Stop when the tasks work.
 
-correctLeads: >-
+correctForUsers: >-
+  A task that fails, or gives a result that its user would report, shows an ordinary fault, also if the
+  issue does not name that case. Correct it at its cause, with a short test, and do the task again. A note in the
+  documents is no correction. If it needs a new design, list it: it gets an agent of its own.
+  A fault that only an odd value shows, and no task of a real user, is rare. Spend nothing on it: list
+  it, and correct it only if you are correcting an ordinary fault anyway and a more general line cures it.
+
+checkCorrection: >-
+  You are a voter, and you check one correction of a finished patch, which is applied in your
+  workspace. Does the correction do what it should, and keep what worked before it? Is what its author
+  excuses really allowed by the issue's words? Settle a suspicion {{settle}}. Others have
+  searched the rest, so look no further, and try no rarer input. You edit nothing. Accept the
+  correction, or send it back with an ordinary fault that it brings or leaves.
+
+correctFaults: >-
   You are the corrector. The patch for the issue is applied in your workspace. Others have searched it,
-  and have left the leads below, because no quick edit corrects them. They are your only job. Find the
+  and have left the faults below, because no quick edit corrects them. They are your only job. Find the
   cause of each, and remove it for all input of its kind. If the cause is the patch's design, replace
   that design, however much you must rewrite, and delete what it needed, with any sentence of the
   documents that admits the fault. The patch should not end up much larger: add no special case on top,
-  and no feature that the issue does not ask for. If a lead only wants such a feature, list it as a decision.
-  Pin each correction in a test, and
-  probe what you have rewritten.
+  and no feature that the issue does not ask for. If one only asks for such a feature, list it as a decision.
+  Pin each correction in a test, and probe what you have rewritten.
 
 deepSearch: |-
   Patches like this one have several faults that their tests and earlier readers have missed. Find them by running the real code, never an imitation of it. Use probe for single calls, because only its rows can be marked, cited and run again. Take as many rounds as that needs. Send the probes and commands that do not depend on each other in one reply, and make each row print only what it is about.
@@ -37,7 +50,7 @@ deepSearch: |-
   2. Then read the patch line by line, with the code that it calls and the code that calls it. Ask what each line assumes, and probe input that breaks the assumption: empty, nested, repeated, aliased, malformed, non-ASCII or huge input, a second call, and a failure halfway. Look for what the patch should have changed and did not: other places that copy, compare, print, export or reset the same thing.
   3. Where a rule must hold for all input, such as a round trip or agreement with an existing function, test it in the shell on generated input and on the repository's own files. Time large input, and a common old call on both sides.
   4. Follow every suspicion until a result settles it. After each fault, search its function again, and look for its kind elsewhere. Probe your own corrections as hard as the patch.
-  5. Stop only when two rounds of new probes in a row find nothing.
+  5. Stop only when two rounds of new probes in a row find no ordinary fault. A rare one buys no further round.
 
 search: >-
   Expect faults that the tests miss. Go through the issue sentence by sentence, and read the code
@@ -70,12 +83,12 @@ terms: >-
   What a maintainer decided wins over the issue.
 
 correct: >-
-  A result that a user would report as a bug is a fault too. Correct every fault that you find, rare ones too, at its cause, and add a short test for it. The
+  A result that a user would report as a bug is a fault too. Correct every ordinary fault at its cause,
+  and add a short test for it. List one that needs a new design: it gets an agent of its own. The
   maintainer must own this code, so it should not grow much: prefer a deletion, a more general line, or the
-  repository's own helper to a special case. List a rare fault instead, if it needs a new mechanism, such as
-  new state, a cache or a limit: those bring faults of their own.
-  List an ordinary one that needs a new design: it gets an agent of its own. Correct an old bug only where it
-  spoils the new feature and a small change cures that.
+  repository's own helper. Correct a rare fault only in one of those ways. If it needs a special case
+  or a mechanism, such as new state, a cache or a limit, list it instead: those bring faults of their own.
+  Correct an old bug only where it spoils the new feature and a small change cures that.
 
 tidy: >-
   Remove behaviour that nobody asked for. A red flag makes the patch wait for a person: do without the
@@ -112,7 +125,7 @@ decisions: >-
   none. Each reading is a whole sentence of at most 20 words that names the actual value, gives no reason, and is clear
   without the call.
 
-# Voters take these in turn.
+# The voters of a small fix and of a check take these in turn.
 angleIssue: >-
   Begin with the issue's sentences, one by one, and with every kind of input that each covers: empty,
   nested, repeated, huge, and the repository's own files.
@@ -133,18 +146,33 @@ findingsForm: |-
   or: `1m` means a month of 30 days.
   fault: one for each cause. Add a line `rare: why` if no real user would meet it within a year, or mind it. If you
   leave it, use the present tense and add `should: the right result`.
-  surprise: with a call and a quote, a change of what works today that those words leave no way around.
-  old: an old bug, with a call of old code that shows it today, unless it is a lead that has none.
+  surprise: with a call and a quote, a change of a result on which users rely today, where those words leave no way around it.
+  old: an old bug that users of this change will meet, with a call of old code that shows it today.
   mark: any other wrong result that you have seen or suspect, and have not marked.
   Quorum runs the tests when you answer, and each call before and after your edits.
 
 approvalForm: Write the line `approve` if you leave no ordinary fault. All other lines are optional.
 
-settleLeads: >-
-  Settle each lead. One that you correct needs no line. One with a line `should:` stays a fault until
-  then, unless you list `call: L1` as a decision or a surprise. For any other, list `call: L1` as a fault or
-  an old bug, or write `lifted: L1 and why that result is right`. Also lift a lead that has no call,
-  or a pointless one, once you have corrected it or listed it with a call of your own.
+tasksForm: >-
+  For each of your tasks that works now, write a line `task:` that says in a few words what a user did and got, the most
+  typical first. Below the first, add a `call:` that shows the feature as a README would.
+
+checkForm: |-
+  approve
+  or, for each ordinary fault:
+  setup: {{setupExample}}
+  fault: Fractions of an hour are cut off.
+  call: parse("1.5h")
+  should: 5400
+  quote: a number followed by a unit
+  For a regression, write `should: as today`. A listed finding has a call such as `F1`. Quorum runs each call, and drops a claim that does not reproduce.
+  Add a line `rare: why` if no real user would meet it within a year; it is then only listed.
+
+settleFindings: >-
+  A finding that you correct needs no line. A blocking one stays a fault until then, unless you list
+  `call: F1` as a decision or a surprise. Judge each doubted one: list `call: F1` as a fault or an old bug, or
+  write `lifted: F1 and why that result is right`. Also lift one that repeats another, and one without a useful call
+  that you have corrected. Leave a rare or excused one alone, unless users would meet it: then it is a fault.
 
 revisionForm: >-
   Quorum runs the tests when you answer, so run at most those that you add or repair. If your edit changes
@@ -152,7 +180,7 @@ revisionForm: >-
   show it, and a line `quote:` with the words that demand it.
 
 claims: >-
-  Write each sentence plainly, for a maintainer who has seen neither the code nor the numbers of rows and leads. quote: the issue's exact words.
+  Write each sentence plainly, for a maintainer who has seen neither the code nor the numbers of rows and findings. quote: the issue's exact words.
 
 calls: >-
   call: one line with literal arguments and a short result that shows just this point, alike in every run. It is the number
@@ -196,16 +224,20 @@ left: |-
   You change these results of today, and quote no words of the issue that demand it. Correct them, or quote those words:
   {{rows}}
 
-searchOn: |-
-  Your findings are recorded. First correct each wrong result that you have marked or left, if a few lines cure it. Then probe where you have not looked yet: more input of the kinds that failed, your own corrections, and each sentence, option and function that you have only read. Answer when a round finds nothing new.
+stillWrong: |-
+  Your edits change these results, but not to what your line `should:` says, so they count as not corrected. If one is corrected, list it again without that line:
+  {{rows}}
 
 unsettled: |-
-  These leads are not settled. Correct, list or lift each:
+  These findings are not settled. Correct, list or lift each:
   {{rows}}
 
 undone: |-
   You undo earlier corrections. If the issue allows both results, list each as a decision:
   {{rows}}
+
+nextVote: >-
+  Send your whole vote again, with calls that show the faults, or approve.
 
 nextExamination: >-
   Your edits stay. Answer again, with further edits if needed. Marks and confirmed faults stay listed.

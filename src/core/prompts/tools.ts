@@ -17,6 +17,7 @@ const tools = {
   try: { parameter: "recipe", description: "Installs and runs the tests by a recipe in YAML." },
   probe: { parameter: "script", description: "Runs a script on every version and compares them." },
   mark: { parameter: "lines", description: "Notes wrong or doubtful results, one a line." },
+  tasks: { parameter: "lines", description: "Notes what users will do, and shows the patch." },
   take: { parameter: "letter", description: "Switches your workspace to that version." },
   reuse: { parameter: "paths", description: "Applies your draft's changes of these files." },
   answer: { parameter: "answer", description: "Hands in your answer." },
@@ -25,7 +26,7 @@ const tools = {
 export type ToolName = keyof typeof tools;
 
 /** The tools that an assignment brings itself. */
-export const ownTools = ["try", "probe", "mark", "take", "reuse"] as const;
+export const ownTools = ["try", "probe", "mark", "tasks", "take", "reuse"] as const;
 export type OwnTool = (typeof ownTools)[number];
 
 export const describeTools = (names: readonly ToolName[]): NonNullable<Prompt["tools"]> =>
@@ -44,13 +45,14 @@ export function toolsText(names: readonly ToolName[], shellSeconds: number): str
     prompts("shell"),
     limits,
     edits ? prompts("changesCount") : prompts("changesDiscarded"),
-    // Whoever can mark results is there to search, and must not be told to save replies.
-    ...(names.includes("mark")
+    // Whoever searches the code must not be told to save replies.
+    ...(names.includes("mark") && !names.includes("tasks")
       ? []
       : [edits || names.includes("probe") ? prompts("fewReplies") : prompts("thrift")]),
     edits ? prompts("writtenShellOrEdit") : prompts("writtenShell"),
     ...(names.includes("probe") ? [prompts("probe")] : []),
     ...(names.includes("mark") ? [prompts("mark")] : []),
+    ...(names.includes("tasks") ? [prompts("tasks")] : []),
     ...(names.includes("take") ? [prompts("take")] : []),
     ...(names.includes("reuse") ? [prompts("reuse")] : []),
   ].join(" ");
@@ -108,7 +110,7 @@ function useOf(tool: ToolName, text: string): ToolUse {
 }
 
 const toolHeads = [
-  /^[#*` ]{0,8}(SHELL|EDIT|TRY|PROBE|MARK|TAKE|REUSE)[:*` ]*$/u,
+  /^[#*` ]{0,8}(SHELL|EDIT|TRY|PROBE|MARK|TASKS|TAKE|REUSE)[:*` ]*$/u,
   /^(TAKE):? ([A-Z])$/u,
   /^(REUSE|MARK):? (\S.*)/u,
   /^[#*` ]{0,8}(ANSWER)\b/u,
@@ -184,10 +186,6 @@ export interface HandedAnswer {
    * are thrown away.
    */
   readonly mode: "as it is" | "again" | "anew" | null;
-  /** Its agent has replies and money left for more work. */
-  readonly mayGoOn?: boolean;
-  /** Its agent will be asked to go on, so its edits are applied and not tried. */
-  readonly isInterim?: boolean;
 }
 
 type Reply =

@@ -30,10 +30,14 @@ probe: >-
 
 mark: >-
   mark notes a result that is not what you expected, or that you doubt: a row's number and one sentence.
-  Send it with your next tool, before you judge the result. Then correct it if it is wrong; what stays,
-  another agent judges. As text, write a line such as
+  Send it with your next tool, before you judge the result. Then correct it or list it, if it is wrong; what stays
+  is passed on. As text, write a line such as
   `MARK #12 Fractions are cut off; it should be 5400.` For what you saw elsewhere, leave the number
   out and name the input.
+
+tasks: >-
+  tasks notes the users' tasks, one a line, and then shows you the patch and what others found in it.
+  As text, write a line TASKS and the tasks.
 
 take: >-
   take puts another version into your workspace; do that before you edit. As text, write a line TAKE

@@ -57,7 +57,7 @@ function stepOf(task: Task, count: number): string {
       return `${who} ${corrections[purpose]}`;
     }
     case "vote": {
-      const work = task.isNarrow ? "checking a correction" : "searching the change for faults";
+      const work = task.onlyChecks ? "checking a correction" : "trying the change";
       return `${who} ${work}, in vote ${task.n + 1}`;
     }
     default:

@@ -16,8 +16,8 @@ const otherMeanings = new Map(
       "An agent found that a result is not what the issue asks for, and that was not corrected. " +
       "It is listed under “Check these first”.",
     [unsettledFlag]:
-      "Voters were still finding faults in this change when their rounds ended, so it may have " +
-      "more. Read it with care.",
+      "The vote reached its limit before this change had its approvals, so it may have more " +
+      "faults. Read it with care.",
     [lintWarning]: "The linter has complaints about this change that were not fixed.",
   }),
 );

@@ -3,7 +3,8 @@
 import type { Election, FailedTry, Solution } from "../election/election.ts";
 import { claimLine } from "../election/examination.ts";
 import { emptyCount, hasLostVote, type Count } from "../election/outcome.ts";
-import { latestFindings } from "../election/vote.ts";
+import { withStatus } from "../election/findings.ts";
+import { latestPatch } from "../election/vote.ts";
 import { digest, type Sha } from "../kernel.ts";
 import type { EarlySolution } from "./event.ts";
 import { evidences, type BestResult } from "./result-evidence.ts";
@@ -55,13 +56,15 @@ export function bestEarlySolution(run: Run): BestResult | null {
 }
 
 function bestInElection(election: Election, onto: Sha, count: Count): BestResult | null {
-  const found = latestFindings(election);
+  const found = latestPatch(election);
   // A postponed try is made up for after an agent who fails.
   const [tried] = election.samples.flatMap(({ answer }) =>
     answer.kind === "spoiled" ? (answer.tried ?? []) : [],
   );
   const latest = found?.patch.suite?.isPostponed ? (tried ?? found.patch) : (found?.patch ?? tried);
-  const open = withOpenFaults(found?.objections.map(claimLine) ?? []);
+  const open = withOpenFaults(
+    withStatus(found?.findings ?? [], "blocking", "excused").map(claimLine),
+  );
   if (latest) return { ...triedResult(latest, onto), ...open };
   const answers = ["code", "repair"]
     .flatMap((role) =>

@@ -79,10 +79,6 @@ export type SandboxedContext = UnitContext & { readonly sandbox: RunSandbox };
 export interface AgentAssignment extends Omit<Dialogue<Answer>, "mustAnswer"> {
   /** With briefs, versions and findings in the order in which they are shown. */
   readonly task: Task;
-  /** It changes a few lines at most, so it hears of manifests and generators only if it must. */
-  readonly editsLittle?: boolean;
-  /** Puts back the edits of an answer that was never tried. @returns whether there was one. */
-  readonly restoreInterim?: () => boolean;
   /** Adds what the whole conversation showed to the answer that stands. */
   readonly finish?: (answer: Answer) => Answer;
 }
@@ -325,7 +321,7 @@ export async function converse(
     images: assignment.opening || assignment.task.role === "reading" ? [] : images,
     lookUp: (lines, files, charsMax) => serveRequests(lines, files, context, charsMax),
   };
-  const { draft, task, opening, editsLittle } = assignment;
+  const { draft, task, opening } = assignment;
   const earlier = (task.role !== "reading" && context.earlier) || [];
   const asked = earlier[0]
     ? withEarlierIssues(assignment.asked, earlier, {
@@ -333,13 +329,13 @@ export async function converse(
         isFinished: !run.started.parent,
       })
     : assignment.asked;
-  const conditions = draft && !opening ? await conditionSections(context, draft, editsLittle) : [];
+  const conditions = draft && !opening ? await conditionSections(context, draft) : [];
   const sections = [...asked.sections, ...conditions];
   // An early solution is saved in the seat of the first unit's solver, who may get other work.
   const isFirstSolver =
     task.role === "code" && !context.index && (run.units[0]?.attempt ?? 1) === 1;
   const survivesRewording = !(isFirstSolver && writesEarlySolutions(run));
-  const last = await converseIn<Answer>(
+  return converseIn<Answer>(
     {
       ...assignment,
       asked: { ...asked, sections },
@@ -349,10 +345,6 @@ export async function converse(
     terms,
     call,
   );
-  // A further search that ends badly must not cost the corrections of the first.
-  if (last.kind === "code" || !assignment.restoreInterim?.()) return last;
-  const { answer } = await assignment.check({ kind: "answer", body: "", mode: "again" });
-  return answer.kind === "code" ? answer : last;
 }
 
 const charsPerRequest = 5000;

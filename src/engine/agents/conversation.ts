@@ -53,7 +53,7 @@ const charsPerToken = 3.6;
 const roomMin = 5000;
 
 /** Raise it in a release that rewords questions, whose saved subjects then no longer match. */
-const promptVersion = 6;
+const promptVersion = 7;
 
 const hurryNote =
   "The budget is nearly used up. Finish what you have begun, and answer within three replies.";
@@ -432,9 +432,7 @@ async function useTools(uses: readonly ToolUse[], talk: Conversation) {
     progress.results = results;
     if (others.length > 0) await saveProgress(talk);
     context.onStep?.("has its answer tested");
-    const isHurried = progress.pending?.kind === "answered" && progress.pending.isHurried;
-    const mayGoOn = !isHurried && Math.min(progress.repliesLeft, progress.answersLeft) > 2;
-    return { results, checked: await assignment.check({ ...answer, mayGoOn }) };
+    return { results, checked: await assignment.check(answer) };
   }
   if (answer) results.push("The answer was not taken, because a step before it failed.");
   progress.used = [...progress.used, used];

@@ -70,9 +70,6 @@ const prompts = openPrompts("src/engine/agents/patching.yaml");
 const unchangedProblem =
   "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
 
-/** Stands for edits whose agent is asked to go on. */
-export const untriedAnswer = spoilSample("check", "it ended before its edits were tried");
-
 /** An answer that failed its try. @param offer when the agent may let it stand as it is. */
 export function failTry(answer: Answer, problem: string, offer?: string): CheckedAnswer {
   const further = prompts("furtherEdits");
@@ -150,12 +147,12 @@ export function openPatching(
     const hasFailed = checked.answer.kind === "spoiled" && checked.answer.flag === "check";
     return hasFailed ? withLastTry(context, checked, patch, tests) : checked;
   };
-  const latest = { tried: null as Answer | null, toolUses: 0, isUntried: false };
+  const latest = { tried: null as Answer | null, toolUses: 0 };
   return {
     draft,
     memory: { draft: draft.memory, latest },
     tree: () => draft.tree(),
-    async check({ body, mode, isInterim }) {
+    async check({ body, mode }) {
       const hasNewWork = draft.toolUses() > latest.toolUses;
       const hasEdits = draft.edits().length + start.length > 0;
       const stands = mode === "as it is" && (hasEdits || isRevision(context));
@@ -176,14 +173,11 @@ export function openPatching(
         const flag = flags[0] ?? (hasRefusedPart ? "protected" : undefined);
         return refuseUnapplied(errors, flag, draft);
       }
-      const hasHeardFlags = stands && !latest.isUntried;
-      latest.isUntried = isInterim === true;
-      if (isInterim) return { answer: untriedAnswer };
       const own = draft.solution(issueWithMaterial(run), pathsOf(context.unit));
       const edits = [...start, ...own];
       const checked = await tryEdits({ ...context, start }, role, edits, attemptWith, postpones);
       latest.tried = checked.answer;
-      return hasHeardFlags ? checked : withFlagsTold(checked, isModular(run), knownFlags);
+      return stands ? checked : withFlagsTold(checked, isModular(run), knownFlags);
     },
   };
 }

@@ -129,15 +129,11 @@ async function missingText({ tree, sandbox }: Workplace): Promise<string> {
 export async function conditionSections(
   place: Workplace,
   draft: AgentDraft,
-  editsLittle = false,
 ): Promise<readonly Section[]> {
-  const mayGenerate = !editsLittle || Boolean(place.generators?.commands[0]);
   return [
-    editsLittle
-      ? protectedSection(draft.protectedPaths())
-      : ["protected files", writingRules(place, draft)],
+    ["protected files", writingRules(place, draft)],
     ["formatting", styleText(place)],
-    ["generated files", mayGenerate ? generatorsText(place) : ""],
+    ["generated files", generatorsText(place)],
     ["tests that fail already", failingTestsText(place)],
     ["missing packages", await missingText(place)],
   ];

@@ -11,7 +11,6 @@ const prompts = openPrompts("src/features/vote/prompts.yaml");
 export const voteTexts = {
   unit: prompts("unit"),
   nextTry: prompts("nextTry"),
-  nextVote: prompts("nextVote"),
   complaints: (lines: readonly string[]) => prompts("complaints", { lines: lines.join("\n") }),
 };
 

@@ -98,9 +98,6 @@ voteForm: |-
   Quorum runs each call, and drops a claim that does not reproduce. A fault that is no regression
   and no crash needs a quote: for an ignored setting, the words that ask for the new feature.
 
-nextVote: >-
-  Send your whole vote again, with calls that show the faults, or approve.
-
 listOnly: >-
   State the reading that the change takes. Before you list a decision, read its result against its
   quote: if it goes against the plain words, or a user would file it as a bug, it is a fault, even

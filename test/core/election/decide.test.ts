@@ -50,7 +50,7 @@ describe("a small fix", () => {
     ["the examiner corrected it", { found: { isCorrected: true } }],
     ["no row was compared", { found: { isUncompared: true } }],
     ["a claimed fault did not show", { found: { hasUnshownFault: true } }],
-    ["the examiner left a rare fault", { found: { remote: [claim("Rare.")] } }],
+    ["the examiner left a doubt", { found: { remote: [{ ...claim("Odd."), isMarked: true }] } }],
     ["the examiner left a fault", { found: { dismissed: objects("Odd.").objections } }],
     [
       "the examiner stated a limitation",
@@ -63,6 +63,11 @@ describe("a small fix", () => {
     ["its suite rewrites a test", writing({ suite: tests("own", { outdated }) })],
   ])("is voted on if %s", (_, world) => {
     expect(rolesIn({ code: ["new"], ...world })).toMatch(/ examine vote vote$/u);
+  });
+
+  it("needs no vote for a rare fault, which is listed", () => {
+    const world = { code: ["new"], found: { remote: [claim("Rare.")] } };
+    expect(winner(world).examined).toMatchObject({ isVotedOn: false, ...world.found });
   });
 
   it.each([

@@ -76,31 +76,33 @@ describe("every election", () => {
     );
   });
 
-  it("is won only by a lead among the usable votes since the last corrected fault", () => {
+  it("is won only by a lead among the usable votes since the last ordinary fault", () => {
     fc.assert(
       fc.property(unruly, (world) => {
         const { end, election } = play(world);
         if (end.kind !== "elected") return;
-        const { votes, runnerUp, flags, examined } = end.won;
+        const { votes, flags, examined } = end.won;
         if (!examined?.isVotedOn) return;
         const usable = election.samples.filter(
           ({ role, round, answer }) => (role === "vote" || round > 0) && answer.kind !== "spoiled",
         );
         const last = usable.findLastIndex(
           ({ role, answer }) =>
-            role !== "vote" || (answer.kind === "code" && answer.examination?.faults[0]),
+            role !== "vote" ||
+            (answer.kind === "code" && answer.examination?.faults[0]) ||
+            (answer.kind === "vote" && answer.objections[0]),
         );
-        expect(votes + runnerUp).toBe(usable.length - last - 1);
-        const lead = Math.max(last < 0 ? rules.rule.lead : 1, world.rules?.approvalsMin ?? 0);
         if (flags.length > 0) return;
-        expect(votes - runnerUp).toBeGreaterThanOrEqual(lead);
+        const lead = Math.max(last < 0 ? rules.rule.lead : 1, world.rules?.approvalsMin ?? 0);
+        expect(votes).toBe(usable.length - last - 1);
+        expect(votes).toBeGreaterThanOrEqual(lead);
         expect(usable.at(-1)?.answer).toMatchObject({ kind: "vote", objections: [] });
       }),
       often,
     );
   });
 
-  it("flags exactly the faults that stay, after a second voter has tried", () => {
+  it("flags exactly the faults that stay, after a corrector has tried", () => {
     fc.assert(
       fc.property(honest, (world) => {
         const { end, asked } = play(world);
@@ -108,7 +110,7 @@ describe("every election", () => {
         const { key, flags } = end.won;
         expect(flags.includes("unmet")).toBe(key.includes("wrong"));
         expect(flags.includes("regression")).toBe(key.includes("crash"));
-        if (flags.length > 0) expect(asked("vote").at(-1)?.history?.objections).not.toEqual([]);
+        if (flags.length > 0) expect(asked("examine").at(-1)?.objections).not.toEqual([]);
       }),
       often,
     );

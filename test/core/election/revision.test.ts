@@ -110,7 +110,7 @@ describe("a corrector", () => {
   const pastOf = (world: World) =>
     play(world)
       .asked("examine")
-      .map(({ past }) => past?.corrected.map(({ call }) => call?.input));
+      .map(({ findings }) => findings?.map(({ call }) => call?.input));
 
   it.each([{ won }, { won: null, merged: [won] }])(
     "is told the faults that earlier elections have corrected",

@@ -53,11 +53,11 @@ function voting(voters: readonly Voter[], lines = 100): World {
   };
 }
 
-/** `S` is a search of the whole patch, and `c` a check of corrections and leads. */
+/** `S` is a search of the whole patch, and `c` a check of a correction. */
 const votesIn = (world: World): string =>
   play(world)
     .asked("vote")
-    .map(({ isNarrow }) => (isNarrow ? "c" : "S"))
+    .map(({ onlyChecks }) => (onlyChecks ? "c" : "S"))
     .join("");
 
 describe("a voter's correction", () => {
@@ -86,9 +86,8 @@ describe("a voter's correction", () => {
     ["a search that finds nothing ends the vote", [], 41, "S"],
     ["a small fix is searched briefly, and so twice", [], 40, "SS"],
     ["a rare fault buys no search", [rare], 9000, "Sc"],
-    ["nobody has the last word on a correction", [rare, rare], 100, "Scc"],
     ["an ordinary fault buys another search", [ordinary], 500, "SS"],
-    ["so do three rare ones", [threeRare], 500, "SS"],
+    ["nor do three rare ones", [threeRare], 500, "Sc"],
     ["a small fix is searched only twice", [ordinary, ordinary], 40, "SSc"],
     ["one voter checks the last correction", [ordinary, ordinary], 500, "SSc"],
   ])("takes the votes that it needs: %s", (_, voters, lines, expected) => {
@@ -110,10 +109,17 @@ describe("a voter's correction", () => {
     expect(votesIn({ ...voting([() => approves, ordinary]), found: {} })).toBe("SSS");
   });
 
-  it("holds the gate if nobody is left to check it", () => {
-    const world = voting(Array.from({ length: 20 }, () => rare));
-    expect(votesIn(world)).toBe("Scccc");
-    expect(winner(world)).toMatchObject({ key: "new+++++", flags: ["unsettled"] });
+  it("holds the gate if `vote.votesMax` leaves too few votes", () => {
+    const world = {
+      ...voting([() => odd]),
+      rules: { rule: { ...rules.rule, unanimous: 1, strataMin: 1, lead: 1, capVotes: 1 } },
+    };
+    expect([votesIn(world), winner(world).flags]).toEqual(["S", ["unmet", "unsettled"]]);
+  });
+
+  it("is not called corrected once another agent shows that its call is still wrong", () => {
+    const { examined: report } = winner(voting([ordinary, () => odd]));
+    expect(report).toMatchObject({ faults: [], dismissed: odd.objections });
   });
 
   it("is no longer listed once another voter has undone it as a decision", () => {
@@ -130,11 +136,10 @@ describe("what an agent lists and leaves", () => {
     ["a rare fault", reporting({ remote })],
     ["a marked result", () => ({ ...approves, handover: { marks: [mark], setup: "" } })],
     ["a limitation", (patch) => examined({ ...patch, limitations: ["No weeks."] })],
-  ])("gets one more voter, also if it is only %s of the last", (_, last) => {
-    const world = voting([last]);
-    const { patch, history } = play(world).asked("vote")[1] ?? {};
-    expect([...(history?.remote ?? []), ...(patch?.limitations ?? [])]).toHaveLength(1);
-    expect([votesIn(world), winner(world).flags]).toEqual(["Sc", []]);
+  ])("is listed, and buys no voter, if it is %s", (_, last) => {
+    const { examined: report, limitations = [], flags } = winner(voting([last]));
+    expect([...(report?.remote ?? []), ...limitations]).toHaveLength(1);
+    expect([votesIn(voting([last])), flags]).toEqual(["S", []]);
   });
 
   it("gets one more voter if it changes what works, but not if it is an old bug", () => {
@@ -148,14 +153,14 @@ describe("what an agent lists and leaves", () => {
     const handover = { marks: [mark], setup: "mock()" };
     const world = voting([() => ({ kind: "spoiled", flag: "format", cause: "", handover })]);
     expect(play(world).asked("vote")[1]?.history).toMatchObject({
-      remote: [mark],
+      findings: [{ says: mark.says, status: "doubted" }],
       setup: "mock()",
     });
     expect(winner(world).examined?.remote).toEqual([mark]);
   });
 
   it("is no longer listed once another voter has lifted it", () => {
-    const world = voting([reporting({ remote: [mark] }), reporting({ lifted: [mark] })]);
+    const world = voting([reporting({ remote: [mark] }), reporting({ lifted: [mark] })], 40);
     expect(winner(world).examined?.remote).toEqual([]);
   });
 
@@ -169,7 +174,7 @@ describe("what an agent lists and leaves", () => {
 
   it("is no longer listed once it is corrected", () => {
     const faults = [{ ...fault("Huge.", "f(1e99)"), isRare: true } as const];
-    const world = voting([reporting({ remote }), reporting({ isCorrected: true, faults })]);
+    const world = voting([reporting({ remote }), reporting({ isCorrected: true, faults })], 40);
     expect(winner(world).examined).toMatchObject({ remote: [], faults });
   });
 
@@ -178,7 +183,7 @@ describe("what an agent lists and leaves", () => {
     [broken, "regression"],
   ])("holds the gate if it is a fault, however many approve", (vote, flag) => {
     const world = voting([() => vote]);
-    expect(play(world).asked("vote")[1]?.history?.objections).toEqual(vote.objections);
+    expect(play(world).asked("vote")[1]?.history?.findings).toMatchObject(vote.objections);
     expect(winner(world)).toMatchObject({
       votes: 1,
       flags: [flag],
@@ -231,12 +236,20 @@ describe("an ordinary fault that a searcher leaves", () => {
     });
   });
 
-  it("gets that search also after the last regular one", () => {
+  it("is only checked after the second search", () => {
     const { steps } = stepsWith([ordinary, () => odd], ordinary);
-    expect(steps.slice(2).map((one) => [one.role, "isNarrow" in one])).toEqual([
+    expect(steps.slice(2).map((one) => [one.role, "onlyChecks" in one])).toEqual([
       ["examine", false],
-      ["vote", false],
+      ["vote", true],
     ]);
+  });
+
+  it("can also come from the voter who checks a correction, and sends it back", () => {
+    const { steps, end } = stepsWith([rare, () => broken], ordinary);
+    expect(steps.map((one) => ("onlyChecks" in one ? "check" : one.role)).join()).toBe(
+      "vote,check,examine,vote",
+    );
+    expect(end).toMatchObject({ won: { key: "new++", flags: [] } });
   });
 
   it("holds the gate if two correctors fail", () => {
@@ -249,8 +262,17 @@ describe("an ordinary fault that a searcher leaves", () => {
 describe("an excuse for a fault", () => {
   const excused = { dismissed: odd.objections, decisions: [decision("Zero stays.")] };
 
-  it("is not the last word", () => {
-    expect(votesIn(voting([reporting(excused)]))).toBe("Sc");
+  it("is shown to another voter, and stands if that one approves", () => {
+    const world = voting([reporting(excused)]);
+    expect(play(world).asked("vote")[1]).toMatchObject({
+      onlyChecks: true,
+      history: { findings: [{ says: "Odd.", status: "excused" }] },
+    });
+    expect(winner(world)).toMatchObject({ flags: [], examined: { decisions: excused.decisions } });
+  });
+
+  it("holds the gate if that voter objects again", () => {
+    expect(winner(voting([reporting(excused), () => odd])).flags).toEqual(["unmet"]);
   });
 
   it("must be newer than the fault", () => {
@@ -272,6 +294,13 @@ describe("an election that was open under the earlier rule", () => {
   it("gives the objections that wait to a corrector", () => {
     expect(after(vote(0, 0, approves), vote(0, 1, odd))).toMatchObject({
       tasks: [{ role: "examine", round: 1, objections: odd.objections }],
+    });
+  });
+
+  it("has the late correction of a voter checked", () => {
+    const [first, second] = [rare(patch, 0), rare({ ...patch, key: "new+" }, 1)];
+    expect(after(vote(0, 0, approves), vote(0, 1, first), vote(0, 2, second))).toMatchObject({
+      tasks: [{ n: 3, onlyChecks: true, patch: { key: "new++" } }],
     });
   });
 

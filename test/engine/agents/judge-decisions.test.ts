@@ -23,6 +23,7 @@ it.each([
   ["1: a b major", "major"],
   ["**1.** A, B: minor", "minor"],
   [`1: ${letterOf(kept)} (b or a would do for some)`, "minor"],
+  ["1: same as an earlier one", "minor"],
   ["I cannot say.", "major"],
 ])("takes the verdict %j for a %s decision", async (verdict, weight) => {
   expect((await judge(kept, verdict)).answer).toMatchObject({

@@ -1,7 +1,6 @@
 // What an agent has seen reaches the next one, who must settle it. False alarms reach nobody.
 import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
-import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
   ask,
@@ -36,7 +35,11 @@ const lead = { ...mark, quote: "", call: { ...call, setup: [], script: script(ca
 describe.skipIf(!isolates)("a marked row", () => {
   it.each([
     ["approves", approve, { examination: { remote: [mark] }, handover: { setup } }],
-    ["is spoiled", "I have no idea.", { kind: "spoiled", handover: { marks: [mark] } }],
+    [
+      "is spoiled",
+      "I have no idea.",
+      { kind: "spoiled", handover: { marks: [{ says: mark.says, call }] } },
+    ],
     ["lifts it", `${approve}\nlifted: ${mark.says}`, { examination: { remote: [mark] } }],
     ["edits something else", swap("0 > x", "x < 0"), { examination: { remote: [mark] } }],
     [
@@ -72,14 +75,6 @@ describe.skipIf(!isolates)("a marked row", () => {
     });
   });
 
-  it.each([
-    [40, 0],
-    [41, 1],
-  ])("sends a voter on %i lines back to search %i times", async (lines, times) => {
-    const { told } = await ask(place, votingOn({ ...task.patch, lines }), ...search, approve);
-    expect(told.slice(search.length)).toHaveLength(times);
-  });
-
   it("can be a line of the answer, with or without a row", async () => {
     const reply = `${approve}\nmark: #1 ${mark.says}\nmark: A million calls are slow.`;
     expect((await ask(place, task, probing(call.input), reply)).answer).toMatchObject({
@@ -88,13 +83,14 @@ describe.skipIf(!isolates)("a marked row", () => {
   });
 
   it.each([
-    ["lifted: L1 Halves may go up.", { lifted: [{ call }] }],
-    ["fault: Halves go up.\ncall: L1\nquote: should be -3", { dismissed: [{ call }] }],
-    ["old: Halves go up.\ncall: L1", { remote: [{ call, isOld: true }] }],
+    ["lifted: F1 Halves may go up.", { lifted: [{ call }] }],
+    ["lifted: L1 A saved conversation has this name.", { lifted: [{ call }] }],
+    ["fault: Halves go up.\ncall: F1\nquote: should be -3", { dismissed: [{ call }] }],
+    ["old: Halves go up.\ncall: F1", { remote: [{ call, isOld: true }] }],
   ])("must be settled by the next voter, as with %j", async (lines, examination) => {
     const led = votingOn(task.patch, { remote: [lead] });
     expect(await ask(place, led, approve, `${approve}\n${lines}`)).toMatchObject({
-      told: [expect.stringContaining(`L1: ${mark.says}`)],
+      told: [expect.stringContaining(`F1: ${mark.says}`)],
       answer: { examination },
     });
   });
@@ -117,7 +113,7 @@ describe.skipIf(!isolates)("a fault", () => {
     ["keeps its result", swap("0 > x", "x < 0"), 1],
     ["has become pointless", swap("x.toFixed(-1)", "Math.ceil(x)"), 0],
   ])("that is lifted and whose call %s is never shown as corrected", async (_, edit, length) => {
-    expect((await ask(place, led, `ANSWER\nlifted: L1\n${edit}`, approve)).answer).toMatchObject({
+    expect((await ask(place, led, `ANSWER\nlifted: F1\n${edit}`, approve)).answer).toMatchObject({
       examination: { faults: [], dismissed: { length }, remote: { length: 1 - length } },
     });
   });
@@ -127,64 +123,40 @@ describe.skipIf(!isolates)("a fault", () => {
     ["decision", { decisions: [{ quote: "" }] }],
   ])("lends its quote only to a fault, as a %s shows", async (kind, examination) => {
     const quoted = votingOn(task.patch, { remote: [{ ...lead, quote: "should be -3" }] });
-    const reply = `ANSWER\n${kind}: Halves go up.\ncall: L1\nor: They go down.`;
+    const reply = `ANSWER\n${kind}: Halves go up.\ncall: F1\nor: They go down.`;
     expect((await ask(place, quoted, reply)).answer).toMatchObject({ examination });
   });
 
   it("is the only job of its corrector, who is reminded of it", async () => {
     const own = { ...examining(task.patch), purpose: "correct", objections } as const;
     expect(await ask(place, own, "ANSWER as it is", correction)).toMatchObject({
-      told: [expect.stringContaining("L1: Halves go up.")],
+      told: [expect.stringContaining("F1: Halves go up.")],
       answer: {
         examination: { faults: [{ before: "-2", call: { result: "-3" } }], dismissed: [] },
       },
     });
   });
 
-  it("stays listed when its voter searches on and finds another", async () => {
-    const found = (input: string) => `ANSWER\nsetup: ${setup}\nfault: ${input}\ncall: ${input}\n`;
-    const replies = [found("round(-2.5)") + correction, found("round(-1.7)")];
-    const { answer } = await ask(place, votingOn({ ...task.patch, lines: 41 }), ...replies);
+  it("stays listed when its voter is sent back and names another", async () => {
+    const found = (input: string) => `setup: ${setup}\nfault: ${input}\ncall: ${input}\n`;
+    const first = `ANSWER\n${found("round(-2.5)")}${found("round(7)")}${correction}`;
+    const { answer } = await ask(place, task, first, `ANSWER\n${found("round(-1.7)")}`);
     expect(answer).toMatchObject({ examination: { faults: { length: 2 } } });
   });
 
-  it("is tried once, after its voter has searched on", async () => {
-    const steps: string[] = [];
-    const tests: RunSandbox["tests"] = (...job) => {
-      steps.push("tests");
-      assert(place.sandbox !== null, "there is a sandbox");
-      return place.sandbox.tests(...job);
-    };
-    const sandbox = place.sandbox && { ...place.sandbox, tests };
-    const watched = { ...place, sandbox, onStep: (step: string) => void steps.push(step) };
-    const reply = `ANSWER\nsetup: ${setup}\nfault: Up.\ncall: round(-2.5)\n${correction}`;
-    const large = votingOn({ ...task.patch, lines: 41 });
-    const { answer } = await ask(watched, large, reply, "ANSWER as it is");
-    expect(answer).toMatchObject({ examination: { faults: [{ before: "-2" }] } });
-    expect(steps.indexOf("tests")).toBeGreaterThan(steps.lastIndexOf("thinks"));
-  });
-
-  it("stays corrected if its voter searches on and then breaks the patch", async () => {
-    const found = (input: string) =>
-      `ANSWER\nsetup: ${setup}\nfault: ${input}\ncall: ${input}\nquote: should be -3\n`;
-    const replies = [found("round(-2.5)") + correction, found("round(-1.7)") + swap("0", right)];
-    const large = votingOn({ ...task.patch, lines: 41 });
-    const { answer } = await ask(place, large, ...replies, "ANSWER as it is");
-    expect(answer).toMatchObject({ examination: { faults: [{ call: { result: "-3" } }] } });
-  });
-
-  it("has its red flags told, though its voter ends with an approval", async () => {
-    const flagging = placeOf({ config: { test: together, redFlags: { invisible: "person" } } });
-    const edit = swap(`"\u200B" && ${right}`, ceil);
-    const reply = `ANSWER\nsetup: ${setup}\nfault: Up.\ncall: round(-2.5)\n${edit}`;
-    const large = votingOn({ ...task.patch, lines: 41 });
-    const { told } = await ask(flagging, large, reply, approve, "ANSWER as it is");
-    expect(told.join()).toContain("invisible:");
+  it("that a corrector's own edit has brought is blocking, and not corrected", async () => {
+    const own = { ...examining(task.patch), purpose: "correct" } as const;
+    const lines = `setup: ${setup}\nfault: Five is six now.\ncall: round(5.2)\nshould: 5\n`;
+    const edit = swap("x === 5.2 ? 6 : x < 0", "x < 0");
+    expect(await ask(place, own, `ANSWER\n${lines}${edit}`, "ANSWER as it is")).toMatchObject({
+      told: [expect.stringContaining("count as not corrected")],
+      answer: { examination: { faults: [], dismissed: [{ should: "5", isRegression: true }] } },
+    });
   });
 
   it("is not called corrected while its voter lists the new result as wrong", async () => {
     const reply =
-      "ANSWER\nfault: Still up.\ncall: L1\nrare: yes\nshould: -3\nquote: should be -3\n";
+      "ANSWER\nfault: Still up.\ncall: F1\nrare: yes\nshould: -3\nquote: should be -3\n";
     const edit = swap("-1", "Math.ceil(x)");
     const { answer } = await ask(place, votingOn(task.patch, { remote: [lead] }), reply + edit);
     expect(answer).toMatchObject({ examination: { faults: [], remote: [{ says: "Still up." }] } });

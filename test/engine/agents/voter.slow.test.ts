@@ -1,5 +1,6 @@
 // A voter approves a patch or corrects it, and a fault counts only if Quorum can reproduce it.
 import { describe, expect, it } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { approves, compared, examined, tests } from "../../core/run/answers.ts";
 import {
@@ -73,7 +74,7 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
     expect(answer).toMatchObject({ suite: { red } });
   });
 
-  it("leaves its fault to the next voter if the correction never passes the tests", async () => {
+  it("leaves its fault to a corrector if the correction never passes the tests", async () => {
     const { answer } = await ask(place, task, objecting(`${halves}\n${swap("-3", ceil)}`), asItIs);
     expect(answer).toMatchObject({ kind: "vote", objections: [{ call: { result: "-2" } }] });
   });
@@ -131,7 +132,7 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
     expect(left).toMatchObject([{ call: { input: "round(5)" }, isRegression: true }]);
   });
 
-  it("corrects a rare lead without naming it", async () => {
+  it("corrects a rare fault without naming it", async () => {
     const call = { input: "round(-2.5)", setup: [], script: script("round(-2.5)"), result: "-2" };
     const led = votingOn(task.patch, { remote: [{ says: "Halves go up.", quote: "", call }] });
     expect((await ask(place, led, correction)).answer).toMatchObject({
@@ -195,7 +196,7 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
     ["const all = [];\nsetup: all.push(0.5);", "const all = [2.5];", "all.at(-1)"],
   ])("gives each call the helper above it, after %j", async (first, second, value) => {
     const claims = [first, second].map(
-      (one) => `setup: ${one}\nremote: Rare.\ncall: round(${value})`,
+      (one, i) => `setup: ${one}\nremote: Rare.\ncall: round(${value}, ${i})`,
     );
     const { answer } = await ask(
       place,
@@ -217,6 +218,70 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
     const after = async (reply: string) => (await ask(place, task, objecting(""), reply)).answer;
     expect(await after("ANSWER\napprove")).toMatchObject({ examination: { dismissed: [] } });
     expect(await after("ANSWER as it is")).toMatchObject({ kind: "spoiled" });
+  });
+});
+
+describe.skipIf(!isolates)("the voter of more than a small fix", () => {
+  const rare = { says: "Huge numbers lose digits.", quote: "", call: null };
+  const large = votingOn({ ...task.patch, lines: 41 }, { remote: [rare] });
+  const done = `setup: ${setup}\ntask: A price is rounded.\ncall: round(-2.5)\ntask: So is a sum.`;
+
+  it("sees the patch and its findings only after it has written down its tasks", async () => {
+    const { seen, told } = await ask(place, large, "TASKS\nRound a price.", "ANSWER\napprove");
+    for (const text of [ceil, rare.says]) {
+      expect(seen[0]).not.toContain(text);
+      expect(told[0]).toContain(text);
+    }
+  });
+
+  it("sees the patch at once where it cannot run the program", async () => {
+    expect((await ask(workplace(), large, "ANSWER\napprove")).seen[0]).toContain(ceil);
+  });
+
+  it("has its tasks recorded, and is not sent back after a correction", async () => {
+    const reply = `ANSWER\n${done}\nfault: Halves go up.\n${halves}\n${correction}`;
+    expect(await ask(place, large, reply)).toMatchObject({
+      told: [],
+      answer: { examination: { tasks: [{ call: { result: "-3" } }, { call: null }] } },
+    });
+  });
+
+  it("is told the tasks of an earlier voter, and drops one that its edit outdates", async () => {
+    const { answer: first } = await ask(place, large, `ANSWER\napprove\n${done}`);
+    assert(first.kind === "code", "a vote with tasks is an examination");
+    const { seen, answer } = await ask(place, votingOn({ ...first, lines: 41 }), correction);
+    expect(seen[0]).toContain("A price is rounded.");
+    expect(answer).toMatchObject({ examination: { tasks: [{ says: "So is a sum." }] } });
+  });
+});
+
+describe.skipIf(!isolates)("a voter who checks a correction", () => {
+  const checking = {
+    ...votingOn(task.patch, { before: patchOf(swap("x")) }),
+    onlyChecks: true,
+  } as const;
+
+  it("adds nothing to the patch, and only lists a rare fault", async () => {
+    const reply = `ANSWER\napprove\nsetup: ${setup}\nfault: Up.\n${halves}\nrare: yes\n${correction}`;
+    const { answer, prompts } = await ask(place, checking, reply);
+    expect(answer).toMatchObject({ kind: "vote", objections: [], remote: [{ says: "Up." }] });
+    expect(prompts[0]?.tools?.map(({ name }) => name)).toEqual(["shell", "probe", "answer"]);
+  });
+
+  it("sends it back with a fault that reproduces", async () => {
+    expect((await ask(place, checking, objecting(`${halves}\nshould: -3`))).answer).toMatchObject({
+      kind: "vote",
+      objections: [{ call: { result: "-2" } }],
+    });
+  });
+
+  it("can refuse an excuse by its number", async () => {
+    const call = { input: "round(-2.5)", setup: [], script: script("round(-2.5)"), result: "-2" };
+    const excused = { says: "Up.", quote: "should be -3", call, should: "-3", isRegression: false };
+    const history = { ...checking.history, findings: [{ ...excused, status: "excused" } as const] };
+    const { seen, answer } = await ask(place, { ...checking, history }, objecting("call: F1"));
+    expect(seen[0]).toContain("F1, excused: Up.");
+    expect(answer).toMatchObject({ objections: [{ call, quote: excused.quote }] });
   });
 });
 
@@ -249,7 +314,7 @@ it.each([
 it.each([
   ["", 1],
   ["lifted: Halves go up.\n", 0],
-])("keeps a lead without a call after an edit with %j %i times", async (line, length) => {
+])("keeps a fault without a call after an edit with %j %i times", async (line, length) => {
   const lead = { says: "Halves go up.", quote: "", call: null, should: "", isRegression: false };
   const led = votingOn(task.patch, { objections: [lead] });
   const { answer } = await ask(workplace(), led, `ANSWER\n${line}${correction}`);

@@ -7,8 +7,9 @@ import type {
   Patch,
   RoleTask,
   Solution,
-  TaskOf,
 } from "../../../src/core/election/election.ts";
+import type { StoredFindings } from "../../../src/core/election/examination.ts";
+import { readFindings } from "../../../src/core/election/findings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
@@ -110,14 +111,24 @@ export const examining = (...versions: readonly Solution[]) =>
     withTests: versions.some((one) => one.suite),
   }) as const;
 
+interface Known extends Partial<Pick<StoredFindings, "faults" | "remote">> {
+  readonly objections?: StoredFindings["dismissed"];
+  readonly before?: Solution;
+  readonly setup?: string;
+}
+
 /** @param known what earlier agents have corrected and left. */
-export const votingOn = (version: Solution, known: Partial<TaskOf<"vote">["history"]> = {}) =>
+export const votingOn = (version: Solution, known: Known = {}) =>
   ({
     role: "vote",
     patch: version,
     corrector: null,
     withTests: version.suite !== undefined,
-    history: { before: null, faults: [], objections: [], remote: [], ...known },
+    history: {
+      before: known.before ?? null,
+      findings: readFindings({ ...known, dismissed: known.objections ?? [] }),
+      setup: known.setup ?? "",
+    },
   }) as const;
 
 export const probing = (...calls: readonly string[]): string =>

@@ -57,11 +57,7 @@ async function solve(place: Workplace, ...replies: readonly string[]) {
 function afterFailure(place: Workplace, patch: Solution): Workplace {
   const state = stateOf(place.run, 0);
   assert(state.phase.kind === "voting", "the unit is in its election");
-  const won = winnerFrom(
-    state.phase.election,
-    { patch, faults: [], objections: [], remote: [] },
-    { observes: true },
-  );
+  const won = winnerFrom(state.phase.election, { patch, findings: [] }, { observes: true });
   return { ...place, run: { ...place.run, units: [{ ...state, failed: { won } }] } };
 }
 

@@ -25,7 +25,7 @@ import {
 import { eventsOf } from "../../golden/golden.ts";
 
 const winnerOfPatch = (patch: Solution) =>
-  winnerFrom(emptyElection, { patch, faults: [], objections: [], remote: [] }, { observes: false });
+  winnerFrom(emptyElection, { patch, findings: [] }, { observes: false });
 
 it.each([
   ["limitation: No weeks.", ["No days.", "No weeks."]],

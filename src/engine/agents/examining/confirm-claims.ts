@@ -9,7 +9,7 @@ import {
 import { isSlip, matchesSteady } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/documents.ts";
 import {
-  leadsOf,
+  numberedFindings,
   type Patch,
   type Review,
   type Solution,
@@ -27,6 +27,7 @@ import {
   type Fault,
   type Surprise,
 } from "../../../core/election/examination.ts";
+import { storeFindings, withStatus } from "../../../core/election/findings.ts";
 import { applyEdits, treeAfterEdits } from "../../../core/patch/apply.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import { examinationTexts, type WrittenClaims } from "../../../core/prompts/examine.ts";
@@ -42,7 +43,6 @@ import {
   hasResult,
   isShown,
   locateCalls,
-  numberedLead,
   runClaim,
   unconfirmedText,
   type Prober,
@@ -81,8 +81,8 @@ function probesOf(examining: Examining): readonly string[] {
 /** Runs side by side what the steps of `confirmClaims` need. Callers may start it early. */
 export async function runCalls(patch: Patch, written: WrittenClaims, examining: Examining) {
   const { task, prober, tree } = examining;
-  const locate = locateCalls(prober, written, leadsOf(task));
-  const calls = [...written.claims.map(locate), ...leadsOf(task).map(({ call }) => call)];
+  const locate = locateCalls(prober, written, numberedFindings(task));
+  const calls = [...written.claims.map(locate), ...numberedFindings(task).map(({ call }) => call)];
   const scripts = new Set([
     ...calls.flatMap((call) => call?.script ?? []),
     ...(prober.harness ? probesOf(examining) : []),
@@ -107,23 +107,27 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     isShown(one, prober) && (one.kind !== "decision" || one.others.length > 0);
   const of = (kind: RunClaim["kind"]) => claims.filter((one) => one.kind === kind && isSound(one));
   const found = await confirmFaults(claims, earlierOf(confirming)?.dismissed ?? [], confirming);
-  const { faults, unshown, dismissed, lifted, undone } = found;
-  marks.keep([...found.left, ...found.remote]);
-  const listed = [...faults, ...dismissed, ...found.remote, ...of("decision"), ...of("surprise")];
-  const remote = [...found.remote, ...(await marks.leftIn(confirming.after, listed))];
-  const accepted = withoutClaims(of("surprise"), found.left);
+  const { left, unshown, withdrawn, undone } = found;
+  const faults = withStatus(found.findings, "corrected");
+  const blocking = withStatus(found.findings, "blocking");
+  // The agent's next answer cannot take back what it leaves.
+  marks.keep(left);
+  const listed = [...found.findings, ...of("decision"), ...of("surprise")];
+  const findings = [...found.findings, ...(await marks.leftIn(confirming.after, listed))];
+  const accepted = withoutClaims(of("surprise"), withStatus(left, "blocking"));
   const { surprises, outdated } = await confirmSurprises(accepted, confirming);
   // The next voters see what the calls of all faults give now.
   const called = [
     ...faults.map((one) => ({ ...one, kind: "fault" }) as const),
-    ...[...dismissed, ...found.remote.filter((one) => !one.isMarked), ...outdated].map(
+    ...[...withStatus(findings, "blocking", "rare", "old"), ...outdated].map(
       (one) => ({ ...one, kind: "also" }) as const,
     ),
   ];
   const decided = [...of("decision"), ...withoutClaims(undone, of("decision"))];
-  const [isUnpinned, decisions, comparison] = await allEnded([
+  const [isUnpinned, decisions, tasks, comparison] = await allEnded([
     lacksTest(patch, faults, confirming),
-    confirmDecisions(decided, [...dismissed, ...undone], confirming),
+    confirmDecisions(decided, [...blocking, ...undone], confirming),
+    confirmTasks(claims, confirming),
     comparePatch(patch, { ...confirming, probes, claims: [...claims, ...called] }),
   ]);
   const [worse, [example]] = [of("worse").map(bareClaim), of("asked")];
@@ -131,14 +135,13 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   const examination: Examination = {
     taken: taken.key,
     isCorrected: confirming.isCorrected,
-    faults,
+    ...storeFindings(findings),
     ...(surprises.length > 0 && { surprises }),
     hasUnshownFault: unshown.length > 0,
-    remote,
-    ...(lifted.length > 0 && { lifted }),
+    ...(withdrawn.length > 0 && { lifted: withdrawn }),
     ...(worse.length > 0 && { faultsOfRivals: worse }),
     ...(example && { example: bareClaim(example) }),
-    dismissed,
+    ...(tasks.length > 0 && { tasks }),
     decisions,
     probes: probes.slice(0, probesMax),
     ...(!hasRows && mustProbe(patch, confirming) && { isUncompared: true }),
@@ -162,17 +165,19 @@ function problemsOfFaults(
   excused: readonly Claim[],
   { task }: Confirming,
 ): readonly string[] {
-  const { unshown, faults, left, remote, lifted, undone } = found;
-  const regressions = left.filter(({ isRegression }) => isRegression);
+  const { findings, left, withdrawn, undone, unshown, stillWrong } = found;
+  const regressions = withStatus(left, "blocking").filter(({ isRegression }) => isRegression);
   const unworded = withoutClaims(undone, excused);
-  const settled = [...faults, ...left, ...remote, ...lifted, ...excused];
-  const open = leadsOf(task).flatMap((one, i) =>
-    (one.isMarked ?? task.purpose === "correct") && !settled.some((it) => isSameClaim(one, it))
-      ? `L${i + 1}: ${one.says}`
+  const settled = [...withStatus(findings, "corrected"), ...left, ...withdrawn, ...excused];
+  const owed = task.purpose === "correct" ? "blocking" : "doubted";
+  const open = numberedFindings(task).flatMap((one, i) =>
+    one.status === owed && !settled.some((it) => isSameClaim(one, it))
+      ? `F${i + 1}: ${one.says}`
       : [],
   );
   return [
     ...(unshown[0] ? [examinationTexts.unshown(unshown)] : []),
+    ...(stillWrong[0] ? [examinationTexts.stillWrong(stillWrong)] : []),
     ...(regressions[0] ? [examinationTexts.left(regressions.map(unconfirmedText))] : []),
     ...(unworded[0] ? [examinationTexts.undone(unworded.map(({ says }) => says))] : []),
     ...(open[0] ? [examinationTexts.unsettled(open)] : []),
@@ -180,15 +185,31 @@ function problemsOfFaults(
 }
 
 function runClaims(written: WrittenClaims, { task, prober, after, demands }: Confirming) {
-  const locate = locateCalls(prober, written, leadsOf(task));
+  const numbered = numberedFindings(task);
+  const locate = locateCalls(prober, written, numbered);
   return Promise.all(
-    written.claims.map(async (one): Promise<RunClaim> => {
-      // Only a fault inherits the quote of its lead, because a quote would excuse anything else.
-      const lead = one.kind === "fault" ? numberedLead(leadsOf(task), one.call) : undefined;
-      const quoted = { ...one, quote: one.quote || (lead?.quote ?? "") };
-      return { ...one, ...(await runClaim(quoted, locate(one), after, { prober, demands })) };
+    written.claims.map(async (one): Promise<RunClaim> => ({
+      ...one,
+      ...(await runClaim(one, locate(one), after, { prober, demands, numbered })),
+    })),
+  );
+}
+
+const tasksMax = 12;
+
+/** The users' tasks so far. One whose call has another result now may no longer be true. */
+async function confirmTasks(claims: readonly RunClaim[], confirming: Confirming) {
+  const { prober, after } = confirming;
+  const earlier = await allEnded(
+    (earlierOf(confirming)?.tasks ?? []).map(async (one) => {
+      const now = one.call && prober.canRun && (await prober.run(one.call, after, false));
+      return !now || now.result === one.call?.result ? [one] : [];
     }),
   );
+  const own = claims
+    .filter(({ kind }) => kind === "task")
+    .map((one) => ({ ...bareClaim(one), ...(!isShown(one, prober) && { call: null }) }));
+  return distinctClaims([...earlier.flat(), ...own]).slice(0, tasksMax);
 }
 
 const treeOf = (tree: Tree, edits: readonly Edit[]): Tree =>

@@ -1,5 +1,5 @@
-// Which of the faults that agents name are corrected, and which are left. Only the results of their
-// calls decide that, whatever an agent has called them.
+// Gives each fault that an agent names, or was given, its status. Only the results of the calls
+// decide whether a fault is corrected, whatever the agent has called it.
 import { stopsWorking, succeeds } from "../../../core/comparison/given-probe.ts";
 import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import {
@@ -18,10 +18,9 @@ import {
   withoutClaims,
   type Call,
   type Claim,
-  type Fault,
-  type Lead,
   type Objection,
 } from "../../../core/election/examination.ts";
+import { asDoubt, withStatus, type Finding } from "../../../core/election/findings.ts";
 import { parsedAt } from "../../../core/patch/syntax-port.ts";
 import { canonicalOf } from "../../../core/patch/vote-key.ts";
 import { isSmallFix, type WrittenClaim } from "../../../core/prompts/examine.ts";
@@ -29,7 +28,7 @@ import type { Path, Tree } from "../../../core/tree.ts";
 import { isComment } from "../../../languages/syntax.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import type { ExaminedWork } from "./examined-work.ts";
-import { asksForError, asMark } from "./marks.ts";
+import { asksForError } from "./marks.ts";
 import { hasResult, isShown, unconfirmedText, type Prober } from "./probe-tool.ts";
 
 /** A written claim, with its call's result on the agent's patch. */
@@ -41,7 +40,7 @@ export interface Correction {
   readonly after: Tree;
   /** The agent has changed code or tests. */
   readonly isCorrected: boolean;
-  /** The keys of the leads that the agent withdraws. */
+  /** The keys of the earlier findings that the agent withdraws. */
   readonly lifted: readonly string[];
   /** Today's code ignores an option that the patch brings, so no caller relies on that result. */
   usesNewOption(call: Pick<Call, "input" | "script">): boolean;
@@ -54,33 +53,160 @@ interface Probing
 
 type Confirming = Probing & Pick<ExaminedWork, "syntax"> & Correction & { readonly task: Review };
 
-/**
- * @param earlier the objections that the last agent left, also in an earlier election.
- * @returns `left` has the objections that are new, `dismissed` all that are not corrected, and
- * `unshown` what the agent is told of each claim that shows nothing.
- */
+/** What Quorum makes of one claim or earlier finding. Without any field, nothing changes. */
+interface Verdict {
+  readonly finding?: Finding;
+  /** An earlier finding that no longer holds. */
+  readonly withdrawn?: Claim;
+  /** For the agent: its claim shows nothing, or its edit misses the result that it expects. */
+  readonly unshown?: string;
+  readonly stillWrong?: string;
+}
+
+const allOf = <K extends keyof Verdict>(key: K, verdicts: readonly Verdict[]) =>
+  verdicts.flatMap((one) => one[key] ?? []) as NonNullable<Verdict[K]>[];
+
+/** @param earlier the blocking faults of the last examination, also in an earlier election. */
 export async function confirmFaults(
   claims: readonly RunClaim[],
   earlier: readonly Objection[],
   confirming: Confirming,
 ) {
-  const own = await confirmOwnFaults(claims, confirming);
-  const leads = await confirmLeads(own.faults, earlier, confirming);
+  const { task } = confirming;
+  const given = [
+    ...task.objections,
+    ...(beginsRevision(task) || task.purpose === "compare" ? earlier : []),
+  ];
+  const listed = beginsRevision(task)
+    ? []
+    : withStatus(task.findings ?? [], "doubted", "rare", "old");
+  const claimed = claims.filter(({ kind }) => kind === "fault" || kind === "remote");
+  const notes = claims.filter(({ kind, call }) => kind === "old" || (kind === "mark" && call));
+
+  const ofClaims = await Promise.all(
+    claimed.map((one) => judgeClaimedFault(one, claimed.length === 1, confirming)),
+  );
+  const ofEarlier = await Promise.all([
+    ...distinctClaims(given).map((one) => judgeBlockingFault(one, confirming)),
+    ...listed.map((one) => judgeListedFinding(one, confirming)),
+  ]);
   const { undone, broken } = await findUndone(confirming);
-  const left = [...own.left, ...broken, ...(await findRegressions(claims, confirming))];
-  const rare = keepsCode(confirming) && ({ isRare: true } as const);
+  const regressions = [...broken, ...(await findRegressions(claims, confirming))];
+  const ofNotes = await Promise.all(notes.map((one) => judgeNote(one, confirming)));
+
+  const stillBlocking = withStatus(allOf("finding", ofEarlier), "blocking");
+  const all = [
+    ...allOf("finding", ofClaims),
+    ...regressions.map((one) => ({ ...one, status: "blocking" }) as const),
+    ...allOf("finding", ofEarlier),
+    ...ofNotes,
+  ];
+  const rarity = keepsCode(confirming) && ({ isRare: true } as const);
+  // A call that several claims are about gets the first of these statuses.
+  const findings = distinctClaims<Finding>([
+    ...stillBlocking,
+    ...withStatus(all, "blocking"),
+    ...withStatus(all, "rare"),
+    ...withoutClaims(withStatus(all, "corrected"), undone).map((one) => ({ ...one, ...rarity })),
+    ...withStatus(all, "doubted", "old"),
+  ]);
   return {
-    ...own,
-    faults: withoutClaims(leads.faults, [...undone, ...left, ...own.remote]).map((one) => ({
-      ...one,
-      ...rare,
-    })),
-    remote: [...own.remote, ...leads.doubted, ...(await confirmNotes(claims, confirming))],
-    lifted: leads.gone,
-    left: withoutClaims(left, leads.open),
-    dismissed: distinctClaims([...leads.open, ...left]),
+    findings,
+    /** Those that this agent leaves, and that no earlier one has. */
+    left: withoutClaims(findings, stillBlocking).filter(({ status }) => status !== "corrected"),
+    withdrawn: allOf("withdrawn", ofEarlier),
+    unshown: allOf("unshown", ofClaims),
+    stillWrong: allOf("stillWrong", ofClaims),
     undone,
   };
+}
+
+/** @param isOnly the answer has no other fault. */
+async function judgeClaimedFault(
+  claim: RunClaim,
+  isOnly: boolean,
+  confirming: Confirming,
+): Promise<Verdict> {
+  const { task, isCorrected } = confirming;
+  const isRare = claim.isRare === true || claim.kind === "remote";
+  // An examiner's fault that shows no correction may be one of a version that it did not take.
+  const isLeft = claim.kind === "remote" || claim.should !== "" || (isVote(task) && !isCorrected);
+  const call = claim.call ?? (isOnly && !isLeft ? await findCorrectedRow(confirming) : null);
+  const corrected = call || !isLeft ? await asCorrected({ ...claim, call }, confirming) : null;
+  // The agent's own edit may have made the result wrong, so another result is not enough.
+  if (corrected && (claim.should === "" || isAsStated(call?.result ?? "", claim.should)))
+    return { finding: { ...corrected, ...(isRare && { isRare }) } };
+  const verdict = isLeft
+    ? await judgeLeftFault(claim, isRare, confirming)
+    : { unshown: unconfirmedText(claim) };
+  return corrected ? { ...verdict, stillWrong: unconfirmedText(claim) } : verdict;
+}
+
+async function judgeLeftFault(
+  claim: RunClaim,
+  isRare: boolean,
+  confirming: Confirming,
+): Promise<Verdict> {
+  const { task, prober } = confirming;
+  const { objection, problem } = await confirmObjection(claim, claim.should, confirming);
+  // No words of an issue forbid every bug. In a large patch, a judge can overrule such a claim.
+  const holds = problem === null || (problem === unquoted && !isSmallFix(task));
+  if (holds && (!isRare || objection.isRegression))
+    return { finding: { ...objection, status: "blocking" } };
+  if (isRare && isShown(claim, prober)) return { finding: { ...bareClaim(claim), status: "rare" } };
+  if (claim.kind === "remote") return {};
+  return {
+    unshown: [unconfirmedText(claim), problem ?? []].flat().join("\n  "),
+    ...(problem === unquoted && { finding: asDoubt(claim) }),
+  };
+}
+
+/** A fault that blocked before stays so, until its call shows the correction. */
+async function judgeBlockingFault(fault: Objection, confirming: Confirming): Promise<Verdict> {
+  const { prober, after, isCorrected, lifted } = confirming;
+  const call = fault.call && (await prober.run(fault.call, after));
+  const isLifted = lifted.includes(claimKey(fault));
+  // Without a call, only an agent can say that a fault is gone.
+  const isMet = call ? meets(fault, call) : isLifted;
+  const corrected = isMet && (await asCorrected({ ...fault, call }, confirming));
+  if (corrected) return { finding: corrected };
+  if (isLifted && !call) return { withdrawn: bareClaim(fault) };
+  // A correction can make a call pointless, as by removing what it names. A voter checks that.
+  const isPointless = isCorrected && !fault.isRegression && call?.result !== fault.call?.result;
+  if (isLifted && isPointless)
+    return { withdrawn: bareClaim(fault), finding: asDoubt({ ...fault, call }) };
+  return { finding: { ...fault, call, status: "blocking" } };
+}
+
+/** A rare fault, a doubt or an old bug may be withdrawn, or corrected without a word. */
+async function judgeListedFinding(listed: Claim, confirming: Confirming): Promise<Verdict> {
+  const { prober, after, isCorrected, lifted } = confirming;
+  if (lifted.includes(claimKey(listed))) return { withdrawn: bareClaim(listed) };
+  if (!listed.call || !isCorrected) return {};
+  const call = await prober.run(listed.call, after);
+  if (stopsWorking(listed.call.result, call.result)) return {};
+  const corrected = await asCorrected({ ...listed, call }, confirming);
+  return corrected ? { finding: { ...corrected, isRare: true } } : {};
+}
+
+/** A bug is old only if today's code gives the same result. Otherwise it is a doubt. */
+async function judgeNote(claim: RunClaim, { task, prober, tree }: Confirming): Promise<Finding> {
+  // A doubt that no call shows can only be settled in words.
+  const settlesDoubt = withStatus(task.findings ?? [], "doubted").some(({ call }) => !call);
+  const today = claim.call && (await prober.run(claim.call, tree, false)).result;
+  const isOld =
+    claim.kind === "old" &&
+    (isShown(claim, prober) || (settlesDoubt && !claim.call)) &&
+    (today === null || matchesSteady(today, claim.call?.result));
+  return isOld ? { ...bareClaim(claim), status: "old" } : asDoubt(claim);
+}
+
+/** A fault is corrected if its call gives another result than before. */
+async function asCorrected(claim: Claim, { prober, before, isCorrected }: Confirming) {
+  if (!isCorrected || !isShown(claim, prober)) return null;
+  const was = claim.call ? (await prober.run(claim.call, before, false)).result : "";
+  if (matchesSteady(was, claim.call?.result)) return null;
+  return { ...bareClaim(claim), before: was, status: "corrected" } as const;
 }
 
 /** No caller has met a fault that a change of comments alone corrects. */
@@ -96,100 +222,6 @@ function keepsCode({ before, after, syntax }: Confirming): boolean {
     changes.length > 0 &&
     changes.every(({ path }) => (codeIn(before, path) ?? "") === codeIn(after, path))
   );
-}
-
-/** A bug is old only if today's code gives the same result. Otherwise the next voter judges it. */
-async function confirmNotes(claims: readonly RunClaim[], { task, prober, tree }: Confirming) {
-  const notes: Lead[] = [];
-  // A mark that no call shows would otherwise go from voter to voter.
-  const hasUnrunMark = (task.remote ?? []).some(({ isMarked, call }) => isMarked && !call);
-  for (const claim of claims.filter(
-    (one) => one.kind === "old" || (one.kind === "mark" && one.call),
-  )) {
-    const today = claim.call && (await prober.run(claim.call, tree, false)).result;
-    const isOld =
-      claim.kind === "old" &&
-      (isShown(claim, prober) || (hasUnrunMark && !claim.call)) &&
-      (today === null || matchesSteady(today, claim.call?.result));
-    notes.push({ ...bareClaim(claim), ...(isOld ? { isOld } : { isMarked: true }) });
-  }
-  return notes;
-}
-
-/** A fault is corrected if its call gives another result than before. */
-async function asCorrected(claim: Claim, { prober, before, isCorrected }: Confirming) {
-  if (!isCorrected || !isShown(claim, prober)) return null;
-  const was = claim.call ? (await prober.run(claim.call, before, false)).result : "";
-  return matchesSteady(was, claim.call?.result) ? null : { ...bareClaim(claim), before: was };
-}
-
-async function confirmOwnFaults(claims: readonly RunClaim[], confirming: Confirming) {
-  const { task, prober, isCorrected } = confirming;
-  const claimed = claims.filter(({ kind }) => kind === "fault" || kind === "remote");
-  const [faults, left]: [Fault[], Objection[]] = [[], []];
-  const [remote, unshown]: [Lead[], string[]] = [[], []];
-  for (const claim of claimed) {
-    const isRare = claim.isRare === true || claim.kind === "remote";
-    // An examiner's fault that shows no correction may be one of a version that it did not take.
-    const isLeft = claim.kind === "remote" || claim.should !== "" || (isVote(task) && !isCorrected);
-    const isOnly = claimed.length === 1 && !isLeft;
-    const call = claim.call ?? (isOnly ? await findCorrectedRow(confirming) : null);
-    // Another result is no correction if the agent still lists the call as a rare fault.
-    const isStillWrong =
-      isRare && claim.should !== "" && !isAsStated(call?.result ?? "", claim.should);
-    const fault =
-      (call ?? !isLeft) && !isStillWrong && (await asCorrected({ ...claim, call }, confirming));
-    if (fault) {
-      faults.push({ ...fault, ...(isRare && { isRare }) });
-      continue;
-    }
-    const { objection, problem } = await confirmObjection(claim, claim.should, confirming);
-    // No words of an issue forbid every bug. In a large patch, a judge can overrule such a claim.
-    const holds = problem === null || (problem === unquoted && !isSmallFix(task));
-    if (isLeft && holds && (!isRare || objection.isRegression)) left.push(objection);
-    else if (isLeft && isRare && isShown(claim, prober)) remote.push(bareClaim(claim));
-    else if (claim.kind === "fault") {
-      unshown.push([unconfirmedText(claim), (isLeft && problem) || []].flat().join("\n  "));
-      if (isLeft && problem === unquoted) remote.push(asMark(claim));
-    }
-  }
-  return { faults, left, remote, unshown };
-}
-
-/** Runs the calls of what earlier agents have left. @returns also the agent's `own` faults. */
-async function confirmLeads(
-  own: readonly Fault[],
-  earlier: readonly Objection[],
-  confirming: Confirming,
-) {
-  const { task, prober, after, isCorrected, lifted } = confirming;
-  const [faults, open, gone]: [Fault[], Objection[], Claim[]] = [[...own], [], []];
-  const doubted: Lead[] = [];
-  for (const lead of distinctClaims([
-    ...task.objections,
-    ...(beginsRevision(task) || task.purpose === "compare" ? earlier : []),
-  ])) {
-    const call = lead.call && (await prober.run(lead.call, after));
-    const isLifted = lifted.includes(claimKey(lead));
-    // Without a call, only an agent can say that a fault is gone.
-    const isMet = call ? meets(lead, call) : isLifted;
-    const fault = isMet && (await asCorrected({ ...lead, call }, confirming));
-    // A correction can make a call pointless, as by removing what it names. A voter checks that.
-    const isPointless = isCorrected && !lead.isRegression && call?.result !== lead.call?.result;
-    if (fault) faults.push(fault);
-    else if (isLifted && (!call || isPointless)) {
-      gone.push(bareClaim(lead));
-      if (call) doubted.push(asMark({ ...lead, call }));
-    } else open.push({ ...lead, call });
-  }
-  for (const lead of task.remote ?? []) {
-    const call = lead.call && isCorrected ? await prober.run(lead.call, after) : null;
-    const crashes = stopsWorking(lead.call?.result ?? "", call?.result ?? "");
-    const fault = call && !crashes && (await asCorrected({ ...lead, call }, confirming));
-    if (lifted.includes(claimKey(lead))) gone.push(bareClaim(lead));
-    else if (fault) faults.push({ ...fault, isRare: true });
-  }
-  return { faults, open, gone, doubted };
 }
 
 /**
@@ -229,7 +261,8 @@ const scriptsMax = 4;
 async function findUndone(confirming: Confirming) {
   const { task, prober, before, after, isCorrected } = confirming;
   const broken: Objection[] = [];
-  const earlier = isVote(task) && isCorrected && prober.canRun ? (task.past?.corrected ?? []) : [];
+  const mayUndo = isVote(task) && isCorrected && prober.canRun;
+  const earlier = mayUndo ? withStatus(task.findings ?? [], "corrected") : [];
   const scripts = [...new Set(earlier.flatMap(({ call }) => call?.script ?? []))].slice(
     -scriptsMax,
   );

@@ -35,7 +35,8 @@ export interface ExaminedWork {
   /** What people have seen of the patch, and what they answered. */
   readonly shown?: {
     readonly decisions: readonly Decision[];
-    readonly examined: Partial<Pick<Examination, "probes" | "dismissed" | "surprises">> | undefined;
+    readonly examined:
+      Partial<Pick<Examination, "probes" | "dismissed" | "surprises" | "tasks">> | undefined;
     readonly changed: readonly ChangedRow[];
     /** A pull request lists the points of the plan already. */
     readonly isPublished?: boolean;

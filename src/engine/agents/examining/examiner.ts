@@ -4,16 +4,16 @@ import { letterOf } from "../../../core/brief/brief.ts";
 import {
   beginsRevision,
   isVote,
-  leadsOf,
   lintWarning,
+  numberedFindings,
   type Review,
   type Solution,
 } from "../../../core/election/election.ts";
 import { claimKey, claimLine } from "../../../core/election/examination.ts";
+import { readFindings } from "../../../core/election/findings.ts";
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { changedLines } from "../../../core/patch/diff.ts";
-import type { Edit } from "../../../core/patch/edit.ts";
 import {
   examinationTexts,
   isSmallFix,
@@ -40,7 +40,6 @@ import {
   type Reviewing,
 } from "./confirm-claims.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "../conversation.ts";
-import { untriedAnswer } from "../patching.ts";
 import type { ExaminedWork } from "./examined-work.ts";
 import { openMarks } from "./marks.ts";
 import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
@@ -71,12 +70,8 @@ interface Progress {
   written: WrittenClaims;
   /** The sentences of the claims that Quorum has confirmed. */
   confirmed?: readonly string[];
-  /** The answer that was sent back untried, until a later one passes. */
-  interim?: { readonly written: WrittenClaims; readonly edits: readonly Edit[] } | undefined;
   /** It has heard what Quorum could not confirm, which it does only once. */
   isTold: boolean;
-  /** It has been sent back to search on. */
-  hasSearchedOn?: true;
 }
 
 export async function openExaminer(context: Reviewing, openTry: OpenTry): Promise<AgentAssignment> {
@@ -117,7 +112,6 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
       ...(all.length > 1 && { take }),
     },
     finish: (answer) => marks.handOver(current().finish?.(answer) ?? answer),
-    restoreInterim: () => restoreInterim(progress, current().draft),
     async check(reply) {
       const { overview, rest } = splitOverview(reply.body);
       const read = readClaims(rest);
@@ -132,12 +126,7 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
       const lifted = [...(progress.written.lifted ?? []), ...liftedClaims(rest, context)];
       progress.written = { ...mergeClaims(progress, read), lifted };
       const body = overview ? `${overviewBlock(overview)}\n${read.rest}` : read.rest;
-      const hasFound = read.kinds.includes("fault") || marks.memory.all.length > 0;
-      const isInterim = reply.mayGoOn === true && hasFound && owesSearch(progress, context);
-      const checked = await current().check({ ...reply, body, isInterim });
-      if (checked.answer === untriedAnswer)
-        progress.interim = { written: progress.written, edits: current().draft.edits() };
-      return withExamination(checked, progress, examining());
+      return withExamination(await current().check({ ...reply, body }), progress, examining());
     },
   };
 }
@@ -145,31 +134,30 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
 const knownSurprises = ({ task, shown }: Pick<Examining, "task" | "shown">) =>
   (task.versions[0]?.examination ?? shown?.examined)?.surprises ?? [];
 
-/** A lead is named by its number, and anything without a call also by its sentence. */
+/** A finding is named by its number, and anything without a call also by its sentence. */
 function liftedClaims(body: string, examining: Pick<Examining, "task" | "shown">) {
   const { task, shown } = examining;
   const known = [
     ...knownSurprises(examining),
-    ...leadsOf(task),
+    ...numberedFindings(task),
     ...(shown?.examined?.dismissed ?? []),
   ];
   const unrun = known.flatMap(({ says, call }) => (call ? [] : says));
   const { limitations: kept } = readLimitations(body, unrun);
   const named =
     body
-      .match(/^\W{0,4}lifted:(?:\W{1,4}(?:and )?L\d+)+/gimu)
+      .match(/^\W{0,4}lifted:(?:\W{1,4}(?:and )?[FL]\d+)+/gimu)
       ?.join()
       .match(/\d+/gu) ?? [];
-  const leads = named.flatMap((n) => leadsOf(task)[Number(n) - 1] ?? []);
-  return [...unrun.filter((says) => !kept.includes(says)), ...leads.map(claimKey)];
+  const numbered = named.flatMap((n) => numberedFindings(task)[Number(n) - 1] ?? []);
+  return [...unrun.filter((says) => !kept.includes(says)), ...numbered.map(claimKey)];
 }
 
 /** A new setup may repair earlier calls, but must not change the helpers of those that ran. */
 function mergeClaims(
-  { written, confirmed: shown = [], interim }: Progress,
+  { written, confirmed = [] }: Progress,
   read: ReturnType<typeof readClaims>,
 ): WrittenClaims {
-  const confirmed = [...shown, ...(interim?.written.claims.map(({ says }) => says) ?? [])];
   const isRestated = ({ says, call }: WrittenClaim): boolean =>
     read.claims.some((one) => one.says === says || (call !== "" && one.call === call));
   const stays = (one: WrittenClaim): boolean =>
@@ -193,7 +181,7 @@ export function aboutVersions(
   const about = task.versions.flatMap((version, i): Section[] => {
     const { suite, flags, flagged = [], docs } = version;
     const lines = [
-      // A voter gets the limitations as leads, and the decisions in place of choices.
+      // A voter gets the limitations apart, and the decisions in place of choices.
       accountText(isVote(task) ? { ...version, choices: [], limitations: [] } : version),
       suite && `tests: ${testFilesText(version)}`,
       flags.length > 0 && `red flags that a person would have to approve: ${flags.join(", ")}`,
@@ -273,26 +261,6 @@ function measureRevision(patch: Solution, { task, taken, tree }: Examining) {
   };
 }
 
-/** Agents stop after their first findings, whatever their orders say. A voter may be the last. */
-const owesSearch = ({ hasSearchedOn }: Progress, { task, hasShell }: Reviewing): boolean =>
-  !hasSearchedOn && hasShell && task.purpose === "vote" && !isSmallFix(task);
-
-/** Its corrections are tried once, with those that the further search brings. */
-function sendBack({ answer }: CheckedAnswer, progress: Progress): CheckedAnswer {
-  progress.hasSearchedOn = true;
-  const next = `${examinationTexts.searchOn}\n${examinationTexts.nextExamination}`;
-  return { answer, feedback: { problem: searchIsNotOver, next } };
-}
-
-function restoreInterim(progress: Progress, draft: AgentDraft): boolean {
-  if (!progress.interim) return false;
-  progress.written = progress.interim.written;
-  draft.clear();
-  return draft.apply(progress.interim.edits).length === 0;
-}
-
-const searchIsNotOver = "Your search is not over.";
-
 async function withExamination(
   checked: CheckedAnswer,
   progress: Progress,
@@ -304,14 +272,13 @@ async function withExamination(
     examining.marks.memory.untried = written.claims
       .filter(({ kind, says }) => kind === "fault" && !confirmed.includes(says))
       .map(({ says }) => says);
-    return patch === untriedAnswer ? sendBack(checked, progress) : checked;
+    return checked;
   }
   const { examination, problems } = await confirmClaims(patch, progress.written, examining);
-  const { faults, dismissed, decisions, remote, surprises = [] } = examination;
-  progress.confirmed = [...faults, ...dismissed, ...decisions, ...remote, ...surprises].map(
+  const { decisions, surprises = [], tasks = [] } = examination;
+  progress.confirmed = [...readFindings(examination), ...decisions, ...surprises, ...tasks].map(
     ({ says }) => says,
   );
-  progress.interim = undefined;
   const { notes } = examining.taken;
   const withheld = joinWithheld(examining.taken.withheld, patch.withheld);
   const { task, hasShell, prober } = examining;
@@ -323,11 +290,8 @@ async function withExamination(
     ...(notes && { notes }),
     examination: { ...examination, ...depth, ...measureRevision(patch, examining) },
   };
-  const searchesOn = owesSearch(progress, examining) && faults.length + remote.length > 0;
-  if (searchesOn) progress.hasSearchedOn = true;
-  else if (problems.length === 0 || progress.isTold) return { ...checked, answer };
-  else progress.isTold = true;
-  const problem = [feedback?.problem ?? [], problems].flat().join("\n") || searchIsNotOver;
-  const next = [searchesOn ? examinationTexts.searchOn : [], examinationTexts.nextExamination];
-  return { answer, feedback: { problem, next: next.flat().join("\n") } };
+  if (problems.length === 0 || progress.isTold) return { ...checked, answer };
+  progress.isTold = true;
+  const problem = [feedback?.problem ?? [], problems].flat().join("\n");
+  return { answer, feedback: { problem, next: examinationTexts.nextExamination } };
 }

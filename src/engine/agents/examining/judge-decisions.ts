@@ -1,7 +1,13 @@
 // A decision needs two results that a user could want. A fresh agent judges that without knowing
 // which of them the patch gives, so that no fault can pass as a decision.
 import type { Answer } from "../../../core/election/election.ts";
-import { bareClaim, distinctClaims, type Decision } from "../../../core/election/examination.ts";
+import { bareClaim, isWorthShowing, type Decision } from "../../../core/election/examination.ts";
+import {
+  addFindings,
+  readFindings,
+  storeFindings,
+  type Finding,
+} from "../../../core/election/findings.ts";
 import { smallFixLinesMax } from "../../../core/election/revision.ts";
 import { digest, no, ok } from "../../../core/kernel.ts";
 import { judgeTask } from "../../../core/prompts/prompt.ts";
@@ -15,10 +21,7 @@ import { askReader, type ReaderTask } from "../reader.ts";
 
 const prompts = openPrompts("src/engine/agents/examining/judge-decisions.yaml");
 
-interface Verdict {
-  readonly wanted: readonly string[];
-  readonly isMinor: boolean;
-}
+type Verdict = "repeated" | { readonly wanted: readonly string[]; readonly isMinor: boolean };
 
 /**
  * The answer with its new decisions weighed. One whose result nobody wants becomes a fault.
@@ -37,12 +40,18 @@ export async function judgeDecisions(
   const seen = decisionsBefore(context.run, context.index).map(({ says }) => says);
   const fresh = examination.decisions.filter(({ says, weight }) => !weight && !seen.includes(says));
   if (fresh.length === 0) return answer;
-  const verdicts = await askReader(judgingTask(fresh, context), { ...place, sandbox: null }, call);
-  const [dismissed, remote] = [[...examination.dismissed], [...examination.remote]];
+  const listed = examination.decisions.filter((one) => !fresh.includes(one) && isWorthShowing(one));
+  const verdicts = await askReader(
+    judgingTask(fresh, listed, context),
+    { ...place, sandbox: null },
+    call,
+  );
+  const faults: Finding[] = [];
   const decisions = examination.decisions.flatMap((one): Decision | [] => {
     if (!fresh.includes(one)) return one;
     const verdict = verdicts.ok ? verdicts.value[fresh.indexOf(one)] : null;
     if (!verdict) return { ...one, weight: "major" };
+    if (verdict === "repeated") return { ...one, weight: "minor" };
     const { wanted, isMinor } = verdict;
     if (wanted.includes(one.says))
       return {
@@ -50,15 +59,15 @@ export async function judgeDecisions(
         weight: (wanted.length === 1 || isMinor) && !one.isDisputed ? "minor" : "major",
       };
     const should = wanted.join(" Or: ");
-    if (isMinor)
-      remote.push({ ...bareClaim(one), says: `${one.says} Users would expect: ${should}` });
-    else dismissed.push({ ...bareClaim(one), should, isRegression: false });
+    faults.push(
+      isMinor
+        ? { ...bareClaim(one), says: `${one.says} Users would expect: ${should}`, status: "rare" }
+        : { ...bareClaim(one), should, isRegression: false, status: "blocking" },
+    );
     return [];
   });
-  return {
-    ...answer,
-    examination: { ...examination, decisions, remote, dismissed: distinctClaims(dismissed) },
-  };
+  const findings = storeFindings(addFindings(readFindings(examination), faults));
+  return { ...answer, examination: { ...examination, ...findings, decisions } };
 }
 
 const shuffledReadings = ({ says, others }: Decision): readonly string[] =>
@@ -66,6 +75,7 @@ const shuffledReadings = ({ says, others }: Decision): readonly string[] =>
 
 function judgingTask(
   decisions: readonly Decision[],
+  listed: readonly Decision[],
   context: UnitContext,
 ): ReaderTask<readonly (Verdict | null)[]> {
   const points = decisions.map((one, i) =>
@@ -75,7 +85,14 @@ function judgingTask(
       ...shuffledReadings(one).map((reading, n) => `${optionLetter(n)}: ${reading}`),
     ].join("\n"),
   );
-  const sections = [...issueAndEarlierSections(context), ["points", points.join("\n\n")] as const];
+  const sections = [
+    ...issueAndEarlierSections(context),
+    [
+      "earlier points",
+      listed.map((one) => shuffledReadings(one).join(" Or: ")).join("\n"),
+    ] as const,
+    ["points", points.join("\n\n")] as const,
+  ];
   return {
     key: `judge/${points.join()}`,
     about: { task: judgeTask, unit: context.unit },
@@ -86,7 +103,9 @@ function judgingTask(
       const value = decisions.map((one, i) => {
         const [, , given = "", rest = ""] = lines.findLast(([, n]) => Number(n) === i + 1) ?? [];
         const words = given.toLowerCase();
-        if (words.includes("none")) return { wanted: [clipText(rest, 400)], isMinor: false };
+        if (words.includes("same")) return "repeated";
+        if (words.includes("none"))
+          return { wanted: [clipText(rest.replace(/^[.:, ]+/u, ""), 400)], isMinor: false };
         const wanted = shuffledReadings(one).filter((_, n) =>
           words.split(/\W+/u).includes(optionLetter(n)),
         );
@@ -98,4 +117,4 @@ function judgingTask(
 }
 
 const verdictLine =
-  /^\W{0,4}(\d\d?)((?:[:.,;*`/ ]{1,4}(?:[a-d]|and|or|major|minor|none)\b){1,9})[.:, ]{0,4}(.*)/gimu;
+  /^\W{0,4}(\d\d?)((?:[:.,;*`/ ]{1,4}(?:[a-d]|and|or|major|minor|none|same)\b){1,9})(.*)/gimu;

@@ -4,12 +4,8 @@ import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { maskStrings, statementsOf } from "../../../core/comparison/pasteable-calls.ts";
 import { matchesSteady } from "../../../core/comparison/script-output.ts";
 import type { Answer } from "../../../core/election/election.ts";
-import {
-  bareClaim,
-  withoutClaims,
-  type Claim,
-  type Lead,
-} from "../../../core/election/examination.ts";
+import { bareClaim, withoutClaims, type Claim } from "../../../core/election/examination.ts";
+import { asDoubt, type Finding } from "../../../core/election/findings.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { ToolResult } from "../conversation.ts";
@@ -19,18 +15,16 @@ export type Marks = ReturnType<typeof openMarks>;
 
 const [marksMax, setupCharsMax] = [60, 8000];
 
-export const asMark = (claim: Claim): Lead => ({ ...bareClaim(claim), isMarked: true });
-
 export function openMarks(prober: Prober) {
   const memory = {
-    all: [] as readonly Lead[],
+    all: [] as readonly Claim[],
     /** Those since its last examination, and the faults of an answer that failed its try. */
-    fresh: [] as readonly Lead[],
+    fresh: [] as readonly Claim[],
     untried: [] as readonly string[],
   };
   /** A new mark on a call has its latest result, and replaces the old one. */
   function keep(claims: readonly Claim[]): void {
-    const marks = claims.map(asMark);
+    const marks = claims.map(bareClaim);
     memory.all = [...withoutClaims(memory.all, marks), ...marks];
     memory.fresh = [...withoutClaims(memory.fresh, marks), ...marks];
   }
@@ -55,8 +49,8 @@ export function openMarks(prober: Prober) {
       return { text: "Marked.", hasFailed: false };
     },
     /** Those that this code has not corrected, with their results on it. */
-    async leftIn(code: Tree, listed: readonly Claim[]): Promise<readonly Lead[]> {
-      const left: Lead[] = [];
+    async leftIn(code: Tree, listed: readonly Claim[]): Promise<readonly Finding[]> {
+      const left: Finding[] = [];
       for (const mark of withoutClaims(memory.all, listed)) {
         const [call, seen = ""] = [
           mark.call && (await prober.run(mark.call, code)),
@@ -64,7 +58,7 @@ export function openMarks(prober: Prober) {
         ];
         const isCorrected = call && hasResult(call) && !matchesSteady(seen, call.result);
         if (!isCorrected || (stopsWorking(seen, call.result) && !asksForError(mark.says)))
-          left.push({ ...mark, call });
+          left.push(asDoubt({ ...mark, call }));
       }
       [memory.fresh, memory.untried] = [[], []];
       return left;
@@ -76,7 +70,7 @@ export function openMarks(prober: Prober) {
       const untried = answer.kind === "vote" ? [] : memory.untried;
       const marks = [
         ...(answer.kind === "code" ? memory.fresh : memory.all),
-        ...untried.map((says) => asMark({ says, quote: "", call: null })),
+        ...untried.map((says) => ({ says, quote: "", call: null })),
       ];
       const setup = longestSetup(prober);
       return marks[0] || setup || answer.handover

@@ -136,9 +136,9 @@ export function numberedRow({ probes }: Prober["memory"], text: string): Call | 
   return row && { ...row, setup: setupFor(row.input, row.script) };
 }
 
-/** The lead that a call such as `L2` names. */
-export const numberedLead = (leads: readonly Claim[], call: string): Claim | undefined =>
-  leads[Number(/^L(\d+)$/u.exec(call)?.[1]) - 1];
+/** The finding that a call such as `F2` names. Earlier releases wrote `L2`. */
+const numberedFinding = (numbered: readonly Claim[], call: string): Claim | undefined =>
+  numbered[Number(/^[FL](\d+)$/u.exec(call)?.[1]) - 1];
 
 /**
  * Finds each claim's call in the agent's probes or among known calls. The others become one script
@@ -150,7 +150,7 @@ export function locateCalls(
   known: readonly Claim[] = [],
 ): (claim: WrittenClaim) => Located | null {
   const isCommand = (line: string): boolean => harness === shellHarness || line.startsWith("$ ");
-  const isNumber = (line: string): boolean => /^[#L]\d+$/u.test(line);
+  const isNumber = (line: string): boolean => /^[#FL]\d+$/u.test(line);
   const bare = (line: string): string => line.replace(/^\$ /u, "");
   const rows = [
     ...known.flatMap(({ call }) => call ?? []),
@@ -161,7 +161,7 @@ export function locateCalls(
   ];
   const rowOf = (call: string) =>
     numberedRow(memory, call) ??
-    numberedLead(known, call)?.call ??
+    numberedFinding(known, call)?.call ??
     rows.findLast(({ input }) => input === bare(call)) ??
     rows.findLast(({ input }) => [call, bare(call)].includes(escapeInvisible(input))) ??
     rows.findLast(({ input }) => !isCommand(call) && callKey(input) === callKey(call));
@@ -200,13 +200,21 @@ export const unconfirmedText = ({ says, call }: Claim): string =>
 
 /** A written claim with its call's result on a tree. A quote must be the issue's. */
 export async function runClaim(
-  { says, quote }: WrittenClaim,
+  written: WrittenClaim,
   call: Located | null,
   tree: Tree,
-  { prober, demands }: { readonly prober: Prober; readonly demands: string },
+  terms: {
+    readonly prober: Prober;
+    readonly demands: string;
+    readonly numbered?: readonly Claim[];
+  },
 ): Promise<Claim> {
+  const { prober, demands, numbered = [] } = terms;
+  // Only a fault inherits the quote of the finding that it names: a quote excuses anything else.
+  const named = written.kind === "fault" ? numberedFinding(numbered, written.call) : undefined;
+  const quote = written.quote || (named?.quote ?? "");
   return {
-    says,
+    says: written.says,
     quote: isQuoted(quote, demands) ? quote : "",
     call: call && (await prober.run(call, tree)),
   };

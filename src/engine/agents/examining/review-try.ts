@@ -116,7 +116,7 @@ async function tryAfterFailedVoter(
   context: UnitContext,
 ): Promise<Answer> {
   const { task } = question;
-  const tried = await tryAsItIs(task.patch, question, reviewOf(task, false), context);
+  const tried = await tryAsItIs(task.patch, question, reviewOf(task), context);
   if (tried.kind !== "code") return tried;
   const cause = "its correction did not pass the try";
   return { ...(answer.kind === "spoiled" ? answer : spoilSample("check", cause)), tried };

@@ -212,16 +212,16 @@ export function markDroppedWork(
   };
 }
 
-/** What a voter must know of a revision. @param isNarrow it judges only the correction. */
+/** What a voter must know of a revision. @param onlyChecks it judges only the correction. */
 export function revisionSections(
   revision: Revision,
   patch: Solution,
-  isNarrow: boolean,
+  onlyChecks: boolean,
   context: UnitContext,
 ): readonly Section[] {
   const before = wholeTreeOf(context.tree, startOf(revision, context).version);
   return [
-    ["the patch", !isNarrow && revision.won ? "" : patchText(before, "", context)],
+    ["the patch", !onlyChecks && revision.won ? "" : patchText(before, "", context)],
     ...causeSections(revision, context),
     correctionSection(before, patch, context.tree),
   ];

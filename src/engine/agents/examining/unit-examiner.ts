@@ -1,9 +1,9 @@
 // The examiner and the voters of a run's unit, and the corrector of an elected patch: their
 // questions and assignments.
 import { beginsRevision, type Review, type TaskOf } from "../../../core/election/election.ts";
-import { keepsApproval, pastObjections } from "../../../core/election/revision.ts";
+import { pastFindings } from "../../../core/election/revision.ts";
 import { testLimitsOf } from "../../../core/prompts/code.ts";
-import { askReview } from "../../../core/prompts/examine.ts";
+import { askReview, findingSections } from "../../../core/prompts/examine.ts";
 import type { AgentQuestion, Section } from "../../../core/prompts/question.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { activeRevisionOf } from "../../../core/run/unit/revision.ts";
@@ -28,7 +28,7 @@ import {
   withoutApprovedFacts,
 } from "./revision.ts";
 import { openUnitTry } from "./review-try.ts";
-import { asVoter, reviewOf, voterSections } from "./voter.ts";
+import { openVoter } from "./voter.ts";
 
 export async function examinerAssignment(
   task: TaskOf<"examine">,
@@ -43,6 +43,7 @@ export async function examinerAssignment(
     ["tests by other authors", task.suites.map(({ diff }) => diff).join("\n")],
     ...(version ? await correctorSections(revision, version, context) : evidenceSections(context)),
     ...(await dutySections(context)),
+    ...findingSections(review),
   ];
   const prober = work.openProber(review.versions);
   const opened = await openReview(review, { ...work, task: review, prober }, sections, context);
@@ -51,25 +52,21 @@ export async function examinerAssignment(
   return version ? requireChange(marked, revision, context) : marked;
 }
 
-/** A unit's voter judges the whole patch, or only what has changed in one that was searched. */
-export async function voterAssignment(
+export function voterAssignment(
   task: TaskOf<"vote">,
   context: UnitContext,
 ): Promise<AgentAssignment> {
   const [work, revision] = [examinedWorkOf(context), activeRevisionOf(context.run, context.index)];
-  const isNarrow = task.isNarrow ?? (revision !== null && keepsApproval(revision, task.patch));
-  const review = reviewOf(task, isNarrow, revision ? pastObjections(revision).corrected : []);
-  const patch = revision && isNarrow ? withoutApprovedFacts(task.patch, revision) : task.patch;
-  // With a shell, a voter can read the code around a correction.
-  const isCorrectionEnough = revision !== null || (work.hasShell && !!task.history?.before);
-  const sections = [
-    ...work.sections(isNarrow && isCorrectionEnough ? [] : [patch]),
-    ...(revision ? revisionSections(revision, patch, isNarrow, context) : []),
-    ...voterSections({ ...task, patch }, { ...work, task: review }, revision === null),
-  ];
-  const reviewing = { ...work, task: review, prober: work.openProber([patch]) };
-  const opened = await openReview(task, reviewing, sections, context);
-  return asVoter(revision ? markDroppedWork(opened, revision, context) : opened, task, reviewing);
+  const open = (reviewing: Reviewing, sections: readonly Section[]) =>
+    openReview(task, reviewing, sections, context);
+  if (!revision) return openVoter(task, work, { open });
+  const { onlyChecks = false } = task;
+  const patch = onlyChecks ? withoutApprovedFacts(task.patch, revision) : task.patch;
+  return openVoter({ ...task, patch }, work, {
+    past: pastFindings(revision),
+    revision: revisionSections(revision, patch, onlyChecks, context),
+    open: async (...given) => markDroppedWork(await open(...given), revision, context),
+  });
 }
 
 async function openReview(

@@ -1,78 +1,119 @@
-// A voter: what it is shown of a patch, and how its answer becomes a vote. It searches and corrects
-// like an examiner, and approves if it finds nothing.
+// A voter: what it is shown of a patch, and how its answer becomes a vote. It corrects like an
+// examiner, and approves if it leaves no ordinary fault.
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { isWorkingResult, reportsError } from "../../../core/comparison/script-output.ts";
 import { sharedSetupText } from "../../../core/comparison/shared-setup.ts";
 import {
   handoverOf,
-  leadsOf,
+  numberedFindings,
   type Review,
   type Solution,
   type TaskOf,
 } from "../../../core/election/election.ts";
-import {
-  withoutClaims,
-  type ChangedRow,
-  type Claim,
-  type Decision,
-  type Fault,
-  type Objection,
-  type Vote,
-} from "../../../core/election/examination.ts";
+import { withoutClaims, type ChangedRow } from "../../../core/election/examination.ts";
+import { readFindings, withStatus, type Finding } from "../../../core/election/findings.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
-import { asVoteQuestion, readClaims, type WrittenClaims } from "../../../core/prompts/examine.ts";
+import {
+  angleOf,
+  askCheck,
+  findingSections,
+  readClaims,
+  usesProgram,
+  type WrittenClaims,
+} from "../../../core/prompts/examine.ts";
 import { editStart, readLimitations } from "../../../core/prompts/limitations.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { changesBetween } from "../../tree/merge.ts";
-import { allEnded } from "../../verification/sandbox.ts";
 import type { AgentAssignment } from "../assignment.ts";
+import { approval, confirmVote, openCheckingVoter, refuseEmptyVote } from "./checking-voter.ts";
 import type { Reviewing } from "./confirm-claims.ts";
-import { confirmObjection } from "./confirm-faults.ts";
-import { refuseMalformed } from "../conversation.ts";
 import { aboutVersions } from "./examiner.ts";
 import type { ExaminedWork } from "./examined-work.ts";
-import { isShown, locateCalls, runClaim, unconfirmedText, type Prober } from "./probe-tool.ts";
-import { changedRowText, orderedDiff, testFilesText, wholeTreeOf } from "./version-diffs.ts";
+import {
+  changedRowText,
+  orderedDiff,
+  testFilesText,
+  versionSections,
+  wholeTreeOf,
+} from "./version-diffs.ts";
 
-/** Not `approve: no`. */
-export const approval =
-  /^\W{0,4}(?:I )?approved?\b(?![* ]*[:?][* ]*(?:no|none|false)\b(?! fault| obj))/imu;
-
-/** @param earlier the faults that were corrected before this election. */
-export function reviewOf(
-  task: TaskOf<"vote">,
-  isNarrow: boolean,
-  earlier: readonly Fault[] = [],
-): Review {
-  const { faults = [], objections = [], remote = [], setup = "" } = task.history ?? {};
-  const corrected = [...withoutClaims(earlier, faults), ...faults];
+/** @param past what earlier elections have found in the patch. */
+export function reviewOf(task: TaskOf<"vote">, past: readonly Finding[] = []): Review {
+  const { findings = [], setup = "" } = task.history ?? {};
   return {
-    purpose: isNarrow ? "voteOnCorrection" : "vote",
+    purpose: "vote",
     versions: [task.patch],
     suites: [],
-    objections,
-    remote,
+    objections: withStatus(findings, "blocking"),
+    findings: [...withoutClaims(withStatus(past, "corrected"), findings), ...findings],
     setup,
-    past: { corrected, dismissed: [] },
     withTests: task.withTests ?? true,
   };
 }
 
+interface VoterTerms {
+  readonly past?: readonly Finding[];
+  /** Where an elected patch or somebody's change is corrected: why, and the whole correction. */
+  readonly revision?: readonly Section[];
+  /** Opens the assignment of an examiner who is shown these sections. */
+  open(reviewing: Reviewing, sections: readonly Section[]): Promise<AgentAssignment>;
+}
+
+/** The voter reads more of a longer patch in its workspace. */
+const shownPatchCharsMax = 40_000;
+
+export async function openVoter(
+  task: TaskOf<"vote">,
+  work: ExaminedWork,
+  terms: VoterTerms,
+): Promise<AgentAssignment> {
+  const { patch, history } = task;
+  const [review, prober] = [reviewOf(task, terms.past), work.openProber([patch])];
+  const reviewing = { ...work, task: review, prober };
+  const known = [...voterSections(task, reviewing, terms.revision), ...findingSections(review)];
+  if (task.onlyChecks) {
+    // With a shell, a voter can read the code around a correction.
+    const isCorrectionEnough = terms.revision ?? (work.hasShell && history?.before);
+    const sections = [...work.sections(isCorrectionEnough ? [] : [patch]), ...known];
+    const asked = askCheck(sections, review, prober.harness);
+    return openCheckingVoter(task, asked, { ...reviewing, numbered: numberedFindings(review) });
+  }
+  if (!usesProgram(review) || !work.hasShell || !prober.harness) {
+    const opened = await terms.open(reviewing, [...work.sections([patch]), ...known]);
+    const asked = { ...opened.asked, angle: angleOf({ n: task.n + 1 }) };
+    return asVoter({ ...opened, asked }, task, reviewing);
+  }
+  // Whoever has read the patch tries what it was written for. So the users' tasks come first.
+  const diffs = versionSections([patch], work.tree).map(([, diff]): Section => [
+    "the patch",
+    clipText(diff, shownPatchCharsMax),
+  ]);
+  const text = [...diffs, ...known]
+    .flatMap(([name, body]) => (body.trim() ? `## ${name}\n${body}` : []))
+    .join("\n\n");
+  const done = (patch.examination?.tasks ?? []).map(({ says }) => says).join("\n");
+  const opened = await terms.open(reviewing, [
+    ...work.sections([]),
+    ["tasks that an earlier voter has done; choose others", done],
+  ]);
+  const tools = { ...opened.tools, tasks: () => ({ text, hasFailed: false }) };
+  return asVoter({ ...opened, tools }, task, reviewing);
+}
+
 /** @param opened the assignment of an examiner with the voter's review. */
-export function asVoter(
+function asVoter(
   opened: AgentAssignment,
   task: TaskOf<"vote">,
   reviewing: Reviewing,
 ): AgentAssignment {
   const voting = { hasAnswered: false, hasPatch: false, written: null as WrittenClaims | null };
   const code = treeAfterEdits(reviewing.tree, task.patch.edits);
+  const numbered = numberedFindings(reviewing.task);
   return {
     ...opened,
-    asked: asVoteQuestion(opened.asked, reviewing.task.purpose === "vote" ? task : null),
-    editsLittle: reviewing.task.purpose === "voteOnCorrection",
     memory: { ...opened.memory, voting },
     async check(reply) {
       const { claims, setup, rest } = readClaims(reply.body);
@@ -81,12 +122,11 @@ export function asVoter(
       const hasEdits = head !== rest || (opened.draft?.edits().length ?? 0) > 0;
       let isBare = false;
       if (!voting.hasAnswered && !hasEdits && claims.length === 0) {
-        if (!approves && reply.mode !== "as it is")
-          return refuseMalformed("The reply has neither a line `approve` nor a line `fault:`.");
+        if (!approves && reply.mode !== "as it is") return refuseEmptyVote();
         const vote = { kind: "vote", objections: [], remote: [] } as const;
         const { marks = [] } = handoverOf(opened.finish?.(vote) ?? vote) ?? {};
-        const hasMarks = [...marks, ...leadsOf(reviewing.task)].some(({ isMarked }) => isMarked);
-        isBare = !hasMarks && !changesAccount(head, task.patch);
+        const hasDoubts = marks.length + withStatus(numbered, "doubted").length > 0;
+        isBare = !hasDoubts && !changesAccount(head, task.patch);
         if (isBare && !task.patch.suite?.isPostponed) return { answer: vote };
       }
       voting.hasAnswered = true;
@@ -101,12 +141,12 @@ export function asVoter(
         mode: reply.mode ?? (body.trim() ? null : "as it is"),
       });
       const { answer } = checked;
-      if (answer.kind === "code" && !approves && isUnproved(answer, task))
+      if (answer.kind === "code" && !approves && isUnproved(answer, reviewing.task))
         return { ...checked, answer: spoilSample("check", "its objection did not reproduce") };
       voting.hasPatch ||= answer.kind === "code";
       if (voting.hasPatch || checked.malformed || !voting.written) return checked;
-      // If its correction never passes the try, the next voter gets the fault as a lead.
-      const { vote } = await confirmVote(voting.written, { ...reviewing, code });
+      // If its correction never passes the try, its faults go to a corrector.
+      const { vote } = await confirmVote(voting.written, code, { ...reviewing, numbered });
       return vote.objections.length + vote.remote.length > 0
         ? { ...checked, answer: vote }
         : checked;
@@ -120,31 +160,30 @@ function changesAccount(text: string, { limitations: listed = [] }: Solution): b
 }
 
 /** A voter who claims a fault that does not show, and does nothing else, has cast no vote. */
-function isUnproved({ examination }: Solution, { history }: TaskOf<"vote">): boolean {
-  const { hasUnshownFault = false, isCorrected = false, dismissed = [] } = examination ?? {};
-  return hasUnshownFault && !isCorrected && dismissed.length <= (history?.objections.length ?? 0);
+function isUnproved({ examination }: Solution, { objections }: Review): boolean {
+  const { hasUnshownFault = false, isCorrected = false } = examination ?? {};
+  const blocking = withStatus(readFindings(examination), "blocking");
+  return hasUnshownFault && !isCorrected && blocking.length <= objections.length;
 }
 
-/**
- * What a voter is told besides the issue and the patch. It hears what earlier agents have noticed,
- * but not what they made of it.
- * @param showsCorrection false where a larger correction is shown, which contains the last one.
- */
-export function voterSections(
-  { patch, history }: TaskOf<"vote">,
-  reviewing: ExaminedWork & Pick<Reviewing, "task">,
-  showsCorrection: boolean,
+/** What a voter is told about the patch, besides its diff and its findings. */
+function voterSections(
+  { patch, history, ...seat }: TaskOf<"vote">,
+  reviewing: Reviewing,
+  revision?: readonly Section[],
 ): readonly Section[] {
-  const { tree, task } = reviewing;
-  const { before = null } = history ?? {};
-  const isNarrow = task.purpose === "voteOnCorrection";
-  const changes = before && showsCorrection ? correctionText(before, patch, tree, isNarrow) : "";
+  const [before, onlyChecks] = [history?.before, seat.onlyChecks === true];
+  // A revision shows its whole correction, which contains the last one.
+  const last = before && !revision ? correctionText(before, patch, reviewing.tree, onlyChecks) : "";
+  // The examiner's summary may be about versions that a voter does not see.
+  const task = { ...reviewing.task, versions: [{ ...patch, summary: "" }] };
   return [
-    ...aboutVersions(reviewing).filter(([title]) => !title.startsWith("tests of")),
-    ...factsAbout(patch, reviewing, isNarrow && showsCorrection).filter(
+    ...(revision ?? []),
+    ...aboutVersions({ ...reviewing, task }).filter(([title]) => !title.startsWith("tests of")),
+    ...factsAbout(patch, reviewing, onlyChecks && !revision).filter(
       ([, text]) => text !== testFilesText(patch),
     ),
-    [isNarrow ? "the correction" : "its last correction, to be checked too", changes],
+    [onlyChecks ? "the correction" : "its last correction, to be checked too", last],
     [
       "limitations that earlier agents state; each may be a fault",
       patch.limitations?.join("\n") ?? "",
@@ -207,44 +246,4 @@ export function factsAbout(
     ],
     ["changed lines that no probe has run", isSeen ? "" : clipText(unreached.join("\n"), 1000)],
   ];
-}
-
-interface Voting extends Pick<ExaminedWork, "tree" | "demands"> {
-  readonly prober: Prober;
-  /** The patch without its tests. */
-  readonly code: Tree;
-  /** The voter has seen what its calls give. */
-  readonly isTold?: boolean;
-}
-
-/** The vote on a patch that stays as it is. An objection counts only if Quorum can reproduce it. */
-export async function confirmVote(written: WrittenClaims, voting: Voting) {
-  const { prober, code, isTold } = voting;
-  const locate = locateCalls(prober, written);
-  const [objections, remote, problems]: [Objection[], Claim[], string[]] = [[], [], []];
-  const [decisions, accepted]: [Decision[], NonNullable<Vote["accepted"]>[number][]] = [[], []];
-  // The loop below needs these one after another, so they all start now.
-  await allEnded(
-    written.claims.flatMap((one) => {
-      const [call, trees] = [locate(one), one.kind === "fault" ? [code, voting.tree] : [code]];
-      return call ? trees.map((tree) => prober.run(call, tree)) : [];
-    }),
-  );
-  for (const one of written.claims) {
-    const claim = await runClaim(one, locate(one), code, voting);
-    const { kind, others, isRare } = one;
-    if (kind === "fault") {
-      const { objection, problem } = await confirmObjection(claim, one.should, voting, isTold);
-      if (isRare && !objection.isRegression)
-        remote.push(...(isShown(claim, prober) ? [claim] : []));
-      else if (problem === null) objections.push(objection);
-      else problems.push(`${unconfirmedText(claim)}\n  ${problem}`);
-    } else if (kind === "asked" || kind === "harmless") accepted.push({ ...claim, kind });
-    else if (!isShown(claim, prober)) continue;
-    else if (kind === "remote") remote.push(claim);
-    else if (kind === "decision" && others[0])
-      decisions.push({ ...claim, others, isDisputed: false });
-  }
-  const more = { ...(decisions[0] && { decisions }), ...(accepted[0] && { accepted }) };
-  return { vote: { kind: "vote", objections, remote, ...more } as const, problems };
 }

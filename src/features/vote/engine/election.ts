@@ -15,6 +15,7 @@ import { unsettledFlag } from "../../../core/election/outcome.ts";
 import { assert } from "../../../core/kernel.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
+import { findingSections } from "../../../core/prompts/examine.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { flat } from "../../../core/report/markdown.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -22,12 +23,17 @@ import { redactShapes } from "../../../core/text/redact.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
+import type { Reviewing } from "../../../engine/agents/examining/confirm-claims.ts";
 import { aboutVersions, openExaminer } from "../../../engine/agents/examining/examiner.ts";
 import type { ExaminedWork } from "../../../engine/agents/examining/examined-work.ts";
 import type { KnownRow } from "../../../engine/agents/examining/probe-tool.ts";
 import { failuresText } from "../../../engine/agents/solving/test-runs-in-tries.ts";
-import { correctionSection, wholeTreeOf } from "../../../engine/agents/examining/version-diffs.ts";
-import { asVoter, reviewOf, voterSections } from "../../../engine/agents/examining/voter.ts";
+import {
+  correctionSection,
+  versionSections,
+  wholeTreeOf,
+} from "../../../engine/agents/examining/version-diffs.ts";
+import { openVoter } from "../../../engine/agents/examining/voter.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { askCorrection } from "../prompts.ts";
@@ -109,32 +115,28 @@ export async function electAmong(electing: Electing) {
 }
 
 /** A check has judged the change itself, so the voters on its fix judge only that. */
-async function voterOf(
+function voterOf(
   task: TaskOf<"vote">,
   start: Contender,
   work: ExaminedWork,
   tries: Tries,
   { versions: [own], found }: Electing,
 ): Promise<AgentAssignment> {
-  const review = reviewOf(task, task.isNarrow ?? found !== undefined);
-  const reviewing = { ...work, task: review, prober: work.openProber([task.patch]) };
+  function open(reviewing: Reviewing, sections: readonly Section[]) {
+    const asked = askCorrection(sections, reviewing.task, reviewing.prober.harness);
+    return openExaminer(reviewing, (one) => openCandidateTry(one, { task, asked }, start, tries));
+  }
+  if (!found) return openVoter(task, work, { open });
   const failures = [
-    ...(found?.objections ?? []).map(claimLine),
-    ...(found ? own.broken : []).map(({ name }) => `The test ${name} failed.`),
+    ...found.objections.map(claimLine),
+    ...own.broken.map(({ name }) => `The test ${name} failed.`),
   ];
-  // The first examiner's summary is about versions that a voter does not see.
-  const shown = { ...review, versions: [{ ...task.patch, summary: "" }] };
-  const sections: readonly Section[] = [
-    ...work.sections([task.patch]),
+  const revision: readonly Section[] = [
+    ...versionSections([task.patch], work.tree),
     ["what had to be corrected", failures.join("\n")],
-    ...(found ? [correctionSection(own.context.head.tree, task.patch, work.tree)] : []),
-    ...voterSections(task, { ...work, task: shown }, !found),
+    correctionSection(own.context.head.tree, task.patch, work.tree),
   ];
-  const question = { task, asked: askCorrection(sections, review, reviewing.prober.harness) };
-  const opened = await openExaminer(reviewing, (one) =>
-    openCandidateTry(one, question, start, tries),
-  );
-  return asVoter(opened, task, reviewing);
+  return openVoter({ ...task, onlyChecks: true }, work, { revision, open });
 }
 
 async function examinerOf(
@@ -156,6 +158,7 @@ async function examinerOf(
     ]),
     ["the maintainer's own probe", probed?.text ?? ""],
     ["test command", starts[0]?.context.suites.head?.findings.test.command ?? ""],
+    ...findingSections(task),
   ];
   const question = { task, asked: askCorrection(sections, task, prober.harness) };
   return openExaminer({ ...work, task, prober }, (version, i) => {

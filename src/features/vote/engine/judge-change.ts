@@ -16,27 +16,23 @@ import {
   type Vote,
 } from "../../../core/election/examination.ts";
 import { assert } from "../../../core/kernel.ts";
-import { treeAfterEdits } from "../../../core/patch/apply.ts";
-import { readClaims } from "../../../core/prompts/examine.ts";
-import { readLimitations } from "../../../core/prompts/limitations.ts";
 import type { Section } from "../../../core/prompts/question.ts";
-import { spoilSample } from "../../../core/prompts/tools.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { distinctSentences } from "../../../core/text/sentences.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges } from "../../../core/tree.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
-import { refuseMalformed } from "../../../engine/agents/conversation.ts";
+import { openCheckingVoter } from "../../../engine/agents/examining/checking-voter.ts";
 import type { ExaminedWork } from "../../../engine/agents/examining/examined-work.ts";
 import type { KnownRow, Prober } from "../../../engine/agents/examining/probe-tool.ts";
-import { changedRowText, wholeTreeOf } from "../../../engine/agents/examining/version-diffs.ts";
-import { approval, confirmVote, factsAbout } from "../../../engine/agents/examining/voter.ts";
+import { changedRowText } from "../../../engine/agents/examining/version-diffs.ts";
+import { factsAbout } from "../../../engine/agents/examining/voter.ts";
 import { selectDistinct } from "../../check/engine/check.ts";
 import type { CheckContext } from "../../check/engine/context.ts";
 import type { CheckRuling, Judged, SeenDifference } from "../../check/engine/observe.ts";
 import { observeProbe } from "../../check/engine/probes.ts";
 import { failsNow, usesNewOption } from "../../check/engine/regressions-and-causes.ts";
-import { askInCheck, voteTexts } from "../prompts.ts";
+import { askInCheck } from "../prompts.ts";
 import { limitationNote } from "../report/words.ts";
 import { patchOf } from "./admit.ts";
 import { versionOf } from "./correction.ts";
@@ -302,34 +298,7 @@ function checkVoterAssignment(
 ): AgentAssignment {
   const { patch } = task;
   const prober = context.openProber([patch]);
-  const code = treeAfterEdits(context.tree, patch.edits);
-  const whole = wholeTreeOf(context.tree, patch);
   const sections = [...context.sections([patch]), ...factsAbout(patch, context)];
-  const told = { isTold: false, limitations: [] as readonly string[] };
-  const probe = (text: string) => prober.probe(text, [{ name: "patch", tree: code }]);
-  return {
-    task,
-    asked: askInCheck(sections, task, prober.harness, terms),
-    effort: 1 / 2,
-    tree: () => whole,
-    memory: { probes: prober.memory, told },
-    ...(prober.harness && { tools: { probe } }),
-    async check({ body, mode }) {
-      const written = readClaims(body);
-      const objects = written.claims.some(({ kind }) => kind === "fault");
-      // After an objection, "as it is" insists on it.
-      if (!objects && !approval.test(written.rest) && (mode !== "as it is" || told.isTold)) {
-        return refuseMalformed("The reply has neither a line `approve` nor a line `fault:`.");
-      }
-      const { vote, problems } = await confirmVote(written, { ...context, prober, code, ...told });
-      const { limitations } = readLimitations(body, told.limitations);
-      told.limitations = limitations;
-      if (problems.length === 0 || vote.objections.length > 0)
-        return { answer: { ...vote, ...(limitations[0] && { limitations }) } };
-      const answer = spoilSample("check", "its objection did not reproduce");
-      if (told.isTold) return { answer };
-      told.isTold = true;
-      return { answer, feedback: { problem: problems.join("\n"), next: voteTexts.nextVote } };
-    },
-  };
+  const asked = askInCheck(sections, task, prober.harness, terms);
+  return openCheckingVoter(task, asked, { ...context, prober });
 }
