@@ -47,7 +47,7 @@ export function readRows(output: string) {
       if (open !== null && Number(text) >= 0) times.set(open, { ms: Number(text) });
     } else if (open !== null) {
       const oneLine = text.replaceAll("\n", "\\n").replaceAll("\r", "\\r");
-      results.set(open, shorten(oneLine, resultLengthMax));
+      results.set(open, shorten(withoutTemporaryNames(oneLine, open), resultLengthMax));
       open = null;
     }
   }
@@ -59,6 +59,17 @@ export function readRows(output: string) {
   }));
   return { rows, ended, noise: other.join("\n").slice(-noiseLengthMax).toWellFormed() };
 }
+
+const temporaryName = /(?<=\/tmp\/)[\w.-]{6,}/gu;
+
+/**
+ * A failure that names a temporary file would differ in every run, and so between any two versions.
+ * A name that the call has chosen stays, and so does one in a value, which callers may rely on.
+ */
+const withoutTemporaryNames = (result: string, input: string): string =>
+  isWorkingResult(result) && !reportsError(result)
+    ? result
+    : result.replace(temporaryName, (name) => (input.includes(name) ? name : "…"));
 
 const callLengthMax = 4000;
 
@@ -99,10 +110,6 @@ function shorten(text: string, max: number): string {
  * temporary files where only those differ, or the type of an error. Null where they have nothing.
  */
 export function steadyPart(first: string, second: string): string | null {
-  const views: readonly ((text: string) => string | undefined)[] = [
-    withoutIds,
-    (text) => /^(?:throws [\w.]+|panics)/u.exec(text)?.[0],
-  ];
   if (first === second) return first;
   const same = views.find(
     (view) => view(first) === view(second) && /\p{L}/u.test(view(first) ?? ""),
@@ -110,12 +117,14 @@ export function steadyPart(first: string, second: string): string | null {
   return same?.(first) ?? null;
 }
 
-const withoutIds = (text: string): string =>
-  text.replace(/0x[\da-f]{4,}|\d{9,}|(?<=\/tmp\/)[\w.-]{6,}/giu, "…");
+const views: readonly ((text: string) => string | undefined)[] = [
+  (text) => text.replace(temporaryName, "…").replace(/0x[\da-f]{4,}|\d{9,}/giu, "…"),
+  (text) => /^(?:throws [\w.]+|panics)/u.exec(text)?.[0],
+];
 
 /** Whether the result of a single run is the one that two other runs had in common. */
 export const matchesSteady = (single: string, steady: string | undefined): boolean =>
-  single === steady || withoutIds(single) === steady;
+  single === steady || views.some((view) => (view(single) ?? single) === steady);
 
 export const notReached = "(the script did not get this far)";
 export const unsteady = "(differs from run to run)";

@@ -1,6 +1,11 @@
 // Rows are read from marked lines only, and stay comparable when they are cut.
 import { expect, it } from "vitest";
-import { readRows, reportsError, steadyPart } from "../../../src/core/comparison/script-output.ts";
+import {
+  matchesSteady,
+  readRows,
+  reportsError,
+  steadyPart,
+} from "../../../src/core/comparison/script-output.ts";
 import { rowMark } from "../../../src/languages/scripts.ts";
 
 const say = (kind: string, text: string) => `${rowMark}${kind} ${JSON.stringify(text)}\n`;
@@ -15,6 +20,15 @@ it("separates rows from other output and numbers equal inputs", () => {
     ended: true,
     noise: "hello",
   });
+});
+
+it.each([
+  ["load()", "throws OSError: /tmp/tmpab_12x/a.csv", "throws OSError: /tmp/…/a.csv"],
+  ["tool", "exits with code 1, prints /tmp/tmp.Zk3q0a", "exits with code 1, prints /tmp/…"],
+  ['load("/tmp/prices.csv")', "throws E: /tmp/prices.csv", "throws E: /tmp/prices.csv"],
+  ["logFile()", "/tmp/server.log", "/tmp/server.log"],
+])("drops the name of a temporary file only from a failure: %s", (input, result, read) => {
+  expect(readRows(row(input, result)).rows).toEqual([{ input, result: read }]);
 });
 
 it("says what became of unfinished rows", () => {
@@ -46,6 +60,7 @@ it.each([
   ["item 1", "item 2", null],
 ])("keeps of the two runs %j and %j the part %j", (first, second, part) => {
   expect(steadyPart(first, second)).toBe(part);
+  expect(matchesSteady(first, part ?? undefined)).toBe(part !== null);
 });
 
 it.each([

@@ -24,6 +24,7 @@ import {
   fenced,
   imports,
   patchOf,
+  probing,
   right,
   source,
   suite,
@@ -491,4 +492,34 @@ describe("the tests beside a vote", () => {
     await vote({ ...approval, objections: [objection] });
     expect(jobs[0]?.signal?.aborted).toBe(true);
   });
+});
+
+describe("probes", () => {
+  /** Each run of a probe gives this result, with the number of the run in place of `N`. */
+  async function probed(result: string, ...replies: readonly string[]) {
+    const probes: SandboxJob[] = [];
+    const { place } = repository();
+    const run = async (job: SandboxJob) => {
+      const text = result.replace("N", String(probes.push(job)));
+      const output = `${rowMark}input "load()"\n${rowMark}result "${text}"\n${rowMark}end ""\n`;
+      return { kind: "finished", code: 0, output, ms: 1 } as const;
+    };
+    const own = openRunSandboxes({ run })(place.run, () => {});
+    const forget: typeof own.forget = (which) => {
+      for (const one of [own, place.sandbox]) one.forget(which);
+    };
+    const sandbox = { ...place.sandbox, command: own.command, forget };
+    const { answer: patch } = await ask(place, solving, solution);
+    assert(patch.kind === "code", "the answer counts");
+    const asked = await ask({ ...place, sandbox }, examining(patch), probing("load()"), ...replies);
+    return { ...asked, probes };
+  }
+
+  it.each(["throws OSError: /tmp/tmpab_12N", "throws OSError: tmpab_12N.py"])(
+    "show no change where both sides give %j",
+    async (result) => {
+      const { answer } = await probed(result, "ANSWER as it is");
+      expect(answer).toMatchObject({ examination: { comparison: { changed: [], unchanged: 1 } } });
+    },
+  );
 });

@@ -7,6 +7,7 @@ import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import {
   isSlip,
   isWorkingResult,
+  matchesSteady,
   notReached,
   unsteady,
 } from "../../../core/comparison/script-output.ts";
@@ -129,15 +130,13 @@ async function rowsOf(script: string, patch: Solution, comparing: Comparing): Pr
   );
   const before = mayBeNoise ? await resultsOn([], true) : first;
   return [...new Set([...now.keys(), ...before.keys()])].flatMap((input) => {
-    const [today, after] = [before.get(input) ?? notReached, now.get(input) ?? notReached];
-    if (after === unsteady && !isWorkingResult(today)) return [];
-    return {
-      script,
-      input,
-      today,
-      after,
-      given: others.map((one) => one.get(input) ?? notReached),
-    };
+    const [was, after] = [before.get(input) ?? notReached, now.get(input) ?? notReached];
+    if (after === unsteady && !isWorkingResult(was)) return [];
+    // A failure has run only once, so it still has the noise that the patch's two runs left out.
+    const withoutNoise = (result: string): string =>
+      !isWorkingResult(result) && matchesSteady(result, after) ? after : result;
+    const given = others.map((one) => withoutNoise(one.get(input) ?? notReached));
+    return { script, input, today: withoutNoise(was), after, given };
   });
 }
 
