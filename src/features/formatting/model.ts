@@ -59,7 +59,11 @@ export async function applyStyle(
   };
   const edits = paths.flatMap((path) => editsOf(tree, after, path));
   if (edits.length === 0 && !after.linted.some(hasComplained)) return untouched;
-  const before = await runTools(tools, base, counterpartsOf(paths, base), execute);
+  // A check of the whole project is slow and fixes nothing, so only a complaint needs the base's.
+  const needed = tools.map((tool, i) =>
+    tool.cache && after.linted[i] && !hasComplained(after.linted[i]) ? { ...tool, lint: "" } : tool,
+  );
+  const before = await runTools(needed, base, counterpartsOf(paths, base), execute);
   if (before === null) return untouched;
   // A file that is unformatted on the base stays as written: formatting only the changed lines
   // could give invalid code.
@@ -115,7 +119,8 @@ async function runTools(
   const isSame = `${sums} | cmp -s - /tmp/formatted`;
   const commands = [
     `rm -f /tmp/fixed; ${format}; ${sums} >/tmp/formatted`,
-    ...calls("lint"),
+    // A check of the whole project waits for the second round, if there will be one.
+    ...calls("lint").map((call, i) => (tools[i]?.cache ? `! ${isSame} || ${call}` : call)),
     // What a linter fixed is formatted again. Both move lines, so the linters then run again too.
     `if ${isSame}; then echo same; else { ${format}; } >/dev/null 2>&1; : >/tmp/fixed; fi`,
     ...calls("lint").map((call) => `test ! -e /tmp/fixed || ${call}`),

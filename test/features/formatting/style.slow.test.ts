@@ -1,15 +1,17 @@
 // Formatters and linters in an agent's try, in the real sandbox.
 import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
+import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { causeIn } from "../../../src/core/verify/usable-test-command.ts";
 import { requireRan } from "../../../src/engine/verification/sandbox.ts";
-import { probeStyle } from "../../../src/features/formatting/model.ts";
+import { applyStyle, probeStyle } from "../../../src/features/formatting/model.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import {
   append,
   ask,
   coding,
   inSandbox,
+  patchOf,
   right,
   source,
   swap,
@@ -73,6 +75,25 @@ describe.skipIf(!isolates)(`a try${needsBubblewrap}`, () => {
       text,
     );
     expect(result).toMatchObject({ answer: { kind: "code", suite: { warned: [] } }, told: [] });
+  });
+
+  it("checks the whole project once, although another linter fixes a file", async () => {
+    const { tree: base, sandbox } = await styled();
+    const { edits } = patchOf(swap(`// drop\n  return ${right};`, "  return Math.round(x);"));
+    const tool = { source: "", extensions: null, probe: ":" };
+    const style = [
+      { ...tool, name: "fixer", lint: `sed -i '/^.. drop$/d' "$@"` },
+      { ...tool, name: "types", lint: "echo checked", cache: ".types" },
+    ];
+    const paths = edits.map(({ path }) => path);
+    const draft = { base, tree: treeAfterEdits(base, edits), paths, isAhead: false };
+    let checks = 0;
+    const result = await applyStyle(style, draft, async (tree, command) => {
+      const { output } = requireRan(await sandbox.command({ tree, command }, 1));
+      checks += output.match(/checked/gu)?.length ?? 0;
+      return output;
+    });
+    expect([result.edits.length, result.complaints, checks]).toEqual([1, [], 1]);
   });
 
   it("leaves alone what the base gets wrong", async () => {
