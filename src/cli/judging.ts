@@ -15,6 +15,7 @@ import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import { OutsideError } from "../engine/ports.ts";
 import { treeDigest } from "../engine/tree/digest.ts";
 import { baseProject } from "../engine/verification/sandbox.ts";
+import { openJobOutcomes, type JobOutcomes } from "../engine/verification/job-outcomes.ts";
 import type { CheckAgent, CheckMeans, Suites } from "../features/check/engine/context.ts";
 import { modelOfConversation } from "../features/check/model.ts";
 import { hasSpentShare } from "../features/setup-agent/engine/agent.ts";
@@ -116,10 +117,12 @@ export function readTerms(
 export function openWarmth() {
   let last: { readonly key: string; readonly sandbox: OpenSandbox } | null = null;
   const knownSuites = new Map<string, Suites>();
+  const baseOutcomes: JobOutcomes = openJobOutcomes();
   async function close(): Promise<void> {
     const { sandbox } = last ?? {};
     last = null;
     knownSuites.clear();
+    baseOutcomes.forget(undefined);
     await sandbox?.close();
   }
   /** The same one, until the checkout or what it has installed is another. */
@@ -130,7 +133,7 @@ export function openWarmth() {
     last ??= { key, sandbox: await openLocalSandbox(provisions) };
     return last.sandbox;
   }
-  return { knownSuites, sandboxFor, close };
+  return { knownSuites, baseOutcomes, sandboxFor, close };
 }
 
 /** Who waits for a check or a vote. */
@@ -161,7 +164,7 @@ export async function withCheckMeans<Result>(
   use: (means: CheckMeans) => Promise<Result>,
 ): Promise<Result> {
   const { checkout, config, model, spent, stop, observed, onStep: tell = printStep } = judging;
-  const { knownSuites, ...warmth } = judging.warmth ?? openWarmth();
+  const { knownSuites, baseOutcomes, ...warmth } = judging.warmth ?? openWarmth();
   const opened = await warmth.sandboxFor(provisionsForCheck(checkout, environment(), tell));
   let chosen: ChosenModel | null = null;
   try {
@@ -176,7 +179,7 @@ export async function withCheckMeans<Result>(
     const onStep = (step: string) => means.onStep(`setup agent: ${step}`);
     const doctor = { checkout, config, sandbox, stop, onStep, onCost: onStep, total: spent };
     return await withSetupMeans({ ...doctor, hasModel: chosen !== null }, (setup) =>
-      steps.during(() => use({ ...means, setup, knownSuites })),
+      steps.during(() => use({ ...means, setup, knownSuites, baseOutcomes })),
     );
   } finally {
     chosen?.close();

@@ -14,6 +14,8 @@ interface JobRequest {
   readonly time: number;
   /** It is about a base commit, whose outcomes no number of changes pushes out. */
   readonly isBase?: boolean;
+  /** It is a probe or a linter, whose outcome no run of the tests pushes out or puts in doubt. */
+  readonly isCommand?: boolean;
   /** The id of the repository that the job belongs to. */
   readonly owner?: number | null;
 }
@@ -26,7 +28,7 @@ interface KeptOutcome {
 
 type Shelf = Map<string, KeptOutcome>;
 
-const [basesMax, changesMax] = [4096, 512];
+const [basesMax, changesMax, commandsMax] = [4096, 512, 4096];
 const shelfCharsMax = 32_000_000;
 
 /** A quicker key than `jobKey`, which holds only within this process. */
@@ -56,12 +58,14 @@ function failsOnlyAsBase(change: SandboxOutcome, base: SandboxOutcome): boolean 
   return namesWith(after, "failed").every((name) => before.tests.get(name) === "failed");
 }
 
+export type JobOutcomes = Pick<ReturnType<typeof openJobOutcomes>, "once" | "forget">;
+
 /** The least recently used outcomes go first. A job that threw or had no sandbox is not kept. */
 export function openJobOutcomes() {
-  const [bases, changes]: [Shelf, Shelf] = [new Map(), new Map()];
+  const [bases, changes, commands]: [Shelf, Shelf, Shelf] = [new Map(), new Map(), new Map()];
 
   function drop(key: string, kept: KeptOutcome): void {
-    for (const shelf of [bases, changes]) if (shelf.get(key) === kept) shelf.delete(key);
+    for (const shelf of [bases, changes, commands]) if (shelf.get(key) === kept) shelf.delete(key);
   }
 
   function keep(key: string, kept: KeptOutcome): KeptOutcome {
@@ -70,21 +74,22 @@ export function openJobOutcomes() {
       kept.chars = outcome.output.length;
       trim(bases, basesMax);
       trim(changes, changesMax);
+      trim(commands, commandsMax);
     };
     kept.outcome.then(ended, () => drop(key, kept));
     return kept;
   }
 
   const find = (key: string | null): KeptOutcome | undefined =>
-    key === null ? undefined : (bases.get(key) ?? changes.get(key));
+    key === null ? undefined : (bases.get(key) ?? changes.get(key) ?? commands.get(key));
 
   return {
     /** @param start runs the job, if its outcome is not known. */
     once(job: SandboxJob, request: JobRequest, start: () => Promise<SandboxOutcome>) {
-      const { time, isBase, owner } = request;
+      const { time, isBase, isCommand, owner } = request;
       const key = `${time} ${processKey(job)}`;
       // A change that was merged is asked for as a base, and is kept as one from then on.
-      const shelf = isBase || bases.has(key) ? bases : changes;
+      const shelf = isBase || bases.has(key) ? bases : isCommand ? commands : changes;
       const known = find(key) ?? (isBase && time === 1 ? find(keyOnAnyCommit(job)) : undefined);
       const kept = known ?? keep(key, { outcome: start(), owner, chars: 0 });
       drop(key, kept);
@@ -100,7 +105,7 @@ export function openJobOutcomes() {
       if (both && failsOnlyAsBase(...both)) changes.set(key, after);
     },
     forget(owner: JobRequest["owner"], which?: "changes"): void {
-      const all = which === "changes" ? [...changes] : [...bases, ...changes];
+      const all = which === "changes" ? [...changes] : [...bases, ...changes, ...commands];
       for (const [key, kept] of all) if (kept.owner === owner) drop(key, kept);
     },
   };

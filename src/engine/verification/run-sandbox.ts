@@ -39,6 +39,7 @@ interface JobUse {
   /** The id of the repository that the job belongs to. */
   readonly owner: number | null;
   readonly scope: TestScope;
+  readonly isCommand?: boolean;
   readonly tested: () => void;
   readonly metLimit: (limitMs: number) => void;
 }
@@ -92,10 +93,10 @@ export function openRunSandboxes(
   ): Promise<SandboxOutcome> {
     if (sandbox === null) return Promise.reject(noSandboxError());
     if (job.signal?.aborted) return Promise.reject(new Aborted());
-    const [isBase, { owner }] = [use.scope === "base", use];
+    const [isBase, { owner, isCommand = false }] = [use.scope === "base", use];
     const mayReuseOutcome = isBase && time === 1 && !doubted.has(owner);
     let isOwn = false;
-    const outcome = outcomes.once(job, { time, isBase, owner }, () => {
+    const outcome = outcomes.once(job, { time, isBase, isCommand, owner }, () => {
       isOwn = true;
       if (!isPart(use.scope)) use.tested();
       return start(sandbox, mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
@@ -177,8 +178,8 @@ export function openRunSandboxes(
         const usualMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
         const limitMs = isPatient ? slowMachineFactor * usualMs : usualMs;
         const build = isUnbuilt ? { setup: run.started.config.setup } : { buildsOnDemand: true };
-        const terms = { ...build, limitMs };
-        return runOnce({ ...job, ...(await shared(job.tree)), ...terms }, time, of("part"));
+        const use = { ...of("part"), isCommand: true };
+        return runOnce({ ...job, ...(await shared(job.tree)), ...build, limitMs }, time, use);
       },
       async step(command, tree, time, base) {
         // The base's time says nothing about what its script does besides the tests.

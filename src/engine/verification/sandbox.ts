@@ -65,7 +65,7 @@ export interface RunSandbox {
   generate(job: GeneratorJob): Promise<SandboxOutcome>;
   /** A prover's job, which gets neither the repository's `setup` nor its dependencies. */
   prove(job: SandboxJob): Promise<SandboxOutcome>;
-  /** The repository's next jobs find no earlier outcome, or only those of whole base commits. */
+  /** The repository's next jobs find no earlier outcome, or only those of bases and commands. */
   forget(which?: "changes"): void;
 }
 

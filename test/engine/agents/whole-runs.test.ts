@@ -522,4 +522,12 @@ describe("probes", () => {
       expect(answer).toMatchObject({ examination: { comparison: { changed: [], unchanged: 1 } } });
     },
   );
+
+  it("do not run anew for `ANSWER again`", async () => {
+    const [usual, again] = [
+      await probed("1", "ANSWER as it is"),
+      await probed("1", "ANSWER again"),
+    ];
+    expect([again.answer.kind, again.probes.length]).toEqual(["code", usual.probes.length]);
+  });
 });

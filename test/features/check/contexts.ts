@@ -4,7 +4,7 @@ import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert, sha } from "../../../src/core/kernel.ts";
 import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
 import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
-import { openCheckContext } from "../../../src/features/check/engine/context.ts";
+import { openCheckContext, type CheckMeans } from "../../../src/features/check/engine/context.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 
 /** Null deletes a file. */
@@ -17,7 +17,12 @@ function treeOf(files: Files) {
   return withFiles(new Map(), Object.fromEntries(kept));
 }
 
-export async function contextOf(sandbox: Sandbox | null, base: Files, changed: Files) {
+export async function contextOf(
+  sandbox: Sandbox | null,
+  base: Files,
+  changed: Files,
+  more: Partial<CheckMeans> = {},
+) {
   assert(sandbox !== null, "tests without a sandbox are skipped");
   const repository = { installation: 0, id: 1, owner: "a", name: "b" };
   const commit = { head: sha("a".repeat(40)), tree: treeOf(base) };
@@ -30,7 +35,7 @@ export async function contextOf(sandbox: Sandbox | null, base: Files, changed: F
   };
   return openCheckContext(
     change,
-    { sandbox, syntax: await openSyntax(), agent: null },
+    { sandbox, syntax: await openSyntax(), agent: null, ...more },
     { base: null, head: null, problem: null },
   );
 }

@@ -19,14 +19,19 @@ import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-pr
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { testsReaching } from "../../../core/verify/affected-tests.ts";
 import { installsOf } from "../../../core/verify/dependencies.ts";
-import type { Sandbox, SandboxJob, SandboxProject } from "../../../core/verify/sandbox-port.ts";
+import type {
+  Sandbox,
+  SandboxJob,
+  SandboxOutcome,
+  SandboxProject,
+} from "../../../core/verify/sandbox-port.ts";
 import type { TestSettings } from "../../../core/verify/test-command-order.ts";
 import { slowMachineFactor, testLimitMs } from "../../../core/verify/time-limits.ts";
 import type { CallModel } from "../../../engine/agents/agents.ts";
 import type { SavedConversation } from "../../../engine/loop/conversations.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import type { SetupMeans } from "../../../engine/verification/find-tests.ts";
-import { openJobOutcomes } from "../../../engine/verification/job-outcomes.ts";
+import { openJobOutcomes, type JobOutcomes } from "../../../engine/verification/job-outcomes.ts";
 import type { ComparedChange, ProbeJob } from "../../../languages/scripts.ts";
 import { supportAt } from "../../../languages/table.ts";
 import type { FoundTests } from "../../setup-agent/engine/check.ts";
@@ -75,6 +80,7 @@ export interface CheckMeans {
   readonly agent: CheckAgent | null;
   /** What an earlier probe of this process has found out. */
   readonly knownSuites?: Map<string, Suites>;
+  readonly baseOutcomes?: JobOutcomes;
   readonly onStep?: (step: string) => void;
   /** Hears what runs within a step. */
   readonly onWork?: (work: string) => void;
@@ -165,6 +171,11 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
   const compared = compareTrees(base, head, [...sources, ...findReaders(data, head)], moves);
 
   const [report, outcomes] = [openReport(), openJobOutcomes()];
+  function noteCrash(outcome: SandboxOutcome): SandboxOutcome {
+    const crash = outcome.kind === "unavailable" ? null : findOwnCrash(outcome.output);
+    if (crash !== null) report.keepCrash(crash);
+    return outcome;
+  }
   function openSide(tree: Tree, manifests: Tree, own: FoundTests | null) {
     // Without tests of its own, a side still needs a recipe and a build for its probes.
     const found = own ?? suites.base ?? suites.head;
@@ -182,15 +193,15 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
       buildsOnDemand: true,
       limitMs: isPatient ? slowMachineFactor * limitMs : limitMs,
     });
-    async function command(job: CheckJob, _time = 1, isPatient = false) {
-      const outcome = await means.sandbox.run(jobOf(job, isPatient));
-      const crash = outcome.kind === "unavailable" ? null : findOwnCrash(outcome.output);
-      if (crash !== null) report.keepCrash(crash);
-      return outcome;
-    }
+    const command = async (job: CheckJob, _time = 1, isPatient = false) =>
+      noteCrash(await means.sandbox.run(jobOf(job, isPatient)));
     /** Runs each job once, however many agents and claims need it. */
-    const once = (job: CheckJob, time = 1, isPatient = false) =>
-      outcomes.once(jobOf(job, isPatient), { time }, () => command(job, time, isPatient));
+    async function once(given: CheckJob, time = 1, isPatient = false) {
+      // The base's second run is never an earlier check's, so that it shows what the clock changes.
+      const known = (tree === base && time === 1 && means.baseOutcomes) || outcomes;
+      const job = jobOf(given, isPatient);
+      return noteCrash(await known.once(job, { time }, () => means.sandbox.run(job)));
+    }
     const tests = own && {
       command: own.job.command,
       limitMs: testLimitMs(settings.limits, own.findings.test),

@@ -32,7 +32,8 @@ interface ObservedRow extends ScriptRow {
 
 export async function observeProbe(probe: Probe, context: CheckContext) {
   const { base, head, changes } = context;
-  const { before, after, differences } = await compareProbe(probe, base, head);
+  const today = { tree: base.tree, sandbox: base.remembering };
+  const { before, after, differences } = await compareProbe(probe, today, head);
   const diff = diffOf(base.tree, changes.source);
   const seen = differences
     .map((one) => {
