@@ -188,6 +188,8 @@ function voteOn(
       ? awaitTasks([{ ...nextVote(election, poll, rules), withTests }])
       : blockElection(`too few usable votes: ${failures.at(-1)}`, patch.diff);
   }
+  // A voter's answer makes up for tests that the examiner has postponed.
+  if (patch.suite?.isPostponed) return blockElection("no voter had the patch tested", patch.diff);
   // A wrong contract leaves only wrong code, which no voter can correct.
   const answers = solverSamples(election).map(({ answer }) => answer);
   const question = withStatus(findings, "blocking")[0] && contractQuestion(answers, "", true);

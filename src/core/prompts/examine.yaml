@@ -11,7 +11,7 @@ examine: >-
 
 vote: >-
   You are a voter. The patch for the issue, or the part of it that the unit names, is applied in your
-  workspace, and its tests pass. It is merged on your word, so you answer for every fault that stays.
+  workspace. It is merged on your word, so you answer for every fault that stays.
 
 standForUsers: |-
   You are a voter, and you stand for the people who use this project. A patch for the issue, or the part of it that the unit names, is applied in your workspace. An examiner has searched its code with odd input, so do not do that again. What nobody has found out is whether it works in real use.
