@@ -82,7 +82,7 @@ export const withDescriber = (
 });
 
 /** Whether a person's commit has changed the code that leads to this one. */
-export const hasManualCode = (hub: Hub, head: Sha): boolean =>
+const hasManualCode = (hub: Hub, head: Sha): boolean =>
   ancestry(hub, head).some(({ sha, by, tree, parents }) => {
     const before = by === "person" && parents.length === 1 && hub.commits.get(parents[0] ?? head);
     const isChanged = before && sentenceAbout(before.tree) !== sentenceAbout(tree);

@@ -4,7 +4,6 @@ import { finalCiOf, finalNumberOf } from "../../src/core/pull-request/state.ts";
 import { isOver, type Run } from "../../src/core/run/state.ts";
 import { electedPhaseOf } from "../../src/core/run/unit/state.ts";
 import { decisionsOnPull } from "../../src/features/decisions/run/listed.ts";
-import { hasManualCode } from "./describer.ts";
 import { approve, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 import { requestTexts } from "./requests.ts";
@@ -80,8 +79,7 @@ export function startRequester(around: Around, chance: Random, channels: Channel
       const pull = openPullsOf(run).at(-1);
       const head = pull && standsAt(github, pull.branch);
       if (left === 0 || !head || (waitsForFinal && run.phase.kind !== "review")) continue;
-      // A simulated corrector rewrites every file, so it would undo a person's own fix.
-      if (hasManualCode(github, head) || !chance.chance(0.3)) continue;
+      if (!chance.chance(0.3)) continue;
       left -= 1;
       ask(run, pull);
     }

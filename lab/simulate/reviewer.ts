@@ -6,7 +6,6 @@ import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, withChanges } from "../../src/core/tree.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
 import { overlookedWord, passesEverywhere } from "./craft.ts";
-import { hasManualCode } from "./describer.ts";
 import { ancestry, approve, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 import { requestTexts } from "./requests.ts";
@@ -79,12 +78,8 @@ export function reviewer(
       pushToBase(around, `base-${time.now()}.txt`);
     } else if (requests) {
       requests = false;
-      const [run, head] = [
-        open.find((one) => isAsked(one, first.number)),
-        standsAt(github, first.branch),
-      ];
-      // A simulated corrector rewrites every file, so it would undo a person's own fix.
-      if (!run || !head || hasManualCode(github, head)) return false;
+      const run = open.find((one) => isAsked(one, first.number));
+      if (!run) return false;
       around.count("person asked for a change");
       channels.request(run, chance.chance(0.5) ? requestTexts.hard : requestTexts.easy);
     } else if (pushes) {

@@ -165,7 +165,15 @@ it("does not call a pull request ready while it conflicts with the base", async 
 it("gives the corrector an entry that a clean merge would leave under a release", async () => {
   const log = (unreleased: string, released: string) =>
     `# Changes\n\n## Unreleased\n${unreleased}\n- Add a.\n- Add b.\n${released}\n## 1.0.0\n\n- First.\n`;
-  const r = await reviewing({ files: { "CHANGELOG.md": log("", "") } });
+  const moved = log("\n- Add c.\n\n## 1.1.0\n", "");
+  const usual = simulatedAgents({ plan: oneUnit });
+  const sample: Agents["sample"] = async (action, ...rest) => {
+    const answer = await usual.sample(action, ...rest);
+    if (answer.kind !== "code" || action.unit !== 1) return answer;
+    return { ...answer, edits: answer.edits.map((edit) => ({ ...edit, new: moved })) };
+  };
+  const files = { "CHANGELOG.md": log("", "") };
+  const r = await reviewing({ files, agents: { ...usual, sample } });
   await r.push(r.branch, { "CHANGELOG.md": log("", "- Add c.\n") });
   await passes(r, 0, "neutral");
   await r.push("main", { "CHANGELOG.md": log("\n## 1.1.0\n", "") });
@@ -175,7 +183,7 @@ it("gives the corrector an entry that a clean merge would leave under a release"
     isOfConvention: true,
   });
   expect(r.s.run(r.issue).plan.units[1]?.files).toEqual(["CHANGELOG.md"]);
-  expect(git(r, "show", `${r.branch}:CHANGELOG.md`)).not.toMatch(/## 1\.1\.0[^#]*Add c/u);
+  expect(git(r, "show", `${r.branch}:CHANGELOG.md`)).toBe(moved.trim());
 });
 
 it("names the files of a conflict that agents may not resolve", async () => {

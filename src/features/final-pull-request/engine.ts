@@ -19,6 +19,7 @@ import { judgeWithinLimit, type Judgement } from "../../engine/verification/veri
 import { startContracts } from "../contracts/engine.ts";
 import { hasContract } from "../contracts/run/record.ts";
 import { commitByRules, explainBrokenConvention } from "../conventions/engine.ts";
+import { explainUndoneChange } from "../manual-commits/engine.ts";
 import { preparedFiles } from "../new-packages/run.ts";
 import { starterIn } from "../new-project/run.ts";
 import { judgeWithProofs } from "../proofs/engine.ts";
@@ -121,7 +122,7 @@ export async function pushFinal(
     return [{ kind: "finalLooked", at: now(), pull, state: "merged", from: head }];
   const tree = await treeToPush(action, context);
   if (!tree.ok) {
-    assert(unit !== null, "only elected edits can fail to apply");
+    assert(unit !== null, "only elected edits can be refused");
     const what = { unit, attempt: run.units[unit]?.attempt ?? 1, detail: tree.error, head: null };
     return [{ kind: "displaced", at: now(), because: "stale", ...what }];
   }
@@ -151,14 +152,17 @@ export async function pushFinal(
 
 async function treeToPush(
   { head, merge, unit }: ActionOf<"pushFinal">,
-  { run, trees }: TreeContext,
+  context: TreeContext,
 ): Promise<Result<Tree, string>> {
+  const { run, trees } = context;
   if (unit === null) {
     assert(merge !== null, "an update merges the base branch");
     return ok((await trees.merged(run, head, merge)).tree);
   }
   const built = await trees.built(run, unit, head);
-  return built.ok ? ok(built.value.tree) : no(built.error);
+  if (!built.ok) return built;
+  const undone = await explainUndoneChange(head, built.value.tree, context);
+  return undone === null ? ok(built.value.tree) : no(undone);
 }
 
 /**

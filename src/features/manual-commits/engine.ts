@@ -1,21 +1,30 @@
 // Reads what people changed on a unit's branch and raises red flags on it, so that the unit
-// continues from there.
+// continues from there, and finds what a later change would undo of it.
 import { pathsOf } from "../../core/brief/brief.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
 import { assert, type Sha } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
+import { baseReadingOf } from "../../core/pull-request/state.ts";
 import { flaggedField } from "../../core/red-flags/flag.ts";
 import { flagChange } from "../../core/red-flags/raise.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
-import { isUndecodable, parseStoredPath, withChanges } from "../../core/tree.ts";
-import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import { clipText } from "../../core/text/clip.ts";
+import {
+  isUndecodable,
+  parseStoredPath,
+  withChanges,
+  type Path,
+  type Tree,
+} from "../../core/tree.ts";
+import type { ActionContext, ActionOutcome, TreeContext } from "../../engine/actions/context.ts";
 import { adoptMerge, detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import type { Agents } from "../../engine/agents/agents.ts";
 import { issueWithMaterial } from "../../engine/agents/assignment.ts";
 import { OutsideError } from "../../engine/ports.ts";
+import { digestOf } from "../../engine/tree/digest.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { branchOf } from "../child-runs/run/parent.ts";
 import { proversOf } from "../proofs/model/provers.ts";
@@ -109,3 +118,57 @@ export function flagManual(syntax: Syntax): Agents["flag"] {
     ];
   };
 }
+
+/**
+ * Why agents may not turn `head` of the final pull request into `tree`: that would remove a line
+ * which a person has added, or bring back one that they have removed. Null if it does neither.
+ */
+export async function explainUndoneChange(head: Sha, tree: Tree, context: TreeContext) {
+  const { run, trees } = context;
+  const start = await trees.start(run, head);
+  for await (const [before, after] of manualSteps(context)) {
+    const oldBase = await trees.at(run, run.started.base.head);
+    const base = await trees.at(run, baseReadingOf(run)?.common ?? run.started.base.head);
+    for (const { path } of changesBetween(before, after)) {
+      const between = (a: Tree, b: Tree) => differingLines(linesIn(a, path), linesIn(b, path));
+      // A push may also merge the base branch, and a later push may take a change back.
+      const others = new Set([...between(oldBase, base), ...between(after, start)]);
+      const manual = new Set(between(before, after).filter((line) => !others.has(line)));
+      const undone = between(start, tree).find((line) => manual.has(line));
+      if (undone === undefined) continue;
+      const line = clipText(undone, 120);
+      return `it undoes what a person changed in ${path} (\`${line}\`), which only a person may do`;
+    }
+  }
+  return null;
+}
+
+/** The trees before and after people's commits, on the units' branches and on the run's. */
+async function* manualSteps({ run, trees }: TreeContext): AsyncGenerator<readonly [Tree, Tree]> {
+  for (const [unit, { manual, pushedWon = null }] of run.units.entries()) {
+    if (!manual) continue;
+    const base = await trees.at(run, manual.base);
+    const pushed = await trees.elected(run, unit, pushedWon, base);
+    yield [pushed.ok ? pushed.value.tree : base, await trees.at(run, manual.head)];
+  }
+  const { heads, foreign } = run.branch;
+  for (const [n, head] of heads.entries()) {
+    const [previous, ...older] = heads.slice(n + 1);
+    if (!previous || !foreign.includes(head)) continue;
+    // A reset or a revert writes nothing, and the next correction may need some of the same lines.
+    const after = await trees.at(run, head);
+    const isRevert = older[0] && changesBetween(await trees.at(run, older[0]), after).length === 0;
+    if (!isRevert && !older.includes(head)) yield [await trees.at(run, previous), after];
+  }
+}
+
+/** Without order and indentation, so that lines may be moved. A binary file counts as one line. */
+function linesIn(tree: Tree, path: Path): ReadonlySet<string> {
+  const entry = tree.get(path);
+  if (!entry) return new Set();
+  if (typeof entry.content !== "string") return new Set([digestOf(entry)]);
+  return new Set(entry.content.split("\n").flatMap((line) => line.trim() || []));
+}
+
+const differingLines = (a: ReadonlySet<string>, b: ReadonlySet<string>): readonly string[] =>
+  [...a, ...b].filter((line) => a.has(line) !== b.has(line));
