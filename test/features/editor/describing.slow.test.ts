@@ -188,6 +188,32 @@ it("publishes the text of a correction after a later request has changed nothing
   expect(body).toMatch(/^It has changed\./u);
 });
 
+it("passes no gate before that, if the pull request is not ready yet", async () => {
+  const { keepsRequests: _kept, ...terms } = currentRules;
+  const steps: string[] = [];
+  const waiting = new Map([
+    ["opened", requestTexts.easy],
+    ["remarkAnswered", requestTexts.question],
+  ]);
+  const one = describing([whole], {
+    ...obliging,
+    terms,
+    watch(event) {
+      const { kind } = event;
+      if (["pushed", "described", "opened"].includes(kind)) steps.push(kind);
+      if (event.kind === "gatePosted" && event.conclusion === "success") steps.push("passed");
+      const text = waiting.get(kind);
+      if (text && waiting.delete(kind)) request(one, text);
+    },
+  });
+  await one.play(60 * minute);
+  expect(one.run().remarks?.rounds).toMatchObject([
+    { unit: 0, outcome: { kind: "pushed" } },
+    { unit: 0, outcome: { kind: "unchanged" } },
+  ]);
+  expect(steps.slice(-4)).toEqual(["pushed", "described", "opened", "passed"]);
+});
+
 it("takes a new title from the editor only after a correction", async () => {
   const one = await played([`title: Refuse days\n${whole}`], disputed);
   expect(unitPull(one.run(), 0).title).toBe("Unit u1");

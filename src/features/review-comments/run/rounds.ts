@@ -440,10 +440,12 @@ function restorePushed(run: Run, unit: number, before: RemarkRound["before"], be
   if (isAmendment(run, unit)) return withdrawAmendments(run, because);
   const phase = before?.phase;
   if (!phase || run.units[unit]?.phase.kind === "merged") return run;
+  // A pull request is polled only once it describes its head, and a request can come before that.
+  const isDescribed = !keepsRequests(run) && phase.status !== null;
   return withUnit(run, unit, ({ failed: _givenUp, ...own }) => ({
     ...own,
     phase,
-    ...(!keepsRequests(run) && { describedAttempt: own.attempt }),
+    ...(isDescribed && { describedAttempt: own.attempt }),
   }));
 }
 
