@@ -30,7 +30,8 @@ export function pythonHarness(path: Path, tree: Tree): Harness {
     setupExample,
     instructions: prompts("instructions", { setupExample }),
     job(on, script) {
-      const files = { ".quorum-script": script, ".quorum-root": root };
+      const asTest = /^import pytest\b/mu.test(script) && { ".quorum-test": "" };
+      const files = { ".quorum-script": script, ".quorum-root": root, ...asTest };
       return { ...superviseScript(on, files, pythonProgram("script")), programs: ["python"] };
     },
     scriptOf: (setup, calls) =>

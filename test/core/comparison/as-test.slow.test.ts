@@ -17,6 +17,9 @@ let sandbox: OpenSandbox;
 
 const fails = (command: string): boolean => spawnSync("sh", ["-c", command]).status !== 0;
 
+/** The sandbox has the system's Python. */
+const lacksPytest = fails("/usr/bin/python3 -c 'import pytest'");
+
 /** The folders of an installed package and of all that it needs. */
 function foldersOf(name: string): readonly string[] {
   const folder = `node_modules/${name}`;
@@ -122,7 +125,7 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
     expect(markers.get(2)).toEqual([7]);
   });
 
-  it.skipIf(fails("python3 -c 'import pytest'"))("has pytest's paths and fixtures", async () => {
+  it.skipIf(lacksPytest)("has pytest's paths and fixtures", async () => {
     const files = {
       "a.py": "import host, extra\ndef f(n): return host.rate * n",
       "vendor/extra.py": "",
@@ -137,6 +140,55 @@ def five(): return 5`,
     const calls = ["a.f(helpers.three)", "a.f(fixture('five'))", "print(1)"];
     const { results } = await run(files, ["import pytest, helpers"], calls);
     expect(results).toEqual(["6", "10", 'None, prints "1\\n"']);
+  });
+
+  it.skipIf(lacksPytest).each(["test_*", "check_*"])(
+    "runs where pytest collects only %s",
+    async (pattern) => {
+      const files = { "a.py": "n = 1", "pytest.ini": `[pytest]\npython_functions = ${pattern}` };
+      expect((await run(files, ["import pytest"], ["a.n"])).results).toEqual(["1"]);
+    },
+  );
+
+  it.skipIf(lacksPytest)("gets the first value of a parametrized fixture", async () => {
+    const files = {
+      "a.py": "",
+      "conftest.py": `import pytest
+@pytest.fixture(params=[3, 1])
+def size(request): return request.param
+def pytest_collection_modifyitems(items): items.reverse()`,
+    };
+    const { results } = await run(files, ["import pytest", "n = fixture('size')"], ["n"]);
+    expect(results).toEqual(["3"]);
+  });
+
+  describe.skipIf(lacksPytest)("with a database", () => {
+    // Like pytest-django, this creates tables only if a collected test declares `db`.
+    const files = {
+      "a.py": "tables = {}",
+      "pytest.ini": "[pytest]\naddopts = -x -m quick",
+      "conftest.py": `import a, pytest
+@pytest.fixture
+def db(request):
+    if any("db" in one.fixturenames for one in request.session.items): a.tables["items"] = []
+@pytest.fixture
+def item(db): a.tables["items"].append(1)
+@pytest.fixture
+def broken(): raise ValueError("no")`,
+    };
+    const count = 'len(a.tables["items"])';
+
+    it("has the test database", async () => {
+      const { results } = await run(files, ["import pytest", 'fixture("db")'], [count]);
+      expect(results).toEqual(["0"]);
+    });
+
+    it("loses only the rows of a fixture that is missing or fails", async () => {
+      const calls = ['fixture("absent")', 'fixture("broken")', 'fixture("item")', count];
+      const { results } = await run(files, ["import pytest"], calls);
+      const missing = expect.stringContaining("throws FixtureLookupError");
+      expect(results).toEqual([missing, "throws ValueError: no", "None", "1"]);
+    });
   });
 
   it.skipIf(fails("go version"))("sees a Go package as its tests do", async () => {

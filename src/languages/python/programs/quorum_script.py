@@ -64,7 +64,7 @@ def add_labels(tree):
 def attempt(node):
     try:
         execute([node], scope)
-    except Exception as error:
+    except BaseException as error:
         print("script, line %d: %s: %s" % (node.lineno, type(error).__name__, error), file=out)
         return False
     return True
@@ -87,6 +87,27 @@ def main():
         say("end", "")
 
 
+# Plugins prepare databases and parameters only for fixtures that a test declares. The first test
+# to start ends the process, so the second runs only where one of them is missing or fails.
+TESTS = """import __main__, pytest
+@pytest.mark.usefixtures(*%r)
+def test_quorum_probe(request): __main__.show.run(request)
+def test_quorum_probe_alone(request): __main__.show.run(request)
+"""
+
+
+class InOrder:
+    """A plugin that undoes any shuffling, so that each version gets a fixture's first value."""
+
+    collected = []
+
+    def pytest_itemcollected(self, item):
+        self.collected.append(item)
+
+    def pytest_collection_finish(self, session):
+        session.items.sort(key=self.collected.index)
+
+
 def run_as_test():
     """Runs the script beside most of the tests, where their conftest.py and fixtures apply."""
     import glob, importlib.util, statistics, pytest
@@ -94,11 +115,13 @@ def run_as_test():
     tests = sorted(glob.glob("**/test_*.py", recursive=True)) or [""]
     file = os.path.join(statistics.mode(map(os.path.dirname, tests)), "test_quorum_probe.py")
     with open(file, "w") as test:
-        test.write("def test(request): __import__('__main__').show.run(request)")
+        test.write(TESTS % (re.findall(r"""\bfixture\(\s*\\?["'](\w+)""", source) or ["request"]))
     show.run = lambda request: scope.update(fixture=request.getfixturevalue) or end(main())
     # Inside a worker, pytest-xdist would lose the script.
     alone = ["-n0"] if importlib.util.find_spec("xdist") else []
-    pytest.main([file, "-sq", "-k", "test_quorum_probe", *alone])
+    # The repository's settings must leave out neither of the tests.
+    selection = ["-o", "python_functions=test", "-k", "test_quorum_probe", "-m", "", "--maxfail=0"]
+    pytest.main([file, "-sq", *selection, *alone], [InOrder()])
 
 
 def end(_):
@@ -110,4 +133,4 @@ show.source = lambda text: show(text, lambda: evaluate(text, scope))
 runtime, sys.modules["__main__"] = sys.modules["__main__"], types.ModuleType("__main__")
 scope = vars(sys.modules["__main__"])
 scope.update(show=show, __file__=os.path.abspath("script"))
-end(run_as_test() if re.search(r"^import pytest\b", source, re.M) else main())
+end(run_as_test() if os.path.exists(".quorum-test") else main())
