@@ -10,7 +10,7 @@ import { crashedText, rowMark, rowsMax, timedOutText } from "./scripts.ts";
 /** The repository's Node, unless the sandbox names another because that one is too old. */
 export const helperNode = '"${QUORUM_NODE:-node}"';
 
-/** Declares `clock` and `isTooLarge` in a supervisor. */
+/** Declares `clock`, `familyOf` and `isTooLarge` in a supervisor. */
 export const processWatch = packageText("src/languages/templates/process-watch.cjs");
 
 const supervisor = fillTemplate(

@@ -10,7 +10,7 @@ const runners = [
   {
     name: "vitest",
     module: "vitest",
-    flags: "run quorum-probe --pool=threads --no-file-parallelism --coverage.enabled=false",
+    flags: "run quorum-probe --pool=forks --no-file-parallelism --coverage.enabled=false",
     header: 'import { test, vi } from "vitest"; const names = { vi };',
   },
   {

@@ -22,7 +22,8 @@ function readFamily(root) {
       const [state] = readStat(pid + "/task/" + id);
       return state === "D" || (state === "R" && id !== root);
     }));
-  return { usedMs: ticks.reduce((sum, one) => sum + 10 * one, 0), isShared };
+  const pids = [...family].map(({ pid }) => Number(pid));
+  return { usedMs: ticks.reduce((sum, one) => sum + 10 * one, 0), isShared, pids };
 }
 
 // Time spent waiting for a processor or a disk does not count: a busy machine gives the same rows.
@@ -49,4 +50,7 @@ function isTooLarge(pid, room = 1) {
   catch { return false; }
 }
 
-Object.assign(globalThis, { clock, isTooLarge });
+// The process and its descendants, as `clock` has last seen them.
+const familyOf = (pid) => readings[pid].pids;
+
+Object.assign(globalThis, { clock, familyOf, isTooLarge });

@@ -30,8 +30,12 @@ function run() {
   let rest = "", printed = "", noise = "";
   const timer = setInterval(() => {
     const limitMs = open ? rowLimitMs() : 20000 * room;
-    if (clock(child.pid) - since < limitMs && !isTooLarge(child.pid, Math.min(room, 2))) return;
+    const isInTime = clock(child.pid) - since < limitMs;
+    // A test runner may have a worker process for the script.
+    const pids = room > 1 ? familyOf(child.pid) : [child.pid];
+    if (isInTime && !pids.some((pid) => isTooLarge(pid, Math.min(room, 2)))) return;
     late = child.kill("SIGKILL") || late;
+    for (const pid of pids.slice(1)) try { process.kill(pid, "SIGKILL"); } catch {}
   }, 50);
   const other = (text) => {
     if (!open) noise = (noise + text).slice(-8000);

@@ -9,6 +9,7 @@ import { wholeSetupFor } from "../../../src/core/comparison/pasteable-calls.ts";
 import { readRowMarkers, watchRows } from "../../../src/core/comparison/row-coverage.ts";
 import { readRows } from "../../../src/core/comparison/script-output.ts";
 import { assert } from "../../../src/core/kernel.ts";
+import { crashedText, timedOutText } from "../../../src/languages/scripts.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
 import { quickGo } from "./quick-go.ts";
@@ -106,6 +107,26 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
       '["mock", 1, 2]',
     ]);
     expect([1, 2, 5].map((row) => markers.get(row))).toEqual([[7], [], [7]]);
+  });
+
+  it("may change folders in vitest, and leaves no worker behind after a hang", async () => {
+    const files = {
+      "a.js": "export function folder() { return process.cwd(); }",
+      "test/a.test.js": "",
+      "test/b.spec.js": "",
+      "setup.js": 'process.chdir("test");',
+      "vitest.config.mjs": 'export default { test: { setupFiles: "setup.js" } };',
+    };
+    const setup = ['import fs from "node:fs";', 'import { readFile } from "node:fs/promises";'];
+    const calls = [
+      "folder()",
+      'if (!fs.existsSync("pid")) fs.writeFileSync("pid", `${process.pid}`); for (;;);',
+      '/\\) [^Z]/.test(await readFile(`/proc/${await readFile("pid")}/stat`).catch(String))',
+      'process.kill(process.pid, "SIGSEGV")',
+      'process.chdir(".."); folder()',
+    ];
+    const { results } = await run(files, setup, calls);
+    expect(results).toEqual(['"/w/test"', timedOutText, "false", crashedText, '"/w"']);
   });
 
   it("shows the values and markers of a test with globals of its own", async () => {

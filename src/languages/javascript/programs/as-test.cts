@@ -1,4 +1,5 @@
-// Runs a script as a test of jest or vitest. They stay in this process, which the supervisor ends.
+// Runs a script as a test of jest or vitest. Jest stays in this process. Vitest starts a worker
+// process, because code in a thread can neither change folders nor load many native modules.
 const fs: typeof import("node:fs") = require("node:fs");
 const path: typeof import("node:path") = require("node:path");
 
@@ -21,6 +22,22 @@ function runScript(test: HostTest) {
 }
 module.exports = Object(process).$quorumScript = runScript;
 
+/** A worker writes straight to the supervisor, and the end of its script ends the runner too. */
+function followWorkers(): void {
+  const processes: typeof import("node:child_process") = require("node:child_process");
+  const { fork } = processes;
+  function forkWorker(file: string, words: string[], options: object) {
+    if (!/node_modules.(?:vitest|tinypool)\b/.test(file)) return fork(file, words, options);
+    const worker = fork(file, words, { ...options, stdio: ["ignore", 1, 2, "ipc"] });
+    return worker.on("exit", (_, signal) => {
+      // With SIGTERM, the runner itself ends a worker whose set-up has failed, and then says why.
+      if (signal && signal !== "SIGTERM") process.kill(process.pid, "SIGKILL");
+    });
+  }
+  Object.assign(processes, { fork: forkWorker });
+  require("node:module").syncBuiltinESMExports();
+}
+
 if (require.main === module) {
   const { runner, home, flags, files } = JSON.parse(fs.readFileSync(".quorum-test", "utf8"));
   for (const [file, text] of files) {
@@ -33,5 +50,6 @@ if (require.main === module) {
   const { bin } = require(manifest);
   process.argv.splice(1, 1, path.join(manifest, "..", bin[runner] ?? bin), ...flags);
   for (const stream of [process.stderr, process.stdout]) Object(stream)._handle?.setBlocking(true);
+  if (runner === "vitest") followWorkers();
   void import(String(process.argv[1]));
 }
