@@ -1,5 +1,5 @@
 // What is known to be wrong with a patch, or was. Each finding is a claim about one call, and has
-// one status. Journals store findings in three lists with older names, which only this file knows.
+// one status. Journals store findings in three lists with older names, which this file translates.
 import {
   bareClaim,
   distinctClaims,
@@ -36,18 +36,22 @@ export const withStatus = <S extends Status>(findings: readonly Finding[], ...st
 
 export const asDoubt = (claim: Claim): Finding => ({ ...bareClaim(claim), status: "doubted" });
 
-/** Earlier releases could store one call in two lists. It is then blocking, or else corrected. */
+/** Earlier releases could store one call in two lists. The worse status then holds. */
 export function readFindings(stored: Partial<StoredFindings> = {}): readonly Finding[] {
   const { dismissed = [], faults = [], remote = [] } = stored;
   return distinctClaims<Finding>([
     ...dismissed.map((one) => ({ ...one, status: "blocking" }) as const),
-    ...faults.map((one) => ({ ...one, status: "corrected" }) as const),
     ...remote.map((one): Finding => {
       const status = one.isOld ? "old" : one.isMarked ? "doubted" : "rare";
       return { ...bareClaim(one), status };
     }),
+    ...faults.map((one) => ({ ...one, status: "corrected" }) as const),
   ]);
 }
+
+/** The faults of an examination or a winner that hold the gate. */
+export const blockingIn = (stored?: Partial<StoredFindings>): readonly Objection[] =>
+  stored?.dismissed ?? [];
 
 export const readVote = ({ objections, remote }: Vote): readonly Finding[] =>
   readFindings({ dismissed: objections, remote });

@@ -3,7 +3,7 @@ import { definedFields } from "../kernel.ts";
 import { flaggedField } from "../red-flags/flag.ts";
 import { examinedPatches, type Election } from "./election.ts";
 import { claimLine, isWorthShowing, type Decision } from "./examination.ts";
-import { storeFindings } from "./findings.ts";
+import { storeFindings, withStatus } from "./findings.ts";
 import { regressionFlag, unmetFlag, unsettledFlag, type Winner } from "./outcome.ts";
 import type { Revision } from "./revision.ts";
 import { isLeftOut, solverSamples } from "./solutions.ts";
@@ -25,7 +25,7 @@ export function winnerFrom(
   rules: WinnerRules,
 ): Winner {
   const [{ observes, revises }, { patch, findings }] = [rules, found];
-  const { dismissed: objections } = storeFindings(findings);
+  const objections = withStatus(findings, "blocking", "excused");
   const poll = "approvals" in found ? found : null;
   const { key, edits, diff, lines, suite, docs, withheld, summary, stated, generation } = patch;
   const {

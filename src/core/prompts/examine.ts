@@ -115,11 +115,9 @@ export function askCheck(
   harness: Harness | null,
 ): AgentQuestion {
   const { setupExample, text, notes } = claimRules(harness);
-  const taskFor = (settle: string) =>
-    [prompts("checkCorrection", { settle }), examinationTexts.terms].join("\n");
   return {
-    task: taskFor("with one probe"),
-    taskWithoutProbes: taskFor("by reading"),
+    task: prompts("checkCorrection", { settle: "with one probe" }),
+    taskWithoutProbes: prompts("checkCorrection", { settle: "by reading" }),
     form: [prompts("checkForm", { setupExample }), text].join("\n"),
     formNotes: notes,
     sections: [...sections, ...probeSections(review, harness)],

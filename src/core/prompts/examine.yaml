@@ -33,7 +33,9 @@ checkCorrection: >-
   workspace. Does the correction do what it should, and keep what worked before it? Is what its author
   excuses really allowed by the issue's words? Settle a suspicion {{settle}}. Others have
   searched the rest, so look no further, and try no rarer input. You edit nothing. Accept the
-  correction, or send it back with an ordinary fault that it brings or leaves.
+  correction, or send it back with an ordinary fault that it brings or leaves: a call that a real user
+  would make, and that contradicts the issue, breaks what worked, or crashes. What a maintainer decided
+  wins over the issue.
 
 correctFaults: >-
   You are the corrector. The patch for the issue is applied in your workspace. Others have searched it,

@@ -11,7 +11,7 @@ import { coverageMarkdown } from "../../features/specification/report.ts";
 import { limitationsIn } from "../../features/summary/report.ts";
 import { wholeSetupFor } from "../comparison/pasteable-calls.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
-import type { Call, Claim, Fault, Lead } from "../election/examination.ts";
+import type { Call, Claim, Fault } from "../election/examination.ts";
 import { shortSha } from "../kernel.ts";
 import { hasBecomeReady, isAmendment, isSingle } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
@@ -36,11 +36,13 @@ import { reviewTable } from "./unit-table.ts";
 export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string {
   const scope = isSingle(run) ? undefined : unit;
   const only = isSingle(run) ? 0 : unit;
-  const { surprises, tasks, faults, remote, old, minor } = examinedIn(run, scope);
+  const { surprises, tasks, faults, rare, old, minor } = examinedIn(run, scope);
   const share = bytesMax / 8;
   const limits = limitationsIn(run, scope).map((text) => sentence(text, 400));
-  const leadList = (all: readonly Lead[]) => {
-    const lines = groupByCause(all, descriptionOf(run, scope)).map(({ leads }) => claimText(leads));
+  const causeList = (all: readonly Claim[]) => {
+    const lines = groupByCause(all, descriptionOf(run, scope)).map(({ claims }) =>
+      claimText(claims),
+    );
     return bulletList(lines, share);
   };
   const sections: readonly (readonly [string, readonly string[]])[] = [
@@ -57,8 +59,8 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
     ],
     ["What was tried as a user", [claimList(tasks, share)]],
     ["Faults found and corrected", [claimList(faults, share)]],
-    ["Rare faults, not corrected", [leadList(remote)]],
-    ["Bugs that the base has too", [leadList(old)]],
+    ["Rare faults, not corrected", [causeList(rare)]],
+    ["Bugs that the base has too", [causeList(old)]],
     ["What these calls rely on", [helperBlock(run, scope)]],
     ["Requirements", requirementBlocks(run, only, share)],
     ["Coverage of the specification", scope === undefined ? coverageMarkdown(run, 3 * share) : []],

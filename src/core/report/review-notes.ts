@@ -9,13 +9,8 @@ import { limitationsIn, openingOf } from "../../features/summary/report.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
 import { callKey, explainsItself, type CallWithSetup } from "../comparison/pasteable-calls.ts";
 import { isWorkingResult, notReached, reportsError } from "../comparison/script-output.ts";
-import {
-  claimLine,
-  type ChangedRow,
-  type Claim,
-  type Lead,
-  type Surprise,
-} from "../election/examination.ts";
+import { claimLine, type ChangedRow, type Claim, type Surprise } from "../election/examination.ts";
+import { readFindings, withStatus } from "../election/findings.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { digest } from "../kernel.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
@@ -39,17 +34,16 @@ import { testedSentences, untestedSentences, winnersIn } from "./tested.ts";
 /** What examiners and voters found in unit `i`, or in the whole run. */
 export function examinedIn(run: Run, i?: number) {
   const all = winnersIn(run, i).flatMap((won) => won.examined ?? []);
-  const left = all
-    .flatMap((one) => one.remote)
-    .map((one) => (one.isMarked ? { ...one, says: `Unconfirmed: ${one.says}` } : one));
-  const { old = [], remote = [] } = Object.groupBy(left, (one) => (one.isOld ? "old" : "remote"));
+  const findings = all.flatMap((one) => readFindings(one));
   return {
     decisions: listedDecisions(run, i),
     surprises: surprisesIn(run, i),
     tasks: tasksIn(run, i),
-    faults: all.flatMap((one) => one.faults),
-    remote,
-    old,
+    faults: withStatus(findings, "corrected"),
+    rare: withStatus(findings, "rare", "doubted").map((one) =>
+      one.status === "doubted" ? { ...one, says: `Unconfirmed: ${one.says}` } : one,
+    ),
+    old: withStatus(findings, "old"),
     minor: all.flatMap((one) => one.minor ?? []),
   };
 }
@@ -86,7 +80,7 @@ export function unfoldedWordsMax(run: Run, i?: number): number {
 
 /** The calls whose results change, sorted by what that means for today's callers. */
 function sortChangedCalls(run: Run, i?: number) {
-  const [view, { surprises, tasks, faults, remote }] = [overviewOf(run, i), examinedIn(run, i)];
+  const [view, { surprises, tasks, faults, rare }] = [overviewOf(run, i), examinedIn(run, i)];
   const rows = (view?.changed ?? [])
     // A backlog's own calls are those that answers have changed, and its decisions say that.
     .filter(({ kind }) => !run.started.backlog || kind === "also")
@@ -102,8 +96,8 @@ function sortChangedCalls(run: Run, i?: number) {
     ({ after }) => isWorkingResult(after) || !surprises.some(({ call }) => call?.result === after),
   );
   // A rare input is no example, whether its fault is corrected or not.
-  const rare = [...faults.filter(({ isRare }) => isRare), ...remote];
-  const isTypical = (call: CallWithSetup) => !rare.some((one) => isAbout(one, call));
+  const odd = [...faults.filter(({ isRare }) => isRare), ...rare];
+  const isTypical = (call: CallWithSetup) => !odd.some((one) => isAbout(one, call));
   const done = tasks.filter(({ call }) => call && isTypical(call));
   return {
     risky,
@@ -128,31 +122,31 @@ const standsAlone = (call: CallWithSetup): boolean =>
 const factKey = (text: string): string => digest(text).slice(0, 8);
 
 /** Rare faults or old bugs, by their cause. The first of a group has the clearest sentence. */
-export function groupByCause(leads: readonly Lead[], description: Text | undefined) {
-  const keyOf = (lead: Lead) => factKey(lead.says);
-  const keysOf = (lead: Lead) => description?.same?.find((keys) => keys.includes(keyOf(lead)));
-  const causes = Map.groupBy(leads, (lead) => keysOf(lead) ?? wordsOf(lead.says));
+export function groupByCause(claims: readonly Claim[], description: Text | undefined) {
+  const keyOf = (claim: Claim) => factKey(claim.says);
+  const keysOf = (claim: Claim) => description?.same?.find((keys) => keys.includes(keyOf(claim)));
+  const causes = Map.groupBy(claims, (claim) => keysOf(claim) ?? wordsOf(claim.says));
   return [...causes].map(([cause, group]) => {
     const keys = typeof cause === "string" ? group.map(keyOf) : cause;
-    const place = (lead: Lead) => keys.indexOf(keyOf(lead));
-    return { keys, leads: group.toSorted((a, b) => place(a) - place(b)) };
+    const place = (claim: Claim) => keys.indexOf(keyOf(claim));
+    return { keys, claims: group.toSorted((a, b) => place(a) - place(b)) };
   });
 }
 
 /** What the editor gets. The calls that only help are limited, as each costs tokens. */
 export function factsIn(run: Run, i?: number): readonly Fact[] {
   const { unexplained, tasks, asked, added } = sortChangedCalls(run, i);
-  const { surprises, remote, old } = examinedIn(run, i);
+  const { surprises, rare, old } = examinedIn(run, i);
   const view = overviewOf(run, i);
   const todayOf = (claim: Claim) => {
     const row = view?.changed.find((one) => isAbout(claim, one));
     return row && resultToday(row);
   };
   const stated = (kind: Fact["kind"]) => (says: string) => ({ kind, key: factKey(says), says });
-  const claimed = (kind: Fact["kind"], lead: Lead, before = todayOf(lead)): Fact => {
-    const { input = "", setup = [], result: after = "" } = lead.call ?? {};
+  const claimed = (kind: Fact["kind"], claim: Claim, before = todayOf(claim)): Fact => {
+    const { input = "", setup = [], result: after = "" } = claim.call ?? {};
     const call = { input, setup, after, ...(before !== undefined && { before }) };
-    return { ...stated(kind)(lead.says), ...(lead.call && { call }) };
+    return { ...stated(kind)(claim.says), ...(claim.call && { call }) };
   };
   const compared = (kind: Fact["kind"]) => (row: ChangedRow) => {
     const [{ input, setup = [], after }, before] = [row, resultToday(row)];
@@ -164,7 +158,7 @@ export function factsIn(run: Run, i?: number): readonly Fact[] {
     ...pickVariedRows(unexplained, 20).map(compared("change")),
     ...[...limitationsIn(run, i), ...(view?.choices ?? [])].map(stated("limit")),
     ...tasks.slice(0, 10).map((one, n) => claimed(n === 0 ? "example" : "task", one)),
-    ...remote.map((one) => claimed("rare", one)),
+    ...rare.map((one) => claimed("rare", one)),
     ...old.map((one) => claimed("old", one, one.call?.result)),
     ...[...pickVariedRows(asked, 50), ...pickVariedRows(added, 15)].map(compared("call")),
   ];
@@ -222,25 +216,25 @@ const asidesMax = 3;
 
 /** Only the few that the editor has kept. The patch's own faults are at least counted. */
 function asideBlocks(
-  { remote, old }: Record<"remote" | "old", readonly Lead[]>,
+  { rare, old }: Record<"rare" | "old", readonly Claim[]>,
   description: Text | undefined,
   medium: Medium,
 ) {
   const { told = [], kept } = description ?? {};
-  const list = (all: readonly Lead[]) => {
+  const list = (all: readonly Claim[]) => {
     const causes = groupByCause(all, description).filter(({ keys }) =>
       keys.every((key) => !told.includes(key)),
     );
     const items = causes
       .filter(({ keys }) => kept?.some((key) => keys.includes(key)) ?? true)
-      .flatMap(({ leads: [first] }) => (first ? sentenceIn(medium, first.says) : []))
+      .flatMap(({ claims: [first] }) => (first ? sentenceIn(medium, first.says) : []))
       .slice(0, asidesMax);
     const left = causes.length - items.length;
     const more = `The full evidence lists ${items[0] ? `${left} more` : left > 1 ? "them" : "it"}.`;
     const body = [bulletList(items), left > 0 ? more : ""].join("\n\n").trim();
     return { count: causes.length, shown: items.length, body };
   };
-  const [own, base] = [list(remote), list(old)];
+  const [own, base] = [list(rare), list(old)];
   return [
     own.count > 0 && medium.folded(`${many(own.count, "rare fault")} not corrected`, own.body),
     base.shown > 0 && medium.folded(`${many(base.shown, "bug")} that the base has too`, base.body),

@@ -18,8 +18,9 @@ import { redFlags } from "../../../core/red-flags/table.ts";
 import { capitalize, many } from "../../../core/report/numbers.ts";
 import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
-import { findingsOf, type Finding } from "../../../core/run/format2/findings.ts";
+import { findingsOf, type Finding as BallotFinding } from "../../../core/run/format2/findings.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { readFindings, type Finding } from "../../../core/election/findings.ts";
 import { leadAfterExamination, leadAfterFault } from "../../../core/election/vote.ts";
 import { electionRulesOf } from "../../../core/run/unit/count.ts";
 import { clipAround } from "../../../core/text/clip.ts";
@@ -267,30 +268,28 @@ ${quote && markup`The issue says “${prose(quote, 300)}”.`}</p>
 ${call?.setup[0] && block(call.setup.join("\n"), 2000)}`;
 }
 
+const findingLabels = {
+  blocking: "Fault, not corrected",
+  excused: "Fault, excused",
+  rare: "Rare fault, not corrected",
+  doubted: "Marked as doubtful",
+  old: "Old bug",
+};
+
+function findingText(finding: Finding): Html {
+  if (finding.status !== "corrected") return claimText(findingLabels[finding.status], finding);
+  const label = finding.isRare ? "Corrected rare fault" : "Corrected fault";
+  return claimText(label, finding, ["before,", finding.before]);
+}
+
 function examinationRow(sample: DrawnSample): readonly Html[] {
   const { answer, role, round, n } = sample;
   if (answer.kind !== "code" || !answer.examination) return [];
-  const { isCorrected, faults, dismissed, remote, decisions, comparison } = answer.examination;
+  const { isCorrected, decisions, comparison } = answer.examination;
   const id = role === "vote" ? `vote-${round}-${n}` : `examination-${round}`;
   const earlier = round === 0 ? "First examination" : `After the objections of round ${round}`;
   const claims = [
-    faults.map((one) =>
-      claimText(one.isRare ? "Corrected rare fault" : "Corrected fault", one, [
-        "before,",
-        one.before,
-      ]),
-    ),
-    dismissed.map((one) => claimText("Fault, not corrected", one)),
-    remote.map((one) =>
-      claimText(
-        one.isOld
-          ? "Old bug"
-          : one.isMarked
-            ? "Marked for the next voter"
-            : "Rare fault, not corrected",
-        one,
-      ),
-    ),
+    readFindings(answer.examination).map(findingText),
     decisions.map((one) => [
       claimText(
         one.isOutdated
@@ -425,7 +424,7 @@ function differenceRows(election: Election, standing: Standing): readonly Html[]
   const observed = standing.versions.filter(({ key }) => observationOf(election, key));
   const findings = findingsOf(election, observed, false);
   const rulings = new Map(standing.count.rulings.map((one) => [one.finding, one]));
-  const outcome = (finding: Finding, shown: Html): Html => {
+  const outcome = (finding: BallotFinding, shown: Html): Html => {
     const ruling = rulings.get(finding.id);
     const isDismissed = finding.kind === "case" && /^(?:asked|fine)$/.test(ruling?.verdict ?? "");
     const why = ruling?.why ? prose(capitalize(ruling.why), 400) : null;

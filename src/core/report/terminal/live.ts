@@ -10,6 +10,7 @@ import { isRemarkEvent } from "../../../features/review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/conformance-round.ts";
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
 import { isWorthShowing, type Examination } from "../../election/examination.ts";
+import { blockingIn } from "../../election/findings.ts";
 import { hasLostVote, type Winner } from "../../election/outcome.ts";
 import { leftOutFlag } from "../../election/solutions.ts";
 import { shortSha } from "../../kernel.ts";
@@ -309,10 +310,11 @@ export function lostVoteText(won: Winner): string | null {
 }
 
 function examinationSummary(examination: Examination): string {
-  const { taken, isCorrected, faults, dismissed, decisions } = examination;
+  const { taken, isCorrected, faults, decisions } = examination;
+  const { length: blocking } = blockingIn(examination);
   const edited = isCorrected ? "changed" : "left as it is";
   const work = faults.length > 0 ? `${many(faults.length, "fault")} corrected` : edited;
-  const left = dismissed.length > 0 ? `, ${many(dismissed.length, "fault")} not corrected` : "";
+  const left = blocking > 0 ? `, ${many(blocking, "fault")} not corrected` : "";
   const { length } = decisions.filter(isWorthShowing);
   const open = length > 0 ? `, ${many(length, "decision")}` : "";
   return `${taken === "" ? "the patch" : versionName(taken)}, ${work}${left}${open}`;

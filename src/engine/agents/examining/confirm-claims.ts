@@ -27,7 +27,7 @@ import {
   type Fault,
   type Surprise,
 } from "../../../core/election/examination.ts";
-import { storeFindings, withStatus } from "../../../core/election/findings.ts";
+import { blockingIn, storeFindings, withStatus } from "../../../core/election/findings.ts";
 import { applyEdits, treeAfterEdits } from "../../../core/patch/apply.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import { examinationTexts, type WrittenClaims } from "../../../core/prompts/examine.ts";
@@ -106,7 +106,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   const isSound = (one: RunClaim): boolean =>
     isShown(one, prober) && (one.kind !== "decision" || one.others.length > 0);
   const of = (kind: RunClaim["kind"]) => claims.filter((one) => one.kind === kind && isSound(one));
-  const found = await confirmFaults(claims, earlierOf(confirming)?.dismissed ?? [], confirming);
+  const found = await confirmFaults(claims, blockingIn(earlierOf(confirming)), confirming);
   const { left, unshown, withdrawn, undone } = found;
   const faults = withStatus(found.findings, "corrected");
   const blocking = withStatus(found.findings, "blocking");

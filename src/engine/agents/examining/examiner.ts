@@ -10,7 +10,7 @@ import {
   type Solution,
 } from "../../../core/election/election.ts";
 import { claimKey, claimLine } from "../../../core/election/examination.ts";
-import { readFindings } from "../../../core/election/findings.ts";
+import { blockingIn, readFindings } from "../../../core/election/findings.ts";
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { changedLines } from "../../../core/patch/diff.ts";
@@ -140,7 +140,7 @@ function liftedClaims(body: string, examining: Pick<Examining, "task" | "shown">
   const known = [
     ...knownSurprises(examining),
     ...numberedFindings(task),
-    ...(shown?.examined?.dismissed ?? []),
+    ...blockingIn(shown?.examined),
   ];
   const unrun = known.flatMap(({ says, call }) => (call ? [] : says));
   const { limitations: kept } = readLimitations(body, unrun);

@@ -11,7 +11,7 @@ import {
   type TaskOf,
 } from "../../../core/election/election.ts";
 import { withoutClaims, type ChangedRow } from "../../../core/election/examination.ts";
-import { readFindings, withStatus, type Finding } from "../../../core/election/findings.ts";
+import { blockingIn, readVote, withStatus, type Finding } from "../../../core/election/findings.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import {
   angleOf,
@@ -147,9 +147,7 @@ function asVoter(
       if (voting.hasPatch || checked.malformed || !voting.written) return checked;
       // If its correction never passes the try, its faults go to a corrector.
       const { vote } = await confirmVote(voting.written, code, { ...reviewing, numbered });
-      return vote.objections.length + vote.remote.length > 0
-        ? { ...checked, answer: vote }
-        : checked;
+      return readVote(vote).length > 0 ? { ...checked, answer: vote } : checked;
     },
   };
 }
@@ -162,8 +160,7 @@ function changesAccount(text: string, { limitations: listed = [] }: Solution): b
 /** A voter who claims a fault that does not show, and does nothing else, has cast no vote. */
 function isUnproved({ examination }: Solution, { objections }: Review): boolean {
   const { hasUnshownFault = false, isCorrected = false } = examination ?? {};
-  const blocking = withStatus(readFindings(examination), "blocking");
-  return hasUnshownFault && !isCorrected && blocking.length <= objections.length;
+  return hasUnshownFault && !isCorrected && blockingIn(examination).length <= objections.length;
 }
 
 /** What a voter is told about the patch, besides its diff and its findings. */

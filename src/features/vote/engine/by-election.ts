@@ -3,6 +3,7 @@
 import { letterOf } from "../../../core/brief/brief.ts";
 import { unsteady } from "../../../core/comparison/script-output.ts";
 import { claimLine, type Claim } from "../../../core/election/examination.ts";
+import { blockingIn, readFindings, withStatus } from "../../../core/election/findings.ts";
 import { hasLostVote } from "../../../core/election/outcome.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
@@ -78,7 +79,7 @@ async function findExcused(taken: Contender, { won, last }: Elected) {
 /** Why the candidate that the examiner took is not named as the winner. */
 function doubtOn({ won, first, taken }: Elected, rows: readonly Row[]): string | null {
   if (first.stated?.["unsolved"]) return "The examiner says that no candidate solves the issue.";
-  const objected = won.examined?.dismissed ?? [];
+  const objected = blockingIn(won.examined);
   const isShown = rows.some(
     ({ call, results }) =>
       results.get(taken.solution.key)?.isWrong && objected.some((one) => one.call?.input === call),
@@ -110,11 +111,10 @@ function notesOnRemote(versions: readonly Contender[], { won, work, taken }: Ele
     const owners = versions.filter((_, i) => runs[i]?.result === call.result);
     return owners.map(({ name }) => name).join(" and ") || "the corrected form";
   }
-  const { remote = [] } = won.examined ?? {};
   return Promise.all(
-    remote.map(
+    withStatus(readFindings(won.examined), "rare", "doubted", "old").map(
       async (one) =>
-        `${one.isOld ? "An old bug" : "A rare fault"} stays in ` +
+        `${one.status === "old" ? "An old bug" : "A rare fault"} stays in ` +
         `${await ownersOf(one)}: ${claimLine(one)}`,
     ),
   );
@@ -153,13 +153,13 @@ async function claimRows(
     };
     return [row];
   }
-  const { faults = [], dismissed = [] } = won.examined ?? {};
+  const { faults = [] } = won.examined ?? {};
   const rows = await Promise.all([
     ...(first.examination?.faultsOfRivals ?? []).map((one) =>
       rowOf(one, (text, ofTaken) => text !== ofTaken && text !== one.call?.result),
     ),
     ...faults.map((one) => rowOf(one, (text) => text === one.before)),
-    ...dismissed.map((one) => rowOf(one, (text) => text === one.call?.result)),
+    ...blockingIn(won.examined).map((one) => rowOf(one, (text) => text === one.call?.result)),
   ]);
   const shown = rows
     .flat()

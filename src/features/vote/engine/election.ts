@@ -11,6 +11,7 @@ import {
   type TaskOf,
 } from "../../../core/election/election.ts";
 import { claimLine, withoutClaims, type Objection } from "../../../core/election/examination.ts";
+import { blockingIn } from "../../../core/election/findings.ts";
 import { unsettledFlag } from "../../../core/election/outcome.ts";
 import { assert } from "../../../core/kernel.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
@@ -179,7 +180,7 @@ export const offeredDiff = (from: Tree, to: Tree): string =>
 export function fixOf({ won, taken, last }: Elected, known: readonly Objection[] = []) {
   const [from, to] = [taken.context.head.tree, last.context.head.tree];
   const edits = editsBetween(from, to);
-  const others = withoutClaims(won.examined?.dismissed ?? [], known);
+  const others = withoutClaims(blockingIn(won.examined), known);
   if (edits.length === 0 || others.length > 0 || won.flags.includes(unsettledFlag)) return null;
   const mended = taken.broken.filter(({ name }) => !last.broken.some((one) => one.name === name));
   const repairs = [

@@ -1,5 +1,6 @@
 // A check with a model, and the election that corrects what it found.
 import { claimLine } from "../../../core/election/examination.ts";
+import { blockingIn } from "../../../core/election/findings.ts";
 import { no, ok } from "../../../core/kernel.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { checkChange } from "../../check/engine/check.ts";
@@ -56,7 +57,7 @@ async function correct(change: CheckedChange, means: CheckMeans, found: Found) {
   const [{ won }, offered] = [elected, fixOf(elected, found.objections)];
   if (!offered) return no(won.repaired ? "none won its vote" : "the examiner changed nothing");
   const { commits, ...fix } = offered;
-  const left = won.examined?.dismissed ?? [];
+  const left = blockingIn(won.examined);
   return ok({
     fix,
     commits,
