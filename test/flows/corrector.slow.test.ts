@@ -34,7 +34,7 @@ const purposeOf = ({ about: { task } }: Prompt) =>
 const examinePrompts = openPrompts("src/core/prompts/examine.yaml");
 const questions = {
   patch: examinePrompts("vote"),
-  correction: examinePrompts("voteOnCorrection", { settle: "by reading" }),
+  correction: examinePrompts("checkCorrection", { settle: "by reading" }),
 };
 
 function redAtFirst() {

@@ -9,7 +9,12 @@ const usual = await readings();
 
 it.each([
   ["no correction restarts the count", "election/vote.ts", '= role !== "vote" ||', "= false &&"],
-  ["a winner needs a further approval", "election/vote.ts", "+ against;", "+ against + 1;"],
+  [
+    "a winner needs a further approval",
+    "election/vote.ts",
+    "poll.lead - poll.approvals",
+    "poll.lead + 1 - poll.approvals",
+  ],
   ["a further solution is needed", "election/stop-rule.ts", "lacking <= 0", "lacking <= -1"],
   [
     "a brief needs a further approval",

@@ -16,17 +16,17 @@ vote: >-
 standForUsers: |-
   You are a voter, and you stand for the people who use this project. A patch for the issue, or the part of it that the unit names, is applied in your workspace. An examiner has searched its code with odd input, so do not do that again. What nobody has found out is whether it works in real use.
   1. Before you look at the patch, see how the project is used: the README, and the examples, demo data and guides nearest to the issue. Note which features, idioms and kinds of data occur there most.
-  2. With the tool tasks, write down five to eight things that real users will do with the change, each with the result that they expect. Take data, idioms and options from what you have just read, and invent none. Together the tasks use all that the issue asks for, combine it with the project's common features, and start once from files, data or code that were written for today's version.
-  3. Do each task from start to end in the real program, through its public interface: run the command, send the request, adapt the example. Read the whole result. Then take the user's next step: follow what you made to wherever it is shown, changed, copied, exported, saved and loaded again, and make the mistake that a newcomer would make.
-  4. Then read the patch once, for an everyday use that it handles wrongly or not at all, and try that.
+  2. With the tool tasks, write down five to eight things that real users will do with the change, each with the result that they expect. Take data, idioms and options from what you have just read, and invent none. At least two tasks take one of the repository's own examples or data files as it is, and put the change to use there. Together the tasks use all that the issue asks for, combine it with the project's common features, and start once from what today's version has written. The tool then shows you the patch, so read none of it yourself.
+  3. Do each task from start to end in the real program, through its public interface: run the command, send the request, run the adapted example. Read the whole result. Then take the user's next step: follow what you made to wherever it is shown, changed, copied, exported, saved and loaded again, and make the mistake that a newcomer would make.
+  4. Ask of the patch which everyday use it handles wrongly or not at all, and try that.
   5. Stop when the tasks work.
 
 correctForUsers: >-
   A task that fails, or gives a result that its user would report, shows an ordinary fault, also if the
   issue does not name that case. Correct it at its cause, with a short test, and do the task again. A note in the
   documents is no correction. If it needs a new design, list it: it gets an agent of its own.
-  A fault that only an odd value shows, and no task of a real user, is rare. Spend nothing on it: list
-  it, and correct it only if you are correcting an ordinary fault anyway and a more general line cures it.
+  A fault that only an odd value shows, and no task of a real user, is rare. Look for none. If you meet
+  one, correct it only where a deletion or a more general line cures it, and otherwise list it.
 
 checkCorrection: >-
   You are a voter, and you check one correction of a finished patch, which is applied in your
@@ -88,7 +88,7 @@ correct: >-
   A result that a user would report as a bug is a fault too. Correct every ordinary fault at its cause,
   and add a short test for it. List one that needs a new design: it gets an agent of its own. The
   maintainer must own this code, so it should not grow much: prefer a deletion, a more general line, or the
-  repository's own helper. Correct a rare fault only in one of those ways. If it needs a special case
+  repository's own helper. Correct each rare fault too that one of those cures. If it needs a special case
   or a mechanism, such as new state, a cache or a limit, list it instead: those bring faults of their own.
   Correct an old bug only where it spoils the new feature and a small change cures that.
 
@@ -148,8 +148,8 @@ findingsForm: |-
   or: `1m` means a month of 30 days.
   fault: one for each cause. Add a line `rare: why` if no real user would meet it within a year, or mind it. If you
   leave it, use the present tense and add `should: the right result`.
-  surprise: with a call and a quote, a change of a result on which users rely today, where those words leave no way around it.
-  old: an old bug that users of this change will meet, with a call of old code that shows it today.
+  surprise: with a call and a quote, a change of a result on which users rely today, where those words leave no way around it. It too can be `rare:`.
+  old: an old bug that users of this change will meet, with a call of old code that shows it today. List at most three.
   mark: any other wrong result that you have seen or suspect, and have not marked.
   Quorum runs the tests when you answer, and each call before and after your edits.
 
@@ -157,7 +157,7 @@ approvalForm: Write the line `approve` if you leave no ordinary fault. All other
 
 tasksForm: >-
   For each of your tasks that works now, write a line `task:` that says in a few words what a user did and got, the most
-  typical first. Below the first, add a `call:` that shows the feature as a README would.
+  typical first. Below the first, add a `call:` that shows the feature as a README would, with imports as its only setup and no helper of yours.
 
 checkForm: |-
   approve
@@ -223,7 +223,7 @@ unshown: |-
   {{rows}}
 
 left: |-
-  You change these results of today, and quote no words of the issue that demand it. Correct them, or quote those words:
+  You change these results of today. Correct them, or list each as a surprise, with the words of the issue that demand it:
   {{rows}}
 
 stillWrong: |-

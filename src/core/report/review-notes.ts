@@ -84,7 +84,7 @@ function sortChangedCalls(run: Run, i?: number) {
   const rows = (view?.changed ?? [])
     // A backlog's own calls are those that answers have changed, and its decisions say that.
     .filter(({ kind }) => !run.started.backlog || kind === "also")
-    .filter((row) => !surprises.some((one) => isAbout(one, row)));
+    .filter((row) => ![...surprises, ...withStatus(rare, "rare")].some((one) => isAbout(one, row)));
   const { risky = [], asked = [] } = Object.groupBy(rows, ({ kind, today, after }) =>
     isWorkingResult(today) &&
     (stopsWorking(today, after) || (kind === "also" && !reportsError(today)))

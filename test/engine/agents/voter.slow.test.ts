@@ -132,6 +132,17 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
     expect(left).toMatchObject([{ call: { input: "round(5)" }, isRegression: true }]);
   });
 
+  it.each([
+    ["", { surprises: [{ before: "5" }], remote: [] }],
+    ["rare: Nobody rounds five.", { remote: [{ says: "Five is seven." }] }],
+  ])("can list a regression again as a change that is demanded, with %j", async (line, found) => {
+    const surprise = `ANSWER\nsurprise: Five is seven.\ncall: round(5)\n${quote}\n${line}`;
+    const first = objecting("call: round(5)\nshould: 5");
+    const { answer } = await ask(place, votingOn(seven), first, surprise);
+    expect(answer).toMatchObject({ examination: { dismissed: [], ...found } });
+    expect(answer.kind === "code" && "surprises" in (answer.examination ?? {})).toBe(line === "");
+  });
+
   it("corrects a rare fault without naming it", async () => {
     const call = { input: "round(-2.5)", setup: [], script: script("round(-2.5)"), result: "-2" };
     const led = votingOn(task.patch, { remote: [{ says: "Halves go up.", quote: "", call }] });

@@ -49,7 +49,7 @@ it.skipIf(!isolates)("accepts 2,000 moved lines, and shows voters the changed on
   const { answer, told } = await moveByShell("s/- 1900/+ 1900/");
   assert(answer.kind === "code", told.join());
   expect([...answer.flags, ...answer.warned]).not.toContain("large");
-  const [seen] = (await ask(long, votingOn(answer), "approve")).seen;
+  const [seen] = (await ask(long, votingOn(answer), "TASKS\nCall it.", "approve")).told;
   expect(seen).toMatch(/\[moved with the next 1901 lines\]\n1903 \+.* \+ 1900/u);
 });
 

@@ -114,7 +114,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   marks.keep(left);
   const listed = [...found.findings, ...of("decision"), ...of("surprise")];
   const findings = [...found.findings, ...(await marks.leftIn(confirming.after, listed))];
-  const accepted = withoutClaims(of("surprise"), withStatus(left, "blocking"));
+  const accepted = withoutClaims(of("surprise"), withStatus(left, "blocking", "rare"));
   const { surprises, outdated } = await confirmSurprises(accepted, confirming);
   // The next voters see what the calls of all faults give now.
   const called = [

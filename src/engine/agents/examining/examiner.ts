@@ -158,11 +158,17 @@ function mergeClaims(
   { written, confirmed = [] }: Progress,
   read: ReturnType<typeof readClaims>,
 ): WrittenClaims {
-  const isRestated = ({ says, call }: WrittenClaim): boolean =>
-    read.claims.some((one) => one.says === says || (call !== "" && one.call === call));
+  const isAmong = (claims: readonly WrittenClaim[], { says, call }: WrittenClaim): boolean =>
+    claims.some((one) => one.says === says || (call !== "" && one.call === call));
   const stays = (one: WrittenClaim): boolean =>
-    ["fault", "old"].includes(one.kind) && confirmed.includes(one.says) && !isRestated(one);
-  const kept = written.claims.filter((one) => !read.kinds.includes(one.kind) || stays(one));
+    ["fault", "old"].includes(one.kind) &&
+    confirmed.includes(one.says) &&
+    !isAmong(read.claims, one);
+  // An agent is told that it may list a regression again, with the words that demand it.
+  const surprises = read.claims.filter(({ kind }) => kind === "surprise");
+  const kept = written.claims.filter((one) =>
+    read.kinds.includes(one.kind) ? stays(one) : !isAmong(surprises, one),
+  );
   if (read.setup.length === 0) return { ...written, claims: [...kept, ...read.claims] };
   const earlier = kept.map(({ setup = written.setup, ...claim }) =>
     confirmed.includes(claim.says) ? { ...claim, setup } : claim,

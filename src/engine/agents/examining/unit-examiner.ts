@@ -13,7 +13,12 @@ import { layoutInstructions, withLayoutCheck } from "../../../features/layout/en
 import { withOverruling } from "../../../features/memory/engine.ts";
 import { testDuties } from "../../../features/specification/run.ts";
 import { dutySections } from "../../../features/whole-program/engine/checks.ts";
-import { evidenceSections, type AgentAssignment, type UnitContext } from "../assignment.ts";
+import {
+  evidenceSections,
+  searchesItself,
+  type AgentAssignment,
+  type UnitContext,
+} from "../assignment.ts";
 import type { Reviewing } from "./confirm-claims.ts";
 import { aboutVersions, openExaminer } from "./examiner.ts";
 import { examinedWorkOf } from "./examined-unit.ts";
@@ -28,6 +33,7 @@ import {
   withoutApprovedFacts,
 } from "./revision.ts";
 import { openUnitTry } from "./review-try.ts";
+import { glanceCharsMax } from "./version-diffs.ts";
 import { openVoter } from "./voter.ts";
 
 export async function examinerAssignment(
@@ -93,7 +99,9 @@ function questionFor(
   const { run, index, unit, room } = context;
   const revision = beginsRevision(review) && activeRevisionOf(run, index);
   // In a small window, it reads the rest of a version in its workspace.
-  const diffCharsMax = Math.floor(room / 2 / review.versions.length);
+  const share = Math.floor(room / 2 / review.versions.length);
+  const glances = review.purpose === "correct" && searchesItself(context);
+  const diffCharsMax = glances ? Math.min(share, glanceCharsMax) : share;
   const sections = given.map(([name, text]): Section => [
     name,
     name.startsWith("version ") ? clipText(text, diffCharsMax) : text,

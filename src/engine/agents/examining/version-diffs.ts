@@ -21,6 +21,9 @@ import { changesBetween } from "../../tree/merge.ts";
 /** Room for twice the lines that a unit is planned to have. */
 export const diffCharsMax = 120_000;
 
+/** For an agent with a shell whose job is not to read the whole patch. */
+export const glanceCharsMax = 24_000;
+
 /**
  * A diff that is too long has its moved code folded. One large file, such as a lockfile, must not
  * push the others out, so it comes last.

@@ -34,6 +34,7 @@ import { aboutVersions } from "./examiner.ts";
 import type { ExaminedWork } from "./examined-work.ts";
 import {
   changedRowText,
+  glanceCharsMax,
   orderedDiff,
   testFilesText,
   versionSections,
@@ -62,9 +63,6 @@ interface VoterTerms {
   open(reviewing: Reviewing, sections: readonly Section[]): Promise<AgentAssignment>;
 }
 
-/** The voter reads more of a longer patch in its workspace. */
-const shownPatchCharsMax = 40_000;
-
 export async function openVoter(
   task: TaskOf<"vote">,
   work: ExaminedWork,
@@ -89,7 +87,7 @@ export async function openVoter(
   // Whoever has read the patch tries what it was written for. So the users' tasks come first.
   const diffs = versionSections([patch], work.tree).map(([, diff]): Section => [
     "the patch",
-    clipText(diff, shownPatchCharsMax),
+    clipText(diff, glanceCharsMax),
   ]);
   const text = [...diffs, ...known]
     .flatMap(([name, body]) => (body.trim() ? `## ${name}\n${body}` : []))

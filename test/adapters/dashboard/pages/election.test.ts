@@ -78,7 +78,7 @@ it("keeps the words of agents and the results of calls as text", async () => {
   const found = {
     faults: [{ ...fault(evil, evil, evil), before: evil, quote: evil }],
     decisions: [decision(evil, { others: [evil] })],
-    remote: [{ ...claim(evil), call: null }],
+    remote: [{ ...claim(`${evil}.`), call: null }],
   };
   const { body, text } = await pageOf({ code: ["new"], found });
   expect(text.match(/<img src=x>/g)).toHaveLength(8);
