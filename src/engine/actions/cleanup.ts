@@ -1,19 +1,18 @@
 // Closes the pull requests of a run whose issue was closed, and deletes those branches of a merged
 // run that GitHub does not delete itself.
 import { finalNumberOf, isSingle } from "../../core/pull-request/state.ts";
-import type { ActionOf } from "../../core/run/action.ts";
 import { openPullsOf } from "../../core/run/cleanup.ts";
 import { draftBranch, runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
 import type { MergedBranch, Repository } from "../ports.ts";
-import type { ActionContext, ActionOutcome, Runs } from "./context.ts";
+import type { Performer, Runs } from "./context.ts";
 
-export async function closePulls(
-  _action: ActionOf<"closePulls">,
-  { run, loaded, github, runs, now }: ActionContext,
-): ActionOutcome<"closePulls"> {
+export const closePulls: Performer<"closePulls"> = async (
+  _,
+  { run, loaded, github, runs, now },
+) => {
   const { started, active, units } = run;
   for (const child of active.flatMap((i) => units[i]?.child?.run ?? [])) {
     // After a retry, nothing would resume a child run that is stopped here.
@@ -27,12 +26,12 @@ export async function closePulls(
   const closed: number[] = [];
   for (const pull of seen) if (await closeUntouchedPull(github, pull)) closed.push(pull);
   return [{ kind: "pullsClosed", at: now(), seen, closed }];
-}
+};
 
-export async function deleteBranches(
-  _action: ActionOf<"deleteBranches">,
-  { run, github, runs, now }: ActionContext,
-): ActionOutcome<"deleteBranches"> {
+export const deleteBranches: Performer<"deleteBranches"> = async (
+  _,
+  { run, github, runs, now },
+) => {
   const { started, delivery: draft } = run;
   const final = finalNumberOf(run);
   // The setting may have been turned off since the run began.
@@ -44,7 +43,7 @@ export async function deleteBranches(
     await github.leftovers?.deleteBranches([...ofUnits, ...replaced, ...(own ? [own] : [])]);
   }
   return [{ kind: "branchesDeleted", at: now() }];
-}
+};
 
 /** The branches of merged units, with those of their child runs. */
 const unitBranchesOf = (run: Run, runs: Runs): readonly MergedBranch[] =>

@@ -16,9 +16,9 @@ import type { Trees } from "../tree/trees.ts";
 import type { ActionSandbox } from "../verification/run-sandbox.ts";
 
 /** Performs an action once. Throws OutsideError or Aborted; the run's state decides on retries. */
-export type Performer<K extends ActionKind> = (
+export type Performer<K extends ActionKind, Context = ActionContext> = (
   action: ActionOf<K>,
-  context: ActionContext,
+  context: Context,
 ) => ActionOutcome<K>;
 
 /** The events that the action's row allows; none if the action no longer applies. */

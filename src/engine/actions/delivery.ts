@@ -6,7 +6,6 @@ import {
   draftPull,
   replacedNote,
 } from "../../core/report/delivery.ts";
-import type { ActionOf } from "../../core/run/action.ts";
 import { deliverableOf, draftBaseOf, type Deliverable } from "../../core/run/delivery.ts";
 import type { DeliveredPart, PushedResult } from "../../core/run/event.ts";
 import { draftBranch } from "../../core/run/names.ts";
@@ -15,13 +14,10 @@ import { commitByRules } from "../../features/conventions/engine.ts";
 import { lastingError, OutsideError, passingError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { closeUntouchedPull } from "./cleanup.ts";
-import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
+import type { GitHubContext, Performer, TreeContext } from "./context.ts";
 import { writeGate } from "./gate.ts";
 
-export async function pushResult(
-  _action: ActionOf<"pushResult">,
-  context: TreeContext,
-): ActionOutcome<"pushResult"> {
+export const pushResult: Performer<"pushResult", TreeContext> = async (_, context) => {
   const { run, github, now } = context;
   const contents = deliverableOf(run);
   if (contents === null) return [];
@@ -34,7 +30,7 @@ export async function pushResult(
   if (pushed.ok) return [{ kind: "resultPushed", at: now(), draft: pushed.value }];
   if (run.delivery) return [{ ...left, at: now() }];
   throw lastingError(pushed.error);
-}
+};
 
 /**
  * Puts the contents on the draft's branch, unless a person has committed there. It trusts the
@@ -113,10 +109,7 @@ const pullOf = (run: Run, draft: Delivery) => ({
   draft: true,
 });
 
-export async function proposeResult(
-  _action: ActionOf<"proposeResult">,
-  context: GitHubContext,
-): ActionOutcome<"proposeResult"> {
+export const proposeResult: Performer<"proposeResult", GitHubContext> = async (_, context) => {
   const { run, github, now } = context;
   const { delivery: draft, started } = run;
   if (!draft) return [];
@@ -133,16 +126,16 @@ export async function proposeResult(
   }
   if (draft.pull !== null) await github.describe(made.value, wanted);
   return [{ kind: "resultProposed", at: now(), pull: made.value }];
-}
+};
 
 /**
  * The branch stays, and a draft with a person's commits stays open. Its description names its
  * successor, because a comment would notify people of nothing that they have to do.
  */
-export async function withdrawResult(
-  _action: ActionOf<"withdrawResult">,
-  { run, github, now }: GitHubContext,
-): ActionOutcome<"withdrawResult"> {
+export const withdrawResult: Performer<"withdrawResult", GitHubContext> = async (
+  _,
+  { run, github, now },
+) => {
   const { delivery: draft } = run;
   if (!draft || draft.pull === null) return [];
   const { pull } = draft;
@@ -155,4 +148,4 @@ export async function withdrawResult(
   if (isOwn) await github.close(pull);
   const isClosed = isOwn || (await closeUntouchedPull(github, pull));
   return [{ kind: "resultWithdrawn", at: now(), ...(!isClosed && { isLeft: true as const }) }];
-}
+};

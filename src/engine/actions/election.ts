@@ -8,7 +8,7 @@ import { spoilSample } from "../../core/prompts/tools.ts";
 import { amendedMergeOf, baseReadingOf } from "../../core/pull-request/state.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Step } from "../../core/report/activity.ts";
-import { keyOf, type ActionOf, type AgentAction } from "../../core/run/action.ts";
+import { keyOf, type AgentAction } from "../../core/run/action.ts";
 import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solutions.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
@@ -32,17 +32,14 @@ import { withFiles } from "../tree/trees.ts";
 import type { ActionSandbox } from "../verification/run-sandbox.ts";
 import { isAlone } from "../verification/sandbox.ts";
 import { judgeWithinLimit } from "../verification/verify-winner.ts";
-import type { ActionContext, ActionOutcome } from "./context.ts";
+import type { ActionContext, Performer } from "./context.ts";
 
 /**
  * Draws one sample. Throws Aborted where the run or the process stopped, and OutsideError when the
  * model said nothing, lasting when the run's money is used up. The conversation is saved until
  * the answer is recorded, so that a retry continues where the conversation was.
  */
-export async function drawSample(
-  action: ActionOf<"sample">,
-  context: ActionContext,
-): ActionOutcome<"sample"> {
+export const drawSample: Performer<"sample"> = async (action, context) => {
   const { run, ports, agents, trees, images, sandbox } = context;
   const { unit, attempt, task } = action;
   if (replaceMissingModels(context)) return [];
@@ -74,7 +71,7 @@ export async function drawSample(
   const sample = { role: task.role, round: task.round, n: task.n, model, answer };
   const unseen = blind.size + lost.length > 0 && { unseenImages: { models: [...blind], lost } };
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample, ...unseen }];
-}
+};
 
 function answerIfLeftOut(error: unknown): Answer {
   if (error instanceof LeftOut) return spoilSample(leftOutFlag, error.message);
@@ -102,21 +99,20 @@ async function baseFor(unit: number | null, { run, trees }: Pick<ActionContext, 
   return hasDuty ? { base: await trees.at(run, run.started.base.head) } : {};
 }
 
-export async function observeVersion(
-  action: ActionOf<"observe">,
-  { run, agents, trees, sandbox, now }: ActionContext,
-): ActionOutcome<"observe"> {
+export const observeVersion: Performer<"observe"> = async (
+  action,
+  { run, agents, trees, sandbox, now },
+) => {
   const { unit, attempt, onto } = action;
   const tree = withFiles(await trees.start(run, onto, unit), preparedFiles(run, unit));
   const base = await baseFor(unit, { run, trees });
   const observation = await agents.observe(action, { run, tree, ...base, sandbox });
   return [{ kind: "observed", at: now(), unit, attempt, observation }];
-}
+};
 
-export const recordOutcome = async (
-  action: ActionOf<"decide">,
-  { now }: ActionContext,
-): ActionOutcome<"decide"> => [{ ...action, kind: "decided", at: now() }];
+export const recordOutcome: Performer<"decide"> = async (action, { now }) => [
+  { ...action, kind: "decided", at: now() },
+];
 
 /**
  * Records replacements if none of the run's models is configured any more.

@@ -7,17 +7,14 @@ import { pullRequestOf, verdictOf } from "../../core/pull-request/record.ts";
 import { gateCheck, replacedGate } from "../../core/pull-request/report.ts";
 import { hasBecomeReady, isSingle, type PullPlace } from "../../core/pull-request/state.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
-import type { ActionOf, GateConclusion } from "../../core/run/action.ts";
+import type { GateConclusion } from "../../core/run/action.ts";
 import { gateCheckId, gateName, type RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { CheckDraft } from "../ports.ts";
-import type { ActionContext, ActionOutcome, GitHubContext } from "./context.ts";
+import type { ActionContext, GitHubContext, Performer } from "./context.ts";
 import { pullDraft, readPartRun } from "./pull-request.ts";
 
-export async function postGate(
-  action: ActionOf<"postGate">,
-  context: ActionContext,
-): ActionOutcome<"postGate"> {
+export const postGate: Performer<"postGate"> = async (action, context) => {
   const { run, github, now } = context;
   const { unit, head, conclusion } = action;
   const { pull, gatePosted } = run.units[unit] ?? {};
@@ -28,12 +25,9 @@ export async function postGate(
     await github.describe(pull, await pullDraft(context, unit));
   await showVerdict(context, unit, head, conclusion);
   return [{ kind: "gatePosted", at: now(), unit, head, conclusion, ...(asks && { asks }) }];
-}
+};
 
-export async function gateFinal(
-  { pull, head, gate }: ActionOf<"gateFinal">,
-  context: ActionContext,
-): ActionOutcome<"gateFinal"> {
+export const gateFinal: Performer<"gateFinal"> = async ({ pull, head, gate }, context) => {
   const { run, github, now } = context;
   const [from, described] = [run.final.ready?.described ?? 0, run.merged];
   // Even an amendment that changed nothing may have kept the editor from describing the one before.
@@ -44,7 +38,7 @@ export async function gateFinal(
     await github.describe(pull, { ...(await pullDraft(context, "final")), draft: true });
   await showVerdict(context, "final", head);
   return [{ kind: "finalGated", at: now(), gate, described }];
-}
+};
 
 /** Posts the gate of a pull request, and ends the one that still waits on an earlier head. */
 export async function showVerdict(

@@ -18,7 +18,13 @@ import { commitsOfPush } from "../../features/editor/engine/actions.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
 import { lastingError, passingError, type PullDraft } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
-import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
+import type {
+  ActionContext,
+  ActionOutcome,
+  GitHubContext,
+  Performer,
+  TreeContext,
+} from "./context.ts";
 import {
   adoptMerge,
   detectBranchMove,
@@ -31,10 +37,7 @@ import {
 } from "./outside-changes.ts";
 import { pollPullRequest } from "./poll-pull-request.ts";
 
-export async function pushUnit(
-  action: ActionOf<"push">,
-  context: ActionContext,
-): ActionOutcome<"push"> {
+export const pushUnit: Performer<"push"> = async (action, context) => {
   const { run, github, trees, now } = context;
   const { unit, attempt, onto } = action;
   const state = run.units[unit];
@@ -75,7 +78,7 @@ export async function pushUnit(
   if (earlier) return [earlier];
   const detail = `somebody else moved ${branch}; \`/quorum retry\` builds on top of it`;
   return [await diagnoseDisplacement(unit, { because: "branch moved", detail }, context)];
-}
+};
 
 /** A merge commit only where the branch lacks `onto`: linear history and rebasing allow none. */
 async function parentsOf({ branch, manual }: UnitState, onto: Sha, { github }: GitHubContext) {
@@ -109,10 +112,7 @@ export async function pullDraft(
   return { ...(ofChild ?? unitPull(run, place)), head, base, draft: isDraft(run, place) };
 }
 
-export async function openUnitPull(
-  action: ActionOf<"open">,
-  context: ActionContext,
-): ActionOutcome<"open"> {
+export const openUnitPull: Performer<"open"> = async (action, context) => {
   const { run, github, now } = context;
   const { unit } = action;
   const state = run.units[unit];
@@ -131,17 +131,14 @@ export async function openUnitPull(
   }
   const detail = `${made.error.because}; \`/quorum retry\` tries it again`;
   return [await diagnoseDisplacement(unit, { because: "pull closed", detail }, context)];
-}
+};
 
 /** Only a run that starts with a workflow's token finds out which workflows that cannot start. */
 const tokenChangedText =
   "this run began with an App's token. With the workflow's token, `push` workflows may not have " +
   "run, so nothing is merged into the base branch. Give Quorum the App's token again";
 
-export async function mergeUnit(
-  action: ActionOf<"merge">,
-  context: TreeContext,
-): ActionOutcome<"merge"> {
+export const mergeUnit: Performer<"merge", TreeContext> = async (action, context) => {
   const { run, github, now } = context;
   const { unit, pass } = action;
   const state = run.units[unit];
@@ -183,7 +180,7 @@ export async function mergeUnit(
       : `GitHub did not merge #${pass.pull} (${done.error})`;
   const detail = `${what}; \`/quorum retry\` tries again`;
   return [await diagnoseDisplacement(unit, { because, detail }, context)];
-}
+};
 
 /** Finds out whether the unit's branch or the target branch moved during a merge. */
 async function findMovedBranch(
@@ -205,10 +202,10 @@ async function findMovedBranch(
   throw passingError(message);
 }
 
-export async function dequeueUnit(
-  { unit, pull }: ActionOf<"dequeue">,
-  { github, now }: GitHubContext,
-): ActionOutcome<"dequeue"> {
+export const dequeueUnit: Performer<"dequeue", GitHubContext> = async (
+  { unit, pull },
+  { github, now },
+) => {
   await github.dequeue(pull);
   return [{ kind: "mergeResumed", at: now(), unit }];
-}
+};

@@ -14,15 +14,12 @@ import type { Tree } from "../../core/tree.ts";
 import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { lastingError, OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
-import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
+import type { GitHubContext, Performer, TreeContext } from "./context.ts";
 import { showVerdict } from "./gate.ts";
 import { detectBranchMove, missingBranchEvent, requireSecondLook } from "./outside-changes.ts";
 import { pullDraft } from "./pull-request.ts";
 
-export async function openBranch(
-  action: ActionOf<"openBranch">,
-  context: TreeContext,
-): ActionOutcome<"openBranch"> {
+export const openBranch: Performer<"openBranch", TreeContext> = async (action, context) => {
   const { run, github, now } = context;
   const { base, config } = run.started;
   if (isSingle(run) || config.merge.into === "base") {
@@ -36,7 +33,7 @@ export async function openBranch(
   const head = await github.head(run.branch.name);
   if (head === null) throw branchGoneError(run.branch.name);
   return [{ kind: "lineOpened", at: now(), head }];
-}
+};
 
 const workflowFilesOf = (tree: Tree): Tree =>
   new Map([...tree].filter(([path]) => path.startsWith(".github/workflows/")));
@@ -53,10 +50,7 @@ async function branchStartOf(at: Sha, { run, github, trees }: TreeContext): Prom
   return changesBetween(workflowFilesOf(before), workflowFilesOf(after)).length > 0 ? head : at;
 }
 
-export async function openFinal(
-  action: ActionOf<"openFinal">,
-  context: ActionContext,
-): ActionOutcome<"openFinal"> {
+export const openFinal: Performer<"openFinal"> = async (action, context) => {
   const { run, github, now } = context;
   const { draft, head } = action;
   // Only the head that was verified and measured may be proposed.
@@ -92,19 +86,16 @@ export async function openFinal(
       ...(isOffer && { isOffer }),
     },
   ];
-}
+};
 
-export async function reopenFinal(
-  { head }: ActionOf<"reopenFinal">,
-  context: ActionContext,
-): ActionOutcome<"reopenFinal"> {
+export const reopenFinal: Performer<"reopenFinal"> = async ({ head }, context) => {
   const { run, github, now } = context;
   // If the branch exists at another commit, a person pushed to it, which the next poll finds.
   await github.createBranch(run.branch.name, head);
   const made = await github.propose(await pullDraft(context, "final"));
   if (made.ok) return [{ kind: "finalReopened", at: now(), pull: made.value }];
   throw new OutsideError(made.error.because, { outcome: "none", lasting: !made.error.mayLag });
-}
+};
 
 /** Closes the units that GitHub did not mark as merged. */
 async function closeMergedUnits(action: ActionOf<"openFinal">, { run, github }: GitHubContext) {

@@ -1,19 +1,15 @@
 // Writes the status comment, with what only this process knows of the work in progress.
 import { noticesOf } from "../../core/report/comments-that-notify.ts";
 import { statusComment } from "../../core/report/status-comment.ts";
-import type { ActionOf } from "../../core/run/action.ts";
 import { statusMarker } from "../../core/run/names.ts";
 import { hasAgentsAtWork, progressOf } from "../../core/run/poll-and-status-intervals.ts";
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
 import { publishVote } from "../../features/vote/engine/pull-requests.ts";
 import { liveStatusOf, workInProgress } from "../loop/live-status.ts";
 import { ifLasting } from "../ports.ts";
-import type { ActionContext, ActionOutcome, GitHubContext } from "./context.ts";
+import type { GitHubContext, Performer } from "./context.ts";
 
-export async function publishStatus(
-  { revision }: ActionOf<"publish">,
-  context: ActionContext,
-): ActionOutcome<"publish"> {
+export const publishStatus: Performer<"publish"> = async ({ revision }, context) => {
   const { run, github, now } = context;
   if (run.started.check) {
     const comment = await (run.started.check.pulls ? publishVote : publishCheck)(context);
@@ -33,7 +29,7 @@ export async function publishStatus(
   const comment = await github.comment(issue.number, statusMarker(id), text);
   const shown = { at: now(), revision, comment, progress: progressOf(run) };
   return [{ kind: "published", ...shown, ...(await postNotices(context, comment)) }];
-}
+};
 
 /**
  * Writes the comments that notify people. Throws OutsideError; a retry finds them by their markers.

@@ -1,14 +1,13 @@
 // Ends what a run of format 1 left open, so that a new brief can take over. Every part of it can be
 // repeated after a crash.
 import { finalNumberOf } from "../../core/pull-request/state.ts";
-import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { childView } from "../../features/child-runs/report.ts";
 import { branchOf, childRunId } from "../../features/child-runs/run/parent.ts";
 import type { PullState, Repository } from "../ports.ts";
-import type { ActionContext, ActionOutcome, Runs } from "./context.ts";
+import type { ActionContext, Performer, Runs } from "./context.ts";
 import { adoptMerge } from "./outside-changes.ts";
 
 const marker = "<!-- quorum:upgraded -->";
@@ -20,10 +19,7 @@ const reason =
  * Closes the pull requests of unmerged units and ends their child runs. One that turns out merged
  * is recorded first, and the action is due again. Throws OutsideError when GitHub fails.
  */
-export async function upgradeRun(
-  _action: ActionOf<"upgrade">,
-  context: ActionContext,
-): ActionOutcome<"upgrade"> {
+export const upgradeRun: Performer<"upgrade"> = async (_, context) => {
   const { run, runs, now } = context;
   if (run.started.repository === null) return [{ kind: "upgraded", at: now() }];
   const seen: EventOf<"childSeen">[] = [];
@@ -39,7 +35,7 @@ export async function upgradeRun(
     seen.push(...last);
   }
   return [...seen, { kind: "upgraded", at: now() }];
-}
+};
 
 function childOf(run: Run, unit: number, runs: Runs): Run | null {
   const state = run.units[unit];

@@ -41,7 +41,7 @@ import { noSandboxError, type EndedOutcome } from "../verification/sandbox.ts";
 import { testVerdict } from "../verification/suite-run.ts";
 import { findVerifiers, orWeakerEvidence } from "../verification/tests-or-provers.ts";
 import { judgeWithinLimit, type Judgement } from "../verification/verify-winner.ts";
-import type { ActionContext, ActionOutcome } from "./context.ts";
+import type { ActionContext, Performer } from "./context.ts";
 import { openCalls, replaceMissingModels } from "./election.ts";
 import {
   adoptMerge,
@@ -50,10 +50,7 @@ import {
   foreignPushEvent,
 } from "./outside-changes.ts";
 
-export async function testBase(
-  action: ActionOf<"testBase">,
-  context: ActionContext,
-): ActionOutcome<"testBase"> {
+export const testBase: Performer<"testBase"> = async (action, context) => {
   const { run, trees, sandbox, now } = context;
   const { base, config, testSource, inheritedTest } = run.started;
   const project = await projectOf(run, trees, await trees.at(run, base.head));
@@ -103,7 +100,7 @@ export async function testBase(
     return [{ ...event, because: result.because, ...(mayAnswer && { mayAnswer }) }];
   }
   throw passingError(result.because);
-}
+};
 
 /** Lets the brief and the early solutions begin while a long suite runs. */
 function watchBaseTests({ run, loaded, ports: { clock }, spending }: ActionContext) {
@@ -153,32 +150,23 @@ export function setupMeansOf(
   };
 }
 
-export async function verifyUnit(
-  action: ActionOf<"verify">,
-  context: ActionContext,
-): ActionOutcome<"verify"> {
+export const verifyUnit: Performer<"verify"> = async (action, context) => {
   const judged = await judgeUnit(action, context);
   const hasFailed = judged.verdict === "failed";
   const own = hasFailed ? await findEarlierPush(action.unit, context) : [];
   const change = hasFailed ? await findOutsideChange(action.unit, own[0]?.head, context) : null;
   if (isOutdated(action.unit, context)) return [];
   return change ?? [...own, { ...action, kind: "verified", at: context.now(), ...judged }];
-}
+};
 
-export async function measureUnit(
-  action: ActionOf<"measure">,
-  context: ActionContext,
-): ActionOutcome<"measure"> {
+export const measureUnit: Performer<"measure"> = async (action, context) => {
   const measured = await readUnitMeasures(action, context);
   if (isOutdated(action.unit, context)) return [];
   return [{ ...action, kind: "measured", at: context.now(), ...measured }];
-}
+};
 
 /** Reuses the readings of a unit that was measured on the same tree. */
-export async function measureBranch(
-  { head }: ActionOf<"measureBranch">,
-  context: ActionContext,
-): ActionOutcome<"measureBranch"> {
+export const measureBranch: Performer<"measureBranch"> = async ({ head }, context) => {
   const { run, trees, now } = context;
   const elsewhere = await detectBranchMove(context);
   if (elsewhere !== null) return [elsewhere];
@@ -192,7 +180,7 @@ export async function measureBranch(
   const missing = branchMeasures(run).filter((one) => !isKnown(one));
   const found = [...known, ...(await takeReadings(tree, missing, context))];
   return [{ kind: "lineMeasured", at: now(), head, found }];
-}
+};
 
 async function judgeUnit(
   { unit, onto }: ActionOf<"verify">,

@@ -7,7 +7,7 @@ import type { EventOf } from "../../core/run/event.ts";
 import { isVote } from "../../core/run/names.ts";
 import type { IssueSnapshot, Started } from "../../core/run/started.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
-import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import type { ActionContext, ActionOutcome, Performer } from "../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../engine/actions/election.ts";
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { pollPullRequest } from "../../engine/actions/poll-pull-request.ts";
@@ -25,17 +25,14 @@ import { isHaltedView, issueOfPart, listedPart, nextPart } from "./run/parts.ts"
 import { resultOfPart } from "./run/result.ts";
 
 /** People rarely mark what the order of their list implies. Without an answer, the marks decide. */
-export async function findNeeds(
-  action: ActionOf<"findNeeds">,
-  context: ActionContext,
-): ActionOutcome<"findNeeds"> {
+export const findNeeds: Performer<"findNeeds"> = async (action, context) => {
   if (replaceMissingModels(context)) return [];
   const [{ unit }, { agents, now }] = [action, context];
   const read = await askWithoutBlocking(action, context, (place, call) =>
     agents.findNeeds?.(unit, place, call),
   );
   return [{ kind: "needsFound", at: now(), unit, needs: read.ok ? read.value : [] }];
-}
+};
 
 /** It is the part's turn. Its issue exists, but may have been closed, edited or started since. */
 export async function openPart(
@@ -163,15 +160,12 @@ async function takeBackBudget(unit: number, child: Run, { run, runs, now }: Acti
 }
 
 /** Each poll of an open final pull request also reads its backlog. */
-export async function pollFinalWithBacklog(
-  action: ActionOf<"pollFinal">,
-  context: ActionContext,
-): ActionOutcome<"pollFinal"> {
+export const pollFinalWithBacklog: Performer<"pollFinal"> = async (action, context) => {
   const events = await pollPullRequest(action, context);
   const isOpen = events.some((one) => one.kind === "finalLooked" && one.state === "open");
   const isListed = isOpen && context.run.started.backlog;
   return [...events, ...(isListed ? await compareBacklog(action, context) : [])];
-}
+};
 
 /** What the final pull request says and closes follows the list as it is now. */
 export async function compareBacklog(

@@ -4,7 +4,7 @@ import type { ActionOf } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import { budgetLimits } from "../../core/run/spend.ts";
 import { budgetOf, type Run } from "../../core/run/state.ts";
-import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import type { ActionContext, Performer } from "../../engine/actions/context.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { completePartPoll, openPart, readPartMaterial, steerPart } from "../backlog/engine.ts";
 import { issueOfPart, listedPart } from "../backlog/run/parts.ts";
@@ -15,10 +15,7 @@ import type { ChildRun, ChildView } from "./run/event.ts";
 import { issuesBefore } from "./run/parallel-parts.ts";
 import { childRunId, childStart } from "./run/parent.ts";
 
-export async function openChild(
-  action: ActionOf<"openChild">,
-  context: ActionContext,
-): ActionOutcome<"openChild"> {
+export const openChild: Performer<"openChild"> = async (action, context) => {
   const [{ unit, attempt }, { run, loaded, github, now }] = [action, context];
   if (run.units[unit]?.attempt !== attempt) return [];
   const part = listedPart(run, unit);
@@ -29,12 +26,9 @@ export async function openChild(
   const issue = await github.openIssue({ title, body, marker, since, ...links });
   const { promised } = loaded;
   return [{ kind: "childNamed", at: now(), unit, attempt, issue, promised, concurrent: true }];
-}
+};
 
-export async function startChild(
-  { unit, attempt }: ActionOf<"startChild">,
-  context: ActionContext,
-): ActionOutcome<"startChild"> {
+export const startChild: Performer<"startChild"> = async ({ unit, attempt }, context) => {
   const { run, runs, now } = context;
   const state = run.units[unit];
   if (state?.attempt !== attempt || state.child === null) return [];
@@ -53,17 +47,14 @@ export async function startChild(
   // It may have started before, on an earlier head of the run branch.
   const { base } = runs.read(started.run)?.started ?? started;
   return [{ kind: "childStarted", at: now(), unit, attempt, run: started.run, base: base.head }];
-}
+};
 
 function plannedIssueOf(run: Run, unit: number, number: number) {
   const { title, text: body } = childIssue(run, unit);
   return { number, title, body };
 }
 
-export async function pollChild(
-  { unit, attempt }: ActionOf<"pollChild">,
-  context: ActionContext,
-): ActionOutcome<"pollChild"> {
+export const pollChild: Performer<"pollChild"> = async ({ unit, attempt }, context) => {
   const state = context.run.units[unit];
   if (state?.attempt !== attempt || !state.child?.run) return [];
   await passBudget(state.child, context);
@@ -80,22 +71,22 @@ export async function pollChild(
   };
   const seen = { kind: "childSeen", at: context.now(), unit, attempt, view, ...more } as const;
   return part && child ? await completePartPoll(seen, part, child, context) : [seen];
-}
+};
 
-export async function tellChild(
-  { unit, attempt, order }: ActionOf<"tellChild">,
-  { run, runs, now }: ActionContext,
-): ActionOutcome<"tellChild"> {
+export const tellChild: Performer<"tellChild"> = async (
+  { unit, attempt, order },
+  { run, runs, now },
+) => {
   if (run.units[unit]?.attempt !== attempt) return [];
   await runs.tell(childRunId(run, unit, attempt), orderOf(run, order, now()));
   return [{ kind: "childTold", at: now(), unit, attempt, order }];
-}
+};
 
 /** The pull request may belong to an earlier attempt of the unit. */
-export async function closeChild(
-  { unit, attempt, pull }: ActionOf<"closeChild">,
-  { run, github, now }: ActionContext,
-): ActionOutcome<"closeChild"> {
+export const closeChild: Performer<"closeChild"> = async (
+  { unit, attempt, pull },
+  { run, github, now },
+) => {
   const dropped = run.units[unit]?.dropped.find((one) => one.pull === pull);
   if (dropped === undefined) return [];
   // If a person merged or closed it, the comment would be wrong.
@@ -105,7 +96,7 @@ export async function closeChild(
     await github.close(pull);
   }
   return [{ kind: "childClosed", at: now(), unit, attempt, pull }];
-}
+};
 
 /** Raises each limit of a child that is below what its parent grants it now. */
 async function passBudget({ run: id, grant }: ChildRun, { run, runs, now }: ActionContext) {

@@ -11,7 +11,7 @@ import { winnerOf } from "../../core/run/unit/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath, type Tree } from "../../core/tree.ts";
-import type { ActionContext, ActionOutcome, TreeContext } from "../../engine/actions/context.ts";
+import type { ActionContext, Performer, TreeContext } from "../../engine/actions/context.ts";
 import { OutsideError, WorkflowRefused } from "../../engine/ports.ts";
 import { changesBetween, type MergedTree } from "../../engine/tree/merge.ts";
 import { withFiles } from "../../engine/tree/trees.ts";
@@ -29,10 +29,7 @@ import { updateMessage } from "./report.ts";
 /** How often an inconclusive verification is repeated before it counts as the result. */
 const repeatsMax = 2;
 
-export async function verifyFinal(
-  action: ActionOf<"verifyFinal">,
-  context: ActionContext,
-): ActionOutcome<"verifyFinal"> {
+export const verifyFinal: Performer<"verifyFinal"> = async (action, context) => {
   const { run, trees, now } = context;
   const { head, merge } = action;
   const event = { kind: "finalVerified", head, base: merge.base } as const;
@@ -50,7 +47,7 @@ export async function verifyFinal(
   // Doubt about tests leaves the gate neutral, but a head without a prover's report must fail.
   const isUnproved = hasProvers(run.started) && !provers && merge.base === merge.common;
   return [{ ...event, at: now(), verdict: isUnproved ? "failed" : verdict, because }];
-}
+};
 
 /** @param tree the pull request at `head`, merged with the base branch. */
 export async function findBrokenConvention(
@@ -108,10 +105,7 @@ export async function findLostLines(head: Sha, { run, trees }: Pick<TreeContext,
   });
 }
 
-export async function pushFinal(
-  action: ActionOf<"pushFinal">,
-  context: ActionContext,
-): ActionOutcome<"pushFinal"> {
+export const pushFinal: Performer<"pushFinal"> = async (action, context) => {
   const { run, github, trees, now } = context;
   const { head, merge, unit } = action;
   // A commit after the merge would reach nobody, although its reply says that the change is made.
@@ -148,7 +142,7 @@ export async function pushFinal(
     throw new OutsideError(`${run.branch.name} was moved or deleted`, { outcome: "none" });
   }
   return [{ kind: "lineMoved", at: now(), head: stands }];
-}
+};
 
 async function treeToPush(
   { head, merge, unit }: ActionOf<"pushFinal">,

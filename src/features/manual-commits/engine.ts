@@ -19,7 +19,7 @@ import {
   type Path,
   type Tree,
 } from "../../core/tree.ts";
-import type { ActionContext, ActionOutcome, TreeContext } from "../../engine/actions/context.ts";
+import type { ActionContext, Performer, TreeContext } from "../../engine/actions/context.ts";
 import { adoptMerge, detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import type { Agents } from "../../engine/agents/agents.ts";
 import { issueWithMaterial } from "../../engine/agents/assignment.ts";
@@ -32,10 +32,7 @@ import { unitSpecText } from "../specification/run.ts";
 import type { ManualChange } from "./model.ts";
 
 /** Writes nothing and calls no model. Throws OutsideError when GitHub fails. */
-export async function readManualCommits(
-  action: ActionOf<"takeOver">,
-  context: ActionContext,
-): ActionOutcome<"takeOver"> {
+export const readManualCommits: Performer<"takeOver"> = async (action, context) => {
   const { run, github, now } = context;
   const { unit, attempt } = action;
   const state = run.units[unit];
@@ -53,7 +50,7 @@ export async function readManualCommits(
     throw new OutsideError("GitHub does not show the branch's new head yet", { outcome: "none" });
   }
   return [(await detectBranchMove(context)) ?? (await taken(head))];
-}
+};
 
 /**
  * Compares trees, not authors, because `git commit --amend` keeps the author of Quorum's commit.

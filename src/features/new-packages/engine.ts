@@ -1,11 +1,10 @@
 // Prepares a unit's files: those of its starter, and the manifests with its approved packages.
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { ActionOf } from "../../core/run/action.ts";
 import { parsePath, textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
 import type { Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { causeIn } from "../../core/verify/usable-test-command.ts";
-import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import type { Performer } from "../../engine/actions/context.ts";
 import { OutsideError, type Repository } from "../../engine/ports.ts";
 import { digestAt } from "../../engine/tree/digest.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
@@ -20,10 +19,10 @@ import { additionOf, advisoryQuery, type AdvisoryCheck, type PreparedFile } from
 
 const limitMs = 600_000;
 
-export async function prepareFiles(
-  action: ActionOf<"prepareFiles">,
-  { run, trees, ports, sandbox, github, signal, now }: ActionContext,
-): ActionOutcome<"prepareFiles"> {
+export const prepareFiles: Performer<"prepareFiles"> = async (
+  action,
+  { run, trees, ports, sandbox, github, signal, now },
+) => {
   if (ports.sandbox === null) throw noSandboxError();
   const tree = await trees.at(run, action.onto);
   const place = { sandbox: ports.sandbox, project: await projectOf(run, trees, tree), signal };
@@ -43,7 +42,7 @@ export async function prepareFiles(
     return [{ ...event(), files: filesBetween(tree, after), findings: tried.value, advisories }];
   sandbox.forget();
   return [{ ...event(), because: tried.error }];
-}
+};
 
 const filesBetween = (before: Tree, after: Tree): readonly PreparedFile[] =>
   changesBetween(before, after).flatMap(({ path, entry }) =>

@@ -19,7 +19,7 @@ import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
-import type { ActionContext, ActionOutcome, GitHubContext } from "../../engine/actions/context.ts";
+import type { ActionOutcome, GitHubContext, Performer } from "../../engine/actions/context.ts";
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
@@ -267,19 +267,16 @@ export async function rerunJobs(
   return [{ kind: "jobsRerun", at: now(), id, attempt, ...(isRefused && { refused: true }) }];
 }
 
-export async function rewordPull(
-  { nth }: ActionOf<"rewordPull">,
-  { run, github, now }: GitHubContext,
-): ActionOutcome<"rewordPull"> {
+export const rewordPull: Performer<"rewordPull", GitHubContext> = async (
+  { nth },
+  { run, github, now },
+) => {
   const rewording = run.ci.rewordings[nth];
   if (rewording) await github.wording?.change(rewording.pull, rewording);
   return [{ kind: "pullReworded", at: now(), nth }];
-}
+};
 
-export async function mergeBase(
-  { head, base }: ActionOf<"mergeBase">,
-  context: ActionContext,
-): ActionOutcome<"mergeBase"> {
+export const mergeBase: Performer<"mergeBase"> = async ({ head, base }, context) => {
   const { run, github, trees, now } = context;
   const [branch, from] = [run.branch.name, topBranchOf(run.started)];
   const { base: common, paths } = await github.compare(base, head);
@@ -311,4 +308,4 @@ export async function mergeBase(
     `CI needs the fix on ${from}, which Quorum cannot merge into ${branch}: ` +
     "update that branch, then comment `/quorum retry`";
   throw new OutsideError(message, { outcome: "none", lasting: pushed === null });
-}
+};

@@ -2,11 +2,11 @@
 // replies.
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { keyOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
-import type { ActionOutcome, GitHubContext } from "../../engine/actions/context.ts";
+import type { GitHubContext, Performer } from "../../engine/actions/context.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import { OutsideError, type PullState, type SubmittedReview } from "../../engine/ports.ts";
 import type { ListedDecision } from "../decisions/model.ts";
@@ -33,10 +33,10 @@ import {
 } from "./report.ts";
 import { isUnread, openRounds, receiptOf, receiptsDue, unmetRounds } from "./run/remarks.ts";
 
-export async function readRemarks(
-  { pull }: ActionOf<"readRemarks">,
-  { run, github, now }: GitHubContext,
-): ActionOutcome<"readRemarks"> {
+export const readRemarks: Performer<"readRemarks", GitHubContext> = async (
+  { pull },
+  { run, github, now },
+) => {
   const { gathering = [], rounds = [], screening = [] } = run.remarks ?? {};
   const waiting = gathering.find((one) => one.pull === pull)?.reviews ?? [];
   const { reviews: all = [], state } = await github.pull(pull);
@@ -47,7 +47,7 @@ export async function readRemarks(
   const reviews = [...new Set([...waiting, ...wanted.map(({ id }) => id)])];
   const read = { reviews, ...versionsOf(wanted), remarks, ...receiptsFor(remarks) };
   return [{ kind: "remarksRead", at: now(), pull, ...read, joins: true }];
-}
+};
 
 function versionsOf(reviews: readonly SubmittedReview[]) {
   const entries = reviews.flatMap(({ id, version }) => (version ? [[id, version] as const] : []));
@@ -63,10 +63,10 @@ function receiptsFor(remarks: readonly Remark[]) {
 const reactionsMax = 5;
 
 /** Comments on lines get a reaction. A summary takes none, so it gets a comment. */
-export async function acknowledgeRemarks(
-  action: ActionOf<"acknowledgeRemarks">,
-  { run, github, now }: GitHubContext,
-): ActionOutcome<"acknowledgeRemarks"> {
+export const acknowledgeRemarks: Performer<"acknowledgeRemarks", GitHubContext> = async (
+  action,
+  { run, github, now },
+) => {
   const due = receiptsDue(run).filter(({ pull }) => pull === action.pull);
   const summaries = due.filter(({ comment }) => comment === undefined);
   const comments = due.flatMap(({ comment }) => comment ?? []);
@@ -79,7 +79,7 @@ export async function acknowledgeRemarks(
     retryBriefly(error, run.retries.get(keyOf(action))?.times);
   }
   return [{ kind: "remarksAcknowledged", at: now(), keys: due.map(({ key }) => key) }];
-}
+};
 
 /** A mere notice must not block the run, as a locked conversation would. It gets three tries. */
 function retryBriefly(error: unknown, failures = 0): void {
@@ -88,10 +88,10 @@ function retryBriefly(error: unknown, failures = 0): void {
   throw error.lasting ? new OutsideError(error.message, { outcome: "none" }) : error;
 }
 
-export async function answerRemark(
-  action: ActionOf<"answerRemark">,
-  { run, github, now }: GitHubContext,
-): ActionOutcome<"answerRemark"> {
+export const answerRemark: Performer<"answerRemark", GitHubContext> = async (
+  action,
+  { run, github, now },
+) => {
   const { round, nth } = action;
   const { pull = 0, remarks = [], outcome } = run.remarks?.rounds[round] ?? {};
   const remark = remarks[nth];
@@ -113,7 +113,7 @@ export async function answerRemark(
         }));
   }
   return [{ kind: "remarkAnswered", at: now(), round, nth, outcome: outcome.kind }];
-}
+};
 
 /**
  * The part of a poll that notices reviews. It asks who may write only for a new or edited one.

@@ -1,8 +1,7 @@
 // Learns from the history of the base branch. No failure of this reaches the run.
 import type { Instant, Sha } from "../../core/kernel.ts";
-import type { ActionOf } from "../../core/run/action.ts";
 import { decodeUtf8 } from "../../core/text/encoding.ts";
-import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import type { ActionContext, Performer } from "../../engine/actions/context.ts";
 import { Aborted } from "../../engine/loop/loaded-run.ts";
 import type { Clock, PastReader, Ports } from "../../engine/ports.ts";
 import { dayOf } from "../../engine/stores.ts";
@@ -28,10 +27,7 @@ interface Memory {
 const memories = new WeakMap<Ports, Memory>();
 const keptMs = 24 * 3_600_000;
 
-export async function learnRisk(
-  _action: ActionOf<"learnRisk">,
-  context: ActionContext,
-): ActionOutcome<"learnRisk"> {
+export const learnRisk: Performer<"learnRisk"> = async (_, context) => {
   const { ports, signal, now } = context;
   const memory = memories.get(ports) ?? { known: new Map(), queue: Promise.resolve() };
   memories.set(ports, memory);
@@ -43,7 +39,7 @@ export async function learnRisk(
   const risk = await unlessAborted(signal, () => mining);
   if (risk === null) throw new Aborted();
   return [{ kind: "riskLearned", at: now(), risk }];
-}
+};
 
 async function recallOrLearn({ known }: Memory, context: ActionContext): Promise<Risk> {
   const { run, github, ports, signal, now } = context;

@@ -1,7 +1,6 @@
 // Loads the documents that the issue points to, and gives agents their sections to read.
 import type { TaskOf } from "../../core/election/election.ts";
-import type { ActionOf } from "../../core/run/action.ts";
-import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import type { Performer } from "../../engine/actions/context.ts";
 import {
   issueOf,
   type AgentAssignment,
@@ -13,17 +12,14 @@ import { specLimits, type SectionReadings } from "./model/section.ts";
 import { askReading, readReadings } from "./prompts.ts";
 import { pointersOf } from "./run.ts";
 
-export async function loadSpec(
-  _action: ActionOf<"loadSpec">,
-  { run, trees, now }: ActionContext,
-): ActionOutcome<"loadSpec"> {
+export const loadSpec: Performer<"loadSpec"> = async (_, { run, trees, now }) => {
   const { base, config } = run.started;
   const tree = await trees.at(run, base.head);
   const found = specificationIn(tree, pointersOf(run), specLimits(config).section);
   return found.ok
     ? [{ kind: "specLoaded", at: now(), spec: found.value }]
     : [{ kind: "failed", at: now(), because: found.error }];
-}
+};
 
 /** Reads one batch of sections. A second reply repeats only those that were wrong or missing. */
 export function readingAssignment(task: TaskOf<"reading">, { run }: AgentContext): AgentAssignment {

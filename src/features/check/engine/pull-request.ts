@@ -11,7 +11,7 @@ import { checkName, gateCheckId, isOwnBranch } from "../../../core/run/names.ts"
 import { budgetOf, type Run } from "../../../core/run/state.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
-import type { ActionContext, ActionOutcome } from "../../../engine/actions/context.ts";
+import type { ActionContext, ActionOutcome, Performer } from "../../../engine/actions/context.ts";
 import { openCalls, replaceMissingModels } from "../../../engine/actions/election.ts";
 import { setupMeansOf } from "../../../engine/actions/verification.ts";
 import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
@@ -24,10 +24,7 @@ import { needsAttention, type CheckResult } from "../model.ts";
 import { annotationsOf, checkMarkdown, checkTitle } from "../report/result.ts";
 import type { CheckMeans } from "./context.ts";
 
-export function checkPull(
-  action: ActionOf<"checkPull">,
-  context: ActionContext,
-): ActionOutcome<"checkPull"> {
+export const checkPull: Performer<"checkPull"> = (action, context) => {
   const { run, agents, trees } = context;
   const { check, repository, base, config, project, issue, material } = run.started;
   const compare = agents.check?.bind(agents);
@@ -46,7 +43,7 @@ export function checkPull(
     };
     return { result: await compare(change, means) };
   });
-}
+};
 
 const closingWords =
   /\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?):? +[[(]?(\S{0,200}?)(?:#|\bGH-|\/issues\/)(\d+)/giu;

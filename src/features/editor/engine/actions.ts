@@ -8,7 +8,7 @@ import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { withChanges } from "../../../core/tree.ts";
-import type { ActionContext, ActionOutcome, TreeContext } from "../../../engine/actions/context.ts";
+import type { ActionContext, Performer, TreeContext } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { findUnrecordedPush } from "../../../engine/actions/outside-changes.ts";
 import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
@@ -54,10 +54,7 @@ function seriesOf({ units }: Run, unit: number): Series | undefined {
   return phase?.kind === "elected" ? phase.series : undefined;
 }
 
-export async function editUnit(
-  action: ActionOf<"edit">,
-  context: ActionContext,
-): ActionOutcome<"edit"> {
+export const editUnit: Performer<"edit"> = async (action, context) => {
   if (replaceMissingModels(context)) return [];
   const { unit, attempt, onto } = action;
   // An earlier series may be on the branch already, and only its own subjects describe that.
@@ -71,7 +68,7 @@ export async function editUnit(
   const why = isLarge && commits.length === 0 && { because: clipText(redact(because), 300) };
   const series = { onto, digest: digestOfLines(patch), commits, ...why };
   return [{ kind: "edited", at: context.now(), unit, attempt, series }];
-}
+};
 
 const timeLimitMs = ({ findings }: Run): number =>
   15 * 60_000 + 2 * (findings?.test.time?.baseMs ?? 0);

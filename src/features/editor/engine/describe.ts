@@ -19,7 +19,7 @@ import { keyOf, type ActionOf } from "../../../core/run/action.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
-import type { ActionContext, ActionOutcome } from "../../../engine/actions/context.ts";
+import type { Performer } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
 import type { Workplace } from "../../../engine/agents/agents.ts";
@@ -32,10 +32,7 @@ import { describerFeedback, describerQuestion } from "../prompts.ts";
 import { descriptionText } from "../report.ts";
 import { commitOfWork, latestDescriptionOf, scopeOf } from "../run.ts";
 
-export async function describePull(
-  action: ActionOf<"describe">,
-  context: ActionContext,
-): ActionOutcome<"describe"> {
+export const describePull: Performer<"describe"> = async (action, context) => {
   if (replaceMissingModels(context)) return [];
   const { unit, work } = action;
   const { run, trees, agents } = context;
@@ -48,7 +45,7 @@ export async function describePull(
   });
   const text = written.ok ? written.value : earlierText(run, unit);
   return [{ kind: "described", at: context.now(), unit, description: { ...text, work } }];
-}
+};
 
 /** An explanation that a correction has outdated in part is worth more than none. */
 function earlierText(run: Run, unit: number | null): Omit<Description, "work"> {

@@ -8,11 +8,7 @@ import type { EventOf } from "../../../core/run/event.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import { allQuestions } from "../../../core/run/question.ts";
 import type { Run } from "../../../core/run/state.ts";
-import type {
-  ActionContext,
-  ActionOutcome,
-  GitHubContext,
-} from "../../../engine/actions/context.ts";
+import type { ActionContext, GitHubContext, Performer } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
 import { liveStatusOf } from "../../../engine/loop/live-status.ts";
@@ -33,10 +29,7 @@ import { isBeforeSolving } from "../run/transitions.ts";
 /** All that interpreted words can order. No approval, merge or budget is among them. */
 type Order = EventOf<"chosen" | "rejected" | "stopped" | "retried">;
 
-export async function readMessage(
-  action: ActionOf<"readMessage">,
-  context: ActionContext,
-): ActionOutcome<"readMessage"> {
+export const readMessage: Performer<"readMessage"> = async (action, context) => {
   const { nth } = action;
   const message = context.run.messages?.[nth];
   if (!message || replaceMissingModels(context)) return [];
@@ -62,7 +55,7 @@ export async function readMessage(
     run = evolve(run, order);
   }
   return [...orders, { kind: "messageRead", at, nth, reading, results, joins: true }];
-}
+};
 
 function askModel(
   action: ActionOf<"readMessage">,
@@ -134,10 +127,10 @@ function resultOf(order: Order): string {
   return order.kind === "rejected" ? "" : resultTexts[order.kind];
 }
 
-export async function answerMessage(
-  action: ActionOf<"answerMessage">,
-  { run, github, now }: GitHubContext,
-): ActionOutcome<"answerMessage"> {
+export const answerMessage: Performer<"answerMessage", GitHubContext> = async (
+  action,
+  { run, github, now },
+) => {
   const { nth, cause } = action;
   const message = run.messages?.[nth];
   const body = message && messageReply(run, message, cause);
@@ -149,4 +142,4 @@ export async function answerMessage(
     if (!run.retries.has(keyOf(action))) throw new OutsideError(error.message, { outcome: "none" });
   }
   return [{ kind: "messageAnswered", at: now(), nth, cause }];
-}
+};

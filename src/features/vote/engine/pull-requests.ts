@@ -2,10 +2,9 @@
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { spentText } from "../../../core/report/terminal/live.ts";
-import type { ActionOf } from "../../../core/run/action.ts";
 import { runBranch, statusMarker } from "../../../core/run/names.ts";
 import type { VotedPull } from "../../../core/run/started.ts";
-import type { ActionContext, ActionOutcome } from "../../../engine/actions/context.ts";
+import type { ActionContext, Performer } from "../../../engine/actions/context.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact, redactedJson } from "../../../engine/secrets.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
@@ -16,10 +15,7 @@ import type { HeldVote, VoteResult } from "../model/result.ts";
 import { pullName, voteComment } from "../report/comment.ts";
 import { entrantOf, type Entrant } from "./poll.ts";
 
-export function voteOnPulls(
-  action: ActionOf<"checkPull">,
-  context: ActionContext,
-): ActionOutcome<"checkPull"> {
+export const voteOnPulls: Performer<"checkPull"> = (action, context) => {
   const { run, agents, trees } = context;
   const { check, repository, base, config, project, issue, material } = run.started;
   const [pulls, vote] = [check?.pulls, agents.vote?.bind(agents)];
@@ -41,7 +37,7 @@ export function voteOnPulls(
     };
     return { result: null, vote: storable(await vote(poll, means), pulls) };
   });
-}
+};
 
 async function readEntrant(pull: VotedPull, { run, trees }: ActionContext): Promise<Entrant> {
   const sides = { base: await trees.at(run, pull.base), head: await trees.at(run, pull.head) };
