@@ -1,4 +1,5 @@
-// Waits by the clock port.
+// Waits by the clock port, or for work that a signal cuts short.
+import type { JobSignal } from "../core/verify/sandbox-port.ts";
 import type { Clock } from "./ports.ts";
 
 /**
@@ -17,3 +18,13 @@ export const wait = (clock: Clock, ms: number, ended?: AbortSignal): Promise<voi
     });
     ended?.addEventListener("abort", cutShort, { once: true });
   });
+
+/** The work's result, or null if the signal is aborted meanwhile. The work itself goes on. */
+export function untilAborted<T>(work: Promise<T>, signal?: JobSignal): Promise<T | null> {
+  const aborted = Promise.withResolvers<null>();
+  const leave = (): void => aborted.resolve(null);
+  signal?.addEventListener("abort", leave);
+  return Promise.race([work, aborted.promise]).finally(() =>
+    signal?.removeEventListener("abort", leave),
+  );
+}

@@ -5,7 +5,7 @@ import type { ActionContext, Performer } from "../../engine/actions/context.ts";
 import { Aborted } from "../../engine/loop/loaded-run.ts";
 import type { Clock, PastReader, Ports } from "../../engine/ports.ts";
 import { dayOf } from "../../engine/stores.ts";
-import { wait } from "../../engine/wait.ts";
+import { untilAborted, wait } from "../../engine/wait.ts";
 import {
   openTracer,
   riskFromHistory,
@@ -131,11 +131,5 @@ function batchesOf(commits: readonly LandedCommit[], filesMax: number) {
 /** Null as soon as the signal is aborted, whether or not the job heeds it. */
 function unlessAborted<T>(signal: AbortSignal, job: () => Promise<T>): Promise<T | null> {
   if (signal.aborted) return Promise.resolve(null);
-  return new Promise((resolve, reject) => {
-    const giveUp = (): void => resolve(null);
-    signal.addEventListener("abort", giveUp);
-    void job()
-      .then(resolve, reject)
-      .finally(() => signal.removeEventListener("abort", giveUp));
-  });
+  return untilAborted(job(), signal);
 }

@@ -17,6 +17,7 @@ import type {
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { treeDigest } from "../../../engine/tree/digest.ts";
+import { untilAborted } from "../../../engine/wait.ts";
 import type { AskWorker, Performer } from "./ask-and-perform.ts";
 import {
   getBlobs,
@@ -94,7 +95,9 @@ export function queuedSandbox(
     for (let n = 0; n < attemptsMax && !signal.aborted; n += 1) {
       const performer = n === 0 ? holder : undefined;
       const job = { queue: "sandbox", repository: project?.id ?? "", performer } as const;
-      const request = await unlessAborted(signal, pack());
+      // The packing goes on after an abort, because other jobs may share it.
+      const request = await untilAborted(pack(), signal);
+      if (request === null) break;
       const answer = await ask<SandboxResponse<T>>(job, request, signal);
       if (answer.kind === "failed") return unavailable(`The job failed: ${answer.because}.`);
       if (answer.kind !== "done") continue;
@@ -190,14 +193,6 @@ export function queuedSandbox(
       return ok(response.value);
     },
   };
-}
-
-/** Rejects as soon as the signal is aborted; the work goes on, because other jobs may share it. */
-function unlessAborted<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    signal.addEventListener("abort", () => reject(new Error("aborted")));
-    work.then(resolve, reject);
-  });
 }
 
 // Performs queued jobs in this worker's own sandbox, as many as it has slots.

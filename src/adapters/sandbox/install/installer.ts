@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { memoizeWeakly, no, ok, type Result } from "../../../core/kernel.ts";
 import type { Entry } from "../../../core/tree.ts";
 import type { JobSignal, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
+import { untilAborted } from "../../../engine/wait.ts";
 import type { Workbench } from "../provision.ts";
 import {
   downloadsIn,
@@ -144,13 +145,9 @@ export function openSharedWork<T>() {
     const work = running.get(key) ?? { result: start(stop.signal), stop, waiting: 0 };
     running.set(key, work);
     work.waiting += 1;
-    const aborted = Promise.withResolvers<null>();
-    const leave = (): void => aborted.resolve(null);
-    signal?.addEventListener("abort", leave);
     try {
-      return await Promise.race([work.result, aborted.promise]);
+      return await untilAborted(work.result, signal);
     } finally {
-      signal?.removeEventListener("abort", leave);
       work.waiting -= 1;
       if (work.waiting === 0) {
         running.delete(key);
