@@ -1,4 +1,5 @@
 // Whether a row of a script can be pasted as it is, and which lines of the script it needs if not.
+import { wordSet } from "../../languages/red-flags.ts";
 import { isDocument } from "../context/documents.ts";
 import type { Tree } from "../tree.ts";
 import { isShellScript, shellSetupFor } from "./harness.ts";
@@ -15,12 +16,10 @@ function namesIn(text: string): readonly string[] {
   return maskStrings(text).match(/(?<![\w$]|[^.]\.)[A-Za-z_$][\w$]*/gu) ?? [];
 }
 
-const keywords = new Set(
-  (
-    "and any as async await const do else end for from func function if import in instanceof is " +
-    "lambda let mut new not or return typeof var void yield"
-  ).split(" "),
-);
+const keywords = wordSet([
+  "and any as async await const do else end for from func function if import in instanceof is",
+  "lambda let mut new not or return typeof var void yield",
+]);
 
 /** Whether a row's label is code, and not words about it such as `two spaces (trimmed)`. */
 export function isCode(label: string): boolean {

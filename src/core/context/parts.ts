@@ -1,5 +1,6 @@
 // The named parts of a file (symbols, tests, sections): which of them a text is about, and which a
 // reference means.
+import { wordSet } from "../../languages/red-flags.ts";
 import { supportAt } from "../../languages/table.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../tree.ts";
 import { rankFiles, wordsOf } from "./code-index.ts";
@@ -75,13 +76,11 @@ function partsOf(file: SourceFile): readonly NamedRange[] {
   return headings.map((one, i) => ({ ...one, to: (headings[i + 1]?.from ?? file.to + 1) - 1 }));
 }
 
-const filler = new Set(
-  (
-    "an and are as at be but by can could did do does for from has have how if import in is it " +
-    "its like my no not of on or our should so that the then there they this to was we what " +
-    "when which who will with would you also same expect expected"
-  ).split(" "),
-);
+const filler = wordSet([
+  "an and are as at be but by can could did do does for from has have how if import in is it",
+  "its like my no not of on or our should so that the then there they this to was we what",
+  "when which who will with would you also same expect expected",
+]);
 
 /** A text without the English words that are rare in code and yet say nothing. */
 export const withoutFillerWords = (words: string): string =>

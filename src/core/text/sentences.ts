@@ -1,4 +1,5 @@
 // Splits a text into sentences, and compares them without regard to case, spacing and punctuation.
+import { firstOfEach } from "../kernel.ts";
 
 export const wordsOf = (text: string): string =>
   text
@@ -7,7 +8,7 @@ export const wordsOf = (text: string): string =>
     .trim();
 
 export const distinctSentences = (all: readonly string[]): readonly string[] =>
-  [...Map.groupBy(all, wordsOf).values()].flatMap((same) => same.slice(0, 1));
+  firstOfEach(all, wordsOf);
 
 /** The sentences of one line. None ends inside code, or at an abbreviation such as "e.g.". */
 export const splitSentences = (line: string): readonly string[] =>

@@ -1,5 +1,5 @@
 // The actions on the draft of a halted run: its branch, and its pull request.
-import { no, ok, type Result, type Sha } from "../../core/kernel.ts";
+import { definedFields, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import {
   draftCommitMessage,
   draftGate,
@@ -91,13 +91,8 @@ async function applyResults({ results }: Deliverable, onto: Sha, { run, trees }:
     const { unit, evidence, flags, fault, summary } = result;
     // A verification says nothing about another tree.
     const isOtherTree = evidence === "verified" && (result.onto !== onto || results.length > 1);
-    parts.push({
-      unit,
-      evidence: isOtherTree ? "elected" : evidence,
-      flags,
-      ...(fault !== undefined && { fault }),
-      ...(summary !== undefined && { summary }),
-    });
+    const standing = isOtherTree ? "elected" : evidence;
+    parts.push({ unit, evidence: standing, flags, ...definedFields({ fault, summary }) });
   }
   return { onto, tree, parts };
 }

@@ -1,5 +1,6 @@
 // What an author of code tells the maintainer: a summary, and the choices that the issue left open.
 import type { Patch } from "../../core/election/election.ts";
+import { definedFields } from "../../core/kernel.ts";
 import { editStart } from "../../core/prompts/limitations.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
@@ -85,13 +86,8 @@ export function readAccount(
 }
 
 /** The fields of an account, from a version or a winner. */
-export const accountOf = ({ summary, choices, limitations, lifted, stated }: Account): Account => ({
-  ...(summary !== undefined && { summary }),
-  ...(choices !== undefined && { choices }),
-  ...(limitations !== undefined && { limitations }),
-  ...(lifted !== undefined && { lifted }),
-  ...(stated !== undefined && { stated }),
-});
+export const accountOf = ({ summary, choices, limitations, lifted, stated }: Account): Account =>
+  definedFields({ summary, choices, limitations, lifted, stated });
 
 /** An account as its author wrote it; empty where there is none. */
 export const accountText = ({

@@ -3,15 +3,20 @@
 // fast-forward, the branch stands at the verified commit itself, and the pull request can stay a
 // draft.
 import { z } from "zod";
-import * as answers from "../api/responses.ts";
 import type { MergeMethod } from "../../../core/ci/branch-rules.ts";
 import { assert, no, ok, type Result, type Sha } from "../../../core/kernel.ts";
 import type { Pass } from "../../../core/pull-request/gate.ts";
 import { plain } from "../../../core/report/markdown.ts";
 import { isOwnBranch, requireOwnBranch } from "../../../core/run/names.ts";
-import { lastingError, OutsideError, type Repository } from "../../../engine/ports.ts";
+import {
+  lastingError,
+  OutsideError,
+  passingError,
+  type Repository,
+} from "../../../engine/ports.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
+import * as answers from "../api/responses.ts";
 import { fastForward, readHead } from "./branches-and-pushes.ts";
 import {
   markPullReady,
@@ -62,8 +67,7 @@ export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState
       const done = await graph.mutate(doing, call, { id: pull.node_id });
       if (done.ok || (await readMergeState(graph, number)) !== "queued") return;
       const said = shortMessage(done.error);
-      const message = `While ${doing}, GitHub refused (${said}). Remove it yourself.`;
-      throw new OutsideError(message, { outcome: "none" });
+      throw passingError(`While ${doing}, GitHub refused (${said}). Remove it yourself.`);
     },
   };
 }
@@ -196,10 +200,7 @@ async function readMergeState(
     variables: { number },
     shape: stateShape,
   });
-  if (!read.ok) {
-    const message = `While ${doing}, GitHub refused (${shortMessage(read.error)}).`;
-    throw new OutsideError(message, { outcome: "none" });
-  }
+  if (!read.ok) throw passingError(`While ${doing}, GitHub refused (${shortMessage(read.error)}).`);
   const { closed, isInMergeQueue, mergeStateStatus } = read.value.pullRequest;
   if (closed) return "closed";
   if (isInMergeQueue) return "queued";

@@ -12,6 +12,7 @@ import { redactShapes } from "../../../core/text/redact.ts";
 import { isSameEntry, textAt, withChanges, type Change, type Path } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { packagesDayOf } from "../../../engine/verification/find-tests.ts";
+import { wordSet } from "../../../languages/red-flags.ts";
 import { supportAt } from "../../../languages/table.ts";
 import {
   emptyResult,
@@ -178,12 +179,10 @@ export function selectDistinct(seen: readonly SeenDifference[]): readonly SeenDi
 }
 
 /** The red flags that matter in anybody's change. The others are rules for Quorum's own agents. */
-const shownFlags = new Set(
-  (
-    "secret named-secret invisible markers breakpoint placeholder stub test-weakened loosened " +
-    "forgiving mocked-subject test-exit test-unreachable test-detected"
-  ).split(" "),
-);
+const shownFlags = wordSet([
+  "secret named-secret invisible markers breakpoint placeholder stub test-weakened loosened",
+  "forgiving mocked-subject test-exit test-unreachable test-detected",
+]);
 
 export function findFlags(
   change: CheckedChange,

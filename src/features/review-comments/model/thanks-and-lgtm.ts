@@ -1,13 +1,12 @@
 // Review comments that ask for no change, and so start no attempt: thanks, "LGTM", and summaries
 // that only point to comments.
+import { wordSet } from "../../../languages/red-flags.ts";
 
-const politeWords = new Set(
-  (
-    "thanks thank you thx ty lgtm looks look good to me great nice perfect cool awesome " +
-    "work job ok okay fine done fixed resolved agreed makes sense got it i see much very a lot " +
-    "now all this is that so for 1"
-  ).split(" "),
-);
+const politeWords = wordSet([
+  "thanks thank you thx ty lgtm looks look good to me great nice perfect cool awesome",
+  "work job ok okay fine done fixed resolved agreed makes sense got it i see much very a lot",
+  "now all this is that so for 1",
+]);
 
 /** Also true for a comment without words. "Yes" is not among them: it may answer a question. */
 export function isCourtesy(text: string): boolean {
