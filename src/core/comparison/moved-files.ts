@@ -1,5 +1,6 @@
 // The files that a change moves, so that each counts as an edit of its old text.
 import type { Moves } from "../patch/apply.ts";
+import { pairBest } from "../patch/between.ts";
 import { linesOf } from "../patch/diff.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 
@@ -28,13 +29,7 @@ export function findMoves(base: Tree, changes: readonly Change[]): Moves {
       return score < keptShareMin ? [] : { from: from.path, to: to.path, score };
     }),
   );
-  const [moves, taken] = [new Map<Path, Path>(), new Set<Path>()];
-  for (const { from, to } of pairs.toSorted((a, b) => b.score - a.score)) {
-    if (moves.has(to) || taken.has(from)) continue;
-    moves.set(to, from);
-    taken.add(from);
-  }
-  return moves;
+  return pairBest(pairs);
 }
 
 const distinctLines = (tree: Tree, path: Path): ReadonlySet<string> =>

@@ -72,11 +72,16 @@ export function findMoves(
       if (share < 0.5) return [];
       const keepsName = nameOf(from) === nameOf(to);
       if (entry.content === "" && !keepsName) return [];
-      return [{ from, to, rank: share + (isSame ? 1 : 0) + (keepsName ? 0.25 : 0) }];
+      return [{ from, to, score: share + (isSame ? 1 : 0) + (keepsName ? 0.25 : 0) }];
     });
   });
+  return pairBest(pairs);
+}
+
+/** The old path of each new one. The highest scores are paired first, and no path twice. */
+export function pairBest(pairs: readonly { from: Path; to: Path; score: number }[]) {
   const [sources, taken] = [new Map<Path, Path>(), new Set<Path>()];
-  for (const { from, to } of pairs.toSorted((a, b) => b.rank - a.rank)) {
+  for (const { from, to } of pairs.toSorted((a, b) => b.score - a.score)) {
     if (sources.has(to) || taken.has(from)) continue;
     sources.set(to, from);
     taken.add(from);

@@ -25,16 +25,22 @@ export function endingOf(text: string): "\n" | "\r\n" {
  * algorithm"). Beyond 2,000 of those, all between the first and last difference count as replaced.
  */
 export function compareLines(old: readonly string[], now: readonly string[]): readonly DiffRow[] {
-  const most = Math.min(old.length, now.length);
-  let [head, tail] = [0, 0];
-  while (head < most && old[head] === now[head]) head += 1;
-  while (head + tail < most && old.at(-1 - tail) === now.at(-1 - tail)) tail += 1;
+  const [head, tail] = sharedEnds(old, now);
   const [a, b] = [old.slice(head, old.length - tail), now.slice(head, now.length - tail)];
   return [
     ...withSign(" ", old.slice(0, head)),
     ...(findShortestEdit(a, b) ?? [...withSign("-", a), ...withSign("+", b)]),
     ...withSign(" ", old.slice(old.length - tail)),
   ];
+}
+
+/** How many items two sequences share at their start, and how many of the rest at their end. */
+export function sharedEnds<T extends string | readonly string[]>(a: T, b: T): [number, number] {
+  const most = Math.min(a.length, b.length);
+  let [head, tail] = [0, 0];
+  while (head < most && a[head] === b[head]) head += 1;
+  while (head + tail < most && a.at(-1 - tail) === b.at(-1 - tail)) tail += 1;
+  return [head, tail];
 }
 
 const withSign = (sign: DiffRow["sign"], lines: readonly string[]): readonly DiffRow[] =>
@@ -150,10 +156,7 @@ function rowText({ sign, text }: DiffRow, n: number, hunk: readonly DiffRow[]): 
   if (sign === " ") return ` ${line.slice(0, contextChars)}…`;
   // What is new is shown in full: a reviewer must be able to see all of it.
   const other = counterpartOf(n, hunk).replace(/\r?\n$/, "");
-  const most = Math.min(line.length, other.length);
-  let [head, tail] = [0, 0];
-  while (head < most && line[head] === other[head]) head += 1;
-  while (head + tail < most && line.at(-1 - tail) === other.at(-1 - tail)) tail += 1;
+  const [head, tail] = sharedEnds(line, other);
   const from = Math.max(0, head - contextChars);
   const to = Math.min(
     line.length - tail + contextChars,

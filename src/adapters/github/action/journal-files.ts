@@ -1,6 +1,7 @@
 // The files in the journal's ref, held in memory: runs, conversations and `state.json`.
 import { z } from "zod";
 import { no, ok } from "../../../core/kernel.ts";
+import { sharedEnds } from "../../../core/patch/diff.ts";
 import type { Event } from "../../../core/run/event.ts";
 import {
   issueOf,
@@ -275,10 +276,7 @@ function updateFolder(name: string, folder: Folder, json: string | null) {
 }
 
 function differenceOf(before: string, after: string): z.output<typeof differenceShape> {
-  const shared = Math.min(before.length, after.length);
-  let [start, end] = [0, 0];
-  while (start < shared && before[start] === after[start]) start += 1;
-  while (start + end < shared && before.at(-1 - end) === after.at(-1 - end)) end += 1;
+  const [start, end] = sharedEnds(before, after);
   return [start, after.slice(start, after.length - end), end];
 }
 
