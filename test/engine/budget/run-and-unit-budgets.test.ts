@@ -4,7 +4,7 @@ import { unit } from "../../../lab/simulate/plans.ts";
 import { openDays } from "../../../src/adapters/sqlite/daily-spending.ts";
 import type { Config } from "../../../src/core/config/settings.ts";
 import type { Usage } from "../../../src/core/prompts/prompt.ts";
-import { checkBudgets } from "../../../src/engine/budget/run-and-unit-budgets.ts";
+import { checkBudgets } from "../../../src/engine/budget/reserve-and-charge.ts";
 import type { LoadedRun } from "../../../src/engine/loop/loaded-run.ts";
 import type { DayStore } from "../../../src/engine/stores.ts";
 import { opened, planOf, stateOf } from "../../core/run/facts.ts";
