@@ -2,7 +2,7 @@
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { onGitHub } from "../../src/core/report/medium.ts";
-import { testedSentences } from "../../src/core/report/tested.ts";
+import { testedSentences } from "../../src/core/report/evidence.ts";
 import { proofIn } from "../../src/core/run/unit/terms.ts";
 import { neededText } from "../../src/features/backlog/model.ts";
 import { backlogFeature, backlogPlan } from "../../src/features/backlog/report.ts";

@@ -21,12 +21,11 @@ import { shortCommandText } from "../verify/usable-test-command.ts";
 import { changesMarkdown, overviewOf, rowsOf } from "./behaviour-changes.ts";
 import { decisionList, requirementLists, traceTable, unitLines } from "./brief.ts";
 import { usageText } from "./budget.ts";
-import { baseTestBlocks, evidenceLines, partLines } from "./evidence.ts";
+import { baseTestBlocks, evidenceLines, partLines, winnersIn } from "./evidence.ts";
 import { code, fenced, fitBlocks, fitLines, sentence } from "./markdown.ts";
 import { bulletList, callSentence, onGitHub } from "./medium.ts";
 import { many, scoreText } from "./numbers.ts";
 import { examinedIn, groupByCause } from "./review-notes.ts";
-import { winnersIn } from "./tested.ts";
 import { reviewTable } from "./unit-table.ts";
 
 /**

@@ -13,11 +13,12 @@ import { claimLine, type ChangedRow, type Claim, type Surprise } from "../electi
 import { readFindings, withStatus } from "../election/findings.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { digest } from "../kernel.ts";
-import { isFollowUp } from "../run/unit/revision.ts";
 import type { Run } from "../run/state.ts";
+import { isFollowUp } from "../run/unit/revision.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { wordsOf } from "../text/sentences.ts";
 import { isNewCodeRow, objectionTo, overviewOf, pickVariedRows } from "./behaviour-changes.ts";
+import { testedSentences, untestedSentences, winnersIn } from "./evidence.ts";
 import {
   bulletList,
   callSentence,
@@ -29,7 +30,6 @@ import {
   type Medium,
 } from "./medium.ts";
 import { capitalize, many } from "./numbers.ts";
-import { testedSentences, untestedSentences, winnersIn } from "./tested.ts";
 
 /** What examiners and voters found in unit `i`, or in the whole run. */
 export function examinedIn(run: Run, i?: number) {

@@ -2,10 +2,10 @@
 // anybody, and lists the documentation that came with a change.
 import type { DocPart, DocsStatus } from "../../core/election/election.ts";
 import { regressionFlag } from "../../core/election/outcome.ts";
+import { testedSentences } from "../../core/report/evidence.ts";
 import { code, fitLines, prose, sentence } from "../../core/report/markdown.ts";
 import { onGitHub } from "../../core/report/medium.ts";
 import { many } from "../../core/report/numbers.ts";
-import { testedSentences } from "../../core/report/tested.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";

@@ -6,6 +6,7 @@ import { splitOverview } from "../../../core/prompts/overview.ts";
 import { describeTask } from "../../../core/prompts/prompt.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { isAmendment, isSingle } from "../../../core/pull-request/state.ts";
+import { winnersIn } from "../../../core/report/evidence.ts";
 import { countUnfoldedWords, inTerminal, onGitHub } from "../../../core/report/medium.ts";
 import { finalPull, unitPull } from "../../../core/report/pull-request.ts";
 import {
@@ -14,7 +15,6 @@ import {
   objectionsIn,
   unfoldedWordsMax,
 } from "../../../core/report/review-notes.ts";
-import { winnersIn } from "../../../core/report/tested.ts";
 import { keyOf, type ActionOf } from "../../../core/run/action.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
