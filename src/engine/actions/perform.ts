@@ -43,8 +43,7 @@ import { drawSample, observeVersion, recordOutcome } from "./election.ts";
 import { gateFinal, postGate } from "./gate.ts";
 import { pollPullRequest } from "./poll-pull-request.ts";
 import { dequeueUnit, mergeUnit, openUnitPull, pushUnit } from "./pull-request.ts";
-import { openBranch, openFinal, reopenFinal } from "./run.ts";
-import { publishStatus } from "./status.ts";
+import { openBranch, openFinal, publishStatus, reopenFinal } from "./run.ts";
 import { upgradeRun } from "./upgrade.ts";
 import { measureBranch, measureUnit, testBase, verifyUnit } from "./verification.ts";
 
