@@ -5,7 +5,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
-import { awaitsWaiver } from "../../src/features/measurements/run/run-branch.ts";
+import { awaitsWaiver } from "../../src/features/measurements/run.ts";
 import { numbered } from "./briefs.ts";
 import type { Hub } from "./hub.ts";
 import type { Random } from "./random.ts";

@@ -23,7 +23,7 @@ import { backlogFeature, backlogPlan } from "../../src/features/backlog/report.t
 import type { Blocker } from "../../src/features/blockers/model.ts";
 import { childIssue } from "../../src/features/child-runs/report.ts";
 import { documentationLines } from "../../src/features/conventions/report.ts";
-import { linesToAccept } from "../../src/features/measurements/run/unit.ts";
+import { linesToAccept } from "../../src/features/measurements/run.ts";
 import { heldReply } from "../../src/features/messages/report.ts";
 import { advisoryList, newPackagesFeature } from "../../src/features/new-packages/report.ts";
 import { planningNotes } from "../../src/features/plan-edits/report.ts";

@@ -1,6 +1,6 @@
 // What only a person can accept of a change: red flags and weak evidence, and which gate asks.
 import { childFlags } from "../../features/child-runs/run/parent.ts";
-import { linesToAccept, outdatedMeasurements } from "../../features/measurements/run/unit.ts";
+import { linesToAccept, outdatedMeasurements } from "../../features/measurements/run.ts";
 import { advisoryFlags } from "../../features/new-packages/run.ts";
 import { hasProvers, isProofUnit } from "../../features/proofs/run.ts";
 import { isChild } from "../brief/brief.ts";

@@ -9,8 +9,7 @@ import {
   settledAt,
   updateAt,
 } from "../../features/final-pull-request/run/updates-from-base.ts";
-import { isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
-import { measuredBarsOf } from "../../features/measurements/run/unit.ts";
+import { isBranchUnmeasured, measuredBarsOf } from "../../features/measurements/run.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
 import { awaitsRound, unmetRounds } from "../../features/review-comments/run/remarks.ts";
 import type { Instant, Sha } from "../kernel.ts";

@@ -4,7 +4,7 @@ import { calledOffReasons, offersFinishedParts } from "../../features/backlog/ru
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
 import { isCiLate } from "../../features/final-pull-request/run/updates-from-base.ts";
-import { linesToAccept, measuredBarsOf } from "../../features/measurements/run/unit.ts";
+import { linesToAccept, measuredBarsOf } from "../../features/measurements/run.ts";
 import {
   hasPendingDemand,
   hasUnreadMessage,

@@ -2,7 +2,7 @@
 import { handleRedChildCi } from "../../features/child-runs/run/parallel-parts.ts";
 import { noteCommits } from "../../features/editor/run.ts";
 import { blockUntilBranchRead, hasManualCommits } from "../../features/manual-commits/run.ts";
-import { linesToAccept } from "../../features/measurements/run/unit.ts";
+import { linesToAccept } from "../../features/measurements/run.ts";
 import { ciLogsOf } from "../../features/red-ci/model/failure-logs.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { isChild } from "../brief/brief.ts";

@@ -2,12 +2,12 @@
 // result for each requirement.
 import { contractItems } from "../../features/contracts/report.ts";
 import { reachesBar, readingText } from "../../features/measurements/model.ts";
-import { missedOnBranch } from "../../features/measurements/run/run-branch.ts";
 import {
   asksPeople,
+  missedOnBranch,
   plannedMeasurementOf,
   readingsOf,
-} from "../../features/measurements/run/unit.ts";
+} from "../../features/measurements/run.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
 import { rejectionReasonsOf } from "../../features/plan-edits/run/what-approval-covers.ts";
 import { specSummary } from "../../features/specification/report.ts";

@@ -4,7 +4,7 @@ import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
 import { withUnderstood } from "../../features/decisions/report/understood.ts";
 import { readOverruling } from "../../features/decisions/run/overrule.ts";
-import { awaitsWaiver } from "../../features/measurements/run/run-branch.ts";
+import { awaitsWaiver } from "../../features/measurements/run.ts";
 import { messageProblem } from "../../features/messages/report.ts";
 import { approvalProblem, unnamedPackages } from "../../features/new-packages/report.ts";
 import { rejectedPackageName } from "../../features/new-packages/run.ts";

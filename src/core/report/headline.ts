@@ -7,7 +7,7 @@ import {
   finalProgress,
   haltAsk,
 } from "../../features/final-pull-request/report.ts";
-import { awaitsWaiver, isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
+import { awaitsWaiver, isBranchUnmeasured } from "../../features/measurements/run.ts";
 import { projectAsk } from "../../features/new-project/report.ts";
 import { awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { withPlanForBrief } from "../../features/plan-edits/report.ts";

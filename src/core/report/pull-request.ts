@@ -5,7 +5,7 @@ import { documentationFaults, templateAbove } from "../../features/conventions/r
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
 import { describedCommitNote } from "../../features/editor/report.ts";
 import { descriptionOf, latestDescriptionOf } from "../../features/editor/run.ts";
-import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
+import { branchMeasures } from "../../features/measurements/run.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
 import { omitsPartOfIssue } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { coverageTotals } from "../../features/specification/report.ts";

@@ -1,6 +1,6 @@
 // Approving, rejecting, stopping, retrying and blocking a run.
 import { forwardRetry } from "../../features/child-runs/run/commands.ts";
-import { missedOnBranch, waiveThresholds } from "../../features/measurements/run/run-branch.ts";
+import { missedOnBranch, waiveThresholds } from "../../features/measurements/run.ts";
 import { approvePackages, rejectPackage } from "../../features/new-packages/run.ts";
 import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { applyPlanAnswers } from "../../features/open-points/run.ts";

@@ -19,8 +19,7 @@ import { beginFollowUp } from "../../features/decisions/run/follow-up.ts";
 import { recordDescription, recordSeries } from "../../features/editor/run.ts";
 import { skipBlockedRefactorings } from "../../features/layout/run.ts";
 import { adoptManualCommits } from "../../features/manual-commits/run.ts";
-import { missedOnBranch } from "../../features/measurements/run/run-branch.ts";
-import { recordMeasurements } from "../../features/measurements/run/unit.ts";
+import { missedOnBranch, recordMeasurements } from "../../features/measurements/run.ts";
 import type { MessageEvent } from "../../features/messages/run/state.ts";
 import {
   applyMessageEvent,

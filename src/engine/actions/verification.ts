@@ -24,8 +24,11 @@ import { explainStale } from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import type { ManualChange } from "../../features/manual-commits/model.ts";
 import { readMeasure, type MeasureReading } from "../../features/measurements/model.ts";
-import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
-import { measuresOf, type PlannedMeasurement } from "../../features/measurements/run/unit.ts";
+import {
+  branchMeasures,
+  measuresOf,
+  type PlannedMeasurement,
+} from "../../features/measurements/run.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import { starterIn } from "../../features/new-project/run.ts";
 import { judgeWithProofs } from "../../features/proofs/engine.ts";

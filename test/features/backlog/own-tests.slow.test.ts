@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import type { Path, Tree } from "../../../src/core/tree.ts";
 import { findOwnTests, withoutOwnTests } from "../../../src/features/backlog/run/own-tests.ts";
-import { linesToAccept } from "../../../src/features/measurements/run/unit.ts";
+import { linesToAccept } from "../../../src/features/measurements/run.ts";
 import { overrulingBacklog } from "../memory/story.ts";
 
 it("takes no test of the base branch for its own, even one with a computed title", () => {

@@ -9,7 +9,7 @@ import type { Run } from "../../../src/core/run/state.ts";
 import { childClosing, childView } from "../../../src/features/child-runs/report.ts";
 import type { ChildEvent, ChildView } from "../../../src/features/child-runs/run/event.ts";
 import { childRunId, childStart } from "../../../src/features/child-runs/run/parent.ts";
-import { asksPeople } from "../../../src/features/measurements/run/unit.ts";
+import { asksPeople } from "../../../src/features/measurements/run.ts";
 import { limitationsIn } from "../../../src/features/summary/report.ts";
 import { withheldText } from "../../../src/features/withheld-patches/report.ts";
 import {

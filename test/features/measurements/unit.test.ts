@@ -8,7 +8,7 @@ import type { Event } from "../../../src/core/run/event.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
-import { linesToAccept, measuresOf } from "../../../src/features/measurements/run/unit.ts";
+import { linesToAccept, measuresOf } from "../../../src/features/measurements/run.ts";
 import {
   briefed,
   briefOf,

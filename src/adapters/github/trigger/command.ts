@@ -23,7 +23,7 @@ import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { isOnlyAnswers } from "../../../features/decisions/model.ts";
-import { awaitsWaiver } from "../../../features/measurements/run/run-branch.ts";
+import { awaitsWaiver } from "../../../features/measurements/run.ts";
 import { isLetter } from "../../../features/messages/model/fixed-rules.ts";
 import { approvablePackages } from "../../../features/new-packages/run.ts";
 import { awaitsProjectApproval } from "../../../features/new-project/run.ts";

@@ -1,23 +1,24 @@
 // What a requirement needs beyond tests: measurements, or acceptance by a person.
-import { measureLine, type Measure, type Requirement } from "../../../core/brief/brief.ts";
-import { isWrongGuess } from "../../../core/election/departures.ts";
-import type { Winner } from "../../../core/election/outcome.ts";
-import type { Sha } from "../../../core/kernel.ts";
-import { isAfterReady, isSingle, type MeasuredBar } from "../../../core/pull-request/state.ts";
-import type { EventOf } from "../../../core/run/event.ts";
-import { isPartOfPlan } from "../../../core/run/started.ts";
-import type { Run } from "../../../core/run/state.ts";
-import type { UnitState } from "../../../core/run/unit/state.ts";
-import { gathersDoubts, usesSandbox } from "../../../core/run/unit/terms.ts";
-import { changedTestsText, withoutOwnTests } from "../../backlog/run/own-tests.ts";
-import { disputedDecisions } from "../../decisions/run/listed.ts";
-import { changedAnswerLines } from "../../memory/run.ts";
+import { measureLine, type Measure, type Requirement } from "../../core/brief/brief.ts";
+import { isWrongGuess } from "../../core/election/departures.ts";
+import type { Winner } from "../../core/election/outcome.ts";
+import type { Sha } from "../../core/kernel.ts";
+import { isAfterReady, isSingle, type MeasuredBar } from "../../core/pull-request/state.ts";
+import type { EventOf } from "../../core/run/event.ts";
+import { isPartOfPlan } from "../../core/run/started.ts";
+import { withMeasurement, type Run } from "../../core/run/state.ts";
+import { markStatusStale } from "../../core/run/unit/plan.ts";
+import type { UnitState } from "../../core/run/unit/state.ts";
+import { gathersDoubts, usesSandbox } from "../../core/run/unit/terms.ts";
+import { changedTestsText, withoutOwnTests } from "../backlog/run/own-tests.ts";
+import { disputedDecisions } from "../decisions/run/listed.ts";
+import { changedAnswerLines } from "../memory/run.ts";
 import {
   isAboutReadme,
   unverifiedLines,
   verifiesWhole,
-} from "../../whole-program/run/closing-units.ts";
-import { reachesBar, readingText, type MeasureReading } from "../model.ts";
+} from "../whole-program/run/closing-units.ts";
+import { isNoWorse, reachesBar, readingText, type MeasureReading } from "./model.ts";
 
 /** A number that is to be measured by a command of the repository's settings. */
 export interface PlannedMeasurement {
@@ -122,7 +123,7 @@ export function measuredBarsOf(run: Run, i: number, onto: Sha | null): readonly 
 }
 
 /** `R2 p99_ms <= 200`. */
-export const barOf = (requirement: string, { metric, op, value }: Measure): string =>
+const barOf = (requirement: string, { metric, op, value }: Measure): string =>
   `${requirement} ${metric} ${op} ${value}`;
 
 /** Records the readings of the verified tree. Those of an earlier attempt change nothing. */
@@ -139,3 +140,61 @@ export const readingsOf = (state: UnitState | undefined): readonly MeasureReadin
   state?.phase.kind === "elected" || state?.phase.kind === "merged"
     ? (state.phase.measured?.found ?? [])
     : [];
+
+// Measurements on the finished run branch, where a later unit may have undone an earlier result.
+
+/** What is measured before the final pull request. A child run leaves this to its parent. */
+export function branchMeasures(run: Run): readonly PlannedMeasurement[] {
+  if (!asksPeople(run) || isSingle(run) || run.started.config.merge.into !== "line") return [];
+  const served = run.requirements.filter(({ id }) => (run.serving.get(id) ?? []).length > 0);
+  return served.flatMap((r) => plannedMeasurementOf(run, r) ?? []);
+}
+
+/** Whether the run branch is still to be measured at this head. */
+export const isBranchUnmeasured = (run: Run, head: Sha): boolean =>
+  run.branch.measured?.head !== head && branchMeasures(run).length > 0;
+
+/**
+ * Describes each threshold that the run branch misses. A miss that was waived for a unit counts
+ * only if it became worse; none counts after a waiver for the branch.
+ */
+export function missedOnBranch(run: Run): readonly string[] {
+  const seen = run.branch.measured;
+  if (seen === null || seen.passedBy !== null) return [];
+  return branchMeasures(run).flatMap(({ requirement, measure }) => {
+    const found = seen.found.find((one) => one.requirement === requirement);
+    const now = found ?? { requirement, value: null, because: "it was not measured" };
+    if (reachesBar(now.value, measure)) return [];
+    const text = `${barOf(requirement, measure)}: ${readingText(now)}`;
+    const before = earlierReading(run, requirement);
+    if (before === null) return [text];
+    const held = reachesBar(before.value, measure);
+    if (!held && isNoWorse(now.value, before.value, measure)) return [];
+    const was = `${before.value ?? before.because} when ${before.unit} was merged`;
+    return [`${text} (${was}${held ? "" : ", which a person waived"})`];
+  });
+}
+
+/** What was read with the unit that completed the requirement, and that unit's id. */
+function earlierReading(run: Run, requirement: string): (MeasureReading & { unit: string }) | null {
+  const readings = (run.serving.get(requirement) ?? []).flatMap((i) =>
+    readingsOf(run.units[i])
+      .filter((one) => one.requirement === requirement)
+      .map((one) => ({ ...one, unit: run.plan.units[i]?.id ?? "" })),
+  );
+  return readings.at(-1) ?? null;
+}
+
+/** Whether the run is blocked because the finished run branch misses a threshold. */
+export const awaitsWaiver = (run: Run): boolean =>
+  run.phase.kind === "blocked" &&
+  run.phase.resume.kind === "closing" &&
+  missedOnBranch(run).length > 0;
+
+/** A person waives the missed thresholds, and the run continues. */
+export function waiveThresholds(run: Run, by: string): Run {
+  const [{ phase }, seen] = [run, run.branch.measured];
+  if (!awaitsWaiver(run) || phase.kind !== "blocked" || seen === null) return run;
+  const waived = withMeasurement(run, { ...seen, passedBy: by });
+  return markStatusStale({ ...waived, phase: phase.resume, retries: new Map() });
+}
