@@ -2,14 +2,11 @@
 // settings, and the way to CI.
 import { createHash } from "node:crypto";
 import { z } from "zod";
-import { parseCommands } from "../../../core/command/parse.ts";
-import type { Threads } from "../repository/command-threads.ts";
-import { listIssueComments } from "../repository/comments.ts";
-import * as refusals from "./refusal-texts.ts";
 import { issueRefusal } from "../../../core/brief/issue.ts";
 import type { RunRules } from "../../../core/ci/branch-rules.ts";
 import type { Checks } from "../../../core/ci/ci-passed-or-failed.ts";
 import { otherSystems } from "../../../core/ci/what-counts-as-ci.ts";
+import { parseCommands } from "../../../core/command/parse.ts";
 import { quoteWord } from "../../../core/command/replies.ts";
 import { resolveSettings, type Settings } from "../../../core/config/account-presets.ts";
 import { settingsFor } from "../../../core/config/monorepo-projects.ts";
@@ -30,10 +27,13 @@ import { listedNumbers, type Backlog } from "../../../features/backlog/model.ts"
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import type { Api } from "../api/request.ts";
 import { atLeast, makeMayWrite, readIssueNow, readPermission } from "../api/user-access.ts";
+import type { Threads } from "../repository/command-threads.ts";
+import { listIssueComments } from "../repository/comments.ts";
 import type { Runs } from "../runs-port.ts";
 import type {
   IssueNow,
   Labels,
+  OnIssue,
   RepositoryPlace,
   WebhookIssue,
   WebhookOutcome,
@@ -49,6 +49,7 @@ import {
   type RunTarget,
   type TargetContext,
 } from "./choose-base-branch.ts";
+import * as refusals from "./refusal-texts.ts";
 import { addReaction, postReply, type ReplyContext } from "./reply.ts";
 import { busyRefusal, limitRefusal, openPullQuestion } from "./run-limits-and-duplicates.ts";
 import {
@@ -97,10 +98,7 @@ export const makeTriggerReads = (
   ...makeTargetReads(api),
 });
 
-interface RunRequest extends Pick<Started, "corrects" | "followsUp"> {
-  readonly place: RepositoryPlace;
-  readonly issue: WebhookIssue;
-  readonly sender: Actor;
+interface RunRequest extends OnIssue, Pick<Started, "corrects" | "followsUp"> {
   readonly mode: "plan" | "auto";
   /** What set it off, the same text for the same webhook: the run's name is made from it. */
   readonly cause: string;

@@ -212,7 +212,7 @@ export interface OpenPullHead {
 }
 
 /** What somebody did on an issue. */
-interface OnIssue {
+export interface OnIssue {
   readonly place: RepositoryPlace;
   readonly issue: WebhookIssue;
   readonly sender: Actor;
