@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { openJournal } from "../adapters/sqlite/journal.ts";
-import { answerProblem } from "../core/command/command.ts";
+import { answerProblem } from "../core/command/table.ts";
 import { shortSha } from "../core/kernel.ts";
 import { runBranch } from "../core/run/names.ts";
 import type { FollowUp } from "../core/run/started.ts";

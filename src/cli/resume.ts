@@ -7,7 +7,7 @@ import { machineClock } from "../adapters/clock.ts";
 import { makeFolder } from "../adapters/make-folder.ts";
 import type { SqliteJournal } from "../adapters/sqlite/journal.ts";
 import type { Question } from "../core/brief/brief.ts";
-import { answerProblem } from "../core/command/command.ts";
+import { answerProblem } from "../core/command/table.ts";
 import { digest, shortSha } from "../core/kernel.ts";
 import { questionText } from "../core/report/blocked.ts";
 import { blockingBudget } from "../core/report/budget.ts";

@@ -1,7 +1,7 @@
 // A person's answers and approvals in a local run, from the command line or on the terminal.
 import { createInterface } from "node:readline";
 import { answerTo, type Question } from "../core/brief/brief.ts";
-import { answerProblem } from "../core/command/command.ts";
+import { answerProblem } from "../core/command/table.ts";
 import { noSuchOptionText, questionText } from "../core/report/blocked.ts";
 import { visible } from "../core/report/markdown.ts";
 import { awaitedReviewsOf, type AwaitedReview } from "../core/report/terminal/ending.ts";

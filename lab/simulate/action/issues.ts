@@ -1,7 +1,7 @@
 // What people write on simulated issues, and the lists in which the real feed reads it.
 import type { Api } from "../../../src/adapters/github/api/request.ts";
 import type { GraphqlClient } from "../../../src/adapters/github/repository/pull-record.ts";
-import type { AccessLevel } from "../../../src/core/command/command.ts";
+import type { AccessLevel } from "../../../src/core/command/table.ts";
 import { assert, ok } from "../../../src/core/kernel.ts";
 import { pullRecord } from "../descriptions.ts";
 import type { Hub } from "../hub.ts";

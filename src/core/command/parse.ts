@@ -2,8 +2,7 @@
 // at what was meant is only ever a hint.
 import { mayHoldAnswers } from "../../features/open-points/model.ts";
 import { isTypo } from "../text/nearest.ts";
-import type { Command } from "./command.ts";
-import { commandOf, commands } from "./table.ts";
+import { commandOf, commands, type Command } from "./table.ts";
 
 export type ParsedCommand =
   | { readonly kind: "unknown"; readonly word: string; readonly near: string | null }

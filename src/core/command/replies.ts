@@ -1,6 +1,5 @@
 // Replies to commands. They quote at most one sanitized word of the comment.
-import type { AccessLevel, Command } from "./command.ts";
-import { commandOf, commands } from "./table.ts";
+import { commandOf, commands, type AccessLevel, type Command } from "./table.ts";
 
 /** A word made harmless inside backticks: no mention, no markup, at most 40 characters. */
 export const quoteWord = (word: string): string =>

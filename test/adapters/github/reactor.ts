@@ -3,7 +3,7 @@ import { clientOf } from "../../../lab/simulate/action/issues.ts";
 import { makeReplyLimit } from "../../../src/adapters/github/trigger/reply.ts";
 import { makeWebhookHandler } from "../../../src/adapters/github/webhook/handle.ts";
 import { defaultLabels, type IssueNow } from "../../../src/adapters/github/webhook/payload.ts";
-import type { AccessLevel } from "../../../src/core/command/command.ts";
+import type { AccessLevel } from "../../../src/core/command/table.ts";
 import { openKeyedLock } from "../../../src/engine/limits/queues.ts";
 import { OutsideError, type Repository } from "../../../src/engine/ports.ts";
 import { fakeRepository } from "./memory.ts";

@@ -1,6 +1,6 @@
 // Amounts as people type them.
 import { expect, it } from "vitest";
-import { parseBudget } from "../../../src/core/command/command.ts";
+import { parseBudget } from "../../../src/core/command/table.ts";
 
 it.each([
   ["runUsd", 10, ["10", "$10", "$ 10", "10$", "10 USD", "usd 10", "US$10", "10 dollars."]],

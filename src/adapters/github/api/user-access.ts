@@ -1,7 +1,7 @@
 // What GitHub says right now, where a webhook may be stale: what somebody may do in a repository,
 // matched by numeric id, and the state of an issue.
 import type { z } from "zod";
-import type { AccessLevel } from "../../../core/command/command.ts";
+import type { AccessLevel } from "../../../core/command/table.ts";
 import type { Result } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import type { IssueNow } from "../webhook/payload.ts";

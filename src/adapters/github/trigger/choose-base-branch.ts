@@ -1,6 +1,6 @@
 // Finds a run's base branch and project. Settings never come from the chosen branch.
 import { z } from "zod";
-import type { AccessLevel } from "../../../core/command/command.ts";
+import type { AccessLevel } from "../../../core/command/table.ts";
 import type { Settings } from "../../../core/config/account-presets.ts";
 import {
   choiceIn,

@@ -1,19 +1,18 @@
 // Carries out the commands of a comment in order, passes its other words on, and answers with
 // reactions and at most one reply. A button of Quorum's check counts as the command it stands for.
-import * as replies from "../../../core/command/replies.ts";
 import {
   isCommandAsCode,
   quotedRequestIn,
   reviewWordsIn,
 } from "../../../core/command/addressee.ts";
-import type { AccessLevel, CommandEffect } from "../../../core/command/command.ts";
 import {
   parseCommands,
   parseComment,
   type Awaited,
   type ParsedCommand,
 } from "../../../core/command/parse.ts";
-import { commandOf } from "../../../core/command/table.ts";
+import * as replies from "../../../core/command/replies.ts";
+import { commandOf, type AccessLevel, type CommandEffect } from "../../../core/command/table.ts";
 import { assert, digest, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
 import { commandRefusalOf } from "../../../core/report/command-replies.ts";
 import { settingsInEffect } from "../../../core/report/settings.ts";

@@ -1,7 +1,7 @@
 // From a label or a command to a run: who may, what stops it, and that it happens once.
 import { describe, expect, it } from "vitest";
 import { runSuffixOf } from "../../../../src/adapters/github/trigger/start.ts";
-import type { AccessLevel } from "../../../../src/core/command/command.ts";
+import type { AccessLevel } from "../../../../src/core/command/table.ts";
 import { OutsideError, type Repository } from "../../../../src/engine/ports.ts";
 import { commentBody, labelBody, treeOf } from "../memory.ts";
 import { reactor } from "../reactor.ts";

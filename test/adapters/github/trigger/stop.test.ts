@@ -1,7 +1,7 @@
 // What becomes of a run when its issue is closed, leaves, or loses its label.
 import { describe, expect, it } from "vitest";
 import type { IssueNow } from "../../../../src/adapters/github/webhook/payload.ts";
-import type { AccessLevel } from "../../../../src/core/command/command.ts";
+import type { AccessLevel } from "../../../../src/core/command/table.ts";
 import { ann, issueBody, labelBody } from "../memory.ts";
 import { reactor, type Given } from "../reactor.ts";
 
