@@ -36,7 +36,7 @@ function faultOf(asking: BookQuestion, { code }: UnitEntry, patch: Patch): strin
 
 /** The unit's scripts, until a reply has run them. One that fails is not sent again. */
 function probesOf({ prompt }: BookQuestion, scripts: readonly string[]): readonly string[] {
-  const hasRun = prompt.turns?.some(({ reply }) => reply.startsWith("PROBE"));
+  const hasRun = prompt.turns?.some(({ reply }) => /^PROBE$/mu.test(reply));
   if (hasRun || !prompt.tools?.some(({ name }) => name === "probe")) return [];
   return scripts.flatMap((script) => ["PROBE", "````", script.trimEnd(), "````"]);
 }
@@ -126,9 +126,11 @@ export function voterReply(
 ): string {
   const { prompt } = asking;
   const side = ballotSide(asking);
+  const hasTool = prompt.tools?.some(({ name }) => name === "tasks");
+  const tasks = hasTool ? ["TASKS", "Do what the issue describes."] : [];
   const lifted = liftedLines(history?.findings.filter(({ status }) => status === "blocking") ?? []);
   if (side !== "none" && isRight(asking, entry.code, patch) !== (side === "other"))
-    return [approval, ...(side === "right" ? lifted : [])].join("\n");
+    return [...tasks, approval, ...(side === "right" ? lifted : [])].join("\n");
   const correction = correctionOf(asking, patch, entry);
   const edits = correction.ok && !onlyChecks ? correction.value : "";
   const [, title = ""] = /^<issue \w+>\n(.*)/mu.exec(prompt.user) ?? [];
@@ -141,7 +143,7 @@ export function voterReply(
   const claims = faults[0] ? faults : fault;
   const answer =
     edits === "" ? ["ANSWER", ...claims] : ["ANSWER anew", ...lifted, ...claims, edits];
-  return [...probesOf(asking, entry.scripts), ...answer].join("\n");
+  return [...tasks, ...probesOf(asking, entry.scripts), ...answer].join("\n");
 }
 
 const approval = "ANSWER\napprove";

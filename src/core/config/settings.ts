@@ -132,7 +132,7 @@ const vote = z
     unanimous: optional(1, 50),
     /** Whether a unit that is no small fix gets only one. Runs of earlier releases lack it. */
     solveLargeOnce: z.boolean().optional(),
-    /** By how many approvals a patch must be ahead. */
+    /** The approvals that a patch needs after its last ordinary fault. */
     lead: optional(1, 100),
     /** Whether a lead of 2 is also needed after a deep search or a fault. Earlier runs lack it. */
     repeatLead: z.boolean().optional(),

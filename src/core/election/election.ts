@@ -351,7 +351,7 @@ export interface FailingCase {
 
 /** What earlier agents have done to a patch. */
 interface PatchHistory {
-  /** The patch before the work that no other voter has seen; null without any. */
+  /** The patch before the correction or excuse that this voter checks; null without any. */
   readonly before: Solution | null;
   readonly findings: readonly Finding[];
   /** As in `Handover`. */
@@ -422,10 +422,12 @@ export const beginsRevision = ({ purpose }: Review): boolean =>
   purpose === "repair" || purpose === "review" || purpose === "revise";
 
 /** The open findings that an agent is shown, in the order of the numbers by which it names them. */
-export const numberedFindings = ({ objections, findings = [] }: Review): readonly Finding[] => [
-  ...objections.map((one) => ({ ...one, status: "blocking" }) as const),
-  ...withStatus(findings, "doubted", "rare", "excused"),
-];
+export function numberedFindings(review: Review): readonly Finding[] {
+  const others = withStatus(review.findings ?? [], "doubted", "rare", "excused");
+  const blocking = review.objections.map((one) => ({ ...one, status: "blocking" }) as const);
+  // The blocking ones are a corrector's only job.
+  return isVote(review) ? [...blocking, ...others] : blocking;
+}
 
 /** Scripts and tests that are to be run on one version; null is today's code. */
 export interface ObservationTask {

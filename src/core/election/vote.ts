@@ -13,7 +13,7 @@ import {
   type Solution,
   type TaskOf,
 } from "./election.ts";
-import { withoutClaims, type Objection } from "./examination.ts";
+import { withoutClaims, type Claim } from "./examination.ts";
 import {
   addExamination,
   addFindings,
@@ -22,7 +22,13 @@ import {
   withStatus,
   type Finding,
 } from "./findings.ts";
-import { isSmallRevision, keepsApproval, smallFixLinesMax, type Revision } from "./revision.ts";
+import {
+  isSmallRevision,
+  keepsApproval,
+  pastFindings,
+  smallFixLinesMax,
+  type Revision,
+} from "./revision.ts";
 import type { StopRule } from "./stop-rule.ts";
 
 export interface VoteRules {
@@ -43,9 +49,10 @@ export interface ExaminedPatch {
 
 export interface Poll extends ExaminedPatch {
   /** The index of the model that changed the patch last. */
-  readonly corrector: number | null;
-  /** The patch before the latest work, if no other voter has seen that work yet. */
-  readonly unchecked: Solution | null;
+  readonly changedBy: number | null;
+  /** The patch before the latest correction or excuse, and whether another voter has seen that. */
+  readonly earlier: Solution | null;
+  readonly isChecked: boolean;
   /** Since the last ordinary fault was found or corrected. */
   readonly approvals: number;
   /** Voters who have left an ordinary fault, since a corrector or a voter last corrected one. */
@@ -54,11 +61,12 @@ export interface Poll extends ExaminedPatch {
   readonly lead: number;
   /** Since the patch last changed. */
   readonly votes: number;
-  /** Voters who have searched the whole patch, and how many may. */
+  /** The searches that are used up, and how many there may be. */
   readonly searches: number;
   readonly searchesMax: number;
-  /** The faults that each corrector so far has answered. */
-  readonly assigned: readonly (readonly Objection[])[];
+  /** Correctors so far, and whether a fault has been raised that none of them has answered. */
+  readonly correctors: number;
+  readonly hasNewFault: boolean;
   /** Why each of the voters since the last usable one did not count. */
   readonly failures: readonly string[];
 }
@@ -77,11 +85,11 @@ export const leadAfterExamination = (patch: Solution | undefined, rules: VoteRul
 
 // How the answers are counted.
 
-/** @param corrector the index of the model that examined the patch. */
+/** @param examinedBy the index of the examiner's model. */
 export function countVotes(
   election: Election,
   examined: ExaminedPatch,
-  corrector: number | null,
+  examinedBy: number | null,
   rules: VoteRules,
 ): Poll {
   const { patch } = examined;
@@ -94,8 +102,9 @@ export function countVotes(
   const start: Poll = {
     patch,
     findings: addMarks(examined.findings, marks),
-    corrector,
-    unchecked: null,
+    changedBy: examinedBy,
+    earlier: null,
+    isChecked: true,
     approvals: 0,
     lead: rules.revises && isSmallRevision(rules.revises, patch) ? halfLead : lead,
     against: 0,
@@ -104,10 +113,20 @@ export function countVotes(
     // More than a small fix has one search in reserve, for an ordinary fault.
     searchesMax: lead + Number(patch.lines > smallFixLinesMax),
     // A revision has begun with a corrector.
-    assigned: rules.revises ? [withStatus(examined.findings, "blocking")] : [],
+    correctors: Number(rules.revises !== undefined),
+    hasNewFault: blockingOf(examined).some((one) => isNewTo(one, rules)),
     failures: [],
   };
   return samplesOfVote(election).reduce((poll, one) => countSample(poll, one, rules), start);
+}
+
+/** A revision has left the faults of its patch on purpose, and a check's fix those of the check. */
+function isNewTo(fault: Claim, { revises }: VoteRules): boolean {
+  if (!revises) return true;
+  const isOfRun = revises.won !== null || revises.merged !== undefined;
+  return (
+    isOfRun && withoutClaims([fault], withStatus(pastFindings(revises), "blocking")).length > 0
+  );
 }
 
 /** The samples that followed the first examination, in their order. */
@@ -154,14 +173,17 @@ function applyAnswer({ patch, findings }: ExaminedPatch, answer: Answer): Examin
 }
 
 /** A spoiled voter is replaced. A spoiled corrector has used its seat, but answered no fault. */
-function countSeat({ role, answer, before }: Turn): Partial<Poll> {
+function countSeat(turn: Turn): Partial<Poll> {
+  const { role, answer, before } = turn;
   const isSpoiled = answer.kind === "spoiled";
-  if (role !== "vote") {
-    const answered = isSpoiled ? [] : withStatus(before.findings, "blocking");
-    return { assigned: [...before.assigned, answered] };
-  }
+  if (role !== "vote")
+    return { correctors: before.correctors + 1, hasNewFault: isSpoiled || objects(turn) };
   if (isSpoiled) return { failures: [...before.failures, answer.cause] };
-  return { failures: [], searches: before.searches + Number(needsSearch(before)) };
+  return {
+    failures: [],
+    searches: before.searches + Number(needsSearch(before)),
+    hasNewFault: before.hasNewFault || objects(turn),
+  };
 }
 
 /** An ordinary fault starts the count again. A rare one does not, and a corrector has no vote. */
@@ -181,27 +203,31 @@ function countApproval(turn: Turn, rules: VoteRules): Partial<Poll> {
 /** Nobody has the last word on their own work. */
 function countChange(turn: Turn): Partial<Poll> {
   const { role, answer, model, before } = turn;
-  const unseen = role === "vote" ? null : before.unchecked;
-  if (answer.kind === "code" && answer.examination?.isCorrected)
-    return { unchecked: unseen ?? before.patch, corrector: model, votes: 0 };
-  return {
-    unchecked: unseen ?? (acceptsFault(turn) ? before.patch : null),
-    votes: before.votes + Number(role === "vote"),
-  };
+  const isEdited = answer.kind === "code" && answer.examination?.isCorrected === true;
+  const count = isEdited
+    ? { changedBy: model, votes: 0 }
+    : { votes: before.votes + Number(role === "vote") };
+  // A corrector checks nothing, so what was unseen before it stays so.
+  if (role !== "vote" && !before.isChecked) return count;
+  return isEdited || acceptsFault(turn)
+    ? { ...count, earlier: before.patch, isChecked: false }
+    : { ...count, isChecked: true };
 }
 
-/** Whether the agent leaves an ordinary fault that did not block before. */
-const objects = ({ before, after }: Turn): boolean =>
-  withoutClaims(withStatus(after.findings, "blocking"), withStatus(before.findings, "blocking"))
-    .length > 0;
+const blockingOf = ({ findings }: ExaminedPatch) => withStatus(findings, "blocking");
+
+/** Whether the agent votes against the patch, or leaves a fault that did not block before. */
+const objects = ({ answer, before, after }: Turn): boolean =>
+  answer.kind === "vote"
+    ? answer.objections.length > 0
+    : withoutClaims(blockingOf(after), blockingOf(before)).length > 0;
 
 /** Whether the agent excuses or withdraws a blocking fault, or calls a new change unavoidable. */
 function acceptsFault({ before, after }: Turn): boolean {
-  const blocking = ({ findings }: ExaminedPatch) => withStatus(findings, "blocking");
   const surprises = ({ patch }: ExaminedPatch) => patch.examination?.surprises ?? [];
   return (
     withStatus(after.findings, "excused").length > 0 ||
-    withoutClaims(blocking(before), blocking(after)).length > 0 ||
+    withoutClaims(blockingOf(before), blockingOf(after)).length > 0 ||
     withoutClaims(surprises(after), surprises(before)).length > 0
   );
 }
@@ -216,8 +242,8 @@ const needsSearch = ({ approvals, lead, searches, searchesMax }: Poll): boolean 
  * approvals change nothing, so only unseen work is still checked.
  */
 export function votersLacking(poll: Poll): number {
-  const isHeld = withStatus(poll.findings, "blocking").length > 0 && !needsSearch(poll);
-  return Math.max(isHeld ? 0 : poll.lead - poll.approvals, Number(poll.unchecked !== null));
+  const isHeld = blockingOf(poll).length > 0 && !needsSearch(poll);
+  return Math.max(isHeld ? 0 : poll.lead - poll.approvals, Number(!poll.isChecked));
 }
 
 /** Whether another voter is needed, and `vote.votesMax` leaves room for those that could decide. */
@@ -228,14 +254,14 @@ export function needsVoter(poll: Poll, { rule }: VoteRules): boolean {
 
 const correctorsMax = 2;
 
-/** The task for blocking faults that no corrector has had yet, or null. It opens a new round. */
-export function nextCorrection(election: Election, { patch, findings, assigned }: Poll) {
-  const objections = withStatus(findings, "blocking");
+/** The task of the next corrector, or null if none is needed or left. It opens a new round. */
+export function nextCorrection(election: Election, poll: Poll) {
+  const [{ patch, findings }, objections] = [poll, blockingOf(poll)];
   const last = samplesOfVote(election).at(-1);
   // What a corrector finds goes to a voter first, who may have a quick correction.
   const followsCorrector = last?.role === "examine" && last.answer.kind !== "spoiled";
-  if (followsCorrector || assigned.length >= correctorsMax) return null;
-  if (withoutClaims(objections, assigned.flat()).length === 0) return null;
+  if (!poll.hasNewFault || objections.length === 0) return null;
+  if (followsCorrector || poll.correctors >= correctorsMax) return null;
   return {
     role: "examine",
     purpose: "correct",
@@ -244,16 +270,18 @@ export function nextCorrection(election: Election, { patch, findings, assigned }
     versions: [patch],
     suites: [],
     objections,
-    findings: withStatus(findings, "corrected"),
+    findings,
     setup: latestSetup(election),
   } satisfies Partial<TaskOf<"examine">>;
 }
 
 /** The task of the voter after the last. */
 export function nextVote(election: Election, poll: Poll, { revises }: VoteRules) {
-  const { patch, corrector, unchecked: before, findings } = poll;
+  const { patch, changedBy: corrector, earlier, findings } = poll;
   const samples = samplesOfVote(election);
   const onlyChecks = !needsSearch(poll) || (revises !== undefined && keepsApproval(revises, patch));
+  // Where the settings ask for more approvals, several voters check the same correction.
+  const before = onlyChecks || !poll.isChecked ? earlier : null;
   // The first search of a large patch usually corrects something.
   const willFindLittle = onlyChecks || poll.searches > 0 || patch.lines <= smallFixLinesMax;
   return {

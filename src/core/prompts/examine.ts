@@ -23,6 +23,7 @@ export const buildSection = (build: string | null | undefined): Section => [
 export const examinationTexts = {
   terms: prompts("terms"),
   decisions: prompts("decisions", { decisionsMax }),
+  noTasks: prompts("noTasks"),
   nextVote: prompts("nextVote"),
   unprobed: prompts("unprobed"),
   unpinned: (paths: readonly string[]) => prompts("unpinned", { paths: paths.join(", ") }),

@@ -172,8 +172,8 @@ checkForm: |-
   Add a line `rare: why` if no real user would meet it within a year; it is then only listed.
 
 settleFindings: >-
-  A finding that you correct needs no line. A blocking one stays a fault until then, unless you list
-  `call: F1` as a decision or a surprise. Judge each doubted one: list `call: F1` as a fault or an old bug, or
+  A blocking finding that you correct needs no line. It stays a fault until then, unless you list
+  `call: F1` as a decision or a surprise. Judge each doubted one: list `call: F1` as a fault, corrected or not, or as an old bug, or
   write `lifted: F1 and why that result is right`. Also lift one that repeats another, and one without a useful call
   that you have corrected. Leave a rare or excused one alone, unless users would meet it: then it is a fault.
 
@@ -238,6 +238,10 @@ unsettled: |-
 undone: |-
   You undo earlier corrections. If the issue allows both results, list each as a decision:
   {{rows}}
+
+noTasks: >-
+  You have answered without writing down the users' tasks, so you had not seen the patch and its
+  findings, which are above. Do the tasks now, if you have not. Then answer again; your edits stay.
 
 nextVote: >-
   Send your whole vote again, with calls that show the faults, or approve.

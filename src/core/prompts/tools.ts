@@ -17,7 +17,7 @@ const tools = {
   try: { parameter: "recipe", description: "Installs and runs the tests by a recipe in YAML." },
   probe: { parameter: "script", description: "Runs a script on every version and compares them." },
   mark: { parameter: "lines", description: "Notes wrong or doubtful results, one a line." },
-  tasks: { parameter: "lines", description: "Notes what users will do, and shows the patch." },
+  tasks: { parameter: "lines", description: "Takes what users will do, and shows the patch." },
   take: { parameter: "letter", description: "Switches your workspace to that version." },
   reuse: { parameter: "paths", description: "Applies your draft's changes of these files." },
   answer: { parameter: "answer", description: "Hands in your answer." },

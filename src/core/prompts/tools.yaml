@@ -36,7 +36,7 @@ mark: >-
   out and name the input.
 
 tasks: >-
-  tasks notes the users' tasks, one a line, and then shows you the patch and what others found in it.
+  tasks takes the users' tasks, one a line, and then shows you the patch and what others found in it.
   As text, write a line TASKS and the tasks.
 
 take: >-

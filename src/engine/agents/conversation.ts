@@ -465,7 +465,10 @@ async function useTool(use: ToolUse, talk: Conversation, charsMax: number) {
     return { text: problem ?? "Applied.", hasFailed: problem !== null };
   }
   const own = "text" in use && assignment.tools?.[use.kind];
-  if (own) return own(use.text);
+  if (own) {
+    const { text, hasFailed } = await own(use.text);
+    return { text: clipText(text, charsMax), hasFailed };
+  }
   if (use.kind === "requests") {
     context.onStep?.("reads");
     const files = workspace ? draft.tree() : (assignment.tree?.() ?? context.about.tree);

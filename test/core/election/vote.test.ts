@@ -105,6 +105,13 @@ describe("a voter's correction", () => {
     expect(winner({ ...voting([]), rules: raised })).toMatchObject({ votes });
   });
 
+  it("is shown to each voter who checks it, where the settings ask for several", () => {
+    const voters = [() => approves, () => approves, ordinary];
+    const world = { ...voting(voters), rules: { rule: { ...rules.rule, lead: 3 } } };
+    const checks = play(world).asked("vote").slice(4);
+    expect(checks.map(({ history }) => history?.before?.key)).toEqual(["new", "new"]);
+  });
+
   it("gets two searches, and a third after a fault, if its examination was not deep", () => {
     expect(votesIn({ ...voting([]), found: {} })).toBe("SS");
     expect(votesIn({ ...voting([() => approves, ordinary]), found: {} })).toBe("SSS");
@@ -251,6 +258,16 @@ describe("an ordinary fault that a searcher leaves", () => {
       "vote,check,examine,vote",
     );
     expect(end).toMatchObject({ won: { key: "new++", flags: [] } });
+  });
+
+  it("goes to the second corrector if a voter refuses what the first made of it", () => {
+    const { steps, end } = stepsWith([() => odd, () => odd], ordinary);
+    expect(steps.map(({ role }) => role).join()).toBe("vote,examine,vote,examine,vote");
+    expect(end).toMatchObject({ won: { key: "new++", flags: [] } });
+  });
+
+  it("is no approval when a voter repeats it", () => {
+    expect(winner(voting([() => odd, () => odd]))).toMatchObject({ votes: 0, flags: ["unmet"] });
   });
 
   it("holds the gate if two correctors fail", () => {

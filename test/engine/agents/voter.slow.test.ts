@@ -235,14 +235,32 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
 describe.skipIf(!isolates)("the voter of more than a small fix", () => {
   const rare = { says: "Huge numbers lose digits.", quote: "", call: null };
   const large = votingOn({ ...task.patch, lines: 41 }, { remote: [rare] });
+  const tasks = "TASKS\nRound a price.";
   const done = `setup: ${setup}\ntask: A price is rounded.\ncall: round(-2.5)\ntask: So is a sum.`;
 
   it("sees the patch and its findings only after it has written down its tasks", async () => {
-    const { seen, told } = await ask(place, large, "TASKS\nRound a price.", "ANSWER\napprove");
+    const { seen, told } = await ask(place, large, tasks, "ANSWER\napprove");
     for (const text of [ceil, rare.says]) {
       expect(seen[0]).not.toContain(text);
       expect(told[0]).toContain(text);
     }
+  });
+
+  it("is shown them and sent back once, if it answers without tasks", async () => {
+    const { told, answer } = await ask(place, large, "ANSWER\napprove");
+    expect([told, answer]).toMatchObject([[expect.stringContaining(rare.says)], approves]);
+  });
+
+  it("does not approve by listing tasks", async () => {
+    const { answer } = await ask(place, large, tasks, "ANSWER\ntask: It crashes.\napprove: no");
+    expect(answer).toMatchObject({ kind: "spoiled" });
+  });
+
+  it("leaves an ordinary fault without a quote if its correction fails the tests", async () => {
+    const reply = objecting(`call: round(-2.5)\nshould: -3\n${swap("-3", ceil)}`);
+    expect((await ask(place, large, tasks, reply, asItIs)).answer).toMatchObject({
+      objections: [{ call: { result: "-2" }, quote: "" }],
+    });
   });
 
   it("sees the patch at once where it cannot run the program", async () => {
@@ -251,16 +269,16 @@ describe.skipIf(!isolates)("the voter of more than a small fix", () => {
 
   it("has its tasks recorded, and is not sent back after a correction", async () => {
     const reply = `ANSWER\n${done}\nfault: Halves go up.\n${halves}\n${correction}`;
-    expect(await ask(place, large, reply)).toMatchObject({
-      told: [],
+    expect(await ask(place, large, tasks, reply)).toMatchObject({
+      told: { length: 1 },
       answer: { examination: { tasks: [{ call: { result: "-3" } }, { call: null }] } },
     });
   });
 
   it("is told the tasks of an earlier voter, and drops one that its edit outdates", async () => {
-    const { answer: first } = await ask(place, large, `ANSWER\napprove\n${done}`);
+    const { answer: first } = await ask(place, large, tasks, `ANSWER\napprove\n${done}`);
     assert(first.kind === "code", "a vote with tasks is an examination");
-    const { seen, answer } = await ask(place, votingOn({ ...first, lines: 41 }), correction);
+    const { seen, answer } = await ask(place, votingOn({ ...first, lines: 41 }), tasks, correction);
     expect(seen[0]).toContain("A price is rounded.");
     expect(answer).toMatchObject({ examination: { tasks: [{ says: "So is a sum." }] } });
   });

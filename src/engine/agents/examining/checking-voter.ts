@@ -1,6 +1,6 @@
 // A voter who changes nothing: it approves, or objects with a call that Quorum can reproduce.
 // Such a voter checks the last correction of a patch, and so do all voters of `quorum check`.
-import type { TaskOf } from "../../../core/election/election.ts";
+import type { Review, TaskOf } from "../../../core/election/election.ts";
 import type { Claim, Decision, Objection, Vote } from "../../../core/election/examination.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { examinationTexts, readClaims, type WrittenClaims } from "../../../core/prompts/examine.ts";
@@ -25,7 +25,8 @@ export const refuseEmptyVote = () =>
 
 interface Voting extends Pick<ExaminedWork, "tree" | "demands"> {
   readonly prober: Prober;
-  /** The findings that the voter can name by their numbers. */
+  /** Both are absent in `quorum check`. The voter can name these findings by their numbers. */
+  readonly task?: Review;
   readonly numbered?: readonly Claim[];
 }
 
@@ -48,7 +49,7 @@ export function openCheckingVoter(
     async check({ body, mode }) {
       const written = readClaims(body);
       const objects = written.claims.some(({ kind }) => kind === "fault");
-      // After an objection, "as it is" insists on it.
+      // After an objection, "as it is" is no approval.
       if (!objects && !approval.test(written.rest) && (mode !== "as it is" || told.isTold))
         return refuseEmptyVote();
       const { vote, problems } = await confirmVote(written, code, voting, told.isTold);

@@ -1,5 +1,5 @@
-// Gives each fault that an agent names, or was given, its status. Only the results of the calls
-// decide whether a fault is corrected, whatever the agent has called it.
+// Gives each fault that an agent names, or was given, its status. An agent's word never makes a
+// fault corrected: where a call can run, its result must have changed.
 import { stopsWorking, succeeds } from "../../../core/comparison/given-probe.ts";
 import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import {
@@ -49,6 +49,8 @@ export interface Correction {
 interface Probing
   extends Pick<ExaminedWork, "tree" | "brief">, Partial<Pick<Correction, "usesNewOption">> {
   readonly prober: Prober;
+  /** Absent in `quorum check`. */
+  readonly task?: Review;
 }
 
 type Confirming = Probing & Pick<ExaminedWork, "syntax"> & Correction & { readonly task: Review };
@@ -148,11 +150,9 @@ async function judgeLeftFault(
   isRare: boolean,
   confirming: Confirming,
 ): Promise<Verdict> {
-  const { task, prober } = confirming;
+  const { prober } = confirming;
   const { objection, problem } = await confirmObjection(claim, claim.should, confirming);
-  // No words of an issue forbid every bug. In a large patch, a judge can overrule such a claim.
-  const holds = problem === null || (problem === unquoted && !isSmallFix(task));
-  if (holds && (!isRare || objection.isRegression))
+  if (problem === null && (!isRare || objection.isRegression))
     return { finding: { ...objection, status: "blocking" } };
   if (isRare && isShown(claim, prober)) return { finding: { ...bareClaim(claim), status: "rare" } };
   if (claim.kind === "remote") return {};
@@ -179,13 +179,14 @@ async function judgeBlockingFault(fault: Objection, confirming: Confirming): Pro
   return { finding: { ...fault, call, status: "blocking" } };
 }
 
-/** A rare fault, a doubt or an old bug may be withdrawn, or corrected without a word. */
+/** An edit may correct a rare fault, a doubt or an old bug in passing, or make it crash. */
 async function judgeListedFinding(listed: Claim, confirming: Confirming): Promise<Verdict> {
   const { prober, after, isCorrected, lifted } = confirming;
   if (lifted.includes(claimKey(listed))) return { withdrawn: bareClaim(listed) };
   if (!listed.call || !isCorrected) return {};
   const call = await prober.run(listed.call, after);
-  if (stopsWorking(listed.call.result, call.result)) return {};
+  if (stopsWorking(listed.call.result, call.result))
+    return { finding: asDoubt({ ...listed, call }) };
   const corrected = await asCorrected({ ...listed, call }, confirming);
   return corrected ? { finding: { ...corrected, isRare: true } } : {};
 }
@@ -321,20 +322,23 @@ export async function confirmObjection(
   isTold = false,
 ) {
   const { call, quote } = claim;
-  const before = call && (await probing.prober.run(call, probing.tree));
-  const today = before?.result ?? notReached;
+  const onBase = call && (await probing.prober.run(call, probing.tree));
+  const today = onBase?.result ?? notReached;
   const should = /(?:^|, |\()(?:(?:the )?same )?as (?:today|before)\)?\.?$/iu.test(wanted)
     ? today
     : wanted;
   const changes =
-    before !== null &&
-    hasResult(before) &&
+    onBase !== null &&
+    hasResult(onBase) &&
     today !== call?.result &&
-    !probing.usesNewOption?.(before);
+    !probing.usesNewOption?.(onBase);
   const isRegression =
     changes && (should === today || isAsStated(today, should) || (succeeds(today) && quote === ""));
   const objection = { ...bareClaim(claim), should, isRegression };
-  return { objection, problem: whyUnreproduced(objection, today, probing.prober, isTold) };
+  const problem = whyUnreproduced(objection, today, probing.prober, isTold);
+  // No words of an issue forbid every bug. In a large patch, a judge can overrule such a claim.
+  const needsQuote = !probing.task || isSmallFix(probing.task);
+  return { objection, problem: problem === unquoted && !needsQuote ? null : problem };
 }
 
 /** Types and nesting count, unlike in the brief's examples. An error may lack its message. */

@@ -16,6 +16,7 @@ import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import {
   angleOf,
   askCheck,
+  examinationTexts,
   findingSections,
   readClaims,
   usesProgram,
@@ -28,6 +29,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import type { AgentAssignment } from "../assignment.ts";
+import type { ToolResult } from "../conversation.ts";
 import { approval, confirmVote, openCheckingVoter, refuseEmptyVote } from "./checking-voter.ts";
 import type { Reviewing } from "./confirm-claims.ts";
 import { aboutVersions } from "./examiner.ts";
@@ -73,8 +75,9 @@ export async function openVoter(
   const reviewing = { ...work, task: review, prober };
   const known = [...voterSections(task, reviewing, terms.revision), ...findingSections(review)];
   if (task.onlyChecks) {
+    const isEdited = !!history?.before && history.before.key !== patch.key;
     // With a shell, a voter can read the code around a correction.
-    const isCorrectionEnough = terms.revision ?? (work.hasShell && history?.before);
+    const isCorrectionEnough = terms.revision ?? (work.hasShell && isEdited);
     const sections = [...work.sections(isCorrectionEnough ? [] : [patch]), ...known];
     const asked = askCheck(sections, review, prober.harness);
     return openCheckingVoter(task, asked, { ...reviewing, numbered: numberedFindings(review) });
@@ -97,8 +100,29 @@ export async function openVoter(
     ...work.sections([]),
     ["tasks that an earlier voter has done; choose others", done],
   ]);
-  const tools = { ...opened.tools, tasks: () => ({ text, hasFailed: false }) };
-  return asVoter({ ...opened, tools }, task, reviewing);
+  return withTasksFirst(asVoter(opened, task, reviewing), text);
+}
+
+/** @param withheld shown once the voter has written down its tasks, or has answered without any. */
+function withTasksFirst(voter: AgentAssignment, withheld: string): AgentAssignment {
+  const patch = { isShown: false };
+  function tasks(lines: string): ToolResult {
+    if (lines.trim() === "") return { text: "Write one task a line.", hasFailed: true };
+    patch.isShown = true;
+    return { text: withheld, hasFailed: false };
+  }
+  return {
+    ...voter,
+    tools: { ...voter.tools, tasks },
+    memory: { ...voter.memory, patch },
+    async check(reply) {
+      const checked = await voter.check(reply);
+      if (patch.isShown || checked.malformed) return checked;
+      patch.isShown = true;
+      const problem = [checked.feedback?.problem ?? [], withheld].flat().join("\n\n");
+      return { ...checked, feedback: { problem, next: examinationTexts.noTasks } };
+    },
+  };
 }
 
 /** @param opened the assignment of an examiner with the voter's review. */
@@ -119,8 +143,11 @@ function asVoter(
       const approves = approval.test(head);
       const hasEdits = head !== rest || (opened.draft?.edits().length ?? 0) > 0;
       let isBare = false;
-      if (!voting.hasAnswered && !hasEdits && claims.length === 0) {
-        if (!approves && reply.mode !== "as it is") return refuseEmptyVote();
+      const isFirstWord = !voting.hasAnswered && !hasEdits;
+      const hasFindings = claims.some(({ kind }) => kind !== "task");
+      if (isFirstWord && !hasFindings && !approves && reply.mode !== "as it is")
+        return refuseEmptyVote();
+      if (isFirstWord && claims.length === 0) {
         const vote = { kind: "vote", objections: [], remote: [] } as const;
         const { marks = [] } = handoverOf(opened.finish?.(vote) ?? vote) ?? {};
         const hasDoubts = marks.length + withStatus(numbered, "doubted").length > 0;
@@ -144,8 +171,13 @@ function asVoter(
       voting.hasPatch ||= answer.kind === "code";
       if (voting.hasPatch || checked.malformed || !voting.written) return checked;
       // If its correction never passes the try, its faults go to a corrector.
-      const { vote } = await confirmVote(voting.written, code, { ...reviewing, numbered });
-      return readVote(vote).length > 0 ? { ...checked, answer: vote } : checked;
+      const { vote, problems } = await confirmVote(voting.written, code, {
+        ...reviewing,
+        numbered,
+      });
+      // A claim that could not be confirmed must not end in an approval.
+      const stands = vote.objections.length > 0 || (readVote(vote)[0] && problems.length === 0);
+      return stands ? { ...checked, answer: vote } : checked;
     },
   };
 }
