@@ -60,6 +60,8 @@ export interface Fault extends Claim {
  */
 export interface Surprise extends Claim {
   readonly before: string;
+  /** No real caller relies on today's result, so only the full evidence lists it. */
+  readonly isRare?: true;
   /** Its call works only since an earlier issue of the same backlog. */
   readonly isWithinBacklog?: true;
 }

@@ -70,7 +70,7 @@ smallFix: This fix is small, so do all that you can in one reply, with short out
 markAll: >-
   Before you answer, think of what you would tell a colleague who takes over: each result that was wrong
   or odd, each that you have excused, and each suspicion from reading that you have not run. Run those
-  suspicions. Mark all that stays wrong or doubtful, however small. No mark is held against you.
+  suspicions. Mark all that stays wrong or doubtful, however small, unless your answer lists it or its cause. No mark is held against you.
 
 searchByReading: >-
   Then follow untidy input, as real users have it, through the patch and the code around it.

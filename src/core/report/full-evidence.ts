@@ -35,7 +35,7 @@ import { reviewTable } from "./unit-table.ts";
 export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string {
   const scope = isSingle(run) ? undefined : unit;
   const only = isSingle(run) ? 0 : unit;
-  const { surprises, tasks, faults, rare, old, minor } = examinedIn(run, scope);
+  const { surprises, rareSurprises, tasks, faults, rare, old, minor } = examinedIn(run, scope);
   const share = bytesMax / 8;
   const limits = limitationsIn(run, scope).map((text) => sentence(text, 400));
   const causeList = (all: readonly Claim[]) => {
@@ -54,7 +54,10 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
     ["Limits", [bulletList(limits, share)]],
     [
       "What changes for callers",
-      [claimList(surprises, share), ...changesMarkdown(overviewOf(run, scope), share)],
+      [
+        claimList([...surprises, ...rareSurprises], share),
+        ...changesMarkdown(overviewOf(run, scope), share),
+      ],
     ],
     ["What was tried as a user", [claimList(tasks, share)]],
     ["Faults found and corrected", [claimList(faults, share)]],

@@ -38,6 +38,7 @@ export function examinedIn(run: Run, i?: number) {
   return {
     decisions: listedDecisions(run, i),
     surprises: surprisesIn(run, i),
+    rareSurprises: all.flatMap((one) => one.surprises ?? []).filter(({ isRare }) => isRare),
     tasks: tasksIn(run, i),
     faults: withStatus(findings, "corrected"),
     rare: withStatus(findings, "rare", "doubted").map((one) =>
@@ -56,7 +57,7 @@ export function surprisesIn(run: Run, i?: number): readonly Surprise[] {
   return run.units
     .filter(({ omission }, j) => j === (i ?? j) && !omission)
     .flatMap((state) => winnerOf(state)?.examined?.surprises ?? state.child?.view?.surprises ?? [])
-    .filter((one) => !(run.started.backlog && one.isWithinBacklog))
+    .filter((one) => !one.isRare && !(run.started.backlog && one.isWithinBacklog))
     .filter((one) => !undoing.some((row) => isAbout(one, row) && row.after === one.before));
 }
 
@@ -80,11 +81,12 @@ export function unfoldedWordsMax(run: Run, i?: number): number {
 
 /** The calls whose results change, sorted by what that means for today's callers. */
 function sortChangedCalls(run: Run, i?: number) {
-  const [view, { surprises, tasks, faults, rare }] = [overviewOf(run, i), examinedIn(run, i)];
+  const view = overviewOf(run, i);
+  const { surprises, rareSurprises, tasks, faults, rare } = examinedIn(run, i);
   const rows = (view?.changed ?? [])
     // A backlog's own calls are those that answers have changed, and its decisions say that.
     .filter(({ kind }) => !run.started.backlog || kind === "also")
-    .filter((row) => ![...surprises, ...withStatus(rare, "rare")].some((one) => isAbout(one, row)));
+    .filter((row) => ![...surprises, ...rareSurprises].some((one) => isAbout(one, row)));
   const { risky = [], asked = [] } = Object.groupBy(rows, ({ kind, today, after }) =>
     isWorkingResult(today) &&
     (stopsWorking(today, after) || (kind === "also" && !reportsError(today)))

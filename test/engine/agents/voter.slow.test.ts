@@ -133,14 +133,14 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
   });
 
   it.each([
-    ["", { surprises: [{ before: "5" }], remote: [] }],
-    ["rare: Nobody rounds five.", { remote: [{ says: "Five is seven." }] }],
+    ["", { before: "5" }],
+    ["rare: Nobody rounds five.", { before: "5", isRare: true }],
   ])("can list a regression again as a change that is demanded, with %j", async (line, found) => {
     const surprise = `ANSWER\nsurprise: Five is seven.\ncall: round(5)\n${quote}\n${line}`;
     const first = objecting("call: round(5)\nshould: 5");
-    const { answer } = await ask(place, votingOn(seven), first, surprise);
-    expect(answer).toMatchObject({ examination: { dismissed: [], ...found } });
-    expect(answer.kind === "code" && "surprises" in (answer.examination ?? {})).toBe(line === "");
+    expect((await ask(place, votingOn(seven), first, surprise)).answer).toMatchObject({
+      examination: { dismissed: [], remote: [], surprises: [found] },
+    });
   });
 
   it("corrects a rare fault without naming it", async () => {

@@ -78,3 +78,17 @@ it("shows the most typical task unless the editor has, and all tasks in the full
   expect(bodyOf(described(run, "Bills have tags [F1]."))).not.toContain("Example");
   expect(fullEvidence(run)).toMatch(/Tag a bill[^]*Remove a tag/u);
 });
+
+it("leaves a change that no real caller notices to the full evidence", () => {
+  const surprise = {
+    ...fault("An empty name is refused.", 'tag("")', "throws Error"),
+    before: "1",
+  };
+  const refused = { ...row('tag("")'), after: "throws Error" };
+  const [ordinary, rare] = [surprise, { ...surprise, isRare: true } as const].map((one) =>
+    withFindings({ surprises: [one] }, [refused]),
+  ) as [Run, Run];
+  expect(bodyOf(ordinary)).toContain(surprise.says);
+  expect(bodyOf(rare)).not.toMatch(/An empty name|tag\(""\)/u);
+  expect(fullEvidence(rare)).toContain(surprise.says);
+});

@@ -114,7 +114,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   marks.keep(left);
   const listed = [...found.findings, ...of("decision"), ...of("surprise")];
   const findings = [...found.findings, ...(await marks.leftIn(confirming.after, listed))];
-  const accepted = withoutClaims(of("surprise"), withStatus(left, "blocking", "rare"));
+  const accepted = withoutClaims(of("surprise"), withStatus(left, "blocking"));
   const { surprises, outdated } = await confirmSurprises(accepted, confirming);
   // The next voters see what the calls of all faults give now.
   const called = [
@@ -241,13 +241,14 @@ const listClaims = (heading: string, some: readonly Claim[]): readonly string[] 
  * A surprise holds if its call gives another result today. Earlier ones run again: where the result
  * has changed since, the sentence is `outdated`, and only the comparison reports the call.
  */
-async function confirmSurprises(claimed: readonly Claim[], confirming: Confirming) {
+async function confirmSurprises(claimed: readonly RunClaim[], confirming: Confirming) {
   const { prober, tree, after, lifted } = confirming;
   const [surprises, outdated]: [Surprise[], Claim[]] = [[], []];
   for (const claim of claimed) {
     const before = claim.call ? (await prober.run(claim.call, tree, false)).result : "";
     const holds = !claim.call || (!isSlip(before) && !matchesSteady(before, claim.call.result));
-    if (holds) surprises.push({ ...bareClaim(claim), before });
+    const { isRare } = claim;
+    if (holds) surprises.push({ ...bareClaim(claim), before, ...(isRare && { isRare }) });
   }
   for (const known of earlierOf(confirming)?.surprises ?? []) {
     if (lifted.includes(known.says)) continue;

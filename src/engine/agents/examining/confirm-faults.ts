@@ -102,7 +102,6 @@ export async function confirmFaults(
     ...regressions.map((one) => ({ ...one, status: "blocking" }) as const),
     ...allOf("finding", ofEarlier),
     ...ofNotes,
-    ...rareChanges(claims, confirming),
   ];
   const rarity = keepsCode(confirming) && ({ isRare: true } as const);
   // A call that several claims are about gets the first of these statuses.
@@ -202,12 +201,6 @@ async function judgeNote(claim: RunClaim, { task, prober, tree }: Confirming): P
     (today === null || matchesSteady(today, claim.call?.result));
   return isOld ? { ...bareClaim(claim), status: "old" } : asDoubt(claim);
 }
-
-/** A change that the issue demands, and that no real caller would notice, needs no warning. */
-const rareChanges = (claims: readonly RunClaim[], { prober }: Confirming): readonly Finding[] =>
-  claims
-    .filter((one) => one.kind === "surprise" && one.isRare && one.quote && isShown(one, prober))
-    .map((one) => ({ ...bareClaim(one), status: "rare" }));
 
 /** A fault is corrected if its call gives another result than before. */
 async function asCorrected(claim: Claim, { prober, before, isCorrected }: Confirming) {

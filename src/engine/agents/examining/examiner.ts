@@ -213,7 +213,7 @@ export function aboutVersions(
     ...about,
     [
       isVote(task)
-        ? "changes for today's callers that are called unavoidable; try to avoid each"
+        ? "changes for today's callers that are called unavoidable; try to avoid those that matter"
         : "surprises that are listed already",
       knownSurprises(examining).map(claimLine).join("\n"),
     ],
