@@ -12,7 +12,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import { awaitedPackages } from "../../src/features/new-packages/run.ts";
 import { syntax } from "../core/context/repository.ts";
 import { treeOf } from "../core/patch/trees.ts";
-import { wanted } from "../core/run/answers.ts";
+import { claim, fault, wanted } from "../core/run/answers.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { caching } from "../engine/caching.ts";
 import { diamond, eventful } from "../engine/eventful.ts";
@@ -137,6 +137,25 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play(60 * minute);
     return one;
   },
+  "tasks-of-a-voter": () =>
+    played({
+      agents: (given) => ({
+        ...given,
+        async sample(...question) {
+          const answer = await given.sample(...question);
+          const { task } = question[0];
+          if (task.role !== "vote" || !task.patch.examination) return answer;
+          const tasks = [claim("A word is said.", "say()", "right")];
+          const surprises = [{ ...fault("No word is refused.", "say(0)"), isRare: true } as const];
+          const found = { isCorrected: false, faults: [], tasks, surprises };
+          return {
+            ...task.patch,
+            kind: "code",
+            examination: { ...task.patch.examination, ...found },
+          };
+        },
+      }),
+    }),
   "own-tests": () =>
     played({
       plan: diamond,
