@@ -216,27 +216,28 @@ export function reviewNotes(
 
 const asidesMax = 3;
 
-/** Only the few that the editor has kept. The patch's own faults are at least counted. */
+/** Only the few that the editor has kept. The patch's own faults are counted if they are more. */
 function asideBlocks(
   { rare, old }: Record<"rare" | "old", readonly Claim[]>,
   description: Text | undefined,
   medium: Medium,
 ) {
   const { told = [], kept } = description ?? {};
-  const list = (all: readonly Claim[]) => {
+  const list = (all: readonly Claim[], showsFew = false) => {
     const causes = groupByCause(all, description).filter(({ keys }) =>
       keys.every((key) => !told.includes(key)),
     );
+    const showsAll = !kept || (showsFew && causes.length <= asidesMax);
     const items = causes
-      .filter(({ keys }) => kept?.some((key) => keys.includes(key)) ?? true)
+      .filter(({ keys }) => showsAll || kept.some((key) => keys.includes(key)))
       .flatMap(({ claims: [first] }) => (first ? sentenceIn(medium, first.says) : []))
       .slice(0, asidesMax);
     const left = causes.length - items.length;
-    const more = `The full evidence lists ${items[0] ? `${left} more` : left > 1 ? "them" : "it"}.`;
+    const more = `The full evidence lists ${items[0] ? `${left} more` : "them"}.`;
     const body = [bulletList(items), left > 0 ? more : ""].join("\n\n").trim();
     return { count: causes.length, shown: items.length, body };
   };
-  const [own, base] = [list(rare), list(old)];
+  const [own, base] = [list(rare, true), list(old)];
   return [
     own.count > 0 && medium.folded(`${many(own.count, "rare fault")} not corrected`, own.body),
     base.shown > 0 && medium.folded(`${many(base.shown, "bug")} that the base has too`, base.body),

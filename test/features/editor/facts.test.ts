@@ -54,6 +54,11 @@ it("counts the patch's own rare faults, even if the editor keeps none", () => {
   expect([body.includes("12 rare faults not corrected"), bugsIn(body)]).toEqual([true, []]);
 });
 
+it("names a few rare faults, because a fold that only counts them says nothing", () => {
+  const run = withFindings({ remote: bugs.slice(0, 2) });
+  expect(bugsIn(bodyOf(described(run, "It is new.\nkeep: none")))).toEqual(["Bug 1", "Bug 2"]);
+});
+
 const row = (input: string) => ({ input, today: "1", after: "2", kind: "asked", why: "" }) as const;
 const comma = { ...fault("A comma split a tag.", 'tag("a,b")', "2"), isRare: true } as const;
 const tasks = [claim("Tag a bill.", 'tag("food")', "1"), claim("Remove a tag.", "untag()")];
