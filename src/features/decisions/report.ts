@@ -102,7 +102,7 @@ const isGathered = ({ started }: Run, i?: number): boolean =>
 function howToOverrule(run: Run, i: number | undefined, hasBoxes: boolean): string {
   if (isGathered(run, i)) return "You can overrule these in the final pull request.";
   const command = `\`/quorum choose ${exampleAnswer(listedDecisions(run, i))}\``;
-  return `To overrule one, ${hasBoxes ? tickHint : ""}comment ${command}.`;
+  return `The issue leaves these open. If you disagree, ${hasBoxes ? tickHint : ""}comment ${command}.`;
 }
 
 /**
@@ -149,7 +149,6 @@ export function decisionsSection(
       ];
     });
     const blocks = [
-      ...(isOnGitHub ? ["The issue leaves these open. They need no answer if you agree."] : []),
       ...lists,
       ...(unlisted > 0 ? [`The list leaves out the ${unlisted} least doubtful.`] : []),
       ...(isOnGitHub ? [howToOverrule(run, i, hasBoxes)] : []),

@@ -26,12 +26,10 @@ it("shows decisions, and folds rare faults behind their count", () => {
 
     ### Decisions
 
-    The issue leaves these open. They need no answer if you agree.
-
     1. \`1m\` means one minute. \`parse("1m")\` gives \`60000\`.
        - **1b:** one month.
 
-    To overrule one, comment \`/quorum choose 1b\`.
+    The issue leaves these open. If you disagree, comment \`/quorum choose 1b\`.
 
     ### Tests
 
