@@ -138,7 +138,7 @@ export function findingSections(review: Review): readonly Section[] {
   const left = findings.filter(({ status }) => status !== "corrected");
   const old = new Set(withStatus(findings, "old").map(({ says }) => says));
   const numbered = numberedFindings(review).map((one, i) => {
-    const text = one.status === "rare" ? shortClaimText(one) : claimsText([one]);
+    const text = "should" in one ? claimsText([one]) : shortClaimText(one);
     return `F${i + 1}, ${one.status}: ${text}`;
   });
   const open: readonly Section[] = beginsRevision(review)
@@ -156,9 +156,9 @@ export function findingSections(review: Review): readonly Section[] {
   ];
 }
 
-/** For a finding that needs no work, so that its setup can be left out. */
+/** For a finding that does not block. Its call runs by its number, so the setup is left out. */
 const shortClaimText = ({ says, call }: Claim): string =>
-  clipText(call ? `${says} Now ${call.input} gives ${call.result}` : says, 400);
+  call ? `${says} Now ${clipText(call.input, 240)} gives ${clipText(call.result, 160)}` : says;
 
 const claimsText = (claims: readonly Claim[]): string =>
   claims.map((one) => clipText(objectionText(one), 1500)).join("\n\n");

@@ -174,8 +174,8 @@ checkForm: |-
 settleFindings: >-
   A blocking finding that you correct needs no line. It stays a fault until then, unless you list
   `call: F1` as a decision or a surprise. Judge each doubted one: list `call: F1` as a fault, corrected or not, or as an old bug, or
-  write `lifted: F1 and why that result is right`. Also lift one that repeats another, and one without a useful call
-  that you have corrected. Leave a rare or excused one alone, unless users would meet it: then it is a fault.
+  write `lifted: F1 and why that result is right`. Also lift one that repeats another. One without a call
+  can be listed only with a call of your own; lift it then, or once you have corrected it. Leave a rare or excused one alone, unless users would meet it: then it is a fault.
 
 revisionForm: >-
   Quorum runs the tests when you answer, so run at most those that you add or repair. If your edit changes
