@@ -156,7 +156,7 @@ export function findingSections(review: Review): readonly Section[] {
   ];
 }
 
-/** For a finding that does not block. Its call runs by its number, so the setup is left out. */
+/** For a finding that does not block. Its call runs by its number, so it needs no setup. */
 const shortClaimText = ({ says, call }: Claim): string =>
   call ? `${says} Now ${clipText(call.input, 240)} gives ${clipText(call.result, 160)}` : says;
 

@@ -102,7 +102,8 @@ const isGathered = ({ started }: Run, i?: number): boolean =>
 function howToOverrule(run: Run, i: number | undefined, hasBoxes: boolean): string {
   if (isGathered(run, i)) return "You can overrule these in the final pull request.";
   const command = `\`/quorum choose ${exampleAnswer(listedDecisions(run, i))}\``;
-  return `The issue leaves these open. If you disagree, ${hasBoxes ? tickHint : ""}comment ${command}.`;
+  const how = `${hasBoxes ? tickHint : ""}comment ${command}`;
+  return `The issue leaves these open. If you disagree, ${how}.`;
 }
 
 /**
