@@ -171,8 +171,11 @@ function examinerAnswer(task: Review, { run, i, unit, trouble, word }: Examining
   const rewrites = purpose === "repair" || purpose === "review";
   // Some failures defeat a corrector, so that solvers have to take over.
   if (purpose === "repair" && word === "wrong") return failedTry;
+  // Like a real corrector, it leaves a person's file alone once it has been told so.
+  const told = run.units[i]?.evidence.join("\n") ?? "";
+  const files = unit.files.filter((path) => !told.includes(`a person changed in ${path} `));
   const rewritten = {
-    ...patchOf(unit.files, trouble === "red in CI" ? "unportable" : word),
+    ...patchOf(files, trouble === "red in CI" ? "unportable" : word),
     flags: trouble === "too large" ? ["large"] : [],
     ...(start?.suite && { suite: testsOf(unit, "right") }),
   };
