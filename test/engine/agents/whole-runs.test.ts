@@ -335,8 +335,9 @@ describe("a solver that has run the tests itself", () => {
     it("leave the tests to the voter's approval", async () => {
       const { place, patch, jobs } = await examined();
       expect([patch.suite?.isPostponed, jobs]).toEqual([true, []]);
-      const { answer, told } = await ask(place, votingOn(patch), "ANSWER\nIt works.\napprove");
-      expect(told).toEqual([]);
+      const replies = ["TASKS\nRound a price.", "ANSWER\nIt works.\napprove"];
+      const { answer, told } = await ask(place, votingOn(patch), ...replies);
+      expect(told).toEqual([expect.stringMatching(/^<results /u)]);
       expect(answer).toMatchObject({
         edits: patch.edits,
         suite: { red: true, cases: [away] },
