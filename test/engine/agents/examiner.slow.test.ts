@@ -387,7 +387,7 @@ describe.skipIf(!isolates)("a surprise for today's callers", () => {
     const reply = answering(named, "call: round(-1.2)");
     const done = await examine(place, examining(patchOf(swap(code))), reply, asItIs);
     expect(done).toMatchObject({
-      told: [containing("quote those words")],
+      told: [containing("list each as a surprise")],
       dismissed: [{ isRegression: true, call: { input: "round(-1.2)" } }],
       remote: [],
     });

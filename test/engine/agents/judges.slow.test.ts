@@ -88,7 +88,7 @@ describe("an examiner", () => {
   });
 });
 
-it("shows a voter what was measured and left, but no earlier agent's verdict", async () => {
+it("shows a voter what was measured and left, but not what its author chose", async () => {
   const claim = { says: "An opinion.", quote: "", call: null };
   const changed = [{ input: "round(7)", today: "7", after: "8", kind: "also", why: "" }] as const;
   const rest = { unchanged: 0, departures: [], differences: 0, worse: [] };
@@ -97,7 +97,7 @@ it("shows a voter what was measured and left, but no earlier agent's verdict", a
   const objections = [{ ...claim, says: "Grave.", should: "", isRegression: true }];
   const known = { objections, remote: [{ ...claim, says: "Slight." }] };
   const [seen] = (await ask(workplace(), votingOn(patch, known))).seen;
-  expect(seen).toMatch(/^<leads.*\nL1: Grave\.\n\nL2: Slight\.\n<\//mu);
+  expect(seen).toMatch(/^<findings.*\nF1, blocking: Grave\.\n\nF2, rare: Slight\.\n<\//mu);
   expect(seen).toMatch(/round\(7\)\n {2}today: 7\n {2}now: 8[^]*round.mjs:77/u);
   expect(seen).not.toContain(claim.says);
 });
