@@ -58,7 +58,7 @@ export const usesProgram = (review: Review): boolean => isVote(review) && !isSma
 function taskOf(review: Review, canProbe: boolean): readonly string[] {
   const { terms, decisions } = examinationTexts;
   if (canProbe && usesProgram(review))
-    return [prompts("standForUsers"), terms, prompts("correctForUsers"), prompts("restraint")];
+    return [prompts("standForUsers"), terms, prompts("correctForUsers")];
   const isSmall = isSmallFix(review);
   const means = canProbe ? prompts("searchByProbes") : prompts("searchByReading");
   const search = canProbe && !isSmall ? prompts("deepSearch") : `${prompts("search")} ${means}`;

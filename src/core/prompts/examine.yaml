@@ -24,8 +24,8 @@ standForUsers: |-
 correctForUsers: >-
   A task that fails, or gives a result that its user would report, shows an ordinary fault, also if the
   issue does not name that case. Correct it at its cause, with a short test, and do the task again. A note in the
-  documents is no correction. Where the change does not keep its promise for what the repository's own
-  examples use, that is no decision, whatever others have listed. If a fault needs a new design, list it: it gets an agent of its own.
+  documents is no correction, and a comment or test that calls the result intended is no excuse. If a
+  fault needs a new design, list it: it gets an agent of its own. Make no edit for style or taste.
   A fault that only an odd value shows, and no task of a real user, is rare. Look for none. If you meet
   one, correct it only where a deletion or a more general line cures it, and otherwise list it.
 

@@ -18,6 +18,7 @@ import {
   examinationTexts,
   isSmallFix,
   readClaims,
+  usesProgram,
   type WrittenClaim,
   type WrittenClaims,
 } from "../../../core/prompts/examine.ts";
@@ -182,6 +183,7 @@ const formLine =
 /** What an examiner is told besides the issue and the diffs of the code. */
 export function aboutVersions(
   examining: ExaminedWork & Pick<Examining, "task">,
+  onlyChecks = false,
 ): readonly Section[] {
   const { task, hasShell } = examining;
   const about = task.versions.flatMap((version, i): Section[] => {
@@ -208,7 +210,9 @@ export function aboutVersions(
       [`tests of ${letterOf(i)}`, tests],
     ];
   });
-  const decisions = knownDecisions(examining).map(claimLine).join("\n");
+  // A voter who has read why a result was chosen excuses a task that fails because of it.
+  const isBlind = hasShell && usesProgram(task) && !onlyChecks;
+  const decisions = isBlind ? "" : knownDecisions(examining).map(claimLine).join("\n");
   return [
     ...about,
     [

@@ -206,7 +206,9 @@ function voterSections(
   const task = { ...reviewing.task, versions: [{ ...patch, summary: "" }] };
   return [
     ...(revision ?? []),
-    ...aboutVersions({ ...reviewing, task }).filter(([title]) => !title.startsWith("tests of")),
+    ...aboutVersions({ ...reviewing, task }, onlyChecks).filter(
+      ([title]) => !title.startsWith("tests of"),
+    ),
     ...factsAbout(patch, reviewing, onlyChecks && !revision).filter(
       ([, text]) => text !== testFilesText(patch),
     ),

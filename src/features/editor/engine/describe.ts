@@ -61,7 +61,7 @@ const listOf = (lines: readonly string[]): string =>
 /** Each file gets its share of the room. */
 function diffText(winners: readonly Winner[]): string {
   const files = winners.flatMap(({ diff }) => diff.split(/^(?=--- .*\n\+\+\+ )/mu));
-  const shares = sharesOfTexts(files, 2 * sectionCharsMax);
+  const shares = sharesOfTexts(files, sectionCharsMax);
   return files.map((one, n) => clipText(one, shares[n] ?? 0)).join("\n");
 }
 
