@@ -16,13 +16,13 @@ import { openRunner, openSlots } from "./job-slots.ts";
 import { unavailableOutcome, type SandboxMachine } from "./job.ts";
 import { withKeptOutcomes } from "./kept-outcomes.ts";
 import { limitsOf, type JobLimits } from "./memory-and-space-limits.ts";
+import { canReadChildren } from "./process-tree.ts";
 import { openProjects } from "./project-dependencies.ts";
 import type { Conda, Workshop } from "./provision.ts";
 import { archOf, seccompProgram, type Arch } from "./seccomp.ts";
 import { selfTest, withRetests, type Retest } from "./self-test.ts";
 import { openSnapshots } from "./snapshots/snapshots.ts";
 import { openStage, type Stage } from "./staging-folder.ts";
-import { canReadChildren } from "./supervise.ts";
 import {
   missingToolRefusal,
   noChildrenRefusal,

@@ -1,15 +1,14 @@
 // Runs one program to its end or to a limit, keeps what it printed, and leaves no process behind.
 import { spawn, type ChildProcess } from "node:child_process";
-import { closeSync, openSync, readdirSync } from "node:fs";
+import { closeSync, openSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import { setTimeout as sleep } from "node:timers/promises";
-import { orElse } from "../../core/kernel.ts";
 import { openCondenser } from "../../core/verify/long-output.ts";
 import type { JobSignal, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import { readOrEmpty } from "../read-limited.ts";
 import { inheritedDescriptors } from "./bubblewrap.ts";
+import { heldBytes, kill, killAllButFilters } from "./process-tree.ts";
 
 interface Launch {
   readonly program: string;
@@ -101,12 +100,6 @@ function captureOutput(
   });
   const text = () => (total > outputMaxBytes ? condenser.end() : Buffer.concat(chunks).toString());
   return { text, stream };
-}
-
-/** Kills a process or, when negative, a group; one that is already gone is fine. */
-function kill(pid: number | undefined, signal = "SIGKILL"): void {
-  if (pid === undefined || pid === 0) return;
-  orElse(() => process.kill(pid, signal), false);
 }
 
 /** The process inside the sandbox's own namespace, once bubblewrap has told it. */
@@ -265,45 +258,3 @@ function reportOf(child: ChildProcess, launch: Launch): Readable | null {
   const stream = launch.reports ? child.stdio[3 + launch.files.length] : null;
   return stream && "read" in stream ? stream : null;
 }
-
-// The descendants of a process, and their memory, are read from /proc.
-
-/** A fork bomb is bounded elsewhere; this only bounds the time that one reading takes. */
-const processesMax = 2000;
-
-/** The process and its descendants: parents before their children, and older children first. */
-function processesUnder(root: number): readonly number[] {
-  const found = new Set([root]);
-  for (const pid of found) {
-    for (const task of listOrEmpty(`/proc/${pid}/task`)) {
-      const children = readOrEmpty(`/proc/${pid}/task/${task}/children`).match(/\d+/gu) ?? [];
-      for (const child of children) if (found.size < processesMax) found.add(Number(child));
-    }
-  }
-  return [...found];
-}
-
-const filterName = /^(?:tail|head|grep|rg|sed|[gm]?awk|cut|sort|uniq|tr|wc|tee|cat|jq)\n$/u;
-
-/** Filters print when their input ends. The shell is only paused, as the sandbox ends with it. */
-function killAllButFilters(root: number): void {
-  const [, shell, ...others] = processesUnder(root);
-  kill(shell, "SIGSTOP");
-  for (const pid of others) if (!filterName.test(readOrEmpty(`/proc/${pid}/comm`))) kill(pid);
-}
-
-/**
- * Anonymous and shared pages in bytes, summed over the tree under `root`. Pages of files do not
- * count: they are shared and can be dropped. Processes that end meanwhile count nothing.
- */
-const heldBytes = (root: number): number =>
-  processesUnder(root)
-    .map((pid) => readOrEmpty(`/proc/${pid}/status`))
-    .flatMap((status) => [...status.matchAll(/^Rss(?:Anon|Shmem):\s+(\d+) kB$/gmu)])
-    .reduce((sum, [, kilobytes]) => sum + Number(kilobytes) * 1024, 0);
-
-/** Whether this kernel tells the children of a process, without which nothing can be summed. */
-export const canReadChildren = (): boolean =>
-  listOrEmpty(`/proc/self/task/${process.pid}`).includes("children");
-
-const listOrEmpty = (path: string): readonly string[] => orElse(() => readdirSync(path), []);
