@@ -36,6 +36,7 @@ export function openPlain(wanted: { readonly slots?: number; readonly folder?: s
     launch: (job, _, { top, stop }) => inSlot(() => runCommand(job, top, stop)),
     canOverlay: async () => false,
     owner: null,
+    memoryMaxMb: 1024,
     generated: new Map(),
     spaceMaxMb: 1024,
   });

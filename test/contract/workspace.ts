@@ -192,10 +192,11 @@ export function workspaceContract(sandboxOf: () => Sandbox, isPossible = true, o
     expect((await agent.run("cat a b; ls ~")).output).toBe("1\n2\nh\n");
   });
 
-  check("ends a background process with its command", async (start) => {
+  check("ends a background process with its workspace", async (start) => {
     const agent = start();
     const outcome = await agent.run("(sleep 64213; echo late > late) & echo 1 > a; echo done");
     expect([outcome.output, outcome.changes]).toEqual(["done\n", { a: file("1\n") }]);
+    await agent.release();
     await eventually(() => expect(processesWith("64213")).toEqual([]));
   });
 

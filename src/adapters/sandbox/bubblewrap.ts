@@ -3,6 +3,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { hostname } from "node:os";
 import { orElse } from "../../core/kernel.ts";
+import { packageText } from "../../core/package-files.ts";
+import { fillTemplate } from "../../core/text/templates.ts";
 import type { HostUser, Mount, Provision } from "./provision.ts";
 
 export interface IsolationTools {
@@ -41,6 +43,8 @@ interface Script extends Readonly<Record<"mark" | "setup" | "command" | "shell",
   /** The commands that start and stop the job's servers. */
   readonly start?: string | undefined;
   readonly stop?: string | undefined;
+  /** Its commands come from `insideNext`, one after the other, while it has processes left. */
+  readonly mayPause?: boolean;
 }
 
 /** Descriptors as bubblewrap sees them. */
@@ -60,6 +64,9 @@ export const insideTree = "/w";
 export const insideNode = "/opt/node/bin/node";
 /** Holds `objects`, and `checkout/.git`, of which every job gets a copy. */
 export const insideGit = "/opt/git";
+
+/** Holds a workspace's next `command`, and the `files` to write and to be `removed` before it. */
+export const insideNext = "/opt/next";
 
 /** Agents write bash. The inside has the host's /usr. */
 export const agentShell = existsSync("/usr/bin/bash") ? "/usr/bin/bash" : "/bin/sh";
@@ -111,17 +118,27 @@ export function bubblewrapOptions(
  * The script of the shell inside. It prints the mark, $1, before any generated code runs, and again
  * after a setup that passed.
  */
-const insideScript = ({ copies }: JobStorage, { shell, start, stop }: Script): string =>
-  [
+function insideScript({ copies }: JobStorage, { shell, start, stop, mayPause }: Script): string {
+  const once = [
+    `printf '%s\\n' "$1"`,
+    'if [ -n "$2" ]; then /bin/sh -c "$2" || exit; printf %s "$1"; fi',
+    stop === undefined ? `exec ${shell} -c "$3"` : `${shell} -c "$3"; code=$?; ${stop}; exit $code`,
+  ];
+  return [
     "exec 2>&1",
     ...copies.map(
       ({ from, at }) => `/bin/cp -a --remove-destination ${from.join("/. ")}/. ${at}/ || exit`,
     ),
     ...(start === undefined ? [] : [`${start} || exit`]),
-    `printf '%s\\n' "$1"`,
-    'if [ -n "$2" ]; then /bin/sh -c "$2" || exit; printf %s "$1"; fi',
-    stop === undefined ? `exec ${shell} -c "$3"` : `${shell} -c "$3"; code=$?; ${stop}; exit $code`,
+    ...(mayPause ? [commandLoop(shell), stop ?? ":", "exit $code"] : once),
   ].join("; ");
+}
+
+const commandLoop = (shell: string): string =>
+  fillTemplate(packageText("src/adapters/sandbox/workspaces/templates/command-loop.sh"), {
+    shell,
+    next: insideNext,
+  }).trim();
 
 /** A limit can only be lowered, so it must not exceed this process's own. */
 function openFilesMax(): number {

@@ -55,6 +55,8 @@ const ownFiles = {
   // Java and many Django settings look up the machine's own name.
   hosts: "127.0.0.1 localhost sandbox\n::1 localhost\n",
   npmrc: "",
+  // Debian's launcher reads every file of this folder, and fails if there is none.
+  "chromium.d/README": "",
   "maven/settings.xml": "<settings/>\n",
 } as const;
 
@@ -101,7 +103,7 @@ export function writeEtc(folder: string, root = "/"): readonly Mount[] {
   for (const name of globSync(copiedPatterns, { cwd: join(root, "etc") })) copy(name);
   for (const [name, text] of Object.entries(ownFiles)) write(name, text);
   // /etc is read-only inside, so the folders that mounts cover must exist beforehand.
-  for (const name of ["alternatives", "chromium.d"]) makeFolders(folder, name);
+  makeFolders(folder, "alternatives");
   const usr = join(root, "usr");
   const covers = globSync(hiddenPatterns, { cwd: usr })
     .flatMap((name) => realPathOf(join(usr, name)) ?? [])

@@ -87,6 +87,7 @@ export function openRunner(
     owner: identities.owner,
     generated: machine.generated,
     spaceMaxMb: machine.limits.spaceMaxMb,
+    memoryMaxMb: machine.limits.memoryMaxMb,
   });
 
   const run: Workshop["run"] = async (job, given, into) => {

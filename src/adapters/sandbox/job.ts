@@ -52,6 +52,9 @@ export interface Placement<Where = "copy" | "overlay" | Layer> {
   readonly folder: string;
 }
 
+/** How long the processes that a command leaves behind may serve later commands. */
+export const backgroundMaxMs = 2 * 60 * 60_000;
+
 export const unavailableOutcome = (because: string): SandboxOutcome => ({
   kind: "unavailable",
   because,
@@ -88,7 +91,7 @@ export async function runJob(
   return job.signal?.aborted ? abortedOutcome : outcomeOf(ended, { ...job, mark }, provision);
 }
 
-/** Runs a command in a workspace's folder, and returns only when none of its processes is left. */
+/** Runs a command in a workspace's folder. It returns when its processes are gone, or paused. */
 export async function runInKept(
   machine: SandboxMachine,
   job: SandboxJob,
@@ -96,16 +99,25 @@ export async function runInKept(
 ): Promise<SandboxOutcome> {
   const { provision, storage, folder } = placement;
   if (machine.end.aborted) return unavailableOutcome("The sandbox is closed.");
-  const mark = randomBytes(16).toString("hex");
-  const mounted = keptStorage(folder, storage, provision);
-  const ended = await launch(machine, { ...job, mark }, placement, mounted, storage.stop);
+  const { stop, background } = storage;
+  const mark = background?.paused?.mark ?? randomBytes(16).toString("hex");
+  const ends = [machine.end, job.signal, stop];
+  const ended = await (background?.paused
+    ?.resume({ limitMs: job.limitMs, ends })
+    .then((one) => ({ ...one, output: `${mark}\n${one.output}` })) ??
+    launch(machine, { ...job, mark }, placement, keptStorage(folder, storage, provision), storage));
+  if (background) background.paused = ended.paused;
+  if (ended.paused) {
+    const status = `"exit-code": ${ended.code}`;
+    return outcomeOf({ ...ended, status }, { ...job, mark }, provision);
+  }
   if (!(await awaitNamespaceEnd(ended))) {
     return unavailableOutcome("The command's processes did not end after they were killed.");
   }
   if (job.signal?.aborted) return abortedOutcome;
   // Bubblewrap reports no exit code when it is killed itself.
   return outcomeOf(
-    storage.stop?.aborted ? { ...ended, status: '"exit-code": 137' } : ended,
+    stop?.aborted ? { ...ended, status: '"exit-code": 137' } : ended,
     { ...job, mark },
     provision,
   );
@@ -138,14 +150,14 @@ function launch(
   job: SandboxJob & { readonly mark: string },
   { provision, outside, folder }: Placement<unknown>,
   mounted: JobStorage,
-  stop?: AbortSignal,
+  { stop, background }: Pick<KeptFolders, "stop" | "background"> = {},
 ): Promise<ProcessEnd> {
   const plain = plainEnvironment(insidePath(provision.path), insideHome, "/tmp");
   const env = { ...plain, ...provision.env, ...job.env };
   const cores = availableParallelism();
   const { servers } = provision;
   const bounds = {
-    limitMs: job.limitMs + (servers?.startLimitMs ?? 0),
+    limitMs: job.limitMs + (servers?.startLimitMs ?? 0) + (background ? backgroundMaxMs : 0),
     spaceMaxMb: limits.spaceMaxMb,
     cores,
     processesMax: processesMax(cores, outside, mounted.wrapper.length > 0),
@@ -162,6 +174,7 @@ function launch(
   const [program = "", ...args] = isolatedCommand(tools, outside, bounds, mounted, {
     ...script,
     ...around,
+    ...(background && { mayPause: true, command: "" }),
   });
   const filter = provision.recordsReads ? seccomp.recording : seccomp.usual;
   const files = [optionsAt, filter].map((path) => openSync(path, "r"));
@@ -176,6 +189,7 @@ function launch(
     startLimitMs: servers?.startLimitMs,
     drainsFilters: job.workspace !== undefined,
     reportMark: job.printsReport ? job.mark : undefined,
+    pauseMark: background && job.mark,
     memoryMaxBytes: limits.memoryMaxMb * 1024 * 1024,
     ends: [end, job.signal, stop],
   });

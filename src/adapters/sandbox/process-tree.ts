@@ -43,6 +43,29 @@ export const heldBytes = (root: number): number =>
     .flatMap((status) => [...status.matchAll(/^Rss(?:Anon|Shmem):\s+(\d+) kB$/gmu)])
     .reduce((sum, [, kilobytes]) => sum + Number(kilobytes) * 1024, 0);
 
+/**
+ * Stops or continues a process and its descendants. One may fork meanwhile, so the list is read
+ * until it holds no new one.
+ */
+export function signalAll(root: number, signal: "SIGSTOP" | "SIGCONT"): void {
+  const told = new Set<number>();
+  for (let fresh = [root]; fresh[0] && told.size < processesMax;) {
+    for (const pid of fresh) kill(pid, signal);
+    for (const pid of fresh) told.add(pid);
+    fresh = processesUnder(root).filter((pid) => !told.has(pid));
+  }
+}
+
+/** Changes whenever a process under `root` has had a processor. */
+export const activityUnder = (root: number): string =>
+  processesUnder(root)
+    .map((pid) =>
+      readOrEmpty(`/proc/${pid}/status`)
+        .match(/ctxt_switches:.*/gu)
+        ?.join(),
+    )
+    .join();
+
 /** Whether this kernel tells the children of a process, without which nothing can be summed. */
 export const canReadChildren = (): boolean =>
   listOrEmpty(`/proc/self/task/${process.pid}`).includes("children");

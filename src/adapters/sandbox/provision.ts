@@ -10,6 +10,7 @@ import type {
 } from "../../core/verify/sandbox-port.ts";
 import type { Install } from "../../languages/tooling.ts";
 import type { InstallSettings } from "./install/registries.ts";
+import type { PausedProgram } from "./supervise.ts";
 import type { FileAges } from "./write-tree.ts";
 
 /** A file or folder of the host, read-only at a path inside. */
@@ -34,6 +35,8 @@ export interface KeptFolders {
   readonly layers: "overlay" | "copy" | "none";
   /** Kills the command, whose output is still reported. */
   readonly stop?: AbortSignal;
+  /** If present, what the command leaves running is kept here, and the next command joins it. */
+  readonly background?: { paused?: PausedProgram | undefined };
 }
 
 export interface Provision {

@@ -1,4 +1,5 @@
 // Runs one program to its end or to a limit, keeps what it printed, and leaves no process behind.
+// A workspace's sandbox may instead ask to be paused until its next command.
 import { spawn, type ChildProcess } from "node:child_process";
 import { closeSync, openSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -8,7 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { openCondenser } from "../../core/verify/long-output.ts";
 import type { JobSignal, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { inheritedDescriptors } from "./bubblewrap.ts";
-import { heldBytes, kill, killAllButFilters } from "./process-tree.ts";
+import { activityUnder, heldBytes, kill, killAllButFilters, signalAll } from "./process-tree.ts";
 
 interface Launch {
   readonly program: string;
@@ -26,6 +27,8 @@ interface Launch {
   readonly drainsFilters?: boolean;
   /** If present, long output is condensed to a report of tests, and the lines with this word. */
   readonly reportMark?: string | undefined;
+  /** If present, a line of this word, `paused` and an exit code pauses the program. */
+  readonly pauseMark?: string | undefined;
   readonly memoryMaxBytes: number;
   /** Kills the program when one of them is aborted. */
   readonly ends?: readonly (JobSignal | undefined)[];
@@ -49,6 +52,20 @@ export interface ProcessEnd {
   readonly ms: number;
   /** The time from the last output to the end. */
   readonly silentMs: number;
+  /** Present if it has not ended. `code` is then the one that it has printed. */
+  readonly paused?: PausedProgram;
+}
+
+/** Its processes are stopped, and keep their memory. */
+export interface PausedProgram {
+  readonly mark: string;
+  readonly bytes: number;
+  /** False once it was killed. */
+  isAlive(): boolean;
+  /** Sends it an empty line, and supervises it as before. Call it only once. */
+  resume(terms: Pick<Launch, "limitMs" | "ends">): Promise<ProcessEnd>;
+  /** Resolves with true when no process is left. */
+  end(): Promise<boolean>;
 }
 
 /** JSON reports of large suites take several MiB. */
@@ -60,6 +77,7 @@ const statusKeptBytes = 4096;
 const memoryPollMs = 100;
 /** How long streams may stay open after the program is gone, held by what escaped its group. */
 const drainMs = 1000;
+const pausedPollMs = 500;
 const dyingMaxMs = 60_000;
 /** The longest time that a timer can wait: 24 days. */
 const timerMaxMs = 2 ** 31 - 1;
@@ -131,70 +149,137 @@ function watchChild(child: ChildProcess, launch: Launch) {
 
 /** Never rejects: a program that cannot be started ends with a complaint. */
 export function supervise(launch: Launch): Promise<ProcessEnd> {
-  const began = performance.now();
   const child = startChild(launch);
   if (typeof child === "string") return Promise.resolve({ ...notStarted, complaint: child });
-  return new Promise((resolve) => {
-    let limit: ProcessEnd["limit"] = null;
-    const stop = (which: Exclude<ProcessEnd["limit"], null>): void => {
-      const root = !limit && which === "wall" && launch.drainsFilters && childIn(status.text());
-      limit ??= which;
-      if (!root) return killAll();
-      killAllButFilters(root);
-      wall = stopAfter(drainMs);
-    };
-    let printedAt = began;
-    const output = captureOutput(child.stdout, launch.reportMark, (isTooLong) => {
-      printedAt = performance.now();
-      if (isTooLong) stop("output");
-    });
-    const complaint = captureStream(child.stderr, complaintKeptBytes);
-    const { status, killAll } = watchChild(child, launch);
-    const stopAfter = (ms: number) => setTimeout(() => stop("wall"), Math.min(ms, timerMaxMs));
-    let wall = stopAfter(launch.startLimitMs ?? launch.limitMs);
-    const restartClock = (): void => {
-      clearTimeout(wall);
-      wall = stopAfter(launch.limitMs);
-    };
-    if (launch.startLimitMs !== undefined) child.stdout?.once("data", restartClock);
-    const memory = setInterval(() => {
-      const root = childIn(status.text()) ?? child.pid;
-      if (root !== undefined && heldBytes(root) > launch.memoryMaxBytes) stop("memory");
-    }, memoryPollMs);
-    for (const end of launch.ends ?? []) end?.addEventListener("abort", killAll);
-    const stopWatching = (): void => {
-      for (const end of launch.ends ?? []) end?.removeEventListener("abort", killAll);
-      child.stdout?.off("data", restartClock);
-      clearTimeout(wall);
-      clearInterval(memory);
-    };
-    let failure = "";
-    const ended = (code: number | null, signal: NodeJS.Signals | null): void =>
-      resolve({
-        code,
-        signal,
-        limit,
-        output: output.text(),
-        complaint: failure + complaint.text(),
-        status: status.text(),
-        ms: Math.round(performance.now() - began),
-        silentMs: Math.round(performance.now() - printedAt),
-      });
-    child.on("error", (error) => {
-      stopWatching();
-      failure = `${error.message}\n`;
-      if (child.pid === undefined) ended(null, null);
-    });
-    child.on("exit", () => {
-      stopWatching();
-      if (child.pid !== undefined) kill(-child.pid);
-      const drained = setTimeout(() => {
-        for (const { stream } of [output, complaint, status]) stream?.destroy();
-      }, drainMs);
-      child.on("close", () => clearTimeout(drained));
-    });
-    child.on("close", ended);
+  return watch(adopt(child, launch), launch);
+}
+
+type Program = ReturnType<typeof adopt>;
+
+/** What holds for the whole life of a child, however often it is paused. */
+function adopt(child: ChildProcess, launch: Launch) {
+  const complaint = captureStream(child.stderr, complaintKeptBytes);
+  const { status, killAll } = watchChild(child, launch);
+  let failure = "";
+  child.stdin?.on("error", () => undefined);
+  child.on("exit", () => {
+    if (child.pid !== undefined) kill(-child.pid);
+    const drained = setTimeout(() => {
+      for (const stream of child.stdio) stream?.destroy();
+    }, drainMs);
+    child.on("close", () => clearTimeout(drained));
   });
+  const closed = new Promise<Pick<ProcessEnd, "code" | "signal">>((resolve) => {
+    child.on("error", (error) => {
+      failure = `${error.message}\n`;
+      if (child.pid === undefined) resolve({ code: null, signal: null });
+    });
+    child.on("close", (code, signal) => resolve({ code, signal }));
+  });
+  return { child, status, killAll, closed, complaint: () => failure + complaint.text() };
+}
+
+/** Applies the limits until the program ends or pauses. */
+async function watch(program: Program, launch: Launch): Promise<ProcessEnd> {
+  const { child, status, killAll } = program;
+  const began = performance.now();
+  let limit = null as ProcessEnd["limit"];
+  const stop = (which: Exclude<ProcessEnd["limit"], null>): void => {
+    const root = !limit && which === "wall" && launch.drainsFilters && childIn(status.text());
+    limit ??= which;
+    if (!root) return killAll();
+    killAllButFilters(root);
+    wall = stopAfter(drainMs);
+  };
+  let printedAt = began;
+  const output = captureOutput(child.stdout, launch.reportMark, (isTooLong) => {
+    printedAt = performance.now();
+    if (isTooLong) stop("output");
+  });
+  const stopAfter = (ms: number) => setTimeout(() => stop("wall"), Math.min(ms, timerMaxMs));
+  let wall = stopAfter(launch.startLimitMs ?? launch.limitMs);
+  const restartClock = (): void => {
+    clearTimeout(wall);
+    wall = stopAfter(launch.limitMs);
+  };
+  if (launch.startLimitMs !== undefined) child.stdout?.once("data", restartClock);
+  const memory = setInterval(() => {
+    const root = childIn(status.text()) ?? child.pid;
+    if (root !== undefined && heldBytes(root) > launch.memoryMaxBytes) stop("memory");
+  }, memoryPollMs);
+  for (const end of launch.ends ?? []) end?.addEventListener("abort", killAll);
+  const stopWatching = (): void => {
+    for (const end of launch.ends ?? []) end?.removeEventListener("abort", killAll);
+    child.off("exit", stopWatching).stdout?.off("data", restartClock);
+    clearTimeout(wall);
+    clearInterval(memory);
+  };
+  child.on("exit", stopWatching);
+  const asked = await Promise.race([awaitPauseLine(child, launch), program.closed]);
+  const root = limit === null && "line" in asked ? childIn(status.text()) : undefined;
+  const { code, signal } = root === undefined ? await program.closed : { ...asked, signal: null };
+  stopWatching();
+  return {
+    code,
+    signal,
+    limit,
+    output: "line" in asked ? output.text().replace(asked.line, "") : output.text(),
+    complaint: program.complaint(),
+    status: status.text(),
+    ms: Math.round(performance.now() - began),
+    silentMs: Math.round(performance.now() - printedAt),
+    ...(root !== undefined && { paused: pause(program, root, launch) }),
+  };
+}
+
+const awaitPauseLine = ({ stdout }: ChildProcess, { pauseMark }: Launch) =>
+  new Promise<{ readonly line: string; readonly code: number }>((resolve) => {
+    if (pauseMark === undefined) return;
+    const form = new RegExp(`${pauseMark} paused (\\d{1,3})\\n`, "u");
+    let recent = "";
+    stdout?.on("data", (chunk: Buffer) => {
+      recent = recent.slice(-100) + chunk.toString("latin1");
+      const [line, code] = form.exec(recent) ?? [];
+      if (line) resolve({ line, code: Number(code) });
+    });
+  });
+
+/** A timer can wake a stopped process, which no limit would then apply to. That ends them all. */
+function pause(program: Program, root: number, launch: Launch): PausedProgram {
+  const { child, status, killAll, closed } = program;
+  signalAll(root, "SIGSTOP");
+  child.stdout?.removeAllListeners("data").pause();
+  const state = { isAlive: true, activity: null as string | null };
+  const end = async (): Promise<boolean> => {
+    if (state.isAlive) killAll();
+    state.isAlive = false;
+    child.stdout?.resume();
+    await closed;
+    return awaitNamespaceEnd({ status: status.text() });
+  };
+  const guard = setInterval(() => {
+    const activity = activityUnder(root);
+    if (activity !== (state.activity ??= activity)) void end();
+  }, pausedPollMs);
+  const onExit = (): void => {
+    clearInterval(guard);
+    state.isAlive = false;
+  };
+  child.once("exit", onExit);
+  return {
+    mark: launch.pauseMark ?? "",
+    bytes: heldBytes(root),
+    isAlive: () => state.isAlive,
+    end,
+    resume(terms) {
+      clearInterval(guard);
+      const ending = watch(program, { ...launch, ...terms, startLimitMs: undefined });
+      child.off("exit", onExit).stdout?.resume();
+      signalAll(root, "SIGCONT");
+      child.stdin?.write("\n");
+      return ending;
+    },
+  };
 }
 
 /**
@@ -202,7 +287,7 @@ export function supervise(launch: Launch): Promise<ProcessEnd> {
  * of a namespace ends only after all the others.
  * @returns whether it has ended.
  */
-export async function awaitNamespaceEnd({ status }: ProcessEnd): Promise<boolean> {
+export async function awaitNamespaceEnd({ status }: Pick<ProcessEnd, "status">): Promise<boolean> {
   const pid = childIn(status);
   const deadline = performance.now() + dyingMaxMs;
   if (pid === undefined) return true;
@@ -235,7 +320,8 @@ const notStarted: ProcessEnd = {
  * @returns the child, or why none could be made.
  */
 function startChild(launch: Launch): ChildProcess | string {
-  const stdio: ("ignore" | "pipe" | number)[] = ["ignore", "pipe", "pipe", ...launch.files];
+  const input = launch.pauseMark === undefined ? "ignore" : "pipe";
+  const stdio: ("ignore" | "pipe" | number)[] = [input, "pipe", "pipe", ...launch.files];
   if (launch.reports) stdio.push("pipe");
   const devNull = openSync("/dev/null", "r");
   try {

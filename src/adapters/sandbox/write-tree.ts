@@ -24,37 +24,42 @@ const unnameable = new Set(["ENAMETOOLONG", "ERR_INVALID_ARG_VALUE"]);
  * @returns why the tree was not written, as a sentence; null when it was.
  */
 export async function writeTree(tree: Tree, folder: string): Promise<WriteFailure | null> {
-  const made = new Set<string>(["."]);
-  const links = new Map<string, Entry["content"]>();
   try {
-    let written = 0;
-    for (const [path, { mode, content }] of checkOutFiles(tree)) {
-      switch (mode) {
-        case "100644":
-        case "100755":
-          makeFolder(folder, dirname(path), made);
-          makeFile(join(folder, path), content, mode === "100755" ? 0o755 : 0o644);
-          break;
-        case "120000":
-          links.set(path, content);
-          break;
-        case "160000":
-          makeFolder(folder, path, made);
-          break;
-        default:
-          unreachable(mode);
-      }
-      written += 1;
-      if (written % filesAtOnce === 0) await breathe();
-    }
-    for (const [path, target] of links) {
-      makeFolder(folder, dirname(path), made);
-      symlinkSync(Buffer.from(target), join(folder, path));
-    }
+    await writeFiles(checkOutFiles(tree), folder);
+    return null;
   } catch (error) {
     return explainUnwritten(error);
   }
-  return null;
+}
+
+/** The same for files that are checked out already. Throws if it cannot. */
+export async function writeFiles(files: Iterable<readonly [string, Entry]>, folder: string) {
+  const made = new Set<string>(["."]);
+  const links = new Map<string, Entry["content"]>();
+  let written = 0;
+  for (const [path, { mode, content }] of files) {
+    switch (mode) {
+      case "100644":
+      case "100755":
+        makeFolder(folder, dirname(path), made);
+        makeFile(join(folder, path), content, mode === "100755" ? 0o755 : 0o644);
+        break;
+      case "120000":
+        links.set(path, content);
+        break;
+      case "160000":
+        makeFolder(folder, path, made);
+        break;
+      default:
+        unreachable(mode);
+    }
+    written += 1;
+    if (written % filesAtOnce === 0) await breathe();
+  }
+  for (const [path, target] of links) {
+    makeFolder(folder, dirname(path), made);
+    symlinkSync(Buffer.from(target), join(folder, path));
+  }
 }
 
 /** The modification time of a tree's files when it was built, and the files that are newer. */

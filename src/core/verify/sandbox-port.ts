@@ -59,10 +59,10 @@ export interface SandboxJob {
   readonly programs?: readonly string[];
   /**
    * The command is an agent's, and its outcome says what it did to the files. Jobs that name the
-   * same workspace run one after the other in one folder, where ignored files, build output and
-   * /tmp stay; all other files are first made equal to `tree`. `setup` runs only when the folder
-   * is made, with a `limitMs` of its own, and the command runs even if it fails. With a null name,
-   * the folder serves this job alone.
+   * same workspace run one after the other in one folder, where ignored files, build output, /tmp
+   * and running processes stay; all other files are first made equal to `tree`. `setup` runs only
+   * when the folder is made, with a `limitMs` of its own, and the command runs even if it fails.
+   * With a null name, the folder serves this job alone.
    */
   readonly workspace?: {
     readonly name: string | null;
@@ -130,6 +130,8 @@ export interface FilesAfter {
   readonly leftOut: readonly { readonly path: string; readonly cause: string }[];
   /** The folder was made for this job, so it has no ignored files of earlier commands. */
   readonly isNew: boolean;
+  /** Processes that it or an earlier command started are paused until the next command. */
+  readonly hasProcesses?: true;
 }
 
 interface RunOutput {

@@ -225,11 +225,12 @@ export async function runCommand(
     return { text: `[Not run: ${result.because}]`, hasFailed: true };
   }
   const outcome = requireRan(result);
-  const { changes = [], leftOut = [], isNew = false } = outcome.files ?? {};
+  const { changes = [], leftOut = [], isNew = false, hasProcesses } = outcome.files ?? {};
   const undone = changes.length > 0 ? draft.adopt(changes) : [];
   const notes = [
     endingOf(outcome, limitSeconds),
     isNew && hasRun ? "The workspace was made again: your edits stay, ignored files are gone." : "",
+    hasProcesses ? "What runs in the background is paused until your next command." : "",
     listNote("Changed", changes, ({ path, entry }) => (entry ? path : `${path} (deleted)`)),
     buildCall.test(command) && changes.some(({ path }) => draft.first.has(path)) ? buildAdvice : "",
     listNote("Undone", undone, (cause) => cause),

@@ -15,9 +15,28 @@ import { combineProvisions } from "../../../src/adapters/sandbox/provision.ts";
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { openWorkspaces } from "../../../src/adapters/sandbox/workspaces/workspaces.ts";
 import { agentIn } from "../../contract/workspace.ts";
-import { inFolder, processesWith } from "./host.ts";
+import { inFolder, processesWith, statusOf } from "./host.ts";
 import { file, job, projectWith, treeOf } from "./job.ts";
 import { eventually, isolates, needsBubblewrap, opened } from "./opened.ts";
+
+const server = `const fs = require("node:fs");
+  require("node:http")
+    .createServer(({ url }, reply) => fs.readFile("site" + url, (_, it) => reply.end(it ?? "missing")))
+    .listen(8000, () => fs.writeFileSync("/tmp/up", ""));`;
+
+const waker = `#include <signal.h>
+  #include <time.h>
+  #include <unistd.h>
+  void ignore(int number) {}
+  int main(void) {
+    signal(SIGCONT, ignore);
+    struct sigevent event = { .sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGCONT };
+    struct itimerspec often = { { 0, 100000000 }, { 0, 100000000 } };
+    timer_t timer;
+    timer_create(CLOCK_MONOTONIC, &event, &timer);
+    timer_settime(timer, 0, &often, 0);
+    for (;;) usleep(1000);
+  }`;
 
 describe.skipIf(!isolates)(`a workspace${needsBubblewrap}`, { timeout: 180_000 }, () => {
   let sandbox: OpenSandbox;
@@ -129,16 +148,48 @@ describe.skipIf(!isolates)(`a workspace${needsBubblewrap}`, { timeout: 180_000 }
     });
   });
 
-  it("is read only when no process is left, and then holds no slot", async () => {
+  it("pauses what a command leaves running, which then holds no slot", async () => {
     const agent = agentIn(sandbox);
-    const writer = "setsid sh -c 'while :; do echo 53197 >> log; done' >/dev/null 2>&1";
-    const first = await agent.run(`${writer} & ${writer} & until [ -s log ]; do :; done`);
-    expect([processesWith("53197"), sandbox.running]).toEqual([[], 0]);
-    const second = await agent.run("wc -c < log");
-    expect([Number(second.output), second.changes]).toEqual([
-      first.changes["log"]?.content.length,
-      {},
-    ]);
+    const writer = "setsid sh -c 'while :; do echo 53197 >> /tmp/log; done' >/dev/null 2>&1";
+    await agent.run(`${writer} & until [ -s /tmp/log ]; do :; done`);
+    const states = () =>
+      processesWith("53197").map((pid) => /State:\s+(\w)/u.exec(statusOf(pid))?.[1]);
+    await eventually(() => expect(new Set(states())).toEqual(new Set("T")));
+    expect(sandbox.running).toBe(0);
+    await sandbox.release(agent.name);
+    expect(processesWith("53197")).toEqual([]);
+  });
+
+  it("keeps a server up between commands, which serves the agent's later edits", async () => {
+    const agent = agentIn(sandbox, { "site/a": "1", "site/b": "1", "serve.cjs": server });
+    const ask = (name: string) => `node -e 'fetch("http://localhost:8000/${name}")
+      .then((reply) => reply.text()).then(console.log)'`;
+    const first = await agent.run("node serve.cjs & until [ -e /tmp/up ]; do :; done; exit 3");
+    expect(first).toMatchObject({ code: 3, output: "" });
+    agent.tree = treeOf({ "site/a": "2", "site/new/c": "3", "serve.cjs": server });
+    const second = await agent.run(`${["a", "b", "new/c"].map(ask).join("; ")}; echo 4 > d`);
+    expect([second.output, second.changes]).toEqual(["2\nmissing\n3\n", { d: file("4\n") }]);
+    const restart = "pkill -f serve.cjs; rm /tmp/up; node serve.cjs & until [ -e /tmp/up ]";
+    expect((await agent.run(`${restart}; do :; done; ${ask("a")}`)).output).toBe("2\n");
+    await sandbox.release(agent.name);
+  });
+
+  it.runIf(existsSync("/usr/bin/cc"))("ends paused processes if one wakes itself", async () => {
+    const agent = agentIn(sandbox, { "wake.c": waker });
+    await agent.run("cc -o /tmp/wake53198 wake.c && { /tmp/wake53198 & sleep 0.2; }");
+    await eventually(() => expect(processesWith("wake53198")).toEqual([]));
+    expect((await agent.run("echo on")).output).toBe(
+      "[The processes that earlier commands left running have ended.]\non\n",
+    );
+  });
+
+  it("keeps the processes of only the four latest workspaces", async () => {
+    const agents = [0, 1, 2, 3, 4].map(() => agentIn(sandbox));
+    for (const [i, agent] of agents.entries())
+      await agent.run(`sleep $((53200 + ${i})) & sleep .1`);
+    const alive = agents.map((_, i) => processesWith(`5320${i}`).length > 0);
+    expect(alive).toEqual([false, true, true, true, true]);
+    for (const { name } of agents) await sandbox.release(name);
   });
 
   it("begins anew after a job that was aborted halfway", async () => {
@@ -173,6 +224,7 @@ describe("folders that are never released", () => {
       launch: async () => ({ kind: "finished", code: 0, output: "", ms: 1 }) as const,
       canOverlay: async () => false,
       owner: null,
+      memoryMaxMb: 1024,
       generated: treeOf({ data: "x".repeat(900_000) }),
       spaceMaxMb: 1,
     };

@@ -1,21 +1,25 @@
 // Keeps a workspace's files and a tree in step: writes the tree, finds the files that a command
 // touched, and turns them into changes. Commands have been in the folder, so no link in it is
-// followed, and none of their processes may be alive meanwhile.
+// followed. While it is written, none of their processes may be alive.
 import { isUtf8 } from "node:buffer";
 import {
   chmodSync,
+  closeSync,
+  constants,
+  fstatSync,
   lchownSync,
   lstatSync,
   mkdirSync,
+  openSync,
   readdirSync,
-  readFileSync,
   readlinkSync,
+  readSync,
   rmdirSync,
   symlinkSync,
   unlinkSync,
   type Stats,
 } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { setImmediate as breathe, setTimeout as sleep } from "node:timers/promises";
 import {
   checkOutFiles,
@@ -85,8 +89,39 @@ export const hasSameBytes = (a: Entry, b: Entry | null | undefined): boolean =>
 
 /** Undoes a `chmod 000`, which would hide a folder from the next command and from Quorum. */
 export function restoreAccess(folder: string, { mode }: Stats = lstatSync(folder)): void {
-  if ((mode & 0o700) !== 0o700) chmodSync(folder, (mode & 0o777) | 0o700);
+  if ((mode & 0o700) !== 0o700) pinned(folder, (at) => chmodSync(at, (mode & 0o777) | 0o700));
 }
+
+/** Linux's O_PATH, with which opening has no effect on a pipe or a device. */
+const onlyPath = 0o10000000;
+
+/**
+ * Gives `use` a name of the file or folder that nothing can redirect. A paused process that wakes
+ * could otherwise swap a folder on the way for a link to the host. Throws if there is a link.
+ */
+function pinned<T>(path: string | Buffer, use: (at: string) => T): T {
+  const descriptor = openSync(path, onlyPath | constants.O_NOFOLLOW);
+  try {
+    const [at, found] = [`/proc/self/fd/${descriptor}`, fstatSync(descriptor)];
+    const isSame = readlinkSync(at, "buffer").equals(Buffer.from(path));
+    if (!isSame || !(found.isFile() || found.isDirectory()))
+      throw new Error("a process changed the workspace while it was read");
+    return use(at);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** Never more than `size` bytes, even if the file grows. */
+const readPinned = (path: string, size: number): Buffer =>
+  pinned(path, (at) => {
+    const [descriptor, bytes] = [openSync(at, "r"), Buffer.alloc(size)];
+    try {
+      return bytes.subarray(0, readSync(descriptor, bytes));
+    } finally {
+      closeSync(descriptor);
+    }
+  });
 
 /** Makes the files equal to a tree, and writes only those that differ. Throws if it cannot. */
 export async function syncFiles(files: WorkspaceFiles, tree: Tree): Promise<void> {
@@ -223,14 +258,15 @@ export async function scanFiles(
   const touched: TouchedFile[] = [];
   const open: Folder[] = [{ path: "", rules: litterRules, layers, isIgnored: false }];
   for (let folder = open.pop(); folder !== undefined; folder = open.pop()) {
-    const at = join(root, folder.path);
+    const at = join(root, folder.path).replace(/\/$/u, "");
     restoreAccess(at);
     const rules = folder.isIgnored
       ? []
       : [...folder.rules, ...readRules(at, folder.path)].slice(0, rulesMax);
     const installed = folder.layers.flatMap((layer) => listLayer(layer, folder.path));
     const installedNames = new Set(installed.map(({ name }) => name));
-    for (const entry of readdirSync(at, { withFileTypes: true, encoding: "buffer" })) {
+    const listed = pinned(at, (it) => readdirSync(it, { withFileTypes: true, encoding: "buffer" }));
+    for (const entry of listed) {
       await pace();
       const [name, isFolder] = [entry.name.toString(), entry.isDirectory()];
       const path = folder.path + name;
@@ -265,7 +301,7 @@ export async function scanFiles(
 function statReadable(full: Buffer, held?: { readonly mode: string } | null): Stats {
   const found = lstatSync(full);
   if (!found.isFile() || (found.mode & 0o400) !== 0) return found;
-  chmodSync(full, held?.mode === "100755" ? 0o755 : 0o644);
+  pinned(full, (at) => chmodSync(at, held?.mode === "100755" ? 0o755 : 0o644));
   return lstatSync(full);
 }
 
@@ -274,7 +310,7 @@ function readRules(at: string, folder: string): readonly IgnoreRule[] {
   const found = lstatSync(file, { throwIfNoEntry: false });
   if (!found?.isFile() || found.size > ignoreFileBytesMax) return [];
   statReadable(Buffer.from(file));
-  return parseIgnoreRules(readFileSync(file, "utf8"), folder);
+  return parseIgnoreRules(readPinned(file, found.size).toString(), folder);
 }
 
 const listLayer = (layer: string, folder: string) =>
@@ -399,7 +435,8 @@ const byPath = (a: { path: string }, b: { path: string }): number => (a.path < b
 function readEntry(full: string, found: Stats, held: Entry | null | undefined, bytesLeft: number) {
   if (isUndecodable(full) || found.isDirectory()) return causes.name;
   if (found.isSymbolicLink()) {
-    return { mode: "120000", content: readlinkSync(full, "buffer") } as const;
+    const content = pinned(dirname(full), (at) => readlinkSync(join(at, basename(full)), "buffer"));
+    return { mode: "120000", content } as const;
   }
   if (!found.isFile()) return causes.special;
   // A large file of the tree may only have been touched.
@@ -408,7 +445,7 @@ function readEntry(full: string, found: Stats, held: Entry | null | undefined, b
     if (found.size > bytesLeft) return causes.total;
   }
   const mode = (found.mode & 0o100) === 0 ? "100644" : "100755";
-  return { mode, content: readFileSync(full) } as const;
+  return { mode, content: readPinned(full, found.size) } as const;
 }
 
 /** Leaves out the folders with the most new files, until few enough remain. */

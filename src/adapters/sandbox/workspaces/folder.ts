@@ -1,5 +1,5 @@
 // One workspace's folder: how it is made, how a command runs in it, and how its size is bounded.
-import { lchownSync, mkdirSync, writeFileSync } from "node:fs";
+import { lchownSync, mkdirSync, realpathSync, writeFileSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -8,9 +8,22 @@ import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-po
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { insideGit } from "../bubblewrap.ts";
-import { bytesIn, entriesIn, revealFolders } from "../folders.ts";
-import type { HostUser, KeptFolders, Provision } from "../provision.ts";
+import { bytesIn, entriesIn, makeFolders, revealFolders } from "../folders.ts";
+import {
+  combineProvisions,
+  type HostUser,
+  type KeptFolders,
+  type Provision,
+} from "../provision.ts";
 import { ageFiles, explainUnwritten } from "../write-tree.ts";
+import {
+  endBackground,
+  endUnfit,
+  handOverCommand,
+  handOverEdits,
+  nextMountOf,
+  type Background,
+} from "./background.ts";
 import {
   foldersOf,
   hasSameBytes,
@@ -27,13 +40,14 @@ import {
 /** What workspaces need from the sandbox around them. */
 export interface WorkspaceSite {
   newFolder(): string;
-  /** Runs the job's command in the folder. Unless it is `unavailable`, no process outlives it. */
+  /** Runs the job's command in the folder. Unless it is `unavailable`, no process runs on. */
   launch(job: SandboxJob, provision: Provision, kept: KeptFolders): Promise<SandboxOutcome>;
   canOverlay(): Promise<boolean>;
   readonly owner: HostUser;
   /** Files that every job finds, unless its tree has one of that name. */
   readonly generated: Tree;
   readonly spaceMaxMb: number;
+  readonly memoryMaxMb: number;
 }
 
 export interface WorkspaceFolder {
@@ -41,6 +55,7 @@ export interface WorkspaceFolder {
   readonly files: WorkspaceFiles;
   /** New files and folders of `setup`. They are build output, whoever changes them later. */
   readonly built: Set<string>;
+  readonly background: Background;
   layers: KeptFolders["layers"];
   /** The disk that it takes, and the most that it may take. */
   bytes: number;
@@ -59,6 +74,7 @@ const setupOutputCharsMax = 4000;
 const commandBytesMax = 127 * 1024;
 /** File times advance in steps of up to this length. */
 const clockTickMs = 10;
+const lostNote = "[The processes that earlier commands left running have ended.]\n";
 const keptNames = ["tree", "home", "tmp"];
 
 /** As much as a test job's tree, HOME and /tmp hold together. */
@@ -66,11 +82,12 @@ export const shareBytes = ({ spaceMaxMb }: Pick<WorkspaceSite, "spaceMaxMb">): n
   2 * spaceMaxMb * mebibyte;
 
 export function makeWorkspaceFolder(site: WorkspaceSite): WorkspaceFolder {
-  const top = site.newFolder();
+  const top = realpathSync(site.newFolder());
   for (const name of [...keptNames, "tree-work", "home-work"]) {
     mkdirSync(join(top, name), { mode: 0o700 });
     if (site.owner) lchownSync(join(top, name), site.owner.uid, site.owner.gid);
   }
+  makeFolders(top, "next");
   const files = {
     root: join(top, "tree"),
     owner: site.owner,
@@ -79,7 +96,7 @@ export function makeWorkspaceFolder(site: WorkspaceSite): WorkspaceFolder {
     rewritten: new Map(),
   };
   const state = { layers: "none", bytes: 0, bytesMax: 0, isUsable: true, isNew: true } as const;
-  return { top, files, built: new Set(), ...state };
+  return { top, files, built: new Set(), background: {}, ...state };
 }
 
 /** Thrown by a step after which the job has no verdict. */
@@ -105,6 +122,7 @@ export async function runInFolder(visit: Visit): Promise<SandboxOutcome> {
   const { isNew } = folder;
   folder.isNew = false;
   try {
+    const hasLost = await endUnfit(folder.background, job, provision);
     if (isNew) await attachLayers(visit);
     if (isNew) await startRepository(visit);
     const tree = site.generated.size === 0 ? job.tree : new Map([...site.generated, ...job.tree]);
@@ -115,10 +133,14 @@ export async function runInFolder(visit: Visit): Promise<SandboxOutcome> {
       await scan(visit);
     }
     const before = isNew ? await runSetup(visit) : "";
-    const outcome = refuseCommand(job.command) ?? (await runWatched(visit, withPython(job)));
+    const mayPause = Boolean(job.workspace?.name) && !job.registries;
+    const outcome =
+      refuseCommand(job.command) ?? (await runWatched(visit, withPython(job), mayPause));
     const files = await readChanges(folder.files, job.tree, await scan(visit));
     const after = await checkSpace(visit);
-    return { ...outcome, output: before + outcome.output + after, files: { ...files, isNew } };
+    const output = (hasLost ? lostNote : before) + outcome.output + after;
+    const stays = folder.isUsable && folder.background.paused && { hasProcesses: true as const };
+    return { ...outcome, output, files: { ...files, isNew, ...stays } };
   } catch (error) {
     if (error instanceof Unavailable) return error.outcome;
     throw error;
@@ -132,10 +154,15 @@ const scan = ({ folder, provision }: Visit) =>
     folder.built,
   );
 
-async function sync({ folder }: Visit, tree: Tree): Promise<void> {
-  await syncFiles(folder.files, tree).catch((error: unknown) => {
-    throw new Unavailable({ kind: "unavailable", ...explainUnwritten(error) });
-  });
+async function sync({ folder, job }: Visit, tree: Tree): Promise<void> {
+  const { top, files, background } = folder;
+  // Only a command that runs applies what is handed over.
+  if (refuseCommand(job.command)) await endBackground(background);
+  await (background.paused ? handOverEdits(top, files, tree) : syncFiles(files, tree)).catch(
+    (error: unknown) => {
+      throw new Unavailable({ kind: "unavailable", ...explainUnwritten(error) });
+    },
+  );
 }
 
 /** Runs a step of Quorum's own. */
@@ -257,8 +284,11 @@ function refuseCommand(command: string): CommandOutcome | null {
 async function runWatched(
   { site, folder, provision }: Visit,
   job: SandboxJob,
+  mayPause = false,
 ): Promise<CommandOutcome> {
-  const { top, layers, bytes, bytesMax } = folder;
+  const { top, layers, bytes, bytesMax, background } = folder;
+  if (mayPause) await handOverCommand(top, job.command);
+  const given = mayPause ? combineProvisions(provision, { mounts: [nextMountOf(top)] }) : provision;
   const done = new AbortController();
   // A write in the tick of a file's stamp would not change that stamp.
   await sleep(clockTickMs);
@@ -268,7 +298,7 @@ async function runWatched(
     done.signal,
   );
   const outcome = await site
-    .launch({ ...job, setup: null }, provision, { top, layers, stop })
+    .launch({ ...job, setup: null }, given, { top, layers, stop, ...(mayPause && { background }) })
     .finally(() => done.abort());
   if (outcome.kind === "unavailable") throw new Unavailable(outcome);
   for (const name of keptNames) restoreAccess(join(top, name));
@@ -283,7 +313,7 @@ async function runWatched(
 
 /** @returns what the command's output must say about it. */
 async function checkSpace({ site, folder }: Visit): Promise<string> {
-  folder.bytes = await measureIdleSpace(folder.top);
+  folder.bytes = await (folder.background.paused ? measureSpace : measureIdleSpace)(folder.top);
   if (folder.bytes > folder.bytesMax) folder.isUsable = false;
   if (folder.isUsable) return "";
   return (

@@ -6,6 +6,7 @@ import { variableRefusalOf } from "../environment.ts";
 import { removeFolder } from "../folders.ts";
 import { withSnapshot, type Provision } from "../provision.ts";
 import { abortedOutcome } from "../supervise.ts";
+import { endBackground } from "./background.ts";
 import {
   makeWorkspaceFolder,
   runInFolder,
@@ -28,6 +29,13 @@ interface IdleWorkspace {
 /** Bounds of the idle folders. A share is what the commands of one workspace may write. */
 const bounds = { foldersMax: 32, sharesMax: 2, idleMaxMs: 60 * 60_000 };
 
+const pausedMax = 4;
+
+async function discard({ top, background }: WorkspaceFolder): Promise<void> {
+  await endBackground(background);
+  await removeFolder(top);
+}
+
 export function openWorkspaces(site: WorkspaceSite, { foldersMax, sharesMax, idleMaxMs } = bounds) {
   /** The one that has been idle longest comes first. */
   const idle = new Map<string, IdleWorkspace>();
@@ -43,7 +51,7 @@ export function openWorkspaces(site: WorkspaceSite, { foldersMax, sharesMax, idl
   const release = (name: string): Promise<void> =>
     withLock(name, async () => {
       const found = take(name);
-      if (found) await removeFolder(found.folder.top);
+      if (found) await discard(found.folder);
     });
 
   async function keep(name: string, kept: Omit<IdleWorkspace, "expiry">): Promise<void> {
@@ -58,7 +66,15 @@ export function openWorkspaces(site: WorkspaceSite, { foldersMax, sharesMax, idl
       bytes -= one.folder.bytes;
       surplus.push(one.folder);
     }
-    for (const { top } of surplus) await removeFolder(top);
+    for (const folder of surplus) await discard(folder);
+    // Paused processes hold no slot, so together they get the memory of one job.
+    const paused = [...idle.values()].flatMap(({ folder }) => folder.background.paused ?? []);
+    let bytesLeft = site.memoryMaxMb * 1024 * 1024;
+    for (const [i, one] of paused
+      .filter((it) => it.isAlive())
+      .toReversed()
+      .entries())
+      if ((bytesLeft -= one.bytes) < 0 || i >= pausedMax) await one.end();
   }
 
   async function run(name: string | null, job: SandboxJob, given: Provision) {
@@ -68,7 +84,7 @@ export function openWorkspaces(site: WorkspaceSite, { foldersMax, sharesMax, idl
     // An online job brings no snapshot.
     const wanted = job.registries ? found?.snapshot : given.snapshot;
     const fits = found?.key === key && [undefined, wanted?.id].includes(found.snapshot?.id);
-    if (found && !fits) await removeFolder(found.folder.top);
+    if (found && !fits) await discard(found.folder);
     const { folder, snapshot } = fits ? found : { ...given, folder: makeWorkspaceFolder(site) };
     const provision = withSnapshot(given, snapshot);
     // `setup` never runs beside the proxy, so a folder that is made for an online job is not kept.
@@ -81,7 +97,7 @@ export function openWorkspaces(site: WorkspaceSite, { foldersMax, sharesMax, idl
     } finally {
       const isKnown = outcome !== null && outcome.kind !== "unavailable";
       if (isKept && isKnown && folder.isUsable) await keep(name, { folder, key, snapshot });
-      else await removeFolder(folder.top);
+      else await discard(folder);
     }
   }
 
