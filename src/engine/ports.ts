@@ -9,7 +9,7 @@ import type {
 import type { SharedFiles } from "../core/config/account-presets.ts";
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { WaitListener } from "../core/prompts/call-waits.ts";
-import type { Draw, Prompt, Sample, Usage } from "../core/prompts/prompt.ts";
+import type { Draw, Image, Prompt, Sample, Usage } from "../core/prompts/prompt.ts";
 import type { Pass } from "../core/pull-request/gate.ts";
 import type { Button } from "../core/pull-request/report.ts";
 import type { Event } from "../core/run/event.ts";
@@ -19,6 +19,7 @@ import type { BudgetLimit, SpendSum } from "../core/run/spend.ts";
 import type { Actor, IssueSnapshot } from "../core/run/started.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
+import type { PictureAddress } from "../features/application/model.ts";
 import type { Backlog, BacklogIssue } from "../features/backlog/model.ts";
 import type { Omission } from "../features/backlog/run/event.ts";
 import type { PastCommit } from "../features/conventions/model/titles-and-scopes.ts";
@@ -417,6 +418,11 @@ export interface Repository {
   check(draft: CheckDraft): Promise<void>;
   /** @returns the number of the one issue of ours with this marker, opened now or before. */
   openIssue(draft: IssueDraft): Promise<number>;
+  /**
+   * Stores pictures outside every branch, as `refs/quorum/pictures/NAME`, in place of any that it
+   * has under that name. @returns their addresses, in their order.
+   */
+  keepPictures?(name: string, pictures: readonly Image[]): Promise<readonly PictureAddress[]>;
   /** The worst first. Absent where there is no advisory database. */
   readonly advisories?: (query: AdvisoryQuery) => Promise<readonly Advisory[]>;
 }

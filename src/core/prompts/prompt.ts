@@ -69,6 +69,8 @@ export interface Turn {
   readonly calls?: readonly (ToolCall & { readonly result: string })[];
   readonly native?: NativeReply;
   readonly feedback: string;
+  /** What its tools showed. They follow the results, and come before `feedback`. */
+  readonly images?: readonly Image[];
 }
 
 /** The input tokens of a call, as its server counted them. */

@@ -1,6 +1,7 @@
 // Lets the browser tests of a project find and start the host's Chromium.
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
 import { memoizeWeakly } from "../../../core/kernel.ts";
 import { decodeText } from "../../../core/text/encoding.ts";
 import type { Tree } from "../../../core/tree.ts";
@@ -114,15 +115,22 @@ const findLaunchers = memoizeWeakly((tree: Tree): readonly string[] => {
   );
 });
 
-const noBrowser: Browser = { provision: {}, installEnv: {}, lines: [], warnings: [] };
+/** Quorum's own copy, which drives the browser in scenes. The release bundle copies it. */
+export const playwrightFolder = (): string =>
+  dirname(createRequire(import.meta.url).resolve("playwright-core/package.json"));
 
 /** @param places where Chromium may be. Jobs see only what lies below /usr. */
+export const findChromium = (places: readonly string[] = usualPlaces): string | undefined =>
+  places.find((place) => realPathOf(place)?.startsWith("/usr/"));
+
+const noBrowser: Browser = { provision: {}, installEnv: {}, lines: [], warnings: [] };
+
 export function openBrowser(folder: string, places: readonly string[] = usualPlaces) {
   const stage = openStagedFiles(folder);
   return function browserOf({ recipe, manifests }: SandboxProject): Browser {
     const used = recipe === undefined ? [] : findLaunchers(manifests);
     if (used.length === 0) return noBrowser;
-    const chromium = places.find((place) => realPathOf(place)?.startsWith("/usr/"));
+    const chromium = findChromium(places);
     if (chromium === undefined) {
       const warning =
         `The project uses ${used[0]}, but this machine has no Chromium, so tests that start ` +
