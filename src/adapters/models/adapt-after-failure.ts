@@ -19,7 +19,7 @@ import {
   type CallOutcome,
   type ModelServer,
 } from "./server-state.ts";
-import { imagesField, namesTier, type RequestField, type WireRequest } from "./wire.ts";
+import { namesTier, type RequestField, type WireRequest } from "./wire.ts";
 
 /** How long nobody asks a server again that refused our key or account. */
 const blockMs = 60_000;
@@ -102,8 +102,9 @@ const mayLackTiers = (server: ModelServer, request: WireRequest): boolean =>
 function adaptTo(failure: Refusal, server: ModelServer, request: WireRequest): CallRetry {
   const { because } = failure;
   const isBusy = failure.kind === "faltered" && failure.everybody;
-  if (request.images.length > 0 && !isBusy && imageWords.test(because))
-    return retryWithout([imagesField(request.images)], because, server, request);
+  const shown = request.history.imageFallbacks.filter((one) => !request.without.has(one));
+  if (shown.length > 0 && !isBusy && imageWords.test(because))
+    return retryWithout(shown, because, server, request);
   if (request.prompt.tools?.length && !isBusy && toolWords.test(because))
     return retryWithout(["tools"], because, server, request);
   const isPassing = isBusy && !failure.lasting;
@@ -217,9 +218,9 @@ const extras: Readonly<Record<Api, readonly RequestField[]>> = {
 function retryUnexplained(said: string, server: ModelServer, request: WireRequest): CallRetry {
   if (noteFirstRefusal(server, request))
     return callFailure(`the model server refused the request (${said})`, { retryAfterMs: 0 });
-  const { images = [], tools = [] } = request.prompt;
+  const { tools = [] } = request.prompt;
   const suspects: readonly RequestField[] = [
-    ...(images.length > 0 ? [imagesField(images)] : []),
+    ...request.history.imageFallbacks,
     ...request.history.fallbacks,
     ...(mayLackTiers(server, request) ? (["service_tier"] as const) : []),
     ...(server.hasAnswered ? [] : extras[server.access.api]),

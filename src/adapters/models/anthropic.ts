@@ -7,6 +7,7 @@ import { anthropicAddress, readEndpoint } from "./providers.ts";
 import { regionFactor } from "./service-tiers.ts";
 import {
   clientOptions,
+  feedbackParts,
   namesTier,
   nativeReply,
   openingParts,
@@ -117,7 +118,7 @@ const toolInput = z.looseObject({}).catch({});
 const textBlocks = (text: string): Block[] => (text.trim() === "" ? [] : [{ type: "text", text }]);
 
 function messagesOfTurn(turn: Turn): readonly Anthropic.MessageParam[] {
-  const { calls = [], feedback } = turn;
+  const { calls = [] } = turn;
   const reply = ownBlocks.safeParse(nativeReply(turn)).data ?? [
     ...textBlocks(replyText(turn)),
     ...calls.map(({ id, name, arguments: given }): Block => ({
@@ -134,7 +135,7 @@ function messagesOfTurn(turn: Turn): readonly Anthropic.MessageParam[] {
   }));
   return [
     { role: "assistant", content: reply },
-    { role: "user", content: [...results, ...textBlocks(feedback)] },
+    { role: "user", content: [...results, ...feedbackParts(turn).map(blockOf)] },
   ];
 }
 

@@ -1,6 +1,7 @@
 // Tokens and money of one call: what it can cost at most, and what it did cost.
 import type { Prompt, Usage } from "../../core/prompts/prompt.ts";
 import {
+  countImages,
   imageTokensMax,
   inputTokensMax,
   messagesOf,
@@ -22,7 +23,7 @@ export interface PricedModel {
 
 export const guessTokensIn = (prompt: Prompt): number =>
   Math.ceil(messagesOf(prompt).reduce((sum, one) => sum + one.content.length, 0) / 3.6) +
-  ((prompt.images?.length ?? 0) * imageTokensMax) / 4;
+  (countImages(prompt) * imageTokensMax) / 4;
 
 /** A fair guess of all tokens of a call, for the rate limit: 3.6 characters each. */
 export const tokensGuess = (prompt: Prompt): number =>

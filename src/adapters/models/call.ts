@@ -339,6 +339,7 @@ function sampleOfReply(
   // Where tools are offered, DeepSeek also wants the reasoning of a reply without calls back.
   const isWanted = hasCalls || (api === "chat" && Boolean(prompt.tools?.length));
   const json = isWanted && native !== undefined ? JSON.stringify(native) : null;
+  const imagesLeftOut = history.lacksImages || (prompt.images?.length ?? 0) > images.length;
   return {
     kind: "answered",
     text,
@@ -347,7 +348,7 @@ function sampleOfReply(
     ...(ending === "limit" && thinks && { thinkingCutAt: prompt.outputTokensMax }),
     ...(hasCalls && { calls }),
     ...(json !== null && { native: { model, json, after: history.digest } }),
-    ...((prompt.images?.length ?? 0) > images.length && { imagesLeftOut: true }),
+    ...(imagesLeftOut && { imagesLeftOut }),
   };
 }
 

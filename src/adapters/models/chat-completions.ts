@@ -7,6 +7,7 @@ import { priceFactorOf } from "./service-tiers.ts";
 import {
   clientOptions,
   dataUrl,
+  feedbackParts,
   namesTier,
   nativeReply,
   openingParts,
@@ -45,7 +46,7 @@ function bodyOf(request: WireRequest, host: string): OpenAI.ChatCompletionCreate
     model,
     messages: [
       { role: "system", content: prompt.system },
-      { role: "user", content: openingOf(openingParts(request), host) },
+      { role: "user", content: contentOf(openingParts(request), host) },
       ...(prompt.turns ?? []).flatMap(messagesOfTurn),
     ],
     ...(prompt.tools?.length && {
@@ -66,7 +67,7 @@ function bodyOf(request: WireRequest, host: string): OpenAI.ChatCompletionCreate
  * One text wherever that is enough, since not every server takes parts. OpenRouter passes a cache
  * mark on to the providers that need one; other servers find a common prefix by themselves.
  */
-function openingOf(parts: readonly MessagePart[], host: string) {
+function contentOf(parts: readonly MessagePart[], host = "") {
   const takesMarks = host === "openrouter.ai";
   const texts = parts.flatMap((part) =>
     part.kind === "text" && !(takesMarks && part.endsSharedPrefix) ? [part.text] : [],
@@ -90,6 +91,7 @@ const ownFields = z.object({
 
 function messagesOfTurn(turn: Turn): OpenAI.ChatCompletionMessageParam[] {
   const { calls = [], feedback } = turn;
+  const told = turn.images?.length ? contentOf(feedbackParts(turn)) : feedback;
   const own = ownFields.safeParse(nativeReply(turn)).data;
   const toolCalls = calls.map(({ id, name, arguments: given }, i) => ({
     ...own?.calls[i]?.call,
@@ -109,7 +111,7 @@ function messagesOfTurn(turn: Turn): OpenAI.ChatCompletionMessageParam[] {
       tool_call_id: id,
       content: result,
     })),
-    ...(feedback === "" && calls.length > 0 ? [] : [{ role: "user" as const, content: feedback }]),
+    ...(told === "" && calls.length > 0 ? [] : [{ role: "user" as const, content: told }]),
   ];
 }
 

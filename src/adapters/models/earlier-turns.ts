@@ -4,7 +4,7 @@ import { hash } from "node:crypto";
 import type { Prompt, Turn } from "../../core/prompts/prompt.ts";
 import { turnAsText } from "../../core/prompts/question.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import { openingParts, type History, type WireRequest } from "./wire.ts";
+import { imagesField, openingParts, unshownNote, type History, type WireRequest } from "./wire.ts";
 
 const prompts = openPrompts("src/adapters/models/earlier-turns.yaml");
 
@@ -15,7 +15,13 @@ type PlannedRequest = Omit<WireRequest, "history">;
 
 const digestOf = (...parts: readonly unknown[]): string => hash("sha256", JSON.stringify(parts));
 
-const withoutNative = ({ reply, calls = [], feedback }: Turn): Turn => ({ reply, calls, feedback });
+function withoutNative({ reply, calls = [], feedback, images }: Turn): Turn {
+  return { reply, calls, feedback, ...(images && { images }) };
+}
+
+function withoutImages({ images = [], ...turn }: Turn): Turn {
+  return { ...turn, feedback: images.map(unshownNote).join("") + turn.feedback };
+}
 
 /** The request with its turns in a form that the server accepts, as far as that is known. */
 export function withAcceptedTurns(planned: PlannedRequest): WireRequest {
@@ -24,13 +30,41 @@ export function withAcceptedTurns(planned: PlannedRequest): WireRequest {
   const keys = turns.map((turn) => (key = digestOf(key, withoutNative(turn))));
   const reasoning = refusedOf("reasoning", keys, planned);
   const messages = refusedOf("turns", keys, planned);
-  const allowed = turns.map((turn, i) => (i < reasoning.count ? withoutNative(turn) : turn));
+  const { shown, ...images } = withAcceptedImages(planned, keys, messages.count);
+  const allowed = shown.map((turn, i) => (i < reasoning.count ? withoutNative(turn) : turn));
   const prompt = retellTurns({ ...planned.prompt, turns: allowed }, messages.count);
   const { sent, digest } = dropStaleReasoning({ ...planned, prompt });
   const isReplayed = sent.some(({ native }) => native) || planned.without.has(reasoning.next);
   const fallbacks: History["fallbacks"] =
     turns.length === 0 ? [] : [...(isReplayed ? [reasoning.next] : []), messages.next];
-  return { ...planned, prompt: { ...prompt, turns: sent }, history: { digest, fallbacks } };
+  return {
+    ...planned,
+    prompt: { ...prompt, turns: sent },
+    history: { digest, fallbacks, ...images },
+  };
+}
+
+/**
+ * A refusal of images lasts for the rest of its conversation, and concerns no other. It first
+ * spares the images before the newest, which were accepted and are in the cache.
+ * @param retold so many of the first turns become text, which holds no images.
+ */
+function withAcceptedImages({ prompt, without }: PlannedRequest, keys: string[], retold: number) {
+  const { system, user, images = [], turns = [] } = prompt;
+  const all = `images ${digestOf(system, user)}` as const;
+  const fields = keys.map((key) => `images ${key}` as const);
+  const pictured = fields.filter((_, i) => turns[i]?.images?.length);
+  const from = pictured.find((one) => without.has(one)) ?? pictured.at(-1) ?? all;
+  const end = without.has(all) ? 0 : without.has(from) ? fields.indexOf(from) : turns.length;
+  const isShown = (i: number): boolean => i >= retold && i < end;
+  const imageFallbacks = [
+    ...(pictured.indexOf(from) > 0 ? [from] : []),
+    ...(pictured.length > 0 ? [all] : []),
+    ...(images.length > 0 ? [imagesField(images)] : []),
+  ];
+  const lacksImages = turns.some((turn, i) => !isShown(i) && turn.images?.length);
+  const shown = turns.map((turn, i) => (isShown(i) ? turn : withoutImages(turn)));
+  return { shown, imageFallbacks, lacksImages };
 }
 
 /**

@@ -5,7 +5,7 @@ import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import type { DayLedger } from "../../engine/budget/daily-limits.ts";
 import { Headroom } from "../../engine/budget/reasoning-headroom.ts";
-import { imageTokensMax, messagesOf } from "../../engine/budget/tokens.ts";
+import { countImages, imageTokensMax, messagesOf } from "../../engine/budget/tokens.ts";
 import { localLimits } from "../../engine/limits/local.ts";
 import type { Clock, Model } from "../../engine/ports.ts";
 import { anthropicWire } from "./anthropic.ts";
@@ -168,7 +168,7 @@ function attachCount(outcome: CallOutcome, prompt: Prompt, server: ModelServer):
   if (sample.kind !== "answered") return outcome;
   const chars = messagesOf(prompt).reduce((sum, { content }) => sum + content.length, 0);
   if (tokens < Math.max(tokensMin, chars / charsPerTokenMax)) return outcome;
-  const unseen = sample.imagesLeftOut ? (prompt.images?.length ?? 0) * imageTokensMax : 0;
+  const unseen = sample.imagesLeftOut ? countImages(prompt) * imageTokensMax : 0;
   const counted = { tokens: tokens + unseen, of: digestOf(prompt, server) };
   return { ...outcome, sample: { ...sample, counted } };
 }

@@ -7,6 +7,7 @@ import { fetchShutdownDate, openClient } from "./chat-completions.ts";
 import { priceFactorOf } from "./service-tiers.ts";
 import {
   dataUrl,
+  feedbackParts,
   nativeReply,
   openingParts,
   replyText,
@@ -77,6 +78,7 @@ const ownItems = z.array(z.custom<Item>());
 function itemsOfTurn(turn: Turn): readonly Item[] {
   const { calls = [], feedback } = turn;
   const text = replyText(turn);
+  const told = turn.images?.length ? feedbackParts(turn).map(contentOf) : feedback;
   const reply = ownItems.safeParse(nativeReply(turn)).data ?? [
     ...(text === "" ? [] : [{ role: "assistant", content: text } as const]),
     ...calls.map(({ id, name, arguments: given }): Item => ({
@@ -93,7 +95,7 @@ function itemsOfTurn(turn: Turn): readonly Item[] {
       call_id: id,
       output: result,
     })),
-    ...(feedback === "" && calls.length > 0 ? [] : [{ role: "user", content: feedback } as const]),
+    ...(told === "" && calls.length > 0 ? [] : [{ role: "user", content: told } as const]),
   ];
 }
 

@@ -1,7 +1,7 @@
 // Keeps secrets from the model server: it gets stand-ins, which are undone in its answer. A file
 // with a token in it, even a fake one in a test, can therefore be edited and stays intact.
 import { createHash } from "node:crypto";
-import type { Prompt } from "../../core/prompts/prompt.ts";
+import type { Image, Prompt } from "../../core/prompts/prompt.ts";
 import { secretCharsMin } from "../../core/text/redact.ts";
 import { mapSecrets } from "../../engine/secrets.ts";
 
@@ -21,10 +21,12 @@ export function disguiseSecrets(prompt: Prompt): Disguised {
     return standIn;
   };
   const hide = (text: string, holder: object): string => mapSecrets(text, disguise, holder);
+  const hideName = (image: Image): Image => ({ ...image, name: hide(image.name, image) });
   const turns = prompt.turns?.map((turn) => ({
     ...turn,
     reply: hide(turn.reply, turn),
     feedback: hide(turn.feedback, turn),
+    ...(turn.images && { images: turn.images.map(hideName) }),
     ...(turn.calls && {
       calls: turn.calls.map((one) => ({
         ...one,

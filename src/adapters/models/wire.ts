@@ -73,6 +73,10 @@ export interface History {
   readonly digest: string;
   /** What to leave out, in this order, if the server refuses the earlier turns. */
   readonly fallbacks: readonly RequestField[];
+  /** The same, if it refuses images. */
+  readonly imageFallbacks: readonly RequestField[];
+  /** A note stands in place of some images of the turns. */
+  readonly lacksImages: boolean;
 }
 
 export interface TokenCounts {
@@ -128,17 +132,25 @@ export type MessagePart =
   | { readonly kind: "text"; readonly text: string; readonly endsSharedPrefix?: true }
   | { readonly kind: "image"; readonly image: Image };
 
+const imageParts = (image: Image): MessagePart[] => [
+  { kind: "text", text: `Image ${image.name}:\n` },
+  { kind: "image", image },
+];
+
+export const unshownNote = ({ name }: Image): string => `Image ${name} cannot be shown to you.\n`;
+
+/** What follows a turn's tool results: each image after its name, then the feedback, if any. */
+export const feedbackParts = ({ images = [], feedback }: Turn): readonly MessagePart[] => [
+  ...images.flatMap(imageParts),
+  ...(feedback.trim() === "" ? [] : [{ kind: "text", text: feedback } as const]),
+];
+
 /** The user's first message: each image after its name, then the text, cut at its cache mark. */
 export function openingParts(request: Omit<WireRequest, "history">): readonly MessagePart[] {
   const { prompt, images, without } = request;
   const { user, sharedChars = 0 } = prompt;
   const pictures = (prompt.images ?? []).flatMap((image): MessagePart[] =>
-    images.length > 0
-      ? [
-          { kind: "text", text: `Image ${image.name}:\n` },
-          { kind: "image", image },
-        ]
-      : [{ kind: "text", text: `Image ${image.name} cannot be shown to you.\n` }],
+    images.length > 0 ? imageParts(image) : [{ kind: "text", text: unshownNote(image) }],
   );
   const [shared, own] = [user.slice(0, sharedChars), user.slice(sharedChars)];
   if (without.has("cache") || shared.trim() === "" || own.trim() === "")

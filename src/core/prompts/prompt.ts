@@ -140,7 +140,7 @@ export type Sample =
       readonly counted?: CountedInput;
       /** The budget covers only a few more calls, which the next turn says. */
       readonly isHurried?: true;
-      /** The prompt had images, and the model takes none. */
+      /** The prompt or its turns had images that the model was not shown. */
       readonly imagesLeftOut?: true;
       readonly usage: Usage;
     }

@@ -141,8 +141,12 @@ export function conversationTokens(
   return Math.min(tokensMax, Math.max(window / 2, window * 0.8 - 16_000));
 }
 
-const sizeOf = ({ reply, calls = [], feedback }: Turn): number =>
+/** A screenshot takes about as many tokens as so many characters. */
+const imageChars = 5000;
+
+const sizeOf = ({ reply, calls = [], feedback, images = [] }: Turn): number =>
   calls.reduce((sum, one) => sum + one.arguments.length + one.result.length, 0) +
+  images.length * imageChars +
   reply.length +
   feedback.length;
 
@@ -166,13 +170,14 @@ export function withinWindow(turns: readonly Turn[], charsMax: number): readonly
 /** A turn that is too long by itself keeps its results, and the end of the reply. */
 function shortenTurn(turn: Turn, charsMax: number): Turn {
   if (sizeOf(turn) <= charsMax) return turn;
-  const { reply, feedback } = turnAsText(turn);
-  const kept = Math.max(300, Math.floor(charsMax) - feedback.length);
-  return { reply: reply.slice(-kept).toWellFormed(), feedback };
+  const text = turnAsText(turn);
+  const kept = Math.max(300, Math.floor(charsMax) - sizeOf({ ...text, reply: "" }));
+  return { ...text, reply: text.reply.slice(-kept).toWellFormed() };
 }
 
 /** The turn with its tool calls and their results as plain text. */
-export const turnAsText = ({ reply, calls = [], feedback }: Turn): Turn => ({
+export const turnAsText = ({ reply, calls = [], feedback, images }: Turn): Turn => ({
   reply: [reply, ...calls.map((one) => `${one.name} ${one.arguments}`)].join("\n"),
   feedback: [...calls.map(({ result }) => result), feedback].join("\n"),
+  ...(images && { images }),
 });

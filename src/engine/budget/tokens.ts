@@ -29,6 +29,9 @@ export const messagesOf = ({ system, user, tools = [], turns = [] }: Prompt): Me
   ]),
 ];
 
+export const countImages = ({ images = [], turns = [] }: Prompt): number =>
+  turns.reduce((sum, turn) => sum + (turn.images?.length ?? 0), images.length);
+
 type Measure = (text: string) => number;
 
 /**
@@ -36,10 +39,10 @@ type Measure = (text: string) => number;
  * bytes. Ordinary text has about a quarter of it.
  */
 function inputBytesOf(prompt: Prompt, measure: Measure = Buffer.byteLength): number {
-  const { images = [], tools = [], turns = [] } = prompt;
+  const { tools = [], turns = [] } = prompt;
   const texts = messagesOf(prompt).map(({ content }) => measure(content) + templateTokens);
   const reasoning = turns.map(({ native }) => native?.json.length ?? 0);
-  const others = images.length * imageTokensMax + (tools.length > 0 ? toolUseTokens : 0);
+  const others = countImages(prompt) * imageTokensMax + (tools.length > 0 ? toolUseTokens : 0);
   return [...texts, ...reasoning].reduce((sum, tokens) => sum + tokens, others);
 }
 
