@@ -44,6 +44,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   timeLimitMet: true,
   specLoaded: true,
   riskLearned: true,
+  applicationSought: true,
   rehearsed: true,
   observed: true,
   verified: true,

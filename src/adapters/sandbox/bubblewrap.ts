@@ -1,8 +1,7 @@
 // The exact command that isolates one job: it drops the real uid, sets limits, and starts
-// bubblewrap. Also chooses the uids, and finds the open files that a job must not inherit.
+// bubblewrap. Also chooses the uids.
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { hostname } from "node:os";
-import { orElse } from "../../core/kernel.ts";
 import { packageText } from "../../core/package-files.ts";
 import { fillTemplate } from "../../core/text/templates.ts";
 import type { HostUser, Mount, Provision } from "./provision.ts";
@@ -194,23 +193,6 @@ export function isolatedCommand(
     job.setup,
     job.command,
   ];
-}
-
-const closeOnExec = 0o2000000;
-
-/** The open files that a child would inherit beside the standard three. */
-export function inheritedDescriptors(): readonly number[] {
-  return readdirSync("/proc/self/fdinfo").flatMap((name) => {
-    const descriptor = Number(name);
-    return descriptor > 2 && (flagsOf(name) & closeOnExec) === 0 ? [descriptor] : [];
-  });
-}
-
-/** A descriptor that was closed in the meantime counts as close-on-exec. */
-function flagsOf(name: string): number {
-  const info = orElse(() => readFileSync(`/proc/self/fdinfo/${name}`, "utf8"), null);
-  if (info === null) return closeOnExec;
-  return Number.parseInt(/^flags:\s*([0-7]+)$/mu.exec(info)?.[1] ?? "0", 8);
 }
 
 // Each slot has a uid on the host: never 0, and distinct so that resource limits are not shared.

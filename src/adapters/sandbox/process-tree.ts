@@ -1,5 +1,6 @@
-// A process and its descendants, as /proc shows them: their memory, and signals to all of them.
-import { readdirSync } from "node:fs";
+// A process and its descendants, as /proc shows them: their memory, signals to all of them, and the
+// open files that a child would inherit.
+import { readdirSync, readFileSync } from "node:fs";
 import { orElse } from "../../core/kernel.ts";
 import { readOrEmpty } from "../read-limited.ts";
 
@@ -71,3 +72,20 @@ export const canReadChildren = (): boolean =>
   listOrEmpty(`/proc/self/task/${process.pid}`).includes("children");
 
 const listOrEmpty = (path: string): readonly string[] => orElse(() => readdirSync(path), []);
+
+const closeOnExec = 0o2000000;
+
+/** The open files that a child would inherit beside the standard three. */
+export function inheritedDescriptors(): readonly number[] {
+  return readdirSync("/proc/self/fdinfo").flatMap((name) => {
+    const descriptor = Number(name);
+    return descriptor > 2 && (flagsOf(name) & closeOnExec) === 0 ? [descriptor] : [];
+  });
+}
+
+/** A descriptor that was closed in the meantime counts as close-on-exec. */
+function flagsOf(name: string): number {
+  const info = orElse(() => readFileSync(`/proc/self/fdinfo/${name}`, "utf8"), null);
+  if (info === null) return closeOnExec;
+  return Number.parseInt(/^flags:\s*([0-7]+)$/mu.exec(info)?.[1] ?? "0", 8);
+}

@@ -109,8 +109,8 @@ export function openProjects(
   const installer = openInstaller(workshop);
   const [serve, browserOf] = [openServices(workshop), openBrowser(workshop.folder)];
   const activate = openManifestActivation();
-  const plan = (project: SandboxProject, options?: HostingOptions) =>
-    planFor(workshop, checkout, project, { ...options, browser: browserOf(project) });
+  const plan = async (project: SandboxProject, options?: HostingOptions) =>
+    planFor(workshop, checkout, project, { ...options, browser: await browserOf(project) });
 
   /** A library that cannot be installed stops no job: the repository may have its own copy. */
   async function library(job: SandboxJob, project: SandboxProject, releases: (() => void)[]) {

@@ -8,8 +8,14 @@ import { StringDecoder } from "node:string_decoder";
 import { setTimeout as sleep } from "node:timers/promises";
 import { openCondenser } from "../../core/verify/long-output.ts";
 import type { JobSignal, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import { inheritedDescriptors } from "./bubblewrap.ts";
-import { activityUnder, heldBytes, kill, killAllButFilters, signalAll } from "./process-tree.ts";
+import {
+  activityUnder,
+  heldBytes,
+  inheritedDescriptors,
+  kill,
+  killAllButFilters,
+  signalAll,
+} from "./process-tree.ts";
 
 interface Launch {
   readonly program: string;

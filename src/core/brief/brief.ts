@@ -157,6 +157,8 @@ export interface Unit {
   readonly outdated: readonly string[];
   /** Its work is tests of code that stays as it is. They are its `files`, and it has no `tests`. */
   readonly onlyTests?: true;
+  /** Users will see it in a browser, so its agents get the application. */
+  readonly changesPage?: true;
   /** A command that writes committed files. It runs only in the sandbox, after each answer. */
   readonly generate?: string;
   /** About how many files get one and the same small change, such as a rename. */

@@ -27,6 +27,8 @@ import { isQuoted } from "./issue.ts";
 export interface BriefBounds {
   /** The issue as the agents see it. */
   readonly issue: string;
+  /** The repository may be an application that agents could use. */
+  readonly hasPages?: boolean;
   /** Requirements that are settled; empty where the brief states its own. */
   readonly given: readonly Requirement[];
   /** Absent without a specification. */

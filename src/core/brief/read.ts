@@ -38,7 +38,7 @@ const keys = [
   ["sections", "unassigned"],
   ["facts", "command", "choice", "open", "likely", "or"],
   ["interface", "public", "revises", "design"],
-  ["generate", "mechanical"],
+  ["generate", "mechanical", "page"],
 ].flat();
 
 /** @param given requirements that are not the brief's to change; empty where it states its own. */
@@ -267,6 +267,7 @@ function unitOf(
     title: clipText(firstLine(part || rearrangement || valueOf(fields, "unit")), 120),
     does: clipText(valueOf(fields, "does"), 6000),
     ...beyondIssueIn(fields),
+    ...(/^\W*(?:yes|true)\b/iu.test(valueOf(fields, "page")) && { changesPage: true }),
     requirements: requirements.map(({ id }) => id),
     needs: (lines("after").join().match(/\d+/gu) ?? []).map((number) => `u${number}`),
     ...(sections.length > 0 && { sections }),

@@ -5,8 +5,9 @@ import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { clipText } from "../text/clip.ts";
 import { redactShapes } from "../text/redact.ts";
 import { parseStoredPath, type Path, type Tree } from "../tree.ts";
-import { harnessFor, isShellScript, shellHarness } from "./harness.ts";
+import { harnessFor, isScene, isShellScript, shellHarness } from "./harness.ts";
 import { maskStrings } from "./pasteable-calls.ts";
+import { sceneHarness } from "./scene.ts";
 import { isSlip, isWorkingResult, type readRows } from "./script-output.ts";
 
 export interface GivenProbe {
@@ -39,6 +40,7 @@ export function harnessOfProbe(
   tree: Tree,
   changed: readonly Path[],
 ): Harness {
+  if (isScene(script)) return sceneHarness;
   if (/^\.(?:ba)?sh$/u.test(extension) || isShellScript(script)) return shellHarness;
   const supportOf = (ending: string) => {
     const path = parseStoredPath(`probe${ending}`);

@@ -48,8 +48,14 @@ const hereDocument = /<<-? *['"]?(\w+)['"]?.*\n(?:.*\n)*?\t*\1$/u.source;
 const line = new RegExp(`(?:${hereDocument}|(?<!\\S)#.*|${quoted}|.)+`, "gmu");
 const word = new RegExp(`(?:${quoted}|[^\\s;])+|;`, "gu");
 
-/** Journals keep scripts without their language. Ruby too can call `show` without brackets. */
+/** Journals keep scripts without their language, so Quorum begins each scene with this line. */
+export const sceneMark = "// A scene in the browser.";
+
+export const isScene = (script: string): boolean => script.startsWith(sceneMark);
+
+/** Ruby too can call `show` without brackets. */
 export const isShellScript = (script: string): boolean =>
+  !isScene(script) &&
   /(?:^|[;&]|\bdo)[ \t]*show(?:_java|_c|_cpp)? +[\w'"$\\]/mu.test(script) &&
   !/^(?:require(?:_relative)? ["']|[ \t]*show\()/mu.test(
     script.replace(new RegExp(hereDocument, "gmu"), ""),

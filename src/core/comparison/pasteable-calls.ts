@@ -2,7 +2,7 @@
 import { wordSet } from "../../languages/red-flags.ts";
 import { isDocument } from "../context/documents.ts";
 import type { Tree } from "../tree.ts";
-import { isShellScript, shellSetupFor } from "./harness.ts";
+import { isScene, isShellScript, shellSetupFor } from "./harness.ts";
 
 const strings = /"""[^]*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[^`\\])*`/u.source;
 const stringOrComment = new RegExp(`${strings}|(?<!\\S)(?:// |# ).*`, "gu");
@@ -82,6 +82,11 @@ export function freeNamesIn(statement: string): readonly string[] {
 export function setupFor(label: string, script: string): readonly string[] {
   if (isShellScript(script)) return shellSetupFor(label, script);
   const statements = statementsOf(script);
+  if (isScene(script)) {
+    // Every earlier step may have changed the page.
+    const texts = statements.map(({ text }) => text).filter(Boolean);
+    return texts.slice(0, texts.findIndex((text) => text.includes(label)) + 1 || undefined);
+  }
   const own = statements.findIndex(({ text }) => /\bshow\b/u.test(text) && text.includes(label));
   const earlier = own < 0 ? statements : statements.slice(0, own);
   // Words say too little, so the statement that made their row is shown.

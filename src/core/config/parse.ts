@@ -197,7 +197,8 @@ function convertScalars(document: Document, issues: readonly z.core.$ZodIssue[])
 /** In a recipe, `3.10` is a version and not the number 3.1, and `true` is a variable's text. */
 function keepAsTyped(document: Document, path: readonly PropertyKey[]): void {
   const node = document.getIn(path, true);
-  if (path.includes("recipe") && isScalar(node) && node.value !== null) node.value = node.source;
+  const isRecipe = path.includes("recipe") || path[0] === "application";
+  if (isRecipe && isScalar(node) && node.value !== null) node.value = node.source;
 }
 
 function scalarOf(text: string): number | boolean | null {

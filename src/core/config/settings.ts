@@ -1,5 +1,6 @@
 // A repository's settings, `.github/quorum.yml` on the base branch: small, strict, with limits.
 import { z } from "zod";
+import { applicationShape } from "../../features/application/settings.ts";
 import { proversSchema } from "../../features/proofs/settings.ts";
 import type { Brand } from "../kernel.ts";
 import { commandShape as command, recipeShape } from "../recipe/recipe.ts";
@@ -290,6 +291,8 @@ export const configSchema = z.strictObject({
   test: command.nullable().default(null),
   /** Each of its fields replaces what the workflow states. */
   recipe: recipeShape.optional(),
+  /** How the web application starts; absent: the setup agent finds out. */
+  application: applicationShape.optional(),
   format: styleCommand,
   lint: styleCommand,
   /**
@@ -324,6 +327,8 @@ export const configSchema = z.strictObject({
       update: z.enum(["always", "needed", "never"]).optional(),
       /** Whether a large patch arrives as a series of commits; absent: it does. */
       commits: z.enum(["series", "one"]).optional(),
+      /** Whether a description shows an application's pages; absent: it does. */
+      pictures: z.boolean().optional(),
       /** Whether every pull request that is not a draft gets `quorum/check`. */
       check: z.boolean().optional(),
       /** Whether a fault against the issue fails a check, as a regression does. */

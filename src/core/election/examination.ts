@@ -148,6 +148,8 @@ export interface Examination extends StoredFindings {
   readonly example?: Claim;
   /** All that voters have done as users, the most typical first. */
   readonly tasks?: readonly Claim[];
+  /** The scene that takes the pull request's pictures. */
+  readonly pictured?: string;
   /** All so far, the most doubtful first. */
   readonly decisions: readonly Decision[];
   readonly overruled?: readonly Overruling[];

@@ -131,6 +131,8 @@ export interface Winner extends Behaviour, FromPatch {
     readonly surprises?: readonly Surprise[];
     /** What the voter did as a user, the most typical task first. */
     readonly tasks?: readonly Claim[];
+    /** The scene that takes the pull request's pictures. */
+    readonly pictured?: string;
     readonly decisions: readonly Decision[];
     /** The decisions that only the full evidence lists. */
     readonly minor?: readonly Decision[];

@@ -115,6 +115,7 @@ function reportOf(
     surprises,
     overruled,
     tasks,
+    pictured = revised?.examined?.pictured,
   } = patch.examination ?? {};
   const minor = decisions.filter((one) => !isWorthShowing(one));
   const isComplete =
@@ -133,7 +134,7 @@ function reportOf(
       decisions: decisions.filter(isWorthShowing),
       ...(minor[0] && { minor }),
       probes,
-      ...definedFields({ overruled, surprises, tasks }),
+      ...definedFields({ overruled, surprises, tasks, pictured }),
       ...(objections[0] && { dismissed: objections }),
     },
   };

@@ -1,5 +1,6 @@
 // The question for a brief, and the ballot on briefs. A ballot names every brief that would do, so
 // that equally good ones cannot tie.
+import { applicationTexts } from "../../features/application/prompts.ts";
 import { contractRule } from "../../features/contracts/prompts.ts";
 import { approvalRule, modulesRule } from "../../features/modules/prompts.ts";
 import { sectionsRule } from "../../features/specification/model/brief.ts";
@@ -64,6 +65,7 @@ export function askBrief(
     "",
     prompts("keysRule") +
       (bounds.runsCommands ? ` ${prompts("generateRule", { commandCharsMax })}` : ""),
+    ...(bounds.hasPages ? [applicationTexts.pageRule] : []),
     prompts("openRule"),
     ...(bounds.awaitsApproval ? [prompts("readerRule")] : []),
     bounds.isFollowed ? prompts("choicesForAuthors") : prompts("choicesBetweenUnits"),

@@ -14,8 +14,9 @@ const prompts = openPrompts("src/core/prompts/tools.yaml");
 const tools = {
   shell: { parameter: "command", description: "Runs a bash command in the repository." },
   edit: { parameter: "edits", description: "Applies edits in the form that starts with @@." },
-  try: { parameter: "recipe", description: "Installs and runs the tests by a recipe in YAML." },
+  try: { parameter: "recipe", description: "Installs and runs by a recipe in YAML." },
   probe: { parameter: "script", description: "Runs a script on every version and compares them." },
+  scene: { parameter: "script", description: "Uses the application in a browser." },
   mark: { parameter: "lines", description: "Notes wrong or doubtful results, one a line." },
   tasks: { parameter: "lines", description: "Takes what users will do, and shows the patch." },
   take: { parameter: "letter", description: "Switches your workspace to that version." },
@@ -26,7 +27,7 @@ const tools = {
 export type ToolName = keyof typeof tools;
 
 /** The tools that an assignment brings itself. */
-export const ownTools = ["try", "probe", "mark", "tasks", "take", "reuse"] as const;
+export const ownTools = ["try", "probe", "scene", "mark", "tasks", "take", "reuse"] as const;
 export type OwnTool = (typeof ownTools)[number];
 
 export const describeTools = (names: readonly ToolName[]): NonNullable<Prompt["tools"]> =>
@@ -98,6 +99,7 @@ function useOf(tool: ToolName, text: string): ToolUse {
         ? { kind: "invalid", problem: "The command is empty, or holds a null byte." }
         : { kind: "shell", command: text };
     case "probe":
+    case "scene":
       return text.trimStart().startsWith("```") ? readFenced(tool, text) : { kind: tool, text };
     case "answer": {
       const hasHead = /^\W*ANSWER\b/u.test(text);
@@ -110,7 +112,7 @@ function useOf(tool: ToolName, text: string): ToolUse {
 }
 
 const toolHeads = [
-  /^[#*` ]{0,8}(SHELL|EDIT|TRY|PROBE|MARK|TASKS|TAKE|REUSE)[:*` ]*$/u,
+  /^[#*` ]{0,8}(SHELL|EDIT|TRY|PROBE|SCENE|MARK|TASKS|TAKE|REUSE)[:*` ]*$/u,
   /^(TAKE):? ([A-Z])$/u,
   /^(REUSE|MARK):? (\S.*)/u,
   /^[#*` ]{0,8}(ANSWER)\b/u,
@@ -155,7 +157,7 @@ function countLinesOfFirst(lines: readonly string[]): number {
 }
 
 /** A script whose end is in doubt is refused, because a part of it must never run. */
-function readFenced(tool: "shell" | "probe", text: string): ToolUse {
+function readFenced(tool: "shell" | "probe" | "scene", text: string): ToolUse {
   const [rest, lines] = [text.trim().split("\n"), [] as string[]];
   while (rest.length > 0) lines.push(rest.splice(0, countLinesOfFirst(rest)).join("\n"));
   const start = lines.findIndex((line) => /^`{3,}[^`]*$/u.test(line));

@@ -60,8 +60,8 @@ unclearFence: >-
 # The setup agent reads this in place of all the above but the limits.
 
 setupTools: >-
-  try runs a recipe from nothing on a sample of the tests. answer runs them all, and ends your work
-  if the recipe is accepted, so answer at once where the cause is plain. shell runs a command in a
+  try runs a recipe from nothing, with only a sample of any tests. answer runs it whole, and ends your
+  work if it is accepted, so answer at once where the way is plain. shell runs a command in a
   scratch copy with the environment of the last recipe, at first the detected one; a command that
   starts with the word `online` also reaches the registries. Nothing that you do there becomes part
   of a recipe. Every reply costs money: do all that you can in one, with short output. Without tool

@@ -19,6 +19,8 @@ export interface Recipe {
   readonly install?: Fixed<z.output<typeof install>>;
   /** The services that the workflow starts and that cannot be provided, for a warning. */
   readonly lacks?: readonly string[];
+  /** Its jobs get the machine's browser and Playwright, to use an application with. */
+  readonly hasScenes?: true;
 }
 
 /** A server on the loopback of each job, which starts from a clean copy of its prepared data. */
@@ -89,7 +91,7 @@ export function recipeForAgents(recipe: Recipe | undefined): string {
 // What a recipe may contain, whoever wrote it: a person in the settings, a workflow or an agent.
 
 /** A recipe before it is known where it comes from. */
-export type RecipeFields = Omit<Recipe, "source" | "lacks">;
+export type RecipeFields = Omit<Recipe, "source" | "lacks" | "hasScenes">;
 
 /** The toolchains that a recipe can name. */
 export const setups = supportedLanguages.flatMap(({ testing }) => testing.inWorkflows.setups);
@@ -108,7 +110,7 @@ const readable = [
   /^[^\u0000-\u0008\u000b-\u001f\u007f]*$/,
   "contains a control character",
 ] as const;
-const plainText = (charsMax: number) =>
+export const plainText = (charsMax: number) =>
   z
     .string()
     .max(charsMax)

@@ -115,6 +115,7 @@ const awaited: Readonly<Partial<Record<ActionKind, string>>> = {
   sample: "an agent",
   readMessage: "an agent that reads a comment",
   testBase: "the installation and the tests on the base branch",
+  findApplication: "the start of the application",
   prepareFiles: "the installation of packages",
   verify: "the tests of the change",
   verifyFinal: "the tests with the newest base",

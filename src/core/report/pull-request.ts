@@ -1,4 +1,5 @@
 // Titles and descriptions of pull requests: what a maintainer must know and decide before a merge.
+import { withPictures } from "../../features/application/report.ts";
 import { leavesPartsOpen } from "../../features/backlog/report.ts";
 import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { documentationFaults, templateAbove } from "../../features/conventions/report.ts";
@@ -79,7 +80,7 @@ function describe(run: Run, opening: string, i?: number): string {
       "Questions or changes: write `/quorum` and your words.",
     forPrograms(i === undefined ? finalRecord(run) : unitRecord(run, i)),
   ];
-  const summary = openingOf(run, scope, onGitHub);
+  const summary = withPictures(openingOf(run, scope, onGitHub), run, scope, onGitHub);
   const partsBelow = (top: string) => {
     const notes = reviewNotes(run, scope, onGitHub, [summary, ...above, ...below], top);
     return [...above, ...notes, ...below].filter((part) => part !== "");

@@ -121,6 +121,7 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   decide: "Recording the outcome of the election",
   loadSpec: "Loading the specification",
   learnRisk: "Reading the history",
+  findApplication: "Finding out how the application starts",
   testBase: "Running the tests on the base",
   openBranch: "Creating the run branch",
   takeOver: "Reading the manual commits",

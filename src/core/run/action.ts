@@ -17,6 +17,7 @@ interface Arguments {
   loadSpec: unknown;
   learnRisk: unknown;
   testBase: unknown;
+  findApplication: unknown;
   checkPull: unknown;
   prepareFiles: Attempt & { onto: Sha };
   verify: Attempt & { onto: Sha };
@@ -73,7 +74,14 @@ export type Action = ActionOf<ActionKind>;
 
 /** Those that may call a model. */
 export type AgentAction = ActionOf<
-  "sample" | "testBase" | "checkPull" | "readMessage" | "findNeeds" | "edit" | "describe"
+  | "sample"
+  | "testBase"
+  | "findApplication"
+  | "checkPull"
+  | "readMessage"
+  | "findNeeds"
+  | "edit"
+  | "describe"
 >;
 export type GateConclusion = ReturnType<typeof conclusionOf> | "cancelled";
 
@@ -140,6 +148,12 @@ const table = {
     key: () => "rehearse",
     access: "compute",
     events: ["rehearsed"],
+  },
+  /** Finds out how the application starts, and checks that a page loads. */
+  findApplication: {
+    key: () => "findApplication",
+    access: "compute",
+    events: ["applicationSought"],
   },
   /** Compares the head of a pull request with its merge base. */
   checkPull: {

@@ -1,5 +1,6 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
 // Kinds and fields are stored, so they are never renamed. In them, `line` is the run branch.
+import type { Search } from "../../features/application/model.ts";
 import type { BacklogEvent } from "../../features/backlog/run/event.ts";
 import type { BlockerReading } from "../../features/blockers/model.ts";
 import type { CheckResult } from "../../features/check/model.ts";
@@ -358,6 +359,7 @@ type SandboxEvent =
       /** What each prover of the settings reported on this tree. */
       readonly provers?: readonly ProverResult[];
     })
+  | { readonly kind: "applicationSought"; readonly search: Search }
   /** The editor has ordered the unit's patch into commits, or it stays one. */
   | (UnitAttempt & { readonly kind: "edited"; readonly series: Series })
   /** The editor has described the pull request of a unit, or the final one. */

@@ -176,6 +176,7 @@ const transitions: { readonly [K in OwnKind]: Transition<K> } = {
   drafted: recordEarlySolution,
   issueEdited: applyIssueEdit,
   specLoaded: recordLoadedSpec,
+  applicationSought: (run, { search }) => markStatusStale({ ...run, applicationSearch: search }),
   riskLearned: (run, { risk }) => ({ ...run, risk }),
   baseTrying: recordBaseTrial,
   rehearsed: recordBaseTest,

@@ -110,6 +110,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   specLoaded: (key) => key === "loadSpec",
   baseTrying: null,
   rehearsed: (key) => key === "rehearse",
+  applicationSought: (key) => key === "findApplication",
   checked: (key) => key === "checkPull",
   edited: (key, event) => key.startsWith(`edit/${event.unit}/`),
   described: (key, event) => key.startsWith(`describe/${event.unit ?? "final"}/`),

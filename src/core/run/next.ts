@@ -1,4 +1,5 @@
 // The actions that are due, computed from the run's state alone.
+import { applicationActions } from "../../features/application/run.ts";
 import { briefOfBacklog } from "../../features/backlog/run/parts.ts";
 import { briefToRepair } from "../../features/backlog/run/repair.ts";
 import { checkActions } from "../../features/check/run.ts";
@@ -70,6 +71,7 @@ function runActions(run: Run): TimedAction[] {
   if (phase.kind === "briefing") list.push(...briefingActions(run, mayAsk));
   if (started.repository === null) return list;
   if (mayAsk) list.push(...earlySolutionActions(run));
+  list.push(...applicationActions(run));
   list.push(...childOrders(run), ...remedyActions(run), ...fixedBaseActions(run));
   list.push(...remarkActions(run), ...messageActions(run), ...riskActions(run));
   if (live || started.backlog) list.push(...childClosings(run));

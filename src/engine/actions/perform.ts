@@ -2,6 +2,7 @@
 import { assert, type Instant } from "../../core/kernel.ts";
 import { actions, type Action, type ActionKind, type ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
+import { findApplication } from "../../features/application/engine/search.ts";
 import { compareBacklog, findNeeds, pollFinalWithBacklog } from "../../features/backlog/engine.ts";
 import { checkPull } from "../../features/check/engine/pull-request.ts";
 import {
@@ -54,6 +55,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   loadSpec,
   learnRisk,
   testBase,
+  findApplication,
   checkPull: (action, context) =>
     (context.run.started.check?.pulls ? voteOnPulls : checkPull)(action, context),
   prepareFiles,

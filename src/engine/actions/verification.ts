@@ -121,13 +121,14 @@ function watchBaseTests({ run, loaded, ports: { clock }, spending }: ActionConte
  * child run gets nothing if it has its parent's recipe.
  */
 export function setupMeansOf(
-  action: ActionOf<"testBase" | "checkPull">,
+  action: ActionOf<"testBase" | "checkPull" | "findApplication">,
   context: ActionContext,
 ): SetupMeans | undefined {
   const { run, loaded, ports, setups, signal } = context;
   const { repository, inheritedTest, hasSetupAgent, seed, imported } = run.started;
   const { sandbox } = ports;
-  if (isPartOfPlan(run.started) || inheritedTest) return undefined;
+  const inherits = isPartOfPlan(run.started) || inheritedTest;
+  if (inherits && action.kind !== "findApplication") return undefined;
   if (repository === null || sandbox === null) return undefined;
   if (!hasSetupAgent && !ports.setups) return undefined;
   async function open(box: Sandbox): Promise<SetupAgent> {

@@ -48,6 +48,8 @@ const repeatsMax = 3;
 /** Ends a conversation with a model that is free, and that never answers or repeats itself. */
 const repliesMaxEver = 250;
 const outputCharsMax = 10_000;
+/** Providers take at most 100 images in one request, and each is paid for in every later one. */
+const imagesMax = 60;
 const charsPerToken = 3.6;
 /** No question fits into fewer characters. */
 const roomMin = 5000;
@@ -89,6 +91,7 @@ export const refuseMalformed = (problem: string, flag = "format"): CheckedAnswer
 export interface ToolResult {
   readonly text: string;
   readonly hasFailed: boolean;
+  readonly images?: readonly Image[];
 }
 
 /** An assignment, whether or not it belongs to an election. */
@@ -274,7 +277,10 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
   };
   // Characters that the turns may hold.
   const free = room + guides[1].length - messages.system.length - messages.user.length;
-  return { prompt, assignment, context, nonce, tools, draft, workspace, free, news, progress };
+  // What the tools of the present turn have shown.
+  const seen: Image[] = [];
+  const means = { assignment, context, nonce, tools, draft, workspace };
+  return { prompt, ...means, free, news, seen, progress };
 }
 
 /**
@@ -299,8 +305,11 @@ function keepOpening(
   };
 }
 
-const saveProgress = ({ context, progress }: Conversation) =>
-  context.saved?.save(JSON.stringify(progress));
+/** Images would soon exceed what can be stored, and the replies say what was seen in them. */
+function saveProgress({ context, progress }: Conversation) {
+  const turns = progress.turns.map(({ images: _images, ...turn }) => turn);
+  return context.saved?.save(JSON.stringify({ ...progress, turns }));
+}
 
 /** What was saved, if that is about the same. */
 async function loadProgress(context: Surroundings, dialogue: Dialogue, { subject }: Progress) {
@@ -350,7 +359,9 @@ async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<Any
   // An author sends the same work again, so it must still see all of it.
   const isLost = checked?.malformed && (!assignment.draft || "kind" in uses);
   const reply = isLost ? clipText(sample.text, 2000) : sample.text;
-  progress.turns = [...progress.turns, turnOf(sample, reply, told, notes)];
+  const images = talk.seen.splice(0);
+  const turn = { ...turnOf(sample, reply, told, notes), ...(images[0] && { images }) };
+  progress.turns = [...progress.turns, turn];
   progress.counted = sample.kind === "answered" ? sample.counted : undefined;
   return null;
 }
@@ -466,8 +477,12 @@ async function useTool(use: ToolUse, talk: Conversation, charsMax: number) {
   }
   const own = "text" in use && assignment.tools?.[use.kind];
   if (own) {
-    const { text, hasFailed } = await own(use.text);
-    return { text: clipText(text, charsMax), hasFailed };
+    const { text, hasFailed, images = [] } = await own(use.text);
+    const earlier = [...progress.turns.flatMap((turn) => turn.images ?? []), ...talk.seen];
+    const fits = earlier.length + images.length <= imagesMax;
+    if (fits) talk.seen.push(...images);
+    const note = fits ? "" : "\n[No more images can be shown to you.]";
+    return { text: clipText(text, charsMax) + note, hasFailed };
   }
   if (use.kind === "requests") {
     context.onStep?.("reads");

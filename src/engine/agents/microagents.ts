@@ -16,6 +16,7 @@ import { variantOf } from "../../core/run/sample-origin.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
+import { withScenes } from "../../features/application/engine/agents.ts";
 import { needsQuestion, parseNeeds } from "../../features/backlog/engine/needs.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
@@ -120,7 +121,7 @@ export function openAgents(
         const shown = (await isWithoutBrief(action, place)) ? await withoutBrief(context) : null;
         const usual = await assignmentFor(task, context, own, shown);
         if (usual === null) return { kind: "script", text: "" };
-        const remarked = own ? withRemarks(usual, own) : usual;
+        const remarked = own ? withScenes(withRemarks(usual, own), own) : usual;
         const assignment = withNamedGenerators(
           withEnvironmentComplaint(remarked, context),
           context,

@@ -18,6 +18,9 @@ import {
   slowMachineFactor,
   suiteLimitMs,
 } from "../../core/verify/time-limits.ts";
+import { runScene, type SceneSite } from "../../features/application/engine/scenes.ts";
+import { withApplication } from "../../features/application/model.ts";
+import { applicationOf } from "../../features/application/run.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { manifestsFor, type Trees } from "../tree/trees.ts";
 import { openJobOutcomes, processKey } from "./job-outcomes.ts";
@@ -58,6 +61,8 @@ export interface ActionSandbox extends RunSandbox {
   readonly trials: TrialSandbox;
   /** A command of the test script, which includes the build that it needs. */
   readonly step: ScriptCheck["run"];
+  /** Any job that is no run of the tests, exactly as it is given. */
+  readonly probe: SceneSite["run"];
 }
 
 /**
@@ -152,7 +157,11 @@ export function openRunSandboxes(
       signal,
       ...(projectOf && { project: await projectOf(run, tree) }),
     });
+    const application = applicationOf(run);
+    const probe: SceneSite["run"] = (job, time) =>
+      runOnce({ ...job, signal }, time, { ...of("part"), isCommand: true });
     return {
+      probe,
       async tests(tree, time, scope = "change", base, stop) {
         if (command === null) throw noSandboxError();
         const jobOn = async (one: Tree) => ({
@@ -174,7 +183,12 @@ export function openRunSandboxes(
         if (suite && scope === "change" && time === 1) await outcomes.passOn(job, suite.base);
         return byExitCode ? { ...outcome, byExitCode } : outcome;
       },
-      async command({ isUnbuilt, ...job }, time, isPatient) {
+      async command({ isUnbuilt, isScene, ...job }, time, isPatient) {
+        if (isScene) {
+          assert(!!application && !!projectOf, "a scene has an application");
+          const site = { application, settings: run.started.config, run: probe };
+          return runScene({ ...site, projectOf: (one) => projectOf(run, one) }, job.tree, time);
+        }
         const usualMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
         const limitMs = isPatient ? slowMachineFactor * usualMs : usualMs;
         const build = isUnbuilt ? { setup: run.started.config.setup } : { buildsOnDemand: true };
@@ -213,8 +227,9 @@ export function openRunSandboxes(
           mayLackEdits: true,
         };
         const job = { ...(await shared(withoutSetAside(tree, test))), command: text, workspace };
+        const project = job.project && application && withApplication(job.project, application);
         return leaveOutSetAside(
-          await runJob(sandbox, { ...job, limitMs: commandMs }),
+          await runJob(sandbox, { ...job, ...(project && { project }), limitMs: commandMs }),
           test?.setAside,
         );
       },

@@ -51,6 +51,7 @@ export interface RunSandbox {
       "tree" | "command" | "library" | "programs" | "isDispensable" | "cache"
     > & {
       readonly isUnbuilt?: boolean;
+      readonly isScene?: true;
     },
     time: number,
     isPatient?: boolean,

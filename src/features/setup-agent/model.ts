@@ -9,6 +9,7 @@ import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
 import type { TestCommand, TestSettings } from "../../core/verify/test-command-order.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import type { BaseTestFindings } from "../../core/verify/usable-test-command.ts";
+import { searchShape } from "../application/model.ts";
 
 /** The source of the recipes and commands that the agent writes. */
 export const setupSource = "a setup agent";
@@ -49,6 +50,8 @@ const setupShape = z.object({
   budget: z.string().exactOptional(),
   /** With a failure beside usable tests: the digest of the workflows and settings alone. */
   workflows: z.string().exactOptional(),
+  /** In place of a recipe for tests: how the application starts. */
+  search: searchShape.exactOptional(),
 });
 
 /** What setup agents have found out about one state of a repository. */

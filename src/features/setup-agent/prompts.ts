@@ -1,6 +1,6 @@
 // What the setup agent is asked and told, and how its recipes are read. It never sees an issue.
-import { parseDocument, stringify } from "yaml";
-import { z } from "zod";
+import { isMap, parseDocument, stringify } from "yaml";
+import type { z } from "zod";
 import { messageOf, yamlMessage } from "../../core/config/parse.ts";
 import { no, ok, orElse, type Result } from "../../core/kernel.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
@@ -86,7 +86,7 @@ const setupFiles = [
 const [fileCharsMax, filesCharsMax, namesMax] = [7000, 20_000, 60];
 
 /** The files that fit, and the names of the others. The recipe's workflow may take all the room. */
-function fileSections(tree: Tree, folder: string, workflow: string): readonly Section[] {
+export function fileSections(tree: Tree, folder: string, workflow: string): readonly Section[] {
   const depthOf = (path: string): number =>
     path.slice(folder && isInFolder(folder, path) ? folder.length + 1 : 0).split("/").length - 1;
   const near = [...tree.keys()].filter((path) => depthOf(path) <= 2).sort();
@@ -177,34 +177,46 @@ type ProposedAnswer =
 const proposedShape = recipeShape.extend({
   build: commandShape.optional(),
   test: commandShape.optional(),
-  note: z.string().optional(),
 });
 
 const noteOf = (text: string): string => clipText(text.replace(/\s+/gu, " ").trim(), 500);
 
 /** Never throws. Fails with the problem of a text that is no recipe. */
 export function readProposed(text: string): Result<ProposedAnswer, string> {
+  const read = readYamlAnswer(text, proposedShape);
+  if (!read.ok) return read;
+  const { fields, note } = read.value;
+  if (fields === null) return ok({ kind: "given up", note });
+  const { build = null, test = null, ...recipe } = fields;
+  const rewrites = rewritingIn(recipe.env ?? {}, test ?? "");
+  if (rewrites !== null)
+    return no(`Tests must not rewrite the results that they expect: ${rewrites}`);
+  return ok({ kind: "recipe", proposal: { recipe, build, test }, note });
+}
+
+/** @returns no fields if the agent gives up, and then its cause as the note. */
+export function readYamlAnswer<Fields>(
+  text: string,
+  shape: z.ZodType<Fields>,
+): Result<{ readonly fields: Fields | null; readonly note: string }, string> {
   const body = fencedIn(text) ?? text;
   // A sentence with a colon in it is not valid YAML, so prose is taken out first.
   const cause = /^giveUp:([^]*)/mu.exec(body)?.[1];
-  if (cause !== undefined) return ok({ kind: "given up", note: noteOf(cause) });
+  if (cause !== undefined) return ok({ fields: null, note: noteOf(cause) });
   const prose = /^note: +(?![|>"'])(.*)$/mu;
   // Every value is read as text, or the version 3.10 would become 3.1.
   const document = parseDocument(body.replace(prose, ""), { schema: "failsafe" });
   const [error] = document.errors;
   if (error) return no(`The recipe is not valid YAML: ${yamlMessage(error)}`);
-  const read = proposedShape.safeParse(withDefaults(document));
-  if (!read.success) {
-    const mistakes = read.error.issues.map(
-      (issue) => `${issue.path.join(".") || "the recipe"}: ${messageOf(issue)}`,
-    );
-    return no(mistakes.slice(0, 8).join("\n"));
-  }
-  const { build = null, test = null, note = prose.exec(body)?.[1] ?? "", ...recipe } = read.data;
-  const rewrites = rewritingIn(recipe.env ?? {}, test ?? "");
-  if (rewrites !== null)
-    return no(`Tests must not rewrite the results that they expect: ${rewrites}`);
-  return ok({ kind: "recipe", proposal: { recipe, build, test }, note: noteOf(note) });
+  const written = isMap(document.contents) ? document.get("note") : undefined;
+  if (written !== undefined) document.delete("note");
+  const note = noteOf(typeof written === "string" ? written : (prose.exec(body)?.[1] ?? ""));
+  const read = shape.safeParse(withDefaults(document));
+  if (read.success) return ok({ fields: read.data, note });
+  const mistakes = read.error.issues.map(
+    (issue) => `${issue.path.join(".") || "the recipe"}: ${messageOf(issue)}`,
+  );
+  return no(mistakes.slice(0, 8).join("\n"));
 }
 
 /** Null where aliases cannot be resolved. */
@@ -213,7 +225,7 @@ function withDefaults(document: ReturnType<typeof parseDocument>): unknown {
     if (key === "port") return Number(value);
     if (key === "install" && typeof value === "object") return { files: [], ...value };
     const isUnset = value === "" || value === "null" || value === "~";
-    return isUnset && ["build", "test", "note"].includes(String(key)) ? undefined : value;
+    return isUnset && ["build", "test"].includes(String(key)) ? undefined : value;
   };
   return orElse(() => document.toJS({ reviver }) ?? {}, null);
 }

@@ -12,14 +12,14 @@ const earlier = projectWith(treeOf({ "e2e/requirements-dev.txt": "playwright==1.
 const project: SandboxProject = { ...earlier, recipe: { source: "ci.yml" } };
 const canBrowse = isolates && existsSync("/usr/bin/chromium");
 
-it("names a missing Chromium, but only to a new run whose project uses a browser", () => {
+it("names a missing Chromium, but only to a new run whose project uses a browser", async () => {
   const browserOf = openBrowser(tmpdir(), []);
-  expect(browserOf(project).warnings).toEqual([
+  expect((await browserOf(project)).warnings).toEqual([
     expect.stringContaining("uses playwright, but this machine has no Chromium"),
   ]);
-  expect(browserOf(earlier).warnings).toEqual([]);
+  expect((await browserOf(earlier)).warnings).toEqual([]);
   const manifests = treeOf({ "README.md": "playwright", "package.json": "{}" });
-  expect(browserOf({ ...project, manifests }).warnings).toEqual([]);
+  expect((await browserOf({ ...project, manifests })).warnings).toEqual([]);
 });
 
 describe.skipIf(!canBrowse)(

@@ -11,6 +11,7 @@ import { issueOf, parseRunId, type RepositoryRef, type RunId } from "../../../co
 import { journalFormat, type Pace, type Started } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
+import { searchShape } from "../../../features/application/model.ts";
 import { conventionsShape } from "../../../features/conventions/model/titles-and-scopes.ts";
 import { materialShape } from "../../../features/linked-material/model/material.ts";
 
@@ -43,6 +44,7 @@ const eventShape = z.object({
   outputTokens: amount.optional(),
   material: materialShape.optional(),
   findings: z.object({ recipe: storedRecipe.optional() }).optional(),
+  search: searchShape.optional(),
   inheritedRecipe: storedRecipe.optional(),
   unseenImages: z.object({ models: z.array(z.string()), lost: z.array(z.string()) }).optional(),
 });

@@ -1,4 +1,4 @@
-// Lets the browser tests of a project find and start the host's Chromium.
+// Lets a project's browser tests, and the scenes of an application, start the host's Chromium.
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -7,6 +7,7 @@ import { decodeText } from "../../../core/text/encoding.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { PreparedNotes, SandboxProject } from "../../../core/verify/sandbox-port.ts";
 import { realPathOf } from "../find-tools.ts";
+import { mirrorFolder } from "../folders.ts";
 import type { Provision } from "../provision.ts";
 import { openStagedFiles, type StagedFiles } from "./services.ts";
 
@@ -127,10 +128,16 @@ const noBrowser: Browser = { provision: {}, installEnv: {}, lines: [], warnings:
 
 export function openBrowser(folder: string, places: readonly string[] = usualPlaces) {
   const stage = openStagedFiles(folder);
-  return function browserOf({ recipe, manifests }: SandboxProject): Browser {
+  let copy: Promise<string> | undefined;
+  async function copyPlaywright(): Promise<string> {
+    const to = stage("playwright", () => ({}));
+    return mirrorFolder(playwrightFolder(), to).then(() => to);
+  }
+  const playwright = () => (copy ??= copyPlaywright());
+  return async function browserOf({ recipe, manifests }: SandboxProject): Promise<Browser> {
     const used = recipe === undefined ? [] : findLaunchers(manifests);
-    if (used.length === 0) return noBrowser;
     const chromium = findChromium(places);
+    if (used.length === 0 && !(recipe?.hasScenes && chromium)) return noBrowser;
     if (chromium === undefined) {
       const warning =
         `The project uses ${used[0]}, but this machine has no Chromium, so tests that start ` +
@@ -145,6 +152,7 @@ export function openBrowser(folder: string, places: readonly string[] = usualPla
       // Playwright and Puppeteer look here when a test asks for the installed Chrome.
       { from: join(from, "bin/chromium"), at: "/opt/google/chrome/chrome" },
       ...fonts.map((at) => ({ from: at, at })),
+      ...(recipe?.hasScenes ? [{ from: await playwright(), at: "/opt/playwright" }] : []),
     ];
     const hasDriver = existsSync(driver);
     const needsDriver = used.find((name) => driverPackages.includes(name));
@@ -157,7 +165,8 @@ export function openBrowser(folder: string, places: readonly string[] = usualPla
         path: [`${inside}/bin`],
         env: { ...env, ...(hasDriver && { SE_CHROMEDRIVER: driver }) },
       },
-      installEnv,
+      // An install must not be repeated only because agents want to see the page.
+      installEnv: used.length > 0 ? installEnv : {},
       lines: [`browser: ${chromium}`],
       warnings: needsDriver !== undefined && !hasDriver ? [warning] : [],
     };

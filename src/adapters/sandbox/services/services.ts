@@ -64,7 +64,7 @@ const portOf = ({ kind, port }: Service): number => port ?? serviceKinds[kind].p
 
 /** The job's variables are meant for its tests, and could redirect Node or a server. */
 const controlCommand = (
-  verb: "prepare" | "start" | "stop",
+  verb: "prepare" | "start" | "stop" | '"$1"',
   all: readonly PlannedService[],
 ): string =>
   [`/usr/bin/env -i ${insideNode} --no-warnings ${inside}/common/${controlName} ${verb}`]
@@ -117,6 +117,8 @@ function listClientFiles(all: readonly PlannedService[]): StagedFiles {
   return {
     hosts: `127.0.0.1 ${line} sandbox\n::1 localhost\n`,
     ...Object.fromEntries(clients),
+    // A scene stops them while it puts the demo data in their place.
+    "bin/quorum-services": `#!/bin/sh\nexec ${controlCommand('"$1"', all)}\n`,
     // Libraries that were built for Debian look for the sockets here, all others in /tmp.
     "run/postgresql": { link: "/tmp" },
     "run/mysqld/mysqld.sock": { link: mysqlSocket },

@@ -172,6 +172,8 @@ const messages: { readonly [K in WordedKind]: Message<K> } = {
   resultPushed: null,
   resultWithdrawn: null,
   branchesDeleted: null,
+  applicationSought: ({ search: { because } }) =>
+    because ? `agents do not see the page: ${because}` : "the application starts",
   riskLearned: null,
   described: null,
   checked: null,
@@ -394,6 +396,7 @@ const stepCharsMax = 100;
 
 const activityNames: Readonly<Partial<Record<ActionKind, string>>> = {
   testBase: "installing any dependencies and testing the base",
+  findApplication: "starting the application",
   loadSpec: "reading the specification",
   learnRisk: "reading the history",
   prepareFiles: "installing packages",
@@ -411,7 +414,7 @@ const activityNames: Readonly<Partial<Record<ActionKind, string>>> = {
  * @param step may quote a model. The line has no control characters and no line break.
  */
 export function activityLine(run: Run, action: Action, step: string | null): string {
-  if (action.kind === "testBase" && step !== null)
+  if ((action.kind === "testBase" || action.kind === "findApplication") && step !== null)
     return `setup agent: ${flat(step, stepCharsMax)}`;
   const unit = "unit" in action ? action.unit : undefined;
   const id = typeof unit === "number" ? unitIdOf(run, unit) : null;

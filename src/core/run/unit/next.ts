@@ -1,4 +1,5 @@
 // The actions that are due for one unit until it is elected.
+import { awaitsApplication } from "../../../features/application/run.ts";
 import { childActions } from "../../../features/child-runs/run/parent.ts";
 import { isUnprepared, mayPrepare } from "../../../features/new-packages/run.ts";
 import type { Election } from "../../election/election.ts";
@@ -68,7 +69,7 @@ export function briefActions(
 
 function votingActions(run: Run, i: number, state: UnitState): TimedAction[] {
   const { phase, attempt } = state;
-  if (phase.kind !== "voting") return [];
+  if (phase.kind !== "voting" || awaitsApplication(run)) return [];
   if (isUnprepared(run, i)) {
     const { head: onto, lost } = run.branch;
     const isDue = onto !== null && !lost && mayPrepare(run, i);

@@ -38,14 +38,16 @@ export function openCheckingVoter(
   const { prober, tree } = voting;
   const [code, whole] = [treeAfterEdits(tree, task.patch.edits), wholeTreeOf(tree, task.patch)];
   const told = { isTold: false, limitations: [] as readonly string[] };
-  const probe = (text: string) => prober.probe(text, [{ name: "patch", tree: code, isOwn: true }]);
+  const trees = [{ name: "patch", tree: code, isOwn: true }];
+  const probe = (text: string) => prober.probe(text, trees);
+  const scene = (text: string) => prober.scene(text, trees);
   return {
     task,
     asked,
     effort: 1 / 2,
     tree: () => whole,
     memory: { probes: prober.memory, told },
-    ...(prober.harness && { tools: { probe } }),
+    ...(prober.harness && { tools: { probe, ...(prober.hasScenes && { scene }) } }),
     async check({ body, mode }) {
       const written = readClaims(body);
       const objects = written.claims.some(({ kind }) => kind === "fault");

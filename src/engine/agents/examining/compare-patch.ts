@@ -3,6 +3,7 @@
 import type { Example } from "../../../core/brief/brief.ts";
 import { markLines, unreachedText } from "../../../core/comparison/coverage.ts";
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
+import { isScene } from "../../../core/comparison/harness.ts";
 import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import {
   isSlip,
@@ -170,7 +171,8 @@ export function markPatch(patch: Patch, { tree, syntax }: ExaminedWork, prober: 
 
 async function coverageOf(scripts: readonly string[], patch: Solution, comparing: Comparing) {
   const { tree, prober } = comparing;
-  if (scripts.length === 0) return { unreached: [] };
+  // Markers cannot report from a browser.
+  if (scripts.length === 0 || scripts.some(isScene)) return { unreached: [] };
   const version = prober.sideOf(treeAfterEdits(tree, patch.edits));
   const left = await findUnreached(scripts.map(prober.probeOf), version);
   const total = [...(version.marked?.lines.values() ?? [])].flat().length;

@@ -6,6 +6,7 @@ import {
   openNewOptions,
   setupFor,
 } from "../../../core/comparison/pasteable-calls.ts";
+import { pairsOf, takesPictures } from "../../../core/comparison/scene.ts";
 import { isSlip, matchesSteady } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/documents.ts";
 import {
@@ -32,6 +33,7 @@ import { applyEdits, treeAfterEdits } from "../../../core/patch/apply.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import { examinationTexts, type WrittenClaims } from "../../../core/prompts/examine.ts";
 import type { Tree } from "../../../core/tree.ts";
+import { applicationTexts } from "../../../features/application/prompts.ts";
 import { combineEdits } from "../../../features/generated-files/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import { allEnded } from "../../verification/sandbox.ts";
@@ -47,6 +49,7 @@ import {
   unconfirmedText,
   type Prober,
 } from "./probe-tool.ts";
+import { runProbe } from "./run-probes.ts";
 import { changedRowText } from "./version-diffs.ts";
 
 export interface Reviewing extends ExaminedWork {
@@ -124,12 +127,15 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     ),
   ];
   const decided = [...of("decision"), ...withoutClaims(undone, of("decision"))];
-  const [isUnpinned, decisions, tasks, comparison] = await allEnded([
-    lacksTest(patch, faults, confirming),
-    confirmDecisions(decided, [...blocking, ...undone], confirming),
-    confirmTasks(claims, confirming),
-    comparePatch(patch, { ...confirming, probes, claims: [...claims, ...called] }),
-  ]);
+  const [{ pictured, problems: unseen }, isUnpinned, decisions, tasks, comparison] = await allEnded(
+    [
+      confirmPictures(confirming),
+      lacksTest(patch, faults, confirming),
+      confirmDecisions(decided, [...blocking, ...undone], confirming),
+      confirmTasks(claims, confirming),
+      comparePatch(patch, { ...confirming, probes, claims: [...claims, ...called] }),
+    ],
+  );
   const [worse, [example]] = [of("worse").map(bareClaim), of("asked")];
   const hasRows = comparison.changed.length + comparison.unchanged > 0;
   const examination: Examination = {
@@ -142,6 +148,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     ...(worse.length > 0 && { faultsOfRivals: worse }),
     ...(example && { example: bareClaim(example) }),
     ...(tasks.length > 0 && { tasks }),
+    ...(pictured && { pictured }),
     decisions,
     probes: probes.slice(0, probesMax),
     ...(!hasRows && mustProbe(patch, confirming) && { isUncompared: true }),
@@ -154,6 +161,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
       claims.filter((one) => one.kind === "decision" && !isSound(one)),
     ),
     ...(await findOmissions(patch, { ...examination, probes }, confirming)),
+    ...unseen,
     ...(isUnpinned ? [examinationTexts.unpinned(correctedCode(confirming))] : []),
   ];
   return { examination, problems };
@@ -210,6 +218,18 @@ async function confirmTasks(claims: readonly RunClaim[], confirming: Confirming)
     .filter(({ kind }) => kind === "task")
     .map((one) => ({ ...bareClaim(one), ...(!isShown(one, prober) && { call: null }) }));
   return distinctClaims([...earlier.flat(), ...own]).slice(0, tasksMax);
+}
+
+/** The latest scene with pictures counts. Its author hears if that gives none on its patch. */
+async function confirmPictures(confirming: Confirming) {
+  const { prober, page, task, tree, after } = confirming;
+  const own = prober.memory.probes.map(({ script }) => script).findLast(takesPictures);
+  const pictured = own ?? earlierOf(confirming)?.pictured;
+  if (!page?.owesPictures(task)) return { pictured, problems: [] };
+  const shotsOn = async (one: Tree) =>
+    pictured ? (await runProbe(prober.probeOf(pictured), prober.sideOf(one))).shots : [];
+  const pairs = pairsOf(...(await allEnded([shotsOn(tree), shotsOn(after)])));
+  return { pictured, problems: pairs[0] ? [] : [applicationTexts.noPictures] };
 }
 
 const treeOf = (tree: Tree, edits: readonly Edit[]): Tree =>

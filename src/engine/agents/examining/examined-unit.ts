@@ -15,6 +15,7 @@ import { activeRevisionOf, isFollowUp } from "../../../core/run/unit/revision.ts
 import { requirementsOf } from "../../../core/run/unit/terms.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import { resolvePath, type Path, type Tree } from "../../../core/tree.ts";
+import { pageOf } from "../../../features/application/engine/agents.ts";
 import { withContract } from "../../../features/contracts/model/brief.ts";
 import { documentationInstructions } from "../../../features/conventions/engine.ts";
 import { answersIn, decisionsBefore } from "../../../features/decisions/run/listed.ts";
@@ -49,7 +50,9 @@ export function examinedWorkOf(context: UnitContext): ExaminedWork {
   const [hasShell, requirements] = [searchesItself(context), requirementsOf(run, index)];
   const planned = codePathsOf(unit).flatMap((one) => resolvePath(tree, one) ?? []);
   const revised = activeRevisionOf(run, index)?.won;
+  const page = hasShell && pageOf(context, revised?.examined?.pictured);
   return {
+    ...(page && { page }),
     tree,
     syntax,
     demands: demandsText(context),
@@ -61,6 +64,7 @@ export function examinedWorkOf(context: UnitContext): ExaminedWork {
         today: tree,
         paths: probedPaths(planned, versions, tree),
         isCallable: !unit.onlyTests && !isProofUnit(run.started, unit),
+        hasScenes: Boolean(page),
         sandboxFor: sandbox && (() => sandbox),
         onStep,
       }),

@@ -1,7 +1,14 @@
 // All that examiners and voters need to know of the work before them. A run makes one for each of
 // its units, and a vote or a check for other people's patches.
 import type { Example, Requirement } from "../../../core/brief/brief.ts";
-import type { Cell, Patch, Solution, Suite, SuiteRun } from "../../../core/election/election.ts";
+import type {
+  Cell,
+  Patch,
+  Review,
+  Solution,
+  Suite,
+  SuiteRun,
+} from "../../../core/election/election.ts";
 import type { ChangedRow, Decision, Examination } from "../../../core/election/examination.ts";
 import type { Syntax } from "../../../core/patch/syntax-port.ts";
 import type { Section } from "../../../core/prompts/question.ts";
@@ -32,11 +39,19 @@ export interface ExaminedWork {
     /** Removes from results what no caller can rely on yet. */
     comparable(cells: readonly Cell[]): readonly Cell[];
   };
+  /** Present where agents can use the application in a browser. */
+  readonly page?: {
+    /** @param mayPicture false for a voter who only checks a correction. */
+    sections(review: Review, mayPicture?: boolean): readonly Section[];
+    /** Whether its author must leave a scene whose pictures a pull request can show. */
+    owesPictures(review: Review): boolean;
+  };
   /** What people have seen of the patch, and what they answered. */
   readonly shown?: {
     readonly decisions: readonly Decision[];
     readonly examined:
-      Partial<Pick<Examination, "probes" | "dismissed" | "surprises" | "tasks">> | undefined;
+      | Partial<Pick<Examination, "probes" | "dismissed" | "surprises" | "tasks" | "pictured">>
+      | undefined;
     readonly changed: readonly ChangedRow[];
     /** A pull request lists the points of the plan already. */
     readonly isPublished?: boolean;

@@ -97,6 +97,7 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
     return { text: `Your workspace is version ${letterOf(index)}.`, hasFailed: false };
   }
   const probe = (text: string) => prober.probe(text, treesOf(task, current(), context));
+  const scene = (text: string) => prober.scene(text, treesOf(task, current(), context));
   const drafts = all.flatMap(({ memory = {} }, i) =>
     Object.entries(memory).map(([name, part]) => [`${name} ${i}`, part] as const),
   );
@@ -109,6 +110,7 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
     memory: { ...Object.fromEntries(drafts), progress, probes: prober.memory, marks: marks.memory },
     tools: {
       ...(prober.harness && { probe }),
+      ...(prober.hasScenes && { scene }),
       ...(prober.harness && !beginsRevision(task) && { mark: marks.mark }),
       ...(all.length > 1 && { take }),
     },

@@ -8,8 +8,9 @@ import {
   harnessOfProbe,
   probeDoesNotRun,
 } from "../../../core/comparison/given-probe.ts";
-import { harnessOrShellFor, shellHarness } from "../../../core/comparison/harness.ts";
+import { harnessOrShellFor, isScene, shellHarness } from "../../../core/comparison/harness.ts";
 import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
+import { asScene, shownOf } from "../../../core/comparison/scene.ts";
 import { inputOf, isSlip, notReached, unsteady } from "../../../core/comparison/script-output.ts";
 import { rowsIn, sideBySideText } from "../../../core/comparison/side-by-side.ts";
 import type { Call, Claim } from "../../../core/election/examination.ts";
@@ -56,6 +57,8 @@ interface ProberTerms {
   /** They choose the language of probes. */
   readonly paths: readonly Path[];
   readonly isCallable: boolean;
+  /** The sandbox can start the application. */
+  readonly hasScenes?: boolean;
   /** The one with that tree's dependencies. Null where nothing may be run. */
   readonly sandboxFor: ((tree: Tree) => Side["sandbox"]) | null;
   readonly known?: readonly KnownRow[];
@@ -63,7 +66,7 @@ interface ProberTerms {
 }
 
 export function openProber(terms: ProberTerms) {
-  const { today, paths, isCallable, sandboxFor, known = [], onStep } = terms;
+  const { today, paths, isCallable, sandboxFor, known = [], onStep, hasScenes = false } = terms;
   const memory = { probes: [] as RunProbe[] };
   const knownIn = (script: string) => known.filter(({ probe }) => probe.script === script);
   const harnessOf = (script: string) => harnessOfProbe({ extension: "", script }, today, paths);
@@ -81,9 +84,38 @@ export function openProber(terms: ProberTerms) {
       : (await runPatiently(probeOf(script), sideOf(tree), sideOf(today))).rows;
     return new Map(rows.map((row) => [inputOf(row), row.result ?? unsteady]));
   }
+  async function runOnAll(script: string, trees: readonly NamedTree[]): Promise<ToolResult> {
+    if (script.length > scriptCharsMax) {
+      return { text: `A probe has at most ${scriptCharsMax} characters.`, hasFailed: true };
+    }
+    onStep?.(isScene(script) ? "uses the page in a browser" : "runs a probe on every version");
+    const probe = probeOf(script);
+    const runOn = async ({ name, tree }: NamedTree) => ({
+      name,
+      ...(await runPatiently(probe, sideOf(tree), sideOf(today))),
+    });
+    const [base, ...runs] = await Promise.all([
+      runOn({ name: "today", tree: today }),
+      ...trees.map(runOn),
+    ]);
+    const failure = findProbeFailure([base, ...runs], harnessOf(script));
+    if (failure) return { text: `${probeDoesNotRun}\n${failure.error}`, hasFailed: true };
+    const [rows, own] = [rowsIn([base, ...runs]), runs.at(trees.findLastIndex((one) => one.isOwn))];
+    const first = memory.probes.flatMap(({ inputs }) => inputs).length + 1;
+    const results = rows.map(
+      ({ input }) => own?.rows.find((one) => one.input === input)?.result ?? notReached,
+    );
+    memory.probes.push({ script, inputs: rows.map(inputOf), results });
+    const { text, images } = shownOf(base.shots, own?.shots ?? []);
+    const compared = sideBySideText(base, runs, first);
+    return { text: text ? `${compared}\n${text}` : compared, images, hasFailed: false };
+  }
+  // A change of only markup or styles has no language of its own.
+  const harness = harnessOrShellFor(today, paths) ?? (hasScenes ? shellHarness : null);
   return {
     /** Null where nothing can be called. */
-    harness: sandboxFor && isCallable ? harnessOrShellFor(today, paths) : null,
+    harness: sandboxFor && isCallable ? harness : null,
+    hasScenes: hasScenes && isCallable,
     canRun: sandboxFor !== null,
     known,
     memory,
@@ -92,33 +124,8 @@ export function openProber(terms: ProberTerms) {
     resultsOf,
     /** From now on, probes of this tree also show which of the marked lines they run. */
     mark: (tree: Tree, lines: MarkedLines): void => void marks.set(secretFingerprint(tree), lines),
-    async probe(script: string, trees: readonly NamedTree[]): Promise<ToolResult> {
-      if (script.length > scriptCharsMax) {
-        return { text: `A probe has at most ${scriptCharsMax} characters.`, hasFailed: true };
-      }
-      onStep?.("runs a probe on every version");
-      const probe = probeOf(script);
-      const runOn = async ({ name, tree }: NamedTree) => ({
-        name,
-        ...(await runPatiently(probe, sideOf(tree), sideOf(today))),
-      });
-      const [base, ...runs] = await Promise.all([
-        runOn({ name: "today", tree: today }),
-        ...trees.map(runOn),
-      ]);
-      const failure = findProbeFailure([base, ...runs], harnessOf(script));
-      if (failure) return { text: `${probeDoesNotRun}\n${failure.error}`, hasFailed: true };
-      const [rows, own] = [
-        rowsIn([base, ...runs]),
-        runs.at(trees.findLastIndex((one) => one.isOwn)),
-      ];
-      const first = memory.probes.flatMap(({ inputs }) => inputs).length + 1;
-      const results = rows.map(
-        ({ input }) => own?.rows.find((one) => one.input === input)?.result ?? notReached,
-      );
-      memory.probes.push({ script, inputs: rows.map(inputOf), results });
-      return { text: sideBySideText(base, runs, first), hasFailed: false };
-    },
+    probe: runOnAll,
+    scene: (script: string, trees: readonly NamedTree[]) => runOnAll(asScene(script), trees),
     async run(call: Located, tree: Tree, isSteady = true): Promise<Call> {
       const results = await resultsOf(call.script, tree, isSteady);
       const cited = knownIn(call.script).find(({ input }) => input === call.input);

@@ -11,6 +11,8 @@ import {
   type Probe,
 } from "../../../core/comparison/changed-and-slow-calls.ts";
 import type { MarkedLines, UnreachedLines } from "../../../core/comparison/coverage.ts";
+import { isScene } from "../../../core/comparison/harness.ts";
+import { shotsIn } from "../../../core/comparison/scene.ts";
 import {
   isWorkingResult,
   readRows,
@@ -40,7 +42,7 @@ export async function runProbe({ harness, script }: Probe, { tree, sandbox }: Si
     "rowsIn" in harness
       ? { rows: harness.rowsIn(last.output), ended: true, noise: "" }
       : readRows(last.output);
-  return { ...read, ms: last.ms - (last.savedMs ?? 0) };
+  return { ...read, shots: shotsIn(last.output), ms: last.ms - (last.savedMs ?? 0) };
 }
 
 /** Repeats a run with more time if it stopped a row that is only slow. A hang gets no more. */
@@ -95,6 +97,7 @@ async function runMarked({ harness, script }: Probe, marked: MarkedLines, { sand
 /** A run with markers is needed anyway, so it serves as the second if it gives the same. */
 async function repeatsWithMarkers(first: readonly ScriptRow[], probe: Probe, version: Side) {
   if (!version.marked || version.marked.lines.size === 0 || first.some(isStopped)) return false;
+  if (isScene(probe.script)) return false;
   const { rows } = await runMarked(probe, version.marked, version);
   return first.every(
     ({ input, result }, i) => rows[i]?.input === input && rows[i].result === result,

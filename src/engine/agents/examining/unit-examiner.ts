@@ -82,7 +82,8 @@ async function openReview(
   context: UnitContext,
 ): Promise<AgentAssignment> {
   const { task: review, prober } = reviewing;
-  const asked = questionFor(review, sections, context, prober);
+  const page = reviewing.page?.sections(review) ?? [];
+  const asked = questionFor(review, [...sections, ...page], context, prober);
   const reviewer = await openExaminer(reviewing, (one, _, beside) =>
     openUnitTry(one, { task, asked }, review, context, beside),
   );

@@ -78,7 +78,8 @@ export async function openVoter(
     const isEdited = !!history?.before && history.before.key !== patch.key;
     // With a shell, a voter can read the code around a correction.
     const isCorrectionEnough = terms.revision ?? (work.hasShell && isEdited);
-    const sections = [...work.sections(isCorrectionEnough ? [] : [patch]), ...known];
+    const page = work.page?.sections(review, false) ?? [];
+    const sections = [...work.sections(isCorrectionEnough ? [] : [patch]), ...known, ...page];
     const asked = askCheck(sections, review, prober.harness);
     return openCheckingVoter(task, asked, { ...reviewing, numbered: numberedFindings(review) });
   }
@@ -151,7 +152,8 @@ function asVoter(
         const vote = { kind: "vote", objections: [], remote: [] } as const;
         const { marks = [] } = handoverOf(opened.finish?.(vote) ?? vote) ?? {};
         const hasDoubts = marks.length + withStatus(numbered, "doubted").length > 0;
-        isBare = !hasDoubts && !changesAccount(head, task.patch);
+        // Its scenes may have taken the pull request's pictures.
+        isBare = !hasDoubts && !reviewing.prober.hasScenes && !changesAccount(head, task.patch);
         if (isBare && !task.patch.suite?.isPostponed) return { answer: vote };
       }
       voting.hasAnswered = true;

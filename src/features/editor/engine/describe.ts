@@ -25,6 +25,10 @@ import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
 import type { Workplace } from "../../../engine/agents/agents.ts";
 import { editorGuide, issueSections } from "../../../engine/agents/assignment.ts";
 import { sectionCharsMax, type ReaderTask } from "../../../engine/agents/reader.ts";
+import { takePictures } from "../../application/engine/pictures.ts";
+import { applicationTexts } from "../../application/prompts.ts";
+import { picturedSceneIn } from "../../application/report.ts";
+import { showsPictures } from "../../application/run.ts";
 import { standingAnswer } from "../../decisions/model.ts";
 import { summariesOf } from "../../summary/report.ts";
 import { readDescription, type Description, type Text } from "../model/description.ts";
@@ -36,15 +40,21 @@ export const describePull: Performer<"describe"> = async (action, context) => {
   if (replaceMissingModels(context)) return [];
   const { unit, work } = action;
   const { run, trees, agents } = context;
-  const written = await askWithoutBlocking(action, context, async (place, call) => {
-    // The editor looks things up in the finished work, which a unit has not merged yet.
-    const built =
-      unit !== null && run.branch.head && (await trees.built(run, unit, run.branch.head));
-    const tree = built && built.ok ? built.value.tree : place.tree;
-    return (await agents.describe?.(action, { ...place, tree }, call)) ?? no("there is no editor");
-  });
+  // The editor looks things up in the finished work, which a unit has not merged yet.
+  const head = run.branch.head ?? run.started.base.head;
+  const built = unit !== null && run.branch.head && (await trees.built(run, unit, head));
+  const tree = built && built.ok ? built.value.tree : await trees.at(run, head);
+  // The pictures come first, so that a retry of them buys no reply again.
+  const pictures = await takePictures(action, tree, context);
+  const written = await askWithoutBlocking(
+    action,
+    context,
+    async (place, call) =>
+      (await agents.describe?.(action, { ...place, tree }, call)) ?? no("there is no editor"),
+  );
   const text = written.ok ? written.value : earlierText(run, unit);
-  return [{ kind: "described", at: context.now(), unit, description: { ...text, work } }];
+  const description = { ...text, work, ...(pictures && { pictures }) };
+  return [{ kind: "described", at: context.now(), unit, description }];
 };
 
 /** An explanation that a correction has outdated in part is worth more than none. */
@@ -52,7 +62,8 @@ function earlierText(run: Run, unit: number | null): Omit<Description, "work"> {
   const i = scopeOf(run, unit);
   const earlier = latestDescriptionOf(run, i);
   if (!earlier?.parts[0] || !laterChanges(run, i)) return { parts: [], told: [] };
-  return { writtenFor: commitOfWork(run, unit, earlier.work), ...earlier };
+  const { pictures: _outdated, ...text } = earlier;
+  return { writtenFor: commitOfWork(run, unit, earlier.work), ...text };
 }
 
 const listOf = (lines: readonly string[]): string =>
@@ -105,6 +116,7 @@ function aboutWork(place: Workplace, i: number | undefined): readonly Section[] 
   ];
   return [
     ...work,
+    ["pictures", showsPictures(run) && picturedSceneIn(run, i) ? applicationTexts.forEditor : ""],
     ["what the authors say", listOf(summariesOf(run, i, Infinity))],
     ["decisions and known faults, which are printed below your text", listOf(printed)],
   ];

@@ -2,6 +2,7 @@
 import { callsHelper, explainsItself } from "../../../core/comparison/pasteable-calls.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
+import type { Pictures } from "../../application/model.ts";
 
 /** A call's results as Quorum has seen them. New code has none from before. */
 interface Results {
@@ -46,6 +47,8 @@ export interface Description extends Text {
   readonly work: string;
   /** The editor could not rewrite it: the text is about this commit, or an unknown earlier one. */
   readonly writtenFor?: Sha | null;
+  /** Always of this work, even where the text is older. */
+  readonly pictures?: Pictures;
 }
 
 /** The numbers of facts count from 1. */

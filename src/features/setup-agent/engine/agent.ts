@@ -8,7 +8,7 @@ import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
 import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
 import type { SpendSum } from "../../../core/run/spend.ts";
 import { clipText } from "../../../core/text/clip.ts";
-import { withChanges } from "../../../core/tree.ts";
+import { withChanges, type Tree } from "../../../core/tree.ts";
 import { installsOf, throughProxy } from "../../../core/verify/dependencies.ts";
 import type { Sandbox, SandboxJob } from "../../../core/verify/sandbox-port.ts";
 import { setupWith } from "../../../core/verify/test-command-order.ts";
@@ -127,24 +127,18 @@ export async function findRecipe(
     return setupLimitMs(bench.settings.limits) - memory.spentMs;
   }
   const work = { agent, bench, assignment, memory, leftMs };
-  const { tree } = bench.project.base;
-  const terms = {
-    nonce: nonceOf(agent.seed, "setup"),
-    variant: null,
-    workspace: digest(`${agent.seed} setup`),
-  };
-  const surroundings = {
-    ...(agent.saved && { saved: agent.saved }),
-    ...(agent.onStep && { onStep: agent.onStep }),
-    about: { task: setupTask, unit: null, part: null, tree },
-    limits: bench.settings.limits,
-    sandbox: openShell(work),
-    lookUp: () => Promise.resolve("Read files with the shell."),
-  } as const;
-  const tokens = conversationTokens(bench.settings, agent.windowTokens ?? null);
-  const answer = await inShrinkingRoom(tokens, agent.call, (room, call) =>
-    converseIn(setupDialogue(work, terms.workspace), { ...surroundings, room }, terms, call),
-  );
+  const answer = await talkToSetupAgent(agent, "setup", setupDialogue(work), {
+    settings: bench.settings,
+    tree: bench.project.base.tree,
+    leftMs,
+    environment() {
+      const { last } = memory;
+      const recipe = last ? recipeWith(last.recipe, bench) : assignment.recipe;
+      const build = last?.build ? { command: last.build, source: setupSource } : null;
+      const setup = setupWith(bench.settings.setup, build);
+      return { project: { ...bench.project, recipe }, setup };
+    },
+  });
   if (answer.kind === "solved") return ok(answer);
   // An agent that ran out of time or replies, or gave up, may still have found something better.
   const best = memory.best && (await judgeProposal(memory.best.proposal, work));
@@ -156,12 +150,49 @@ export async function findRecipe(
   return no(all.join(". ") || `It tried none: ${answer.cause}`);
 }
 
-function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
+interface ShellTerms extends Pick<Work, "leftMs"> {
+  readonly settings: Pick<Config, "limits">;
+  readonly tree: Tree;
+  /** That of the last recipe. */
+  environment(): Pick<SandboxJob, "project" | "setup">;
+}
+
+const workspaceOf = (agent: SetupAgent, topic: string): string => digest(`${agent.seed} ${topic}`);
+
+/** One conversation, about the tests or about the application. */
+export function talkToSetupAgent<Solved extends { readonly kind: "solved" }>(
+  agent: SetupAgent,
+  topic: "setup" | "application",
+  dialogue: Dialogue<Solved>,
+  shell: ShellTerms,
+) {
+  const { settings, tree } = shell;
+  const nonce = nonceOf(agent.seed, topic);
+  const terms = { nonce, variant: null, workspace: workspaceOf(agent, topic) };
+  const surroundings = {
+    ...(agent.saved && { saved: agent.saved }),
+    ...(agent.onStep && { onStep: agent.onStep }),
+    about: { task: setupTask, unit: null, part: null, tree },
+    limits: settings.limits,
+    sandbox: openShell(agent, shell),
+    lookUp: () => Promise.resolve("Read files with the shell."),
+  } as const;
+  const tokens = conversationTokens(settings, agent.windowTokens ?? null);
+  return inShrinkingRoom(tokens, agent.call, (room, call) =>
+    converseIn(dialogue, { ...surroundings, room }, terms, call),
+  );
+}
+
+/** What its commands change in tracked files is undone. */
+export const openSetupDraft = (tree: Tree) =>
+  openDraft(tree, (path) =>
+    tree.has(path) ? `${path} is tracked, and a recipe cannot change it` : null,
+  );
+
+function setupDialogue(work: Work): Dialogue<SolvedSetup> {
   const { agent, bench, assignment, memory } = work;
   const { base, folder = "" } = bench.project;
-  const draft = openDraft(base.tree, (path) =>
-    base.tree.has(path) ? `${path} is tracked, and a recipe cannot change it` : null,
-  );
+  const draft = openSetupDraft(base.tree);
   const chosenTest = chosenTestOf(bench)?.command ?? null;
   const installs = installsOf({ ...bench.project, recipe: assignment.recipe });
   const detected = {
@@ -175,7 +206,7 @@ function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
 
   /** The shell starts anew, so that it has what the recipe gives and nothing else. */
   async function switchTo(proposal: RecipeProposal): Promise<void> {
-    await agent.sandbox.release?.(workspace);
+    await agent.sandbox.release?.(workspaceOf(agent, "setup"));
     draft.clear();
     memory.last = proposal;
     memory.tries += 1;
@@ -356,12 +387,11 @@ async function judgeProposal(
  * Commands run as the tests of the last recipe do, without a network. One that starts with `online`
  * reaches the registries as an install does.
  */
-function openShell(work: Work): Shell {
-  const { agent, bench, assignment, memory } = work;
+function openShell(agent: SetupAgent, terms: ShellTerms): Shell {
   const notRun = (because: string) =>
     ({ kind: "finished", code: 126, output: `[Not run: ${because}]`, ms: 0 }) as const;
   async function run(job: SandboxJob) {
-    const limitMs = Math.min(job.limitMs, work.leftMs());
+    const limitMs = Math.min(job.limitMs, terms.leftMs());
     if (limitMs <= 0) return notRun("the time is up");
     const outcome = await agent.sandbox.run({ ...job, limitMs });
     // The agent's own recipe can be why no job starts, and only it can change that.
@@ -370,16 +400,8 @@ function openShell(work: Work): Shell {
   }
   return {
     async shell(name, tree, text, start) {
-      const { last } = memory;
-      const recipe = last ? recipeWith(last.recipe, bench) : assignment.recipe;
-      const build = last?.build ? { command: last.build, source: setupSource } : null;
-      const job = {
-        tree,
-        project: { ...bench.project, recipe },
-        setup: setupWith(bench.settings.setup, build),
-        limitMs: commandLimitMs(bench.settings.limits),
-        workspace: { name, start },
-      };
+      const limitMs = commandLimitMs(terms.settings.limits);
+      const job = { tree, ...terms.environment(), limitMs, workspace: { name, start } };
       const online = /^\s*online(?:\s*(?:;|&&)\s*|\s+)([^]+)/u.exec(text)?.[1];
       // Only an offline job builds a new workspace.
       const offline = await run({ ...job, command: online === undefined ? text : ":" });

@@ -1,0 +1,99 @@
+// A scene is a probe that drives the application in a browser. Its rows are compared like any
+// others, and it also takes pictures, which only agents and people judge.
+import { z } from "zod";
+import { rowMark, type Harness } from "../../languages/scripts.ts";
+import { withFiles } from "../../languages/supervisor.ts";
+import type { Image } from "../prompts/prompt.ts";
+import { jsonIn } from "../text/json.ts";
+import { isScene, sceneMark } from "./harness.ts";
+import { statementsOf } from "./pasteable-calls.ts";
+
+/** Quorum's own Node, because the repository's may be too old for Playwright. */
+export const sceneCommand = "/opt/node/bin/node .quorum-programs/scene/play.cjs";
+
+export const asScene = (script: string): string =>
+  isScene(script) ? script : `${sceneMark}\n${script}`;
+
+/** A statement that fails spoils the next row, and the scene goes on, as it must on today's code. */
+const inSteps = (script: string): string =>
+  statementsOf(script)
+    .map(({ text }) =>
+      /^(?:const|let|var|class|(?:async )?function)\b/u.test(text)
+        ? text
+        : `await step(async () => {\n${text}\n});`,
+    )
+    .join("\n");
+
+export const sceneHarness: Harness = {
+  language: "scene",
+  setupExample: "",
+  instructions: "",
+  job: (tree, script) => ({
+    tree: withFiles(tree, { ".quorum-scene/script.js": inSteps(script) }),
+    command: sceneCommand,
+    programs: ["scene"],
+    isScene: true,
+  }),
+  scriptOf: (setup) => asScene(setup),
+};
+
+const picturesMax = 6;
+
+const shotShape = z.object({
+  label: z.string().max(400),
+  /** A JPEG of at most 600 KB. */
+  base64: z.base64().max(800_000).startsWith("/9j/"),
+  /** The accessibility tree. */
+  outline: z.string().max(5000),
+  isPhone: z.boolean(),
+  /** It is meant for the pull request. With `new`, its page does not exist today. */
+  purpose: z.enum(["look", "pair", "new"]),
+  /** The page is an error or the form to log in, or the scene did not get there. */
+  isWrongPage: z.boolean(),
+  followsFailure: z.boolean(),
+});
+
+export type Shot = Readonly<z.output<typeof shotShape>>;
+
+const shotMark = `${rowMark}picture `;
+
+/** The repository's code runs beside the browser, so these lines are checked like any input. */
+export const shotsIn = (output: string): readonly Shot[] =>
+  output
+    .split("\n")
+    .filter((line) => line.startsWith(shotMark))
+    .slice(0, picturesMax)
+    .flatMap((line) => shotShape.safeParse(jsonIn(line.slice(shotMark.length))).data ?? []);
+
+export const imageOf = ({ base64 }: Shot, name: string): Image => ({
+  name,
+  mediaType: "image/jpeg",
+  base64,
+});
+
+export const takesPictures = (script: string): boolean =>
+  isScene(script) && /\bpicture\(/u.test(script);
+
+const pairsMax = 3;
+
+/** What a pull request can show: the change has worked, and has made a difference. */
+export const pairsOf = (today: readonly Shot[], changed: readonly Shot[]) =>
+  changed
+    .filter((one) => one.purpose !== "look" && !one.isWrongPage && !one.followsFailure)
+    .flatMap((after) => {
+      const old = today.find(({ label, purpose }) => label === after.label && purpose === "pair");
+      if (old?.base64 === after.base64 || (!old && after.purpose === "pair")) return [];
+      return { after, ...(old && !old.isWrongPage && { before: old }) };
+    })
+    .slice(0, pairsMax);
+
+/** What an agent sees of a scene: its own version, and today's beside a picture for people. */
+export function shownOf(today: readonly Shot[], own: readonly Shot[]) {
+  const images = own.flatMap((shot, i) => {
+    const old = today.find(({ label, purpose }) => label === shot.label && purpose === "pair");
+    const name = `${i + 1} (quoted material)`;
+    return [...(old ? [imageOf(old, `${name}, today`)] : []), imageOf(shot, name)];
+  });
+  const text = own.map(({ label, outline }, i) => `# Image ${i + 1}: ${label}\n${outline}`.trim());
+  return { text: text.join("\n"), images };
+}

@@ -1,0 +1,64 @@
+// Runs a scene on any version of an application, always on the data that today's code has written.
+import { sceneCommand } from "../../../core/comparison/scene.ts";
+import type { Config } from "../../../core/config/settings.ts";
+import type { Tree } from "../../../core/tree.ts";
+import type {
+  SandboxJob,
+  SandboxOutcome,
+  SandboxProject,
+} from "../../../core/verify/sandbox-port.ts";
+import { setupWith } from "../../../core/verify/test-command-order.ts";
+import { commandLimitMs } from "../../../core/verify/time-limits.ts";
+import { shellWord } from "../../../languages/manifests.ts";
+import { rowMark } from "../../../languages/scripts.ts";
+import { withFiles } from "../../../languages/supervisor.ts";
+import { withApplication } from "../model.ts";
+import type { Application } from "../settings.ts";
+
+export interface SceneSite {
+  readonly application: Application;
+  readonly settings: Pick<Config, "setup" | "limits">;
+  /** The project of the tests, for jobs on this tree. */
+  projectOf(tree: Tree): Promise<SandboxProject>;
+  /** Gives the same outcome for the same job and `time`. */
+  readonly run: (job: SandboxJob, time: number) => Promise<SandboxOutcome>;
+}
+
+/** A build has a limit like that of a command, and the application may take two minutes to start. */
+const extraMs = 180_000;
+
+async function jobOf(site: SceneSite, tree: Tree, command: string): Promise<SandboxJob> {
+  const { application, settings } = site;
+  const { build, env = {} } = application;
+  const exports = Object.entries(env).map(([name, value]) => `export ${name}=${shellWord(value)}`);
+  const script = build && `bash -ec ${shellWord([...exports, build].join("\n"))}`;
+  return {
+    tree: withFiles(tree, { ".quorum-scene/application.json": JSON.stringify(application) }),
+    project: withApplication(await site.projectOf(tree), application),
+    setup: setupWith(settings.setup, script ? { command: script, source: "" } : null),
+    command,
+    programs: ["scene"],
+    limitMs: commandLimitMs(settings.limits) + extraMs,
+  };
+}
+
+const dataLine = new RegExp(`^${rowMark}data "([^"]*)"$`, "mu");
+
+/** @param tree with the scene's script. */
+export async function runScene(site: SceneSite, tree: Tree, time: number): Promise<SandboxOutcome> {
+  const today = (await site.projectOf(tree)).base.tree;
+  const seeding = await jobOf(site, today, `${sceneCommand} seed`);
+  let seeded = await site.run(seeding, 1);
+  // A busy machine must not spoil every later scene.
+  if (seeded.kind === "limit") seeded = await site.run(seeding, 2);
+  if (seeded.kind === "unavailable") return seeded;
+  const data = dataLine.exec(seeded.output)?.[1];
+  if (data !== undefined)
+    return site.run(
+      await jobOf(site, withFiles(tree, { ".quorum-scene/data": data }), sceneCommand),
+      time,
+    );
+  const end = seeded.kind === "limit" ? `[It reached its ${seeded.which} limit.]` : "";
+  const output = `${seeded.output.slice(-2500)}${end}\nToday's code made no demo data.`;
+  return { kind: "finished", code: 1, output, ms: seeded.ms };
+}

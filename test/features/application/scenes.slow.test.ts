@@ -1,0 +1,124 @@
+// Scenes in a real browser, on the sample application.
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
+import { pairsOf, sceneHarness } from "../../../src/core/comparison/scene.ts";
+import { configSchema } from "../../../src/core/config/settings.ts";
+import { runProbe } from "../../../src/engine/agents/examining/run-probes.ts";
+import { openJobOutcomes } from "../../../src/engine/verification/job-outcomes.ts";
+import { runScene, type SceneSite } from "../../../src/features/application/engine/scenes.ts";
+import type { Application } from "../../../src/features/application/settings.ts";
+import { processesWith } from "../../adapters/sandbox/host.ts";
+import { privateRegistry } from "../../adapters/sandbox/install/registry.ts";
+import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
+import { eventually, opened } from "../../adapters/sandbox/opened.ts";
+import { conda, lacks, needs } from "../../adapters/sandbox/servers.ts";
+import {
+  canPlay,
+  dueDates,
+  errands,
+  lossyMigration,
+  needsChromium,
+  recipe,
+  withReplaced,
+} from "./errands.ts";
+
+describe.skipIf(!canPlay)(`a scene${needsChromium}`, { timeout: 240_000 }, () => {
+  let sandbox: OpenSandbox;
+  beforeEach(async () => {
+    sandbox = await opened({ conda, install: (await privateRegistry()).settings() });
+  });
+  afterEach(() => sandbox.close());
+  const outcomes = openJobOutcomes();
+  const project = projectWith(treeOf(errands));
+
+  async function play(script: string, files = errands, application: Application = recipe) {
+    const site: SceneSite = {
+      application,
+      settings: configSchema.parse({}),
+      projectOf: async () => project,
+      run: (job, time) => outcomes.once(job, { time }, () => sandbox.run(job)),
+    };
+    const command = (job: { tree: typeof project.manifests }) => runScene(site, job.tree, 1);
+    const side = { tree: treeOf(files), sandbox: { command } };
+    const run = await runProbe({ harness: sceneHarness, script }, side);
+    return { ...run, results: run.rows.map(({ result }) => result) };
+  }
+
+  it("shows what a migration does to the data that today's code wrote", async () => {
+    const script = `await show("notes", () => page.locator("small").first().innerText());`;
+    const changed = await play(script, withReplaced(lossyMigration));
+    expect([(await play(script)).results, changed.results]).toEqual([
+      ["'The shop closes at six'"],
+      ["''"],
+    ]);
+  });
+
+  it("goes on after a step that only the patch can do, and pairs the pictures", async () => {
+    const script = `await page.getByLabel("Due").fill("2027-03-01");
+await picture("A due date.", { of: page.locator("form") });
+await page.getByLabel("Errand").fill("Vote");
+await phone();
+await look("On a phone");
+await page.goto("/due");
+await picture("No such page.");`;
+    const [today, changed] = [await play(script), await play(script, withReplaced(...dueDates))];
+    expect(today.results.slice(0, 2)).toEqual([
+      "throws TimeoutError: locator.fill: Timeout exceeded. waiting for getByLabel('Due')",
+      "'the page fits'",
+    ]);
+    expect(changed.results[1]).toMatch(/the page is \d+ px wider than the screen/u);
+    expect(changed.results[2]).toContain("HTTP 404 for /due");
+    expect(changed.shots[1]).toMatchObject({
+      isPhone: true,
+      outline: expect.stringContaining('checkbox "Water the tomatoes"'),
+    });
+    expect(pairsOf(today.shots, changed.shots)).toMatchObject([
+      { before: { label: "A due date." }, after: { label: "A due date." } },
+    ]);
+  });
+
+  it("names a covered button and an error of a script", async () => {
+    const files = withReplaced(
+      ["public/list.html", "<ul>", '<nav style="position: fixed; inset: 0"></nav><ul>'],
+      ["public/list.js", 'send("/errands");\n', 'send("/errands");\nsortByDate();\n'],
+    );
+    const { results } = await play(`await show("add", () => page.click("button"));`, files);
+    expect(results).toEqual([
+      expect.stringMatching(/<nav>.* intercepts pointer events.*sortByDate is not defined/u),
+    ]);
+  });
+
+  it("says in each row why the application does not start", async () => {
+    const files = withReplaced(["server.js", "save(load());", 'throw new Error("no table");']);
+    const { results } = await play(`await page.goto("/");\nawait look("the list");`, files);
+    expect(results[0]).toMatch(/^throws Error: The application does not listen.*no table/su);
+  });
+
+  it("takes no form to log in for a picture of the change", async () => {
+    const { shots } = await play(`await picture("The list.");`, errands, { ...recipe, login: ";" });
+    expect(shots).toMatchObject([{ isWrongPage: true }]);
+  });
+
+  it("has only its own loopback, and leaves no process", async () => {
+    const script = `await show("links", () => sh("tail -n +3 /proc/net/dev | cut -d: -f1"));
+sh("sleep $((53300 + 1)) &");`;
+    expect((await play(script)).results).toEqual(["'lo'"]);
+    await eventually(() => expect(processesWith("53301")).toEqual([]));
+  });
+
+  it.skipIf(lacks("postgresql"))(`gets today's rows${needs("postgresql")}`, async () => {
+    const application: Application = {
+      ...recipe,
+      services: [{ kind: "postgres", databases: ["shop"] }],
+      env: { URL: "postgres://postgres@localhost/shop" },
+      seed: `${recipe.seed}\npsql $URL -c 'create table tokens as select random() as value'`,
+    };
+    const script = `await show("token", () => sh("psql $URL -qAtc 'table tokens; delete from tokens'"));`;
+    const first = await play(script, errands, application);
+    const second = await play(script, withReplaced(...dueDates), application);
+    expect([first.results, second.results]).toEqual([
+      [expect.stringMatching(/^'0\.\d+'$/u)],
+      first.results,
+    ]);
+  });
+});
