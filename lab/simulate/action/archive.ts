@@ -1,10 +1,10 @@
 // The journal's ref in memory, and the runs as anybody who fetches it would see them.
 import { hash } from "node:crypto";
+import type { JournalRef } from "../../../src/adapters/github/action/journal-ref.ts";
 import type {
   JournalAddition,
-  JournalRef,
   JournalSnapshot,
-} from "../../../src/adapters/github/action/journal-ref.ts";
+} from "../../../src/adapters/github/repository/git-push.ts";
 import { assert, no, ok, sha } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";

@@ -12,7 +12,8 @@ import {
 } from "../../../core/run/names.ts";
 import { lastingError, type ConversationStore, type Journal } from "../../../engine/ports.ts";
 import { redact, redactedEvent } from "../../../engine/secrets.ts";
-import { journalRef, startOverText, type JournalRef, type JournalSnapshot } from "./journal-ref.ts";
+import type { JournalSnapshot } from "../repository/git-push.ts";
+import { journalRef, startOverText, type JournalRef } from "./journal-ref.ts";
 
 /**
  * Each save adds one file to a run's folder, `runs/<repository>/<number>.<run>/`: `<events before

@@ -18,7 +18,8 @@ import {
   type RunFiles,
   type StoredJournal,
 } from "./journal-files.ts";
-import type { JournalAddition, JournalRef, JournalSnapshot } from "./journal-ref.ts";
+import type { JournalAddition, JournalSnapshot } from "../repository/git-push.ts";
+import type { JournalRef } from "./journal-ref.ts";
 import { leaseMs, type JobTimes } from "./retry.ts";
 
 interface Parts extends Pick<SessionParts, "ref" | "clock" | "log" | "times" | "job"> {

@@ -13,8 +13,8 @@ import {
   makeJournalRef,
   startOverText,
   type JournalRef,
-  type JournalSnapshot,
 } from "../action/journal-ref.ts";
+import type { JournalSnapshot } from "../repository/git-push.ts";
 import type { Api } from "../api/request.ts";
 import type { TryOut } from "./try-out.ts";
 import { endUnlessPermitted, vetRun, type ImportTerms, type RunEvents } from "./validate-runs.ts";

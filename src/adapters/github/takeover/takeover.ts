@@ -13,7 +13,8 @@ import {
   type JournalState,
   type StoredJournal,
 } from "../action/journal-files.ts";
-import { journalRef, startOverText, type JournalSnapshot } from "../action/journal-ref.ts";
+import { journalRef, startOverText } from "../action/journal-ref.ts";
+import type { JournalSnapshot } from "../repository/git-push.ts";
 import { makeFeed, type Feed, type FeedItem } from "../action/read-commands-and-labels.ts";
 import { jobTimes, leaseMs } from "../action/retry.ts";
 import { retryError } from "../api/errors.ts";

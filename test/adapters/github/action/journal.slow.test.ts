@@ -7,10 +7,8 @@ import {
   readStoredJournal,
   stateFile,
 } from "../../../../src/adapters/github/action/journal-files.ts";
-import {
-  journalRef,
-  type JournalSnapshot,
-} from "../../../../src/adapters/github/action/journal-ref.ts";
+import { journalRef } from "../../../../src/adapters/github/action/journal-ref.ts";
+import type { JournalSnapshot } from "../../../../src/adapters/github/repository/git-push.ts";
 import { connectJob } from "../../../../src/adapters/github/action/workflow-or-app-token.ts";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";

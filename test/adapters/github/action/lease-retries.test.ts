@@ -1,7 +1,7 @@
 // A job keeps trying to save during an outage, often enough for the time that a cancel leaves it.
 import { expect, it } from "vitest";
 import { schedule } from "../../../../lab/simulate/schedule.ts";
-import { buildJournalCommit } from "../../../../src/adapters/github/action/journal-ref.ts";
+import { buildJournalCommit } from "../../../../src/adapters/github/repository/git-push.ts";
 import { openSession } from "../../../../src/adapters/github/action/lease.ts";
 import { jobTimes } from "../../../../src/adapters/github/action/retry.ts";
 import { ok } from "../../../../src/core/kernel.ts";

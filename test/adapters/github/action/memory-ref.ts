@@ -1,9 +1,9 @@
 // The journal's ref in memory, for tests whose subject is not Git: a real save starts processes.
+import type { JournalRef } from "../../../../src/adapters/github/action/journal-ref.ts";
 import {
   buildJournalCommit,
-  type JournalRef,
   type JournalSnapshot,
-} from "../../../../src/adapters/github/action/journal-ref.ts";
+} from "../../../../src/adapters/github/repository/git-push.ts";
 import { no, ok, type Sha } from "../../../../src/core/kernel.ts";
 
 /** @returns the ref as one job sees it, whose requests each wait for `sent` first. */
