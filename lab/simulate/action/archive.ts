@@ -1,10 +1,7 @@
 // The journal's ref in memory, and the runs as anybody who fetches it would see them.
 import { hash } from "node:crypto";
 import type { JournalRef } from "../../../src/adapters/github/action/journal-ref.ts";
-import type {
-  JournalAddition,
-  JournalSnapshot,
-} from "../../../src/adapters/github/repository/git-push.ts";
+import type { RefAddition, RefSnapshot } from "../../../src/adapters/github/repository/git-push.ts";
 import { assert, no, ok, sha } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
@@ -33,11 +30,11 @@ interface Saved {
 
 export function openArchive({ bug, flag }: Scene): Archive {
   const blobs = new Map<string, string>();
-  const commits = new Map<string, JournalSnapshot>();
+  const commits = new Map<string, RefSnapshot>();
   const runs = new Map<RunId, Saved>();
-  let head: JournalSnapshot | null = null;
+  let head: RefSnapshot | null = null;
 
-  const write = (addition: JournalAddition) => {
+  const write = (addition: RefAddition) => {
     const made = snapshotOf(addition, blobs);
     if (head?.commit === made.commit) return ok(made);
     const isBehind = head?.commit !== addition.parent?.commit;
@@ -65,10 +62,7 @@ export function openArchive({ bug, flag }: Scene): Archive {
 }
 
 /** As in Git, the same addition gives the same commit. */
-function snapshotOf(
-  { parent, changed, at }: JournalAddition,
-  blobs: Map<string, string>,
-): JournalSnapshot {
+function snapshotOf({ parent, changed, at }: RefAddition, blobs: Map<string, string>): RefSnapshot {
   const files = new Map(parent?.files);
   let about = `${parent?.commit} ${Math.floor(at / 1000)}`;
   for (const [path, text] of changed) {

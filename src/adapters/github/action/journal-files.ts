@@ -12,7 +12,7 @@ import {
 } from "../../../core/run/names.ts";
 import { lastingError, type ConversationStore, type Journal } from "../../../engine/ports.ts";
 import { redact, redactedEvent } from "../../../engine/secrets.ts";
-import type { JournalSnapshot } from "../repository/git-push.ts";
+import type { RefSnapshot } from "../repository/git-push.ts";
 import { journalRef, startOverText, type JournalRef } from "./journal-ref.ts";
 
 /**
@@ -44,7 +44,7 @@ interface KeptRun {
 
 export function openRunFiles(
   ref: Pick<JournalRef, "read">,
-  snapshot: JournalSnapshot | null,
+  snapshot: RefSnapshot | null,
   repository: number,
 ): RunFiles {
   const runs = indexRuns(snapshot, repository);
@@ -138,7 +138,7 @@ const unloadedRun = (folder: string): KeptRun => ({
 });
 
 /** Oldest first. */
-function indexRuns(snapshot: JournalSnapshot | null, repository: number): Map<RunId, KeptRun> {
+function indexRuns(snapshot: RefSnapshot | null, repository: number): Map<RunId, KeptRun> {
   const runs = new Map<RunId, KeptRun>();
   const numbers = new Map<RunId, number>();
   for (const [path, blob] of snapshot?.files ?? []) {
@@ -215,7 +215,7 @@ const folderNameOf = (run: RunId, key: string): string =>
  */
 function openConversationFiles(
   ref: Pick<JournalRef, "read">,
-  snapshot: JournalSnapshot | null,
+  snapshot: RefSnapshot | null,
   isLive: (run: RunId) => boolean,
 ) {
   const folders = indexConversations(snapshot);
@@ -284,7 +284,7 @@ function differenceOf(before: string, after: string): z.output<typeof difference
 /** Null where the files are damaged. Throws OutsideError. */
 async function readText(
   ref: Pick<JournalRef, "read">,
-  snapshot: JournalSnapshot | null,
+  snapshot: RefSnapshot | null,
   folder: Folder,
 ) {
   const name = folderNameOf(folder.run, folder.key);
@@ -302,7 +302,7 @@ async function readText(
   }
 }
 
-function indexConversations(snapshot: JournalSnapshot | null): Map<string, Folder> {
+function indexConversations(snapshot: RefSnapshot | null): Map<string, Folder> {
   const folders = new Map<string, Folder>();
   for (const path of snapshot?.files.keys() ?? []) {
     const [, id = "", encoded = ""] =
@@ -354,7 +354,7 @@ export type JournalState = z.output<typeof stateShape>;
 
 export interface StoredJournal {
   /** Null when the ref does not exist. */
-  readonly snapshot: JournalSnapshot | null;
+  readonly snapshot: RefSnapshot | null;
   /** Null when it holds no journal of this repository. */
   readonly state: JournalState | null;
 }

@@ -18,12 +18,12 @@ import {
   type RunFiles,
   type StoredJournal,
 } from "./journal-files.ts";
-import type { JournalAddition, JournalSnapshot } from "../repository/git-push.ts";
+import type { RefAddition, RefSnapshot } from "../repository/git-push.ts";
 import type { JournalRef } from "./journal-ref.ts";
 import { leaseMs, type JobTimes } from "./retry.ts";
 
 interface Parts extends Pick<SessionParts, "ref" | "clock" | "log" | "times" | "job"> {
-  readonly snapshot: JournalSnapshot | null;
+  readonly snapshot: RefSnapshot | null;
   readonly files: Pick<RunFiles, "takeUnsaved" | "hasUnsaved">;
   readonly state: () => Omit<JournalState, "lease">;
 }
@@ -135,7 +135,7 @@ function makeSaver(parts: Parts, until: () => Instant) {
 }
 
 /** Sends the very same commit again, which finds an earlier try that arrived after all. */
-async function writeWithRetries({ ref, clock, log, times }: Parts, addition: JournalAddition) {
+async function writeWithRetries({ ref, clock, log, times }: Parts, addition: RefAddition) {
   for (let tries = 1; ; tries += 1) {
     try {
       const written = await ref.write(addition);

@@ -3,11 +3,13 @@
 import { hash } from "node:crypto";
 import { deflateSync } from "node:zlib";
 import { z } from "zod";
-import { parseSha, sha, type Instant, type Sha } from "../../../core/kernel.ts";
+import { no, ok, parseSha, sha, type Instant, type Sha } from "../../../core/kernel.ts";
+import { lastingError, OutsideError } from "../../../engine/ports.ts";
+import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import { packetLine } from "./git-protocol.ts";
 
-export const responseShape = z.union([
+const responseShape = z.union([
   z.string(),
   z.instanceof(ArrayBuffer).transform((bytes) => Buffer.from(bytes).toString()),
 ]);
@@ -16,14 +18,14 @@ export const responseShape = z.union([
  * Where each ref stands, in one request; null for one that does not exist. Throws OutsideError.
  * Source: Git documentation, gitprotocol-v2(5), "ls-refs".
  */
-export async function readRefs(api: Api, url: string, names: readonly string[]) {
+export async function readRefs(api: Api, url: string, names: readonly string[], what: string) {
   const prefixes = names.map((name) => packetLine(`ref-prefix ${name}`)).join("");
   const listed = await api.want({
     route: `POST ${url}/{owner}/{repo}.git/git-upload-pack`,
     git: true,
     readOnly: true,
     phase: "read",
-    doing: "looking for the journal",
+    doing: `looking for ${what}`,
     parameters: {
       data: `${packetLine("command=ls-refs")}0001${prefixes}0000`,
     },
@@ -36,20 +38,58 @@ export async function readRefs(api: Api, url: string, names: readonly string[]) 
   );
 }
 
+interface Push {
+  readonly ref: string;
+  /** What the ref holds, for messages and the commit's subject. */
+  readonly what: string;
+  /** Where the ref must stand; null if it must not exist. */
+  readonly from: Sha | null;
+  readonly addition: RefAddition<string | Buffer>;
+  /** What a person can do when a rule declines the push. */
+  readonly remedy: string;
+}
+
+/**
+ * `moved` when the ref stands neither at `from` nor at this commit. Throws OutsideError.
+ * Source: Git documentation, gitprotocol-pack(5), "Pushing Data To a Server".
+ */
+export async function pushCommit(api: Api, url: string, push: Push) {
+  const { ref, what, from } = push;
+  const { pack, ...made } = buildCommit(push.addition, `Save ${what}`);
+  if (from === made.commit) return ok(made);
+  const command = packetLine(`${from ?? "0".repeat(40)} ${made.commit} ${ref}\0report-status`);
+  const report = await api.want({
+    route: `POST ${url}/{owner}/{repo}.git/git-receive-pack`,
+    git: true,
+    phase: "refs",
+    doing: `saving ${what}`,
+    parameters: { data: Buffer.concat([Buffer.from(`${command}0000`), pack]) },
+    shape: responseShape,
+  });
+  if (report.split("\n").some((line) => line.slice(4) === `ok ${ref}`)) return ok(made);
+  const [current] = await readRefs(api, url, [ref], what);
+  if (current === made.commit) return ok(made);
+  if (current !== from) return no("moved" as const);
+  const because = shortMessage(/ng refs\/\S+ (.*)/.exec(report)?.[1] ?? "no reason given");
+  const refusal = `While saving ${what}, GitHub refused the push (${because}).`;
+  if (!because.includes("declined")) throw new OutsideError(refusal, { outcome: "unknown" });
+  throw lastingError(`${refusal} ${push.remedy}`);
+}
+
 // Builds the Git objects of one commit, and the pack that carries them. The same input gives the
 // same commit, so a push whose outcome is unknown can be sent again.
 
 /** A commit and its files: blob ids by path. */
-export interface JournalSnapshot {
+export interface RefSnapshot {
   readonly commit: Sha;
   readonly files: ReadonlyMap<string, string>;
 }
 
-export interface JournalAddition {
+export interface RefAddition<Content = string> {
   /** Null for the first commit. */
-  readonly parent: JournalSnapshot | null;
-  /** The text of each new or changed file, by its ASCII path; null removes the file. */
-  readonly changed: ReadonlyMap<string, string | null>;
+  readonly parent: RefSnapshot | null;
+  /** The content of each new or changed file, by its ASCII path; null removes the file. */
+  readonly changed: ReadonlyMap<string, Content | null>;
   readonly at: Instant;
 }
 
@@ -60,11 +100,10 @@ type Add = (type: keyof typeof typeCodes, bytes: Buffer, isNew?: boolean) => str
  * @returns the new commit, and a pack of the objects that its parent lacks.
  * Source: Pro Git, "Git Objects"; gitformat-pack(5).
  */
-export function buildJournalCommit({
-  parent,
-  changed,
-  at,
-}: JournalAddition): JournalSnapshot & { readonly pack: Buffer } {
+export function buildCommit(
+  { parent, changed, at }: RefAddition<string | Buffer>,
+  subject: string,
+): RefSnapshot & { readonly pack: Buffer } {
   const packed = new Map<string, Buffer>();
   const add: Add = (type, bytes, isNew = true) => {
     const id = hash("sha1", Buffer.concat([Buffer.from(`${type} ${bytes.length}\0`), bytes]));
@@ -73,9 +112,9 @@ export function buildJournalCommit({
     return id;
   };
   const files = new Map(parent?.files);
-  for (const [path, text] of changed) {
-    if (text === null) files.delete(path);
-    else files.set(path, add("blob", Buffer.from(text)));
+  for (const [path, content] of changed) {
+    if (content === null) files.delete(path);
+    else files.set(path, add("blob", Buffer.from(content)));
   }
   const who = `Quorum <quorum@noreply.invalid> ${Math.floor(at / 1000)} +0000`;
   const lines = [
@@ -83,7 +122,7 @@ export function buildJournalCommit({
     ...(parent ? [`parent ${parent.commit}`] : []),
     `author ${who}`,
     `committer ${who}`,
-    "\nSave the journal\n",
+    `\n${subject}\n`,
   ];
   const commit = sha(add("commit", Buffer.from(lines.join("\n"))));
   const start = Buffer.from("PACK\0\0\0\u0002\0\0\0\0");

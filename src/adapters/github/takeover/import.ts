@@ -14,7 +14,7 @@ import {
   startOverText,
   type JournalRef,
 } from "../action/journal-ref.ts";
-import type { JournalSnapshot } from "../repository/git-push.ts";
+import type { RefSnapshot } from "../repository/git-push.ts";
 import type { Api } from "../api/request.ts";
 import type { TryOut } from "./try-out.ts";
 import { endUnlessPermitted, vetRun, type ImportTerms, type RunEvents } from "./validate-runs.ts";
@@ -46,7 +46,7 @@ const runsMax = 1000;
  */
 export async function importRuns(
   { journal, tryOut }: ImportTarget,
-  source: { readonly ref: Pick<JournalRef, "read">; readonly snapshot: JournalSnapshot },
+  source: { readonly ref: Pick<JournalRef, "read">; readonly snapshot: RefSnapshot },
   terms: ImportTerms,
   barred: string | null,
 ): Promise<readonly RefusedRun[]> {

@@ -14,7 +14,7 @@ import {
   type StoredJournal,
 } from "../action/journal-files.ts";
 import { journalRef, startOverText } from "../action/journal-ref.ts";
-import type { JournalSnapshot } from "../repository/git-push.ts";
+import type { RefSnapshot } from "../repository/git-push.ts";
 import { makeFeed, type Feed, type FeedItem } from "../action/read-commands-and-labels.ts";
 import { jobTimes, leaseMs } from "../action/retry.ts";
 import { retryError } from "../api/errors.ts";
@@ -103,7 +103,7 @@ async function importAll(
   steps: TakeoverContext,
   before: TakeoverRecord,
   state: JournalState,
-  snapshot: JournalSnapshot,
+  snapshot: RefSnapshot,
 ) {
   const { home, place, context, log } = steps;
   const { repository } = place;

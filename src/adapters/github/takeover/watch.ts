@@ -270,7 +270,7 @@ async function advanceTakeover(
 }
 
 const readRefsOf = ({ context, apiUrl }: TakeoverParts, ref: RepositoryRef, ...names: string[]) =>
-  readRefs(context.api(ref), gitUrl(apiUrl), names);
+  readRefs(context.api(ref), gitUrl(apiUrl), names, "the journal");
 
 /** Where the refs cannot be read: whether Quorum's workflow is known, or is in the run's tree. */
 async function isWorkflowExpected(steps: Inspection, need: WorkflowSearch): Promise<boolean> {

@@ -8,7 +8,7 @@ import {
   stateFile,
 } from "../../../../src/adapters/github/action/journal-files.ts";
 import { journalRef } from "../../../../src/adapters/github/action/journal-ref.ts";
-import type { JournalSnapshot } from "../../../../src/adapters/github/repository/git-push.ts";
+import type { RefSnapshot } from "../../../../src/adapters/github/repository/git-push.ts";
 import { connectJob } from "../../../../src/adapters/github/action/workflow-or-app-token.ts";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
@@ -34,7 +34,7 @@ async function open(fetcher = fetch) {
   const dir = forge.repositoryDir(name);
   const git = (...args: string[]) => execFileSync("git", ["-C", dir, ...args]).toString();
   const save = async (
-    parent: JournalSnapshot | null,
+    parent: RefSnapshot | null,
     files: Iterable<readonly [string, string | null]>,
   ) => {
     const written = await ref.write({ parent, changed: new Map(files), at: 1e12 });

@@ -1,7 +1,7 @@
 // A job keeps trying to save during an outage, often enough for the time that a cancel leaves it.
 import { expect, it } from "vitest";
 import { schedule } from "../../../../lab/simulate/schedule.ts";
-import { buildJournalCommit } from "../../../../src/adapters/github/repository/git-push.ts";
+import { buildCommit } from "../../../../src/adapters/github/repository/git-push.ts";
 import { openSession } from "../../../../src/adapters/github/action/lease.ts";
 import { jobTimes } from "../../../../src/adapters/github/action/retry.ts";
 import { ok } from "../../../../src/core/kernel.ts";
@@ -17,7 +17,7 @@ it.each([10_000, 70_000, 110_000])("saves soon after an outage of %i ms", async 
       read: async () => new Map(),
       async write(addition) {
         if (clock.now() < outageMs) throw new OutsideError("502", { outcome: "none" });
-        return ok(buildJournalCommit(addition));
+        return ok(buildCommit(addition, "Save the journal"));
       },
     },
     clock,
