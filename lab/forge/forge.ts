@@ -13,6 +13,7 @@ import type { FaultPlan } from "./faults.ts";
 import { makeKeeper, readStore } from "./keeping.ts";
 import { makeListeners, type Listeners } from "./listeners.ts";
 import { closeReaders } from "./object-reader.ts";
+import { pictureSite } from "./pictures.ts";
 import { makeRates, type RateLimit } from "./rates.ts";
 import { notFound } from "./refusal.ts";
 import { routes } from "./routes/all.ts";
@@ -103,7 +104,7 @@ export async function startForge(options: ForgeOptions): Promise<Forge> {
     },
     ci: options.ci ? makeCi(world, actions, options.ci, track, logUrl) : null,
   };
-  sites.push(attachmentSite(made.world));
+  sites.push(attachmentSite(made.world), pictureSite(made.world));
   const settled = (): Promise<void> => background.settled();
   return {
     url,

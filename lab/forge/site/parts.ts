@@ -41,6 +41,7 @@ ul, ol { padding-left: 2em } li + li { margin-top: .25em }
 li:has(> input, > p > input) { list-style: none }
 li input { margin: 0 .2em .25em -1.4em; vertical-align: middle }
 blockquote { color: #59636e; border-left: .25em solid #d1d9e0; padding: 0 1em }
+img { max-width: 100% }
 table { border-collapse: collapse; display: block; overflow: auto }
 td, th { border: 1px solid #d1d9e0; padding: 6px 13px } tr:nth-child(2n) { background: #f6f8fa }
 label, textarea { display: block; width: 100%; margin: .3rem 0 } form { margin: 1rem 0 }`;

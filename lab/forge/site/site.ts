@@ -20,7 +20,7 @@ const forms = new Map(Object.entries({ ...threadPages.forms, ...actionsPages.for
 const pageHeaders = {
   "content-type": "text/html; charset=utf-8",
   "content-security-policy":
-    "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'",
+    "default-src 'none'; img-src 'self'; style-src 'unsafe-inline'; frame-ancestors 'none'",
 };
 
 export const openSite = (site: Site): void =>

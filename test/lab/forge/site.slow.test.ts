@@ -60,6 +60,7 @@ describe("the forge's site", () => {
       "<!-- hidden -->\n1. **Ties**\n   - [x] up\n   - [ ] <code>&#x7c;</code>",
       "<details><summary>More</summary>\n\n| a |\n|---|\n| `b` |\n\n</details>",
       "[a](javascript:1) ![b](https://example.com/b) <script>1</script> <code><img/src=x>",
+      '<a href="javascript:1"><img src="https://example.com/b" onerror="1"></a>',
     ].join("\n\n");
     const { text } = await post("/issues", { title: "Ties", body }, browser);
     expect(text).toMatch(/<strong>Ties<\/strong>\s*<ul>\s*<li><input checked[^>]*> up/);
