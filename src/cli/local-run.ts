@@ -5,6 +5,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { machineClock } from "../adapters/clock.ts";
 import { baseBranch, createCopy, reopenCopy } from "../adapters/git/copy.ts";
+import { keepPicturesIn } from "../adapters/git/pictures.ts";
 import {
   approvePull,
   firstIssue,
@@ -264,7 +265,8 @@ export function gitHost(
   const ref = localRef(checkout);
   const root = resolve(folder, "forge");
   const dir = copyIn(folder, ref);
-  const repository = { ...gitRepository(dir), ...(sources && { sources }) };
+  const keepPictures = keepPicturesIn(folder);
+  const repository = { ...gitRepository(dir), keepPictures, ...(sources && { sources }) };
   return {
     dir,
     repository: () => repository,

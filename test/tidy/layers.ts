@@ -42,7 +42,7 @@ export type Layer =
       readonly importsUpTo: number;
     }
   | { readonly kind: "engine" }
-  /** The package's own files, which all may read, and the HTTP and reading of all adapters. */
+  /** The package's own files, which all may read, and what several adapters need. */
   | { readonly kind: "shared"; readonly isForAll: boolean }
   | { readonly kind: "adapter"; readonly name: string }
   | { readonly kind: "entry"; readonly loadsLab: boolean }
@@ -63,7 +63,7 @@ function featureLayer(part: string): Layer {
 
 export function layerOf(file: string): Layer {
   if (file === "src/core/package-files.ts") return { kind: "shared", isForAll: true };
-  if (/^src\/adapters\/(?:http|read-limited)\.ts$/.test(file))
+  if (/^src\/adapters\/(?:http|picture-files|read-limited)\.ts$/.test(file))
     return { kind: "shared", isForAll: false };
   if (file.startsWith("lab/") || file === "src/forge/forge.ts") return { kind: "lab" };
   const [, first = "", second = "", third = ""] = file.split("/");

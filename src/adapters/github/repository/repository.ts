@@ -17,6 +17,7 @@ import { makeCommenter, makeIssueOpener, type BotIdentity } from "./comments.ts"
 import { gitUrl } from "./git-protocol.ts";
 import { makeHistory, makePastReader } from "./history.ts";
 import { makeMerges } from "./merge.ts";
+import { makePictureKeeper } from "./pictures.ts";
 import { makeGraphqlClient } from "./pull-record.ts";
 import { makeLeftovers, makePulls } from "./pulls.ts";
 import { makeCurrentChecks } from "./repeated-jobs.ts";
@@ -63,6 +64,7 @@ export function makeRepository({
     sources: makeSources(api, gitUrl(apiUrl)),
     threads,
     openIssue: makeIssueOpener(api, identity),
+    keepPictures: makePictureKeeper(api, apiUrl),
     ...makeRefs(api),
     ...makePulls(api, makeReviews(api), graph),
     ...makeMerges({ api, graph, rules }),
