@@ -4,6 +4,7 @@ import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
 import { libraryFiles } from "../../src/adapters/sandbox/programs.ts";
+import { playwrightFolder } from "../../src/adapters/sandbox/services/browser.ts";
 import { grammarOf, languages } from "../../src/languages/table.ts";
 import { licenceText, packageOf } from "./packages.ts";
 
@@ -19,9 +20,15 @@ export async function buildBundle(root: string, bundle: string): Promise<void> {
   const grammars = languages.map((name) => `node_modules/${grammarOf(name).wasm}`);
   const copied = [...grammars, ...Object.keys(libraryFiles())];
   for (const path of copied) cpSync(join(root, path), join(bundle, path));
+  const playwright = "node_modules/playwright-core";
+  // Its types and its viewers for people are half of it, and no session of a browser loads them.
+  const filter = (path: string): boolean => !/playwright-core\/(?:types|lib\/vite)$/.test(path);
+  cpSync(playwrightFolder(), join(bundle, playwright), { recursive: true, filter });
   const runtime = "web-tree-sitter.wasm";
   cpSync(join(root, "node_modules/web-tree-sitter", runtime), join(bundle, "src/core", runtime));
-  const packages = new Set([...modules, ...copied].flatMap((path) => packageOf(path) ?? []));
+  const packages = new Set(
+    [...modules, ...copied, playwright].flatMap((path) => packageOf(path) ?? []),
+  );
   writeFileSync(join(bundle, "LICENSES.txt"), licenceText(root, [...packages].toSorted()));
 }
 

@@ -33,7 +33,7 @@ export function licenceText(root: string, folders: readonly string[]): string {
       throw new Error(`The installed ${name} is not the lockfile's ${version}. Run \`npm ci\`.`);
     }
     const texts = readdirSync(join(root, folder))
-      .filter((file) => /^(?:licen[cs]e|notice|copying)/i.test(file))
+      .filter((file) => /^(?:licen[cs]e|notice|copying|thirdpartynotices)/i.test(file))
       .map((file) => readFileSync(join(root, folder, file), "utf8").trim());
     return [`${name} ${version} (${license})`, ...texts].join("\n\n");
   });

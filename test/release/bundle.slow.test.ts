@@ -15,6 +15,7 @@ import { renderWorkflow, workflowPath } from "../../src/cli/init/workflow.ts";
 import { breaking, runCheckStep } from "../action/step.ts";
 import { privateRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
 import { token } from "../cli/ci/server.ts";
+import { hasChromium } from "../adapters/dashboard/chromium.ts";
 import { book, git, issue, repository, rightCode, write } from "../cli/halves.ts";
 import { makeReader } from "../flows/reader.ts";
 import { repository as name, root, setStage } from "../lab/forge/stage.ts";
@@ -106,6 +107,26 @@ it("takes a labelled issue to a verified pull request", async () => {
   expect(pull?.body).toContain('"key": "k1:');
   // The install's proxy is loaded late, and its forwarder is found by path.
   expect(registry.requests).not.toEqual([]);
+});
+
+it.runIf(hasChromium)("carries a Playwright that takes a picture of a page", async () => {
+  const bundle = join(await unpackedTag(), "bundle");
+  expect(readFileSync(join(bundle, "LICENSES.txt"), "utf8")).toMatch(/^playwright-core \d/m);
+  // As `playwrightFolder` finds it from the bundle's chunks.
+  const found = createRequire(join(bundle, "src/core/a.js")).resolve(
+    "playwright-core/package.json",
+  );
+  const script = `
+    const { chromium } = require(${JSON.stringify(dirname(found))});
+    chromium.launch({ executablePath: "/usr/bin/chromium" }).then(async (browser) => {
+      const page = await browser.newPage();
+      await page.setContent("<h1>Beans</h1>");
+      const picture = await page.screenshot({ type: "jpeg" });
+      console.log(picture.toString("hex", 0, 2), await page.ariaSnapshot({ mode: "ai" }));
+      await browser.close();
+    });`;
+  const said = execFileSync(process.execPath, ["-e", script], { cwd: bundle, encoding: "utf8" });
+  expect(said).toMatch(/^ffd8 [^]*heading "Beans"/);
 });
 
 it("checks a shallow merge commit as a step, with a token that only reads", async () => {
