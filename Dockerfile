@@ -42,6 +42,7 @@ FROM ${BASE}
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
       bubblewrap build-essential ca-certificates curl git python3 python3-dev python3-pip tini \
+      chromium fonts-liberation fonts-noto-cjk fonts-noto-color-emoji \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/* \
  && groupadd --gid 10001 quorum \
  && useradd --uid 10001 --gid 10001 --home-dir /data --no-log-init quorum \
