@@ -69,6 +69,31 @@ async function answersShort(model: Model, index: number, stop?: AbortSignal): Pr
   return sample.kind === "answered" && sample.finish === "stop" && /a ?\+ ?b/u.test(sample.text);
 }
 
+/** A black square of 32 pixels a side, because some servers refuse smaller pictures. */
+const squarePng =
+  "iVBORw0KGgoAAAANSUhEUgAAACAAAAAgAQAAAABbAUdZAAAADElEQVR42mNgGNwAAACgAAGO+7G0AAAAAElFTkSuQmCC";
+
+/** Sends one picture. @returns null when the model does not answer. */
+export async function takesImages(model: Model, index: number): Promise<boolean | null> {
+  const images = [{ name: "square.png", mediaType: "image/png", base64: squarePng }] as const;
+  for (let tries = 1; tries <= triesMax; tries += 1) {
+    const sample = await model.sample({ ...trivialPrompt(), images }, quickDraw(index));
+    if (sample.kind === "answered") return !sample.imagesLeftOut;
+    // After a server has refused the picture, the next call goes without it.
+    if (sample.kind === "refused" || sample.retryAfterMs !== 0) break;
+  }
+  return null;
+}
+
+const quickDraw = (model: number): Draw => ({
+  model,
+  variant: 0,
+  temperature: 0.2,
+  seed: 1,
+  effort: "low",
+  isAwaited: true,
+});
+
 interface Failure {
   readonly because: string;
   /** The call worked, and its answer was not good enough. */
@@ -84,17 +109,9 @@ async function checkModel(
 ): Promise<Result<string, Failure>> {
   const first = trivialPrompt();
   let prompt = first;
-  const draw: Draw = {
-    model: index,
-    variant: 0,
-    temperature: 0.2,
-    seed: 1,
-    effort: "low",
-    isAwaited: true,
-  };
   let [input, output, microUsd, answers, waitedMs] = [0, 0, 0, 0, 0];
   for (let tries = 1; ; tries += 1) {
-    const sample = await model.sample(prompt, { ...draw, seed: answers + 1 }, stop);
+    const sample = await model.sample(prompt, { ...quickDraw(index), seed: answers + 1 }, stop);
     input += sample.usage?.inputTokens ?? 0;
     output += sample.usage?.outputTokens ?? 0;
     microUsd += sample.usage?.microUsd ?? 0;

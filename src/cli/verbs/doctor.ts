@@ -4,12 +4,13 @@ import { readDashboard } from "../../adapters/dashboard/settings.ts";
 import { firstNamesText, readRegistration } from "../../adapters/github/api/registration-check.ts";
 import { githubVariables, readGithubSettings } from "../../adapters/github/settings.ts";
 import { openModel } from "../../adapters/models/model.ts";
-import { selfCheck } from "../../adapters/models/self-check.ts";
+import { selfCheck, takesImages } from "../../adapters/models/self-check.ts";
 import { parseModelSettings, type ModelSettings } from "../../adapters/models/settings.ts";
 import { readLimited } from "../../adapters/read-limited.ts";
 import { routesToChannel } from "../../adapters/sandbox/conda-forge.ts";
 import { readInstallSettings } from "../../adapters/sandbox/install/registries.ts";
 import { openSandbox } from "../../adapters/sandbox/sandbox.ts";
+import { findChromium } from "../../adapters/sandbox/services/browser.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { dollars } from "../../core/report/numbers.ts";
 import {
@@ -20,6 +21,7 @@ import {
   type DoctorPurpose,
 } from "../../core/report/terminal/doctor.ts";
 import { causeOf } from "../../engine/log.ts";
+import type { Model } from "../../engine/ports.ts";
 import { noSandboxText, readProcess, type Environment } from "../../service/settings.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
 import { namesServer } from "../model.ts";
@@ -93,7 +95,7 @@ async function checkSandbox(obstacle?: Error): Promise<DoctorFinding> {
   const job = { tree: new Map(), command, limitMs: 60_000, workspace: { name: null } };
   const outcome = await opened.value.run(job);
   await opened.value.close();
-  const lines = ["available; the isolation self-test passed"];
+  const lines = ["available; the isolation self-test passed", browserLine(findChromium())];
   if (outcome.kind === "finished" && outcome.code === 126) {
     lines.push(
       "warning: the temporary folder is mounted noexec, so agents cannot run scripts or what " +
@@ -102,6 +104,13 @@ async function checkSandbox(obstacle?: Error): Promise<DoctorFinding> {
   }
   return { name: "sandbox", state: "good", lines };
 }
+
+export const browserLine = (chromium: string | undefined): string =>
+  chromium === undefined
+    ? "no Chromium, so runs go on without seeing an application's pages. On Debian, run " +
+      "`apt-get install chromium`. Ubuntu's is a snap, which jobs cannot start, so use " +
+      "Quorum's image there."
+    : `agents can see an application's pages, with ${chromium}`;
 
 /** Where the toolchains and servers that this machine lacks would come from. Downloads nothing. */
 function checkCondaForge(env: Environment): DoctorFinding {
@@ -138,6 +147,7 @@ async function checkModels(env: Environment): Promise<readonly DoctorFinding[]> 
   const checked = await selfCheck(asked, settings.value.models.length);
   const names = settings.value.models.map(({ name }) => name).join(", ");
   const warnings = await shutdownWarnings(settings.value, (i) => asked.shutdownDate(i));
+  const images = checked.ok ? await imageLines(settings.value, asked) : [];
   const limit = dollars(settings.value.dayMicroUsdMax);
   const { dayTokensMax } = settings.value;
   const tokens =
@@ -154,12 +164,22 @@ async function checkModels(env: Environment): Promise<readonly DoctorFinding[]> 
       state: checked.ok ? "good" : "bad",
       lines: [
         checked.ok ? `${names}: ${checked.value}` : checked.error,
+        ...images,
         ...warnings,
         ...settings.value.notes,
       ],
     },
   ];
 }
+
+const imageLines = ({ models }: ModelSettings, model: Model): Promise<readonly string[]> =>
+  Promise.all(
+    models.map(async ({ name }, index) => {
+      const takes = await takesImages(model, index);
+      if (takes === null) return `${name} gave no answer to a picture, so it may take no images`;
+      return takes ? `${name} takes images` : `${name} takes no images, so it sees pages as text`;
+    }),
+  );
 
 async function shutdownWarnings(
   { models }: ModelSettings,

@@ -6,8 +6,10 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { z } from "zod";
 import { startForge } from "../../../lab/forge/forge.ts";
 import { events, permissions } from "../../../src/adapters/github/app-manifest.ts";
+import { findChromium } from "../../../src/adapters/sandbox/services/browser.ts";
 import { obey } from "../../../src/cli.ts";
 import { openTerminal } from "../../../src/cli/terminal.ts";
+import { browserLine } from "../../../src/cli/verbs/doctor.ts";
 import { programs, versionFinding } from "../../../src/cli/versions.ts";
 import { privateKey } from "../../adapters/github/world.ts";
 import { completion, host, key, saying } from "../../adapters/models/questions.ts";
@@ -42,6 +44,11 @@ describe("a program's version", () => {
   });
 });
 
+it("names the Chromium that was found, or says how to get one", () => {
+  expect(browserLine("/usr/bin/chromium")).toMatch(/^agents can see .* \/usr\/bin\/chromium$/);
+  expect(browserLine(undefined)).toMatch(/runs go on without.*apt-get install chromium.*snap/);
+});
+
 const shape = z.object({
   findings: z.array(z.object({ name: z.string(), state: z.string(), lines: z.array(z.string()) })),
   verdicts: z.array(z.object({ purpose: z.string(), ready: z.boolean() })),
@@ -62,6 +69,8 @@ describe.runIf(isolates)("the doctor", () => {
     const states = told[0]?.findings.map(({ name, state }) => [name, state]);
     expect(states).toContainEqual(["GitHub App", "unset"]);
     expect(states).toContainEqual(["model", "unset"]);
+    const sandbox = told[0]?.findings.find(({ name }) => name === "sandbox");
+    expect(sandbox?.lines).toContain(browserLine(findChromium()));
     const ready = told[0]?.verdicts.map((one) => [one.purpose, one.ready]);
     expect(ready).toEqual([
       ["demo", true],
@@ -87,11 +96,20 @@ describe.runIf(isolates)("the doctor", () => {
     expect([found?.state, found?.lines[0]]).toEqual([state, expect.stringMatching(words)]);
   });
 
-  it("warns of the day on which the server shuts the model down", async () => {
+  it.each([
+    [200, "old takes images"],
+    [400, "old takes no images, so it sees pages as text"],
+    [500, "old gave no answer to a picture, so it may take no images"],
+  ])("tells of a model's last day, and of a picture that gets %i", async (status, words) => {
     const edit = "ANSWER\n@@ src/add.js new\n```\nexport function add(a, b) {}\n```";
     nock(host)
       .post("/v1/chat/completions")
-      .reply(200, completion(saying(edit)));
+      .times(status === 400 ? 3 : 2)
+      .reply(async (request: Request) => {
+        const isRefused = status !== 200 && (await request.text()).includes("image_url");
+        const message = status === 400 ? "This model does not support images." : "Broken.";
+        return isRefused ? [status, { error: { message } }] : [200, completion(saying(edit))];
+      });
     nock(host)
       .get("/v1/models")
       .reply(200, { data: [{ id: "old", shutdown_date: "2027-01-14" }] });
@@ -110,6 +128,7 @@ describe.runIf(isolates)("the doctor", () => {
       state: "good",
       lines: [
         expect.stringMatching(/^old: follows the answer format/),
+        words,
         expect.stringMatching(/^warning: the server shuts old down on 2027-01-14\. Name another/),
       ],
     });
