@@ -7,13 +7,8 @@ import { openAgents } from "../../src/engine/agents/microagents.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { privateRegistry } from "../adapters/sandbox/install/registry.ts";
 import { opened } from "../adapters/sandbox/opened.ts";
-import {
-  canPlay,
-  dueDates,
-  errands,
-  needsChromium,
-  recipe,
-} from "../features/application/errands.ts";
+import { canPlay, needsChromium } from "../features/application/chromium.ts";
+import { dueDates, errands, recipe } from "../features/application/errands.ts";
 import { until } from "../until.ts";
 import { edit } from "./scripted.ts";
 import { stage, tearDown } from "./stage.ts";
@@ -105,9 +100,7 @@ const long = { timeout: 600_000 };
 
 it.runIf(canPlay)(`corrects faults of the page, and shows it${needsChromium}`, long, async () => {
   const s = await openErrands();
-  const issue = await s.labelled("quorum", request);
-  await until("the plan is there", () => s.run(issue).phase.kind === "approval");
-  await s.command("ann", issue, "/quorum approve");
+  const issue = await s.labelled("quorum:auto", request);
   await until("it is ready", () => s.run(issue).phase.kind === "review");
 
   expect(s.lastOf("setup")?.turns?.[0]?.feedback).toContain("or the form to log in");
@@ -130,18 +123,16 @@ it.runIf(canPlay)(`corrects faults of the page, and shows it${needsChromium}`, l
   expect(imagesIn(await s.body())).toHaveLength(2);
 
   const calls = s.asked.filter(({ about }) => about.task.role === "setup").length;
-  const second = await s.labelled("quorum", request);
-  await until("it is known", () => !!s.run(second).applicationSearch);
-  expect(s.run(second).applicationSearch?.application).toEqual(recipe);
+  const second = await s.labelled("quorum:auto", request);
+  await until("it is known", () => !!s.run(second).findings?.search);
+  expect(s.run(second).findings?.search?.application).toEqual(recipe);
   expect(s.asked.filter(({ about }) => about.task.role === "setup")).toHaveLength(calls);
   expect(s.logged).toEqual([]);
 });
 
 it.runIf(canPlay)(`goes on if the application does not start${needsChromium}`, long, async () => {
   const s = await openErrands("application: {start: node missing.js, port: 3000}\n");
-  const issue = await s.labelled("quorum", request);
-  await until("the plan is there", () => s.run(issue).phase.kind === "approval");
-  await s.command("ann", issue, "/quorum approve");
+  const issue = await s.labelled("quorum:auto", request);
   await until("it is described", async () => (await s.body()) !== "");
   expect(await s.body()).toMatch(/No agent saw the page\. The application's recipe fails/u);
   expect(s.lastOf("setup")).toBeUndefined();

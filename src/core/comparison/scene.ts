@@ -94,6 +94,14 @@ export function shownOf(today: readonly Shot[], own: readonly Shot[]) {
     const name = `${i + 1} (quoted material)`;
     return [...(old ? [imageOf(old, `${name}, today`)] : []), imageOf(shot, name)];
   });
-  const text = own.map(({ label, outline }, i) => `# Image ${i + 1}: ${label}\n${outline}`.trim());
+  // Menus and headers are the same on every page, and each line is paid for.
+  const text = own.map(({ label, outline }, i) => {
+    const known = new Set(own.slice(0, i).flatMap((one) => one.outline.split("\n")));
+    const { fresh = [], old = [] } = Object.groupBy(outline.split("\n").filter(Boolean), (line) =>
+      known.has(line) ? "old" : "fresh",
+    );
+    const note = old.length > 0 ? ", without the lines above" : "";
+    return [`# Image ${i + 1}: ${label}${note}`, ...fresh].join("\n");
+  });
   return { text: text.join("\n"), images };
 }

@@ -80,7 +80,7 @@ function describe(run: Run, opening: string, i?: number): string {
       "Questions or changes: write `/quorum` and your words.",
     forPrograms(i === undefined ? finalRecord(run) : unitRecord(run, i)),
   ];
-  const summary = withPictures(openingOf(run, scope, onGitHub), run, scope, onGitHub);
+  const summary = withPictures(openingOf(run, scope, onGitHub), run, scope);
   const partsBelow = (top: string) => {
     const notes = reviewNotes(run, scope, onGitHub, [summary, ...above, ...below], top);
     return [...above, ...notes, ...below].filter((part) => part !== "");

@@ -1,6 +1,6 @@
 // What a maintainer must know and decide before a merge, in sentences. The pull request and the
 // terminal show these notes; the calls behind them are in `full-evidence.ts`.
-import { pageSentences, withPictures } from "../../features/application/report.ts";
+import { pageSentences } from "../../features/application/report.ts";
 import { decisionsSection } from "../../features/decisions/report.ts";
 import { listedDecisions } from "../../features/decisions/run/listed.ts";
 import type { Fact, Text } from "../../features/editor/model/description.ts";
@@ -263,8 +263,7 @@ function limitBlocks({ started, units }: Run, limits: readonly string[], medium:
 
 /** Paragraphs for a terminal, beginning with the description. */
 export function reviewNotesText(run: Run): readonly string[] {
-  const text = withPictures(openingOf(run, undefined, inTerminal), run, undefined, inTerminal);
-  const opening = text === "" ? [] : [text];
+  const opening = [openingOf(run, undefined, inTerminal)].filter((text) => text !== "");
   return [...opening, ...reviewNotes(run, undefined, inTerminal, opening)];
 }
 

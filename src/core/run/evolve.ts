@@ -1,4 +1,5 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
+import { recordSearch } from "../../features/application/run.ts";
 import type { BacklogEvent } from "../../features/backlog/run/event.ts";
 import { beginRepair } from "../../features/backlog/run/repair.ts";
 import {
@@ -176,7 +177,7 @@ const transitions: { readonly [K in OwnKind]: Transition<K> } = {
   drafted: recordEarlySolution,
   issueEdited: applyIssueEdit,
   specLoaded: recordLoadedSpec,
-  applicationSought: (run, { search }) => markStatusStale({ ...run, applicationSearch: search }),
+  applicationSought: recordSearch,
   riskLearned: (run, { risk }) => ({ ...run, risk }),
   baseTrying: recordBaseTrial,
   rehearsed: recordBaseTest,

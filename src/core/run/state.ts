@@ -1,5 +1,4 @@
 // The state of a run: what the fold of its journal says, each phase carrying only its own data.
-import type { Search } from "../../features/application/model.ts";
 import type { LateChanges } from "../../features/backlog/run/event.ts";
 import type { CheckResult } from "../../features/check/model.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
@@ -137,8 +136,6 @@ export interface Run {
   readonly specLoaded?: true;
   /** Absent while agents got every image of the issue that was read. */
   readonly unseenImages?: UnseenImages;
-  /** Present once a change has needed the application. */
-  readonly applicationSearch?: Search;
   /** What the run mined from the history; read it with `riskOf`. */
   readonly risk?: Risk;
   readonly briefing: Briefing;

@@ -1,4 +1,5 @@
 // One run of a candidate test command on the base: whether it can verify changes, and why not.
+import type { Search } from "../../features/application/model.ts";
 import type { StyleTool } from "../../features/formatting/model.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
@@ -27,6 +28,8 @@ export interface BaseTestFindings extends PreparedNotes {
   readonly buildMs?: number;
   /** The install failed and all tests pass without it, so no job waits for it. */
   readonly withoutInstall?: true;
+  /** Added later, once a change has needed the application. */
+  readonly search?: Search;
 }
 
 export interface Trial {

@@ -43,17 +43,20 @@ export function readApplication(text: string): Result<Application | string, stri
   return ok(read.value.fields ?? read.value.note);
 }
 
-type Seat = "solver" | "examiner" | "voter";
+const bySeat = {
+  solver: prompts("forSolvers"),
+  examiner: prompts("forExaminers"),
+  voter: prompts("forVoters"),
+};
 
 /** @param pictures whether the agent owes them, or else the scene that takes them. */
 export function sceneSections(
   application: Application,
-  seat: Seat,
+  seat: keyof typeof bySeat,
   pictures: boolean | string = false,
 ): readonly Section[] {
-  const own = { solver: "forSolvers", examiner: "forExaminers", voter: "forVoters" } as const;
   const kept = typeof pictures === "string" && prompts("keepPictures", { script: pictures });
-  const lines = [prompts("scenes"), prompts(own[seat]), kept, pictures && prompts("pictures")];
+  const lines = [prompts("scenes"), bySeat[seat], kept, pictures && prompts("pictures")];
   const { toolchains: _toolchains, packages: _packages, install: _install, ...rest } = application;
   return [
     ["how to use the application", lines.filter(Boolean).join("\n")],

@@ -20,30 +20,30 @@ function cellOf({ image, page }: PictureAddress, name: string, isPhone: boolean)
     : `[![${name}](${safe(image)})](${safe(page)})`;
 }
 
-function pairText({ says, before, after, isPhone }: Pictures["pairs"][number], medium: Medium) {
+function pairText({ says, before, after, isPhone }: Pictures["pairs"][number]): string {
   const sides = Object.entries(before ? { Before: before, After: after } : { "New page": after });
-  const sentence = sentenceIn(medium, says);
-  if (medium !== onGitHub)
-    return [sentence, ...sides.map(([name, { page }]) => `  ${name}: ${safe(page)}`)].join("\n");
   const rows = [
     sides.map(([name]) => name),
     sides.map(() => "---"),
     sides.map(([name, address]) => cellOf(address, name, isPhone)),
   ];
-  return `${sentence}\n\n${rows.map((cells) => `| ${cells.join(" | ")} |`).join("\n")}`;
+  const table = rows.map((cells) => `| ${cells.join(" | ")} |`).join("\n");
+  return `${sentenceIn(onGitHub, says)}\n\n${table}`;
 }
 
+export const pictureBlocks = (run: Run, i?: number): readonly string[] =>
+  latestDescriptionOf(run, i)?.pictures?.pairs.map(pairText) ?? [];
+
 /** The pictures stand after the description's first part, which says what users can now do. */
-export function withPictures(text: string, run: Run, i: number | undefined, medium: Medium) {
-  const pairs = latestDescriptionOf(run, i)?.pictures?.pairs ?? [];
+export function withPictures(text: string, run: Run, i: number | undefined): string {
   const at = /\n\n### /u.exec(text)?.index ?? text.length;
-  const blocks = [text.slice(0, at), ...pairs.map((pair) => pairText(pair, medium))];
+  const blocks = [text.slice(0, at), ...pictureBlocks(run, i)];
   return blocks.filter(Boolean).join("\n\n") + text.slice(at);
 }
 
 /** For the list of tests: whether anybody has seen the page. */
 export function pageSentences(run: Run, i: number | undefined, medium: Medium): readonly string[] {
-  const { applicationSearch: search, unseenImages } = run;
+  const [search, { unseenImages }] = [run.findings?.search, run];
   if (search?.because) return [`No agent saw the page. ${sentenceIn(medium, search.because)}`];
   if (!search) return [];
   const scripts = winnersIn(run, i).flatMap(({ examined }) => [
@@ -55,6 +55,9 @@ export function pageSentences(run: Run, i: number | undefined, medium: Medium): 
   const { because } = latestDescriptionOf(run, i)?.pictures ?? {};
   return [
     scripts.some(isScene) && "Used in Chromium, on demo data that the base branch wrote.",
+    medium !== onGitHub &&
+      pictureBlocks(run, i).length > 0 &&
+      "The full evidence begins with pictures from before and after.",
     blind !== undefined &&
       `Agents read the page but did not see it: ${medium.code(blind, 100)} takes no images.`,
     because !== undefined && `There are no pictures. ${sentenceIn(medium, because)}`,

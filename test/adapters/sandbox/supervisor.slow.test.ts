@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { openPlain } from "../../../lab/demo/no-sandbox.ts";
+import { canPlay } from "../../features/application/chromium.ts";
+import { until } from "../../until.ts";
 import { inFolder, processesWith } from "./host.ts";
 import { job } from "./job.ts";
 import { eventually, finished, isolates, needsBubblewrap, opened } from "./opened.ts";
@@ -72,6 +74,23 @@ describe.skipIf(!isolates)(`a supervising process${needsBubblewrap}`, () => {
       await gone;
       await eventually(() => expect(processesWith("86451")).toEqual([]));
     }));
+
+  it.runIf(canPlay)(
+    "leaves no process when it is killed during a scene",
+    { timeout: 240_000 },
+    () =>
+      inFolder(0o755, async (folder) => {
+        const child = supervisor("scene", folder);
+        const gone = told(child);
+        // A paused workspace's process, the application, the browser, and the scene's command.
+        const all = () =>
+          ["86452", "86453", "86454", "86455"].map((one) => processesWith(one).length);
+        await until("the scene plays", () => all().every((count) => count > 0));
+        child.kill("SIGKILL");
+        await gone;
+        await eventually(() => expect(all()).toEqual([0, 0, 0, 0]));
+      }),
+  );
 });
 
 describe.skipIf(!isolates)(`what isolation costs${needsBubblewrap}`, () => {

@@ -1,13 +1,8 @@
 // The sample application, its recipe, and a change of it with two faults that pass all tests.
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { findChromium } from "../../../src/adapters/sandbox/services/browser.ts";
 import { packageFile } from "../../../src/core/package-files.ts";
 import type { Application } from "../../../src/features/application/settings.ts";
-import { isolates } from "../../adapters/sandbox/opened.ts";
-
-export const canPlay = isolates && findChromium() !== undefined;
-export const needsChromium = canPlay ? "" : " (needs bubblewrap and Chromium)";
 
 const folder = packageFile("sample/application");
 

@@ -12,15 +12,8 @@ import { privateRegistry } from "../../adapters/sandbox/install/registry.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { eventually, opened } from "../../adapters/sandbox/opened.ts";
 import { conda, lacks, needs } from "../../adapters/sandbox/servers.ts";
-import {
-  canPlay,
-  dueDates,
-  errands,
-  lossyMigration,
-  needsChromium,
-  recipe,
-  withReplaced,
-} from "./errands.ts";
+import { canPlay, needsChromium } from "./chromium.ts";
+import { dueDates, errands, lossyMigration, recipe, withReplaced } from "./errands.ts";
 
 describe.skipIf(!canPlay)(`a scene${needsChromium}`, { timeout: 240_000 }, () => {
   let sandbox: OpenSandbox;
@@ -29,7 +22,7 @@ describe.skipIf(!canPlay)(`a scene${needsChromium}`, { timeout: 240_000 }, () =>
   });
   afterEach(() => sandbox.close());
   const outcomes = openJobOutcomes();
-  const project = projectWith(treeOf(errands));
+  const project = { ...projectWith(treeOf(errands)), install: { scripts: false } };
 
   async function play(script: string, files = errands, application: Application = recipe) {
     const site: SceneSite = {

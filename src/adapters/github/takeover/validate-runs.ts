@@ -43,7 +43,9 @@ const eventShape = z.object({
   cachedInputTokens: amount.optional(),
   outputTokens: amount.optional(),
   material: materialShape.optional(),
-  findings: z.object({ recipe: storedRecipe.optional() }).optional(),
+  findings: z
+    .object({ recipe: storedRecipe.optional(), search: searchShape.optional() })
+    .optional(),
   search: searchShape.optional(),
   inheritedRecipe: storedRecipe.optional(),
   unseenImages: z.object({ models: z.array(z.string()), lost: z.array(z.string()) }).optional(),

@@ -1,4 +1,5 @@
 // The summary that a local run prints when it ends, and the approvals that its units wait for.
+import { pictureBlocks } from "../../../features/application/report.ts";
 import { partsText } from "../../../features/child-runs/report.ts";
 import { branchOf } from "../../../features/child-runs/run/parent.ts";
 import { contractsText } from "../../../features/contracts/report.ts";
@@ -123,6 +124,7 @@ export const evidenceDocument = (
 ): string =>
   [
     `# ${prose(run.started.issue.title)}`,
+    ...pictureBlocks(run),
     fullEvidence(run, undefined, Infinity),
     `## The run\n\n${fenced(asInvoked(replayText(place)), Infinity)}\n`,
   ].join("\n\n");

@@ -104,8 +104,8 @@ async function recallSearches(bench: Bench): Promise<readonly Search[]> {
     const other = await retryUntilLoaded(() => runs.read(id)).catch(() => null);
     // Anybody with write access can have written an imported run.
     if (!other || other.started.imported || other.started.project?.path !== project?.path) continue;
-    stored.push(other.applicationSearch);
-    if (other.applicationSearch?.application) break;
+    stored.push(other.findings?.search);
+    if (other.findings?.search?.application) break;
   }
   return stored.flatMap((one) => searchShape.safeParse(one).data ?? []);
 }

@@ -96,7 +96,7 @@ async function openStage(page: Page, broken: string | null) {
     await settle();
     if (!state.broken) await step(async () => (value = await work()));
     const errors = [...seen.errors].slice(0, 3).map((one) => JSON.stringify(one.slice(0, 200)));
-    const text = inspect(value, { depth: 6, breakLength: Infinity });
+    const text = inspect(value, { depth: 6, compact: true, breakLength: Infinity });
     const result = state.broken ?? state.failure ?? text;
     say("result", errors[0] ? `${result}, and the console shows ${errors.join(", ")}` : result);
     seen.errors.clear();
