@@ -1,4 +1,5 @@
 // Runs worth keeping: played in virtual time, recorded once, folded for ever.
+import { playedWithoutBrowser } from "../features/application/blind.ts";
 import * as planning from "./planning.ts";
 import * as ports from "./ports.ts";
 import { runWithProvider } from "../../lab/provider/run.ts";
@@ -125,6 +126,7 @@ export const stories: Readonly<Record<string, Story>> = {
     await one.play(60 * minute);
     return one;
   },
+  "without-browser": () => playedWithoutBrowser(),
   async described() {
     const one = describing(["<overview>\nIt is new. Days are refused [F1].\n</overview>"]);
     await one.play(60 * minute);

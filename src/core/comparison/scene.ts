@@ -14,7 +14,7 @@ export const sceneCommand = "/opt/node/bin/node .quorum-programs/scene/play.cjs"
 export const asScene = (script: string): string =>
   isScene(script) ? script : `${sceneMark}\n${script}`;
 
-/** A statement that fails spoils the next row, and the scene goes on, as it must on today's code. */
+/** A statement that fails spoils the next row. The scene goes on, as it must on today's code. */
 const inSteps = (script: string): string =>
   statementsOf(script)
     .map(({ text }) =>

@@ -21,7 +21,8 @@ import { eventually, isolates, needsBubblewrap, opened } from "./opened.ts";
 
 const server = `const fs = require("node:fs");
   require("node:http")
-    .createServer(({ url }, reply) => fs.readFile("site" + url, (_, it) => reply.end(it ?? "missing")))
+    .createServer(({ url }, reply) =>
+      fs.readFile("site" + url, (_, it) => reply.end(it ?? "missing")))
     .listen(8000, () => fs.writeFileSync("/tmp/up", ""));`;
 
 const waker = `#include <signal.h>

@@ -37,7 +37,8 @@ const lastMigration = '({ note: "", ...one })) }),\n';
 export const lossyMigration: Replacement = [
   "store.js",
   lastMigration,
-  `${lastMigration}  (data) => ({ ...data, errands: data.errands.map((one) => ({ ...one, note: "", due: "" })) }),\n`,
+  `${lastMigration}  (data) => ({ ...data, errands: data.errands.map((one) =>
+    ({ ...one, note: "", due: "" })) }),\n`,
 ];
 
 export const dueDates: readonly Replacement[] = [
@@ -49,6 +50,6 @@ export const dueDates: readonly Replacement[] = [
   [
     "public/list.html",
     "      <button>",
-    '      <label style="min-width: 30rem">Due <input name="due" type="date" /></label>\n      <button>',
+    '<label style="min-width: 30rem">Due <input name="due" type="date" /></label><button>',
   ],
 ];

@@ -1,3 +1,4 @@
+// Which repositories have pages, which pictures are shown, and how a recipe is read.
 import { expect, it } from "vitest";
 import { pairsOf, shotsIn, shownOf, type Shot } from "../../../src/core/comparison/scene.ts";
 import { hasPages } from "../../../src/features/application/model.ts";

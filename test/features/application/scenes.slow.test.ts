@@ -106,7 +106,8 @@ sh("sleep $((53300 + 1)) &");`;
       env: { URL: "postgres://postgres@localhost/shop" },
       seed: `${recipe.seed}\npsql $URL -c 'create table tokens as select random() as value'`,
     };
-    const script = `await show("token", () => sh("psql $URL -qAtc 'table tokens; delete from tokens'"));`;
+    const script = `await show("token", () =>
+      sh("psql $URL -qAtc 'table tokens; delete from tokens'"));`;
     const first = await play(script, errands, application);
     const second = await play(script, withReplaced(...dueDates), application);
     expect([first.results, second.results]).toEqual([

@@ -24,7 +24,7 @@ export interface SceneSite {
   readonly run: (job: SandboxJob, time: number) => Promise<SandboxOutcome>;
 }
 
-/** A build has a limit like that of a command, and the application may take two minutes to start. */
+/** Besides a command's time for the build: the application may take two minutes to start. */
 const extraMs = 180_000;
 
 async function jobOf(site: SceneSite, tree: Tree, command: string): Promise<SandboxJob> {
