@@ -138,7 +138,7 @@ it.runIf(canPlay)(`corrects faults of the page, and shows it${needsChromium}`, l
 
 it.runIf(canPlay)(`goes on if the application does not start${needsChromium}`, long, async () => {
   const s = await openErrands("application: {start: node missing.js, port: 3000}\n");
-  const issue = await s.labelled("quorum:auto", request);
+  await s.labelled("quorum:auto", request);
   await until("it is described", async () => (await s.body()) !== "");
   expect(await s.body()).toMatch(/No agent saw the page\. The application's recipe fails/u);
   expect(s.lastOf("setup")).toBeUndefined();

@@ -8,6 +8,7 @@ const { inspect }: typeof import("node:util") = require("node:util");
 const {
   setTimeout: sleep,
 }: typeof import("node:timers/promises") = require("node:timers/promises");
+const { compileFunction }: typeof import("node:vm") = require("node:vm");
 const application: Application = require("./application.cjs");
 
 // These repeat src/languages/scripts.ts and src/core/comparison/scene.ts.
@@ -17,6 +18,7 @@ const [picturesMax, pictureBytesMax, outlineCharsMax] = [6, 600_000, 4000];
 const screens = { desktop: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } };
 /** A step that has failed has given the page time to settle, so the next ones wait less. */
 const [stepLimitMs, shortLimitMs, loadLimitMs] = [5000, 1000, 60_000];
+const [playwrightFolder, chromiumPath] = ["/opt/playwright", "/opt/browser/bin/chromium"];
 const marginPixels = 24;
 const origin = `http://localhost:${application.recipe.port}`;
 
@@ -135,7 +137,7 @@ async function openStage(page: Page, broken: string | null) {
   const given = {
     page,
     show,
-    step: (work: () => unknown) => step(work),
+    step,
     sh: application.sh,
     phone: () => resize("phone"),
     desktop: () => resize("desktop"),
@@ -144,9 +146,10 @@ async function openStage(page: Page, broken: string | null) {
       shoot(how.isNew ? "new" : "pair", label, how.of),
   };
   const run = (script: string): Promise<void> =>
-    new Function(...Object.keys(given), `return (async () => {\n${script}\n})()`)(
-      ...Object.values(given),
-    );
+    compileFunction(
+      `return (async () => {\n${script}\n})()`,
+      Object.keys(given),
+    )(...Object.values(given));
 
   /** Every scene begins on the first page, after the login. */
   async function enter(): Promise<void> {
@@ -170,9 +173,9 @@ async function openStage(page: Page, broken: string | null) {
 }
 
 async function play(): Promise<void> {
-  const { chromium }: typeof import("playwright-core") = require("/opt/playwright");
+  const { chromium }: typeof import("playwright-core") = require(playwrightFolder);
   const opening = chromium
-    .launch({ executablePath: "/opt/browser/bin/chromium" })
+    .launch({ executablePath: chromiumPath })
     .then((browser) =>
       browser.newPage({ baseURL: origin, viewport: screens.desktop, reducedMotion: "reduce" }),
     );
