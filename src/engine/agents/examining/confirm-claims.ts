@@ -1,6 +1,7 @@
 // Nothing that an examiner or a voter says is evidence. Quorum runs each of its calls before and
 // after the correction, and keeps what that confirms.
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
+import { isScene } from "../../../core/comparison/harness.ts";
 import {
   explainsItself,
   openNewOptions,
@@ -77,7 +78,10 @@ export const knownDecisions = ({
 
 function probesOf(examining: Examining): readonly string[] {
   const ofDecisions = knownDecisions(examining).flatMap(({ call }) => call?.script ?? []);
-  const own = examining.prober.memory.probes.map(({ script }) => script).slice(-2 * probesMax);
+  const all = examining.prober.memory.probes.map(({ script }) => script);
+  // Each run of a scene starts the application and a browser, so only the latest is repeated.
+  const scene = all.findLast(isScene);
+  const own = all.filter((one) => !isScene(one) || one === scene).slice(-2 * probesMax);
   return [...new Set([...(earlierOf(examining)?.probes ?? ofDecisions), ...own])];
 }
 
