@@ -99,7 +99,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const before = loaded.run;
     loaded.run = evolve(before, event);
     markDirty(loaded, event, before);
-    loaded.conversations.removeAnswered(event);
+    loaded.conversations.removeFinished(event, loaded.run);
     if (watch) watch(event, loaded.run, before);
     const parentId = loaded.run.started.parent?.run;
     if (loaded.run.phase.kind !== before.phase.kind) abortIfStopped(loaded, runs);

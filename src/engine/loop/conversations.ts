@@ -9,7 +9,7 @@ import type { Event } from "../../core/run/event.ts";
 import { unitOfKey } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allDueActions } from "../../core/run/next.ts";
-import type { Run } from "../../core/run/state.ts";
+import { isOver, type Run } from "../../core/run/state.ts";
 import { mayResumeSolvers } from "../../core/run/unit/revision.ts";
 import { causeOf, type Log } from "../log.ts";
 import { OutsideError, type ConversationStore } from "../ports.ts";
@@ -77,9 +77,16 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
     }),
     /** At the first call: the events that keep an earlier release's solvers on a revision. */
     resumeSolvers: (run: Run, at: Instant) => resumeSolvers(run, inherited.splice(0), at),
-    /** Call it once the event is appended, so that no removal outlives its answer in a crash. */
-    removeAnswered(event: Event): void {
+    /**
+     * Removes what the event has finished: one sample, or the whole run. Call it once the event is
+     * appended, so that both are saved together.
+     */
+    removeFinished(event: Event, after: Run): void {
       if (event.kind === "answered" && known.size > 0) remove(sampleKey(event, event.sample));
+      if (!isOver(after)) return;
+      for (const key of known.keys()) remove(key);
+      // A sample that is still in progress must not save its conversation again.
+      isOpen = false;
     },
     /** Removes those of samples that are neither in progress nor due, nor waiting for a person. */
     removeObsolete(run: Run, inFlight: ReadonlySet<string>): void {

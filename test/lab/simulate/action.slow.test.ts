@@ -39,6 +39,8 @@ it("meets every kind of fault and breaks no promise", async () => {
   const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
   // These have shown faults before, around a cancelled job, a lost reply and a lagging history.
   seeds.push(163, 196, 211, 294, 1843, 1922);
+  // A job is killed just as its run ends, while early solutions are saved.
+  seeds.push(921_777);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
