@@ -110,9 +110,10 @@ export function commitOfWork(run: Run, unit: number | null, work: string): Sha |
 
 /** The place in `heads` of a person's first push after the agents' latest work; -1 without one. */
 export function firstPushSinceWork(run: Run): number {
-  const [{ heads, foreign }, { ready }] = [run.branch, run.final];
-  if (!ready) return -1;
-  const work = heads.indexOf(pushedAmendments(run).at(-1)?.commit ?? ready.first);
+  const [{ name, head, heads, foreign }, { ready }] = [run.branch, run.final];
+  // Where the run has no branch of its own yet, `heads` are those of the branch it merges into.
+  if (!head || (!ready && (isSingle(run) || !isOwnBranch(name)))) return -1;
+  const work = heads.indexOf(pushedAmendments(run).at(-1)?.commit ?? ready?.first ?? head);
   return heads.findLastIndex((one, n) => (work < 0 || n <= work) && foreign.includes(one));
 }
 

@@ -41,6 +41,8 @@ it("meets every kind of fault and breaks no promise", async () => {
   seeds.push(163, 196, 211, 294, 1843, 1922);
   // A job is killed just as its run ends, while early solutions are saved.
   seeds.push(921_777);
+  // A person's commit is the head with which the final pull request becomes ready.
+  seeds.push(921_524);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
