@@ -4,9 +4,9 @@ import { ask, examining, patchOf, right, swap, workplace } from "./workplace.ts"
 
 const [kept, lost] = ["Zero keeps its sign.", "Zero loses its sign."];
 
-function judge(says: string, verdict: string, lines = 100) {
+function judge(says: string, verdict: string, lines = 100, more = "") {
   const task = examining({ ...patchOf(swap(right)), lines });
-  const listed = `ANSWER as it is\ndecision: ${says}\nor: ${says === kept ? lost : kept}`;
+  const listed = `ANSWER as it is\ndecision: ${says}\nor: ${says === kept ? lost : kept}${more}`;
   return ask(workplace(), task, listed, `ANSWER\n${verdict}`);
 }
 
@@ -40,6 +40,14 @@ it("makes a fault of a result that no user could want", async () => {
 it("makes a fault of a choice between two wrong results", async () => {
   expect((await judge(lost, "1: none. Zero is refused.")).answer).toMatchObject({
     examination: { decisions: [], dismissed: [{ says: lost, should: "Zero is refused." }] },
+  });
+});
+
+it("keeps such a result as a decision if people know it as a point of the plan", async () => {
+  expect(
+    (await judge(lost, `1: ${letterOf(kept)} minor`, 100, "\npoint: 1a")).answer,
+  ).toMatchObject({
+    examination: { decisions: [{ says: lost, point: "1a" }], remote: [] },
   });
 });
 

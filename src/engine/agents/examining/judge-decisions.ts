@@ -53,7 +53,8 @@ export async function judgeDecisions(
     if (!verdict) return { ...one, weight: "major" };
     if (verdict === "repeated") return { ...one, weight: "minor" };
     const { wanted, isMinor } = verdict;
-    if (wanted.includes(one.says))
+    // People have seen a point of the plan, and must learn which reading the patch takes.
+    if (wanted.includes(one.says) || (isMinor && one.point))
       return {
         ...one,
         weight: (wanted.length === 1 || isMinor) && !one.isDisputed ? "minor" : "major",

@@ -1,6 +1,7 @@
 // The results that an agent marks as wrong or doubtful while it searches. It cannot take a mark
 // back: what it does not correct or list goes to the next agent, with the setup of its probes.
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
+import { isScene } from "../../../core/comparison/harness.ts";
 import { maskStrings, statementsOf } from "../../../core/comparison/pasteable-calls.ts";
 import { matchesSteady } from "../../../core/comparison/script-output.ts";
 import type { Answer } from "../../../core/election/election.ts";
@@ -85,7 +86,8 @@ export const asksForError = (words: string): boolean =>
   /(?:^|\b(?:should|must) (?:be )?)(?:an? )?(?:throw|raise|panic|\w*error|exit|fail)/iu.test(words);
 
 function longestSetup({ memory }: Prober): string {
-  const setups = memory.probes.map(({ script }) =>
+  const calls = memory.probes.filter(({ script }) => !isScene(script));
+  const setups = calls.map(({ script }) =>
     statementsOf(script)
       .flatMap(({ text }) =>
         /^(?:for\b[^]*\b|await )?show\b/u.test(maskStrings(text)) ? [] : text,
