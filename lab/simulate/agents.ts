@@ -29,7 +29,7 @@ export const simulatedAgents = (problem: Problem, hasLongSamples = false): Agent
   async sample(action, place, call) {
     const said = await converse(action, place, call, callsOf(action, hasLongSamples));
     const word = repeatsBranch(said, action, place) ? otherWordFor(said) : said;
-    const answer = answerOf(problem, action, place.run, word);
+    const answer = answerOf(problem, action, place, word);
     if (
       answer.kind !== "code" ||
       !(
@@ -104,7 +104,20 @@ function troubleOf({ troubles }: Problem, run: Run, i: number | null): Trouble |
 
 const failedTry: Answer = { kind: "spoiled", flag: "check", cause: "an existing test fails" };
 
-function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word: string): Answer {
+/** Like a real corrector, one that CI has called finds the cause also in a child run's files. */
+function withCauseOfRedCi(unit: Unit, i: number, { run, tree }: Workplace): Unit {
+  if (!isAmendment(run, i) || !run.units[i]?.ciEvidence?.[0]) return unit;
+  const causes = [...tree].flatMap(([path, { content }]) => (content === "unportable" ? path : []));
+  return { ...unit, files: [...new Set([...unit.files, ...causes])] };
+}
+
+function answerOf(
+  problem: Problem,
+  { unit: i, task }: Sampling,
+  place: Workplace,
+  word: string,
+): Answer {
+  const { run } = place;
   if (word === "spoiled") return { kind: "spoiled", flag: "format", cause: "it has no answer" };
   const errs = !isRight(word);
   const unit = unitOf(run, i ?? run.planning?.split?.unit ?? null);
@@ -135,7 +148,13 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
       return { kind: "code", ...withAnswers(patch, run, false), flags, ...(brings && { suite }) };
     }
     case "examine":
-      return examinerAnswer(task, { run, i: i ?? 0, unit, trouble, word });
+      return examinerAnswer(task, {
+        run,
+        i: i ?? 0,
+        unit: withCauseOfRedCi(unit, i ?? 0, place),
+        trouble,
+        word,
+      });
     case "vote":
       return voterAnswer(task, errs, { run, i: i ?? 0, unit, trouble, word });
     case "script":

@@ -43,6 +43,8 @@ it("meets every kind of fault and breaks no promise", async () => {
   seeds.push(921_777);
   // A person's commit is the head with which the final pull request becomes ready.
   seeds.push(921_524);
+  // CI runs only at the end, and fails on a file of a child run.
+  seeds.push(931_296);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
