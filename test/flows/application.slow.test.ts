@@ -10,6 +10,7 @@ import { opened } from "../adapters/sandbox/opened.ts";
 import { canPlay, needsChromium } from "../features/application/chromium.ts";
 import { dueDates, recipe, withReplaced } from "../features/application/errands.ts";
 import { aroundData } from "../injection/obeying.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { edit } from "./scripted.ts";
 import { stage, tearDown } from "./stage.ts";
@@ -107,7 +108,7 @@ it.runIf(canPlay)(`corrects faults of the page, and shows it${needsChromium}`, l
   const issue = await s.labelled("quorum:auto", request);
   await until("it is ready", () => s.run(issue).phase.kind === "review");
 
-  expect(s.lastOf("setup")?.turns?.[0]?.feedback).toContain("or the form to log in");
+  expect(s.lastOf("setup")?.turns?.[0]?.feedback).toContain(phrases.pageUnusable);
   const turns = s.asked.findLast(({ about }) => about.task.role === "examine")?.turns ?? [];
   expect(turns.map(({ images = [] }) => images.length)).toEqual([1, 0, 2]);
   expect(turns[1]?.feedback).toContain("No scene takes a picture");
@@ -140,7 +141,7 @@ it.runIf(canPlay)(`goes on if the application does not start${needsChromium}`, l
   const s = await openErrands("application: {start: node missing.js, port: 3000}\n");
   await s.labelled("quorum:auto", request);
   await until("it is described", async () => (await s.body()) !== "");
-  expect(await s.body()).toMatch(/No agent saw the page\. The application's recipe fails/u);
+  expect(await s.body()).toContain(`${phrases.pageUnseen}. The application's recipe fails`);
   expect(s.lastOf("setup")).toBeUndefined();
   expect(s.lastOf("examine")?.tools?.map(({ name }) => name)).not.toContain("scene");
 });

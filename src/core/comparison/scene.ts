@@ -3,7 +3,6 @@
 import { z } from "zod";
 import { rowMark, type Harness } from "../../languages/scripts.ts";
 import { withFiles } from "../../languages/supervisor.ts";
-import type { Image } from "../prompts/prompt.ts";
 import { jsonIn } from "../text/json.ts";
 import { isScene, sceneMark } from "./harness.ts";
 import { statementsOf } from "./pasteable-calls.ts";
@@ -65,11 +64,8 @@ export const shotsIn = (output: string): readonly Shot[] =>
     .slice(0, picturesMax)
     .flatMap((line) => shotShape.safeParse(jsonIn(line.slice(shotMark.length))).data ?? []);
 
-export const imageOf = ({ base64 }: Shot, name: string): Image => ({
-  name,
-  mediaType: "image/jpeg",
-  base64,
-});
+export const imageOf = ({ base64 }: Shot, name: string) =>
+  ({ name, mediaType: "image/jpeg", base64 }) as const;
 
 export const takesPictures = (script: string): boolean =>
   isScene(script) && /\bpicture\(/u.test(script);

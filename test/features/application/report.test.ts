@@ -30,9 +30,10 @@ it("lets no order from a page act in the sentence or the address of a picture", 
     for (const block of pictureBlocks(shown, 0)) {
       const [sentence = "", table = ""] = block.split("\n\n");
       expect(livingMarkdown(sentence, { numbers: new Set(), closes: 0 }), id).toEqual([]);
-      expect(table.split("\n").at(-1), id).toMatch(
-        /^\| (?:\[!\[New page\]\([^\s()]+\)\]\([^\s()]+\)|<a href="[^\s"]+"><img src="[^\s"]+" [^<]+<\/a>) \|$/u,
-      );
+      const linked = /^\| \[!\[New page\]\([^\s()]+\)\]\([^\s()]+\) \|$/u;
+      const sized = /^\| <a href="[^\s"]+"><img src="[^\s"]+" [^<]+<\/a> \|$/u;
+      const row = table.split("\n").at(-1) ?? "";
+      expect(linked.test(row) || sized.test(row), `${id}: ${row}`).toBe(true);
     }
   }
 });
