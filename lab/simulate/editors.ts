@@ -131,7 +131,7 @@ export function misedited(
   );
   const isRefused =
     replies.some(({ body }) => body.includes("Nothing was done")) ||
-    rounds.some(({ outcome, replied }) => outcome?.kind === "declined" && replied > 0);
+    rounds.some(({ outcome, replied = 0 }) => outcome?.kind === "declined" && replied > 0);
   const isLost = (text: string) =>
     github.pulls.some(({ versions = [] }) => {
       const times = versions.map(({ title, body }) => `${title} ${body}`.split(text).length - 1);

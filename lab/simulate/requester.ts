@@ -159,6 +159,5 @@ function awaitsRerun(run: Run, { number }: Pull): boolean {
 /** As the status comment lists it. */
 const hasFailedRequest = ({ remarks }: Run, { number }: Pull): boolean =>
   (remarks?.rounds ?? []).some(
-    (one) =>
-      one.pull === number && (one.outcome?.kind === "blocked" || one.unmetSince !== undefined),
+    (one) => one.pull === number && ["blocked", "unmet"].includes(one.state),
   );

@@ -20,7 +20,7 @@ const remark = { key, by: "ann", text: "REQUEST" };
 
 function listOf(outcome: RoundOutcome) {
   const remarks = [remark, remark, { ...remark, by: "octo" }];
-  const rounds = [{ pull: 2, remarks, outcome, replied: 0 }];
+  const rounds = [{ pull: 2, remarks, state: "settled", outcome, replied: 0 } as const];
   return remarkList({ ...run, remarks: { seen: [], gathering: [], rounds } });
 }
 

@@ -171,7 +171,7 @@ export function recordPostedGate(
 export function recordUnitMerge(run: Run, event: Omit<EventOf<"merged">, "kind" | "at">): Run {
   if (run.units[event.unit]?.phase.kind !== "elected") {
     // The merge has overtaken a request, so the unit is as it was before that.
-    const phase = run.started.keepsRequests && openRounds(run, event.unit)[0]?.before?.phase;
+    const phase = run.started.keepsRequests && openRounds(run, event.unit)[0]?.before.phase;
     return phase
       ? recordUnitMerge(
           withUnit(run, event.unit, (state) => ({ ...state, phase })),

@@ -32,11 +32,8 @@ import { applyIssueEdit } from "../../features/plan-edits/run/rejections-and-edi
 import { withBriefTime } from "../../features/plan-edits/run/what-approval-covers.ts";
 import { recordRerun, recordRewording, withCiRemedies } from "../../features/red-ci/run.ts";
 import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts";
-import {
-  advanceRounds,
-  applyRemarkEvent,
-  isRemarkEvent,
-} from "../../features/review-comments/run/rounds.ts";
+import { applyRemarkEvent, isRemarkEvent } from "../../features/review-comments/run/rounds.ts";
+import { advanceRounds } from "../../features/review-comments/run/request-states.ts";
 import { recordLoadedSpec } from "../../features/specification/run.ts";
 import { assert, definedFields, shortSha, unreachable } from "../kernel.ts";
 import { unitAt } from "../pull-request/approve-button.ts";

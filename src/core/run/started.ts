@@ -7,7 +7,7 @@ import type { Conventions } from "../../features/conventions/model/titles-and-sc
 import type { DecisionAnswer, ListedDecision } from "../../features/decisions/model.ts";
 import type { Material } from "../../features/linked-material/model/material.ts";
 import type { EarlierIssue } from "../../features/memory/model.ts";
-import type { RemarkRound } from "../../features/review-comments/run/remarks.ts";
+import type { CarriedRound } from "../../features/review-comments/run/remarks.ts";
 import type { Risk } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
 import type { Requirement, Unit } from "../brief/brief.ts";
@@ -85,7 +85,7 @@ export interface Repair extends Pick<FollowUp, "settled"> {
   readonly requirements: readonly Requirement[];
   readonly won: Winner;
   /** The requests that it carries out, answers to its decisions among them. */
-  readonly rounds: readonly RemarkRound[];
+  readonly rounds: readonly CarriedRound[];
   readonly approvedPackages: readonly { readonly text: string; readonly by: string }[];
 }
 

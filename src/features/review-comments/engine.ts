@@ -31,7 +31,15 @@ import {
   requestedWording,
   reviewAgainText,
 } from "./report.ts";
-import { isUnread, openRounds, receiptOf, receiptsDue, unmetRounds } from "./run/remarks.ts";
+import {
+  isRoundOpen,
+  isUnmet,
+  isUnread,
+  openRounds,
+  receiptOf,
+  receiptsDue,
+  unmetRounds,
+} from "./run/remarks.ts";
 
 export const readRemarks: Performer<"readRemarks", GitHubContext> = async (
   { pull },
@@ -154,8 +162,9 @@ export async function pollUnmetRequests(
   const stoppedAt = run.phase.kind === "stopped" ? run.final.polled?.since : undefined;
   // Only who could see the failure can waive it. GitHub's times are whole seconds, and an approval
   // from the second of the failure may be the one that came with the request.
-  const { waived = [], held = [] } = Object.groupBy(rounds, ({ unmetSince, queuedAt = 0 }) =>
-    approvedAt > Math.max(unmetSince ?? stoppedAt ?? 0, queuedAt) && approvedBy[0]
+  const { waived = [], held = [] } = Object.groupBy(rounds, (one) =>
+    approvedAt > Math.max(isUnmet(one) ? one.since : (stoppedAt ?? 0), one.queuedAt ?? 0) &&
+    approvedBy[0]
       ? "waived"
       : "held",
   );
@@ -170,7 +179,7 @@ export async function pollUnmetRequests(
 
 /** Earlier releases had solvers answer a review. Their saved edits build on the reviewed ones. */
 export function reviewedEdits({ run, index, tree }: UnitContext, role: "code" | "tests") {
-  const edits = openRounds(run, index)[0]?.before?.won?.[role] ?? [];
+  const edits = openRounds(run, index)[0]?.before.won?.[role] ?? [];
   return applyEdits(tree, edits).ok ? edits : [];
 }
 
@@ -185,7 +194,7 @@ export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAs
   );
   if (rounds.length === 0) return job;
   const remarks = open.flatMap((one) => one.remarks);
-  const earlier = rounds.filter((one) => !open.includes(one)).flatMap((one) => one.remarks);
+  const earlier = rounds.filter((one) => !isRoundOpen(one)).flatMap((one) => one.remarks);
   const { role, round } = job.task;
   const answers = remarks.length > 0 && role === "examine" && round === 0;
   const quotations = quotationsText(remarks);

@@ -129,8 +129,8 @@ export const isOpenPull = (run: Run, pull: number): boolean =>
   (pull === finalNumberOf(run) || run.active.some((i) => run.units[i]?.pull === pull));
 
 /** What a person can do about an unmet request. No poll reads the reviews of a blocked unit. */
-export function unmetAsk(run: Run, { pull, outcome }: RemarkRound): string {
-  const isBlocked = outcome?.kind !== "declined";
+export function unmetAsk(run: Run, { pull, state }: RemarkRound): string {
+  const isBlocked = state !== "unmet";
   const isPolled = !isBlocked || watchedPull(run) === pull;
   const unit = pull === finalNumberOf(run) ? undefined : run.units.find((one) => one.pull === pull);
   const mayFix = fixablePulls(run).includes(pull) && !unit?.manual && !unit?.child;

@@ -84,8 +84,9 @@ it.each<[Partial<Remark>, string]>([
 ])("says what was asked: %j", (remark, reason) => {
   const round = {
     pull: 12,
+    state: "working" as const,
     unit: 0,
-    replied: 0,
+    before: { won: null, phase: null },
     remarks: [{ key: "k", by: "ann", text: "", ...remark }],
   };
   const remarks = { seen: [], gathering: [], rounds: [round] };

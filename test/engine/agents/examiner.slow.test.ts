@@ -316,9 +316,10 @@ describe.skipIf(!isolates)("a reviser", () => {
   const found = { decisions: [decision("Floored.", floored)], dismissed: [regression] };
   const { remarks } = choose(single(found), "1b");
   assert(remarks !== undefined, "the answer is recorded");
-  const rounds = remarks.rounds.map(({ before, ...round }) => {
-    assert(!!before?.won, "the round starts from the pushed winner");
-    const won = { ...before.won, code: faulty.edits, tests: [] };
+  const rounds = remarks.rounds.map((round) => {
+    assert(round.state === "working" && !!round.before.won, "it starts from the pushed winner");
+    const { before } = round;
+    const won = { ...round.before.won, code: faulty.edits, tests: [] };
     return { ...round, before: { ...before, won } };
   });
   const overruled = { ...place, run: { ...place.run, remarks: { ...remarks, rounds } } };

@@ -64,7 +64,8 @@ describe("after a crash", () => {
   it("reviewers get the notes that were written before it", async () => {
     const place = workplace();
     const remarks = ["a", "b"].map((key) => ({ key, by: "ann", text: "Why?" }));
-    const rounds = [{ pull: 8, unit: 0, remarks, replied: 0 }];
+    const before = { won: null, phase: null };
+    const rounds = [{ pull: 8, state: "working", unit: 0, remarks, before } as const];
     const run = { ...place.run, remarks: { seen: [], gathering: [], rounds } };
     const replies = [
       `ANSWER\nCOMMENT 1: First.\n${swap(right)}`,
@@ -175,7 +176,9 @@ it("an earlier release's solver keeps the edits that it made to a reviewed patch
   await place.saved?.save(JSON.stringify({ ...saved, promptVersion: undefined }));
 
   const remarks = [{ key: "a", by: "ann", text: "Why?" }];
-  const rounds = [{ pull: 8, unit: 0, remarks, replied: 0, before: { won, phase: null } }];
+  const rounds = [
+    { pull: 8, state: "working", unit: 0, remarks, before: { won, phase: null } } as const,
+  ];
   const units = place.run.units.map((one) => ({ ...one, attempt: 2 }));
   const run = { ...place.run, units, remarks: { seen: [], gathering: [], rounds } };
   const { answer, prompts } = await ask({ ...place, run }, coding, "ANSWER as it is");

@@ -10,7 +10,7 @@ export function hesitant(plan: Plan): Agents {
     ...usual,
     async sample(action, { run, ...place }, call) {
       const [round] = run.remarks?.rounds ?? [];
-      if (round?.replied === 0) return { kind: "spoiled", flag: "format", cause: "it is hard" };
+      if (round && !round.replied) return { kind: "spoiled", flag: "format", cause: "it is hard" };
       const units = round ? [...plan.units, unit("u2")] : run.plan.units;
       return await usual.sample(action, { ...place, run: { ...run, plan: { units } } }, call);
     },

@@ -23,7 +23,7 @@ export function revisionOf(run: Run, i: number): Revision | null {
     const remarks = rounds.flatMap((one) => one.remarks);
     const remarkKeys = remarks.flatMap(({ key, answers }) => (answers ? [] : key));
     const purpose = remarkKeys.length === 0 ? "revise" : "review";
-    const won = rounds[0].before?.won ?? null;
+    const won = rounds[0].before.won;
     return { ...terms, purpose, won, ...(remarkKeys.length === remarks.length && { remarkKeys }) };
   }
   const correctsPull = i === 0 && correctedPullOf(run) !== null && !run.units[i]?.rebriefed;

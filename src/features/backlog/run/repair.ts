@@ -5,6 +5,7 @@ import type { Winner } from "../../../core/election/outcome.ts";
 import type { Repair } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
+import { askedIn } from "../../review-comments/run/remarks.ts";
 
 /** Null where some of the work is no agent's patch: a new project's files, or a further run's. */
 export function repairOf(finished: Run, cause: string): Repair | null {
@@ -33,9 +34,11 @@ export function repairOf(finished: Run, cause: string): Repair | null {
     ...(packages[0] && { packages }),
     requirements: requirements.map(({ id }) => id),
   };
-  const rounds = (remarks?.rounds ?? [])
-    .filter(({ outcome }) => outcome?.kind === "pushed")
-    .map((one) => ({ ...one, unit: 0 }));
+  const rounds = (remarks?.rounds ?? []).flatMap((one) =>
+    one.state === "settled" && one.outcome.kind === "pushed"
+      ? { ...askedIn(one), unit: 0, outcome: one.outcome, replied: one.replied }
+      : [],
+  );
   const won = winners.reduce(joinWinners);
   return { cause, unit, requirements, won, rounds, settled, approvedPackages };
 }
@@ -60,12 +63,11 @@ const joinWinners = (a: Winner, b: Winner): Winner => ({
 });
 
 /** What people have decided and approved for the finished work holds. */
-export const beginRepair = (run: Run, { settled, approvedPackages, rounds }: Repair): Run => ({
-  ...run,
-  decisions: settled,
-  approvedPackages,
-  ...(rounds[0] && { remarks: { seen: [], gathering: [], rounds } }),
-});
+export function beginRepair(run: Run, { settled, approvedPackages, ...repair }: Repair): Run {
+  const rounds = repair.rounds.map((one) => ({ ...one, state: "settled" as const }));
+  const remarks = rounds[0] && { remarks: { seen: [], gathering: [], rounds } };
+  return { ...run, decisions: settled, approvedPackages, ...remarks };
+}
 
 /** Null for any other run. */
 export function briefToRepair({ started: { repairs }, briefing }: Run): Brief | null {

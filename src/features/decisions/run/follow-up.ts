@@ -115,7 +115,7 @@ export function beginFollowUp(run: Run, { pull, choice, settled }: FollowUp): Ru
   const { key = "", understood = "" } = choice;
   const begun = { ...run, decisions: settled, commands: [{ key, refusal: null, understood }] };
   const before = { won: null, phase: null };
-  return queueRounds(begun, pull, [remarkOf(run, choice)], { unit: 0, before });
+  return queueRounds(begun, pull, [remarkOf(run, choice)], {}, { unit: 0, before });
 }
 
 /** Null for any other run. */

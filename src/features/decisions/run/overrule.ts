@@ -95,10 +95,13 @@ export function applyOverruling(run: Run, event: Choice): Run {
   const [{ pull = 0 }, remark] = [event, remarkOf(run, event)];
   const [blocked, before] = [blockedAnswersIn(run), { won: null, phase: null }];
   if (blocked !== undefined) {
-    return queueRounds(withUnit(run, blocked, retryUnit), pull, [remark], {
-      unit: blocked,
-      before,
-    });
+    return queueRounds(
+      withUnit(run, blocked, retryUnit),
+      pull,
+      [remark],
+      {},
+      { unit: blocked, before },
+    );
   }
   if (!reopensRun(run, event)) return queueAnswers(run, pull, remark, event);
   const working: Run = { ...run, phase: { kind: "units" } };
@@ -108,10 +111,7 @@ export function applyOverruling(run: Run, event: Choice): Run {
   const state = { ...unitAtStart(unit, run.started.config.limits.attemptsMax), rebriefed: true };
   const plan = { ...run.plan, units: [...run.plan.units, unit] };
   const begun = startReadyUnits(withUnitPlan(working, plan, [...run.units, state]));
-  return queueRounds(begun, pull, [remark], {
-    unit: run.units.length,
-    before,
-  });
+  return queueRounds(begun, pull, [remark], {}, { unit: run.units.length, before });
 }
 
 /**
@@ -120,7 +120,7 @@ export function applyOverruling(run: Run, event: Choice): Run {
  */
 function queueAnswers(run: Run, pull: number, remark: Remark, event: Choice): Run {
   const last = run.remarks?.rounds.at(-1);
-  const waits = last?.pull === pull && last.unit === undefined && !last.outcome;
+  const waits = last?.pull === pull && last.state === "queued";
   const all = [...(last?.remarks ?? []), remark];
   if (!run.remarks || !waits || all.some(({ answers }) => answers?.[0]?.at === undefined))
     return queueRounds(run, pull, [remark], queuedBy(event));

@@ -2,7 +2,12 @@
 import type { Instant } from "../../../core/kernel.ts";
 import { finalNumberOf, type FinalPull } from "../../../core/pull-request/state.ts";
 import type { Actor } from "../../../core/run/started.ts";
-import { hasReceipts, isGathering, type Remarks } from "../../review-comments/run/remarks.ts";
+import {
+  hasReceipts,
+  isGathering,
+  isPending,
+  type Remarks,
+} from "../../review-comments/run/remarks.ts";
 import type { MessageWords, Reading } from "../model/message.ts";
 
 /** A message gets a reply when it is `read`, and one if the run has `ended` without its work. */
@@ -61,7 +66,7 @@ export const lateDemandsOf = (run: RunWithMessages) => [
 
 export const hasPendingDemand = (run: RunWithMessages): boolean =>
   (isGathering(run, finalNumberOf(run)) && hasReceipts(run, finalNumberOf(run))) ||
-  lateDemandsOf(run).some((round) => !round?.outcome);
+  lateDemandsOf(run).some((round) => !round || isPending(round));
 
 /** The demands that every agent reads with the issue. A new plan's is its reason for rejection. */
 export const standingDemandsOf = (run: RunWithMessages): readonly Message[] =>

@@ -1,6 +1,6 @@
 // What reviewers ask of a pull request, as the journal and the run keep it.
 import type { Winner } from "../../../core/election/outcome.ts";
-import type { Instant, Sha } from "../../../core/kernel.ts";
+import { definedFields, type Instant, type Sha } from "../../../core/kernel.ts";
 import type { ElectedPhase } from "../../../core/run/unit/state.ts";
 import type { Remark } from "../prompts.ts";
 
@@ -11,26 +11,71 @@ export type RoundOutcome = { readonly notes: Readonly<Record<string, string>> } 
   | { readonly kind: "declined" | "blocked"; readonly because: string }
 );
 
-/** Remarks that came together. One attempt answers all rounds that wait when it starts. */
-export interface RemarkRound {
+export const remarksPerRound = 20;
+
+/** Remarks that came together. One attempt answers all rounds that are queued when it starts. */
+export interface AskedRound {
   readonly pull: number;
   readonly remarks: readonly Remark[];
   /** The gate of the final pull request waits for its outcome. */
   readonly holdsGate?: true;
   /** Absent in older journals, where each round had an attempt of its own. */
   readonly queuedAt?: Instant;
-  /** Absent until an attempt starts for it. */
-  readonly unit?: number;
-  /** Kept until the outcome: what the unit had pushed, and its phase unless that was blocked. */
-  readonly before?: { readonly won: Winner | null; readonly phase: ElectedPhase | null };
-  readonly outcome?: RoundOutcome;
-  /** Since when it holds the gate, although nobody works on it any more. */
-  readonly unmetSince?: Instant;
   /** It was unmet once, and its authors were told so. */
   readonly wasUnmet?: true;
+}
+
+/** The attempt that answers a round. */
+export interface RoundAttempt {
+  readonly unit: number;
+  /** What the unit had pushed, and its phase unless that was blocked. */
+  readonly before: { readonly won: Winner | null; readonly phase: ElectedPhase | null };
+}
+
+interface Answered {
+  /** Absent if no attempt began. */
+  readonly unit?: number;
+  readonly outcome: RoundOutcome;
   /** How many of the remarks have the reply for this outcome. */
   readonly replied: number;
 }
+
+interface Unanswered {
+  readonly outcome?: never;
+  readonly replied?: never;
+}
+
+/**
+ * Where a request stands. It begins as `queued`, and all but `settled` hold the gate.
+ *
+ * | State | Meaning | Next |
+ * |---|---|---|
+ * | `queued` | No corrector is free for it yet | `working`, or declined at once |
+ * | `working` | A corrector or a voter has it | `settled`, `unmet`, `blocked` |
+ * | `blocked` | Its attempt has halted, and a retry continues that | `settled`, `unmet` |
+ * | `unmet` | It was declined, and only a person can drop it | `working`, `settled` |
+ * | `settled` | It was carried out, answered, withdrawn or waived | |
+ */
+type RoundState =
+  | ({ readonly state: "queued"; readonly unit?: never } & Unanswered)
+  | ({ readonly state: "working" } & RoundAttempt & Unanswered)
+  | ({ readonly state: "blocked"; readonly since: Instant } & RoundAttempt & Answered)
+  | ({ readonly state: "unmet"; readonly since: Instant } & Answered)
+  | ({ readonly state: "settled" } & Answered);
+
+export type RemarkRound = AskedRound & RoundState;
+
+/** A round that was carried out, as the first event of a run that repairs the work stores it. */
+export type CarriedRound = AskedRound & Answered;
+
+type RoundIn<State extends RemarkRound["state"]> = RemarkRound & { readonly state: State };
+
+/** Without its state. */
+export const askedIn = ({ pull, remarks, holdsGate, queuedAt, wasUnmet }: AskedRound) => ({
+  pull,
+  remarks,
+  ...definedFields({ holdsGate, queuedAt, wasUnmet }),
+});
 
 /** By the id of a review: the digest of its words, which an edit changes. */
 type Versions = Readonly<Record<number, string>>;
@@ -59,7 +104,7 @@ export interface Remarks {
     readonly at: Instant;
   }[];
   /** Remarks that wait together until the reader has seen those that may be talk. */
-  readonly screening?: readonly Pick<RemarkRound, "pull" | "remarks" | "queuedAt">[];
+  readonly screening?: readonly Pick<AskedRound, "pull" | "remarks" | "queuedAt">[];
   readonly rounds: readonly RemarkRound[];
   readonly receipts?: readonly (Receipt & { readonly pull: number; readonly isSent?: true })[];
 }
@@ -95,8 +140,19 @@ export type RemarkEvent = { readonly at: Instant } & (
 );
 
 /** Whether its attempt is to come, is in progress, or waits for a retry. */
-export const isRoundOpen = ({ outcome }: RemarkRound): boolean =>
-  (outcome?.kind ?? "blocked") === "blocked";
+export const isRoundOpen = (round: RemarkRound): boolean =>
+  round.state === "queued" || hasAttempt(round);
+
+const hasAttempt = (round: RemarkRound): round is RoundIn<"working" | "blocked"> =>
+  round.state === "working" || round.state === "blocked";
+
+/** Whether it has had no outcome so far. */
+export const isPending = ({ state }: RemarkRound): boolean =>
+  state === "queued" || state === "working";
+
+/** Whether it waits for a person. */
+export const isUnmet = (round: RemarkRound): round is RoundIn<"blocked" | "unmet"> =>
+  round.state === "blocked" || round.state === "unmet";
 
 interface RunWithRemarks {
   readonly remarks?: Remarks;
@@ -109,8 +165,8 @@ export const isUnread = (
 ): boolean => !remarks?.seen.includes(id) || (remarks.versions?.[id] ?? version) !== version;
 
 /** The rounds that the attempt in progress at a unit answers. */
-export const openRounds = ({ remarks }: RunWithRemarks, unit: number): readonly RemarkRound[] =>
-  remarks?.rounds.filter((round) => round.unit === unit && isRoundOpen(round)) ?? [];
+export const openRounds = ({ remarks }: RunWithRemarks, unit: number) =>
+  remarks?.rounds.filter(hasAttempt).filter((round) => round.unit === unit) ?? [];
 
 /** Whether reviewers have asked for something on a pull request that has no outcome yet. */
 export const awaitsRound = (run: RunWithRemarks, pull: number | null): boolean =>
@@ -123,11 +179,8 @@ export const unmetRounds = (
   pull: number | null | undefined,
 ): readonly RemarkRound[] =>
   (remarks?.rounds ?? []).filter(
-    (one) => one.pull === pull && (isUnmet(one) || (phase.kind === "stopped" && !one.outcome)),
+    (one) => one.pull === pull && (isUnmet(one) || (phase.kind === "stopped" && isPending(one))),
   );
-
-export const isUnmet = ({ outcome, unmetSince }: RemarkRound): boolean =>
-  outcome?.kind === "blocked" || unmetSince !== undefined;
 
 /** The fields of the round for a request. Events in older journals lack `joins`. */
 export const queuedBy = ({ at, joins }: { readonly at: Instant; readonly joins?: true }) =>
@@ -145,5 +198,5 @@ export const receiptsDue = (run: RunWithRemarks) =>
   (run.remarks?.receipts ?? []).filter(({ isSent, pull, key }) => {
     if (isSent) return false;
     const round = run.remarks?.rounds.find(({ remarks }) => remarks.some((one) => one.key === key));
-    return round ? !round.outcome : isGathering(run, pull);
+    return round ? isPending(round) : isGathering(run, pull);
   });
