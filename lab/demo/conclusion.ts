@@ -68,7 +68,7 @@ export function conclusion(
 /** The pull request of a single unit has a branch of its own, until it is merged into the base. */
 export function resultBranch({ phase, started, final, branch }: Run): string {
   if (!final.isOfOnlyUnit) return branch.name;
-  return phase.kind === "done" ? started.base.branch : runBranch(started.run);
+  return phase.kind === "done" ? started.base.branch : runBranch(started);
 }
 
 const isFinished = ({ phase }: Run): boolean => phase.kind === "done" || phase.kind === "review";

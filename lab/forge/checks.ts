@@ -18,7 +18,7 @@ export interface CheckEdit {
   readonly buttons?: readonly Button[] | undefined;
 }
 
-const emptyOutput: CheckOutput = { title: null, summary: null, text: null, annotations: 0 };
+const emptyOutput: CheckOutput = { title: null, summary: null, text: null, annotations: [] };
 
 export function addSuite(
   scene: Scene,
@@ -110,7 +110,7 @@ function apply(scene: Scene, run: CheckRun, edit: CheckEdit): void {
     status === "completed" ? (edit.completedAt ?? run.completedAt ?? scene.world.now()) : null;
   run.status = status;
   run.buttons = edit.buttons ?? run.buttons ?? [];
-  const annotations = run.output.annotations + (edit.output?.annotations ?? 0);
+  const annotations = [...run.output.annotations, ...(edit.output?.annotations ?? [])];
   run.output = { ...run.output, ...edit.output, annotations };
 }
 

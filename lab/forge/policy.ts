@@ -29,6 +29,9 @@ export interface Ruleset extends Rules {
   readonly classic?: true;
   /** A regular expression that the message of each pushed commit must match. */
   readonly messagePattern?: string;
+  /** Regular expressions. They are listed among the rules, and not enforced. */
+  readonly namePattern?: string;
+  readonly authorPattern?: string;
 }
 
 /** Where no source says what GitHub does, the forge can also do what is less likely. */

@@ -72,6 +72,7 @@ async function ungroup({ repository }: Scene, pull: Pull): Promise<void> {
 
 export async function dequeue(scene: Scene, pull: Pull, reason = "MANUAL"): Promise<void> {
   if (!pull.queued) throw unprocessable("Pull request is not in the queue");
+  pull.removed = { reason, tested: pull.queued.head };
   await ungroup(scene, pull);
   await pullEvent(scene, pull, "dequeued", { reason });
 }

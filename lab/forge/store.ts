@@ -141,6 +141,8 @@ export interface Pull {
   /** The environments that its head was deployed to. */
   deployed?: readonly string[];
   queued?: QueueEntry;
+  /** Its latest removal from the merge queue, with the commit that was tested there. */
+  removed?: { readonly reason: string; readonly tested: string };
   /** `members` are numbers, from the bottom up. */
   stack?: { readonly trunk: string; readonly members: readonly number[] };
 }
@@ -172,11 +174,20 @@ export interface Suite {
   updatedAt: number;
 }
 
+interface Annotation {
+  readonly path: string;
+  readonly start_line: number;
+  readonly end_line: number;
+  readonly annotation_level: string;
+  readonly title: string | null;
+  readonly message: string;
+}
+
 export interface CheckOutput {
   readonly title: string | null;
   readonly summary: string | null;
   readonly text: string | null;
-  readonly annotations: number;
+  readonly annotations: readonly Annotation[];
 }
 
 export interface Button {

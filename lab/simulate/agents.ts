@@ -17,6 +17,7 @@ import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
 import { approval, examine, patchOf, objectTo, showsFault, withAnswers } from "./examining.ts";
 import type { Problem, Trouble } from "./plans.ts";
 import { random } from "./random.ts";
+import { readers } from "./inspections.ts";
 
 type Sampling = ActionOf<"sample">;
 
@@ -42,6 +43,7 @@ export const simulatedAgents = (problem: Problem, hasLongSamples = false): Agent
       return answer;
     return { ...answer, edits: answer.edits.map((edit) => fitted(edit, place.tree)) };
   },
+  ...readers,
   flag: () => [],
   async observe({ unit, observing }, { run }) {
     return observation(observing, troubleOf(problem, run, unit) === "unsteady");
@@ -187,9 +189,10 @@ function examinerAnswer(task: Review, { run, i, unit, trouble, word }: Examining
     purpose,
     versions: [start],
   } = task;
-  const rewrites = purpose === "repair" || purpose === "review";
+  const rewrites =
+    purpose === "repair" || purpose === "review" || (purpose === "inspect" && word === "reworded");
   // Some failures defeat a corrector, so that solvers have to take over.
-  if (purpose === "repair" && word === "wrong") return failedTry;
+  if ((purpose === "repair" || purpose === "inspect") && word === "wrong") return failedTry;
   // Like a real corrector, it leaves a person's file alone once it has been told so.
   const told = run.units[i]?.evidence.join("\n") ?? "";
   const files = unit.files.filter((path) => !told.includes(`a person changed in ${path} `));
@@ -208,7 +211,12 @@ function examinerAnswer(task: Review, { run, i, unit, trouble, word }: Examining
     ...((rewrites || purpose === "revise") && { revisedLines: unit.files.length }),
   });
   const answers = openRounds(run, i).some(({ remarks }) => remarks.some((one) => one.answers));
-  return { ...withAnswers(patch, run, answers), kind: "code" };
+  const { inspection } = run.units[i] ?? {};
+  const findings = inspection?.of === "findings" ? inspection.findings : [];
+  const notes = findings[0] && {
+    notes: Object.fromEntries(findings.map(({ key }) => [key, word])),
+  };
+  return { ...withAnswers(patch, run, answers), ...notes, kind: "code" };
 }
 
 function sharedText(trouble: Trouble | null, task: TaskOf<"code">): string | null {

@@ -54,6 +54,10 @@ const situations = {
     failedRequests(hub, events).filter(({ pull }) => pull.base === "main"),
   "a person approved after a failed request": (hub, events) =>
     failedRequests(hub, events).filter(({ pull, at }) => pull.approvedAt?.some((one) => one > at)),
+  "a review bot's finding was answered": (_, events) =>
+    events.filter(({ kind }) => kind === "findingAnswered"),
+  "a clean merge was looked at": (_, events) =>
+    events.filter((one) => one.kind === "finalVerified" && one.related),
   "agents changed nothing after red CI": (_, events) => journalsIn(events).flatMap(repeatedWinners),
 } satisfies Record<string, (hub: Hub, events: readonly Event[]) => readonly unknown[]>;
 

@@ -52,7 +52,7 @@ export function undelivered(run: Run, events: readonly Event[], hub: Hub): reado
   // The work on an issue that was closed is not wanted.
   if (phase.kind === "stopped" && events.findLast((one) => one.kind === "stopped")?.closesPulls)
     return [];
-  const branch = draftBranch(started.run);
+  const branch = draftBranch(started);
   if (hub.history.some((one) => one.kind === "ref" && one.branch === branch && one.by === "person"))
     return [];
   const isOpen = hub.pulls.some((one) => one.branch === branch && one.state === "open");

@@ -107,7 +107,7 @@ export function startEditors(
 }
 
 const isBranchOf = ({ started }: Run, branch: string): boolean =>
-  branch.startsWith(runBranch(started.run));
+  branch.startsWith(runBranch(started));
 
 /** A follow-up is judged apart, as a run of one unit. */
 export const withoutFollowUps = (hub: Hub, runs: readonly Run[]): Hub =>

@@ -65,7 +65,7 @@ function faultsOfPass(
   const [{ run, events }, tree] = [journalled, github.commits.get(head)?.tree];
   const { isOfOnlyUnit, ready, amendments } = run.final;
   if (!tree || !(isOfOnlyUnit || externalId.includes(":final:"))) return [];
-  const pull = github.pulls.find(({ branch }) => branch === runBranch(run.started.run));
+  const pull = github.pulls.find(({ branch }) => branch === runBranch(run.started));
   const { written = "", approvedBy = [] } = pull ?? {};
   // `unreviewedFlags` checks the units that have a pull request of their own.
   const winners = winnersAt(github, head, run, isOfOnlyUnit ? 0 : (amendments?.from ?? Infinity));

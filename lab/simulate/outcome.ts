@@ -22,6 +22,7 @@ import { passedRequests } from "./requests.ts";
 import { briefedPlan } from "./reviewer.ts";
 import { lostSeries, seriesViolations } from "./series.ts";
 import { childrenIn, violations } from "./violations.ts";
+import { inspectionViolations } from "./inspections.ts";
 
 export interface Outcome extends WorldCoverage {
   readonly violations: readonly string[];
@@ -69,6 +70,7 @@ export function outcomeOf(scene: Scene, life: Life, flagged: readonly string[]):
       ...life.runs().flatMap((one) => purchases.miscounted(one.started.run, life.events(one))),
       ...life.runs().flatMap((one) => lostCorrections(one, life.events(one), scene.github)),
       ...life.runs().flatMap((one) => passedRequests(life.events(one), scene.github)),
+      ...life.runs().flatMap(inspectionViolations),
       ...emptyCommits(scene.github),
       ...(run ? lostMessages(run, github) : []),
       ...(run && final ? lostAnswers(run, final) : []),

@@ -21,6 +21,7 @@ import { recordGate } from "./doubts.ts";
 import { ancestry, nextIssueOf, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 import { reviewsOn, simulatedRemarks } from "./reviews.ts";
+import { withReviewBot } from "./inspections.ts";
 
 /** Protections that can be taken away, to see that the campaign notices. */
 export const bugs = [
@@ -53,6 +54,7 @@ interface World {
   readonly bug: Bug | null;
   /** With it, titles and descriptions are kept and checked. */
   readonly rule?: WordingRule | undefined;
+  readonly hasReviewBot?: boolean;
   now(): number;
   /** Resolves after virtual time; never for an incarnation that has crashed. */
   sleep(ms: number): Promise<void>;
@@ -64,7 +66,12 @@ interface World {
 
 const latencyMs = 60;
 
-export function simulatedRepository(world: World): Repository {
+export const simulatedRepository = (world: World): Repository =>
+  world.hasReviewBot
+    ? withReviewBot(plainRepository(world), () => world.hub)
+    : plainRepository(world);
+
+function plainRepository(world: World): Repository {
   const { hub, random, faults, bug, rule } = world;
   const pullAt = (number: number) => hub.pulls.find((p) => p.number === number);
 

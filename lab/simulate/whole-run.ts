@@ -100,7 +100,7 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
   await begun;
   const run = engine.read(id);
   if (run === null) throw new Error("the run was lost");
-  const tip = standsAt(github, run.final.isOfOnlyUnit ? runBranch(id) : run.branch.name);
+  const tip = standsAt(github, run.final.isOfOnlyUnit ? runBranch(run.started) : run.branch.name);
   const line = (tip === null ? null : github.commits.get(tip)?.tree) ?? null;
   return { run, events: [...journal.read(id)].flat(), github, line };
 }

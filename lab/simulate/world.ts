@@ -44,6 +44,7 @@ import { missingRulesOf } from "./releases.ts";
 import { simulatedRepository, type Bug } from "./repository.ts";
 import { schedule } from "./schedule.ts";
 import { notePassed, withFailingSteps } from "./series.ts";
+import { hasReviewBot } from "./inspections.ts";
 
 export interface WorldResult extends Outcome {
   readonly seed: number;
@@ -170,6 +171,7 @@ function lives(scene: Scene): Life {
       faults,
       bug,
       rule: wordingRuleOf(scene.seed),
+      hasReviewBot: hasReviewBot(scene.seed),
       now: time.now,
       sleep,
       happened: (what) => {

@@ -73,7 +73,7 @@ export function findKeptRun(
 /** A squash or a rebase makes other commits, so then the lines tell. */
 function isMerged({ phase, merged, started, branch }: Run, copy: string, checkout: Checkout) {
   if (phase.kind !== "done" || merged === 0) return false;
-  const name = started.config.merge.into === "base" ? branch.name : runBranch(started.run);
+  const name = started.config.merge.into === "base" ? branch.name : runBranch(started);
   const [result] = gitFields(copy, "rev-parse", "--verify", `refs/heads/${name}`);
   if (result === undefined) return false;
   // The last commit may carry out an answer, and be newer than what was merged.

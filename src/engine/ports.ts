@@ -33,6 +33,7 @@ import type { Advisory, AdvisoryQuery } from "../languages/packages.ts";
 import type { Around } from "./log.ts";
 import { redact } from "./secrets.ts";
 import type { DayStore, ServerKnowledge } from "./stores.ts";
+import type { PagePort } from "../features/pull-page/model.ts";
 
 export interface Ports {
   readonly clock: Clock;
@@ -267,6 +268,8 @@ export interface PullState {
   /** When the newest of those reviews was submitted. */
   readonly approvedAt?: Instant;
   readonly reviews?: readonly SubmittedReview[];
+  /** The id of the newest review by a bot, if any comment is on a line. */
+  readonly botReview?: number;
 }
 
 export interface CheckDraft {
@@ -393,6 +396,8 @@ export interface Repository {
   readonly jobs?: Jobs;
   /** Absent where nobody writes review comments. */
   readonly remarks?: RemarkPort;
+  /** Absent where a pull request has no page. */
+  readonly page?: PagePort;
   /** Absent where no check and no reviewer reads a title. */
   readonly wording?: WordingPort;
   /** @param branch of the pull request that is asked about. */
@@ -441,6 +446,8 @@ interface WorkflowRun extends WorkflowAttempt {
 export interface Jobs {
   /** The end of a job's log, redacted. Null where it has expired or cannot be read. */
   log(job: number): Promise<string | null>;
+  /** The conclusion of each step of a job, by its name; none where they cannot be read. */
+  steps?(job: number): Promise<ReadonlyMap<string, string | null>>;
   /** Without the runs of Quorum's own workflow. */
   workflowRuns(head: Sha): Promise<readonly WorkflowRun[]>;
   /** False where the permission is known to be missing. */

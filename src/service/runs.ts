@@ -181,10 +181,11 @@ function idleSnapshotOf(engine: Engine, { journal }: Ports, id: RunId): RunSnaps
 }
 
 function liveRun(run: RunSnapshot): LiveRun[] {
-  const { id, repository, issue, base, phase, isStalled, isCheck, completingPull } = run;
+  const { id, repository, issue, base, branchStart, phase, isStalled, isCheck, completingPull } =
+    run;
   if (repository === null) return [];
   const isWorking = ["briefing", "units", "closing", "checking"].includes(phase);
-  const about = { id, repository, issue, base, isWorking, isStalled };
+  const about = { id, repository, issue, base, branchStart, isWorking, isStalled };
   return [
     {
       ...about,

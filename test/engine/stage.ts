@@ -263,7 +263,7 @@ export function stage(play: Play = {}): Stage {
     summary() {
       const { phase, merged, final, branch: line } = this.run();
       const pulls = github.pulls.map((p) => [p.branch, p.base, p.state]);
-      const tip = standsAt(github, final.isOfOnlyUnit ? runBranch(started.run) : line.name);
+      const tip = standsAt(github, final.isOfOnlyUnit ? runBranch(started) : line.name);
       const tree = tip === null ? null : github.commits.get(tip)?.tree;
       const files = [...(tree ?? [])].map(([path, entry]) => [path, entry.content] as const);
       return { phase, merged, pulls, files, comments: github.comments.length };

@@ -45,7 +45,7 @@ describe("a branch that somebody deleted", () => {
 
   it("of a run is made again by a retry, and the unit's pull request reopened", async () => {
     const { s, issue, pull, admin, release } = await held();
-    const line = runBranch(s.run(issue).started.run);
+    const line = runBranch(s.run(issue).started);
     const samples = () => s.events.filter((e) => e.kind === "answered" && e.unit === 0).length;
     const before = samples();
     await admin.deleteBranch(name, "ann", line);
@@ -88,7 +88,7 @@ describe("a base branch that is gone", () => {
 describe("a line that a person pushed to", () => {
   it("has its unit rebuilt on top, and keeps what the person did", async () => {
     const { s, issue, pull, admin, release } = await held();
-    const line = runBranch(s.run(issue).started.run);
+    const line = runBranch(s.run(issue).started);
     const order = { branch: line, message: "By hand" };
     await admin.pushCommit(name, "ann", order, { "hand.txt": "mine\n" });
     release();
@@ -102,7 +102,7 @@ describe("a line that a person pushed to", () => {
 
   it("in conflict with the unit stops it with the place, after its attempts", async () => {
     const { s, issue, admin, release } = await held();
-    const order = { branch: runBranch(s.run(issue).started.run), message: "By hand" };
+    const order = { branch: runBranch(s.run(issue).started), message: "By hand" };
     await admin.pushCommit(name, "ann", order, { "u1/s1.txt": "taken" });
     release();
     const { run, status } = await shown(s, issue, isUnitBlocked);

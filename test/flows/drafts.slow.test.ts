@@ -51,7 +51,7 @@ const mergedByHand = playedOnce(async () => {
   await until("the merge is seen", () => s.run(issue).merged === 1);
   release();
   await done(s, issue);
-  const head = await s.head(runBranch(s.run(issue).started.run));
+  const head = await s.head(runBranch(s.run(issue).started));
   const gate = await s.check(head ?? "", "quorum/gate");
   return { gate, pulls: await s.pulls(), requests: admin.requests() };
 });

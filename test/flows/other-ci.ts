@@ -6,7 +6,12 @@ import { signJwt } from "../lab/forge/stage.ts";
 import { name, type Stage } from "./stage.ts";
 
 export interface OtherCi {
-  status(sha: string, context: string, state: "pending" | "success" | "failure"): Promise<void>;
+  status(
+    sha: string,
+    context: string,
+    state: "pending" | "success" | "failure",
+    description?: string,
+  ): Promise<void>;
   /** Creates or updates a check run; without a conclusion it is in progress. */
   check(sha: string, named: string, conclusion?: string, output?: object): Promise<void>;
 }
@@ -36,8 +41,8 @@ export async function otherCi({ forge }: Stage, slug = "other-ci"): Promise<Othe
   };
   const open = new Map<string, number | undefined>();
   return {
-    async status(sha, context, state) {
-      await write("POST", `statuses/${sha}`, { context, state });
+    async status(sha, context, state, description) {
+      await write("POST", `statuses/${sha}`, { context, state, description });
     },
     async check(sha, named, conclusion, output) {
       const key = sha + named;

@@ -40,7 +40,7 @@ describe("an issue labelled quorum:auto", () => {
     const main = await s.head("main");
     const issue = await s.labelled();
     await done(s, issue);
-    const line = runBranch(s.run(issue).started.run);
+    const line = runBranch(s.run(issue).started);
     const [first, second, final, ...more] = await s.pulls();
     if (!first || !second || !final) throw new Error("three pull requests");
     expect(more).toEqual([]);
@@ -78,7 +78,7 @@ describe("an issue labelled quorum:auto", () => {
     const issues = await Promise.all([s.labelled(), s.labelled()]);
     for (const issue of issues) await done(s, issue);
     const pulls = await s.pulls();
-    const lines = issues.map((issue) => runBranch(s.run(issue).started.run));
+    const lines = issues.map((issue) => runBranch(s.run(issue).started));
     expect(new Set(lines).size).toBe(2);
     for (const line of lines) {
       expect(pulls.filter((one) => one.base.ref === line)).toHaveLength(2);
@@ -86,7 +86,7 @@ describe("an issue labelled quorum:auto", () => {
     }
     for (const issue of issues) {
       const final = pulls.find((one) => one.body?.includes(`Fixes #${issue}.`));
-      expect(final?.head.ref).toBe(runBranch(s.run(issue).started.run));
+      expect(final?.head.ref).toBe(runBranch(s.run(issue).started));
     }
   });
 });
@@ -103,7 +103,7 @@ describe("an issue labelled quorum", () => {
     );
     expect(s.run(issue).phase.kind).toBe("approval");
     expect(await s.pulls()).toEqual([]);
-    expect(await s.head(runBranch(s.run(issue).started.run))).toBeNull();
+    expect(await s.head(runBranch(s.run(issue).started))).toBeNull();
     expect(await s.command("ann", issue, "/quorum approve")).toMatch(/^Done/);
     await s.reaches(issue, "review");
   });
@@ -120,7 +120,7 @@ describe("units that merge into the base", () => {
     const pulls = await s.pulls();
     expect(pulls.map((one) => one.base.ref)).toEqual(["main", "main"]);
     expect(pulls.every((one) => one.merged_at !== null)).toBe(true);
-    expect(await s.head(runBranch(s.run(issue).started.run))).toBeNull();
+    expect(await s.head(runBranch(s.run(issue).started))).toBeNull();
     expect(await s.head("main")).toBe(s.run(issue).branch.head);
   });
 });

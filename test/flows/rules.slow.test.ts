@@ -42,6 +42,31 @@ async function refusal(policy: Policy, files = {}) {
 }
 
 describe("before work starts", () => {
+  const named = {
+    rulesets: [{ branches: "all", namePattern: "^(feature|fix)/[a-z0-9-]+$" }],
+  } as const;
+
+  it("a rule for the names of branches refuses the issue, and names the setting", async () => {
+    expect(await refusal(named)).toContain("`pulls.branchPrefix`");
+  });
+
+  it("a prefix meets that rule", async () => {
+    const files = { ".github/quorum.yml": "pulls: {branchPrefix: feature/}\n" };
+    const s = await stage({ policy: named, files, plan: planOf(unit("u1"), unit("u2")) });
+    await done(s, await s.labelled());
+    const branches = (await s.pulls()).map(({ head }) => head.ref);
+    expect(branches).toEqual(branches.map(() => expect.stringMatching(/^feature\/quorum-1-/u)));
+    expect(branches).toHaveLength(3);
+  });
+
+  it("a rule for the authors' addresses refuses the issue only if Quorum fails it", async () => {
+    const policy = (authorPattern: string) =>
+      ({ rulesets: [{ branches: "all", authorPattern }] }) as const;
+    expect(await refusal(policy("@example\\.com$"))).toContain("author address");
+    const s = await stage({ policy: policy("@users\\.noreply\\.") });
+    await done(s, await s.labelled());
+  });
+
   it("the brief's comment says what rulesets and branch protection will need", async () => {
     const s = await stage({
       policy: {

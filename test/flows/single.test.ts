@@ -9,7 +9,7 @@ afterEach(tearDown);
 
 it("opens one pull request that fixes the issue, and is ready when its gate opens", async () => {
   const { s, issue, pull, release } = await held({ plan: oneUnit });
-  const { run, base } = s.run(issue).started;
+  const { base } = s.run(issue).started;
   expect(phase(s, issue)).toBe("units");
   release();
   await done(s, issue);
@@ -17,7 +17,7 @@ it("opens one pull request that fixes the issue, and is ready when its gate open
     {
       state: "open",
       draft: false,
-      head: { ref: runBranch(run) },
+      head: { ref: runBranch(s.run(issue).started) },
       base: { ref: "main" },
       body: expect.stringContaining(`Fixes #${issue}`),
     },

@@ -1,4 +1,5 @@
 // Stories of a final pull request: updated, amended, closed and opened again, or left as it is.
+import { withReviewBot } from "../../lab/simulate/inspections.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { currentRules } from "../../src/core/run/rules.ts";
 import { maintainer } from "../core/run/facts.ts";
@@ -22,6 +23,22 @@ export async function followed(): Promise<Stage> {
   await pass();
   pushOnto(one, one.run().branch.name, { "mine.txt": "right" });
   await pass();
+  return one;
+}
+
+/** CI fails once, a review bot finds something in each commit, and the base branch moves. */
+export async function inspected(): Promise<Stage> {
+  const one: Stage = stage({
+    plan: { units: [unit("u1")] },
+    terms: { ...currentRules, follows: true },
+    green: (_, n) => n !== 1,
+    agents: (usual) => ({ ...usual, related: async () => "+ the same, once more" }),
+    repository: (usual) => withReviewBot(usual, () => one.github),
+  });
+  await one.play(30 * minute);
+  pushOnto(one, "main");
+  one.engine().wake();
+  await one.play(30 * minute);
   return one;
 }
 

@@ -33,7 +33,7 @@ import { needy } from "../features/setup-agent/needy.ts";
 import { probes, regression } from "../flows/checking.ts";
 import { commands } from "./commands.ts";
 import { contracts } from "./contracts.ts";
-import { followed, waived } from "./followed.ts";
+import { followed, inspected, waived } from "./followed.ts";
 import { eventsOf } from "./golden.ts";
 import { mended } from "./mended.ts";
 import { followedUp, overruled, searchedDeeply } from "./overruled.ts";
@@ -464,6 +464,7 @@ export const stories: Readonly<Record<string, Story>> = {
   notes: () => played({ terms: { notes: ["`.github/quorum.YML` is not read."] } }),
   followed,
   waived,
+  inspected,
   overruled,
   "searched-deeply": searchedDeeply,
   async messages() {

@@ -61,7 +61,7 @@ const readyNotice = new RegExp(
 
 /** What acts in what Quorum published about an issue, its merge commits included. */
 async function living(s: Stage, issue: number): Promise<readonly string[]> {
-  const line = runBranch(s.run(issue).started.run);
+  const line = runBranch(s.run(issue).started);
   const pulls = (await s.pulls()).filter(
     ({ head, base }) => head.ref.startsWith(line) || base.ref === line,
   );

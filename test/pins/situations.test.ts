@@ -152,12 +152,12 @@ function checks() {
   const check = (name: string, conclusion: string) =>
     ({ name, conclusion, status: "completed", app: "ci", url: null, summary: "" }) as const;
   const passed = [check("test", "success"), check("ship", "skipped"), check("lint", "neutral")];
-  const unmet = [["title"], ["description"], ["checklist"], []] as const;
+  const steps = [["Add a label"], []] as const;
   const rewordings = [{ pull: 2, of: "", title: "fix: it", doneAt: 0 }];
   return [
     confirmGreen(ciSummary(readCi(passed, [])), null, 0, 1).because,
     ciSummary(readCi(passed, [], ["workflow CI"])),
-    ...unmet.map((one) => excuseAsk(single(), { kind: "formality", of: "", unmet: one }, 2)),
+    ...steps.map((one) => excuseAsk(single(), { kind: "formality", of: "", steps: one }, 2)),
     ...ciNotes(withCiHistory(single(), { rewordings })),
   ];
 }

@@ -47,12 +47,42 @@ export function presentCheckRun(world: World, repository: Repository, run: Check
       title: run.output.title,
       summary: run.output.summary,
       text: run.output.text,
-      annotations_count: run.output.annotations,
+      annotations_count: run.output.annotations.length,
       annotations_url: `${url}/annotations`,
     },
     check_suite: { id: run.suite.id },
     app: presentApp(world, run.suite.app),
     pull_requests: pullsAt(world, repository, run.suite.headSha),
+  };
+}
+
+/** "job". The local CI runs all of a job's commands as one step. */
+export function presentJob(world: World, repository: Repository, job: CheckRun): JsonObject {
+  const { id, name, status, conclusion, suite } = job;
+  const [api, run] = [repositoryUrl(world, repository), suite.workflow?.id ?? 0];
+  return {
+    id,
+    name,
+    status,
+    conclusion,
+    node_id: nodeId("CheckRun", id),
+    head_sha: suite.headSha,
+    head_branch: null,
+    run_id: run,
+    run_url: `${api}/actions/runs/${run}`,
+    url: `${api}/actions/jobs/${id}`,
+    html_url: null,
+    check_run_url: `${api}/check-runs/${id}`,
+    created_at: iso(job.createdAt),
+    started_at: iso(job.startedAt),
+    completed_at: isoOrNull(job.completedAt),
+    steps: [{ number: 1, name: "Run the commands", status, conclusion }],
+    labels: [],
+    runner_id: null,
+    runner_name: null,
+    runner_group_id: null,
+    runner_group_name: null,
+    workflow_name: null,
   };
 }
 

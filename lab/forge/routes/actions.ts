@@ -1,7 +1,7 @@
 // Routes of the local CI: its workflow runs, newest first, their re-runs, and the logs of jobs.
 import { z } from "zod";
 import { reads, writes } from "../access.ts";
-import { presentWorkflowRun } from "../present/check.ts";
+import { presentJob, presentWorkflowRun } from "../present/check.ts";
 import { notFound, Refusal } from "../refusal.ts";
 import { answer, numberIn, page, reading, writing, type Route } from "../route.ts";
 
@@ -27,6 +27,12 @@ export const actionsRoutes: readonly Route[] = [
       throw new Refusal(403, "This workflow run cannot be retried");
     },
   ),
+  reading("/repos/{owner}/{repo}/actions/jobs/{job_id}", reads("actions"), (request) => {
+    const { world, repository, params } = request;
+    const job = repository.runs.get(numberIn(params, "job_id"));
+    if (!job?.isJob) throw notFound();
+    return answer(presentJob(world, repository, job));
+  }),
   reading("/repos/{owner}/{repo}/actions/jobs/{job_id}/logs", reads("actions"), (request) => {
     const { world, repository, params } = request;
     const log = repository.runs.get(numberIn(params, "job_id"))?.log;

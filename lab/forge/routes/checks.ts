@@ -16,18 +16,26 @@ import { id, iso, repositoryUrl, visible } from "../world.ts";
 const at = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
 /** Source: GitHub's description of "checks/create"; for the unit, github/docs, issue 35252. */
 const long = z.string().refine((text) => Buffer.byteLength(text) <= 65_535, "is too long");
+const annotation = z.object({
+  path: z.string(),
+  start_line: z.int(),
+  end_line: z.int(),
+  annotation_level: z.enum(["notice", "warning", "failure"]),
+  title: z.string().nullable().default(null),
+  message: z.string(),
+});
 const output = z
   .object({
     title: z.string().optional(),
     summary: long.optional(),
     text: long.optional(),
-    annotations: z.array(z.unknown()).max(50).optional(),
+    annotations: z.array(annotation).max(50).optional(),
   })
   .transform((one) => ({
     ...(one.title === undefined ? {} : { title: one.title }),
     ...(one.summary === undefined ? {} : { summary: one.summary }),
     ...(one.text === undefined ? {} : { text: one.text }),
-    annotations: one.annotations?.length ?? 0,
+    annotations: one.annotations ?? [],
   }));
 const button = z.object({
   label: z.string().max(20),
@@ -107,6 +115,18 @@ const runRoutes: readonly Route[] = [
     const { world, repository, params } = request;
     return answer(presentCheckRun(world, repository, runIn(repository, params)));
   }),
+  reading(
+    "/repos/{owner}/{repo}/check-runs/{check_run_id}/annotations",
+    reads("checks"),
+    (request) => {
+      const { items, headers } = page(
+        request,
+        runIn(request.repository, request.params).output.annotations,
+      );
+      const unset = { start_column: null, end_column: null, raw_details: null, blob_href: "" };
+      return { status: 200, body: items.map((one) => ({ ...one, ...unset })), headers };
+    },
+  ),
   writing(
     "PATCH /repos/{owner}/{repo}/check-runs/{check_run_id}",
     writes("checks"),

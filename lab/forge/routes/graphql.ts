@@ -98,6 +98,22 @@ async function mergeState(repository: Repository, { variables }: Asked): Promise
   };
 }
 
+async function lastRemoval(repository: Repository, { variables }: Asked): Promise<JsonObject> {
+  const pull = repository.issues.get(Number(variables["number"]))?.pull;
+  if (!pull) throw new Refusal(404, "Could not resolve to a PullRequest.");
+  const { removed } = pull;
+  const nodes = removed
+    ? [
+        {
+          __typename: "RemovedFromMergeQueueEvent",
+          reason: removed.reason,
+          beforeCommit: { oid: removed.tested },
+        },
+      ]
+    : [];
+  return { pullRequest: { timelineItems: { nodes } } };
+}
+
 async function lastEdit(repository: Repository, { variables }: Asked): Promise<JsonObject> {
   const issue = repository.issues.get(Number(variables["number"]));
   if (!issue || issue.pull) throw new Refusal(404, "Could not resolve to an Issue.");
@@ -152,6 +168,7 @@ async function closers(
 const operations: Readonly<Record<string, Operation>> = {
   refUpdateRule: query(reads("contents"), protection),
   isInMergeQueue: query(reads("pull_requests"), mergeState),
+  RemovedFromMergeQueueEvent: query(reads("pull_requests"), lastRemoval),
   reviewThreads: query(reads("pull_requests"), reviewThreads),
   closedByPullRequestsReferences: query(reads("issues"), closers),
   userContentEdits: query(reads("pull_requests"), contentEdits),

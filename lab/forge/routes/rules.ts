@@ -17,13 +17,16 @@ const queue = {
 };
 
 function presentRules(rules: Ruleset): readonly JsonObject[] {
-  const { pullRequest: pull, checks, deployments, messagePattern: pattern } = rules;
+  const { pullRequest: pull, checks, deployments } = rules;
+  const regex = (pattern?: string) => (pattern ? { operator: "regex", pattern } : undefined);
   const all: Readonly<Record<string, JsonObject | true | undefined>> = {
     creation: rules.restrictsCreation,
     update: rules.restrictsUpdates,
     required_linear_history: rules.linearHistory,
     required_signatures: rules.signatures,
-    commit_message_pattern: pattern === undefined ? undefined : { operator: "regex", pattern },
+    commit_message_pattern: regex(rules.messagePattern),
+    branch_name_pattern: regex(rules.namePattern),
+    commit_author_email_pattern: regex(rules.authorPattern),
     merge_queue: rules.mergeQueue && queue,
     required_deployments: deployments && { required_deployment_environments: deployments },
     required_status_checks: checks && {

@@ -28,6 +28,7 @@ import type { Job } from "./runner.ts";
 import { place, second, type Scene, type Trigger } from "./scene.ts";
 import { simulatedThreads } from "./threads.ts";
 import type { Watch } from "./watch.ts";
+import { hasReviewBot } from "../inspections.ts";
 
 export interface Surroundings {
   readonly scene: Scene;
@@ -131,6 +132,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
         faults: { api: 0.02, count: scene.count },
         bug: null,
         rule: wordingRuleOf(scene.seed),
+        hasReviewBot: hasReviewBot(scene.seed),
         now: scene.time.now,
         sleep: scene.sleep,
         happened: ({ head }) => head && own.startCi(head),

@@ -14,6 +14,7 @@ import type { Archive } from "./archive.ts";
 import type { Command, Issues } from "./issues.ts";
 import { repliesTo, uninvited } from "./people.ts";
 import type { Scene } from "./scene.ts";
+import { inspectionViolations } from "../inspections.ts";
 
 /** @returns one sentence per violation. */
 export function verdict(scene: Scene, archive: Archive, { commands }: Issues): readonly string[] {
@@ -45,6 +46,7 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
     ...runs.flatMap((run) => lostCorrections(run, archive.events(run.started.run), scene.github)),
     ...runs.flatMap(({ started }) => lostSeries(archive.events(started.run), scene.github)),
     ...runs.flatMap(({ started }) => passedRequests(archive.events(started.run), scene.github)),
+    ...runs.flatMap(inspectionViolations),
     ...emptyCommits(scene.github),
     ...seriesViolations(github, scene),
     ...unreviewedFlags(github, runs),

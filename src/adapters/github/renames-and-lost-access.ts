@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { accessKey } from "../../core/run/failed-action-retries.ts";
-import type { RepositoryRef } from "../../core/run/names.ts";
+import { isOwnBranch, type RepositoryRef } from "../../core/run/names.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import type { Clock, OutsideError, Repository } from "../../engine/ports.ts";
 import type { AsApp } from "./api/app.ts";
@@ -128,7 +128,7 @@ async function locateOrBlock(
  * @returns the branch's name now.
  */
 async function followRename(parts: Parts, ref: RepositoryRef, from: string): Promise<string> {
-  if (from.startsWith("quorum/")) return from;
+  if (from.startsWith("quorum/") || isOwnBranch(from)) return from;
   const found = await parts.api(ref).call({
     route: "GET /repos/{owner}/{repo}/branches/{branch}",
     doing: `checking whether the branch ${from} was renamed`,

@@ -32,6 +32,8 @@ export interface LiveRun {
   readonly issue: number;
   /** The name of its base branch. */
   readonly base: string;
+  /** What the names of its own branches begin with. */
+  readonly branchStart: string;
   /** It waits for no person, so it may call models. */
   readonly isWorking: boolean;
   /** Other issues block its own. */

@@ -217,9 +217,12 @@ async function inspectRepository(
     notes: [...notes, ...guideNotes(tree, config)],
     test: testCandidates(tree, config)[0] ?? null,
     hasSandbox: (await retryUntilLoaded(() => context.runs.terms(config))).sandboxed,
-    ciRoute: ciRoute(tree, config, branchesOf(branch, run)),
+    ciRoute: ciRoute(tree, config, branchesOf(branch, { run, config })),
     otherCi: otherSystems(await context.recentChecks(ref, head), [...tree.keys()]),
-    rules: (await readRunRules(repository, branch, run)) ?? { base: noRules, own: noRules },
+    rules: (await readRunRules(repository, branch, { run, config })) ?? {
+      base: noRules,
+      own: noRules,
+    },
   });
 }
 

@@ -98,7 +98,7 @@ const triggers = [
   `pull_request: { types: [${pullTypes}] }`,
   "pull_request_review: { types: [submitted, edited, dismissed] }",
   "pull_request_review_comment: { types: [edited] }",
-  'workflow_run: { workflows: ["**"], types: [completed], branches: ["quorum/**"] }',
+  'workflow_run: { workflows: ["**"], types: [completed], branches: ["quorum/**", "*/quorum-*"] }',
   "repository_dispatch: { types: [quorum] }",
   'schedule: [{ cron: "23 */6 * * *" }]',
   "workflow_dispatch:",
@@ -117,7 +117,8 @@ const otherPermissions = [
 ];
 
 const isEvent = (name: string): string => `github.event_name == '${name}'`;
-const isOwnPull = "startsWith(github.event.pull_request.head.ref, 'quorum/')";
+/** With `pulls.branchPrefix`, the word is not at the start. */
+const isOwnPull = "contains(github.event.pull_request.head.ref, 'quorum')";
 /** The jobs of forks get no secrets, and neither do those of Dependabot. */
 const isNoFork = "github.event.pull_request.head.repo.id == github.event.repository.id";
 
@@ -165,7 +166,11 @@ function conditionLines(labels: Labels, hasOtherCi: boolean, usesApp: boolean): 
       "startsWith(github.event_name, 'pull_request_review')",
       isNoFork,
       isOwnPull,
-      "github.event.review.user.type != 'Bot'",
+      // A review bot writes a summary, and a mere reply in a thread has none.
+      anyOf(
+        "github.event.review.user.type != 'Bot'",
+        allOf("github.event.action == 'submitted'", "github.event.review.body"),
+      ),
       "github.event.comment.user.type != 'Bot'",
     ),
     ...(hasOtherCi ? otherCiConditions : []),
@@ -209,11 +214,11 @@ const isNewsToApp = anyOf(
 );
 
 const otherCiConditions = [
-  allOf(isEvent("check_suite"), "startsWith(github.event.check_suite.head_branch, 'quorum/')"),
+  allOf(isEvent("check_suite"), "contains(github.event.check_suite.head_branch, 'quorum')"),
   allOf(
     isEvent("status"),
     "github.event.state != 'pending'",
-    "contains(join(github.event.branches.*.name), 'quorum/')",
+    "contains(join(github.event.branches.*.name), 'quorum')",
   ),
 ];
 

@@ -1,4 +1,6 @@
 // What a repository's settings, rulesets and branch protection require of changes to one branch.
+import { RE2JS } from "re2js";
+import { orElse } from "../kernel.ts";
 
 export type MergeMethod = "merge" | "squash" | "rebase";
 
@@ -22,6 +24,12 @@ export interface BranchRules {
   /** The repository deletes the branches of merged pull requests. */
   readonly deletesMerged?: true;
   readonly messagePatterns?: readonly MessagePattern[];
+  /** For the name of the branch, and for the addresses in each commit. */
+  readonly namePatterns?: readonly NamePattern[];
+}
+
+interface NamePattern extends MessagePattern {
+  readonly of: "branch" | "author" | "committer";
 }
 
 /** What the message of each commit must match or, with `negate`, must not. */
@@ -29,6 +37,17 @@ export interface MessagePattern {
   readonly operator: "starts_with" | "ends_with" | "contains" | "regex";
   readonly pattern: string;
   readonly negate: boolean;
+}
+
+/** GitHub's patterns are RE2's. One that cannot be read is left to GitHub. */
+export function meetsPattern(message: string, { operator, pattern, negate }: MessagePattern) {
+  const matches = {
+    starts_with: () => message.startsWith(pattern),
+    ends_with: () => message.endsWith(pattern),
+    contains: () => message.includes(pattern),
+    regex: () => RE2JS.compile(pattern).matcher(message).find(),
+  };
+  return orElse(() => matches[operator]() !== negate, true);
 }
 
 /** As they were when a run started. They inform people; a merge reads the rules again. */
@@ -59,6 +78,7 @@ export function strictestRules(layers: readonly Partial<BranchRules>[]): BranchR
   const any = (key: keyof BranchRules): boolean => all.some((one) => one[key] === true);
   const names = (key: "checks" | "deployments") => [...new Set(all.flatMap((one) => one[key]))];
   const messagePatterns = all.flatMap((one) => one.messagePatterns ?? []);
+  const namePatterns = all.flatMap((one) => one.namePatterns ?? []);
   // GitHub cannot sign the commits of a rebase merge.
   const excluded = [any("linearHistory") && "merge", any("signatures") && "rebase"];
   return {
@@ -78,6 +98,7 @@ export function strictestRules(layers: readonly Partial<BranchRules>[]): BranchR
     mergeQueue: any("mergeQueue"),
     ...(any("deletesMerged") && { deletesMerged: true }),
     ...(messagePatterns[0] && { messagePatterns }),
+    ...(namePatterns[0] && { namePatterns }),
   };
 }
 

@@ -14,6 +14,8 @@ export interface Check {
   readonly summary: string;
   /** Its id, if it is a job of GitHub Actions. */
   readonly job?: number;
+  /** Its id, if it has annotations. */
+  readonly annotated?: number;
   /** Of a failed job: the part of its log that tells why, redacted. */
   readonly log?: string;
 }
@@ -148,10 +150,21 @@ export interface CiReading {
   };
   /** Set while it is pending because Quorum corrects the title or the description. */
   readonly reword?: Rewording;
+  /** Set while it is pending until an agent has read these checks. */
+  readonly unread?: UnreadChecks;
+  /** Set while only checks of other apps are left: their names, with what they say. */
+  readonly left?: string;
 }
 
-/** What a check can demand of a pull request besides its code. */
-export type Formality = "title" | "description" | "checklist" | "label" | "signOff" | "commits";
+/** Checks for which an agent has yet to say who can cure them. */
+export interface UnreadChecks {
+  readonly pull: number;
+  readonly checks: readonly {
+    readonly name: string;
+    readonly of: string;
+    readonly hasFailed: boolean;
+  }[];
+}
 
 /** A new title, and text to add to the description. Both are safe to show. */
 export interface Wording {
@@ -169,10 +182,13 @@ export interface Rewording extends Wording {
 }
 
 export interface CiExcuse {
-  /** `base`: they fail on the base branch too. `interrupted`: only another run of them can tell. */
+  /**
+   * `base`: they fail on the base branch too. `interrupted`: only another run of them can tell.
+   * `formality`: they want something of a person, and nothing of the code.
+   */
   readonly kind: "base" | "interrupted" | "formality";
-  /** Of a `formality`: what a person must put right. Empty if Quorum has done that. */
-  readonly unmet?: readonly Formality[];
+  /** What helps, in an agent's words. Empty if Quorum has done it; absent if nobody has said. */
+  readonly steps?: readonly string[];
   /** Of `base`: no rule requires them, so an approving review sets them aside. */
   readonly isOptional?: true;
   /** Identifies the failures, so that their logs are read once. */
@@ -208,14 +224,14 @@ export function confirmGreen(
 /** The reading within an event, without the event's other fields. */
 export function readingOf(event: CiReading): CiReading {
   const { ci, because, confirmAt, awaited, silent, setsAside } = event;
-  const { unapproved, excused, rerun, reword } = event;
-  const details = { confirmAt, awaited, silent, setsAside, unapproved, excused, rerun, reword };
-  return { ci, because, ...definedFields(details) };
+  const { unapproved, excused, rerun, reword, unread, left } = event;
+  const holds = definedFields({ unapproved, excused, rerun, reword, unread, left });
+  return { ci, because, ...definedFields({ confirmAt, awaited, silent, setsAside }), ...holds };
 }
 
 /** Whether CI has yet to be started, so that the time which it may take begins afterwards. */
-export const awaitsStart = ({ unapproved, excused, rerun, reword }: CiReading): boolean =>
-  (unapproved ?? excused ?? rerun ?? reword) !== undefined;
+export const awaitsStart = ({ unapproved, excused, rerun, reword, unread }: CiReading): boolean =>
+  (unapproved ?? excused ?? rerun ?? reword ?? unread) !== undefined;
 
 /** Whether the wait is for CI itself, to which `limits.ciMinutes` applies. */
 export const awaitsCi = (reading: CiReading): boolean =>

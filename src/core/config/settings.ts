@@ -329,6 +329,13 @@ export const configSchema = z.strictObject({
       commits: z.enum(["series", "one"]).optional(),
       /** Whether a description shows an application's pages; absent: it does. */
       pictures: z.boolean().optional(),
+      /** Whether the findings of review bots are tried without a request; absent: they are. */
+      botFindings: z.boolean().optional(),
+      /** Such as `feature/`, for branches like `feature/quorum-7-k3fa`; absent: `quorum/7-k3fa`. */
+      branchPrefix: z
+        .string()
+        .regex(/^[\w-]{1,30}\/$/u, "must be one word and a slash, such as feature/")
+        .optional(),
       /** Whether every pull request that is not a draft gets `quorum/check`. */
       check: z.boolean().optional(),
       /** Whether a fault against the issue fails a check, as a regression does. */

@@ -1,10 +1,12 @@
-// What a repository tells those who work on it: AGENTS.md, CLAUDE.md and CONTRIBUTING.md.
+// What a repository tells those who work on it: AGENTS.md or else Copilot's instructions, CLAUDE.md
+// and CONTRIBUTING.md.
 // Source: https://agents.md. A file applies to its folder and all below it, and the nearest wins.
 import { foldersUpFrom, readText } from "../../languages/manifests.ts";
 import { resolveLinks } from "../checkout/files.ts";
 import { listFirst } from "../text/clip.ts";
 import { blocksOf, sanitize } from "../text/sanitize.ts";
 import { selectPaths, type Tree } from "../tree.ts";
+import { skillsText } from "./skills.ts";
 import { openingTokens } from "./view.ts";
 
 interface GuideSettings {
@@ -59,6 +61,7 @@ export function guidesText(tree: Tree, paths: readonly string[], charsMax: numbe
   return [
     ...parts,
     ...(others.length > 0 ? [elsewhere + others.slice(0, listedMax).join(", ")] : []),
+    ...skillsText(tree),
   ].join("\n\n");
 }
 
@@ -138,6 +141,9 @@ const guideName = /(?:^|\/)(?:agents\.md|contributing(?:\.md)?)$/iu;
 const isGuide = (path: string): boolean =>
   guideName.test(path) || /(?:^|\/)CLAUDE\.md$/u.test(path);
 const guidesIn = selectPaths(isGuide);
+const copilotsIn = selectPaths((path) =>
+  /^\.github\/(?:copilot-instructions|instructions\/.+\.instructions)\.md$/u.test(path),
+);
 const folderOf = (path: string): string => foldersUpFrom(path)[1] ?? "";
 const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1).toLowerCase();
 const isForPeople = (path: string): boolean => nameOf(path).startsWith("contributing");
@@ -161,6 +167,15 @@ function guideFiles(tree: Tree): ReadonlyMap<string, readonly string[]> {
     seen.add(path.toLowerCase());
     files.set(folder, [...(files.get(folder) ?? []), path]);
   }
+  const top = files.get("") ?? [];
+  const copilots = top.some((path) => nameOf(path) === "agents.md") ? [] : copilotsIn(tree);
+  // Those for certain paths say which in their first lines.
+  if (copilots[0])
+    files.set("", [
+      ...top.filter((one) => !isForPeople(one)),
+      ...copilots.toSorted(compare),
+      ...top.filter(isForPeople),
+    ]);
   return files;
 }
 

@@ -371,7 +371,7 @@ export type RoleTask =
   | {
       readonly role: "examine";
       /** `correct` the blocking faults. The last three are those of a `Revision`. */
-      readonly purpose: "compare" | "correct" | "repair" | "review" | "revise";
+      readonly purpose: "compare" | "correct" | "repair" | "review" | "revise" | "inspect";
       readonly versions: readonly Solution[];
       /** Tests by authors of their own that no version has. */
       readonly suites: readonly Suite[];
@@ -419,7 +419,7 @@ export const isVote = ({ purpose }: Review): boolean => purpose === "vote";
 
 /** Whether the agent makes the change that a revision is for. */
 export const beginsRevision = ({ purpose }: Review): boolean =>
-  purpose === "repair" || purpose === "review" || purpose === "revise";
+  ["repair", "review", "revise", "inspect"].includes(purpose);
 
 /** The open findings that an agent is shown, in the order of the numbers by which it names them. */
 export function numberedFindings(review: Review): readonly Finding[] {

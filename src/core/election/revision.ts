@@ -9,8 +9,8 @@ import { hasLostVote, type Winner } from "./outcome.ts";
 export interface Revision {
   /** The winner that is changed; null where the patch is on the branch already. */
   readonly won: Winner | null;
-  /** `repair` a failure, answer a `review`, or `revise` decisions that were overruled. */
-  readonly purpose: "repair" | "review" | "revise";
+  /** `repair` a failure, answer a `review`, `revise` overruled decisions, or `inspect` a doubt. */
+  readonly purpose: "repair" | "review" | "revise" | "inspect";
   /**
    * Whether solvers take over if no corrector succeeds. They would lose what reviewers accepted.
    */
@@ -89,8 +89,11 @@ export function pathsChanged(before: Winner | null, after: Winner): readonly str
  * The winner where the corrector has changed nothing, and has told each reviewer why. That leaves
  * nothing to vote on, and an earlier winner keeps its votes and flags. Null in any other case.
  */
-export function unchangedWinner({ won, remarkKeys }: Revision, answered: Winner): Winner | null {
-  const { notes } = answered;
-  if (!notes || !remarkKeys?.every((key) => notes.code?.[key])) return null;
-  return pathsChanged(won, answered).length === 0 ? { ...(won ?? answered), notes } : null;
+export function unchangedWinner(revision: Revision, answered: Winner): Winner | null {
+  const [{ won, remarkKeys, purpose }, { notes }] = [revision, answered];
+  if (pathsChanged(won, answered).length > 0) return null;
+  if (purpose === "inspect") return answered;
+  return notes && remarkKeys?.every((key) => notes.code?.[key])
+    ? { ...(won ?? answered), notes }
+    : null;
 }

@@ -72,6 +72,7 @@ function taskOf(review: Review, canProbe: boolean): readonly string[] {
     repair: [prompts("repair")],
     review: [prompts("review")],
     revise: [prompts("revise")],
+    inspect: [prompts("inspect")],
   }[review.purpose];
 }
 
@@ -92,6 +93,7 @@ export function askReview(
     ...(makesClaims
       ? [prompts("findingsForm", { setupExample }), text]
       : [prompts("revisionForm")]),
+    ...(review.purpose === "inspect" ? [prompts("inspectionForm"), text] : []),
     ...(harness && usesProgram(review) ? [prompts("tasksForm")] : []),
     editForm,
   ];

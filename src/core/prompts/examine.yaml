@@ -118,6 +118,10 @@ review: >-
   code, tests and documents, and pin a change of behaviour in a test. Change nothing else: the rest
   is accepted. If they ask for no change, write `ANSWER as it is`.
 
+inspect: >-
+  You are the examiner. The patch is applied in your workspace, and is finished and accepted. Settle
+  the doubt below, and nothing else. If the patch holds, write `ANSWER as it is`.
+
 decisions: >-
   List the decisions: points on which the issue allows two results that callers could tell apart, and
   on which its author may well have meant the other. Find them by reading: a sentence with two
@@ -181,6 +185,11 @@ revisionForm: >-
   Quorum runs the tests when you answer, so run at most those that you add or repair. If your edit changes
   what worked before the patch, say how in a line `surprise: …`, with lines `setup:` and `call:` that
   show it, and a line `quote:` with the words that demand it.
+
+inspectionForm: |-
+  For each fault that you correct, two lines like these. Quorum runs the call before and after your edits.
+  fault: Fractions of an hour were cut off.
+  call: #12
 
 claims: >-
   Write each sentence plainly, for a maintainer who has seen neither the code nor the numbers of rows and findings. quote: the issue's exact words.

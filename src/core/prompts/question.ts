@@ -26,6 +26,21 @@ export interface AgentQuestion {
   readonly formNotes?: readonly string[];
 }
 
+/** The question with more rules for its task, and more to read. */
+export function extendQuestion(
+  asked: AgentQuestion,
+  rules: readonly string[],
+  sections: readonly Section[],
+): AgentQuestion {
+  const { task, taskWithoutProbes } = asked;
+  return {
+    ...asked,
+    task: [task, ...rules].join(" "),
+    ...(taskWithoutProbes && { taskWithoutProbes: [taskWithoutProbes, ...rules].join(" ") }),
+    sections: [...asked.sections, ...sections],
+  };
+}
+
 /** Each sample gets the next of these ways of working, so that samples err less alike. */
 const habits = [
   "Work from the issue to the code.",

@@ -42,6 +42,8 @@ export type FinalPullEvent = { readonly at: Instant } & (
       readonly conflicts?: readonly Conflict[];
       /** The merge breaks a convention of the repository, so nothing was run. */
       readonly isOfConvention?: true;
+      /** With `passed`: the diff of what `base` has changed that bears on the pull request. */
+      readonly related?: string;
     }
   /** An update, or the commit of an amendment, is on the pull request's branch. */
   | { readonly kind: "finalPushed"; readonly head: Sha; readonly unit: number | null }

@@ -14,6 +14,7 @@ import {
   isCiLate,
   updateAt,
 } from "../../features/final-pull-request/run/updates-from-base.ts";
+import { inspectMerge } from "../../features/inspections/run.ts";
 import { awaitsStart, readingOf, type CiReading } from "../ci/ci-passed-or-failed.ts";
 import { ownUnitFilesMax } from "../config/settings.ts";
 import { shortSha, type Instant, type Sha } from "../kernel.ts";
@@ -151,6 +152,7 @@ function applyReading(before: Run, found: FinalReading, at: Instant): Run {
     base.commits.length !== (known?.commits.length ?? 0) ||
     (read.final.ci?.excused && read.final.ci.because) !==
       (before.final.ci?.excused && before.final.ci.because) ||
+    read.final.ci?.left !== before.final.ci?.left ||
     read.final.ci?.unapproved?.length !== before.final.ci?.unapproved?.length;
   const run = isNews ? markStatusStale(read) : read;
   if (run.phase.kind === "review" && found.ci?.ci === "red") {
@@ -233,7 +235,7 @@ type VerifiedEvent = EventOf<"finalVerified">;
 function applyVerification(run: Run, event: VerifiedEvent): Run {
   const { phase, branch } = run;
   const { ready } = run.final;
-  const { at, head, base, verdict, because } = event;
+  const { at, head, base, verdict, because, related } = event;
   if (!ready || phase.kind !== "review" || head !== branch.head) return run;
   const { update } = ready;
   if (update === null) {
@@ -246,14 +248,14 @@ function applyVerification(run: Run, event: VerifiedEvent): Run {
     return markStatusStale(withReadyFinal(run, { verified }));
   }
   if (update.base !== base) return run;
-  if (verdict === "passed") {
-    return withReadyFinal(run, { update: { ...update, isVerified: true } });
-  }
+  const merges = { base, common: update.common };
+  if (related) return inspectMerge(run, merges, { of: "merge", head, related });
+  if (verdict === "passed") return withReadyFinal(run, { update: { ...merges, isVerified: true } });
   // This head of the base is not tried again. If its own tests are broken, a fix will move it soon.
   const updates = { times: (ready.updates?.times ?? 0) + 1, at, base };
   if (verdict === "inconclusive") return withReadyFinal(run, { update: null, updates });
   const ended = withReadyFinal(run, { update: null });
-  return handleFailedUpdate(ended, { base, common: update.common }, event);
+  return handleFailedUpdate(ended, merges, event);
 }
 
 /** A person is asked only for an update without which the pull request cannot be merged. */

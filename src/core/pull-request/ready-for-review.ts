@@ -23,7 +23,7 @@ export function markFinalReady(run: Run): Run {
   const was = run.phase;
   const phase = was.kind === "stopped" || was.kind === "blocked" ? { ...was, resume } : resume;
   if (run.final.ready) return { ...run, phase };
-  const name = runBranch(run.started.run);
+  const name = runBranch(run.started);
   const branch = isSingle(run)
     ? withBranchHead({ ...run.branch, name, heads: [], foreign: [] }, head)
     : run.branch;

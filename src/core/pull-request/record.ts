@@ -108,7 +108,7 @@ function finalPullRequestOf(run: Run): PullRequest {
   const fault = problem?.head === branch.head ? problem.because : strayProblemOf(run);
   return {
     number,
-    branch: runBranch(started.run),
+    branch: runBranch(started),
     target: started.base.branch,
     head: branch.head,
     merge: null,

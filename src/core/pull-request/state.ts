@@ -131,6 +131,8 @@ interface ReadyFinal {
   readonly gate: string | null;
   /** How many units the description covers. */
   readonly described: number;
+  /** The id of the newest review by a bot whose findings were read. */
+  readonly botReview?: number;
   /** When Quorum last pushed to it or reopened it: reads may lag behind that. */
   readonly wroteAt: Instant;
 }
@@ -148,6 +150,8 @@ export interface BaseReading extends BaseMerge {
   readonly commits: readonly ManualCommit[];
   /** Both have changed the same file. */
   readonly overlaps: boolean;
+  /** Both have a file with one number, such as a migration. */
+  readonly collides?: true;
   /** GitHub refuses a merge: there is a conflict, or a rule demands an up-to-date branch. */
   readonly blocksMerge: boolean;
   /** As in `PullState`. */
@@ -239,6 +243,10 @@ export const amendedMergeOf = ({ final }: WithFinal): BaseMerge | undefined =>
 /** The commit of the base branch that it has, or is about to get; absent before the first poll. */
 export const mergedBaseOf = ({ final: { ready, amendments } }: WithFinal): Sha | undefined =>
   (ready?.update ?? amendments?.merges)?.base ?? ready?.base?.common;
+
+export const botReviewOf = ({ final }: WithFinal) => final.ready?.botReview;
+
+export const isMergingBase = ({ final }: WithFinal): boolean => !!final.ready?.update;
 
 export const isPushingUpdate = ({ final }: WithFinal): boolean =>
   final.ready?.update?.isVerified === true;

@@ -111,6 +111,7 @@ const holdsTestsIn = memoizeWeakly((tree: Tree) =>
 );
 
 const folders = new Set([
+  ".agents",
   ".aider",
   ".buildkite",
   ".cargo",

@@ -40,6 +40,7 @@ const corrections: Readonly<Record<Exclude<TaskOf<"examine">["purpose"], "compar
   correct: "correcting a fault that the search has left",
   repair: "repairing the change",
   review: "making the changes that were asked for",
+  inspect: "checking a doubt about the change",
   revise: "carrying out the answers to the decisions",
 };
 

@@ -20,6 +20,7 @@ import { listFirst } from "../text/clip.ts";
 import { splitSentences, wordsOf } from "../text/sentences.ts";
 import type { Path } from "../tree.ts";
 import { plainIn } from "./markdown.ts";
+import { inspectionReasons } from "../../features/inspections/report.ts";
 
 interface Step extends Pick<PlannedCommit, "subject" | "body"> {
   readonly paths: readonly Path[];
@@ -102,6 +103,8 @@ function purposeOf(run: Run, unit: Unit, i: number) {
   if (conflicts.length > 0) {
     return later(unit.title, [`Both branches changed ${listFirst(conflicts, 3)}.`]);
   }
+  const state = run.units[i];
+  if (state?.inspection) return later(unit.title, inspectionReasons(state));
   if (!isAmendment(run, i)) return first;
   return later(
     unit.title,

@@ -125,7 +125,7 @@ export function draftText(run: Run, draft: PushedResult): string {
     ),
   ]);
   return [
-    `The best result so far is on the branch ${draftBranch(run.started.run)}. ` +
+    `The best result so far is on the branch ${draftBranch(run.started)}. ` +
       `It is ${headingOf(run, draft)}.`,
     ...(draft.merged > 0 ? [`  ${mergedText(run, draft.merged)}`] : []),
     ...parts,
@@ -165,7 +165,7 @@ const subjectOf = (run: Run, max: number): string =>
 /** It closes no issue, and its title marks it where a repository has no draft pull requests. */
 export function draftPull(run: Run, draft: PushedResult) {
   const { issue, run: id } = run.started;
-  const branch = draftBranch(id);
+  const branch = draftBranch(run.started);
   const blocks = draft.parts.map((part) =>
     [
       run.plan.units.length > 1 ? `### ${prose(partName(run, part))}` : "",

@@ -1,11 +1,12 @@
 // What people read about a run's conditions: the branch rules, its base branch and project, and
 // models that were replaced.
 import { allowedWordings } from "../../features/conventions/run.ts";
-import type { BranchRules, MergeMethod, RunRules } from "../ci/branch-rules.ts";
+import type { BranchRules, MergeMethod, MessagePattern, RunRules } from "../ci/branch-rules.ts";
 import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";
 import { callWaits, isLongWait } from "../prompts/call-waits.ts";
 import { unmetRoles } from "../run/models.ts";
+import { branchStartOf } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { listFirst } from "../text/clip.ts";
 import { draftCommitMessage } from "./delivery.ts";
@@ -19,9 +20,14 @@ const methodNames: Readonly<Record<MergeMethod, string>> = {
 };
 
 /** A workflow's token cannot be on a bypass list. */
-export const rulesetRemedy = (isWorkflow: boolean): string =>
-  "Exclude `quorum/**` from the ruleset" +
+export const rulesetRemedy = (isWorkflow: boolean, config: Config): string =>
+  `Exclude \`${branchStartOf(config).replace(/\/$/u, "/*")}*\` from the ruleset` +
   (isWorkflow ? "" : ", or add the app to its bypass list");
+
+const nameOf = { branch: "branch names", author: "author address", committer: "committer address" };
+
+const patternText = ({ operator, pattern, negate }: MessagePattern): string =>
+  `${negate ? "not " : ""}${operator.replace("_", " ")} ${code(pattern, 120)}`;
 
 /** Why no run can succeed under these rules, in Markdown; null when one can. */
 export function rulesRefusal(
@@ -29,8 +35,15 @@ export function rulesRefusal(
   config: Config,
   isWorkflow: boolean,
 ): string | null {
+  const remedy = rulesetRemedy(isWorkflow, config);
+  const rename = "Or set `pulls.branchPrefix` to a prefix that it allows, such as `feature/`";
+  const [unmet] = own.namePatterns ?? [];
   if (own.restrictsCreation)
-    return `A ruleset does not let Quorum create its branches. ${rulesetRemedy(isWorkflow)}`;
+    return `A ruleset does not let Quorum create its branches. ${remedy}. ${rename}`;
+  if (unmet) {
+    const refused = `A ruleset refuses Quorum's ${nameOf[unmet.of]} (${patternText(unmet)})`;
+    return [refused, remedy, ...(unmet.of === "branch" ? [rename] : [])].join(". ");
+  }
   if (config.merge.into !== "base" || base.mergeQueue || base.methods.length > 0) return null;
   return (
     "`merge.into: base` needs a merge method, but the repository's settings and the base " +
@@ -50,7 +63,7 @@ export function rulesMarkdown(run: Run): readonly string[] {
     ...(started.rules ? ruleObstaclesOf(started.rules.own) : []),
     ...(allowedWordings(run, draftCommitMessage(run))[0] ? [] : [refusedMessagesText]),
   ];
-  const remedy = rulesetRemedy(started.workflowToken !== undefined);
+  const remedy = rulesetRemedy(started.workflowToken !== undefined, started.config);
   const base = code(started.base.branch, 60);
   return [
     needs.length > 0 && `**Merging into ${base} will need:** ${needs.join("; ")}.`,
@@ -77,6 +90,7 @@ export function mergeNeedsOf(rules: BranchRules): readonly string[] {
     deployments.length > 0 && `a deployment to ${namesMarkdown(deployments)}`,
     rules.signatures && "signed commits (GitHub signs Quorum's)",
     rules.restrictsUpdates && "permission to bypass its rules",
+    rules.namePatterns && "a bypass of its rule for the addresses in commits",
     mergeQueue ? "the merge queue" : !methods.includes("merge") && method,
   ].filter((one) => typeof one === "string");
 }

@@ -297,7 +297,11 @@ function conditionWait(
     // A wait that Quorum will end by itself says so.
     return {
       ...wait("CI", words),
-      briefly: status?.confirmAt ? `${briefly} (${open.detail})` : briefly,
+      briefly: status?.left
+        ? `is waiting for ${status.left}`
+        : status?.confirmAt
+          ? `${briefly} (${open.detail})`
+          : briefly,
     };
   }
   if (open.kind === "approval") {

@@ -94,6 +94,7 @@ function problemsOf({
     refusal !== null && `${refusal}.`,
     refusal === null &&
       obstacles !== "" &&
-      `Rules on Quorum's own branches can block its runs: ${obstacles}. ${rulesetRemedy(false)}.`,
+      `Rules on Quorum's own branches can block its runs: ${obstacles}. ` +
+        `${rulesetRemedy(false, config)}.`,
   ];
 }

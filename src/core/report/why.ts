@@ -127,6 +127,8 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   takeOver: "Reading the manual commits",
   push: "Pushing the commit",
   rerunJobs: "Re-running the failed jobs",
+  readChecks: "Reading who can cure a check",
+  answerFinding: "Replying to a review bot",
   rewordPull: "Correcting the title or description",
   mergeBase: "Merging the fixed base branch",
   readRemarks: "Reading the review comments",

@@ -6,6 +6,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { conclusionOf, Pass } from "../pull-request/gate.ts";
 import type { BaseMerge } from "../pull-request/state.ts";
 import type { ElectionRef, ElectionResult, Event } from "./event.ts";
+import type { UnreadChecks } from "../ci/ci-passed-or-failed.ts";
 
 type Attempt = { unit: number; attempt: number };
 
@@ -31,11 +32,13 @@ interface Arguments {
   merge: { unit: number; pass: Pass };
   dequeue: { unit: number; pull: number };
   rerunJobs: { head: Sha; id: number; attempt: number };
+  readChecks: UnreadChecks;
   rewordPull: { nth: number };
   mergeBase: { head: Sha; base: Sha };
   readRemarks: { pull: number };
   acknowledgeRemarks: { pull: number };
   answerRemark: { round: number; nth: number };
+  answerFinding: { unit: number; nth: number };
   readMessage: { nth: number };
   answerMessage: { nth: number; cause: ReplyCause };
   takeOver: Attempt & { onto: Sha };
@@ -79,6 +82,7 @@ export type AgentAction = ActionOf<
   | "findApplication"
   | "checkPull"
   | "readMessage"
+  | "readChecks"
   | "findNeeds"
   | "edit"
   | "describe"
@@ -252,6 +256,18 @@ const table = {
     access: "write",
     events: ["jobsRerun"],
   },
+  /** Asks who can cure the checks that fail or wait. */
+  readChecks: {
+    key: (a) => `readChecks/pull${a.pull}`,
+    access: "compute",
+    events: ["checksRead"],
+  },
+  /** Replies to a review bot's finding. */
+  answerFinding: {
+    key: (a) => `answerFinding/u${a.unit}/${a.nth}`,
+    access: "write",
+    events: ["findingAnswered"],
+  },
   /** Corrects the title or the description for a check. */
   rewordPull: {
     key: (a) => `rewordPull/n${a.nth}`,
@@ -320,6 +336,7 @@ const table = {
     access: "poll",
     events: [
       "finalLooked",
+      "findingsRead",
       "lineLooked",
       "lineMoved",
       "baseRenamed",

@@ -45,7 +45,7 @@ export function beginRun(started: Started): Run {
     active: [],
     merged: 0,
     branch: {
-      name: started.config.merge.into === "base" ? started.base.branch : runBranch(started.run),
+      name: started.config.merge.into === "base" ? started.base.branch : runBranch(started),
       openedAt: 0,
       head: null,
       heads: [],

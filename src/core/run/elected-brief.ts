@@ -107,7 +107,7 @@ export function deriveFromPlan(run: Run): Run {
     !verifiesWhole(run) &&
     units.length === 1 &&
     !units.some(isChild);
-  const name = single ? base.branch : ownBranch ? runBranch(run.started.run) : run.branch.name;
+  const name = single ? base.branch : ownBranch ? runBranch(run.started) : run.branch.name;
   const planned = { ...run, branch: { ...run.branch, name }, forecast: forecastOf(run) };
   return withFinal(planned, { isOfOnlyUnit: single });
 }
@@ -190,7 +190,7 @@ export function endRebrief(run: Run, i: number, result: BriefOutcome): Run {
   const after = { ...split, units: heirs };
   // What moved a backlog's run branch is no push to the branch that its child run gets now.
   const unmoved = run.started.parent && { foreign: [] };
-  const branch = { ...run.branch, name: runBranch(run.started.run), lost: true, ...unmoved };
+  const branch = { ...run.branch, name: runBranch(run.started), lost: true, ...unmoved };
   const isSplit = isSingle(run) && !hasBecomeReady(run) && units.length > 1;
   const grown = isSplit ? withFinal({ ...after, branch }, { isOfOnlyUnit: false }) : after;
   return startReadyUnits(withUnitAndStatus(grown, i, restartWithNewBrief));

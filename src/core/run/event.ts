@@ -19,7 +19,8 @@ import type { PlanAnswer } from "../../features/open-points/model.ts";
 import type { IssueEdited, PlanEdit } from "../../features/plan-edits/model.ts";
 import type { ProverResult } from "../../features/proofs/model/verdict.ts";
 import type { JobsRerun } from "../../features/red-ci/model/failure-logs.ts";
-import type { PullReworded } from "../../features/red-ci/model/formalities.ts";
+import type { InspectionEvent } from "../../features/inspections/model.ts";
+import type { CheckEvent } from "../../features/red-ci/model/diagnosis.ts";
 import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts";
 import type { RiskLearned } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
@@ -306,7 +307,8 @@ type Fact =
   | IssueEdited
   | ManualCommitsRead
   | JobsRerun
-  | PullReworded
+  | CheckEvent
+  | InspectionEvent
   /** Of the pull requests in `seen`, those in `closed` are closed, and the others were merged. */
   | {
       readonly kind: "pullsClosed";

@@ -30,7 +30,17 @@ import {
 import { recordPreparedFiles } from "../../features/new-packages/run.ts";
 import { applyIssueEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { withBriefTime } from "../../features/plan-edits/run/what-approval-covers.ts";
-import { recordRerun, recordRewording, withCiRemedies } from "../../features/red-ci/run.ts";
+import {
+  inspectFindings,
+  recordFindingReply,
+  settleInspection,
+} from "../../features/inspections/run.ts";
+import {
+  recordDiagnoses,
+  recordRerun,
+  recordRewording,
+  withCiRemedies,
+} from "../../features/red-ci/run.ts";
 import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts";
 import { applyRemarkEvent, isRemarkEvent } from "../../features/review-comments/run/rounds.ts";
 import { advanceRounds } from "../../features/review-comments/run/request-states.ts";
@@ -126,6 +136,7 @@ const steps: readonly ((run: Run, event: Event, before: Run) => Run)[] = [
     run.started.format === 2 ? readFormat2(run, event, routeEvent) : routeEvent(run, event),
   clearMetLimit,
   advanceBacklog,
+  settleInspection,
   queueDemands,
   advanceRounds,
   skipBlockedRefactorings,
@@ -216,6 +227,9 @@ const transitions: { readonly [K in OwnKind]: Transition<K> } = {
   merged: recordUnitMerge,
   gatePosted: recordPostedGate,
   filesPrepared: recordPreparedFiles,
+  checksRead: recordDiagnoses,
+  findingsRead: inspectFindings,
+  findingAnswered: recordFindingReply,
   pullReworded: recordRewording,
   jobsRerun: recordRerun,
   mergeDeferred: recordDeferral,

@@ -92,7 +92,7 @@ export function clearSettledRetries(run: Run, event: Event): Run {
   return retries.size === run.retries.size ? run : { ...run, retries };
 }
 
-const isActionOfUnit = (key: string, { unit }: { readonly unit: number }): boolean =>
+export const isActionOfUnit = (key: string, { unit }: { readonly unit: number }): boolean =>
   unitOfKey(key) === String(unit);
 
 type Settles<K extends Event["kind"]> = ((key: string, event: EventOf<K>) => boolean) | null;
@@ -136,6 +136,9 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   messageRead: (key, event) => key === keyOf({ ...event, kind: "readMessage" }),
   messageAnswered: (key, event) => key === keyOf({ ...event, kind: "answerMessage" }),
   jobsRerun: (key, event) => key.startsWith(`rerunJobs/run${event.id}/`),
+  checksRead: (key, event) => key === `readChecks/pull${event.pull}`,
+  findingsRead: null,
+  findingAnswered: (key, event) => key === keyOf({ ...event, kind: "answerFinding" }),
   pullReworded: (key, event) => key === keyOf({ ...event, kind: "rewordPull" }),
   lineOpened: (key) => key === "openLine",
   // Earlier releases polled a draft under this key.

@@ -44,22 +44,36 @@ export const issueOf = (id: RunId): number => Number.parseInt(shortName(id), 10)
 export const runOfCheck = (externalId: string): RunId | null =>
   parseRunId(externalId.split(":")[0] ?? "");
 
+const ownBranch =
+  /^(?:quorum\/|[\w-]{1,30}\/quorum-)(\d{1,10}-[a-z0-9]{4,12})(?:\.[a-z0-9-]{1,120})?$/;
+
 /** The run that works on a branch; null for any other, such as the one that a vote offers. */
 export function runOfBranch(repositoryId: number, branch: string): RunId | null {
-  const id = parseRunId(`${repositoryId}/${/^quorum\/([^.]+)/.exec(branch)?.[1] ?? ""}`);
+  const id = parseRunId(`${repositoryId}/${ownBranch.exec(branch)?.[1] ?? ""}`);
   return id && isVote(id) ? null : id;
 }
 
 /** `7-k3fa`: the part of the id that branches carry. */
 export const shortName = (id: RunId): string => id.slice(id.indexOf("/") + 1);
 
-export const runBranch = (id: RunId): string => `quorum/${shortName(id)}`;
+/** What the name of a run's branch is made from. Its first event has these fields. */
+export interface BranchTerms {
+  readonly run: RunId;
+  readonly config: { readonly pulls?: { readonly branchPrefix?: string | undefined } | undefined };
+}
 
-export const draftBranch = (id: RunId): string => `${runBranch(id)}.draft`;
+/** What the names of all of Quorum's branches begin with, such as `feature/quorum-`. */
+export const branchStartOf = ({ pulls }: BranchTerms["config"]): string =>
+  pulls?.branchPrefix ? `${pulls.branchPrefix}quorum-` : "quorum/";
+
+export const runBranch = ({ run, config }: BranchTerms): string =>
+  branchStartOf(config) + shortName(run);
+
+export const draftBranch = (terms: BranchTerms): string => `${runBranch(terms)}.draft`;
 
 /** `quorum/7-k3fa.u2-add-slugify`; the slug is made of [a-z0-9-] only. */
 export function unitBranch(
-  id: RunId,
+  terms: BranchTerms,
   unit: { readonly id: string; readonly title: string },
 ): string {
   const slug = redactShapes(unit.title)
@@ -67,7 +81,7 @@ export function unitBranch(
     .replace(/[^a-z0-9]+/g, "-")
     .slice(0, 40)
     .replace(/^-+|-+$/g, "");
-  return `quorum/${shortName(id)}.${unit.id}${slug ? `-${slug}` : ""}`;
+  return `${runBranch(terms)}.${unit.id}${slug ? `-${slug}` : ""}`;
 }
 
 /** Hidden marker of the status comment; found again by it, never read back. */
@@ -82,8 +96,7 @@ export const checkName = "quorum/check";
 export const gateCheckId = (id: RunId, unit: string, head: Sha): string =>
   `${id}:${unit}:${shortSha(head)}`;
 
-export const isOwnBranch = (branch: string): boolean =>
-  /^quorum\/\d{1,10}-[a-z0-9]{4,12}(\.[a-z0-9-]{1,120})?$/.test(branch);
+export const isOwnBranch = (branch: string): boolean => ownBranch.test(branch);
 
 /** Every write to a branch passes this check, so that Quorum writes only to its own branches. */
 export function requireOwnBranch(branch: string): string {

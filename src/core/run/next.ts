@@ -8,6 +8,7 @@ import { briefToFollowUp } from "../../features/decisions/run/follow-up.ts";
 import { hasUnreadMessage } from "../../features/messages/run/state.ts";
 import { messageActions } from "../../features/messages/run/transitions.ts";
 import { fixedBaseActions, remedyActions } from "../../features/red-ci/run.ts";
+import { findingActions } from "../../features/inspections/run.ts";
 import { remarkActions } from "../../features/review-comments/run/rounds.ts";
 import { riskActions } from "../../features/risk/run.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
@@ -73,7 +74,8 @@ function runActions(run: Run): TimedAction[] {
   if (mayAsk) list.push(...earlySolutionActions(run));
   list.push(...applicationActions(run));
   list.push(...childOrders(run), ...remedyActions(run), ...fixedBaseActions(run));
-  list.push(...remarkActions(run), ...messageActions(run), ...riskActions(run));
+  list.push(...remarkActions(run), ...findingActions(run));
+  list.push(...messageActions(run), ...riskActions(run));
   if (live || started.backlog) list.push(...childClosings(run));
   // Units begin with the branch, and must know what was written beside the approval.
   if (opens && !untried && !hasUnreadMessage(run))

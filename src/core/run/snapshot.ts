@@ -19,13 +19,13 @@ import { finalCiOf, hasBecomeReady } from "../pull-request/state.ts";
 import { jsonIn } from "../text/json.ts";
 import { actions, type DueAction } from "./action.ts";
 import { retriesMax } from "./failed-action-retries.ts";
-import { runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.ts";
+import { branchStartOf, runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.ts";
 import { allDueActions, type RunPlace } from "./next.ts";
 import { isOver, type Phase, type Run } from "./state.ts";
 import { electedPhaseOf, type UnitState } from "./unit/state.ts";
 
 /** Raise it when a field changes, or what is due in a run. Stored snapshots are then made again. */
-const format = 9;
+const format = 10;
 
 export interface RunSnapshot {
   readonly format: typeof format;
@@ -34,6 +34,8 @@ export interface RunSnapshot {
   readonly issue: number;
   /** The name of its base branch. */
   readonly base: string;
+  /** What the names of its own branches begin with. */
+  readonly branchStart: string;
   readonly startedAt: Instant;
   readonly phase: Phase["kind"];
   /** Those of its active units. */
@@ -61,6 +63,7 @@ export const takeSnapshot = memoizeWeakly((run: Run): RunSnapshot => {
     repository: started.repository,
     issue: started.issue.number,
     base: started.base.branch,
+    branchStart: branchStartOf(started.config),
     startedAt: started.at,
     phase: phase.kind,
     unitPhases: run.active.flatMap((i) => run.units[i]?.phase.kind ?? []),
@@ -248,7 +251,7 @@ interface GatedRefs {
 function gatedRefsOf(run: Run): GatedRefs | null {
   const { started, units, active, branch } = run;
   if (isOver(run) || started.repository === null) return null;
-  const own = branch.name === runBranch(started.run) ? branch.head : null;
+  const own = branch.name === runBranch(started) ? branch.head : null;
   return {
     heads: [own, ...active.map((i) => units[i]?.branch)].flatMap((head) => head ?? []),
     branches: active.map((i) => branchOf(run, i)),

@@ -33,6 +33,7 @@ import type {
 } from "./spend.ts";
 import type { Started } from "./started.ts";
 import type { UnitState } from "./unit/state.ts";
+import type { Diagnosis } from "../../features/red-ci/model/diagnosis.ts";
 
 /**
  * What a run waits for.
@@ -291,6 +292,8 @@ interface CiHistory {
   readonly reruns: readonly Rerun[];
   /** The titles and descriptions that were corrected for checks. */
   readonly rewordings: readonly Rewording[];
+  /** What agents have said of checks, oldest first. */
+  readonly diagnoses?: readonly Diagnosis[];
 }
 
 export const withCiHistory = (run: Run, change: Partial<CiHistory>): Run => ({

@@ -36,10 +36,10 @@ export const deleteBranches: Performer<"deleteBranches"> = async (
   const final = finalNumberOf(run);
   // The setting may have been turned off since the run began.
   if ((await github.rules(started.base.branch)).deletesMerged) {
-    const own = final && { name: runBranch(started.run), head: (await github.pull(final)).head };
+    const own = final && { name: runBranch(started), head: (await github.pull(final)).head };
     const ofUnits = isSingle(run) ? [] : await retryUntilLoaded(() => unitBranchesOf(run, runs));
     const replaced =
-      draft?.standing === "closed" ? [{ name: draftBranch(started.run), head: draft.head }] : [];
+      draft?.standing === "closed" ? [{ name: draftBranch(started), head: draft.head }] : [];
     await github.leftovers?.deleteBranches([...ofUnits, ...replaced, ...(own ? [own] : [])]);
   }
   return [{ kind: "branchesDeleted", at: now() }];

@@ -44,7 +44,7 @@ export async function commitResult(
   const { run, github, trees } = context;
   const { onto, tree, parts } = await buildDraft(contents, context);
   const draft = { key: contents.key, merged: contents.merged, parts };
-  const branch = draftBranch(run.started.run);
+  const branch = draftBranch(run.started);
   const head = await github.head(branch);
   const found = head && (await github.compare(onto, head));
   // The draft may rest on people's commits of the run branch, which are not commits to the draft.
@@ -99,7 +99,7 @@ async function applyResults({ results }: Deliverable, onto: Sha, { run, trees }:
 
 const pullOf = (run: Run, draft: Delivery) => ({
   ...draftPull(run, draft),
-  head: draftBranch(run.started.run),
+  head: draftBranch(run.started),
   base: run.started.base.branch,
   draft: true,
 });

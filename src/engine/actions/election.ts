@@ -5,7 +5,12 @@ import { isLeftOut, leftOutFlag } from "../../core/election/solutions.ts";
 import { memoizeWeakly } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
-import { amendedMergeOf, baseReadingOf } from "../../core/pull-request/state.ts";
+import {
+  amendedMergeOf,
+  baseReadingOf,
+  finalNumberOf,
+  isAmendment,
+} from "../../core/pull-request/state.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Step } from "../../core/report/activity.ts";
 import { keyOf, type AgentAction } from "../../core/run/action.ts";
@@ -13,6 +18,7 @@ import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solu
 import type { EventOf } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
+import type { Run } from "../../core/run/state.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
@@ -21,6 +27,7 @@ import { findLostLines } from "../../features/final-pull-request/engine.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { recallIssues } from "../../features/memory/engine.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
+import { readPullPage } from "../../features/pull-page/engine.ts";
 import { dutyOf } from "../../features/whole-program/run/closing-units.ts";
 import type { CallModel } from "../agents/agents.ts";
 import { drawFor } from "../agents/draws.ts";
@@ -55,6 +62,7 @@ export const drawSample: Performer<"sample"> = async (action, context) => {
     lostInMerge: await findLostLines(action.onto, context),
     earlier: await recallIssues(run, action.onto, context.runs),
     ...(["examine", "vote"].includes(task.role) && (await readBacklogSoFar(context))),
+    ...(await readPullPage(pullOfUnit(run, unit), context)),
     images: shown,
     sandbox: usesSandbox(run) ? sandbox : null,
   };
@@ -72,6 +80,9 @@ export const drawSample: Performer<"sample"> = async (action, context) => {
   const unseen = blind.size + lost.length > 0 && { unseenImages: { models: [...blind], lost } };
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample, ...unseen }];
 };
+
+const pullOfUnit = (run: Run, unit: number | null) =>
+  unit === null ? null : isAmendment(run, unit) ? finalNumberOf(run) : run.units[unit]?.pull;
 
 function answerIfLeftOut(error: unknown): Answer {
   if (error instanceof LeftOut) return spoilSample(leftOutFlag, error.message);

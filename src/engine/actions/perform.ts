@@ -19,7 +19,9 @@ import { openImages } from "../../features/linked-material/engine.ts";
 import { readManualCommits } from "../../features/manual-commits/engine.ts";
 import { answerMessage, readMessage } from "../../features/messages/engine/actions.ts";
 import { prepareFiles } from "../../features/new-packages/engine.ts";
-import { mergeBase, rerunJobs, rewordPull } from "../../features/red-ci/engine.ts";
+import { answerFinding } from "../../features/inspections/engine/findings.ts";
+import { readChecks } from "../../features/red-ci/engine/reader.ts";
+import { mergeBase, rerunJobs, rewordPull } from "../../features/red-ci/engine/remedies.ts";
 import {
   acknowledgeRemarks,
   answerRemark,
@@ -71,8 +73,10 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   merge: mergeUnit,
   dequeue: dequeueUnit,
   rerunJobs,
+  readChecks,
   rewordPull,
   mergeBase,
+  answerFinding,
   readRemarks,
   acknowledgeRemarks,
   answerRemark,

@@ -17,12 +17,17 @@ import { duration } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { ciRunsTheRest, usesSandbox } from "../../core/run/unit/terms.ts";
 import { actionsApp } from "../../core/run/workflow-token.ts";
-import { findChecksToSetAside, triageRedCi, type PolledCi } from "../../features/red-ci/engine.ts";
+import {
+  findChecksToSetAside,
+  triageRedCi,
+  triageWaitingCi,
+  type PolledCi,
+} from "../../features/red-ci/engine/triage.ts";
 import type { GitHubContext } from "./context.ts";
 
 interface CiQuery {
   readonly head: Sha;
-  readonly pull: number | null;
+  readonly pull: number;
   /** The branch of the pull request. */
   readonly branch: string;
   readonly target: string;
@@ -112,7 +117,8 @@ async function readDemandedChecks(
   const verdict = readCi(checks, required, running);
   const because = ciSummary(verdict);
   if (verdict.kind === "red") return { ci: "red", because, failed: verdict.failed };
-  if (verdict.kind === "pending") return pendingReading(because, verdict.awaited);
+  if (verdict.kind === "pending")
+    return await triageWaitingCi(pendingReading(because, verdict.awaited), checks, query, context);
   const ran = verdict.passed.filter((one) => required.length > 0 || isCi(one));
   const hasSuccess = ran.some(({ conclusion }) => conclusion === "success");
   if (!usesSandbox(run) && !hasSuccess) {

@@ -15,7 +15,9 @@ import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import { runsWorkflows } from "../../core/run/unit/terms.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
-import type { PolledCi } from "../../features/red-ci/engine.ts";
+import { pollFindings } from "../../features/inspections/engine/findings.ts";
+import { shareNumber } from "../../features/inspections/model.ts";
+import type { PolledCi } from "../../features/red-ci/engine/triage.ts";
 import { pollNewReviews, pollUnmetRequests } from "../../features/review-comments/engine.ts";
 import { lastingError, passingError, type OutsideError, type PullState } from "../ports.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
@@ -228,14 +230,21 @@ async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContex
   // GitHub closes a pull request whose base branch is gone.
   if (target === null) return [looked];
   const known = baseReadingOf(run);
-  const { base, common, commits, overlaps, isEmpty } =
+  const { base, common, commits, overlaps, collides, isEmpty } =
     known?.head === head && known.base === target
       ? known
       : await compareWithBase(target, head, context);
   const reading = { head, base, common, commits, overlaps, blocksMerge, ...(stack && { stack }) };
   const stray = stack ? undefined : await findStrayCommit(pull, reading, context);
-  const compared = { ...reading, ...(stray && { stray }), ...(isEmpty && { isEmpty }) };
-  return [{ ...looked, found: { ...read, base: compared, startsReruns: true } }];
+  const oddities = {
+    ...(stray && { stray }),
+    ...(collides && { collides }),
+    ...(isEmpty && { isEmpty }),
+  };
+  return [
+    { ...looked, found: { ...read, base: { ...reading, ...oddities }, startsReruns: true } },
+    ...(await pollFindings(pull.number, pull, context)),
+  ];
 }
 
 /** The base's commit that the pull request still has, although the base has lost it. */
@@ -256,6 +265,14 @@ async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) 
   const { base: common, commits, paths } = await github.compare(base, head);
   const theirs = common === base ? [] : (await github.compare(head, base)).paths;
   const overlaps = theirs.some((path) => paths.includes(path));
+  const collides = theirs.some((path) => paths.some((own) => shareNumber(own, path)));
   // A pull request that has just been merged has no commits of its own left.
-  return { base, common, commits, overlaps, isEmpty: paths.length === 0 && common !== head };
+  return {
+    base,
+    common,
+    commits,
+    overlaps,
+    collides,
+    isEmpty: paths.length === 0 && common !== head,
+  };
 }

@@ -13,7 +13,7 @@ const [retriesMax, waitMsMax] = [3, 120_000];
 export async function askWithoutBlocking<T>(
   action: AgentAction,
   context: ActionContext,
-  ask: (place: Workplace, call: CallModel) => Promise<Result<T, string>> | undefined,
+  ask: (place: Workplace, call: CallModel) => Promise<Result<T, string> | undefined> | undefined,
   commit?: Sha | null,
 ): Promise<Result<T, string>> {
   const { run, trees } = context;

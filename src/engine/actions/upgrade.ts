@@ -53,7 +53,7 @@ async function endUnit(run: Run, unit: number, context: ActionContext): Promise<
   const pushed = state.phase.kind === "elected" && state.phase.push !== null;
   if (pull === null && (pushed || child?.phase.kind === "closing")) {
     // It may be open without its event. Proposing finds it, or opens the one that was due.
-    const head = child ? runBranch(child.started.run) : branchOf(run, unit);
+    const head = child ? runBranch(child.started) : branchOf(run, unit);
     const draft = { head, base: run.branch.name, title: head, body: reason, draft: false };
     const found = await github.propose(draft);
     pull = found.ok ? found.value : null;

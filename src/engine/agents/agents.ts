@@ -14,6 +14,8 @@ import type { Editing, PlannedCommit } from "../../features/editor/model/series.
 import type { EarlierIssue } from "../../features/memory/model.ts";
 import type { Reading } from "../../features/messages/model/message.ts";
 import type { Message } from "../../features/messages/run/state.ts";
+import type { PullPage } from "../../features/pull-page/model.ts";
+import type { ChecksToRead, Diagnosis } from "../../features/red-ci/model/diagnosis.ts";
 import type { SavedConversation } from "../loop/conversations.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 
@@ -31,6 +33,8 @@ export interface Workplace {
   readonly backlog?: { readonly base: Tree | null; readonly limits: readonly string[] };
   /** For an author of code: the generators that its tries run, which its answers can replace. */
   readonly generators?: { commands: readonly string[] };
+  /** For an agent that works on an open pull request. */
+  readonly page?: PullPage;
   /** Those that the issue shows. */
   readonly images?: readonly Image[];
   /** Null where nothing may be run. */
@@ -70,6 +74,7 @@ export interface Agents {
     call: CallModel,
     status: LiveStatus,
   ): Promise<Result<Reading, string>>;
+  readonly diagnose?: ReadingAgent<ChecksToRead, readonly Diagnosis[]>;
   /** The numbers of the unfinished issues on which this unit of a backlog builds. */
   readonly findNeeds?: ReadingAgent<number, readonly number[]>;
   /** The tested commits into which a patch is ordered, or why there are none. */
@@ -77,6 +82,8 @@ export interface Agents {
   readonly describe?: ReadingAgent<ActionOf<"describe">, Text>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
+  /** The diff of what the base has changed that bears on a patch; empty if nothing does. */
+  related?(common: Tree, own: Tree, base: Tree): Promise<string>;
   /** The red flags on changes that people made to a unit's tree. */
   flag(
     unit: number,

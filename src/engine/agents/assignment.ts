@@ -134,6 +134,12 @@ export const issueAndEarlierSections = ({ run, earlier = [] }: Workplace): reado
   ...earlierIssueSections(earlier, issueOf(run)),
 ];
 
+/** Changelogs and comments often cite it. An issue that is a file has none. */
+export const numberSection = ({ started: { issue, conventions, notifies } }: Run): Section => [
+  "the issue's number",
+  notifies && !conventions?.local ? `#${issue.number}` : "",
+];
+
 export const recipeSection = (run: Run): Section => [
   "environment",
   recipeForAgents(testTermsOf(run)?.recipe),
@@ -231,6 +237,7 @@ export function unitSections(
     .slice(0, 40);
   return [
     ...issueSections(run),
+    numberSection(run),
     projectSection(run),
     recipeSection(run),
     ["unit", words],

@@ -27,6 +27,10 @@ import { flagManual } from "../../features/manual-commits/engine.ts";
 import { readerTaskFor } from "../../features/messages/engine/reader.ts";
 import { starterAssignment } from "../../features/new-project/engine.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
+import { withInspection } from "../../features/inspections/engine/findings.ts";
+import { relatedChanges } from "../../features/inspections/engine/related.ts";
+import { withPage } from "../../features/pull-page/prompts.ts";
+import { checksTaskFor } from "../../features/red-ci/engine/reader.ts";
 import { withRemarks } from "../../features/review-comments/engine.ts";
 import { withShortPrompt } from "../../features/short-prompts/engine.ts";
 import { readingAssignment } from "../../features/specification/engine.ts";
@@ -89,7 +93,11 @@ export function openAgents(
     check: (change, means) => examineChange(change, { ...means, syntax }),
     vote: (poll, means) => holdVote(poll, { ...means, syntax }),
     interpret: (message, place, call, status) =>
-      askReader(readerTaskFor(message, status), { ...place, read }, call),
+      askReader(readerTaskFor(message, status, place.page), { ...place, read }, call),
+    diagnose: (checks, place, call) =>
+      askReader(checksTaskFor(checks, place), { ...place, read }, call),
+    related: (common, own, base) =>
+      parseInSlices(syntax, turns, (reading) => relatedChanges(common, own, base, reading)),
     findNeeds(unit, place, call) {
       const task = readingTask(`needs/${unit}`, needsQuestion(place.run, unit), parseNeeds);
       return askReader(task, { ...place, read }, call);
@@ -121,9 +129,8 @@ export function openAgents(
         const shown = (await isWithoutBrief(action, place)) ? await withoutBrief(context) : null;
         const usual = await assignmentFor(task, context, own, shown);
         if (usual === null) return { kind: "script", text: "" };
-        const remarked = own ? withScenes(withRemarks(usual, own), own) : usual;
         const assignment = withNamedGenerators(
-          withEnvironmentComplaint(remarked, context),
+          withEnvironmentComplaint(own ? withUnitFeatures(usual, own) : usual, context),
           context,
         );
         const given = await converse(assignment, shown ?? context, terms, measured);
@@ -213,4 +220,9 @@ function withEnvironmentComplaint(
       };
     },
   };
+}
+
+function withUnitFeatures(usual: AgentAssignment, context: UnitContext): AgentAssignment {
+  const job = withInspection(withRemarks(usual, context), context);
+  return withScenes({ ...job, asked: withPage(job.asked, context.page) }, context);
 }

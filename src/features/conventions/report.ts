@@ -124,32 +124,6 @@ function endOfRequest(lines: readonly string[]): number {
   return stays ? 0 : end;
 }
 
-const headingWords = "[A-Z][a-z]+(?: (?!section|heading|(?:and|or|is|in) )[A-Za-z]+){0,5}[?]?";
-const namedHeading = new RegExp(
-  String.raw`(#{1,4}) (${headingWords})|(?<=["'\x60“]|(?:section|heading)s?: )${headingWords}|` +
-    String.raw`(?<=\b(?:an?|the|no) )${headingWords}(?= section)`,
-  "gu",
-);
-
-/** The sections that a check's output names and a description lacks, if the run has the facts. */
-export function sectionsNamedIn(
-  output: string,
-  body: string,
-  run: Run,
-  i?: number,
-): readonly string[] {
-  const answers = {
-    ...answersOf(run, i),
-    issue: `#${run.started.issue.number}`,
-  };
-  const sections = [...output.matchAll(namedHeading)].flatMap(([all, level = "##", name = all]) => {
-    const isPersonal = attests.test(name) || /manual|security|risk/iu.test(name);
-    const answer = isPersonal || body.includes(`# ${name}`) ? "" : answers[topicOf(name)];
-    return answer === "" ? [] : `${level} ${name}\n\n${answer}`;
-  });
-  return fitLines([...new Set(sections)], 4000, () => "");
-}
-
 /** Of a folder of templates, the one for this type of change, or else a general one. */
 function templateFor(run: Run, i?: number): string {
   const all = run.started.conventions?.templates ?? [];

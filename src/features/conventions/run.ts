@@ -1,10 +1,10 @@
 // What a unit or a whole run changes, for its title, and the trailers of the run's commits.
+import { meetsPattern } from "../../core/ci/branch-rules.ts";
 import { hasBecomeReady, isAmendment } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { knownIssueOf } from "../messages/run/state.ts";
-import { ticketOf } from "../red-ci/model/titles.ts";
-import { meetsPattern, wordingsOf } from "./model/message-rules.ts";
+import { ticketsIn, wordingsOf } from "./model/message-rules.ts";
 import {
   formatTitle,
   usualForm,
@@ -65,10 +65,9 @@ export function allowedWordings(run: Run, message: string): readonly string[] {
   const whole = describeChange(run);
   const change = { ...whole, titles: [plain, ...(hasBecomeReady(run) ? [] : whole.titles)] };
   const typed = conventions?.titles ? plain : formatTitle(usualForm, plain, change);
-  const references = [
-    conventions?.local ? [] : `#${issue.number}`,
-    ticketOf(knownIssueOf(run)) ?? [],
-  ];
+  const { title, body } = knownIssueOf(run);
+  const tickets = ticketsIn(`${title}\n${body}`);
+  const references = [conventions?.local ? [] : `#${issue.number}`, tickets[1] ? [] : tickets];
   const meets = (branch: "own" | "base") => (text: string) =>
     (rules?.[branch].messagePatterns ?? []).every((pattern) => meetsPattern(text, pattern));
   const pushable = wordingsOf(message, typed, references.flat()).filter(meets("own"));

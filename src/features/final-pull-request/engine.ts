@@ -39,15 +39,31 @@ export const verifyFinal: Performer<"verifyFinal"> = async (action, context) => 
   const broken = await findBrokenConvention(merged.tree, head, merge, context);
   if (broken)
     return [{ ...event, at: now(), verdict: "failed", because: broken, isOfConvention: true }];
-  if (!usesSandbox(run)) return [{ ...event, at: now(), verdict: "passed", because: "no sandbox" }];
+  const passed = async (because: string) => {
+    const related = await findRelatedChanges(action, context);
+    return [
+      { ...event, at: now(), verdict: "passed", because, ...(related && { related }) } as const,
+    ];
+  };
+  if (!usesSandbox(run)) return passed("no sandbox");
   const { verdict, because, provers } = await verifyFinalTree(merged.tree, merge.base, context);
   if (verdict === "inconclusive" && (run.retries.get(keyOf(action))?.times ?? 0) < repeatsMax) {
     throw new OutsideError(because, { outcome: "none" });
   }
   // Doubt about tests leaves the gate neutral, but a head without a prover's report must fail.
   const isUnproved = hasProvers(run.started) && !provers && merge.base === merge.common;
+  if (verdict === "passed" && !isUnproved) return passed(because);
   return [{ ...event, at: now(), verdict: isUnproved ? "failed" : verdict, because }];
 };
+
+async function findRelatedChanges(
+  { head, merge: { base, common } }: ActionOf<"verifyFinal">,
+  { run, trees, agents }: ActionContext,
+) {
+  if (base === common) return "";
+  const at = (commit: Sha) => trees.at(run, commit);
+  return agents.related?.(await at(common), await at(head), await at(base));
+}
 
 /** @param tree the pull request at `head`, merged with the base branch. */
 export async function findBrokenConvention(

@@ -78,7 +78,7 @@ export function finalProgress(run: Run): string | null {
 
 function awaitedCheckOf(run: Run): string {
   const { awaits, isVerified } = pullRequestOf(run, "final");
-  return awaits ?? (isVerified ? "CI" : "the sandbox");
+  return awaits ?? (isVerified ? (finalCiOf(run)?.left ?? "CI") : "the sandbox");
 }
 
 const opposedText =

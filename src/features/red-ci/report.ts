@@ -1,6 +1,6 @@
 // What people read about red CI: the notes in the status comment, what they are asked to do, and
 // the title or description that a check demands.
-import type { Checks, CiExcuse, Formality, Wording } from "../../core/ci/ci-passed-or-failed.ts";
+import type { CiExcuse, Wording } from "../../core/ci/ci-passed-or-failed.ts";
 import { shortSha } from "../../core/kernel.ts";
 import {
   finalCiOf,
@@ -10,16 +10,16 @@ import {
   isSingle,
 } from "../../core/pull-request/state.ts";
 import { readableCause } from "../../core/report/blocked.ts";
-import { fitLines, neutral, sentence } from "../../core/report/markdown.ts";
+import { fitLines, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { topBranchOf } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
-import { sectionsNamedIn } from "../conventions/report.ts";
-import { describeChange } from "../conventions/run.ts";
+import { ticketsIn } from "../conventions/model/message-rules.ts";
 import { hasOnlyDecisionsUnticked } from "../decisions/run/boxes.ts";
 import { excuseOf } from "../final-pull-request/run/updates-from-base.ts";
-import { formalityOf } from "./model/formalities.ts";
-import { correctTitle, ticketFor } from "./model/titles.ts";
+import { knownIssueOf } from "../messages/run/state.ts";
+import { withReferences } from "../review-comments/report.ts";
+import type { Diagnosis } from "./model/diagnosis.ts";
 
 /** Empty where CI has never failed. */
 export function ciNotes(run: Run): readonly string[] {
@@ -47,19 +47,19 @@ export function ciNotes(run: Run): readonly string[] {
 
 const ownFaultHint = "If the change is at fault, say how: `/quorum fix`.";
 
-const remedies: Readonly<Record<Formality, string>> = {
-  title: "Correct the title of",
-  description: "Add what the check asks for to the description of",
-  checklist: "Tick what you can vouch for in the checklist of",
-  label: "Set the label or milestone that the check asks for on",
-  signOff: "Quorum signs nothing for a person: sign, or exempt its account from the check on",
-  commits: "Quorum rewrites no commits: reword them and force-push, or waive the check on",
-};
+const anyStep = "Do what the check asks for.";
+
+/** The one step that helps with a check, as `CiExcuse` keeps it. */
+export function stepOf({ cure, step }: Diagnosis): string {
+  if (cure !== "commit message") return step || anyStep;
+  const how = "Quorum rewrites no commits: reword them and force-push, or waive the check.";
+  return `${step} ${how}`.trim();
+}
 
 /** What a person can do about a failure that is not the change's own; null if Quorum does it. */
 export function excuseAsk(
   run: Run,
-  { kind, fixedAt, unmet, isOptional }: CiExcuse,
+  { kind, fixedAt, steps, isOptional }: CiExcuse,
   pull: number | null,
 ): string | null {
   const { config, rules, parent } = run.started;
@@ -68,18 +68,21 @@ export function excuseAsk(
     hasBecomeReady(run) && (config.pulls?.update === "never" || rules?.own.linearHistory);
   if (fixedAt)
     return isManual || (parent && isSingle(run)) ? `Update ${place} from ${name}.` : null;
-  if (unmet) {
-    const steps = unmet.map((one) => `${remedies[one]} ${place}.`);
+  const said = (steps ?? []).map((one) => sentence(one, 400)).join(" ");
+  if (kind === "formality") {
     const again =
       `Quorum corrected ${place}, but the check has not passed since. ` +
       "Re-run it, or edit the description to start it anew.";
-    const ask = steps[0] ? `${steps.join(" ")} Re-run the check if that does not start it.` : again;
+    const ask =
+      steps?.length === 0
+        ? again
+        : `On ${place}: ${said || anyStep} Re-run the check if that does not start it.`;
     return `${ask} Quorum continues when the check passes. ${ownFaultHint}`;
   }
-  const remedy =
-    kind === "base" ? `Fix the check on ${name}` : `Re-run the failed jobs of ${place}`;
+  const rerun = said ? `On ${place}: ${said}` : `Re-run the failed jobs of ${place}.`;
+  const remedy = kind === "base" ? `Fix the check on ${name}.` : rerun;
   const waiver = isOptional ? ` To go on without that check, approve ${place}.` : "";
-  return `${remedy}; Quorum then continues.${waiver} ${ownFaultHint}`;
+  return `${remedy} Quorum then continues.${waiver} ${ownFaultHint}`;
 }
 
 /** What a person can do about such a failure on the final pull request, with its cause. */
@@ -100,27 +103,28 @@ interface PullWords {
   readonly isOwnTitle: boolean;
 }
 
-/** What Quorum can truthfully change for these checks; null if nothing. It ticks no box. */
-export function wordingFor(run: Run, failed: Checks, there: PullWords): Wording | null {
-  const { issue } = run.started;
-  const index = run.units.findIndex(({ pull }) => pull === there.pull);
-  const unit = index < 0 || there.pull === finalNumberOf(run) ? undefined : index;
-  const outputOn = (part: Formality): string =>
-    failed
-      .filter((one) => formalityOf(one)?.of === part)
-      .map(({ name, log, summary }) => `${name}\n${log ?? summary}`)
-      .join("\n");
-  const [onTitle, onBody] = [outputOn("title"), outputOn("description")];
-  const title =
-    onTitle && there.isOwnTitle
-      ? correctTitle(there.title, onTitle, issue, describeChange(run, unit))
-      : there.title;
-  const ticket = ticketFor(onBody, issue);
-  const addition = [
-    ...sectionsNamedIn(onBody, there.body, run, unit),
-    ...(ticket && !there.body.includes(ticket) ? [`Ticket: ${ticket}`] : []),
-  ].join("\n\n");
-  const dropsBoxes = outputOn("checklist") !== "" && hasOnlyDecisionsUnticked(there.body);
+/**
+ * What Quorum may change of that which an agent has worded; null if nothing. It invents no ticket,
+ * and ticks no box.
+ */
+export function wordingFor(run: Run, read: readonly Diagnosis[], there: PullWords): Wording | null {
+  const { title: asked, body } = knownIssueOf(run);
+  const known = ticketsIn([asked, body, there.title, there.body].join("\n"));
+  const isTrue = (text: string) => ticketsIn(text).every((one) => known.includes(one));
+  const restore = (text: string) => withReferences(text, run, [`#${there.pull}`]);
+  const written = read.findLast((one) => one.title && isTrue(one.title))?.title;
+  const title = written && there.isOwnTitle ? restore(plainIn(run, written, 120)) : there.title;
+  const addition = read
+    .flatMap(({ sections = [] }) => sections)
+    .filter(({ text }) => isTrue(text))
+    .map(({ heading, text }) => [
+      heading && `## ${neutral(heading, 60)}`,
+      restore(prose(text, 600)),
+    ])
+    .filter(([heading, text = ""]) => !there.body.includes(heading || text))
+    .flatMap((parts) => parts.filter(Boolean))
+    .join("\n\n");
+  const dropsBoxes = read.some((one) => one.dropsBoxes) && hasOnlyDecisionsUnticked(there.body);
   if (title === there.title && addition === "" && !dropsBoxes) return null;
   return {
     ...(title !== there.title && { title }),

@@ -1,13 +1,16 @@
 // How a run deals with red CI that is not its change's fault: it runs failed workflow jobs again,
 // corrects titles and descriptions, and merges a fix from the base branch.
-import type { CiReading } from "../../core/ci/ci-passed-or-failed.ts";
+import type { Check, CiReading } from "../../core/ci/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { finalCiOf, hasBecomeReady } from "../../core/pull-request/state.ts";
+import { pollFinalNow } from "../../core/pull-request/ready-for-review.ts";
+import { finalCiOf, hasBecomeReady, withFinal } from "../../core/pull-request/state.ts";
 import type { TimedAction } from "../../core/run/action.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
 import { withCiHistory, type Run } from "../../core/run/state.ts";
-import { markStatusStale } from "../../core/run/unit/plan.ts";
+import { markStatusStale, withUnit } from "../../core/run/unit/plan.ts";
+import { electedPhaseOf } from "../../core/run/unit/state.ts";
+import { keyOfCheck, refusesOwnCommit, type Diagnosis } from "./model/diagnosis.ts";
 import type { Rerun } from "./model/failure-logs.ts";
 
 const rerunsByDefault = 1;
@@ -27,6 +30,45 @@ export function withCiRemedies(run: Run, event: Event): Run {
     reword && !rewordings.some(({ of, pull }) => of === reword.of && pull === reword.pull);
   const noted = isNew ? withCiHistory(run, { rewordings: [...rewordings, reword] }) : run;
   return found && !found.startsReruns ? noted : withReruns(noted, reading);
+}
+
+/** The poll that acts on what the agent has said is due at once. */
+export function recordDiagnoses(run: Run, { at, pull, diagnoses }: EventOf<"checksRead">): Run {
+  const noted = withCiHistory(run, { diagnoses: [...(run.ci.diagnoses ?? []), ...diagnoses] });
+  const polled = run.active.reduce(
+    (after, i) =>
+      withUnit(after, i, (state) => {
+        const phase = electedPhaseOf(state);
+        if (phase?.status?.unread?.pull !== pull) return state;
+        return { ...state, phase: { ...phase, status: { ...phase.status, confirmAt: at } } };
+      }),
+    noted,
+  );
+  const ci = finalCiOf(run);
+  return ci?.unread?.pull === pull
+    ? pollFinalNow(withFinal(polled, { ci: { ...ci, confirmAt: at } }), at)
+    : polled;
+}
+
+/** An App may change its words for ever, so after so many readings the last one stands. */
+const readingsMax = 12;
+
+/** Absent if an agent has yet to read the check. */
+export function diagnosisOf({ ci }: Run, pull: number, check: Check): Diagnosis | undefined {
+  const [of, all = []] = [keyOfCheck(pull, check), ci.diagnoses];
+  if (refusesOwnCommit(check)) return { of, check: check.name, cure: "commit message", step: "" };
+  const earlier = all.filter((one) => one.check === check.name);
+  const isLast = check.job === undefined && earlier.length >= readingsMax;
+  return earlier.find((one) => one.of === of) ?? (isLast ? earlier.at(-1) : undefined);
+}
+
+function readingActions(run: Run): TimedAction[] {
+  const readings = [...run.active.map((i) => electedPhaseOf(run.units[i])?.status), finalCiOf(run)];
+  return readings.flatMap((one): TimedAction[] => {
+    const { unread } = one ?? {};
+    const isRead = unread?.checks.every(({ of }) => run.ci.diagnoses?.some((it) => it.of === of));
+    return unread && !isRead ? [[{ kind: "readChecks", ...unread }, 0]] : [];
+  });
 }
 
 export function recordRewording(run: Run, { nth, at }: EventOf<"pullReworded">): Run {
@@ -60,11 +102,13 @@ export function recordRerun(run: Run, { id, attempt, refused }: EventOf<"jobsRer
   return withCiHistory(run, { reruns });
 }
 
-export function remedyActions({ phase, ci: { reruns, rewordings } }: Run): TimedAction[] {
-  if (["stopped", "done", "failed"].includes(phase.kind)) return [];
+export function remedyActions(run: Run): TimedAction[] {
+  if (["stopped", "done", "failed"].includes(run.phase.kind)) return [];
+  const { reruns, rewordings } = run.ci;
   const actions = reruns
     .filter(({ state }) => state === "due")
     .map(({ head, id, attempt }): TimedAction => [{ kind: "rerunJobs", head, id, attempt }, 0]);
+  actions.push(...readingActions(run));
   const nth = rewordings.findIndex(({ doneAt }) => doneAt === undefined);
   return nth < 0 ? actions : [...actions, [{ kind: "rewordPull", nth }, 0]];
 }
@@ -78,7 +122,7 @@ export function fixedBaseActions(run: Run): TimedAction[] {
   const { branch, phase, started } = run;
   const { head } = branch;
   const isBuilding = (phase.kind === "units" || phase.kind === "closing") && !hasBecomeReady(run);
-  if (!isBuilding || head === null || branch.lost || branch.name !== runBranch(started.run)) {
+  if (!isBuilding || head === null || branch.lost || branch.name !== runBranch(started)) {
     return [];
   }
   const readings = run.active.map((i): CiReading | null => {

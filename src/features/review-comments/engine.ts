@@ -1,7 +1,7 @@
 // Reads what reviewers ask of a pull request, adds it to agents' assignments, and posts the
 // replies.
 import { applyEdits } from "../../core/patch/apply.ts";
-import type { Section } from "../../core/prompts/question.ts";
+import { extendQuestion, type Section } from "../../core/prompts/question.ts";
 import { keyOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
@@ -90,7 +90,7 @@ export const acknowledgeRemarks: Performer<"acknowledgeRemarks", GitHubContext> 
 };
 
 /** A mere notice must not block the run, as a locked conversation would. It gets three tries. */
-function retryBriefly(error: unknown, failures = 0): void {
+export function retryBriefly(error: unknown, failures = 0): void {
   if (!(error instanceof OutsideError)) throw error;
   if (failures >= 2) return;
   throw error.lasting ? new OutsideError(error.message, { outcome: "none" }) : error;
@@ -210,12 +210,9 @@ export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAs
     ["review comments", remarksText(remarks, true)],
     ...(quotations ? [["what the comments point at", quotations] as const] : []),
   ];
-  const asked = {
-    ...job.asked,
-    task: [job.asked.task, remarksRule, ...rulesFor(remarks)].join(" "),
-    form: answers ? forms.join("\n") : job.asked.form,
-    sections: [...job.asked.sections, ...sections],
-  };
+  const form = answers ? forms.join("\n") : job.asked.form;
+  const rules = [remarksRule, ...rulesFor(remarks)];
+  const asked = extendQuestion({ ...job.asked, form }, rules, sections);
   return { ...job, asked, ...(answers && collectNotes(job, remarks, decisions)) };
 }
 
@@ -227,14 +224,14 @@ function shownOnPull({ run, index }: UnitContext) {
 }
 
 /** A corrector who leaves a comment without a note is asked for it once. */
-function collectNotes(
+export function collectNotes(
   job: AgentAssignment,
   remarks: readonly Remark[],
   decisions: readonly ListedDecision[],
 ): Pick<AgentAssignment, "check" | "memory"> {
   const noted = {
     notes: {} as Readonly<Record<string, string>>,
-    mayAsk: job.task.role === "examine" && job.task.purpose === "review",
+    mayAsk: job.task.role === "examine" && ["review", "inspect"].includes(job.task.purpose),
   };
   const check: AgentAssignment["check"] = async (reply) => {
     noted.notes = {

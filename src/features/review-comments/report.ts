@@ -88,13 +88,17 @@ export function requestedWording(
 ): Wording | null {
   const { title, addition } = wordingIn(notes, remark);
   if (!title && !addition) return null;
-  const known = new Set([`#${run.started.issue.number}`, ...(remark.text.match(/#\d+/gu) ?? [])]);
-  const restore = (text: string): string =>
-    text.replace(brokenReference, (all, n: string) => (known.has(`#${n}`) ? `#${n}` : all));
+  const restore = (text: string) => withReferences(text, run, remark.text.match(/#\d+/gu) ?? []);
   return {
     ...(title && { title: restore(plainIn(run, title, 120)) }),
     ...(addition && { addition: restore(prose(addition, 600)) }),
   };
+}
+
+/** Lets a text that was made safe refer to the run's issue again, and to the `others`. */
+export function withReferences(text: string, run: Run, others: readonly string[]): string {
+  const known = new Set([`#${run.started.issue.number}`, ...others]);
+  return text.replace(brokenReference, (all, n: string) => (known.has(`#${n}`) ? `#${n}` : all));
 }
 
 const brokenReference =

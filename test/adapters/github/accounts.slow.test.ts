@@ -135,7 +135,7 @@ describe("a public app", () => {
     const { edge, runs } = serve();
     const repository = { installation, id, owner: "Acme", name: "a" };
     const run = { id: runId(repository, 1, "label"), repository, issue: 1, base: "main" };
-    runs.live = () => [{ ...run, isWorking: true, isStalled: false }];
+    runs.live = () => [{ ...run, branchStart: "quorum/", isWorking: true, isStalled: false }];
     await edge.sweep();
     expect(runs.told[0]?.event).toMatchObject({
       lasting: true,

@@ -24,6 +24,8 @@ const attempts = [{ id: 1, attempt: 1 }];
 const rerun = fc.constantFrom(undefined, undefined, { checks: ["test"], attempts });
 const reword = fc.constantFrom(undefined, undefined, { pull: 2, of: "title", title: "fix: it" });
 const reading = {
+  unread: fc.constant(undefined),
+  left: fc.constantFrom("policy (Waiting)", undefined),
   confirmAt,
   awaited: systems,
   setsAside: fc.constant(undefined),

@@ -82,7 +82,7 @@ const failingTries = instead("code", (usual) => {
 const draftsIn = ({ github }: Stage) => github.pulls.filter(({ branch }) => isDraftBranch(branch));
 
 function draftFiles({ github, started }: Stage): readonly string[] {
-  const head = standsAt(github, draftBranch(started.run));
+  const head = standsAt(github, draftBranch(started));
   return [...((head && github.commits.get(head)?.tree.keys()) ?? [])];
 }
 
@@ -455,7 +455,7 @@ describe("a draft", () => {
 
   it("that a person has committed to is left to them", async () => {
     const one = await improving(({ github, started, time }) => {
-      const branch = draftBranch(started.run);
+      const branch = draftBranch(started);
       const head = standsAt(github, branch);
       const mine = github.commit(new Map(), head ? [head] : [], "person");
       github.move(branch, head, mine, time.now() - minute, "person");

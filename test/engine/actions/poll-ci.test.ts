@@ -32,7 +32,7 @@ it.each([
     branch: "main",
     target: "main",
     isApproved: false,
-    pull: null,
+    pull: 2,
     last: null,
     demanded: true,
   };

@@ -8,14 +8,13 @@ import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
 import {
   acceptedIn,
   lintCommandFor,
-  meetsPattern,
   wordingsOf,
 } from "../../../src/features/conventions/model/message-rules.ts";
 import {
   formatTitle,
   usualForm,
 } from "../../../src/features/conventions/model/titles-and-scopes.ts";
-import { formalityOf } from "../../../src/features/red-ci/model/formalities.ts";
+import { meetsPattern } from "../../../src/core/ci/branch-rules.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 const trailers = "Quorum-Run: 1/7-a";
@@ -67,20 +66,4 @@ it.each([
   expect(formatTitle(usualForm, title, { titles: [title], refs: [path], adds: false })).toBe(
     subject,
   );
-});
-
-it.each([
-  "✖   body's lines must not be longer than 60 characters [body-max-line-length]",
-  '1: T1 Title exceeds max length (55>50): "Add twice"',
-  "commit validation: failed!",
-  `Checking a1b2c3\nMessage: Add twice\n\n${trailers}\nError: no ticket`,
-])("takes this failure of a job `lint` for one of the commit messages: %j", (log) => {
-  const check = {
-    name: "lint",
-    app: "",
-    url: null,
-    status: "completed",
-    conclusion: "failure",
-  } as const;
-  expect(formalityOf({ ...check, summary: "", log })?.of).toBe("commits");
 });

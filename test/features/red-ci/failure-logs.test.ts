@@ -28,10 +28,10 @@ it("keeps the first failures and the end of a long step", () => {
 });
 
 it.each([
-  ["##[error]No space left on device", "machine"],
-  ["npm error code ECONNRESET", "machine"],
+  ["##[error]The runner has received a shutdown signal.", "machine"],
+  ["npm error code ECONNRESET", null],
   ["##[error]The job has exceeded the maximum execution time of 5m0s", "time"],
-  ["not ok 1 - reports No space left on device", null],
+  ["not ok 1 - the runner has received a shutdown signal", null],
   ["Error: connect ECONNRESET", null],
 ])("reads the cause of %s as %s", (line, cause) => {
   expect(readJobLog(step("t", line, exit)).cause).toBe(cause);

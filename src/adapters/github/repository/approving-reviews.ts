@@ -14,7 +14,9 @@ export type ReviewReader = (
   pull: number,
   head: Sha,
   hasComments: boolean,
-) => Promise<Pick<PullState, "changesRequestedBy" | "approvedBy" | "approvedAt" | "reviews">>;
+) => Promise<
+  Pick<PullState, "changesRequestedBy" | "approvedBy" | "approvedAt" | "reviews" | "botReview">
+>;
 
 interface LatestReview {
   readonly id: number;
@@ -75,7 +77,9 @@ export function makeReviews(api: Api): ReviewReader {
       };
     });
     const newest = reviews.findLast(({ id }) => approvals.some((one) => one.id === id));
+    const botReview = hasComments && reviews.findLast(({ user }) => user?.type === "Bot")?.id;
     return {
+      ...(botReview && { botReview }),
       ...(submitted.length > 0 && { reviews: submitted }),
       ...(newest?.submitted_at && { approvedAt: Date.parse(newest.submitted_at) }),
       changesRequestedBy,

@@ -30,15 +30,22 @@ const ruleShape = z.object({
 });
 type Rule = z.output<typeof ruleShape>;
 
+const patternIn = ({ operator = "regex", pattern = "", negate }: Rule["parameters"]) => ({
+  operator,
+  pattern,
+  negate: negate ?? false,
+});
+
 /** Source: GitHub docs, "REST API endpoints for rules", get rules for a branch. */
 const layerByRuleType: Readonly<Record<string, (parameters: Rule["parameters"]) => Layer>> = {
   creation: () => ({ restrictsCreation: true }),
   update: () => ({ restrictsUpdates: true }),
   required_linear_history: () => ({ linearHistory: true }),
   required_signatures: () => ({ signatures: true }),
-  commit_message_pattern: ({ operator = "regex", pattern = "", negate }) => ({
-    messagePatterns: [{ operator, pattern, negate: negate ?? false }],
-  }),
+  commit_message_pattern: (p) => ({ messagePatterns: [patternIn(p)] }),
+  branch_name_pattern: (p) => ({ namePatterns: [{ of: "branch", ...patternIn(p) }] }),
+  commit_author_email_pattern: (p) => ({ namePatterns: [{ of: "author", ...patternIn(p) }] }),
+  committer_email_pattern: (p) => ({ namePatterns: [{ of: "committer", ...patternIn(p) }] }),
   merge_queue: () => ({ mergeQueue: true }),
   required_deployments: (p) => ({ deployments: p.required_deployment_environments ?? [] }),
   required_status_checks: (p) => ({

@@ -169,7 +169,7 @@ function branchRefusedError(branch: string, { status, message }: ExpectedRefusal
     : /commit message/i.test(message)
       ? "No wording that Quorum knows meets that rule. If it wants a ticket, name one in the " +
         "issue's title; or else exclude `quorum/**` from the rule"
-      : "Let Quorum write branches under `quorum/`";
+      : "Let Quorum write its branches";
   const lasting = { outcome: "none", lasting: true } as const;
   const Refused = isWorkflow ? WorkflowRefused : OutsideError;
   return new Refused(`${what} ${remedy}, then comment \`/quorum retry\`.`, lasting);

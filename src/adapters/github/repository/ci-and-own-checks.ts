@@ -172,6 +172,7 @@ function checkOfRun(run: answers.CheckRun): Check {
     ...(run.check_suite ? { suite: run.check_suite.id } : {}),
     // A job has the id of its check run.
     ...(run.app?.id === actionsApp.id && { job: run.id }),
+    ...(output?.annotations_count && { annotated: run.id }),
     status: run.status === "completed" || run.status === "in_progress" ? run.status : "queued",
     conclusion: run.conclusion,
     url: run.html_url ?? run.details_url ?? null,

@@ -10,6 +10,8 @@ import { isOwnWorkflow, listWorkflowRuns, wasHeld } from "./ci-and-own-checks.ts
 const readBytesMax = 32 * 1024 * 1024;
 const keptBytesMax = 1024 * 1024;
 
+const stepShape = z.object({ name: z.string(), conclusion: z.string().nullable() });
+
 export function makeWorkflowJobs(api: Api): Jobs {
   return {
     // A log only helps, so nothing but a rate limit is worth waiting for.
@@ -18,6 +20,17 @@ export function makeWorkflowJobs(api: Api): Jobs {
         if (error instanceof OutsideError && error.retryAfterMs === null) return null;
         throw error;
       }),
+    async steps(job) {
+      const found = await api.call({
+        route: "GET /repos/{owner}/{repo}/actions/jobs/{job_id}",
+        phase: "actions",
+        doing: "reading the steps of a job",
+        parameters: { job_id: job },
+        shape: z.object({ steps: z.array(stepShape).default([]) }),
+        expected: [403, 404],
+      });
+      return new Map(found.ok ? found.value.steps.map((one) => [one.name, one.conclusion]) : []);
+    },
     mayRerun: () => api.isPermitted("rerun"),
     workflowRuns: async (head) =>
       (await listWorkflowRuns(api, head))

@@ -17,6 +17,7 @@ import { makeCommenter, makeIssueOpener, type BotIdentity } from "./comments.ts"
 import { gitUrl } from "./git-protocol.ts";
 import { makeHistory, makePastReader } from "./history.ts";
 import { makeMerges } from "./merge.ts";
+import { makePage } from "./pull-page.ts";
 import { makePictureKeeper } from "./pictures.ts";
 import { makeGraphqlClient } from "./pull-record.ts";
 import { makeLeftovers, makePulls } from "./pulls.ts";
@@ -78,6 +79,7 @@ export function makeRepository({
     leftovers: makeLeftovers(api, identity),
     jobs,
     remarks: makeRemarks({ api, graph, identity }),
+    page: makePage({ api, graph, identity }),
     advisories: (query) => readAdvisories(api, query),
     upcoming: (head, branch) => readUpcoming(api, appId, head, branch),
   };

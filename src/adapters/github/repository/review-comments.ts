@@ -36,7 +36,7 @@ import {
 const [textMax, hunkLinesMax, earlierMax] = [8000, 12, 10];
 const [quotationsMax, quotedCharsMax] = [20, 12_000];
 
-interface Parts {
+export interface Parts {
   readonly api: Api;
   readonly graph: GraphqlClient;
   readonly identity: () => Promise<BotIdentity>;
@@ -92,8 +92,8 @@ function commandIdOf({ key }: Remark): number {
   return id < reviewIdsFrom ? id : 0;
 }
 
-const safeText = (body: string): string => redact(sanitize(body).text).trim();
-const threadOf = (comment: ReviewComment): number => comment.in_reply_to_id ?? comment.id;
+export const safeText = (body: string): string => redact(sanitize(body).text).trim();
+export const threadOf = (comment: ReviewComment): number => comment.in_reply_to_id ?? comment.id;
 
 type ThreadPost = Post & { readonly record: ReviewComment };
 type Talk = Awaited<ReturnType<typeof openTalk>>;
@@ -282,13 +282,18 @@ async function threadRemarkOf(comment: ThreadPost, talk: Talk): Promise<Remark> 
     .filter((one) => one.author !== "outsider" && one.record.id < record.id)
     .filter((_, i, all) => i === 0 || i > all.length - earlierMax)
     .map(({ by, text }, i) => ({ by, text: clipText(text, i === 0 ? 3000 : 1000) }));
-  // A hunk ends at the line of its comment.
-  const lines = redact(record.diff_hunk).split("\n").slice(-hunkLinesMax);
-  const hunk = lines.map((one) => clipText(one, 160)).join("\n");
   const pointedAt = [...outsidersBefore(comment, thread), ...(await talk.namedIn(comment.text))];
   return {
     ...remarkOf(`comment ${record.id}`, comment, pointedAt),
     comment: record.id,
-    thread: { id, path, line, ...(firstLine && { firstLine }), hunk, earlier },
+    thread: { id, path, line, ...(firstLine && { firstLine }), hunk: hunkOf(record), earlier },
   };
 }
+
+/** A hunk ends at the line of its comment. */
+export const hunkOf = (comment: ReviewComment): string =>
+  redact(comment.diff_hunk)
+    .split("\n")
+    .slice(-hunkLinesMax)
+    .map((one) => clipText(one, 160))
+    .join("\n");

@@ -19,7 +19,7 @@ import {
   suggestionText,
 } from "../../../core/report/choices.ts";
 import { code } from "../../../core/report/markdown.ts";
-import type { RepositoryRef } from "../../../core/run/names.ts";
+import { isOwnBranch, type RepositoryRef } from "../../../core/run/names.ts";
 import type { Actor, Started } from "../../../core/run/started.ts";
 import { nearestWord } from "../../../core/text/nearest.ts";
 import type { Tree } from "../../../core/tree.ts";
@@ -135,7 +135,8 @@ async function explainUnknownBranch(
 ): Promise<string> {
   const named = choice ? choiceOriginText(choice) : `${code(name)} in the settings (\`base\`)`;
   const start = `The base branch is chosen by ${named}, but`;
-  if (/^quorum\//iu.test(name)) return `${start} Quorum's own branches are no base. Choose another`;
+  if (/^quorum\//iu.test(name) || isOwnBranch(name))
+    return `${start} Quorum's own branches are no base. Choose another`;
   const all = await context.branches(repository);
   const usable = all.filter((one) => parseBaseBranch(one) !== null);
   if (all.includes(name) && !usable.includes(name)) {

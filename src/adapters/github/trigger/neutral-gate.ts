@@ -157,14 +157,19 @@ async function isOnLiveBranch(
   parts: GateParts,
   { repository, head }: OpenPullHead,
 ): Promise<boolean> {
-  if (parts.runs.live(repository.id).length === 0) return false;
-  const refs = await parts.api(repository).want({
-    route: "GET /repos/{owner}/{repo}/git/matching-refs/{ref}",
-    doing: "reading Quorum's branches",
-    parameters: { ref: "heads/quorum/" },
-    shape: z.array(answers.reference.extend({ ref: z.string() })),
-  });
+  const starts = new Set(parts.runs.live(repository.id).map(({ branchStart }) => branchStart));
+  const refs = await Promise.all(
+    [...starts].map((start) =>
+      parts.api(repository).want({
+        route: "GET /repos/{owner}/{repo}/git/matching-refs/{ref}",
+        doing: "reading Quorum's branches",
+        parameters: { ref: `heads/${start}` },
+        shape: z.array(answers.reference.extend({ ref: z.string() })),
+      }),
+    ),
+  );
   return refs
+    .flat()
     .filter(({ object }) => object.sha === head)
     .some(({ ref }) => parts.runs.judges(repository.id, head, ref.slice("refs/heads/".length)));
 }

@@ -7,6 +7,7 @@ import type { Clock } from "../../../engine/ports.ts";
 import type { Threads } from "../repository/command-threads.ts";
 import type { Runs, RunStanding } from "../runs-port.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
+import { isOwnBranch } from "../../../core/run/names.ts";
 
 const pullsShownMax = 5;
 
@@ -49,7 +50,7 @@ export function busyRefusal(runs: Runs, config: Config, repository: number): str
   const working = runs
     .live(repository)
     .filter((one) => one.isWorking)
-    .filter((one) => !one.base.startsWith("quorum/"));
+    .filter((one) => !isOwnBranch(one.base));
   if (working.length < atOnceMax) return null;
   const issues = working.slice(0, pullsShownMax).map((one) => `#${one.issue}`);
   return (

@@ -253,7 +253,7 @@ export async function readWork(
   const github = context.repository(place.repository);
   const parts = await readBacklog(context, { ref: place.repository, head: base.head }, issue);
   if (!parts.ok) return no(refusals.unfitBacklog(parts.error));
-  const rules = await readRunRules(github, base.branch, run);
+  const rules = await readRunRules(github, base.branch, { run, config: base.config });
   const target = { ...(parts.value ? withRunBranch(base) : base), rules };
   const forbidden = runRefusal(place, run, target);
   if (forbidden) return no(refusals.byRules(forbidden));
@@ -311,7 +311,7 @@ export function startFollowUp(
         baseChoice: { by: baseChoice?.by ?? "default", isDefault },
         ...(project && { project }),
       },
-      rules: await readRunRules(repository, branch, run),
+      rules: await readRunRules(repository, branch, { run, config: main.value.config }),
     };
     const forbidden = runRefusal(place, run, target);
     if (forbidden) return no(refusals.byRules(forbidden));

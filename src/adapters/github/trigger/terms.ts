@@ -2,13 +2,25 @@
 // whether it can succeed at all, given who Quorum acts as.
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
-import { noRules, type RunRules } from "../../../core/ci/branch-rules.ts";
+import {
+  meetsPattern,
+  noRules,
+  type BranchRules,
+  type RunRules,
+} from "../../../core/ci/branch-rules.ts";
 import type { Check } from "../../../core/ci/ci-passed-or-failed.ts";
 import type { Config } from "../../../core/config/settings.ts";
 import { parseSha, type Sha } from "../../../core/kernel.ts";
 import { rulesRefusal } from "../../../core/report/run-conditions.ts";
 import { appInputs, workflowList } from "../../../core/report/workflow-token-notes.ts";
-import { checkName, gateName, runBranch, unitBranch, type RunId } from "../../../core/run/names.ts";
+import {
+  checkName,
+  gateName,
+  runBranch,
+  unitBranch,
+  type BranchTerms,
+  type RunId,
+} from "../../../core/run/names.ts";
 import type { Actor, Started } from "../../../core/run/started.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
@@ -29,10 +41,10 @@ interface Base {
   readonly rules: RunRules | null;
 }
 
-export const branchesOf = (base: string, run: RunId) => ({
+export const branchesOf = (base: string, terms: BranchTerms) => ({
   base,
-  line: runBranch(run),
-  unit: unitBranch(run, { id: "u1", title: "some unit" }),
+  line: runBranch(terms),
+  unit: unitBranch(terms, { id: "u1", title: "some unit" }),
 });
 
 /** @param more.url the repository's web address. */
@@ -42,7 +54,7 @@ export function ciTerms(
   { branch, tree, config, rules }: Base,
   more: { readonly url: string; readonly hasOtherCi: boolean },
 ): Pick<Started, "ciRoute" | "hasCiAfterMerge" | "workflowToken"> {
-  const branches = branchesOf(branch, run);
+  const branches = branchesOf(branch, { run, config });
   if (!usesWorkflowToken(place.repository)) {
     return {
       ciRoute: ciRoute(tree, config, branches),
@@ -76,7 +88,7 @@ function tokenRefusal(run: RunId, base: Base): string | null {
       `nothing. Remove that setting, or ${appInputs}`
     );
   }
-  const { route, unstarted } = ciWithToken(tree, config, branchesOf(base.branch, run));
+  const { route, unstarted } = ciWithToken(tree, config, branchesOf(base.branch, { run, config }));
   // Named checks are all that the gate waits for, but only where some workflow starts.
   const isNeeded = config.checks.required.length > 0 ? route === "none" : merges;
   if (unstarted.length === 0 || !isNeeded) return null;
@@ -90,18 +102,28 @@ function tokenRefusal(run: RunId, base: Base): string | null {
 }
 
 /**
- * The rules of the base and of the run branch; null when neither has any. Throws OutsideError when
- * GitHub cannot say.
+ * The rules of the base and of the run branch; null when neither has any. Of the patterns for
+ * names, only those stay that Quorum does not meet. Throws OutsideError when GitHub cannot say.
  */
 export async function readRunRules(
   repository: Repository,
   branch: string,
-  run: RunId,
+  terms: BranchTerms,
 ): Promise<RunRules | null> {
-  const rules = {
-    base: await repository.rules(branch),
-    own: await repository.rules(runBranch(run)),
-  };
+  const own = runBranch(terms);
+  async function rulesOf(name: string): Promise<BranchRules> {
+    const { namePatterns = [], ...rules } = await repository.rules(name);
+    const author = namePatterns[0] && /<(.*)>/u.exec((await repository.author?.()) ?? "")?.[1];
+    // GitHub itself is the committer of what an app commits through the API.
+    const committer = author?.replace(/.*@users\.noreply\./u, "noreply@");
+    const values = { branch: name === own ? own : undefined, author, committer };
+    const unmet = namePatterns.filter((one) => {
+      const value = values[one.of];
+      return value !== undefined && !meetsPattern(value, one);
+    });
+    return { ...rules, ...(unmet[0] && { namePatterns: unmet }) };
+  }
+  const rules = { base: await rulesOf(branch), own: await rulesOf(own) };
   return isDeepStrictEqual(rules, { base: noRules, own: noRules }) ? null : rules;
 }
 

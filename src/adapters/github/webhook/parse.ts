@@ -334,14 +334,8 @@ const idleActions = new Set([
   "review_request_removed",
 ]);
 
-function decidesNothing(
-  event: string,
-  { action, changes, review, sender }: WebhookPayload,
-): boolean {
-  // A single comment on a line, and a reply to one, also submit a review.
-  if (event === "pull_request_review") {
-    return (action === "edited" || review?.state === "commented") && sender?.type === "Bot";
-  }
+function decidesNothing(event: string, { action, changes, sender }: WebhookPayload): boolean {
+  if (event === "pull_request_review") return action === "edited" && sender?.type === "Bot";
   if (event !== "pull_request") return false;
   return action === "edited" ? !changes?.base : idleActions.has(action ?? "");
 }

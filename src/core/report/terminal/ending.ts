@@ -22,7 +22,7 @@ import { verdictOf } from "../../pull-request/record.ts";
 import { flagMeanings } from "../../pull-request/report.ts";
 import { finalNumberOf, isFinalMerged } from "../../pull-request/state.ts";
 import { currentDeliveryOf } from "../../run/delivery.ts";
-import { draftBranch, runBranch, type RunId } from "../../run/names.ts";
+import { branchStartOf, draftBranch, runBranch, type RunId } from "../../run/names.ts";
 import { allQuestions, questionOf } from "../../run/question.ts";
 import type { Run } from "../../run/state.ts";
 import { draftsOf, questionText, remedyOf } from "../blocked.ts";
@@ -303,12 +303,12 @@ function whatNext(run: Run, place: LocalRunPlace): string {
 function fetchParagraphs(run: Run, { repo, git, children = [] }: ResultPlace): readonly string[] {
   const drafts = [run, ...children]
     .filter(currentDeliveryOf)
-    .map((one) => draftBranch(one.started.run));
+    .map((one) => draftBranch(one.started));
   // The run's draft has its merged units too.
   const merged = run.merged > 0 && !currentDeliveryOf(run) ? [resultBranchOf(run)] : [];
   const branches = [...merged, ...drafts, ...pushedUnits(run).map((i) => branchOf(run, i))];
   if (branches.length === 0 && !run.active.some((i) => run.units[i]?.child)) return [];
-  const all = "refs/heads/quorum/*";
+  const all = `refs/heads/${branchStartOf(run.started.config)}*`;
   const intoBase = run.started.config.merge.into === "base" && run.merged > 0;
   const base = intoBase ? ` ${run.branch.name}:${resultBranchOf(run)}` : "";
   const commands = [
@@ -321,7 +321,7 @@ function fetchParagraphs(run: Run, { repo, git, children = [] }: ResultPlace): r
 }
 
 /** The branch that holds the run's work once it is fetched. */
-const resultBranchOf = (run: Run): string => runBranch(run.started.run);
+const resultBranchOf = (run: Run): string => runBranch(run.started);
 
 /** A word for a POSIX shell. */
 const quote = (word: string): string =>

@@ -17,8 +17,13 @@ export function revisionOf(run: Run, i: number): Revision | null {
   if (failed?.isGivenUp || run.plan.units[i]?.duty?.kind === "conformance") return null;
   const earlier = isFollowUp(run, i) ? run.units.slice(0, i) : [];
   const merged = earlier.flatMap((state) => winnerOf(state) ?? []);
-  const terms = { merged, mayStartOver: rounds.length === 0 && !run.started.followsUp };
+  const inspects = run.units[i]?.inspection !== undefined;
+  const terms = {
+    merged,
+    mayStartOver: rounds.length === 0 && !inspects && !run.started.followsUp,
+  };
   if (failed) return { ...terms, purpose: "repair", won: failed.won };
+  if (inspects) return { ...terms, purpose: "inspect", won: null };
   if (rounds[0]) {
     const remarks = rounds.flatMap((one) => one.remarks);
     const remarkKeys = remarks.flatMap(({ key, answers }) => (answers ? [] : key));

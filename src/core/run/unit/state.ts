@@ -20,6 +20,7 @@ import type { PartRun } from "../../verify/affected-tests.ts";
 import type { RunId } from "../names.ts";
 import type { BestResult } from "../result-evidence.ts";
 import type { BudgetLimit, SolverSpend, SpendSum } from "../spend.ts";
+import type { Inspection } from "../../../features/inspections/model.ts";
 
 export interface UnitState {
   readonly attempt: number;
@@ -52,6 +53,8 @@ export interface UnitState {
   readonly ciLog?: string;
   /** Of an amendment that resolves a conflict: the files in which it has to redo the change. */
   readonly conflicts?: readonly string[];
+  /** Of an amendment that nobody has demanded. */
+  readonly inspection?: Inspection;
   /** Head of the unit's branch as we left it; kept over attempts. */
   readonly branch: Sha | null;
   /** Of the commits on its branch, if that began with a series. */

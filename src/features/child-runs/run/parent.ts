@@ -182,9 +182,11 @@ export const childIssues = (run: Run): readonly number[] =>
 export function branchOf(run: Run, i: number): string {
   const planned = run.plan.units[i];
   assert(planned !== undefined, `unit ${i} is not in the plan`);
-  if (isSingle(run)) return runBranch(run.started.run);
+  if (isSingle(run)) return runBranch(run.started);
   const work = run.units[i]?.child?.run ?? null;
-  return work === null ? unitBranch(run.started.run, planned) : runBranch(work);
+  return work === null
+    ? unitBranch(run.started, planned)
+    : runBranch({ ...run.started, run: work });
 }
 
 /** The id is derived from unit and attempt, so starting a child twice starts the same run. */

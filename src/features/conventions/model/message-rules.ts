@@ -1,22 +1,8 @@
-// A repository's rules for commit messages: the patterns of its rulesets, its own linter, and the
-// truthful wordings that Quorum can offer them.
-import { RE2JS } from "re2js";
-import type { MessagePattern } from "../../../core/ci/branch-rules.ts";
-import { orElse } from "../../../core/kernel.ts";
+// A repository's own linter for commit messages, and the truthful wordings that Quorum can offer it
+// and the rulesets.
 import type { Tree } from "../../../core/tree.ts";
 import { field, readJson, readText } from "../../../languages/manifests.ts";
 import { isCommitlintFile } from "./titles-and-scopes.ts";
-
-/** GitHub's patterns are RE2's. One that cannot be read is left to GitHub. */
-export function meetsPattern(message: string, { operator, pattern, negate }: MessagePattern) {
-  const matches = {
-    starts_with: () => message.startsWith(pattern),
-    ends_with: () => message.endsWith(pattern),
-    contains: () => message.includes(pattern),
-    regex: () => RE2JS.compile(pattern).matcher(message).find(),
-  };
-  return orElse(() => matches[operator]() !== negate, true);
-}
 
 /** Each reads a message from the file `$m`. */
 const linters: readonly (readonly [string, string, (tree: Tree) => boolean])[] = [
@@ -31,7 +17,9 @@ const linters: readonly (readonly [string, string, (tree: Tree) => boolean])[] =
   [
     "cz",
     'check --commit-msg-file "$m"',
-    (tree) => readText(tree, "pyproject.toml")?.includes("[tool.commitizen") === true,
+    (tree) =>
+      [...tree.keys()].some((path) => /^\.?cz\.(?:toml|json|yaml)$/u.test(path)) ||
+      readText(tree, "pyproject.toml")?.includes("[tool.commitizen") === true,
   ],
 ];
 
@@ -83,3 +71,8 @@ export function wordingsOf(message: string, typed: string, references: readonly 
     ]),
   ];
 }
+
+const tickets = /\b(?!(?:UTF|SHA|ISO|RFC|CVE|CWE|PEP|IEEE|AES|GH)-)[A-Z][A-Z\d]{1,9}-\d{1,7}\b/gu;
+
+/** The keys of another tracker, such as `SHOP-12`, each once. */
+export const ticketsIn = (text: string): readonly string[] => [...new Set(text.match(tickets))];

@@ -32,6 +32,8 @@ const titles = z.object({
   /** `listed`: only known scopes are valid. `always`: a title needs one. */
   scoping: z.enum(["known", "listed", "always"]),
   capitalized: z.boolean(),
+  /** commitlint refuses any capital at the start, even that of a name. */
+  refusesCapitals: z.literal(true).optional(),
   lengthMax: z.int().min(30).max(120),
 });
 
@@ -143,7 +145,7 @@ export function titleFormOf(
 }
 
 /** A number at the end does not count: GitHub puts that of the pull request there. */
-export function issueMarkOf(title: string): IssueMark | undefined {
+function issueMarkOf(title: string): IssueMark | undefined {
   if (/^\w+\(#\d+\)!?:/u.test(title)) return "(#N)";
   return issueMarks.slice(2).find((mark) => title.replace(/\d+/u, "N").startsWith(mark));
 }
@@ -192,7 +194,13 @@ const checksTitles = (tree: Tree): boolean =>
   workflowsIn(tree).some((text) => /^[ -]*uses: *\S*action-semantic-pull-request@/mu.test(text));
 
 export const isCommitlintFile = (path: string): boolean =>
-  /^(?:\.commitlintrc(?:\.\w+)?|commitlint\.config\.\w+)$/u.test(path);
+  /^(?:\.(?:config|github)\/)?(?:\.?commitlintrc(?:\.\w+)?|commitlint\.config\.\w+)$/u.test(path);
+
+/** Its action, its command and its hook all have the name. */
+const runsCommitlint = (tree: Tree): boolean =>
+  [...workflowsIn(tree), readText(tree, ".pre-commit-config.yaml") ?? ""].some((text) =>
+    /^[^#\n]*commitlint/mu.test(text),
+  );
 
 /** A configuration that is a program is not run: only its literal rules are read. */
 function readCommitlint(tree: Tree) {
@@ -217,7 +225,11 @@ function commitlintIn(tree: Tree): Partial<TitleForm> | null {
   const listed = (name: string): readonly string[] =>
     usableWords(stringsOf(rule(name)?.match(/(?<=["'])[^"',\s]+(?=["'])/gu)));
   const [types, scopes] = [listed("type-enum"), listed("scope-enum")];
-  if (types.length === 0 && !/config-(?:conventional|angular)/u.test(text)) return null;
+  // A team's shared rules are not installed here, and nearly all build on the conventional ones.
+  const isConventional =
+    text === "" ? runsCommitlint(tree) : /\bextends\b(?!.*gitmoji)/u.test(text);
+  if (types.length === 0 && !isConventional) return null;
+  const capitalized = listed("subject-case").join() === "sentence-case";
   const length = Number.parseInt(rule("header-max-length") ?? "", 10);
   const usual = text.includes("config-angular") ? 72 : 100;
   return {
@@ -225,7 +237,8 @@ function commitlintIn(tree: Tree): Partial<TitleForm> | null {
     ...(rule("scope-empty", "never") !== undefined && { scoping: "always" }),
     ...(scopes.length > 0 && { scopes, scoping: "listed" }),
     ...(!/subject-case["']\s*:\s*\[\s*0/u.test(text) && {
-      capitalized: listed("subject-case").join() === "sentence-case",
+      capitalized,
+      ...(!capitalized && { refusesCapitals: true }),
     }),
     lengthMax: Math.max(30, Math.min(120, length || usual)),
   };
@@ -290,11 +303,12 @@ export function formatTitle(
   // `fix: fix the parser` says it twice.
   const words = /^fix\b/iu.test(prefix) ? own.replace(/^fix(?:es)? (?=\S+ )/iu, "") : own;
   const room = Math.max(10, form.lengthMax - prefix.length - 2 - suffix.length);
-  return `${prefix}: ${clipText(applyCase(words, form.capitalized), room)}${suffix}`;
+  return `${prefix}: ${clipText(applyCase(words, form), room)}${suffix}`;
 }
 
-/** Names such as `URL` and `withBase` stay as they are. */
-function applyCase(text: string, capitalized: boolean): string {
+/** Names such as `URL` and `withBase` stay as they are, unless a linter would refuse that. */
+function applyCase(text: string, { capitalized, refusesCapitals }: TitleForm): string {
+  if (refusesCapitals) return text.replace(/^\p{Lu}+/u, (start) => start.toLowerCase());
   if (!/^[A-Za-z][a-z]*(?:[ ,-]|$)/u.test(text)) return text;
   return capitalized ? capitalize(text) : text.charAt(0).toLowerCase() + text.slice(1);
 }

@@ -22,6 +22,7 @@ import {
   withUnitPlan,
 } from "../../../core/run/unit/plan.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
+import type { Inspection } from "../../inspections/model.ts";
 import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
 
 /** Why the final pull request has to change. */
@@ -44,7 +45,11 @@ export interface AmendmentRequest {
   readonly merges?: BaseMerge;
   /** The files in which that merge lacks the pull request's change. */
   readonly conflicts?: readonly string[];
+  /** Its attempts are its own, and do not count against those of failures. */
+  readonly inspection?: Inspection;
 }
+
+const inspectionAttempts = 2;
 
 export const mayAmend = ({ started, phase, final }: Run): boolean =>
   started.follows === true && !!final.number && ["review", "closing"].includes(phase.kind);
@@ -55,10 +60,10 @@ export const mayAmend = ({ started, phase, final }: Run): boolean =>
  */
 export function startAmendment(before: Run, feedback: AmendmentRequest): Run {
   if (!mayAmend(before)) return before;
-  const { problem, merges, evidence, ciLog, conflicts } = feedback;
+  const { problem, merges, evidence, ciLog, conflicts, inspection } = feedback;
   const run = problem ? withProblem(before, problem) : before;
   const attempts = feedback.byPerson ? 0 : (run.final.amendments?.attempts ?? 0);
-  const left = run.started.config.limits.attemptsMax - attempts;
+  const left = inspection ? inspectionAttempts : run.started.config.limits.attemptsMax - attempts;
   if (left <= 0) {
     const what = problem?.because ?? feedback.title;
     const cause = `${what}; no attempt is left to fix this (\`limits.attemptsMax\`)`;
@@ -71,6 +76,7 @@ export function startAmendment(before: Run, feedback: AmendmentRequest): Run {
     ...(evidence && problem?.kind === "ci" && { ciEvidence: [evidence] }),
     ...(ciLog && { ciLog }),
     ...(conflicts && { conflicts }),
+    ...(inspection && { inspection }),
   };
   const from = plannedUnitCount(run);
   const amending = withFinal<Run>(
@@ -81,7 +87,7 @@ export function startAmendment(before: Run, feedback: AmendmentRequest): Run {
   // An amendment for a failure or a review gets no new brief, which could only restate them.
   const states = [
     ...run.units,
-    { ...state, rebriefed: (problem ?? feedback.byPerson) !== undefined },
+    { ...state, rebriefed: (problem ?? feedback.byPerson ?? inspection) !== undefined },
   ];
   const extended = withUnitPlan(amending, plan, states);
   return startReadyUnits(markStatusStale(extended));
@@ -192,9 +198,9 @@ export function withdrawAmendments(run: Run, because: string): Run {
 /** Counts the attempts of an amendment that has ended, and releases its unit. */
 export function settleAmendment(run: Run, i: number, head: Sha): Run {
   const { from = i, attempts = 0 } = run.final.amendments ?? {};
-  const { attempt = 1, attemptsMax = 0 } = run.units[i] ?? {};
+  const { attempt = 1, attemptsMax = 0, inspection } = run.units[i] ?? {};
   // A retry raises the unit's own limit.
   const used = Math.max(1, run.started.config.limits.attemptsMax - (attemptsMax - attempt));
-  const amendments = { from, attempts: Math.min(attempts + attempt, used) };
+  const amendments = { from, attempts: inspection ? attempts : Math.min(attempts + attempt, used) };
   return releaseDependents(withFinal(run, { amendments }), i, head);
 }

@@ -47,7 +47,7 @@ function isUpdateWanted(run: Run): boolean {
   if (fixesCi(run)) return true;
   // On a busy base, CI would never get to its end.
   if (branch.head !== first && isCiRunning(run) && !excuseOf(run)) return false;
-  if (base.blocksMerge) return true;
+  if (base.blocksMerge || base.collides) return true;
   return approvedBy.length === 0 && (setting === "always" || base.overlaps);
 }
 

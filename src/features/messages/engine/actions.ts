@@ -18,6 +18,7 @@ import { changesNothing } from "../../decisions/model.ts";
 import { listedDecisions } from "../../decisions/run/listed.ts";
 import { readOverruling } from "../../decisions/run/overrule.ts";
 import { keepsPointNumbers, readReply } from "../../open-points/run.ts";
+import { readPullPage } from "../../pull-page/engine.ts";
 import { fixablePulls } from "../../review-comments/run/rounds.ts";
 import { fallbackReadingOf, fixedReadingOf } from "../model/fixed-rules.ts";
 import type { Reading } from "../model/message.ts";
@@ -68,10 +69,10 @@ function askModel(
   return askWithoutBlocking(
     action,
     context,
-    (place, call) =>
+    async (place, call) =>
       agents.interpret?.(
         message,
-        place,
+        { ...place, ...(await readPullPage(message.on, context)) },
         call,
         liveStatusOf({ run, steps: loaded.steps }, runs.loaded, now()),
       ),

@@ -8,17 +8,20 @@ import { explainRun } from "../../../core/report/why.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { issueOf } from "../../../engine/agents/assignment.ts";
-import { readingTask, sectionCharsMax, type ReaderTask } from "../../../engine/agents/reader.ts";
+import { readingTask, sectionCharsMax } from "../../../engine/agents/reader.ts";
 import { listedDecisions } from "../../decisions/run/listed.ts";
 import { pointMarkdown } from "../../open-points/report.ts";
 import { openPointsIn } from "../../open-points/run.ts";
+import type { PullPage } from "../../pull-page/model.ts";
+import { withPage } from "../../pull-page/prompts.ts";
 import { decisionsText } from "../../review-comments/prompts.ts";
-import type { Reading } from "../model/message.ts";
 import { parseReading, readerQuestion } from "../prompts.ts";
 import type { Message } from "../run/state.ts";
 
-export const readerTaskFor = (message: Message, status: LiveStatus): ReaderTask<Reading> =>
-  readingTask(message.key, readerQuestion(message, sectionsFor(status, message)), parseReading);
+export function readerTaskFor(message: Message, status: LiveStatus, page?: PullPage) {
+  const asked = withPage(readerQuestion(message, sectionsFor(status, message)), page);
+  return readingTask(message.key, asked, parseReading);
+}
 
 function sectionsFor({ run, wait }: LiveStatus, { on }: Message): readonly Section[] {
   const unit = isSingle(run) ? undefined : run.active.find((i) => run.units[i]?.pull === on);

@@ -12,16 +12,8 @@ const escapes = /(?!\t)\p{Cc}\[[\d;?]*[A-Za-z]|(?!\t)\p{Cc}/gu;
 const failureWords = /\b(?:FAIL(?:ED|URE)?|not ok|panic|Traceback|\w*Error|ERROR|error)\b|[✖✗×●]/u;
 const passMark = /^\s*(?:ok\b|PASS\b|[✓✔√])/u;
 
-const runnerFailure = new RegExp(
-  "runner has received a shutdown signal|lost communication with the server|" +
-    "No space left on device|Failed to download (?:action|archive)|Unable to resolve action",
-  "iu",
-);
-const networkFailure = new RegExp(
-  "^npm (?:ERR!|error) code (?:ETIMEDOUT|ECONNRESET|EAI_AGAIN|E50[234])|" +
-    "^(?:fatal|curl):.*Could not resolve host|^(?:docker: )?Error response.*toomanyrequests",
-  "u",
-);
+/** GitHub's own words. Any other cause takes an agent to tell. */
+const runnerFailure = /runner has received a shutdown signal|lost communication with the server/u;
 
 /** @param log its end is enough. Redact it first: a secret that is cut is not recognized. */
 export function readJobLog(log: string) {
@@ -31,9 +23,7 @@ export function readJobLog(log: string) {
   const step = failingStep(lines);
   const errors = step.filter((line) => line.startsWith(errorMark));
   const shown = step.map((line) => line.replace(/^##\[(?:group|error|warning)\]/u, ""));
-  const broken =
-    errors.find((line) => runnerFailure.test(line)) ??
-    step.slice(-20).find((line) => networkFailure.test(line));
+  const broken = errors.find((line) => runnerFailure.test(line));
   const isLate = errors.some((line) => line.includes("exceeded the maximum execution time"));
   const named = step.find((line, i) => i > 0 && namesFailure(line));
   return {
@@ -41,7 +31,7 @@ export function readJobLog(log: string) {
     excerpt: excerptOf(shown),
     /** The first line that names a failure. */
     line: (broken ?? named ?? shown.at(-1) ?? "").replace(errorMark, "").trim(),
-    /** `machine`: the runner or the network failed, whatever the code. `time`: it ran too long. */
+    /** `machine`: the runner failed, whatever the code. `time`: it ran too long. */
     cause: broken ? "machine" : isLate ? "time" : null,
   } as const;
 }

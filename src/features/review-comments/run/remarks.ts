@@ -200,3 +200,9 @@ export const receiptsDue = (run: RunWithRemarks) =>
     const round = run.remarks?.rounds.find(({ remarks }) => remarks.some((one) => one.key === key));
     return round ? isPending(round) : isGathering(run, pull);
   });
+
+/** The code around the lines that remarks are on, as a unit names it. */
+export const placesOf = (remarks: readonly Remark[]): readonly string[] =>
+  remarks
+    .flatMap(({ thread }) => thread ?? [])
+    .map(({ path, line }) => (line ? `${path} ${Math.max(1, line - 40)}-${line + 40}` : path));

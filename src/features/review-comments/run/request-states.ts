@@ -32,6 +32,7 @@ import {
   isRoundOpen,
   isUnmet,
   openRounds,
+  placesOf,
   remarksPerRound,
   unmetRounds,
   type RemarkRound,
@@ -218,14 +219,13 @@ function startOnFinal(run: Run, batch: readonly RemarkRound[]): Run {
   // An update that is being pushed would move the branch under the attempt.
   if (!mayAmend(free) || isPushingUpdate(free)) return run;
   const remarks = batch.flatMap((one) => one.remarks);
-  const places = remarks.flatMap(({ thread }) => (thread ? placeOf(thread) : []));
   const tests = run.plan.units.flatMap((one) => one.tests);
   const pinning = remarks.some(({ answers }) => answers) ? requestForAnswers(run).files : [];
   const isCommand = remarks.every(({ commandOn }) => commandOn !== undefined);
   const after = startAmendment(free, {
     title: isCommand ? "Make the requested change" : "Address review comments",
     asks: "The change for the issue is made. Do what its reviewers ask, and nothing else.",
-    files: [...new Set([...places, ...tests.slice(0, 6), ...(pinning ?? [])])],
+    files: [...new Set([...placesOf(remarks), ...tests.slice(0, 6), ...(pinning ?? [])])],
     ...(remarks.every(({ answers }) => answers) && requestForAnswers(run)),
     ...(problemOf(run)?.kind === "ci" && { ciLog: ciLogsOf(run.ci.failed) }),
     byPerson: true,
@@ -233,9 +233,6 @@ function startOnFinal(run: Run, batch: readonly RemarkRound[]): Run {
   const [unit, before] = [free.units.length, { won: null, phase: null }];
   return joinAttempt(after, batch, { unit, before });
 }
-
-const placeOf = ({ path, line }: NonNullable<Remark["thread"]>): string =>
-  line === null ? path : `${path} ${Math.max(1, line - 40)}-${line + 40}`;
 
 function settleRounds(run: Run, unit: number, at: Instant): Run {
   const [state, rounds] = [run.units[unit], openRounds(run, unit)];

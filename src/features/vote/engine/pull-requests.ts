@@ -77,7 +77,7 @@ async function pushOffer(
   context: ActionContext,
 ): Promise<string | null> {
   const { run, github, trees } = context;
-  const { check, base, run: id } = run.started;
+  const { check, base } = run.started;
   const start = check?.pulls?.find((one) => pullName(one) === offer?.on);
   if (!commits || !start) return null;
   try {
@@ -85,14 +85,14 @@ async function pushOffer(
     assert("tree" in entrant, "an offer is made on a candidate that applies");
     const tree = commits.reduce((one, { edits }) => treeAfterEdits(one, edits), entrant.tree);
     const pushed = await github.commit({
-      branch: runBranch(id),
+      branch: runBranch(run.started),
       parents: start.base === base.head ? [start.head] : [start.head, base.head],
       onto: start.head,
       changes: changesBetween(await trees.at(run, start.head), tree),
       message: commits.map(({ message }) => message).join("\n\n"),
       expected: null,
     });
-    return pushed.ok ? runBranch(id) : null;
+    return pushed.ok ? runBranch(run.started) : null;
   } catch (error) {
     // A branch rule must not cost the result. The comment then has the patch.
     if (error instanceof OutsideError && error.lasting) return null;

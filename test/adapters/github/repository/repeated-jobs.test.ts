@@ -4,17 +4,12 @@ import { makeCurrentChecks } from "../../../../src/adapters/github/repository/re
 import { hasFailed, type Check } from "../../../../src/core/ci/ci-passed-or-failed.ts";
 import { commit } from "../../../core/run/facts.ts";
 
-const logs: Readonly<Record<string, string>> = {
-  meta: "##[error]No release type found in pull request title",
-  test: "not ok 1 - rounds half up",
-  slow: "##[error]The job has exceeded the maximum execution time of 10m0s",
-};
-
 const suiteOf = (suite: number, jobs: string): Check[] =>
   jobs.split(" ").map((one, i) => {
-    const [name = "", conclusion = "failure"] = one.split(":");
-    const fixed = { app: "github-actions", status: "completed", url: null, summary: "" } as const;
-    return { ...fixed, name, conclusion, suite, job: suite * 10 + i };
+    // A job's only step ends as the job does, unless a third word says otherwise.
+    const [name = "", conclusion = "failure", summary = conclusion] = one.split(":");
+    const fixed = { app: "github-actions", status: "completed", url: null } as const;
+    return { ...fixed, name, conclusion, summary, suite, job: suite * 10 + i };
   });
 
 it.each([
@@ -25,11 +20,11 @@ it.each([
   ["meta", "meta:skipped", "pull_request", "meta"],
   ["meta", "meta:neutral", "pull_request", "meta"],
   ["meta", "meta:cancelled", "pull_request", "meta meta"],
-  ["test", "test:success", "pull_request", "test"],
-  ["build", "build:success", "pull_request", "build"],
-  ["slow:cancelled", "slow:success", "pull_request", "slow"],
+  ["test", "test:success:skipped", "pull_request", "test"],
+  ["test:failure:", "test:success", "pull_request", "test"],
+  ["slow:cancelled", "slow:success:skipped", "pull_request", "slow"],
+  ["queued:cancelled:", "queued:success", "pull_request", ""],
   ["test ci-ok", "test:skipped ci-ok:success", "pull_request", "test ci-ok"],
-  ["all-checks", "all-checks:success", "pull_request", "all-checks"],
 ])("%s, then %s on %s, leaves %j red", async (first, second, later, red) => {
   const all = [...suiteOf(1, first), ...suiteOf(2, second)];
   const origin = { path: "ci.yml", head_branch: "topic" };
@@ -42,7 +37,10 @@ it.each([
     checks: () => Promise.resolve(all),
     workflows: () => Promise.resolve(runs),
     jobs: {
-      log: (id) => Promise.resolve(logs[all.find(({ job }) => job === id)?.name ?? ""] ?? null),
+      async steps(id) {
+        const end = all.find(({ job }) => job === id)?.summary;
+        return new Map(end ? [["Run it", end]] : []);
+      },
     },
   });
   const failed = (await read(commit("a"))).filter(hasFailed);

@@ -51,7 +51,7 @@ it("a fork's head that a live run's branch shows gets none", async () => {
   const run = { id: started.run, repository: repo, issue: 7, base: "main" };
   const { pushed } = stage({
     ...fakeRuns(),
-    live: () => [{ ...run, isWorking: true, isStalled: false }],
+    live: () => [{ ...run, branchStart: "quorum/", isWorking: true, isStalled: false }],
     judges: (_repository, _head, named) => named === branch,
   });
   expect(await pushed()).toBe("a live run's");

@@ -76,6 +76,6 @@ it.each<[Case, string]>([
 
 it("suggests the bypass list only to an App", () => {
   const one = { own: { restrictsCreation: true } };
-  expect(read(one).refusal).toMatch(/from the ruleset$/);
+  expect(read(one).refusal).not.toContain("bypass list");
   expect(read(one, repo.installation).refusal).toContain("bypass list");
 });

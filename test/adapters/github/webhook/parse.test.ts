@@ -198,10 +198,10 @@ describe("a wake", () => {
       { action: "edited", changes: { title: {} }, pull_request: pull },
     ],
     [
-      "a bot's review that only comments",
+      "a bot's edit of its review",
       "pull_request_review",
       {
-        action: "submitted",
+        action: "edited",
         review: { state: "commented" },
         pull_request: pull,
         sender: { id: 9, login: "lint[bot]", type: "Bot" },

@@ -1,5 +1,5 @@
-// Finds out whose fault a red check is. Only a failure of the change itself costs an attempt;
-// others lead to a re-run, to another title or description, or to merging a fix from the base.
+// Acts on a check that fails or waits. Only a failure of the change itself costs an attempt; others
+// lead to a re-run, a new title or description, a merge of the base's fix, or a step for a person.
 import {
   ciSummary,
   hasFailed,
@@ -7,39 +7,32 @@ import {
   type Checks,
   type CiExcuse,
   type CiReading,
-  type Formality,
   type Rewording,
   type WorkflowAttempt,
-} from "../../core/ci/ci-passed-or-failed.ts";
-import { digest, type Sha } from "../../core/kernel.ts";
-import type { ActionOf } from "../../core/run/action.ts";
-import { checkName, gateName, isOwnBranch } from "../../core/run/names.ts";
-import { topBranchOf } from "../../core/run/started.ts";
-import type { Run } from "../../core/run/state.ts";
-import { usesSandbox } from "../../core/run/unit/terms.ts";
-import { clipText } from "../../core/text/clip.ts";
-import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
-import type { ActionOutcome, GitHubContext, Performer } from "../../engine/actions/context.ts";
-import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
-import { OutsideError } from "../../engine/ports.ts";
-import { changesBetween } from "../../engine/tree/merge.ts";
-import { commitByRules } from "../conventions/engine.ts";
-import { findBrokenConvention } from "../final-pull-request/engine.ts";
-import { updateMessage } from "../final-pull-request/report.ts";
-import { readJobLog } from "./model/failure-logs.ts";
-import { formalityOf, isSummaryJob } from "./model/formalities.ts";
-import { rewordedParts, wordingFor } from "./report.ts";
-import { hasRerunsLeft } from "./run.ts";
+} from "../../../core/ci/ci-passed-or-failed.ts";
+import { digest, type Sha } from "../../../core/kernel.ts";
+import { checkName, gateName, isOwnBranch } from "../../../core/run/names.ts";
+import { topBranchOf } from "../../../core/run/started.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { usesSandbox } from "../../../core/run/unit/terms.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import type { GitHubContext } from "../../../engine/actions/context.ts";
+import { keyOfCheck, unreadCure, type Cure } from "../model/diagnosis.ts";
+import { readJobLog } from "../model/failure-logs.ts";
+import { rewordedParts, stepOf, wordingFor } from "../report.ts";
+import { diagnosisOf, hasRerunsLeft } from "../run.ts";
 
 export type PolledCi = CiReading & { readonly failed: Checks };
 
 interface RedHead {
   readonly head: Sha;
-  readonly pull: number | null;
+  readonly pull: number;
   readonly last: CiReading | null;
 }
 
 const logsMax = 3;
+/** The jobs of a large matrix fail alike, so only so many are read. */
+const readMax = 5;
 /** For each pull request. A check may name only one fault at a time. */
 const rewordingsMax = 3;
 /** Conclusions of a check that did not get to judge the code. */
@@ -87,7 +80,7 @@ export async function triageRedCi(
   red: RedHead,
   context: GitHubContext,
 ): Promise<PolledCi> {
-  const of = failed.map(({ name, job, conclusion }) => `${name} ${job ?? conclusion}`).join();
+  const of = identify(failed);
   const before = red.last?.excused?.of === of ? red.last : null;
   const required = requiredChecksOf(context.run);
   const optional =
@@ -96,9 +89,8 @@ export async function triageRedCi(
     ...pendingCi(because),
     excused: { kind, of, ...(fixedAt && { fixedAt }), ...(kind === "base" && optional) },
   });
-  if (before?.excused?.kind === "interrupted") return excused("interrupted", before.because);
   // An App's check may say something else each time, but a job's log stays as it is.
-  if (before?.excused?.kind === "formality" && failed.every(({ job }) => job !== undefined)) {
+  if (before?.excused && before.excused.kind !== "base" && failed.every(({ job }) => job)) {
     return { ...pendingCi(before.because), excused: before.excused };
   }
   const judged = failed.filter((one) => !isInterrupted(one));
@@ -115,25 +107,72 @@ export async function triageRedCi(
   // Jobs that a failure cancelled come last.
   const explained = await explainByLogs([...judged, ...failed.filter(isInterrupted)], context);
   const own = explained.filter(({ isOwn }) => isOwn).map(({ check }) => check);
-  const formal = own.filter((one) => formalityOf(one) !== null);
-  if (formal.length > 0) {
-    const isCode = (one: Check) =>
-      !isSummaryJob(one) && !formal.some(({ name, job }) => name === one.name && job === one.job);
-    return await ([...judged, ...own].some(isCode)
-      ? triageRedCi(failed.filter(isCode), red, context)
-      : triageFormalities(formal, of, red, context));
-  }
+  const unread = askAbout(own, red, context.run);
+  if (unread) return { ...pendingCi(`${said} failed, and an agent reads why`), unread };
+  const cured = (...cures: Cure[]) =>
+    own.filter((one) => cures.includes(cureOf(one, red, context.run)));
+  const [ofPull, ofChance] = [cured(...formalCures), cured("second try")];
+  const ofCode = ofPull[0] || ofChance[0] || cured("code")[0] ? cured("code") : own;
+  if (ofPull[0] && !ofCode[0]) return await triageFormalities(ofPull, of, red, context);
+  // Without the others, what is left may turn out to fail on the base branch too.
+  if (ofPull[0]) return await triageRedCi(ofCode, red, context);
   const rerun = await planRerun(own.length > 0 ? own : judged, red, context);
   if (rerun) return rerun;
   if (wasBase) return excused("interrupted", `${said} failed while it was broken on ${branch}`);
-  if (own.length > 0 && hasStood(context.run, red.head))
-    return excused("interrupted", `the agents found nothing to change for ${failuresOf(own)}`);
-  if (own.length > 0) {
-    return { ci: "red", because: ciSummary({ kind: "red", failed: own }), failed: own };
+  if (!ofCode[0]) {
+    const ends = failuresOf(ofChance[0] ? ofChance : explained.map(({ check }) => check));
+    return excused("interrupted", `CI did not get to judge the change: ${ends}`);
   }
-  const ends = failuresOf(explained.map(({ check }) => check));
-  return excused("interrupted", `CI did not get to test the change: ${ends}`);
+  if (!hasStood(context.run, red.head))
+    return { ci: "red", because: ciSummary({ kind: "red", failed: ofCode }), failed: ofCode };
+  const because = `the agents found nothing to change for ${failuresOf(ofCode)}`;
+  return { ...pendingCi(because), excused: { kind: "interrupted", of, steps: [afterNoChange] } };
 }
+
+const afterNoChange = "Re-run the failed jobs, or exempt Quorum from a check that no edit can meet";
+
+const formalCures: readonly Cure[] = ["wording", "commit message", "person"];
+
+const identify = (checks: Checks): string =>
+  checks.map(({ name, job, conclusion }) => `${name} ${job ?? conclusion}`).join();
+
+/** What was not read beside others that were follows them. */
+function cureOf(check: Check, { pull }: RedHead, run: Run): Cure {
+  const otherwise = run.phase.kind === "stopped" ? unreadCure(hasFailed(check)) : "other check";
+  return diagnosisOf(run, pull, check)?.cure ?? otherwise;
+}
+
+/** Null if no agent has to read any of them. A stopped run asks no model. */
+function askAbout(all: Checks, { pull }: RedHead, run: Run): CiReading["unread"] | null {
+  const checks = all
+    .slice(0, readMax)
+    .filter((one) => !diagnosisOf(run, pull, one))
+    .map((one) => ({ name: one.name, of: keyOfCheck(pull, one), hasFailed: hasFailed(one) }));
+  return checks[0] && run.phase.kind !== "stopped" ? { pull, checks } : null;
+}
+
+/**
+ * When only checks of other apps are left, the status names them. If they still say the same at the
+ * next poll, an agent tells whether they wait for a person.
+ */
+export async function triageWaitingCi(
+  reading: PolledCi,
+  checks: Checks,
+  head: RedHead,
+  context: GitHubContext,
+): Promise<PolledCi> {
+  const open = checks.filter(({ name }) => reading.awaited?.includes(name));
+  const areLeft = open.length === reading.awaited?.length && open.every(({ job }) => !job);
+  if (!areLeft || !open.some(({ summary }) => summary)) return reading;
+  const left = clipText(open.map(withWords).join(", "), 300);
+  const ofPull = open.filter((one) => formalCures.includes(cureOf(one, head, context.run)));
+  if (ofPull[0]) return await triageFormalities(ofPull, identify(open), head, context);
+  const unread = head.last?.left === left && askAbout(open, head, context.run);
+  return { ...reading, left, ...(unread && { unread }) };
+}
+
+const withWords = ({ name, summary }: Check): string =>
+  summary ? `${name} (${clipText(summary.split("\n", 1).join(""), 120)})` : name;
 
 /** Whether an attempt after red CI has left this commit as it is. Another would do the same. */
 const hasStood = ({ units, final }: Run, head: Sha): boolean =>
@@ -157,32 +196,29 @@ async function triageFormalities(
   const failures = digest(JSON.stringify([red.head, of, failed.map(({ summary }) => summary)]));
   const made = earlier.find((one) => one.of === failures);
   const correcting = (reword: Rewording): PolledCi => ({
-    ...pendingCi(`${namesOf(failed)} failed, so Quorum corrects the ${rewordedParts(reword)}`),
+    ...pendingCi(`${namesOf(failed)} ${ends}, so Quorum corrects the ${rewordedParts(reword)}`),
     confirmAt: (reword.doneAt ?? now()) + lookMs,
     reword,
   });
-  const waiting = (because: string, unmet: readonly Formality[]): PolledCi => ({
-    ...pendingCi(because),
-    excused: { kind: "formality", of, unmet },
-  });
+  const read = failed.flatMap((one) => diagnosisOf(run, pull, one) ?? []);
+  const ends = failed.some(hasFailed) ? "failed" : "waits";
   if (made && now() < (made.doneAt ?? Infinity) + lookMs) return correcting(made);
-  if (!made && pull !== null && github.wording && earlier.length < rewordingsMax) {
+  if (
+    !made &&
+    read.some(({ cure }) => cure === "wording") &&
+    github.wording &&
+    earlier.length < rewordingsMax
+  ) {
     const there = await github.wording.read(pull);
     const isOwnTitle = there.isOwnTitle || earlier.some(({ title }) => title === there.title);
-    const wording = wordingFor(run, failed, { ...there, pull, isOwnTitle });
+    const wording = wordingFor(run, read, { ...there, pull, isOwnTitle });
     if (wording) return correcting({ ...wording, pull, of: failures });
   }
-  const found = failed.flatMap((one) => formalityOf(one) ?? []);
-  const says = found.map((one) => clipText(one.says, 200)).join(" · ");
-  const because = `${namesOf(failed)} failed, and not for the code${says && `: ${says}`}`;
-  const unmet = [...new Set(found.map((one) => one.of))].filter(
-    (one) =>
-      !(one === "title" && made?.title) &&
-      !(one === "description" && made?.addition) &&
-      !(one === "checklist" && made?.dropsBoxes),
-  );
+  const because = `${failed.map(withWords).join(", ")} ${ends}, and not for the code`;
+  const steps = [...new Set(read.filter(({ cure }) => !made || cure !== "wording").map(stepOf))];
+  const waiting = { ...pendingCi(because), excused: { kind: "formality", of, steps } } as const;
   // Not every workflow listens for edits, and those by a workflow's token start none.
-  return (made && (await planRerun(failed, red, context))) ?? waiting(because, unmet);
+  return (made && (await planRerun(failed, red, context))) ?? waiting;
 }
 
 const pendingCi = (because: string): PolledCi => ({ ci: "pending", because, failed: [] });
@@ -254,58 +290,3 @@ async function planRerun(failed: Checks, { head, last }: RedHead, context: GitHu
   const attempts = runs.map(({ id, attempt }): WorkflowAttempt => ({ id, attempt }));
   return { ...running, rerun: { checks: failed.map(({ name }) => name), attempts } };
 }
-
-// The actions for failures that are not the change's fault.
-
-export async function rerunJobs(
-  { head, id, attempt }: ActionOf<"rerunJobs">,
-  { github: { jobs }, now }: GitHubContext,
-): ActionOutcome<"rerunJobs"> {
-  const found = (await jobs?.workflowRuns(head))?.find((one) => one.id === id);
-  const isDone = found !== undefined && (found.attempt > attempt || !found.isOver);
-  const isRefused = !isDone && !((await jobs?.mayRerun()) && (await jobs?.rerun(id)));
-  return [{ kind: "jobsRerun", at: now(), id, attempt, ...(isRefused && { refused: true }) }];
-}
-
-export const rewordPull: Performer<"rewordPull", GitHubContext> = async (
-  { nth },
-  { run, github, now },
-) => {
-  const rewording = run.ci.rewordings[nth];
-  if (rewording) await github.wording?.change(rewording.pull, rewording);
-  return [{ kind: "pullReworded", at: now(), nth }];
-};
-
-export const mergeBase: Performer<"mergeBase"> = async ({ head, base }, context) => {
-  const { run, github, trees, now } = context;
-  const [branch, from] = [run.branch.name, topBranchOf(run.started)];
-  const { base: common, paths } = await github.compare(base, head);
-  const { tree, conflicts } = await trees.merged(run, head, { base, common });
-  // Trees leave such a file out, so the merge would lose it.
-  const isLossy = paths.some((path) => parseStoredPath(path) === null || isUndecodable(path));
-  const mustAsk =
-    conflicts.length > 0 ||
-    isLossy ||
-    run.started.rules?.own.linearHistory ||
-    (await findBrokenConvention(tree, head, { base, common }, context));
-  const pushed = mustAsk
-    ? null
-    : await commitByRules(
-        {
-          branch,
-          parents: [head, base],
-          onto: base,
-          changes: changesBetween(await trees.at(run, base), tree),
-          message: updateMessage(run),
-          expected: head,
-        },
-        context,
-      );
-  if (pushed?.ok) return [{ kind: "lineMoved", at: now(), head: pushed.value, own: true }];
-  const moved = await detectBranchMove(context);
-  if (moved) return [moved];
-  const message =
-    `CI needs the fix on ${from}, which Quorum cannot merge into ${branch}: ` +
-    "update that branch, then comment `/quorum retry`";
-  throw new OutsideError(message, { outcome: "none", lasting: pushed === null });
-};

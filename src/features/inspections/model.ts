@@ -1,0 +1,44 @@
+// An inspection is an amendment that nobody has demanded. Its corrector may find nothing to change,
+// and it neither holds the gate nor halts the run.
+import type { Instant, Sha } from "../../core/kernel.ts";
+import type { Remark } from "../review-comments/prompts.ts";
+
+export type Inspection = FindingsInspection | MergeInspection;
+
+/** Tries what review bots claim. A bot's words are no request, so they are in no round. */
+export interface FindingsInspection {
+  readonly of: "findings";
+  readonly findings: readonly Remark[];
+  /** Changes when a person pushes, or has something changed. Each bot gets one inspection in it. */
+  readonly period: string;
+  /** The corrector's notes, if it has changed nothing. Otherwise the winner has them. */
+  readonly notes?: Readonly<Record<string, string>>;
+  /** How many of the findings have their reply. */
+  readonly replied: number;
+}
+
+/** Looks at a merge of the base branch that is clean, and has passed the sandbox on `head`. */
+export interface MergeInspection {
+  readonly of: "merge";
+  readonly head: Sha;
+  /** The diff of what the base branch has changed near the patch. */
+  readonly related: string;
+}
+
+export type InspectionEvent = { readonly at: Instant } & (
+  | {
+      readonly kind: "findingsRead";
+      /** The id of the newest review by a bot. */
+      readonly review: number;
+      readonly findings: readonly Remark[];
+    }
+  | { readonly kind: "findingAnswered"; readonly unit: number; readonly nth: number }
+);
+
+const numbered = /^(.*\/)?[A-Za-z]?(\d+)[_.-][^/]*(?:\/[^/]+)?$/u;
+
+/** Whether two different files, such as migrations, have one folder and one leading number. */
+export function shareNumber(one: string, other: string): boolean {
+  const [a, b] = [one, other].map((path) => numbered.exec(path)?.slice(1).join());
+  return one !== other && a !== undefined && a === b;
+}

@@ -1,0 +1,65 @@
+// Reads the page of a pull request for the agents that work on it.
+import { hasFailed, type Checks } from "../../core/ci/ci-passed-or-failed.ts";
+import type { Sha } from "../../core/kernel.ts";
+import { finalNumberOf } from "../../core/pull-request/state.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { GitHubContext } from "../../engine/actions/context.ts";
+import { OutsideError } from "../../engine/ports.ts";
+import { redact } from "../../engine/secrets.ts";
+import { readJobLog } from "../red-ci/model/failure-logs.ts";
+import type { PullPage, ShownCheck } from "./model.ts";
+
+/** Each explained check costs one or two requests. */
+const explainedMax = 5;
+
+/** The commit that Quorum pushed last to one of the run's pull requests. */
+const headOf = (run: Run, pull: number): Sha | null =>
+  pull === finalNumberOf(run)
+    ? run.branch.head
+    : (run.units.find((one) => one.pull === pull)?.branch ?? null);
+
+/**
+ * Nothing for a number that is no pull request of the run. The page only helps, so one that GitHub
+ * refuses for good has just its number.
+ * @param first the names of the checks that are explained before others.
+ */
+export async function readPullPage(
+  pull: number | null | undefined,
+  context: GitHubContext,
+  first: readonly string[] = [],
+): Promise<{ readonly page?: PullPage }> {
+  const { run, github } = context;
+  const head = pull ? headOf(run, pull) : null;
+  if (!pull || !head || !github.page) return {};
+  try {
+    const removal = run.started.rules?.base.mergeQueue ? await github.page.removal(pull) : null;
+    const inQueue = removal?.tested ? (await github.checks(removal.tested)).filter(hasFailed) : [];
+    const queue = removal && { because: removal.because, checks: await explain(inQueue, context) };
+    const checks = (await github.checks(head)).toSorted(
+      (a, b) => Number(first.includes(b.name)) - Number(first.includes(a.name)),
+    );
+    const threads = await github.page.openThreads(pull);
+    const page = { number: pull, threads, checks: await explain(checks, context) };
+    return { page: { ...page, ...(queue && { queue }) } };
+  } catch (error) {
+    if (!(error instanceof OutsideError && error.lasting)) throw error;
+    return { page: { number: pull, threads: [], checks: [] } };
+  }
+}
+
+async function explain(checks: Checks, { github }: GitHubContext): Promise<readonly ShownCheck[]> {
+  const chosen = checks.filter(hasFailed).slice(0, explainedMax);
+  const shown: ShownCheck[] = [];
+  for (const check of checks) {
+    const { job, annotated } = chosen.includes(check) ? check : {};
+    const log = job && (await github.jobs?.log(job));
+    const annotations = annotated && (await github.page?.annotations(annotated));
+    shown.push({
+      ...check,
+      summary: redact(check.summary),
+      ...(log && { log: readJobLog(log).excerpt }),
+      ...(annotations && { annotations }),
+    });
+  }
+  return shown;
+}
