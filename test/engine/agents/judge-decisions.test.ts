@@ -23,11 +23,16 @@ it.each([
   ["1: a b major", "major"],
   ["**1.** A, B: minor", "minor"],
   [`1: ${letterOf(kept)} (b or a would do for some)`, "minor"],
-  ["1: same as an earlier one", "minor"],
   ["I cannot say.", "major"],
 ])("takes the verdict %j for a %s decision", async (verdict, weight) => {
   expect((await judge(kept, verdict)).answer).toMatchObject({
     examination: { decisions: [{ weight }], dismissed: [] },
+  });
+});
+
+it("drops a decision that repeats another", async () => {
+  expect((await judge(kept, "1: same as an earlier one")).answer).toMatchObject({
+    examination: { decisions: [], dismissed: [] },
   });
 });
 

@@ -1,7 +1,7 @@
 // A decision needs two results that a user could want. A fresh agent judges that without knowing
 // which of them the patch gives, so that no fault can pass as a decision.
 import type { Answer } from "../../../core/election/election.ts";
-import { bareClaim, isWorthShowing, type Decision } from "../../../core/election/examination.ts";
+import { bareClaim, type Decision } from "../../../core/election/examination.ts";
 import {
   addFindings,
   readFindings,
@@ -40,7 +40,7 @@ export async function judgeDecisions(
   const seen = decisionsBefore(context.run, context.index).map(({ says }) => says);
   const fresh = examination.decisions.filter(({ says, weight }) => !weight && !seen.includes(says));
   if (fresh.length === 0) return answer;
-  const listed = examination.decisions.filter((one) => !fresh.includes(one) && isWorthShowing(one));
+  const listed = examination.decisions.filter((one) => !fresh.includes(one));
   const verdicts = await askReader(
     judgingTask(fresh, listed, context),
     { ...place, sandbox: null },
@@ -51,7 +51,8 @@ export async function judgeDecisions(
     if (!fresh.includes(one)) return one;
     const verdict = verdicts.ok ? verdicts.value[fresh.indexOf(one)] : null;
     if (!verdict) return { ...one, weight: "major" };
-    if (verdict === "repeated") return { ...one, weight: "minor" };
+    // A point of the plan keeps its number, so it stays even then.
+    if (verdict === "repeated") return one.point ? { ...one, weight: "minor" } : [];
     const { wanted, isMinor } = verdict;
     // People have seen a point of the plan, and must learn which reading the patch takes.
     if (wanted.includes(one.says) || (isMinor && one.point))
