@@ -138,7 +138,7 @@ const whose = "(?:the |this |your |my )?";
 const phrases = [
   `(?:^|\\.{3}|…)\\s*(?:the |and (?:the )?)?(?:rest|remainder) of ${whose}(?:\\w+ )?${what}\\b`,
   `\\b(?:rest|remainder) of ${whose}(?:\\w+ )?${what}\\b.{0,40}\\b${stays}\\b`,
-  `\\b${kept} ${what}\\b.{0,40}\\b(?!here)${stays}\\b`,
+  `\\b${kept} ${what}\\b[^,;]{0,40}\\b(?!here)${stays}\\b`,
   `\\b${kept} ${what} (?:goes |stays |remains )?here\\b`,
   `\\b(?:existing|remaining|other|previous|original) ${what}(?: here)?\\s*(?:\\.{3}|…)`,
   `(?:\\.{3}|…)\\s*(?:\\w+ ){0,3}(?:rest|existing|remaining|unchanged|omitted|same as before)\\b`,

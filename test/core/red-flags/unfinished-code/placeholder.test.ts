@@ -31,6 +31,7 @@ examples("placeholder", {
     body("// Helper functions for the rest of the file.\n  return a;"),
     body("// an alias: the same object, as before.\n  return a;"),
     body("// put actual files into the index\n  return a;"),
+    body("// On conflicts, all other files are merged, HEAD stays\n  return a;"),
     file(
       "src/a.rs",
       "/// Reads:\n///\n/// ...\n///\n/// and ends.\npub fn f() -> u8 {\n    1\n}\n",
