@@ -446,7 +446,7 @@ interface WorkflowRun extends WorkflowAttempt {
 export interface Jobs {
   /** The end of a job's log, redacted. Null where it has expired or cannot be read. */
   log(job: number): Promise<string | null>;
-  /** The conclusion of each step of a job, by its name; none where they cannot be read. */
+  /** The conclusion of each step of a job, by its number and name; none if they cannot be read. */
   steps?(job: number): Promise<ReadonlyMap<string, string | null>>;
   /** Without the runs of Quorum's own workflow. */
   workflowRuns(head: Sha): Promise<readonly WorkflowRun[]>;

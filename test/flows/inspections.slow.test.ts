@@ -6,6 +6,7 @@ import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { finalStandingOf } from "../../src/core/pull-request/record.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import type { Model } from "../../src/engine/ports.ts";
+import { inspectionNotes } from "../../src/features/inspections/report.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { aroundData } from "../injection/obeying.ts";
 import { keys } from "../keys.ts";
@@ -126,6 +127,8 @@ test("changes nothing on a bot's word alone, and never holds the gate", long, as
   await s.review("Add 0 here.");
   await until("it is given up", () => s.isAtRest() && !!s.run(1).units[1]?.skipped);
   expect([await s.head(), await s.replies()]).toEqual([s.first, []]);
+  const [note = "?"] = inspectionNotes(s.run(1));
+  await until("a person is told", async () => !!(await s.status(1))?.body.includes(note));
   expect(s.events.filter(({ kind }) => kind === "finalGated")).toHaveLength(gates);
 });
 

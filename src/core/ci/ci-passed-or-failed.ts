@@ -159,6 +159,7 @@ export interface CiReading {
 /** Checks for which an agent has yet to say who can cure them. */
 export interface UnreadChecks {
   readonly pull: number;
+  readonly head: Sha;
   readonly checks: readonly {
     readonly name: string;
     readonly of: string;

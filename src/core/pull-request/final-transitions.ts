@@ -170,7 +170,8 @@ function withCi(run: Run, head: Sha, ci: CiReading, at: Instant, reviews?: Revie
   const since = last?.ci === "pending" && !awaitsStart(last) ? last.since : at;
   const reading = { at, since, head, ...readingOf(ci), ...reviews };
   // What passed on the units no longer speaks for a head whose own check has failed.
-  const noted = withSilentCi(run, { ...ci, ...(ci.excused && { setsAside: true }) });
+  const hasFailed = ci.excused ?? ci.unread?.checks.some((one) => one.hasFailed);
+  const noted = withSilentCi(run, { ...ci, ...(hasFailed && { setsAside: true }) });
   const after = withFinal(noted, { ci: reading });
   const isFixed = run.final.problem?.kind === "ci" && ci.ci === "green";
   return isFixed ? clearProblem(after, "CI passed when it ran again") : after;
@@ -249,7 +250,8 @@ function applyVerification(run: Run, event: VerifiedEvent): Run {
   }
   if (update.base !== base) return run;
   const merges = { base, common: update.common };
-  if (related) return inspectMerge(run, merges, { of: "merge", head, related });
+  const inspecting = related && inspectMerge(run, merges, { of: "merge", head, related });
+  if (inspecting) return inspecting;
   if (verdict === "passed") return withReadyFinal(run, { update: { ...merges, isVerified: true } });
   // This head of the base is not tried again. If its own tests are broken, a fix will move it soon.
   const updates = { times: (ready.updates?.times ?? 0) + 1, at, base };

@@ -6,6 +6,7 @@ import { materialNotes } from "../../features/linked-material/report.ts";
 import { manualCommitList } from "../../features/manual-commits/report.ts";
 import { workflowOffer } from "../../features/new-project/report.ts";
 import { planningNotes } from "../../features/plan-edits/report.ts";
+import { inspectionNotes } from "../../features/inspections/report.ts";
 import { ciNotes } from "../../features/red-ci/report.ts";
 import { remarkList } from "../../features/review-comments/report.ts";
 import { coverageMarkdown } from "../../features/specification/report.ts";
@@ -54,6 +55,7 @@ export function statusComment(run: Run, wait: string | null = null): string {
     ...findingsMarkdown(run),
     ...workBlocks(run),
     ...ciNotes(run),
+    ...inspectionNotes(run),
     ...remarkList(run),
     ...manualCommitList(run),
     ...decisionList(run),

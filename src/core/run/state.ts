@@ -293,7 +293,7 @@ interface CiHistory {
   /** The titles and descriptions that were corrected for checks. */
   readonly rewordings: readonly Rewording[];
   /** What agents have said of checks, oldest first. */
-  readonly diagnoses?: readonly Diagnosis[];
+  readonly diagnoses?: readonly (Diagnosis & { readonly head: Sha })[];
 }
 
 export const withCiHistory = (run: Run, change: Partial<CiHistory>): Run => ({

@@ -3,14 +3,17 @@
 import type { Instant, Sha } from "../../core/kernel.ts";
 import type { Remark } from "../review-comments/prompts.ts";
 
-export type Inspection = FindingsInspection | MergeInspection;
+export type Inspection = (FindingsInspection | MergeInspection) & {
+  /** Changes when a person pushes, or has something changed. Each period has few inspections. */
+  readonly period: string;
+  /** Why no agent settled the doubt. */
+  readonly failure?: string;
+};
 
 /** Tries what review bots claim. A bot's words are no request, so they are in no round. */
 export interface FindingsInspection {
   readonly of: "findings";
   readonly findings: readonly Remark[];
-  /** Changes when a person pushes, or has something changed. Each bot gets one inspection in it. */
-  readonly period: string;
   /** The corrector's notes, if it has changed nothing. Otherwise the winner has them. */
   readonly notes?: Readonly<Record<string, string>>;
   /** How many of the findings have their reply. */

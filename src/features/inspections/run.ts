@@ -3,6 +3,7 @@ import { hasLostVote } from "../../core/election/outcome.ts";
 import { pathsChanged } from "../../core/election/revision.ts";
 import {
   amendedMergeOf,
+  baseReadingOf,
   botReviewOf,
   isMergingBase,
   problemOf,
@@ -11,7 +12,7 @@ import {
 } from "../../core/pull-request/state.ts";
 import type { TimedAction } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
-import { isActionOfUnit } from "../../core/run/failed-action-retries.ts";
+import { isActionOfUnit, retriesMax } from "../../core/run/failed-action-retries.ts";
 import type { Run } from "../../core/run/state.ts";
 import { withUnit } from "../../core/run/unit/plan.ts";
 import { winnerOf, type UnitState } from "../../core/run/unit/state.ts";
@@ -20,7 +21,7 @@ import { startAmendment, withdrawAmendments } from "../final-pull-request/run/am
 import { hasPendingDemand, hasUnreadMessage } from "../messages/run/state.ts";
 import type { Remark } from "../review-comments/prompts.ts";
 import { placesOf } from "../review-comments/run/remarks.ts";
-import type { FindingsInspection, MergeInspection } from "./model.ts";
+import type { MergeInspection } from "./model.ts";
 
 /** People come first, and a claim can only be tried in the sandbox. */
 export function mayTryFindings(run: Run): boolean {
@@ -35,7 +36,7 @@ function periodOf({ branch, remarks }: Run): string {
   return `${branch.foreign[0] ?? ""} ${requested.length}`;
 }
 
-const findingsOf = (state: UnitState | undefined): FindingsInspection | undefined =>
+const findingsOf = (state: UnitState | undefined) =>
   state?.inspection?.of === "findings" ? state.inspection : undefined;
 
 /** A bot reviews each new commit, also the one that corrects its findings. That gets no round. */
@@ -57,30 +58,48 @@ export function inspectFindings(run: Run, { review, findings }: EventOf<"finding
   });
 }
 
-export const inspectMerge = (run: Run, merges: BaseMerge, inspection: MergeInspection): Run =>
-  startAmendment(run, {
+/** A busy base branch must not use up the budget. Two files with one number always get a look. */
+const mergesPerPeriod = 3;
+
+/** Null if the merge is pushed without a look. */
+export function inspectMerge(run: Run, merges: BaseMerge, merge: MergeInspection): Run | null {
+  const period = periodOf(run);
+  const earlier = run.units.filter(
+    ({ inspection }) => inspection?.of === "merge" && inspection.period === period,
+  );
+  if (earlier.length >= mergesPerPeriod && !baseReadingOf(run)?.collides) return null;
+  return startAmendment(run, {
     title: `Merge ${run.started.base.branch} and adapt to it`,
     asks: "The change for the issue was merged with newer work. Make both hold, and nothing else.",
     merges,
-    inspection,
+    inspection: { ...merge, period },
   });
+}
 
 /** Withdraws an inspection that has no correction to push. Runs after each event. */
 export function settleInspection(run: Run): Run {
-  const unit = run.active.find((i) => run.units[i]?.inspection);
-  const state = unit === undefined ? undefined : run.units[unit];
-  if (unit === undefined || !state?.inspection) return run;
+  const unit = run.active.find((i) => run.units[i]?.inspection) ?? -1;
+  const state = run.units[unit];
+  if (!state?.inspection) return run;
   const [{ phase }, won, tried] = [state, winnerOf(state), findingsOf(state)];
   if (won && pathsChanged(null, won).length === 0) {
     const noted = tried && { inspection: { ...tried, notes: won.notes?.code ?? {} } };
     const unchanged = withUnit(run, unit, () => ({ ...state, ...noted }));
     return withdraw(unchanged, unit, "no change was needed");
   }
-  if (won && hasLostVote(won)) return withdraw(run, unit, "the voter refused the correction");
-  if (phase.kind === "blocked") return withdraw(run, unit, phase.cause);
-  const hasHaltedRun = [...run.retries.keys()].some((key) => isActionOfUnit(key, { unit }));
+  const { inspection } = state;
+  function giveUp(from: Run, failure: string): Run {
+    const noted = (one: UnitState) => ({ ...one, inspection: { ...inspection, failure } });
+    return withdraw(withUnit(from, unit, noted), unit, failure);
+  }
+  if (won && hasLostVote(won)) return giveUp(run, "the voter refused the correction");
+  if (phase.kind === "blocked") return giveUp(run, phase.cause);
+  const hasHaltedRun = [...run.retries].some(
+    ([key, { lasting, times }]) =>
+      isActionOfUnit(key, { unit }) && (lasting || times >= retriesMax),
+  );
   return run.phase.kind === "blocked" && hasHaltedRun
-    ? withdraw({ ...run, phase: run.phase.resume }, unit, run.phase.cause)
+    ? giveUp({ ...run, phase: run.phase.resume }, run.phase.cause)
     : run;
 }
 

@@ -19,8 +19,7 @@ const headOf = (run: Run, pull: number): Sha | null =>
     : (run.units.find((one) => one.pull === pull)?.branch ?? null);
 
 /**
- * Nothing for a number that is no pull request of the run. The page only helps, so one that GitHub
- * refuses for good has just its number.
+ * Nothing for a number that is no pull request of the run.
  * @param first the names of the checks that are explained before others.
  */
 export async function readPullPage(
@@ -31,20 +30,25 @@ export async function readPullPage(
   const { run, github } = context;
   const head = pull ? headOf(run, pull) : null;
   if (!pull || !head || !github.page) return {};
-  try {
-    const removal = run.started.rules?.base.mergeQueue ? await github.page.removal(pull) : null;
-    const inQueue = removal?.tested ? (await github.checks(removal.tested)).filter(hasFailed) : [];
-    const queue = removal && { because: removal.because, checks: await explain(inQueue, context) };
-    const checks = (await github.checks(head)).toSorted(
-      (a, b) => Number(first.includes(b.name)) - Number(first.includes(a.name)),
-    );
-    const threads = await github.page.openThreads(pull);
-    const page = { number: pull, threads, checks: await explain(checks, context) };
-    return { page: { ...page, ...(queue && { queue }) } };
-  } catch (error) {
-    if (!(error instanceof OutsideError && error.lasting)) throw error;
-    return { page: { number: pull, threads: [], checks: [] } };
-  }
+  const hasQueue = run.started.rules?.base.mergeQueue;
+  const removal = hasQueue && (await github.page.removal(pull).catch(unlessPassing));
+  const inQueue = removal && removal.tested ? await github.checks(removal.tested) : [];
+  const queue = removal && {
+    because: removal.because,
+    checks: await explain(inQueue.filter(hasFailed), context),
+  };
+  const checks = (await github.checks(head)).toSorted(
+    (a, b) => Number(first.includes(b.name)) - Number(first.includes(a.name)),
+  );
+  const threads = (await github.page.openThreads(pull).catch(unlessPassing)) ?? [];
+  const page = { number: pull, threads, checks: await explain(checks, context) };
+  return { page: { ...page, ...(queue && { queue }) } };
+}
+
+/** The page only helps, so a part that GitHub refuses for good is left out. */
+function unlessPassing(error: unknown): null {
+  if (error instanceof OutsideError && error.lasting) return null;
+  throw error;
 }
 
 async function explain(checks: Checks, { github }: GitHubContext): Promise<readonly ShownCheck[]> {
@@ -53,7 +57,8 @@ async function explain(checks: Checks, { github }: GitHubContext): Promise<reado
   for (const check of checks) {
     const { job, annotated } = chosen.includes(check) ? check : {};
     const log = job && (await github.jobs?.log(job));
-    const annotations = annotated && (await github.page?.annotations(annotated));
+    const annotations =
+      annotated && (await github.page?.annotations(annotated).catch(unlessPassing));
     shown.push({
       ...check,
       summary: redact(check.summary),

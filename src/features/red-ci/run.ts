@@ -33,8 +33,10 @@ export function withCiRemedies(run: Run, event: Event): Run {
 }
 
 /** The poll that acts on what the agent has said is due at once. */
-export function recordDiagnoses(run: Run, { at, pull, diagnoses }: EventOf<"checksRead">): Run {
-  const noted = withCiHistory(run, { diagnoses: [...(run.ci.diagnoses ?? []), ...diagnoses] });
+export function recordDiagnoses(run: Run, event: EventOf<"checksRead">): Run {
+  const { at, pull, head } = event;
+  const added = event.diagnoses.map((one) => ({ ...one, head }));
+  const noted = withCiHistory(run, { diagnoses: [...(run.ci.diagnoses ?? []), ...added] });
   const polled = run.active.reduce(
     (after, i) =>
       withUnit(after, i, (state) => {
@@ -50,16 +52,16 @@ export function recordDiagnoses(run: Run, { at, pull, diagnoses }: EventOf<"chec
     : polled;
 }
 
-/** An App may change its words for ever, so after so many readings the last one stands. */
-const readingsMax = 12;
+/** An App may change its words for ever, so after so many readings on a commit the last stands. */
+const readingsMax = 4;
 
 /** Absent if an agent has yet to read the check. */
-export function diagnosisOf({ ci }: Run, pull: number, check: Check): Diagnosis | undefined {
-  const [of, all = []] = [keyOfCheck(pull, check), ci.diagnoses];
+export function diagnosisOf({ ci }: Run, head: Sha, check: Check): Diagnosis | undefined {
+  const [of, all = []] = [keyOfCheck(head, check), ci.diagnoses];
   if (refusesOwnCommit(check)) return { of, check: check.name, cure: "commit message", step: "" };
-  const earlier = all.filter((one) => one.check === check.name);
+  const earlier = all.filter((one) => one.check === check.name && one.head === head);
   const isLast = check.job === undefined && earlier.length >= readingsMax;
-  return earlier.find((one) => one.of === of) ?? (isLast ? earlier.at(-1) : undefined);
+  return all.find((one) => one.of === of) ?? (isLast ? earlier.at(-1) : undefined);
 }
 
 function readingActions(run: Run): TimedAction[] {

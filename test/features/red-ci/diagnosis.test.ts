@@ -6,11 +6,12 @@ import { keyOfCheck, type Diagnosis } from "../../../src/features/red-ci/model/d
 import { parseDiagnoses } from "../../../src/features/red-ci/prompts.ts";
 import { excuseAsk, wordingFor } from "../../../src/features/red-ci/report.ts";
 import { diagnosisOf } from "../../../src/features/red-ci/run.ts";
-import { fold, startedWith } from "../../core/run/facts.ts";
+import { base, fold, line, startedWith } from "../../core/run/facts.ts";
 
 const run = fold(startedWith());
 const asked = (...failed: boolean[]) => ({
   pull: 2,
+  head: base,
   checks: failed.map((hasFailed, i) => ({ name: `c${i}`, of: `k${i}`, hasFailed })),
 });
 
@@ -84,7 +85,7 @@ it.each([
   ["⧗   input: A title\n✖   found 1 problems, 0 warnings", undefined],
   [`commit a1b2c3\n${trailers}\nnot ok 1 - rounds`, undefined],
 ])("needs no agent only where commitlint refuses its own commit: %j", (log, cure) => {
-  expect(diagnosisOf(run, 2, { ...check, log })?.cure).toBe(cure);
+  expect(diagnosisOf(run, base, { ...check, log })?.cure).toBe(cure);
 });
 
 it("has new words of a check read, but not for ever", () => {
@@ -92,13 +93,15 @@ it("has new words of a check read, but not for ever", () => {
   const after = (count: number) =>
     withCiHistory(run, {
       diagnoses: Array.from({ length: count }, (_, n) => ({
-        of: keyOfCheck(2, saying(n)),
+        of: keyOfCheck(base, saying(n)),
         check: "lint",
+        head: base,
         cure: "person",
         step: `${n}`,
       })),
     });
-  expect(diagnosisOf(after(2), 2, saying(0))?.step).toBe("0");
-  expect(diagnosisOf(after(2), 2, saying(99))).toBeUndefined();
-  expect(diagnosisOf(after(12), 2, saying(99))?.step).toBe("11");
+  expect(diagnosisOf(after(2), base, saying(0))?.step).toBe("0");
+  expect(diagnosisOf(after(2), base, saying(99))).toBeUndefined();
+  expect(diagnosisOf(after(4), base, saying(99))?.step).toBe("3");
+  expect(diagnosisOf(after(4), line, saying(0))).toBeUndefined();
 });

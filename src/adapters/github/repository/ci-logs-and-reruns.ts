@@ -10,7 +10,11 @@ import { isOwnWorkflow, listWorkflowRuns, wasHeld } from "./ci-and-own-checks.ts
 const readBytesMax = 32 * 1024 * 1024;
 const keptBytesMax = 1024 * 1024;
 
-const stepShape = z.object({ name: z.string(), conclusion: z.string().nullable() });
+const stepShape = z.object({
+  number: z.number(),
+  name: z.string(),
+  conclusion: z.string().nullable(),
+});
 
 export function makeWorkflowJobs(api: Api): Jobs {
   return {
@@ -29,7 +33,10 @@ export function makeWorkflowJobs(api: Api): Jobs {
         shape: z.object({ steps: z.array(stepShape).default([]) }),
         expected: [403, 404],
       });
-      return new Map(found.ok ? found.value.steps.map((one) => [one.name, one.conclusion]) : []);
+      const steps = found.ok ? found.value.steps : [];
+      return new Map(
+        steps.map(({ number, name, conclusion }) => [`${number} ${name}`, conclusion]),
+      );
     },
     mayRerun: () => api.isPermitted("rerun"),
     workflowRuns: async (head) =>

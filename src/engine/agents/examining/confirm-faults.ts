@@ -287,7 +287,7 @@ async function findUndone(confirming: Confirming) {
  */
 async function findRegressions(claims: readonly RunClaim[], confirming: Confirming) {
   const { task, prober, tree, brief } = confirming;
-  if (!brief || ["review", "revise", "inspect"].includes(task.purpose)) return [];
+  if (!brief || task.purpose === "review" || task.purpose === "revise") return [];
   const regressions: Objection[] = [];
   for (const claim of claims.filter((one) => one.quote === "" && isShown(one, prober))) {
     const { kind, call } = claim;

@@ -17,7 +17,7 @@ import { checksQuestion, parseDiagnoses } from "../prompts.ts";
 /** Without a usable answer, each check is treated as if nobody had been asked. */
 export const readChecks: Performer<"readChecks"> = async (action, context) => {
   const { agents, github, now } = context;
-  const { pull, checks } = action;
+  const { pull, head, checks } = action;
   if (replaceMissingModels(context)) return [];
   const read = await askWithoutBlocking(action, context, async (place, call) => {
     if (!agents.diagnose) return undefined;
@@ -27,7 +27,7 @@ export const readChecks: Performer<"readChecks"> = async (action, context) => {
       context,
       checks.map(({ name }) => name),
     );
-    return await agents.diagnose({ pull, checks, title, body }, { ...place, ...page }, call);
+    return await agents.diagnose({ pull, head, checks, title, body }, { ...place, ...page }, call);
   });
   const diagnoses = read.ok
     ? read.value
@@ -37,7 +37,7 @@ export const readChecks: Performer<"readChecks"> = async (action, context) => {
         cure: unreadCure(hasFailed),
         step: "",
       }));
-  return [{ kind: "checksRead", at: now(), pull, diagnoses }];
+  return [{ kind: "checksRead", at: now(), pull, head, diagnoses }];
 };
 
 export function checksTaskFor(

@@ -85,18 +85,18 @@ export async function triageRedCi(
   const required = requiredChecksOf(context.run);
   const optional =
     !failed.some(({ name }) => required.includes(name)) && ({ isOptional: true } as const);
-  const excused = (kind: CiExcuse["kind"], because: string, fixedAt?: Sha): PolledCi => ({
+  const excused = (cause: CiExcuse["kind"], because: string, fixedAt?: Sha): PolledCi => ({
     ...pendingCi(because),
-    excused: { kind, of, ...(fixedAt && { fixedAt }), ...(kind === "base" && optional) },
+    excused: { kind: cause, of, ...(fixedAt && { fixedAt }), ...(cause === "base" && optional) },
   });
   // An App's check may say something else each time, but a job's log stays as it is.
-  if (before?.excused && before.excused.kind !== "base" && failed.every(({ job }) => job)) {
-    return { ...pendingCi(before.because), excused: before.excused };
-  }
+  const { kind } = before?.excused ?? {};
+  const stands = kind === "interrupted" || (kind === "formality" && failed.every(({ job }) => job));
+  if (before?.excused && stands) return { ...pendingCi(before.because), excused: before.excused };
   const judged = failed.filter((one) => !isInterrupted(one));
   const base = judged.length > 0 ? await readChecksOnBase(judged, red, context) : null;
   const [said, branch] = [namesOf(judged), topBranchOf(context.run.started)];
-  const wasBase = before?.excused?.kind === "base";
+  const wasBase = kind === "base";
   if (base?.kind === "red" || (base?.kind === "running" && wasBase)) {
     return excused("base", `${said} fails on ${branch} too`);
   }
@@ -104,11 +104,29 @@ export async function triageRedCi(
   if (base?.kind === "ahead" && (base.wasRed || wasBase)) {
     return excused("base", `${said} failed on ${branch} too, which has changed since`, base.tip);
   }
+  if (wasBase) {
+    const because = `${said} failed while it was broken on ${branch}`;
+    return (await planRerun(judged, red, context)) ?? excused("interrupted", because);
+  }
+  return await triageOwnFailures(failed, red, context);
+}
+
+/** For checks that do not fail on the base branch. */
+async function triageOwnFailures(
+  failed: Checks,
+  red: RedHead,
+  context: GitHubContext,
+): Promise<PolledCi> {
+  const [of, judged] = [identify(failed), failed.filter((one) => !isInterrupted(one))];
+  const waiting = (because: string, steps?: readonly string[]): PolledCi => ({
+    ...pendingCi(because),
+    excused: { kind: "interrupted", of, ...(steps && { steps }) },
+  });
   // Jobs that a failure cancelled come last.
   const explained = await explainByLogs([...judged, ...failed.filter(isInterrupted)], context);
   const own = explained.filter(({ isOwn }) => isOwn).map(({ check }) => check);
   const unread = askAbout(own, red, context.run);
-  if (unread) return { ...pendingCi(`${said} failed, and an agent reads why`), unread };
+  if (unread) return { ...pendingCi(`${namesOf(own)} failed, and an agent reads why`), unread };
   const cured = (...cures: Cure[]) =>
     own.filter((one) => cures.includes(cureOf(one, red, context.run)));
   const [ofPull, ofChance] = [cured(...formalCures), cured("second try")];
@@ -118,15 +136,13 @@ export async function triageRedCi(
   if (ofPull[0]) return await triageRedCi(ofCode, red, context);
   const rerun = await planRerun(own.length > 0 ? own : judged, red, context);
   if (rerun) return rerun;
-  if (wasBase) return excused("interrupted", `${said} failed while it was broken on ${branch}`);
   if (!ofCode[0]) {
     const ends = failuresOf(ofChance[0] ? ofChance : explained.map(({ check }) => check));
-    return excused("interrupted", `CI did not get to judge the change: ${ends}`);
+    return waiting(`CI did not get to judge the change: ${ends}`);
   }
   if (!hasStood(context.run, red.head))
     return { ci: "red", because: ciSummary({ kind: "red", failed: ofCode }), failed: ofCode };
-  const because = `the agents found nothing to change for ${failuresOf(ofCode)}`;
-  return { ...pendingCi(because), excused: { kind: "interrupted", of, steps: [afterNoChange] } };
+  return waiting(`the agents found nothing to change for ${failuresOf(ofCode)}`, [afterNoChange]);
 }
 
 const afterNoChange = "Re-run the failed jobs, or exempt Quorum from a check that no edit can meet";
@@ -137,18 +153,18 @@ const identify = (checks: Checks): string =>
   checks.map(({ name, job, conclusion }) => `${name} ${job ?? conclusion}`).join();
 
 /** What was not read beside others that were follows them. */
-function cureOf(check: Check, { pull }: RedHead, run: Run): Cure {
+function cureOf(check: Check, { head }: RedHead, run: Run): Cure {
   const otherwise = run.phase.kind === "stopped" ? unreadCure(hasFailed(check)) : "other check";
-  return diagnosisOf(run, pull, check)?.cure ?? otherwise;
+  return diagnosisOf(run, head, check)?.cure ?? otherwise;
 }
 
 /** Null if no agent has to read any of them. A stopped run asks no model. */
-function askAbout(all: Checks, { pull }: RedHead, run: Run): CiReading["unread"] | null {
+function askAbout(all: Checks, { pull, head }: RedHead, run: Run): CiReading["unread"] | null {
   const checks = all
     .slice(0, readMax)
-    .filter((one) => !diagnosisOf(run, pull, one))
-    .map((one) => ({ name: one.name, of: keyOfCheck(pull, one), hasFailed: hasFailed(one) }));
-  return checks[0] && run.phase.kind !== "stopped" ? { pull, checks } : null;
+    .filter((one) => !diagnosisOf(run, head, one))
+    .map((one) => ({ name: one.name, of: keyOfCheck(head, one), hasFailed: hasFailed(one) }));
+  return checks[0] && run.phase.kind !== "stopped" ? { pull, head, checks } : null;
 }
 
 /**
@@ -200,7 +216,7 @@ async function triageFormalities(
     confirmAt: (reword.doneAt ?? now()) + lookMs,
     reword,
   });
-  const read = failed.flatMap((one) => diagnosisOf(run, pull, one) ?? []);
+  const read = failed.flatMap((one) => diagnosisOf(run, red.head, one) ?? []);
   const ends = failed.some(hasFailed) ? "failed" : "waits";
   if (made && now() < (made.doneAt ?? Infinity) + lookMs) return correcting(made);
   if (

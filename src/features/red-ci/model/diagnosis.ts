@@ -1,6 +1,6 @@
 // Who can cure a check that fails or waits. An agent says that, and fixed rules act on it.
 import type { Check, UnreadChecks } from "../../../core/ci/ci-passed-or-failed.ts";
-import { digest, type Instant } from "../../../core/kernel.ts";
+import { digest, type Instant, type Sha } from "../../../core/kernel.ts";
 
 /** `wording` is the title or description. `other check`: it only reports that another failed. */
 export const cures = [
@@ -33,9 +33,15 @@ export interface ChecksToRead extends UnreadChecks {
   readonly body: string;
 }
 
-/** A job's log stays as it is, but an App's check may say something else each time. */
-export const keyOfCheck = (pull: number, { name, job, conclusion, summary, annotated }: Check) =>
-  digest(JSON.stringify([pull, name, job ?? [conclusion, summary, annotated]])).slice(0, 12);
+/**
+ * A job's log stays as it is, but an App's check may say something else each time. What a check
+ * says while it waits means the same on every commit.
+ */
+export function keyOfCheck(head: Sha, check: Check): string {
+  const { name, job, conclusion, summary, annotated } = check;
+  const words = job ?? [conclusion && head, conclusion, summary, annotated];
+  return digest(JSON.stringify([name, words])).slice(0, 12);
+}
 
 /** If no agent could read it, a failure is the code's, and what waits needs time. */
 export const unreadCure = (hasFailed: boolean): Cure => (hasFailed ? "code" : "time");
@@ -45,7 +51,7 @@ export const refusesOwnCommit = ({ log = "" }: Check): boolean =>
   /^⧗ +(?:--- )?input/mu.test(log) && /^Quorum-Run: /mu.test(log) && /^✖ +found [1-9]/mu.test(log);
 
 export type CheckEvent = { readonly at: Instant } & (
-  | (Pick<UnreadChecks, "pull"> & {
+  | (Pick<UnreadChecks, "pull" | "head"> & {
       readonly kind: "checksRead";
       readonly diagnoses: readonly Diagnosis[];
     })

@@ -47,7 +47,20 @@ import { unmetIn } from "./unmet.ts";
 export function advanceRounds(run: Run, { at }: Pick<Event, "at">): Run {
   if (!run.remarks?.rounds.some(isRoundOpen)) return run;
   const settled = run.units.reduce((after, _, unit) => settleRounds(after, unit, at), run);
-  return (settled.remarks?.rounds ?? []).reduce((one, _, i) => startRound(one, i, at), settled);
+  const all = (settled.remarks?.rounds ?? []).reduce((one, _, i) => startRound(one, i), settled);
+  return keepsRequests(run) ? holdDeclined(all, run, at) : all;
+}
+
+/** This comes last, so that no attempt takes a request up again before its author has the reply. */
+function holdDeclined(run: Run, before: Run, since: Instant): Run {
+  const known = new Set(before.remarks?.rounds.map(({ outcome }) => outcome));
+  const declined = (run.remarks?.rounds ?? []).filter(
+    ({ outcome }) => outcome?.kind === "declined" && !known.has(outcome),
+  );
+  if (declined.length === 0) return run;
+  return updateRounds(run, declined, (one) =>
+    one.state === "settled" ? { ...one, state: "unmet", since, wasUnmet: true } : one,
+  );
 }
 
 /** In a local run, nobody could waive a request. */
@@ -69,22 +82,18 @@ export function endRequests(run: Run, { keys, because }: EventOf<"requestsEnded"
     .reduce(
       (after, { unit, before }) =>
         openRounds(after, unit)[0] ? after : restorePushed(after, unit, before, because),
-      declineRemarks(run, reasonFor, settleRound),
+      declineRemarks(run, reasonFor),
     );
 }
 
 /** Gives each remark for which there is a reason a declined round of its own. */
-function declineRemarks(
-  run: Run,
-  reasonFor: (one: Remark, round: RemarkRound) => string | null,
-  end: (round: RemarkRound, outcome: RoundOutcome) => RemarkRound,
-) {
+function declineRemarks(run: Run, reasonFor: (one: Remark, round: RemarkRound) => string | null) {
   if (!run.remarks) return run;
   const pieces = run.remarks.rounds.map((round): readonly RemarkRound[] => {
     const rest = round.remarks.filter((one) => reasonFor(one, round) === null);
     const declined = round.remarks.flatMap((one) => {
       const because = reasonFor(one, round);
-      return because ? end({ ...round, remarks: [one] }, declinedOutcome(because)) : [];
+      return because ? settleRound({ ...round, remarks: [one] }, declinedOutcome(because)) : [];
     });
     if (declined.length === 0) return [round];
     const kept = round.outcome ? { ...round, replied: 0 } : round;
@@ -117,15 +126,10 @@ const settleRound = (round: RemarkRound, outcome: RoundOutcome): RemarkRound => 
   replied: 0,
 });
 
-/** An outcome that leaves the request undone keeps it for a person, where one can waive it. */
-function concludeRound(run: Run, round: RemarkRound, outcome: RoundOutcome, since: Instant) {
-  const held = { outcome, since, replied: 0, wasUnmet: true } as const;
-  if (outcome.kind === "blocked")
-    return round.state === "working" ? ({ ...round, ...held, state: "blocked" } as const) : round;
-  const settled = settleRound(round, outcome);
-  const isHeld = outcome.kind === "declined" && keepsRequests(run);
-  return isHeld ? ({ ...settled, ...held, state: "unmet" } as const) : settled;
-}
+const blockRound = (round: RemarkRound, outcome: RoundOutcome, since: Instant): RemarkRound =>
+  round.state === "working"
+    ? { ...round, state: "blocked", outcome, since, replied: 0, wasUnmet: true }
+    : round;
 
 const declinedOutcome = (because: string): RoundOutcome => ({
   kind: "declined",
@@ -133,16 +137,16 @@ const declinedOutcome = (because: string): RoundOutcome => ({
   notes: {},
 });
 
-function startRound(run: Run, i: number, at: Instant): Run {
+function startRound(run: Run, i: number): Run {
   const round = run.remarks?.rounds[i];
   if (round?.state !== "queued") return run;
   const decline = (why: string) =>
-    updateRounds(run, [round], (one) => concludeRound(run, one, declinedOutcome(why), at));
+    updateRounds(run, [round], (one) => settleRound(one, declinedOutcome(why)));
   if (isOver(run)) return decline("the run is over");
   const isMoreComing = isGathering(run, round.pull) || hasUnreadMessage(run);
   if (round.queuedAt !== undefined && isMoreComing) return run;
   const batch = batchOf(run, round);
-  if (round.pull === run.started.followsUp?.pull) return moveToFollowUp(run, i, batch, at);
+  if (round.pull === run.started.followsUp?.pull) return moveToFollowUp(run, i, batch);
   if (round.pull === finalNumberOf(run)) return startOnFinal(run, batch);
   const unit = run.units.findIndex(({ pull }) => pull === round.pull);
   const [state, planned] = [run.units[unit], run.plan.units[unit]];
@@ -179,11 +183,11 @@ function batchOf({ remarks }: Run, first: RemarkRound): readonly RemarkRound[] {
 }
 
 /** A later answer waits for the pull request of a follow-up, unless that is blocked before. */
-function moveToFollowUp(run: Run, i: number, batch: readonly RemarkRound[], at: Instant): Run {
+function moveToFollowUp(run: Run, i: number, batch: readonly RemarkRound[]): Run {
   const { pull, phase } = run.units[0] ?? {};
   if (pull) {
     const moved = updateRounds(run, batch, (one) => ({ ...one, pull }));
-    return startRound(moved, i, at);
+    return startRound(moved, i);
   }
   if (run.phase.kind !== "units" || phase?.kind !== "blocked" || phase.paused) return run;
   const attempt = { unit: 0, before: { won: null, phase: null } };
@@ -247,10 +251,12 @@ function settleRounds(run: Run, unit: number, at: Instant): Run {
     ? declinedOutcome("a person's commits came first, and no agent replaces them")
     : outcomeOf(state, before.won);
   if (outcome === null) return run;
-  if (outcome.kind === "blocked" && rounds.every(isUnmet)) return run;
-  const concluded = updateRounds(run, rounds, (one) => concludeRound(run, one, outcome, at));
-  if (outcome.kind === "blocked") return concluded;
-  const after = declineUnmet(concluded, outcome, at);
+  if (outcome.kind === "blocked") {
+    if (rounds.every(isUnmet)) return run;
+    return updateRounds(run, rounds, (one) => blockRound(one, outcome, at));
+  }
+  const settled = updateRounds(run, rounds, (one) => settleRound(one, outcome));
+  const after = declineUnmet(settled, outcome);
   if (outcome.kind !== "unchanged") return after;
   if (run.plan.units[unit]?.carriesAnswers) return skipUnit(after, unit, "no change was needed");
   if (run.started.followsUp && before.won === null && !isAmendment(run, unit)) {
@@ -276,7 +282,7 @@ function restorePushed(run: Run, unit: number, before: RoundAttempt["before"], b
 }
 
 /** Declines each request that the attempt has not carried out. */
-function declineUnmet(run: Run, outcome: RoundOutcome, at: Instant): Run {
+function declineUnmet(run: Run, outcome: RoundOutcome): Run {
   // A follow-up that changes nothing opens no pull request whose gate could wait.
   const answered = (run.remarks?.rounds ?? []).filter(
     (one) => one.outcome === outcome && one.pull !== run.started.followsUp?.pull,
@@ -284,10 +290,8 @@ function declineUnmet(run: Run, outcome: RoundOutcome, at: Instant): Run {
   const unmet = keepsRequests(run) ? unmetIn(answered, outcome, run.messages) : [];
   if (unmet.length === 0) return run;
   const unexplained = "the agents kept the code, and gave no reason";
-  return declineRemarks(
-    run,
-    (one) => (unmet.includes(one) ? (outcome.notes[one.key] ?? unexplained) : null),
-    (round, declined) => concludeRound(run, round, declined, at),
+  return declineRemarks(run, (one) =>
+    unmet.includes(one) ? (outcome.notes[one.key] ?? unexplained) : null,
   );
 }
 
