@@ -27,7 +27,8 @@ correctForUsers: >-
   documents is no correction, and a comment or test that calls the result intended is no excuse. If a
   fault needs a new design, list it: it gets an agent of its own. Make no edit for style or taste.
   A fault that only an odd value shows, and no task of a real user, is rare. Look for none. If you meet
-  one, correct it only where a deletion or a more general line cures it, and otherwise list it.
+  one, correct it only where a deletion or a more general line cures it, and otherwise list it. The
+  examiner has listed the plan's open points, so list none of them as a decision.
 
 checkCorrection: >-
   You are a voter, and you check one correction of a finished patch, which is applied in your

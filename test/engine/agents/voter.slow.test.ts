@@ -96,6 +96,16 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
     });
   });
 
+  it("adds no second decision for a point of the plan", async () => {
+    const deciding = (x: number) =>
+      `ANSWER\nsetup: ${setup}\ndecision: ${x} goes up.\ncall: round(${x})\nor: Down.\npoint: 1a`;
+    const { answer } = await ask(place, task, `${deciding(1.5)}\n${correction}`, asItIs);
+    const voting = votingOn(answer.kind === "code" ? answer : task.patch);
+    expect((await ask(place, voting, deciding(0.5), asItIs)).answer).toMatchObject({
+      examination: { decisions: [{ says: "1.5 goes up." }] },
+    });
+  });
+
   const five = { input: "round(5)", setup: [], script: script("round(5)"), result: "5" };
   const said = { says: "Five changed.", quote: "" };
   const forFive = (result: string) => swap(`x === 5 ? ${result} : ${ceil}`, ceil);

@@ -311,7 +311,8 @@ async function confirmDecisions(
     const point = one.point && !shown?.isPublished && { point: one.point };
     return { ...bareClaim(one), others, ...point, isDisputed: new Set(results).size > 1 };
   });
-  const [old, added] = await Promise.all([Promise.all(known), Promise.all(fresh)]);
+  const [old, given] = await Promise.all([Promise.all(known), Promise.all(fresh)]);
+  const added = withoutKnownPoints(given, old);
   const without = (some: readonly Decision[], others: readonly Decision[]) =>
     some.filter((one) => !others.some((it) => it.says === one.says || isSameClaim(one, it)));
   const all = shown?.decisions.length
@@ -324,6 +325,15 @@ async function confirmDecisions(
     .map((one) =>
       disputed.some((it) => isSameClaim(one, it)) ? { ...one, isDisputed: true } : one,
     );
+}
+
+/** A point of the plan has one decision, which stands until its call gives another result. */
+function withoutKnownPoints(added: readonly Decision[], old: readonly Decision[]) {
+  const numberOf = ({ point = "" }: Decision) => Number.parseInt(point, 10);
+  const standing = [...old.filter(({ isOutdated }) => !isOutdated), ...added];
+  return added.filter(
+    (one) => (standing.find((it) => numberOf(it) === numberOf(one)) ?? one) === one,
+  );
 }
 
 /** A missing probe, and failures that the examiner has not seen. */
