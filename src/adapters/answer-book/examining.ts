@@ -159,6 +159,7 @@ export function revisionReply({ book, prompt }: BookQuestion): Result<string, st
     return edits.length > 0 || task.patch.examination?.revisedLines === 0 ? ok(approval) : null;
   }
   if (task.role !== "examine") return null;
+  if (task.purpose === "inspect") return ok("ANSWER as it is");
   // The book's right answer would undo what a maintainer chose.
   if (task.purpose === "repair" && edits.length > 0)
     return no("has no correction for that failure");
