@@ -114,3 +114,37 @@ it("shows a corrector why the merge queue has removed the pull request", async (
   await s.admin.comment(name, "ann", 1, "/quorum retry");
   await s.within(20 * minute, () => /MANUAL\nCheck e2e.*Checkout breaks/su.test(s.read("examine")));
 });
+
+it("leaves a pull request in the queue alone, and says why the queue has removed it", async () => {
+  const s = await opened({
+    policy: { rulesets: [{ branches: ["main"], mergeQueue: true, checks: ["e2e"] }] },
+  });
+  const other = await otherCi(s);
+  await s.begin();
+  await shown(s, 1, isReady);
+  const head = await s.head();
+  await other.check(head, "e2e", "success");
+  await s.pass(minute);
+  await s.admin.enqueue(name, 2);
+  await s.admin.pushCommit(name, "ann", { branch: "main", message: "Other" }, { "a.txt": "a" });
+  await s.pass(15 * minute);
+  expect([await s.head(), isReady(s.run(1))]).toEqual([head, true]);
+  await s.admin.review(name, "ann", 2, "APPROVE");
+  await other.check((await s.admin.mergeGroup(name, 2)) ?? "", "e2e", "failure");
+  expect(await s.admin.advanceQueue(name, 2)).toBe("removed");
+  expect((await shown(s, 1, needsPerson)).status).toContain("e2e failed there");
+});
+
+it("updates an approved pull request for a check that only wants the newest base", async () => {
+  const s = await opened({}, "newer base");
+  const other = await otherCi(s);
+  await s.begin();
+  await shown(s, 1, isReady);
+  const head = await s.head();
+  await s.admin.review(name, "ann", 2, "APPROVE");
+  await s.admin.pushCommit(name, "ann", { branch: "main", message: "Other" }, { "a.txt": "a" });
+  await other.check(head, "ratchet", "failure", { title: "Behind main", summary: "" });
+  await s.within(20 * minute, async () => (await s.head()) !== head);
+  await shown(s, 1, isReady);
+  expect(s.run(1).units.filter(({ inspection }) => !inspection)).toHaveLength(1);
+});

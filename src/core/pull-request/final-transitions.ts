@@ -148,6 +148,7 @@ function applyReading(before: Run, found: FinalReading, at: Instant): Run {
     finalStandingOf(read) !== finalStandingOf(before) ||
     base.stack !== known?.stack ||
     base.isEmpty !== known?.isEmpty ||
+    base.queue?.refusal !== known?.queue?.refusal ||
     base.blocksMerge !== (known?.blocksMerge ?? false) ||
     base.commits.length !== (known?.commits.length ?? 0) ||
     (read.final.ci?.excused && read.final.ci.because) !==

@@ -160,6 +160,16 @@ export interface BaseReading extends BaseMerge {
   readonly stray?: { readonly commit: Sha; readonly since: Instant };
   /** It changes no file. */
   readonly isEmpty?: true;
+  /** Present where the base branch has a merge queue. */
+  readonly queue?: QueueReading;
+}
+
+export interface QueueReading {
+  readonly isQueued: boolean;
+  /** The commit that the queue had tested when it last removed the pull request. */
+  readonly tested: Sha | null;
+  /** Present if that concerns this head: the checks that failed there, or GitHub's reason. */
+  readonly refusal?: string;
 }
 
 /** When the final pull request was polled. */

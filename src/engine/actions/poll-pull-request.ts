@@ -17,6 +17,7 @@ import { runsWorkflows } from "../../core/run/unit/terms.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { pollFindings } from "../../features/inspections/engine/findings.ts";
 import { shareNumber } from "../../features/inspections/model.ts";
+import { pollQueue } from "../../features/pull-page/engine.ts";
 import type { PolledCi } from "../../features/red-ci/engine/triage.ts";
 import { pollNewReviews, pollUnmetRequests } from "../../features/review-comments/engine.ts";
 import { lastingError, passingError, type OutsideError, type PullState } from "../ports.ts";
@@ -86,7 +87,7 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
   const read = { head, approvedBy, changesRequestedBy, ci: await pollCi(query, context) };
   const events =
     action.kind === "pollPull"
-      ? unitEvents(action, read, context)
+      ? unitEvents(action, read, shown, context)
       : finalEvents(found, read, context);
   return [...seen, ...(await events)];
 }
@@ -143,10 +144,13 @@ async function changesOfUnit(
 async function unitEvents(
   action: ActionOf<"pollPull">,
   { ci, ...read }: Reading,
+  { blocksMerge }: PullState,
   context: TreeContext,
 ): Outcome {
-  // A re-run would test the same commits, so the unit is rebuilt on the fix.
-  const moved = ci.excused?.fixedAt ? await detectBranchMove(context) : null;
+  // GitHub starts no workflow for a pull request that conflicts, and a re-run after a fix of the
+  // base would test the same commits. So the unit is rebuilt on the base.
+  const mayConflict = blocksMerge && ci.ci === "pending";
+  const moved = mayConflict || ci.excused?.fixedAt ? await detectBranchMove(context) : null;
   return [
     { kind: "looked", at: context.now(), unit: action.unit, ...read, ...ci },
     ...(moved ? [moved] : []),
@@ -236,7 +240,9 @@ async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContex
       : await compareWithBase(target, head, context);
   const reading = { head, base, common, commits, overlaps, blocksMerge, ...(stack && { stack }) };
   const stray = stack ? undefined : await findStrayCommit(pull, reading, context);
+  const queue = await pollQueue(pull.number, head, context);
   const oddities = {
+    ...(queue && { queue }),
     ...(stray && { stray }),
     ...(collides && { collides }),
     ...(isEmpty && { isEmpty }),

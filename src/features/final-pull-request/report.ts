@@ -14,6 +14,7 @@ import {
 import { withoutJobHint } from "../../core/pull-request/report.ts";
 import {
   baseReadingOf,
+  botReviewOf,
   finalCiOf,
   finalNumberOf,
   hasBecomeReady,
@@ -63,7 +64,12 @@ function misfitOf(run: Run): { because: string; ask: string } | null {
   const [because, pull] = [strayProblemOf(run), pullOf(run)];
   const rebase = `Rebase ${own} onto ${base} with only its own commits`;
   if (because) return { because, ask: `${rebase}, or approve ${pull} as it is.` };
-  const { head, isEmpty } = baseReadingOf(run) ?? {};
+  const { head, isEmpty, queue } = baseReadingOf(run) ?? {};
+  if (queue?.refusal && head === run.branch.head) {
+    const again = `If that was chance, add ${pull} to the queue again.`;
+    const ask = `${again} Otherwise comment \`/quorum fix\` there; agents see what failed.`;
+    return { because: `the merge queue has removed it: ${queue.refusal}`, ask };
+  }
   const ask = `Close ${pull}, and the issue too if ${base} has the change already.`;
   return isEmpty && head === run.branch.head
     ? { because: "no change is left to merge", ask }
@@ -107,8 +113,17 @@ export function finalAsks(
   const first = verdictOf(run, "final").conditions.some(needsApproval) ? approval : "";
   return [
     ...(unapproved ? [approvalRequest(run, finalNumberOf(run) ?? null, unapproved)] : []),
-    { because, ask: `Review and merge ${pullOf(run)}.${first}` },
+    { because, ask: `Review and merge ${pullOf(run)}.${first}${threadsHint(run)}` },
   ];
+}
+
+/** Whether a thread is settled is for people to say, so Quorum resolves none. */
+function threadsHint(run: Run): string {
+  const remarks = run.remarks?.rounds.flatMap((one) => one.remarks) ?? [];
+  const hasThreads = botReviewOf(run) !== undefined || remarks.some(({ thread }) => thread);
+  return run.started.rules?.base.conversations && hasThreads
+    ? " A branch rule blocks the merge until you have resolved its review threads."
+    : "";
 }
 
 /** Tells those whose approval no longer counts, if the gate needs another. */

@@ -28,7 +28,8 @@ export function mayTryFindings(run: Run): boolean {
   const { started, phase } = run;
   const isWanted = started.config.pulls?.botFindings !== false && usesSandbox(run);
   const isAtRest = phase.kind === "review" && !isMergingBase(run) && !problemOf(run);
-  return isWanted && isAtRest && !hasPendingDemand(run) && !hasUnreadMessage(run);
+  const isWithPeople = hasPendingDemand(run) || hasUnreadMessage(run);
+  return isWanted && isAtRest && !isWithPeople && !baseReadingOf(run)?.queue?.isQueued;
 }
 
 function periodOf({ branch, remarks }: Run): string {

@@ -1,7 +1,7 @@
-// Reads the page of a pull request for the agents that work on it.
+// Reads the page of a pull request for the agents that work on it, and its place in the queue.
 import { hasFailed, type Checks } from "../../core/ci/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { finalNumberOf } from "../../core/pull-request/state.ts";
+import { baseReadingOf, finalNumberOf } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { GitHubContext } from "../../engine/actions/context.ts";
 import { OutsideError } from "../../engine/ports.ts";
@@ -67,4 +67,18 @@ async function explain(checks: Checks, { github }: GitHubContext): Promise<reado
     });
   }
   return shown;
+}
+
+/** Where a ready pull request stands with the merge queue, to which only people add it. */
+export async function pollQueue(pull: number, head: Sha, { run, github }: GitHubContext) {
+  if (!run.started.rules?.base.mergeQueue || !github.page) return undefined;
+  const last = baseReadingOf(run);
+  const known = last?.head === head ? last.queue : undefined;
+  const isQueued = (await github.mergeState(pull)) === "queued";
+  const { because = "", tested = null } = (await github.page.removal(pull)) ?? {};
+  // A removal that the first reading of a head finds was that of an earlier head.
+  if (isQueued || !known || !tested || /^manual$/iu.test(because)) return { isQueued, tested };
+  if (tested === known.tested) return { ...known, isQueued };
+  const failed = (await github.checks(tested)).filter(hasFailed).map(({ name }) => name);
+  return { isQueued, tested, refusal: failed[0] ? `${failed.join(", ")} failed there` : because };
 }

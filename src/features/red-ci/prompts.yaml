@@ -13,6 +13,7 @@ form: |-
   wording: another title, or more in the description, which you can write from the facts shown here
   person: anything else that only a person can do: approve, set a label, sign, tick a box, add a secret or a permission, pay, or repair a workflow
   second try: the runner, the network, a registry or a service failed, or a test that this change cannot reach failed by chance. Not if the same cause has failed it before
+  newer base: the branch only lacks newer commits of the base branch, with which the check compares it
   other check: it only reports that another check has failed
   time: it has not ended, and will do so by itself
 

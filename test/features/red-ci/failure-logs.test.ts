@@ -36,3 +36,9 @@ it.each([
 ])("reads the cause of %s as %s", (line, cause) => {
   expect(readJobLog(step("t", line, exit)).cause).toBe(cause);
 });
+
+it("names a step's last line, and not its exit code, if no line names a failure", () => {
+  expect(readJobLog(step("t", "Checking", "2 labels are missing", exit)).line).toBe(
+    "2 labels are missing",
+  );
+});

@@ -39,6 +39,8 @@ function isUpdateWanted(run: Run): boolean {
   if (setting === "never" || started.rules?.own.linearHistory) return false;
   // A stack must stay linear, and the base of an upper member is work that nobody has approved.
   if (base.stack) return false;
+  // GitHub refuses a push to what is queued, and tests it with the newest base anyway.
+  if (base.queue?.isQueued) return false;
   // Only a rebase removes such a commit.
   if (base.stray) return false;
   if (base.head !== branch.head || verified.head !== branch.head) return false;

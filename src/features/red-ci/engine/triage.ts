@@ -101,6 +101,8 @@ export async function triageRedCi(
     return excused("base", `${said} fails on ${branch} too`);
   }
   if (base?.kind === "running") return pendingCi(`${said} failed; waiting for it on ${branch}`);
+  if (before?.excused?.fixedAt && base?.kind === "ahead")
+    return excused("base", before.because, base.tip);
   if (base?.kind === "ahead" && (base.wasRed || wasBase)) {
     return excused("base", `${said} failed on ${branch} too, which has changed since`, base.tip);
   }
@@ -108,6 +110,9 @@ export async function triageRedCi(
     const because = `${said} failed while it was broken on ${branch}`;
     return (await planRerun(judged, red, context)) ?? excused("interrupted", because);
   }
+  const lacksBase = judged.some((one) => cureOf(one, red, context.run) === "newer base");
+  if (base?.kind === "ahead" && lacksBase)
+    return excused("base", `${said} needs the newest commits of ${branch}`, base.tip);
   return await triageOwnFailures(failed, red, context);
 }
 
@@ -126,7 +131,7 @@ async function triageOwnFailures(
   const explained = await explainByLogs([...judged, ...failed.filter(isInterrupted)], context);
   const own = explained.filter(({ isOwn }) => isOwn).map(({ check }) => check);
   const unread = askAbout(own, red, context.run);
-  if (unread) return { ...pendingCi(`${namesOf(own)} failed, and an agent reads why`), unread };
+  if (unread) return { ...pendingCi(`${namesOf(own)} failed`), unread };
   const cured = (...cures: Cure[]) =>
     own.filter((one) => cures.includes(cureOf(one, red, context.run)));
   const [ofPull, ofChance] = [cured(...formalCures), cured("second try")];

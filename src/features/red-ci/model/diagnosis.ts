@@ -9,6 +9,7 @@ export const cures = [
   "wording",
   "person",
   "second try",
+  "newer base",
   "other check",
   "time",
 ] as const;

@@ -25,11 +25,12 @@ export function readJobLog(log: string) {
   const shown = step.map((line) => line.replace(/^##\[(?:group|error|warning)\]/u, ""));
   const broken = errors.find((line) => runnerFailure.test(line));
   const isLate = errors.some((line) => line.includes("exceeded the maximum execution time"));
-  const named = step.find((line, i) => i > 0 && namesFailure(line));
+  const output = step.slice(1).filter((line) => !line.startsWith(`${errorMark}Process completed`));
+  const named = output.find(namesFailure) ?? output.at(-1);
   return {
     /** The failing step's command and output, at most `excerptMax` characters. */
     excerpt: excerptOf(shown),
-    /** The first line that names a failure. */
+    /** The first line that names a failure, or else the last. */
     line: (broken ?? named ?? shown.at(-1) ?? "").replace(errorMark, "").trim(),
     /** `machine`: the runner failed, whatever the code. `time`: it ran too long. */
     cause: broken ? "machine" : isLate ? "time" : null,
