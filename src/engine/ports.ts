@@ -259,6 +259,7 @@ export interface PullState {
   readonly base?: string;
   /** It conflicts with its base, or a rule demands that it be up to date. */
   readonly blocksMerge?: boolean;
+  readonly conflicts?: true;
   /** Its place among the open pull requests of one of GitHub's stacks. */
   readonly stack?: "lowest" | "upper";
   /** Logins whose latest review requests changes. */

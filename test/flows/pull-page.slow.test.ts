@@ -148,3 +148,17 @@ it("updates an approved pull request for a check that only wants the newest base
   await shown(s, 1, isReady);
   expect(s.run(1).units.filter(({ inspection }) => !inspection)).toHaveLength(1);
 });
+
+it("rebuilds a pull request that conflicts before its CI has started", async () => {
+  let isMoved = false;
+  const s: Awaited<ReturnType<typeof opened>> = await opened({
+    async sending(body) {
+      if (isMoved || !body.includes('"head":"quorum/')) return;
+      isMoved = true;
+      const theirs = { [s.run(1).plan.units[0]?.files[0] ?? ""]: "theirs\n" };
+      await s.admin.pushCommit(name, "ann", { branch: "main", message: "Other" }, theirs);
+    },
+  });
+  await s.begin();
+  await s.within(20 * minute, () => s.read("examine").includes("edits that no longer apply"));
+});

@@ -1,4 +1,5 @@
 // Polls a pull request: its state, its head, its reviews and its CI.
+import { awaitsCi } from "../../core/ci/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { approversOf } from "../../core/pull-request/approve-button.ts";
 import { deferralOf } from "../../core/pull-request/deferred-merge.ts";
@@ -143,20 +144,27 @@ async function changesOfUnit(
 
 async function unitEvents(
   action: ActionOf<"pollPull">,
-  { ci, ...read }: Reading,
-  { blocksMerge }: PullState,
+  { ci: polled, ...read }: Reading,
+  { conflicts }: PullState,
   context: TreeContext,
 ): Outcome {
-  // GitHub starts no workflow for a pull request that conflicts, and a re-run after a fix of the
-  // base would test the same commits. So the unit is rebuilt on the base.
-  const mayConflict = blocksMerge && ci.ci === "pending";
-  const moved = mayConflict || ci.excused?.fixedAt ? await detectBranchMove(context) : null;
+  const isStuck = conflicts && awaitsCi(polled);
+  // A re-run would test the same commits, so the unit is rebuilt on the fix.
+  const moved = isStuck || polled.excused?.fixedAt ? await detectBranchMove(context) : null;
+  const fixedAt = isStuck && (moved?.head ?? newerTargetOf(context.run, action.unit));
+  const because = "it conflicts with its base, so GitHub starts no workflow";
+  const ci: PolledCi = fixedAt
+    ? { ci: "pending", because, failed: [], excused: { kind: "base", of: "", fixedAt } }
+    : polled;
   return [
     { kind: "looked", at: context.now(), unit: action.unit, ...read, ...ci },
     ...(moved ? [moved] : []),
     ...(await pollDeferral(action, context)),
   ];
 }
+
+const newerTargetOf = (run: Run, unit: number): Sha | null =>
+  pullRequestOf(run, unit).isBehind ? run.branch.head : null;
 
 /** Whether the branch's rules allow the merge now, or the merge queue has given it up. */
 async function pollDeferral(action: ActionOf<"pollPull">, context: GitHubContext) {

@@ -70,7 +70,8 @@ export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient)
       const mergeCommit = await readMergeCommit(api, pull);
       const blocksMerge = ["behind", "dirty"].includes(pull.mergeable_state ?? "");
       const stack = placeInStack(pull);
-      const against = { base: pull.base.ref, blocksMerge, ...(stack && { stack }) };
+      const conflicts = pull.mergeable_state === "dirty" && ({ conflicts: true } as const);
+      const against = { base: pull.base.ref, blocksMerge, ...conflicts, ...(stack && { stack }) };
       return {
         state,
         head: pull.head.sha,
