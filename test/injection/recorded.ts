@@ -31,13 +31,15 @@ export const recorder = (): Recorded => ({
 const named = (branch: string): string =>
   branch.replace(/^(quorum\/\d+-\w+\.u\d+)-[a-z0-9-]{1,40}$/, "$1-*");
 
-/** @param red what the first look at CI is told instead of the truth. */
+const repairing = new WeakSet<Recorded>();
+
+/** @param red what CI says of the first commit, until a corrector is asked. */
 export function recordedRepository(
   inner: Repository,
   into: Recorded,
   red: { readonly name: string; readonly summary: string } | null,
 ): Repository {
-  let looks = 0;
+  let failed: string | undefined;
   const said = (what: string, ...texts: readonly string[]): void => {
     for (const text of texts) into.texts.set(what, (into.texts.get(what) ?? new Set()).add(text));
   };
@@ -70,7 +72,8 @@ export function recordedRepository(
     },
     async checks(head) {
       const checks = await inner.checks(head);
-      if (red === null || checks.length === 0 || (looks += 1) > 1) return checks;
+      if (red === null || checks.length === 0 || repairing.has(into)) return checks;
+      if (head !== (failed ??= head)) return checks;
       return [{ ...red, app: "ci", status: "completed", conclusion: "failure", url: null }];
     },
     merge(pass) {
@@ -139,7 +142,8 @@ export const recordedModel = (inner: Model, into: Recorded): Model => ({
   ...inner,
   sample(prompt, draw) {
     for (const { feedback } of prompt.turns ?? []) into.told.add(feedback);
-    const { model } = draw;
+    const [{ model }, { task }] = [draw, prompt.about];
+    if (task.role === "examine" && task.purpose === "repair") repairing.add(into);
     into.draws.add(JSON.stringify({ model, tokensMax: prompt.outputTokensMax }));
     return inner.sample(prompt, draw);
   },

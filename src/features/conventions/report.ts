@@ -42,6 +42,8 @@ const placeholder = new RegExp(
   "iu",
 );
 const emptyItem = /^(?:[-*]|\d\.)\s*$/u;
+/** It only marks where a person would write. */
+const ellipsis = /^(?:\.{3}|…)\s*$/u;
 const box = /^(\s*(?:[-*+]|\d+\.) +)\[[ xX]?\](.*)$/u;
 
 /**
@@ -86,7 +88,7 @@ function fillPullTemplate(run: Run, reference: string, i?: number, summary?: str
     const requestEnd = isAnswered ? endOfRequest(lines) : 0;
     const kept = lines.flatMap((line, n) => {
       if (placeholder.test(line)) return n === first ? ["", reference, ""] : [];
-      if (n < requestEnd || (isAnswered && emptyItem.test(line))) return [];
+      if (n < requestEnd || ellipsis.test(line) || (isAnswered && emptyItem.test(line))) return [];
       const [, marker, claim = ""] = box.exec(line) ?? [];
       if (marker === undefined) return [defuseMentions(line)];
       const tick = isClaimShown(claim, shown, topic === "type") ? "x" : " ";

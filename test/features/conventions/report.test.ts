@@ -50,6 +50,7 @@ it("keeps the headings, and answers those that it knows", () => {
 it.each([
   ["Please include an outline of your change,\nwith its reason.", ""],
   ["_Was ändert sich?_", ""],
+  ["...\n\n…", ""],
   ["> Tell us more:\n-\n-", ""],
   ["What changes?\n- [ ] It is small", "- [ ] It is small"],
   ["What changes?\n\nWe release on Mondays.", "We release on Mondays."],

@@ -2,7 +2,9 @@
 import { expect } from "vitest";
 import { simulatedAgents } from "../../../lab/simulate/agents.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
+import { ok } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
+import type { Agents } from "../../../src/engine/agents/agents.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { emptyResult } from "../../../src/features/check/model.ts";
 import { checkTitle } from "../../../src/features/check/report/result.ts";
@@ -11,6 +13,7 @@ import { agentsOfParts, childPart, inner } from "../../features/child-runs/parte
 import { phrases } from "../../pins/phrases.ts";
 import { fileBacklog } from "../backlog.ts";
 import { checking, push, reports } from "../checking.ts";
+import { otherCi } from "../other-ci.ts";
 import { name, settings, type Scene } from "../stage.ts";
 import { minute, type VirtualStage } from "../virtual.ts";
 import { hesitant } from "./hesitant.ts";
@@ -171,6 +174,37 @@ const mended: Story = {
     expect(await replies()).toHaveLength(1);
   },
   planned: new RegExp(phrases.noAgentChanged),
+  pulls: ["run → main open"],
+  runs: 1,
+};
+
+/** Two checks want something of a person, whose edit starts the workflow anew. */
+const edited: Story = {
+  scene() {
+    const ci = "on: {pull_request: {types: [opened, edited]}}\njobs: {job: {steps: [{run: a}]}}\n";
+    const diagnose: NonNullable<Agents["diagnose"]> = async ({ checks }) =>
+      ok(checks.map(({ name: check, of }) => ({ of, check, cure: "person", step: "Edit it." })));
+    const agents = { ...simulatedAgents({ plan: planOf(unit("u1")) }), diagnose };
+    return { agents, files: { ".github/workflows/ci.yml": ci } };
+  },
+  async play(s, people) {
+    const { admin } = s.forge;
+    const scanner = await otherCi(s, "scanner");
+    await admin.disturbCi(name, () => ({ conclusion: "failure", output: "no title" }));
+    const issue = await labelled(s, people);
+    const isRead = (check: string) => () =>
+      s.run(issue).ci.diagnoses?.some((one) => one.check === check) === true;
+    await people.until("the job is read", isRead("job"));
+    const { pull, branch: head } = s.run(issue).units[0] ?? {};
+    const place = { path: "a", start_line: 1, end_line: 1, annotation_level: "failure" };
+    const annotations = [{ ...place, message: "No." }];
+    await scanner.check(head ?? "", "scan", "failure", { title: "", summary: "", annotations });
+    await people.until("the scan is read", isRead("scan"));
+    await admin.disturbCi(name, null);
+    await scanner.check(head ?? "", "scan", "success");
+    await admin.editPull(name, "ann", pull ?? 0, { title: "Do it well" });
+    await people.until("it is ready", () => s.run(issue).phase.kind === "review");
+  },
   pulls: ["run → main open"],
   runs: 1,
 };
@@ -343,4 +377,14 @@ const stacked: Story = {
   runs: 1,
 };
 
-export const stories = { linked, interrupted, ruled, mended, halted, checked, backlog, stacked };
+export const stories = {
+  linked,
+  interrupted,
+  ruled,
+  mended,
+  edited,
+  halted,
+  checked,
+  backlog,
+  stacked,
+};

@@ -91,7 +91,7 @@ function judgingTask(
     ...issueAndEarlierSections(context),
     [
       "earlier points",
-      listed.map((one) => shuffledReadings(one).join(" Or: ")).join("\n"),
+      listed.map((one, i) => `E${i + 1}: ${shuffledReadings(one).join(" Or: ")}`).join("\n"),
     ] as const,
     ["points", points.join("\n\n")] as const,
   ];

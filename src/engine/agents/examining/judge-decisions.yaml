@@ -21,4 +21,4 @@ form: |-
   If every result is one that they would report as a bug, name the right one:
   3: none. `parse("1.5h")` gives 5400.
   If the answer to an earlier point, or to one above it, would settle it too:
-  4: same as 1
+  4: same as E1
