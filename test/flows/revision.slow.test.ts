@@ -58,6 +58,7 @@ quote: Add a module \`src/join.js\``;
 function replyTo({ about: { task }, turns = [] }: Prompt, correction: string): string {
   const compares = task.role === "examine" && task.purpose === "compare";
   if (task.role === "approval") return "ANSWER\napprove: A";
+  if (task.role === "message") return "ANSWER\n1: code: Add the licence.";
   if (task.role === "describe") return "ANSWER\n<overview>\nTables can be joined.\n</overview>";
   if (turns.length === 0) return compares || task.role === "vote" ? probe : "READ src/index.js";
   if (task.role === "brief") return brief;
@@ -129,8 +130,11 @@ const ready = (s: Begun, elections: number) =>
     return run.phase.kind === "review" && isGreen && isDone;
   });
 
-/** @param told what the corrector must have read. */
-async function expectRevised(s: Begun, wanted: Tree, told: string): Promise<void> {
+/**
+ * @param told what the corrector must have read.
+ * @param readers how often an agent reads a failed check before that.
+ */
+async function expectRevised(s: Begun, wanted: Tree, told: string, readers = 0): Promise<void> {
   await ready(s, 2);
   expect(differingPaths(s.checked.at(-1) ?? base, wanted)).toEqual([]);
   expect((await s.pulls())[0]?.body).toMatch(/^1\. .*An unknown kind of join/mu);
@@ -141,8 +145,9 @@ async function expectRevised(s: Begun, wanted: Tree, told: string): Promise<void
   const asked = s.prompts.slice(first.length);
   const sum = (tokens: readonly number[]) => tokens.reduce((a, b) => a + b, 0);
   const roles = asked.map(({ about }) => about.task.role);
-  expect(roles).toEqual(["examine", "examine", "vote", "vote", "describe"]);
-  expect(asked[0]?.user).toContain(told);
+  const reading = Array.from({ length: readers }, () => "message");
+  expect(roles).toEqual([...reading, "examine", "examine", "vote", "vote", "describe"]);
+  expect(asked[readers]?.user).toContain(told);
   expect(sum(later) / sum(first)).toBeLessThanOrEqual(1 / 4);
 }
 
@@ -154,7 +159,7 @@ describe.runIf(isolates)("one corrector and one voter", () => {
         ? ""
         : "Error: src/join.js has no licence";
     const s = await begin({ correction, complaint });
-    await expectRevised(s, withEdits(solved, correction), "has no licence");
+    await expectRevised(s, withEdits(solved, correction), "has no licence", 1);
   });
 
   it("resolve a conflict", async () => {
