@@ -1,7 +1,8 @@
-// The story of `demo --series`, for somebody who has never seen Quorum: who does what, in plain
+// The story of one feature, for somebody who has never seen Quorum: who does what, in plain
 // sentences. Every number, call and result in it comes from the run's events.
 import type { Answer } from "../../src/core/election/election.ts";
 import type { Fault } from "../../src/core/election/examination.ts";
+import { blockingIn } from "../../src/core/election/findings.ts";
 import { many } from "../../src/core/report/numbers.ts";
 import { answerSummary } from "../../src/core/report/terminal/live.ts";
 import type { Event, EventOf } from "../../src/core/run/event.ts";
@@ -35,10 +36,11 @@ export function featureLine(event: Event, run: Run): string | null {
 function agentText({ sample }: EventOf<"answered">, run: Run, unit: number): string | null {
   const { role, n, answer } = sample;
   const voter = isFollowUp(run, unit) ? "a fresh voter" : `voter ${n + 1}`;
-  if (role === "vote") return findingText(voter, answer) ?? `${voter} ${answerSummary(answer)}`;
+  if (role === "vote") return findingText(voter, answer) ?? `${voter} ${voteText(answer)}`;
   if (answer.kind !== "code") return null;
   if (role === "code") {
-    return `a solver reads the issue, and writes ${answer.lines} lines, with tests that pass`;
+    const solver = n === 0 ? "a solver" : "another solver";
+    return `${solver} reads the issue, and writes ${answer.lines} lines, with tests that pass`;
   }
   if (isFollowUp(run, unit)) return "an agent changes the code as chosen, and adds a test";
   const points = many(answer.examination?.decisions.length ?? 0, "point");
@@ -46,11 +48,19 @@ function agentText({ sample }: EventOf<"answered">, run: Run, unit: number): str
   return findingText("an examiner", answer) ?? faultless;
 }
 
+/** A voter who has used the page hands in the patch with its scenes, and no bare vote. */
+function voteText(answer: Answer): string {
+  const { examination } = answer.kind === "code" ? answer : {};
+  const approves = examination && !examination.isCorrected && !blockingIn(examination)[0];
+  return approves ? "does the users' tasks in the browser, and approves" : answerSummary(answer);
+}
+
 /** Null for an agent who has corrected nothing. */
 function findingText(agent: string, answer: Answer): string | null {
   const faults = answer.kind === "code" ? (answer.examination?.faults ?? []) : [];
   if (faults.length === 0) return null;
-  const found = `${agent} finds a fault, corrects it, and adds a test`;
+  const what = faults[1] ? `${faults.length} faults, corrects them` : "a fault, corrects it";
+  const found = `${agent} finds ${what}, and adds a test`;
   return withDetails(found, faults.flatMap(faultLines));
 }
 

@@ -18,6 +18,7 @@ import { exceptionsOfBook } from "../../src/core/run/rules.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { workAsAction } from "./action-demo.ts";
+import { playApplication } from "./application-demo.ts";
 import { conclusion, resultBranch, type Measured } from "./conclusion.ts";
 import { featureLine } from "./feature-story.ts";
 import { readFolder } from "./folder.ts";
@@ -42,6 +43,7 @@ export const verb: Verb = {
   usage:
     "npm run demo\n" +
     "npm run demo -- --series\n" +
+    "npm run demo -- --application\n" +
     "npm run demo -- --model openai   (OPENAI_API_KEY, OPENAI_BASE_URL, QUORUM_MODEL)\n" +
     "npm run demo -- --action\n" +
     "npm run demo -- --seeds 50\n\n" +
@@ -51,6 +53,10 @@ export const verb: Verb = {
     series: {
       type: "boolean",
       help: "one feature: a corrected fault, tested commits, and the merge",
+    },
+    application: {
+      type: "boolean",
+      help: "one feature of a web application, with pictures; needs Chromium",
     },
     model: { type: "string", value: "NAME", help: "`book`, which is bundled, or `openai`" },
     answers: { type: "string", value: "FILE", help: "another answer book for the sample" },
@@ -65,16 +71,24 @@ export const verb: Verb = {
       const isAction = values["action"] === true;
       if (isAction && values["model"] === "openai") throw new Misuse(noModelInAction);
       if (isAction && values["series"] === true) throw new Misuse(twoStories);
+      const other = ["action", "series", "model", "answers", "seeds"].find((one) => values[one]);
+      if (values["application"] && other) throw new Misuse(`--application takes no --${other}.`);
       requireGit();
       if (values["seeds"] !== undefined) return playSeeds(values, interrupt.signal);
       const began = performance.now();
       const seconds = (): number => (performance.now() - began) / 1000;
+      const say = (line: string): void =>
+        console.log(`${seconds().toFixed(1).padStart(5)}s ${line}`);
+      if (values["application"] === true) {
+        console.log(introduction);
+        interrupt.next("The demo's files are removed.");
+        await playApplication(say, interrupt.signal);
+        throw interrupt.signal.reason;
+      }
       const seed = process.env["QUORUM_SEED"]?.trim() || "1";
       const story = values["series"] === true ? seriesStory : sample;
       const answers = join(story, "answers.yaml");
       const chosen = await chooseModel(values, seed, answers, interrupt.signal);
-      const say = (line: string): void =>
-        console.log(`${seconds().toFixed(1).padStart(5)}s ${line}`);
       const isNarrated = story === seriesStory && chosen.bundled;
       const note = isNarrated ? () => {} : say;
       if (isNarrated) console.log(introduction);

@@ -1,8 +1,9 @@
 // The pages of workflow runs, secrets and the Actions setting.
 import { markup } from "../../../src/adapters/dashboard/html.ts";
 import type { Job } from "../actions/attempt.ts";
+import type { Runner } from "../actions/runner.ts";
 import { nameOf } from "../actions/triggers.ts";
-import { notFound, unprocessable } from "../refusal.ts";
+import { notFound, Refusal, unprocessable } from "../refusal.ts";
 import type { Pages, View, Visit } from "./page.ts";
 import { area, form, line, link, list, plain } from "./parts.ts";
 
@@ -11,17 +12,25 @@ const secretsPath = "/settings/secrets/actions/new";
 const titleOf = (job: Job): string =>
   `${job.workflow.name} #${job.number}${job.attempt > 1 ? `, attempt ${job.attempt}` : ""}`;
 
-function jobOf({ runner, number }: Visit): Job {
-  const job = runner.jobs.findLast((one) => one.id === number);
+function runnerOf({ runner }: Visit): Runner {
+  if (!runner) throw new Refusal(404, "This forge runs no workflows.");
+  return runner;
+}
+
+function jobOf(visit: Visit): Job {
+  const job = runnerOf(visit).jobs.findLast((one) => one.id === visit.number);
   if (job === undefined) throw notFound();
   return job;
 }
 
-function runs({ runner, home }: Visit): View {
-  const rows = runner.jobs.toReversed().map((job) => {
-    const page = link(`${home}/actions/runs/${job.id}`, titleOf(job));
-    return markup`${page} (${nameOf(job.event)}): ${job.state}`;
-  });
+function runs(visit: Visit): View {
+  const { home } = visit;
+  const rows = runnerOf(visit)
+    .jobs.toReversed()
+    .map((job) => {
+      const page = link(`${home}/actions/runs/${job.id}`, titleOf(job));
+      return markup`${page} (${nameOf(job.event)}): ${job.state}`;
+    });
   const body = markup`${list(rows)}\n${form(`${home}/actions`, "Run workflow")}`;
   return { title: "Workflow runs", body };
 }
@@ -29,7 +38,7 @@ function runs({ runner, home }: Visit): View {
 function run(visit: Visit): View {
   const { repository, number, home, forge } = visit;
   const suite = [...repository.suites.values()].find((one) => one.workflow?.id === number);
-  if (suite?.workflow && !visit.runner.jobs.some((one) => one.id === number)) {
+  if (suite?.workflow && !runnerOf(visit).jobs.some((one) => one.id === number)) {
     const { name, heldFor } = suite.workflow;
     const logs = [...repository.runs.values()]
       .filter((one) => one.suite === suite)
@@ -63,15 +72,19 @@ export const actionsPages: Pages = {
     "/actions": runs,
     "/actions/runs/N": run,
     "/settings/actions": settings,
-    [secretsPath]: ({ runner, name, home }) => ({
+    [secretsPath]: (visit) => ({
       title: "Secrets",
-      body: markup`${list(runner.secretNames(name).map((one) => markup`${one}`))}
-${form(home + secretsPath, "Add secret", line("name", "Name"), area("value", "Secret"))}`,
+      body: markup`${list(
+        runnerOf(visit)
+          .secretNames(visit.name)
+          .map((one) => markup`${one}`),
+      )}
+${form(visit.home + secretsPath, "Add secret", line("name", "Name"), area("value", "Secret"))}`,
     }),
   },
   forms: {
-    "/actions"({ runner, name }) {
-      runner.fire(name, "workflow_dispatch");
+    "/actions"(visit) {
+      runnerOf(visit).fire(visit.name, "workflow_dispatch");
       return "/actions";
     },
     "/actions/runs/N/cancel"(visit) {
@@ -79,14 +92,15 @@ ${form(home + secretsPath, "Add secret", line("name", "Name"), area("value", "Se
       return `/actions/runs/${visit.number}`;
     },
     "/actions/runs/N/rerun"(visit) {
-      visit.runner.rerun(jobOf(visit));
+      runnerOf(visit).rerun(jobOf(visit));
       return `/actions/runs/${visit.number}`;
     },
     async "/settings/actions"({ forge, name, field }) {
       await forge.admin.allowActionsPulls(name, field("allow") === "on");
       return "/settings/actions";
     },
-    [secretsPath]({ runner, name, field }) {
+    [secretsPath](visit) {
+      const { name, field } = visit;
       // Source: GitHub docs, "Secrets reference".
       if (!/^(?!GITHUB_)[a-z_]\w*$/i.test(field("name"))) {
         throw unprocessable(
@@ -94,7 +108,7 @@ ${form(home + secretsPath, "Add secret", line("name", "Name"), area("value", "Se
             "and does not start with a digit or GITHUB_.",
         );
       }
-      runner.setSecret(name, field("name"), field("value"));
+      runnerOf(visit).setSecret(name, field("name"), field("value"));
       return secretsPath;
     },
   },

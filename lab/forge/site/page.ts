@@ -6,7 +6,8 @@ import type { Repository } from "../store.ts";
 
 export interface Visit {
   readonly forge: Forge;
-  readonly runner: Runner;
+  /** Absent where the forge runs no workflows. */
+  readonly runner?: Runner;
   readonly repository: Repository;
   /** `owner/name`, and the path of its pages. */
   readonly name: string;
