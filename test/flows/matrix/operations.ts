@@ -17,9 +17,13 @@ const spellings: readonly (readonly [RegExp, (name: string) => string])[] = [
 /** Only a run with a sandbox asks for advisories. */
 export const ofAdvisories = "repository/advisories.ts";
 
-/** That, and what jobs, setup, sign-in and the welcome ask for, has fault tests of its own. */
+/** Only jobs, and runs with a sandbox, push with Git's own protocol. */
+export const ofPushes = "repository/git-push.ts";
+
+/** Those, and what jobs, setup, sign-in and the welcome ask for, have fault tests of their own. */
 const isOfApp = (file: string): boolean =>
-  file !== ofAdvisories && !/^(action|app-manifest|dashboard-sign-in|welcome)[/.]/.test(file);
+  ![ofAdvisories, ofPushes].includes(file) &&
+  !/^(action|app-manifest|dashboard-sign-in|welcome)[/.]/.test(file);
 
 export function operationsInSource(isWanted = isOfApp): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { checking, checksAll, push } from "../../../flows/checking.ts";
 import { faults, injector } from "../../../flows/matrix/faults.ts";
-import { operationIn, operationsInSource } from "../../../flows/matrix/operations.ts";
+import { ofPushes, operationIn, operationsInSource } from "../../../flows/matrix/operations.ts";
 import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
 import { jobStage, quickStage, schedule } from "./stage.ts";
@@ -10,7 +10,7 @@ import { jobStage, quickStage, schedule } from "./stage.ts";
 const ofStatuses = "action/commit-statuses.ts";
 const ofReactions = "GET /repos/{owner}/{repo}/issues/comments/{comment_id}/reactions";
 const operations = operationsInSource(
-  (file) => file.startsWith("action/") && file !== ofStatuses,
+  (file) => (file.startsWith("action/") && file !== ofStatuses) || file === ofPushes,
 ).filter((one) => one !== ofReactions);
 
 /** Only the wanted operations meet the fault. */
