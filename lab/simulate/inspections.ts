@@ -23,7 +23,10 @@ export function withReviewBot(inner: Repository, hubOf: () => Hub): Repository {
     ...inner,
     pull: async (number) => ({ ...(await inner.pull(number)), botReview: reviewOn(number) }),
     page: {
-      openThreads: async (number) => [{ id: reviewOn(number), ...place, posts: [post] }],
+      // As on GitHub, no two pull requests share the id of a thread.
+      openThreads: async (number) => [
+        { id: number * 1000 + reviewOn(number), ...place, posts: [post] },
+      ],
       annotations: async () => [],
       removal: async () => null,
     },
