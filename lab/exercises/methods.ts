@@ -6,7 +6,7 @@ import {
   failedCheckFlag,
   standingOfTally,
   type TallyVote,
-} from "../../src/core/election/stop-rule.ts";
+} from "../../src/core/election/tally-and-margins.ts";
 import { variantCount } from "../../src/core/prompts/question.ts";
 import { stopRuleOf } from "../../src/core/run/begin.ts";
 import { readClass } from "../hanoi/puzzle.ts";

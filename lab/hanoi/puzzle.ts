@@ -1,5 +1,5 @@
 // The paper's million-step run: Towers of Hanoi with a simulated model, one move a step.
-import type { ClassId } from "../../src/core/election/stop-rule.ts";
+import type { ClassId } from "../../src/core/election/tally-and-margins.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { hash } from "../simulate/random.ts";
 

@@ -1,6 +1,10 @@
 // One election a move, by the product's tally and stop rule, with every vote in the journal.
 import { statSync } from "node:fs";
-import { castVote, emptyTally, standingOfTally } from "../../src/core/election/stop-rule.ts";
+import {
+  castVote,
+  emptyTally,
+  standingOfTally,
+} from "../../src/core/election/tally-and-margins.ts";
 import { stepOdds } from "../odds/step.ts";
 import { pFull } from "../odds/whole-run.ts";
 import { hash } from "../simulate/random.ts";

@@ -1,5 +1,5 @@
 // The choice of margins: the pair with the fewest expected votes that keeps to an allowed error.
-import type { Margins } from "../../src/core/election/stop-rule.ts";
+import type { Margins } from "../../src/core/election/tally-and-margins.ts";
 import { no, ok, type Result } from "../../src/core/kernel.ts";
 import { mixtureOdds, type Mixture, type StepOdds } from "./step.ts";
 import { mistakeInGoal, mistakeInP, wrongAllowed } from "./whole-run.ts";

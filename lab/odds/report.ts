@@ -1,5 +1,5 @@
 // The report of `quorum odds`: the margins that a whole run needs, what they give and cost.
-import type { Margins } from "../../src/core/election/stop-rule.ts";
+import type { Margins } from "../../src/core/election/tally-and-margins.ts";
 import { no, ok, type Result } from "../../src/core/kernel.ts";
 import {
   chooseMargins,

@@ -1,6 +1,6 @@
 // The odds of the stop rule: how often it elects the right class, and for how many votes.
 import { logRatio } from "../../src/core/election/odds.ts";
-import type { Margins } from "../../src/core/election/stop-rule.ts";
+import type { Margins } from "../../src/core/election/tally-and-margins.ts";
 import { assert } from "../../src/core/kernel.ts";
 
 /** Steps of one kind are not equally hard: on a share `weight` votes are right with chance p. */

@@ -1,5 +1,5 @@
 // The odds of a run in words, for the terminal.
-import type { Margins } from "../../src/core/election/stop-rule.ts";
+import type { Margins } from "../../src/core/election/tally-and-margins.ts";
 import type { OddsReport, RunOdds } from "./report.ts";
 
 /** @returns lines without a final line break. */

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { openPlain } from "../../lab/demo/no-sandbox.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import { judgeTestReport } from "../../src/core/verify/compare-reports.ts";
-import { baselineOf } from "../../src/core/verify/flaky-and-outdated-tests.ts";
+import { baselineOf } from "../../src/core/verify/test-baseline.ts";
 import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import { readReport } from "../../src/core/verify/test-report.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";

@@ -15,7 +15,12 @@ it.each([
     "poll.lead - poll.approvals",
     "poll.lead + 1 - poll.approvals",
   ],
-  ["a further solution is needed", "election/stop-rule.ts", "lacking <= 0", "lacking <= -1"],
+  [
+    "a further solution is needed",
+    "election/tally-and-margins.ts",
+    "lacking <= 0",
+    "lacking <= -1",
+  ],
   [
     "a brief needs a further approval",
     "election/briefs.ts",

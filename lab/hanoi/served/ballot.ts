@@ -1,6 +1,6 @@
 // Reads an answer as a ballot. Its red flags, length and form, know nothing of the right move.
 import { z } from "zod";
-import type { ClassId, TallyVote } from "../../../src/core/election/stop-rule.ts";
+import type { ClassId, TallyVote } from "../../../src/core/election/tally-and-margins.ts";
 import type { Kept } from "./kept.ts";
 import { answerText } from "./prompt.ts";
 import { moved, type Answer, type Step } from "./step.ts";

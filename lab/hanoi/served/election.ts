@@ -5,7 +5,7 @@ import {
   standingOfTally,
   type Standing,
   type TallyVote,
-} from "../../../src/core/election/stop-rule.ts";
+} from "../../../src/core/election/tally-and-margins.ts";
 import type { Kept, Terms } from "./kept.ts";
 
 interface Election {

@@ -1,5 +1,5 @@
 // The figures of a measurement, computed from its kept answers alone.
-import type { TallyVote } from "../../../src/core/election/stop-rule.ts";
+import type { TallyVote } from "../../../src/core/election/tally-and-margins.ts";
 import { mixtureOdds, stepOdds } from "../../odds/step.ts";
 import { ballotOf, checkedBallotOf, isRightUnflagged, parseClass } from "./ballot.ts";
 import { elect } from "./election.ts";

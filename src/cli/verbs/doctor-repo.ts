@@ -23,7 +23,7 @@ import {
 } from "../../core/report/terminal/doctor.ts";
 import { decodeText } from "../../core/text/encoding.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
-import { baselineOf, steadyBaseline } from "../../core/verify/flaky-and-outdated-tests.ts";
+import { baselineOf, steadyBaseline } from "../../core/verify/test-baseline.ts";
 import type { PreparedNotes, Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
 import {
   testCandidates,

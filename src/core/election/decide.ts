@@ -29,7 +29,7 @@ import {
 } from "./revision.ts";
 import { collectAnswers, failuresMax } from "./samples.ts";
 import { drawSolutions, solutionsSoFar, solverSamples, type SolvingRules } from "./solutions.ts";
-import { failedCheckFlag } from "./stop-rule.ts";
+import { failedCheckFlag } from "./tally-and-margins.ts";
 import {
   countVotes,
   needsVoter,

@@ -1,6 +1,6 @@
 // What a model's votes are worth: its share of right ones in labelled history, and their weight.
 import { assert } from "../kernel.ts";
-import { weightUnit } from "./stop-rule.ts";
+import { weightUnit } from "./tally-and-margins.ts";
 
 /** A model's votes on steps whose right answer is known by now. */
 export interface LabelledVotes {

@@ -30,7 +30,7 @@ import {
   type Standing,
   type StopRule,
   type TallyVote,
-} from "./stop-rule.ts";
+} from "./tally-and-margins.ts";
 
 export interface SolvingRules {
   /** Says when there are enough solutions, and when to give up. */

@@ -29,7 +29,7 @@ import {
   smallFixLinesMax,
   type Revision,
 } from "./revision.ts";
-import type { StopRule } from "./stop-rule.ts";
+import type { StopRule } from "./tally-and-margins.ts";
 
 export interface VoteRules {
   readonly rule: Pick<StopRule, "lead" | "capVotes">;

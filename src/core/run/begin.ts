@@ -2,7 +2,7 @@
 import { hasProvers } from "../../features/proofs/run.ts";
 import { issueRefusal } from "../brief/issue.ts";
 import { emptyElection } from "../election/election.ts";
-import type { StopRule } from "../election/stop-rule.ts";
+import type { StopRule } from "../election/tally-and-margins.ts";
 import { runBranch } from "./names.ts";
 import type { Spend } from "./spend.ts";
 import type { Started } from "./started.ts";

@@ -6,12 +6,12 @@
 import { isModular } from "../../features/modules/run.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
-import { asksQuestion, issueText } from "../brief/issue.ts";
+import { asksQuestion } from "../brief/issue.ts";
 import type { Seat, Task } from "../election/election.ts";
-import { smallFixLinesMax } from "../election/revision.ts";
 import { isAmendment } from "../pull-request/state.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
+import { earlySolversOf } from "./number-of-solvers.ts";
 import { isPartOfPlan } from "./started.ts";
 import { isGated, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
@@ -59,25 +59,6 @@ export const startsEarly = (run: Run): boolean =>
 /** Whether an action asks for an early solution. No other author of code works without a unit. */
 export const isEarlySolutionAction = ({ unit, task }: ActionOf<"sample">): boolean =>
   unit === null && task.role === "code";
-
-/** A longer issue mostly asks for a feature. If it is a small fix, a second solver begins later. */
-const shortIssueCharsMax = 1000;
-
-/** How many solvers start beside the brief, which will tell how large the work is. */
-function earlySolversOf({ started, rule }: Run): number {
-  const isLong = issueText(started.issue).length > shortIssueCharsMax;
-  return started.config.vote.solveLargeOnce && isLong ? 1 : rule.unanimous;
-}
-
-/**
- * Whether one solution is enough for this unit. Two solutions of a small fix that agree spare its
- * vote. In large work, a second solver adds much to the cost and removes few faults.
- */
-export function isSolvedOnce(run: Run, { lines }: Unit): boolean {
-  const { vote, shortPrompts } = run.started.config;
-  const hasRival = writesEarlySolutions(run) && earlySolversOf(run) > 1;
-  return vote.solveLargeOnce && !shortPrompts && lines > smallFixLinesMax && !hasRival;
-}
 
 /** Whether early solution `n` is due. */
 function lacksEarlySolution(run: Run, n: number): boolean {

@@ -16,7 +16,7 @@ import type { NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
 import type { UnitsByRequirement } from "../brief/unit-graph.ts";
 import type { Check, Rewording } from "../ci/ci-passed-or-failed.ts";
 import type { Election } from "../election/election.ts";
-import type { StopRule } from "../election/stop-rule.ts";
+import type { StopRule } from "../election/tally-and-margins.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
 import type { FinalPull } from "../pull-request/state.ts";

@@ -6,7 +6,7 @@ import {
   type TestReport,
 } from "../test-output/reader.ts";
 import { listFirst } from "../text/clip.ts";
-import { newlyUnbuilt, type Baseline } from "./flaky-and-outdated-tests.ts";
+import { newlyUnbuilt, type Baseline } from "./test-baseline.ts";
 import { exitCodeRunner } from "./test-report.ts";
 
 export type ReportVerdict =

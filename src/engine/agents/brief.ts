@@ -33,7 +33,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
-import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
+import { isOutdated } from "../../core/verify/test-baseline.ts";
 import { hasPages } from "../../features/application/model.ts";
 import { maySeePages } from "../../features/application/run.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";

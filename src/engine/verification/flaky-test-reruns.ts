@@ -3,7 +3,7 @@
 import type { Tree } from "../../core/tree.ts";
 import type { TestReport } from "../../core/test-output/reader.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
-import { errorsOf, type Baseline } from "../../core/verify/flaky-and-outdated-tests.ts";
+import { errorsOf, type Baseline } from "../../core/verify/test-baseline.ts";
 import type { SandboxJob } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { isAborted } from "../../core/verify/usable-test-command.ts";

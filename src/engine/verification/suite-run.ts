@@ -2,7 +2,7 @@
 import type { EventOf } from "../../core/run/event.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
 import { withoutCases, type Omission } from "../../core/verify/affected-tests.ts";
-import type { Baseline } from "../../core/verify/flaky-and-outdated-tests.ts";
+import type { Baseline } from "../../core/verify/test-baseline.ts";
 import type { ReportWithCode } from "../../core/verify/forged-reports.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";

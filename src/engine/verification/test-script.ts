@@ -1,6 +1,6 @@
 // Enforces the parts of a test script and of a build that the detected commands leave out.
 import type { Change, Tree } from "../../core/tree.ts";
-import { tailOf } from "../../core/verify/flaky-and-outdated-tests.ts";
+import { tailOf } from "../../core/verify/test-baseline.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { shortCommandText } from "../../core/verify/usable-test-command.ts";
 import type { FoundCommand, TestScript } from "../../languages/tooling.ts";

@@ -29,7 +29,7 @@ import {
   tailOf,
   withTestsSetAside,
   type Baseline,
-} from "../../core/verify/flaky-and-outdated-tests.ts";
+} from "../../core/verify/test-baseline.ts";
 import {
   controlTree,
   isControlTest,

@@ -18,7 +18,7 @@ import {
   type Path,
   type Tree,
 } from "../../core/tree.ts";
-import { tailOf } from "../../core/verify/flaky-and-outdated-tests.ts";
+import { tailOf } from "../../core/verify/test-baseline.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { inSections, readSections, shellWord } from "../../languages/manifests.ts";
 

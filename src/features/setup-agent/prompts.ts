@@ -18,7 +18,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
 import type { SuitePart } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
-import { errorsOf } from "../../core/verify/flaky-and-outdated-tests.ts";
+import { errorsOf } from "../../core/verify/test-baseline.ts";
 import {
   causeIn,
   namesWith,

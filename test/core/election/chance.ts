@@ -1,6 +1,6 @@
 // Seeded chance for the tests of core/vote, and exact sums over all votes as a second opinion.
 import type { Mixture } from "../../../lab/odds/step.ts";
-import type { Margins } from "../../../src/core/election/stop-rule.ts";
+import type { Margins } from "../../../src/core/election/tally-and-margins.ts";
 
 /** Marsaglia's xorshift on 32 bits: uniform in 0 … 1, the same numbers for the same seed. */
 export function chance(seed: number): () => number {

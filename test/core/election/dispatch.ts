@@ -6,7 +6,7 @@ import {
   standingOfTally,
   type StopRule,
   type Tally,
-} from "../../../src/core/election/stop-rule.ts";
+} from "../../../src/core/election/tally-and-margins.ts";
 import { spoiled, vote, type Sample } from "./elections.ts";
 
 /** Keeps `short` samples in flight and lets any of them arrive next. */

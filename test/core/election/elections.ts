@@ -10,7 +10,7 @@ import {
   type StopRule,
   type Tally,
   type TallyVote,
-} from "../../../src/core/election/stop-rule.ts";
+} from "../../../src/core/election/tally-and-margins.ts";
 
 export const named = (name: string): ClassId => name as ClassId;
 export const vote = (name: string): TallyVote => ({ kind: "valid", class: named(name) });

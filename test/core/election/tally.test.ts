@@ -1,7 +1,7 @@
 // The tally: counting, spoiled ballots, struck classes, independence of order.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { castVote, emptyTally } from "../../../src/core/election/stop-rule.ts";
+import { castVote, emptyTally } from "../../../src/core/election/tally-and-margins.ts";
 import { anyWeighted, samplesOf, spoiled, struck, tallyOf, vote } from "./elections.ts";
 
 describe("a tally", () => {

@@ -6,7 +6,7 @@ import {
   emptyTally,
   standingOfTally,
   type Tally,
-} from "../../../src/core/election/stop-rule.ts";
+} from "../../../src/core/election/tally-and-margins.ts";
 import { dispatched, fewestToEnd, smallRule } from "./dispatch.ts";
 import {
   anyRule,

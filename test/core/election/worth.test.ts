@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { rightShare, weightsOf } from "../../../src/core/election/odds.ts";
-import { castVote, emptyTally } from "../../../src/core/election/stop-rule.ts";
+import { castVote, emptyTally } from "../../../src/core/election/tally-and-margins.ts";
 import { vote } from "./elections.ts";
 
 describe("the share of a model's right votes", () => {

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { junitPath, withJunitFiles } from "../../../src/core/test-output/junit.ts";
-import { errorsOf } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
+import { errorsOf } from "../../../src/core/verify/test-baseline.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 
 const bun = `<?xml version="1.0" encoding="UTF-8"?>

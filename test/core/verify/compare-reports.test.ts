@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { TestReport, TestStatus } from "../../../src/core/test-output/reader.ts";
 import { judgeTestReport } from "../../../src/core/verify/compare-reports.ts";
-import { baselineOf, steadyBaseline } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
+import { baselineOf, steadyBaseline } from "../../../src/core/verify/test-baseline.ts";
 import { readReport, runners } from "../../../src/core/verify/test-report.ts";
 import { refusalOf, trialOf } from "../../../src/core/verify/usable-test-command.ts";
 

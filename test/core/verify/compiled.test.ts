@@ -1,7 +1,7 @@
 // Reports of the runners for compiled languages: reruns, modules, and tests that print.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { errorsOf, tailOf } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
+import { errorsOf, tailOf } from "../../../src/core/verify/test-baseline.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 import { causeIn } from "../../../src/core/verify/usable-test-command.ts";
 

@@ -1,7 +1,7 @@
 // Several reports in one output, and the dialects of JUnit XML.
 import { describe, expect, it } from "vitest";
 import { judgeTestReport } from "../../../src/core/verify/compare-reports.ts";
-import { baselineOf } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
+import { baselineOf } from "../../../src/core/verify/test-baseline.ts";
 import { readFailures, readReport } from "../../../src/core/verify/test-report.ts";
 
 const suite = (counts: string, ...cases: readonly string[]): string =>

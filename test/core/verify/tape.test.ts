@@ -1,7 +1,7 @@
 // Tape reports assertions instead of tests, and does not catch what a test throws. Ava's plan is
 // wrong once it gives up.
 import { expect, it } from "vitest";
-import { errorsOf, isOutdated } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
+import { errorsOf, isOutdated } from "../../../src/core/verify/test-baseline.ts";
 import { controlTree, seesFailure } from "../../../src/core/verify/forged-reports.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";

@@ -15,7 +15,7 @@ import {
   type StepOdds,
 } from "../../../lab/odds/step.ts";
 import { pFull, wrongAllowed } from "../../../lab/odds/whole-run.ts";
-import type { Margins } from "../../../src/core/election/stop-rule.ts";
+import type { Margins } from "../../../src/core/election/tally-and-margins.ts";
 import { beta } from "../../core/election/chance.ts";
 
 const kinds = (share: number, hard: number, easy: number): Mixture => [

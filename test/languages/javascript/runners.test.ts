@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { failuresOf } from "../../../src/core/test-output/reader.ts";
-import { isOutdated, tailOf } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
+import { isOutdated, tailOf } from "../../../src/core/verify/test-baseline.ts";
 import { controlTree } from "../../../src/core/verify/forged-reports.ts";
 import { readFailures, readReport } from "../../../src/core/verify/test-report.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";

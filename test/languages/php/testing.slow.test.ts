@@ -3,11 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { judgeTestReport } from "../../../src/core/verify/compare-reports.ts";
-import {
-  casesOf,
-  errorsOf,
-  isOutdated,
-} from "../../../src/core/verify/flaky-and-outdated-tests.ts";
+import { casesOf, errorsOf, isOutdated } from "../../../src/core/verify/test-baseline.ts";
 import { controlTree } from "../../../src/core/verify/forged-reports.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 import { tooling } from "../../../src/languages/php/tooling.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readJunit } from "../../../src/core/test-output/junit.ts";
-import { errorsOf, isOutdated } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
+import { errorsOf, isOutdated } from "../../../src/core/verify/test-baseline.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 
 const recorded = (name: string) =>

@@ -1,7 +1,7 @@
 // The detected commands and recorded reports of Ruby's runners.
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { errorsOf } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
+import { errorsOf } from "../../../src/core/verify/test-baseline.ts";
 import { readFailures, readReport } from "../../../src/core/verify/test-report.ts";
 import { testing } from "../../../src/languages/ruby/testing.ts";
 import { tooling } from "../../../src/languages/ruby/tooling.ts";

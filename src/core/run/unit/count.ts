@@ -8,7 +8,8 @@ import { decideBrief } from "../../election/briefs.ts";
 import { countUnit, type CountedElection, type ElectionRules } from "../../election/decide.ts";
 import { emptyElection, type Election } from "../../election/election.ts";
 import { majorityOf } from "../../election/samples.ts";
-import { isSolvedOnce, writesEarlySolutions } from "../early-solutions.ts";
+import { writesEarlySolutions } from "../early-solutions.ts";
+import { isSolvedOnce } from "../number-of-solvers.ts";
 import { originOf } from "../sample-origin.ts";
 import type { Run } from "../state.ts";
 import { revisionOf } from "./revision.ts";
@@ -26,9 +27,10 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
   // Work that was done in a hurry always gets a vote, however small it is.
   // So does a patch that was expected to be large, and has no second solution to agree with.
   const isHurried = run.spend.wasExaminerHurried ?? run.spend.wasSolverHurried ?? false;
-  const approvalsMin = isHurried || isSolvedOnce(run, unit) ? 1 : 0;
+  const hasOneSolver = isSolvedOnce(run, unit, writesEarlySolutions(run));
+  const approvalsMin = isHurried || hasOneSolver ? 1 : 0;
   return {
-    rule: isSolvedOnce(run, unit) ? { ...run.rule, unanimous: 1, strataMin: 1 } : run.rule,
+    rule: hasOneSolver ? { ...run.rule, unanimous: 1, strataMin: 1 } : run.rule,
     ...(hasTests ? testWriters(config) : { testAuthors: 0, withTests: false }),
     countsAnswers: observes && config.shortPrompts === true,
     approvalsMin: config.vote.ballots === null ? approvalsMin : majorityOf(config.vote.ballots),

@@ -8,7 +8,7 @@ import {
   type TaskOf,
 } from "../../../core/election/election.ts";
 import { examinersMax } from "../../../core/election/revision.ts";
-import { failedCheckFlag } from "../../../core/election/stop-rule.ts";
+import { failedCheckFlag } from "../../../core/election/tally-and-margins.ts";
 import { readEdits } from "../../../core/patch/format.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
 import { activeRevisionOf } from "../../../core/run/unit/revision.ts";

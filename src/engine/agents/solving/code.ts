@@ -16,7 +16,7 @@ import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
 import { affectedTests, suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
-import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { isOutdated } from "../../../core/verify/test-baseline.ts";
 import { plantedFault } from "../../../core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../../core/verify/type-check.ts";
 import { budgetOf } from "../../../core/run/state.ts";

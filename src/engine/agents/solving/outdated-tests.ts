@@ -5,7 +5,7 @@ import type { Unit } from "../../../core/brief/brief.ts";
 import type { Answer, Patch, Suite } from "../../../core/election/election.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
-import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { isOutdated } from "../../../core/verify/test-baseline.ts";
 import type { AgentAssignment, UnitContext } from "../assignment.ts";
 
 const prompts = openPrompts("src/engine/agents/solving/outdated-tests.yaml");

@@ -26,7 +26,7 @@ import {
   tailOf,
   withTestsSetAside,
   type CaseChanges,
-} from "../../../core/verify/flaky-and-outdated-tests.ts";
+} from "../../../core/verify/test-baseline.ts";
 import { exitCodeRunner, readOutcome } from "../../../core/verify/test-report.ts";
 import { suiteLimitMs } from "../../../core/verify/time-limits.ts";
 import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";

@@ -10,7 +10,7 @@ import {
   withoutSetAside,
 } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
-import { errorsOf } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { errorsOf } from "../../../core/verify/test-baseline.ts";
 import type { SandboxJob } from "../../../core/verify/sandbox-port.ts";
 import { testLimitMs } from "../../../core/verify/time-limits.ts";
 import {

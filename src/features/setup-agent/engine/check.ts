@@ -15,7 +15,7 @@ import {
 import { withNeeded } from "../../../core/verify/needed-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { hiddenCodeAdvice, mayShowHiddenCode } from "../../../core/verify/dependencies.ts";
-import { steadyBaseline } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { steadyBaseline } from "../../../core/verify/test-baseline.ts";
 import type { SandboxJob, SandboxProject } from "../../../core/verify/sandbox-port.ts";
 import {
   testCandidates,

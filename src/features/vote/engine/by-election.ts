@@ -6,7 +6,7 @@ import { claimLine, type Claim } from "../../../core/election/examination.ts";
 import { blockingIn, readFindings, withStatus } from "../../../core/election/findings.ts";
 import { hasLostVote } from "../../../core/election/outcome.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
-import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { isOutdated } from "../../../core/verify/test-baseline.ts";
 import { wholeCommand } from "../../../core/verify/test-report.ts";
 import { allRefused, type HeldVote, type VoteResult } from "../model/result.ts";
 import { noWorseThan, saferThan, standingsOf, type Row } from "../model/standings.ts";

@@ -7,7 +7,7 @@ import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
 import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { flat } from "../../../core/report/markdown.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
-import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { isOutdated } from "../../../core/verify/test-baseline.ts";
 import { commandLimitMs } from "../../../core/verify/time-limits.ts";
 import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";

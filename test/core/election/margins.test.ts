@@ -7,7 +7,7 @@ import {
   type Standing,
   type StopRule,
   type Tally,
-} from "../../../src/core/election/stop-rule.ts";
+} from "../../../src/core/election/tally-and-margins.ts";
 import { dispatched, fewestToEnd, smallRule } from "./dispatch.ts";
 import {
   anyRule,

@@ -10,7 +10,7 @@ import {
   isOutdated,
   retiredIn,
   tailOf,
-} from "../../../src/core/verify/flaky-and-outdated-tests.ts";
+} from "../../../src/core/verify/test-baseline.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../../src/core/verify/type-check.ts";
 import { treeOf } from "../patch/trees.ts";
