@@ -14,13 +14,17 @@ export const asScene = (script: string): string =>
   isScene(script) ? script : `${sceneMark}\n${script}`;
 
 /** A statement that fails spoils the next row. The scene goes on, as it must on today's code. */
+function asStep(statement: string): string {
+  if (/^(?:class|(?:async )?function)\b/u.test(statement)) return statement;
+  const declared = /^(?:const|let|var)\b([^]*)/u.exec(statement)?.[1];
+  return declared === undefined
+    ? `await step(async () => {\n${statement}\n});`
+    : `try {\nvar${declared}\n} catch (error) { await step(() => { throw error; }); }`;
+}
+
 const inSteps = (script: string): string =>
   statementsOf(script)
-    .map(({ text }) =>
-      /^(?:const|let|var|class|(?:async )?function)\b/u.test(text)
-        ? text
-        : `await step(async () => {\n${text}\n});`,
-    )
+    .map(({ text }) => asStep(text))
     .join("\n");
 
 export const sceneHarness: Harness = {
@@ -47,7 +51,7 @@ const shotShape = z.object({
   isPhone: z.boolean(),
   /** It is meant for the pull request. With `new`, its page does not exist today. */
   purpose: z.enum(["look", "pair", "new"]),
-  /** The page is an error or the form to log in, or the scene did not get there. */
+  /** The page is empty, an error or the form to log in, or the scene has staged it. */
   isWrongPage: z.boolean(),
   followsFailure: z.boolean(),
 });

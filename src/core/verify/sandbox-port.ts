@@ -20,6 +20,8 @@ export interface SandboxJob {
    * whether `setup` works on this tree, so it must not be the only evidence for a change.
    */
   readonly buildsOnDemand?: boolean;
+  /** The command drops whatever `setup` has written to a database, so a build can be kept. */
+  readonly buildsWithoutServers?: boolean;
   /**
    * It only describes a result, and nobody should wait for that. If its tree would need a long
    * build, it fails without running and without output.

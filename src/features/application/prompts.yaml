@@ -43,7 +43,7 @@ form: |-
     await page.getByLabel("Name").fill("ann");
     await page.getByLabel("Password").fill("secret");
     await page.getByRole("button", { name: "Log in" }).click();
-  toolchains: {node: ">=20"}  # these three only if something is missing; the tests get them too
+  toolchains: {node: ">=20"}  # these three only if something is missing; the agents' shell gets them too, so keep what the tests need
   packages: [libpq]  # from conda-forge
   install: {download: "npm ci && python3 -m venv .venv && .venv/bin/pip install -r dev.txt psycopg2-binary", files: [dev.txt], path: [.venv/bin]}  # replaces all installs
   ```
@@ -77,7 +77,7 @@ forVoters: >-
 pictures: >-
   End with a short scene that takes one to three pictures for the pull request, each with
   `await picture("A sentence on what a user now gets.", { of: page.locator("main") })`. Show the main
-  change first, with believable data, and the phone only where it differs. `of` is optional: it cuts
+  change first, with believable data that the application has really stored, and the phone only where it differs. `of` is optional: it cuts
   the picture to an element that both versions have, so that a small change can be seen. You see
   today's picture beside it, which must be the same screen. For a page that does not exist today, add
   `isNew: true`. Quorum plays your last scene with a picture again on the final commit.
@@ -88,8 +88,8 @@ keepPictures: |-
   The rest applies only if your edits make it fail, or its sentences untrue.
 
 noPictures: >-
-  No scene takes a picture that the pull request can show: one that follows no failed step, and that
-  differs from today's. Play such a scene, unless nothing changes on any screen.
+  No scene takes a picture that the pull request can show: one that follows no failed step and no
+  mocked request or injected markup, and that differs from today's. Play such a scene, unless nothing changes on any screen.
 
 forEditor: >-
   Pictures of the pages before and after follow your first part. They replace a block of code or a

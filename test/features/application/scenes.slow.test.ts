@@ -92,6 +92,42 @@ await picture("No such page.");`;
     expect(shots).toMatchObject([{ isWrongPage: true }]);
   });
 
+  it("notices a failed login behind a public first page", async () => {
+    const files = withReplaced([
+      "server.js",
+      '  if (route === "GET /login")',
+      '  if (route === "GET /") return reply.end("Welcome");\n  if (route === "GET /login")',
+    ]);
+    const login = `await page.goto("/login");\n${recipe.login?.replace("garden", "wrong")}`;
+    const { shots } = await play(`await picture("The list.");`, files, { ...recipe, login });
+    expect(shots).toMatchObject([{ isWrongPage: true }]);
+  });
+
+  it("takes a page that has a password among other fields", async () => {
+    const fields = '<textarea></textarea><input type="password" /><ul>';
+    const { shots } = await play(
+      `await picture("A");`,
+      withReplaced(["public/list.html", "<ul>", fields]),
+    );
+    expect(shots).toMatchObject([{ isWrongPage: false }]);
+  });
+
+  it("goes on after a declaration that fails, and pictures nothing after it", async () => {
+    const { results, shots } = await play(`const text = await page.locator("time").innerText();
+await show("due", () => text);
+await picture("The list.");`);
+    expect(results).toEqual([expect.stringContaining("TimeoutError"), "'the page fits'"]);
+    expect(shots).toMatchObject([{ followsFailure: true }]);
+  });
+
+  it("takes no empty or staged page for a picture of the change", async () => {
+    const { shots } = await play(`await page.evaluate("document.querySelector('main').remove()");
+await picture("Empty.");
+await page.setContent("<h1>Due dates</h1>");
+await picture("Staged.");`);
+    expect(shots).toMatchObject([{ isWrongPage: true }, { isWrongPage: true }]);
+  });
+
   it("has only its own loopback, and leaves no process", async () => {
     const script = `await show("links", () => sh("tail -n +3 /proc/net/dev | cut -d: -f1"));
 sh("sleep $((53300 + 1)) &");`;
@@ -115,4 +151,20 @@ sh("sleep $((53300 + 1)) &");`;
       first.results,
     ]);
   });
+
+  it.skipIf(lacks("postgresql"))(
+    `keeps a build beside a database${needs("postgresql")}`,
+    async () => {
+      const services = [{ kind: "postgres" as const }];
+      const application = { ...recipe, services, build: "date +%N >built" };
+      const builtIn = async (label: string) =>
+        (await play(`await show("${label}", () => sh("cat built"));`, errands, application))
+          .results;
+      const first = await builtIn("first");
+      expect([first, await builtIn("second")]).toEqual([
+        [expect.stringMatching(/^'\d+'$/u)],
+        first,
+      ]);
+    },
+  );
 });

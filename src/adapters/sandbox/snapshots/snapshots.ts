@@ -111,7 +111,7 @@ export function openSnapshots(builder: Builder): RunFromSnapshot {
     if (!project || !mayUseSnapshot(job, project)) return builder.run(job, provision);
     const request = requestOf(job, project, provision, scope);
     const { caches, changes } = request;
-    const isSkippable = Boolean(job.setup) && provision.servers === undefined;
+    const isSkippable = Boolean(job.setup) && (!provision.servers || job.buildsWithoutServers);
     const hasCaches = caches.some(({ fill }) => fill !== undefined || job.setup);
     if (!isSkippable && !hasCaches) return builder.run(job, provision);
     const isWorthBuilding = changes.length === 0 || hasCaches || job.buildsOnDemand === true;

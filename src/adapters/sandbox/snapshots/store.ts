@@ -72,7 +72,9 @@ export function openStore(builder: Builder) {
     });
   }
 
-  async function obtain(request: Request, mayBuild: boolean) {
+  async function obtain(given: Request, mayBuild: boolean) {
+    const alone = { ...given, provision: { ...given.provision, servers: undefined } };
+    const request = given.job.buildsWithoutServers ? alone : given;
     const { job, provision, base, caches, scope } = request;
     const cache = makeCacheFolder(builder.settings.folder, builder.owner);
     const key = JSON.stringify([

@@ -24,8 +24,10 @@ export interface SceneSite {
   readonly run: (job: SandboxJob, time: number) => Promise<SandboxOutcome>;
 }
 
-/** Besides a command's time for the build: the application may take two minutes to start. */
-const extraMs = 180_000;
+/** The application may take this long to start. */
+const startLimitMs = 120_000;
+/** Besides a command's time for the build. */
+const extraMs = startLimitMs + 60_000;
 
 async function jobOf(site: SceneSite, tree: Tree, command: string): Promise<SandboxJob> {
   const { application, settings } = site;
@@ -50,14 +52,15 @@ export async function runScene(site: SceneSite, tree: Tree, time: number): Promi
   const seeding = await jobOf(site, today, `${sceneCommand} seed`);
   let seeded = await site.run(seeding, 1);
   // A busy machine must not spoil every later scene.
-  if (seeded.kind === "limit") seeded = await site.run(seeding, 2);
+  const wasSlow = seeded.kind === "finished" && seeded.ms > startLimitMs;
+  if (seeded.kind === "limit" || (wasSlow && !dataLine.test(seeded.output)))
+    seeded = await site.run(seeding, 2);
   if (seeded.kind === "unavailable") return seeded;
   const data = dataLine.exec(seeded.output)?.[1];
-  if (data !== undefined)
-    return site.run(
-      await jobOf(site, withFiles(tree, { ".quorum-scene/data": data }), sceneCommand),
-      time,
-    );
+  if (data !== undefined) {
+    const job = await jobOf(site, withFiles(tree, { ".quorum-scene/data": data }), sceneCommand);
+    return site.run({ ...job, buildsWithoutServers: true }, time);
+  }
   const end = seeded.kind === "limit" ? `[It reached its ${seeded.which} limit.]` : "";
   const output = `${seeded.output.slice(-2500)}${end}\nToday's code made no demo data.`;
   return { kind: "finished", code: 1, output, ms: seeded.ms };

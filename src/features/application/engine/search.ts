@@ -131,9 +131,7 @@ async function tryApplication(application: Application, bench: Bench): Promise<T
     },
   );
   const { text, images } = shownOf([], shots);
-  const problem = shots[0]?.isWrongPage
-    ? "The page is an error, or the form to log in."
-    : shots[0]?.outline.trim() === "" && "The page is empty.";
+  const problem = shots[0]?.isWrongPage && "The page is empty, an error, or the form to log in.";
   const lines = [text, noise, ...rows.map(({ result }) => result), problem];
   return { text: lines.filter(Boolean).join("\n"), images, hasFailed: !shots[0] || !!problem };
 }

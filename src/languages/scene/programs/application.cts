@@ -69,8 +69,10 @@ async function start(): Promise<() => Promise<void>> {
     await sleep(25);
   }
   return async () => {
-    spawnSync("bash", ["-c", `kill -- -${child.pid}`]);
-    for (let tries = 0; tries < 200 && (await isUp()); tries += 1) await sleep(25);
+    const signal = (name: string) => spawnSync("bash", ["-c", `kill -${name} -- -${child.pid}`]);
+    signal("TERM");
+    // A server may close its port before it has saved its data.
+    for (let tries = 0; tries < 200 && signal("0").status === 0; tries += 1) await sleep(25);
   };
 }
 

@@ -16,7 +16,7 @@ const mark = "@@quorum-row ";
 const [picturesMax, pictureBytesMax, outlineCharsMax] = [6, 600_000, 4000];
 
 const screens = { desktop: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } };
-/** A step that has failed has given the page time to settle, so the next ones wait less. */
+/** A step that has failed has given the page time to settle, so the next one waits less. */
 const [stepLimitMs, shortLimitMs, loadLimitMs] = [5000, 1000, 60_000];
 const [playwrightFolder, chromiumPath] = ["/opt/playwright", "/opt/browser/bin/chromium"];
 const marginPixels = 24;
@@ -76,18 +76,44 @@ async function areaAround(page: Page, target?: Locator) {
   return { x, y, width: width + marginPixels, height: height + marginPixels };
 }
 
+/** A form with a password and little else. Other forms may ask for a password too. */
+async function asksToLogIn(page: Page): Promise<boolean> {
+  const count = (selector: string) => page.locator(selector).filter({ visible: true }).count();
+  const fields = "select, input:not([type=checkbox], [type=submit], [type=button])";
+  return (
+    (await count("[type=password]")) > 0 && !(await count("textarea")) && (await count(fields)) <= 3
+  );
+}
+
+async function isEmpty(page: Page): Promise<boolean> {
+  const shown = page.locator("img, svg, canvas, input, textarea, iframe").filter({ visible: true });
+  return (await page.locator("body").innerText()).trim() === "" && (await shown.count()) === 0;
+}
+
+/** Calls `note` when a scene puts into the page what the application did not send. */
+function watchStaging(page: Page, note: () => void): void {
+  const methods = ["setContent", "route", "addStyleTag", "addScriptTag"] as const;
+  for (const name of methods) {
+    const method: (...values: never[]) => unknown = page[name].bind(page);
+    Object.assign(page, { [name]: (...values: never[]) => (note(), method(...values)) });
+  }
+}
+
 /** @param broken why no step can run, if none can. */
 async function openStage(page: Page, broken: string | null) {
   const { seen, settle } = watch(page);
   const device = await page.context().newCDPSession(page);
-  const state = { broken, failure: null as string | null, pictures: 0, loginPath: "" };
-  const hasPassword = async () => (await page.locator("[type=password]:visible").count()) > 0;
+  const state = { broken, failure: null as string | null, pictures: 0 };
+  const past = { hasFailed: false, isStaged: false, loginPlaces: new Set<string>() };
+  const placeOf = ({ pathname, hash } = new URL(page.url())) => pathname + hash;
 
   async function step(work: () => unknown): Promise<void> {
     try {
       await work();
+      if (!state.broken && !state.failure) page.setDefaultTimeout(stepLimitMs);
     } catch (error) {
       state.failure ??= describeError(error);
+      past.hasFailed = true;
       page.setDefaultTimeout(shortLimitMs);
     }
   }
@@ -113,7 +139,8 @@ async function openStage(page: Page, broken: string | null) {
       if (bytes.length > pictureBytesMax) bytes = await page.screenshot({ ...shot, quality: 40 });
       const shown = target && (await target.count()) > 0 ? target.first() : page.locator("body");
       const outline = purpose === "look" ? await shown.ariaSnapshot() : "";
-      const isLogin = new URL(page.url()).pathname === state.loginPath && (await hasPassword());
+      const isLogin = past.loginPlaces.has(placeOf()) && (await asksToLogIn(page));
+      const isError = seen.status >= 400 || !page.url().startsWith(origin) || (await isEmpty(page));
       if ((state.pictures += 1) > picturesMax) throw new Error(`at most ${picturesMax} pictures`);
       say("picture", {
         label: label.slice(0, 400),
@@ -121,8 +148,8 @@ async function openStage(page: Page, broken: string | null) {
         outline: outline.slice(0, outlineCharsMax),
         isPhone: page.viewportSize()?.width === screens.phone.width,
         purpose,
-        isWrongPage: seen.status >= 400 || !page.url().startsWith(origin) || isLogin,
-        followsFailure: state.failure !== null,
+        isWrongPage: isError || isLogin || past.isStaged,
+        followsFailure: past.hasFailed,
       });
       const excess = Number(
         await page.evaluate("document.documentElement.scrollWidth - innerWidth"),
@@ -153,18 +180,22 @@ async function openStage(page: Page, broken: string | null) {
 
   /** Every scene begins on the first page, after the login. */
   async function enter(): Promise<void> {
+    async function noteLogin(): Promise<void> {
+      await settle();
+      if (await asksToLogIn(page)) past.loginPlaces.add(placeOf());
+    }
     await page.goto("/");
-    await settle();
-    if (await hasPassword()) state.loginPath = new URL(page.url()).pathname;
+    await noteLogin();
     if (!application.recipe.login) return;
     page.setDefaultTimeout(loadLimitMs / 4);
     await run(application.recipe.login);
-    await settle();
+    await noteLogin();
   }
 
   if (!broken) await enter().catch((error) => (state.broken = `${describeError(error)} (login)`));
   page.setDefaultTimeout(state.broken ? 1 : stepLimitMs);
   if (state.broken) page.setDefaultNavigationTimeout(1);
+  watchStaging(page, () => (past.isStaged = true));
   return async (script: string) => {
     await run(script);
     await settle();
