@@ -52,7 +52,7 @@ export const verb: Verb = {
     budget,
     json,
     sarif: flag("print the result as SARIF 2.1.0, for code scanning"),
-    turn: option("FILE", "for the hook: the work that a turn began with"),
+    turn: option("FILE", "used by the hook that `init --agent` installs"),
   },
   usage:
     "npm run quorum -- check --repo ~/project\n" +
