@@ -211,7 +211,10 @@ it.each([
       : { conclusion: "success", output: "" };
   const s = await mendingStage(
     { plan, ci, files: { ".github/workflows/ci.yml": workflow } },
-    decidingMind,
+    (prompt) =>
+      prompt.user.includes("1: checklist")
+        ? "ANSWER\n1: wording: It counts the empty boxes.\nboxes: remove"
+        : decidingMind(prompt),
   );
   const body = async (): Promise<string> =>
     (await s.pulls()).find(({ state }) => state === "open")?.body ?? "";

@@ -8,10 +8,15 @@ import { readings } from "./readings.ts";
 const usual = await readings();
 
 it.each([
-  ["no correction restarts the count", "election/vote.ts", '= role !== "vote" ||', "= false &&"],
+  [
+    "no correction restarts the count",
+    "election/when-the-vote-ends.ts",
+    '= role !== "vote" ||',
+    "= false &&",
+  ],
   [
     "a winner needs a further approval",
-    "election/vote.ts",
+    "election/when-the-vote-ends.ts",
     "poll.lead - poll.approvals",
     "poll.lead + 1 - poll.approvals",
   ],

@@ -50,7 +50,7 @@ inline retried() {
   proceed()
 }
 
-/* election/vote.ts: the further approvals that the examined patch needs; one after a fault. */
+/* election/when-the-vote-ends.ts: the further approvals that the patch needs; one after a fault. */
 #define Lacking ((U.b -> 1 : LEAD) - U.a)
 
 inline count(ballot) {

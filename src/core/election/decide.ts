@@ -37,7 +37,7 @@ import {
   nextVote,
   type ExaminedPatch,
   type VoteRules,
-} from "./vote.ts";
+} from "./when-the-vote-ends.ts";
 import { winnerFrom, type WinnerRules } from "./winner.ts";
 
 export type VotingRules = WinnerRules & VoteRules;

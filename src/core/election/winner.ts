@@ -7,7 +7,7 @@ import { storeFindings, withStatus } from "./findings.ts";
 import { regressionFlag, unmetFlag, unsettledFlag, type Winner } from "./outcome.ts";
 import type { Revision } from "./revision.ts";
 import { isLeftOut, solverSamples } from "./solutions.ts";
-import { votersLacking, type ExaminedPatch, type Poll } from "./vote.ts";
+import { votersLacking, type ExaminedPatch, type Poll } from "./when-the-vote-ends.ts";
 
 export interface WinnerRules {
   /** Whether a sandbox runs calls and tests. */

@@ -14,7 +14,7 @@ import {
   isCiLate,
   updateAt,
 } from "../../features/final-pull-request/run/updates-from-base.ts";
-import { inspectMerge } from "../../features/inspections/run.ts";
+import { inspectMerge } from "../../features/inspections/run/clean-merges.ts";
 import { awaitsStart, readingOf, type CiReading } from "../ci/ci-passed-or-failed.ts";
 import { ownUnitFilesMax } from "../config/settings.ts";
 import { shortSha, type Instant, type Sha } from "../kernel.ts";

@@ -11,7 +11,7 @@ import { ciNotes } from "../../features/red-ci/report.ts";
 import { remarkList } from "../../features/review-comments/report.ts";
 import { coverageMarkdown } from "../../features/specification/report.ts";
 import { majorityOf } from "../election/samples.ts";
-import { leadAfterFault } from "../election/vote.ts";
+import { leadAfterFault } from "../election/when-the-vote-ends.ts";
 import { digest } from "../kernel.ts";
 import { flagLine } from "../pull-request/report.ts";
 import { statusMarker } from "../run/names.ts";

@@ -4,7 +4,7 @@ import type { Election, FailedTry, Solution } from "../election/election.ts";
 import { claimLine } from "../election/examination.ts";
 import { emptyCount, hasLostVote, type Count } from "../election/outcome.ts";
 import { withStatus } from "../election/findings.ts";
-import { latestPatch } from "../election/vote.ts";
+import { latestPatch } from "../election/when-the-vote-ends.ts";
 import { digest, type Sha } from "../kernel.ts";
 import type { EarlySolution } from "./event.ts";
 import { evidences, type BestResult } from "./result-evidence.ts";

@@ -33,8 +33,8 @@ import { withBriefTime } from "../../features/plan-edits/run/what-approval-cover
 import {
   inspectFindings,
   recordFindingReply,
-  settleInspection,
-} from "../../features/inspections/run.ts";
+} from "../../features/inspections/run/bot-findings.ts";
+import { settleInspection } from "../../features/inspections/run/inspection.ts";
 import {
   recordDiagnoses,
   recordRerun,

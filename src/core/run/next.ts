@@ -8,7 +8,7 @@ import { briefToFollowUp } from "../../features/decisions/run/follow-up.ts";
 import { hasUnreadMessage } from "../../features/messages/run/state.ts";
 import { messageActions } from "../../features/messages/run/transitions.ts";
 import { fixedBaseActions, remedyActions } from "../../features/red-ci/run.ts";
-import { findingActions } from "../../features/inspections/run.ts";
+import { findingActions } from "../../features/inspections/run/bot-findings.ts";
 import { remarkActions } from "../../features/review-comments/run/rounds.ts";
 import { riskActions } from "../../features/risk/run.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";

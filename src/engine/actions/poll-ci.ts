@@ -22,7 +22,7 @@ import {
   triageRedCi,
   triageWaitingCi,
   type PolledCi,
-} from "../../features/red-ci/engine/triage.ts";
+} from "../../features/red-ci/engine/choose-remedy.ts";
 import type { GitHubContext } from "./context.ts";
 
 interface CiQuery {

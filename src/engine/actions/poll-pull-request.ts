@@ -19,7 +19,7 @@ import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { pollFindings } from "../../features/inspections/engine/findings.ts";
 import { shareNumber } from "../../features/inspections/model.ts";
 import { pollQueue } from "../../features/pull-page/engine.ts";
-import type { PolledCi } from "../../features/red-ci/engine/triage.ts";
+import type { PolledCi } from "../../features/red-ci/engine/choose-remedy.ts";
 import { pollNewReviews, pollUnmetRequests } from "../../features/review-comments/engine.ts";
 import { lastingError, passingError, type OutsideError, type PullState } from "../ports.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";

@@ -7,7 +7,7 @@ import { winnerOf, type UnitState } from "../../core/run/unit/state.ts";
 import { markOn, type Remark } from "../review-comments/prompts.ts";
 import { replyMarker } from "../review-comments/report.ts";
 import type { Inspection } from "./model.ts";
-import { notesOn } from "./run.ts";
+import { notesOn } from "./run/bot-findings.ts";
 
 /** It mentions nobody, because a mention would make the bot answer. Null without a note. */
 export function findingReply(state: UnitState, finding: Remark): string | null {

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { Check } from "../../../src/core/ci/ci-passed-or-failed.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import type { GitHubContext } from "../../../src/engine/actions/context.ts";
-import { findChecksToSetAside } from "../../../src/features/red-ci/engine/triage.ts";
+import { findChecksToSetAside } from "../../../src/features/red-ci/engine/choose-remedy.ts";
 import { base, fold, line, sandboxed, startedWith } from "../../core/run/facts.ts";
 
 const nightly = { name: "nightly", status: "completed", conclusion: "failure" } as Check;

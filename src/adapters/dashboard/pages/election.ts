@@ -21,7 +21,7 @@ import { briefPending, sampleNames, unitPending } from "../../../core/report/wai
 import { findingsOf, type Finding as BallotFinding } from "../../../core/run/format2/findings.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { readFindings, type Finding } from "../../../core/election/findings.ts";
-import { leadAfterExamination, leadAfterFault } from "../../../core/election/vote.ts";
+import { leadAfterExamination, leadAfterFault } from "../../../core/election/when-the-vote-ends.ts";
 import { electionRulesOf } from "../../../core/run/unit/count.ts";
 import { clipAround } from "../../../core/text/clip.ts";
 import { redact } from "../../../engine/secrets.ts";

@@ -16,7 +16,7 @@ import { replyMarker } from "../../review-comments/report.ts";
 import { remarksPerRound } from "../../review-comments/run/remarks.ts";
 import { askInspection, unshownText } from "../prompts.ts";
 import { findingReply } from "../report.ts";
-import { mayBeTried, mayTryFindings } from "../run.ts";
+import { mayBeTried, mayTryFindings } from "../run/bot-findings.ts";
 
 /** The part of a poll that notices a bot's review. */
 export async function pollFindings(
