@@ -52,9 +52,9 @@ export async function runScene(site: SceneSite, tree: Tree, time: number): Promi
   const seeding = await jobOf(site, today, `${sceneCommand} seed`);
   let seeded = await site.run(seeding, 1);
   // A busy machine must not spoil every later scene.
-  const wasSlow = seeded.kind === "finished" && seeded.ms > startLimitMs;
-  if (seeded.kind === "limit" || (wasSlow && !dataLine.test(seeded.output)))
-    seeded = await site.run(seeding, 2);
+  const wasTooSlow =
+    seeded.kind === "finished" && seeded.ms > startLimitMs && !dataLine.test(seeded.output);
+  if (seeded.kind === "limit" || wasTooSlow) seeded = await site.run(seeding, 2);
   if (seeded.kind === "unavailable") return seeded;
   const data = dataLine.exec(seeded.output)?.[1];
   if (data !== undefined) {
