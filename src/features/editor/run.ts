@@ -133,9 +133,12 @@ export function describeAction(run: Run, place: PullPlace): Action | undefined {
   // A stop can come between a change of the ready pull request and its new description.
   const isInterrupted =
     phase.kind === "stopped" && hasBecomeReady(run) && !offersFinishedParts(run);
+  // An inspection holds no gate, so the pull request stays open to readers.
+  const isInspected = phase.kind === "units" && run.active.some((i) => run.units[i]?.inspection);
   const isRead =
     place === "final"
       ? phase.kind === "review" ||
+        isInspected ||
         isInterrupted ||
         (phase.kind === "closing" && isOwnBranch(branch.name))
       : !isAmendment(run, place) && (isSingle(run) || !isOwnBranch(branch.name));
