@@ -49,9 +49,11 @@ const redAtFirst = (output: string, heads: string[] = []) => ({
   },
 });
 
-it("asks no agent about a refused message, and goes on when a person has reworded it", async () => {
+it("corrects no code for a refused message, and goes on when a person has reworded it", async () => {
   const { ci } = redAtFirst("✖   references may not be empty [references-empty]");
-  const s = await mendingStage({ ci });
+  const s = await mendingStage({ ci }, ({ about: { task } }) =>
+    task.role === "message" ? "ANSWER\n1: commit message: Name the issue." : null,
+  );
   await s.begin();
   await s.says("reword them");
   const [{ length }, [pull]] = [s.prompts, await s.pulls()];
