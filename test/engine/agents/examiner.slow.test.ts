@@ -294,6 +294,18 @@ describe.skipIf(!isolates)("a voter with leads", () => {
     expect((await examine(place, asking, crash, asItIs)).faults).toHaveLength(1);
   });
 
+  it("ends a regression with today's result, also if the right one was given in words", async () => {
+    const task = votingOn(faulty, {
+      objections: [{ ...regression, should: "It is not floored." }],
+    });
+    expect(await examine(place, task, correction)).toMatchObject({
+      faults: [corrected],
+      dismissed: [],
+    });
+    const other = await examine(place, task, swap("-7", "Math.floor(x)"), asItIs);
+    expect(other.dismissed).toHaveLength(1);
+  });
+
   it("cannot keep a regression from the next voters", async () => {
     const { answer } = await examine(place, correcting, swap("0 > x", "x < 0"));
     const { seen } = await ask(place, votingOn(answer), "ANSWER\napprove");

@@ -163,11 +163,14 @@ async function judgeLeftFault(
 
 /** A fault that blocked before stays so, until its call shows the correction. */
 async function judgeBlockingFault(fault: Objection, confirming: Confirming): Promise<Verdict> {
-  const { prober, after, isCorrected, lifted } = confirming;
+  const { prober, tree, after, isCorrected, lifted } = confirming;
   const call = fault.call && (await prober.run(fault.call, after));
+  // Agents may state the right result in words, which no result equals.
+  const isAsToday = async (one: Call) =>
+    fault.isRegression && matchesSteady((await prober.run(one, tree, false)).result, one.result);
   const isLifted = lifted.includes(claimKey(fault));
   // Without a call, only an agent can say that a fault is gone.
-  const isMet = call ? meets(fault, call) : isLifted;
+  const isMet = call ? meets(fault, call) || (await isAsToday(call)) : isLifted;
   const corrected = isMet && (await asCorrected({ ...fault, call }, confirming));
   if (corrected) return { finding: corrected };
   if (isLifted && !call) return { withdrawn: bareClaim(fault) };
