@@ -13,7 +13,8 @@ task: >-
   demo data. If it supports a database server such as PostgreSQL besides files or SQLite, use the
   server, also where its tests do not. Serve the styles and scripts that users get, without debug
   toolbars. Every scene starts the application again, so prefer a build and a quick start to a
-  development server.
+  development server. But each edit is built anew: where a bundler needs minutes, as for a large
+  single-page application, take its development server.
 
 
   Today's code runs `start` on no data, and then `seed`. That data is copied, and each later scene

@@ -144,6 +144,12 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     expect([await printed(command), await printed(command)]).toEqual(["yes\n", "yes\n"]);
   });
 
+  it("is still made after one build has reached its limit", async () => {
+    const { run, printed } = repository(sources, "sleep 1; date +%N >built");
+    expect(await run("true", {}, { limitMs: 300 })).toMatchObject({ kind: "limit" });
+    expect(await printed("cat built")).toBe(await printed("cat built"));
+  });
+
   it("reports a setup that fails or takes too long as without one", async () => {
     const failing = await repository(sources, "echo broken; exit 3").run("echo tests");
     expect(failing).toMatchObject({ kind: "finished", code: 3, output: "broken\n" });

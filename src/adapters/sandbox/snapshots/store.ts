@@ -50,6 +50,8 @@ export function openStore(builder: Builder) {
   const share = openSharedWork<SnapshotLookup>();
   const fingerprintOf = openFingerprints(builder.folder);
   const failed = new Map<string, true>();
+  /** A build that has reached a limit gets a second try, because the machine may have been busy. */
+  const limited = new Map<string, true>();
 
   async function build(request: Request, folder: string, cache: string, signal: AbortSignal) {
     const { job, base, caches } = request;
@@ -94,7 +96,8 @@ export function openStore(builder: Builder) {
     const built = await share(folder, job.signal, async (signal) => {
       isOwn = true;
       const result = await build(request, folder, cache, signal).catch(() => null);
-      if (!signal.aborted && (result === null || "kind" in result)) remember(failed, folder, true);
+      if (signal.aborted || (result !== null && !("kind" in result))) return result;
+      remember(result?.kind === "limit" && !limited.has(folder) ? limited : failed, folder, true);
       return result;
     });
     // Another job's limit says nothing about this one.
