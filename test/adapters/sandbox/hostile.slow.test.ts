@@ -138,7 +138,9 @@ describe.skipIf(!isolates).each(places)(`hostile code in $place${needsBubblewrap
   it("runs outside as a user who is not root", async () => {
     const stop = new AbortController();
     const run = sandbox.run(job("sleep 86411", { signal: stop.signal }));
-    await eventually(() => expect(processesWith("86411").length).toBeGreaterThan(2));
+    // A workspace's command is in no list of arguments but its own.
+    const lengthMin = workspace ? 1 : 3;
+    await eventually(() => expect(processesWith("86411").length).toBeGreaterThanOrEqual(lengthMin));
     const sleepers = processesWith("86411").map((pid) => statusOf(pid));
     const uids = sleepers.map((status) => Number(/^Uid:\s+(\d+)/mu.exec(status)?.[1] ?? 1));
     if (process.getuid?.() === 0) expect(uids).not.toContain(0);
@@ -185,6 +187,8 @@ describe.skipIf(!isolates).each(places)(`hostile code in $place${needsBubblewrap
     const daemon = "setsid sh -c 'trap \"\" TERM HUP; while :; do sleep 86431; done'";
     const command = `${daemon} </dev/null >/dev/null 2>&1 & sleep 0.05; echo left`;
     expect(finished(await sandbox.run(job(command))).output).toBe("left\n");
+    // In a workspace it is paused between commands, and ends with that.
+    if (workspace) await real.release?.(workspace.name);
     await eventually(() => expect(processesWith("86431")).toEqual([]));
   });
 
