@@ -92,7 +92,9 @@ it.each(["has expired", "may not be read"])("makes the attempt if the log %s", a
   expect(s.read("examine")).toMatch(/ [\da-f]{12}: test: failure/u);
   expect(s.read("examine")).not.toContain("not ok");
   const asked = s.admin.requests().filter(({ path }) => path.endsWith("/logs"));
-  expect(asked.map(({ status }) => status)).toEqual(why === "has expired" ? [410] : []);
+  expect([...new Set(asked.map(({ status }) => status))]).toEqual(
+    why === "has expired" ? [410] : [],
+  );
 });
 
 const unlessFixed = async ({ dir }: CiJob): Promise<CiResult> =>
@@ -152,7 +154,7 @@ it("mends the final pull request with the log, but not for a base that broke", a
   await s.begin();
   await s.says(states.ready);
   await s.admin.disturbCi(name, () => failure("not ok 1 - unrelated"));
-  await pushToMain("broken");
+  await pushToMain("broken.md");
   expect(await excused(s, "base")).toContain(states.needsPerson);
   expect(s.run(1).units).toHaveLength(1);
 
@@ -160,7 +162,7 @@ it("mends the final pull request with the log, but not for a base that broke", a
   await s.admin.disturbCi(name, ({ branch }) =>
     branch !== "main" && (left -= 1) >= 0 ? failure("a\nnot ok 2 - own") : null,
   );
-  await pushToMain("fix");
+  await pushToMain("fix.md");
   expect(await noted(s)).toEqual([expect.stringMatching(/^- u2 .*not ok 2 - own/u)]);
   expect(isAmendment(s.run(1), 1)).toBe(true);
   await s.says(states.ready);

@@ -18,17 +18,19 @@ import { minute, virtualStage } from "./virtual.ts";
 afterEach(tearDown);
 
 it("names the red check for which agents found no fix, and continues after a re-run", async () => {
-  const s = await mendingStage({ plan: planOf(unit("u1"), unit("u2")) }, ({ about }) =>
-    about.unit?.id === "u3" ? "ANSWER as it is" : null,
-  );
+  const s = await mendingStage({ plan: planOf(unit("u1"), unit("u2")) }, ({ about }) => {
+    if (about.task.role === "message") return "ANSWER\n1: code:";
+    return about.unit?.id === "u3" ? "ANSWER as it is" : null;
+  });
   await s.begin();
   // A graph without an edge shows nothing.
   expect(await s.says(states.ready)).not.toContain("mermaid");
   await s.admin.disturbCi(name, () => failure("Error: read ECONNRESET"));
-  await s.admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { more: "1\n" });
+  await s.admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { "more.md": "1\n" });
   const status = await s.says(states.needsPerson);
-  expect(status).toContain("test (Error: read ECONNRESET). Re-run");
-  expect(status).toContain(excuseAsk(s.run(1), { kind: "interrupted", of: "" }, 4));
+  expect(status).toContain(
+    "test (Error: read ECONNRESET). On #4: Re-run the failed jobs, or exempt",
+  );
   expect(status).toContain(ciNotes(s.run(1))[0]);
   expect(status).toMatch(/^- u3 .*test \w+: Error: read/mu);
   await s.admin.disturbCi(name, null);
@@ -46,7 +48,9 @@ it("does not blame the issue when CI is red on every attempt", async () => {
 });
 
 it("notifies a person when only their re-run lets a unit continue", async () => {
-  const s = await mendingStage({ ci: async () => failure("npm error code E503") });
+  const s = await mendingStage({ ci: async () => failure("npm error code E503") }, ({ about }) =>
+    about.task.role === "message" ? "ANSWER\n1: second try:" : null,
+  );
   await s.begin();
   await s.pass(20 * minute);
   const notices = (await s.comments(1)).slice(1).map(({ body }) => body);

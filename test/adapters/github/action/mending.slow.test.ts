@@ -4,6 +4,7 @@ import { findRepository } from "../../../../lab/forge/admin.ts";
 import { addRun, addSuite } from "../../../../lab/forge/checks.ts";
 import { actionsApp } from "../../../../lab/forge/workflow-token.ts";
 import { oneUnit } from "../../../flows/held.ts";
+import { scriptedAgents } from "../../../flows/mending.ts";
 import { name } from "../../../flows/stage.ts";
 import { quickStage, type JobStage } from "./stage.ts";
 
@@ -49,7 +50,10 @@ it("answers a review in the job that it starts, which is no CI of the pull reque
 });
 
 it("corrects a title for a check, and goes on after a person's re-run", async () => {
-  const s = await quickStage({ plan: oneUnit });
+  const { agents, model } = scriptedAgents(oneUnit, ({ about }) =>
+    about.task.role === "message" ? "ANSWER\n1: wording:\ntitle: fix: unit u1" : null,
+  );
+  const s = await quickStage({ plan: oneUnit, agents, model });
   const output = "Error: the PR title must follow Conventional Commits";
   await s.admin.disturbCi(name, () => ({ conclusion: "failure", output }));
   await s.labelled("quorum:auto");
