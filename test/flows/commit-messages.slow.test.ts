@@ -49,7 +49,7 @@ const redAtFirst = (output: string, heads: string[] = []) => ({
   },
 });
 
-it("corrects no code for a refused message, and goes on when a person has reworded it", async () => {
+it("corrects no code for a refused message, and goes on when a person rewords it", async () => {
   const { ci } = redAtFirst("✖   references may not be empty [references-empty]");
   const s = await mendingStage({ ci }, ({ about: { task } }) =>
     task.role === "message" ? "ANSWER\n1: commit message: Name the issue." : null,

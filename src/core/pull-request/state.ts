@@ -164,7 +164,7 @@ export interface BaseReading extends BaseMerge {
   readonly queue?: QueueReading;
 }
 
-export interface QueueReading {
+interface QueueReading {
   readonly isQueued: boolean;
   /** The commit that the queue had tested when it last removed the pull request. */
   readonly tested: Sha | null;

@@ -11,7 +11,7 @@ export type Inspection = (FindingsInspection | MergeInspection) & {
 };
 
 /** Tries what review bots claim. A bot's words are no request, so they are in no round. */
-export interface FindingsInspection {
+interface FindingsInspection {
   readonly of: "findings";
   readonly findings: readonly Remark[];
   /** The corrector's notes, if it has changed nothing. Otherwise the winner has them. */

@@ -294,7 +294,7 @@ describe.skipIf(!isolates)("a voter with leads", () => {
     expect((await examine(place, asking, crash, asItIs)).faults).toHaveLength(1);
   });
 
-  it("ends a regression with today's result, also if the right one was given in words", async () => {
+  it("ends a regression with today's result, also if words give the right one", async () => {
     const task = votingOn(faulty, {
       objections: [{ ...regression, should: "It is not floored." }],
     });

@@ -7,6 +7,7 @@ import type { Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
 import { winnerOf, type UnitState } from "../../../core/run/unit/state.ts";
 import { withdrawAmendments } from "../../final-pull-request/run/amendments.ts";
+import type { Inspection } from "../model.ts";
 
 /** It changes when a person pushes, or has something changed. */
 export function periodOf({ branch, remarks }: Run): string {
@@ -14,7 +15,9 @@ export function periodOf({ branch, remarks }: Run): string {
   return `${branch.foreign[0] ?? ""} ${requested.length}`;
 }
 
-export const findingsOf = (state: UnitState | undefined) =>
+type OfFindings = Extract<Inspection, { of: "findings" }>;
+
+export const findingsOf = (state: UnitState | undefined): OfFindings | undefined =>
   state?.inspection?.of === "findings" ? state.inspection : undefined;
 
 /** Withdraws an inspection that has no correction to push. Runs after each event. */
