@@ -124,7 +124,7 @@ describe("before work starts", () => {
   it("a ruleset that does not say who may bypass it is named when it refuses", async () => {
     const rulesets = [{ branches: "all", restrictsCreation: true }] as const;
     const s = await stage({ policy: { rulesets, bypassField: "absent" } });
-    await s.told(await s.labelled(), /`quorum\/`.*`\/quorum retry`/u);
+    await s.told(await s.labelled(), /quorum\/1-.*bypass that rule.*`\/quorum retry`/u);
   });
 });
 

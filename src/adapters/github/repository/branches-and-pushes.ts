@@ -168,8 +168,8 @@ function branchRefusedError(branch: string, { status, message }: ExpectedRefusal
       `push workflows. Merge the base branch into ${branch}`
     : /commit message/i.test(message)
       ? "No wording that Quorum knows meets that rule. If it wants a ticket, name one in the " +
-        "issue's title; or else exclude `quorum/**` from the rule"
-      : "Let Quorum write its branches";
+        "issue's title; or else exclude Quorum's branches from the rule"
+      : "Let Quorum bypass that rule, or exclude its branches from it";
   const lasting = { outcome: "none", lasting: true } as const;
   const Refused = isWorkflow ? WorkflowRefused : OutsideError;
   return new Refused(`${what} ${remedy}, then comment \`/quorum retry\`.`, lasting);
