@@ -306,6 +306,16 @@ describe.skipIf(!isolates)("a voter with leads", () => {
     expect(other.dismissed).toHaveLength(1);
   });
 
+  it("does not warn of a rare crash that its edit has ended", async () => {
+    const crashing = "x < -1e9 ? x.y.z : " + right;
+    const claim = "fault: It crashes.\ncall: round(-1e10)\nrare: Too low.\nshould: It works.";
+    const reply = answering(claim, swap(right, crashing));
+    expect(await examine(place, examining(patchOf(swap(crashing))), reply)).toMatchObject({
+      faults: [{ before: containing("throws TypeError"), isRare: true }],
+      told: [],
+    });
+  });
+
   it("cannot keep a regression from the next voters", async () => {
     const { answer } = await examine(place, correcting, swap("0 > x", "x < 0"));
     const { seen } = await ask(place, votingOn(answer), "ANSWER\napprove");

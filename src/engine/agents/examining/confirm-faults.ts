@@ -136,7 +136,9 @@ async function judgeClaimedFault(
   const call = claim.call ?? (isOnly && !isLeft ? await findCorrectedRow(confirming) : null);
   const corrected = call || !isLeft ? await asCorrected({ ...claim, call }, confirming) : null;
   // The agent's own edit may have made the result wrong, so another result is not enough.
-  if (corrected && (claim.should === "" || isAsStated(call?.result ?? "", claim.should)))
+  const isRight = claim.should === "" || isAsStated(call?.result ?? "", claim.should);
+  const endsCrash = call && corrected && stopsWorking(call.result, corrected.before);
+  if (corrected && (isRight || (endsCrash && (await isAsToday(call, confirming)))))
     return { finding: { ...corrected, ...(isRare && { isRare }) } };
   const verdict = isLeft
     ? await judgeLeftFault(claim, isRare, confirming)
@@ -161,16 +163,20 @@ async function judgeLeftFault(
   };
 }
 
+/** Agents may state the right result in words, which no result equals. */
+async function isAsToday(call: Call, { prober, tree }: Confirming): Promise<boolean> {
+  return matchesSteady((await prober.run(call, tree, false)).result, call.result);
+}
+
 /** A fault that blocked before stays so, until its call shows the correction. */
 async function judgeBlockingFault(fault: Objection, confirming: Confirming): Promise<Verdict> {
-  const { prober, tree, after, isCorrected, lifted } = confirming;
+  const { prober, after, isCorrected, lifted } = confirming;
   const call = fault.call && (await prober.run(fault.call, after));
-  // Agents may state the right result in words, which no result equals.
-  const isAsToday = async (one: Call) =>
-    fault.isRegression && matchesSteady((await prober.run(one, tree, false)).result, one.result);
   const isLifted = lifted.includes(claimKey(fault));
   // Without a call, only an agent can say that a fault is gone.
-  const isMet = call ? meets(fault, call) || (await isAsToday(call)) : isLifted;
+  const isMet = call
+    ? meets(fault, call) || (fault.isRegression && (await isAsToday(call, confirming)))
+    : isLifted;
   const corrected = isMet && (await asCorrected({ ...fault, call }, confirming));
   if (corrected) return { finding: corrected };
   if (isLifted && !call) return { withdrawn: bareClaim(fault) };
