@@ -230,6 +230,9 @@ export function readingOf(event: CiReading): CiReading {
   return { ci, because, ...definedFields({ confirmAt, awaited, silent, setsAside }), ...holds };
 }
 
+export const hasUnreadFailure = (reading: CiReading | null): boolean =>
+  reading?.unread?.checks.some((one) => one.hasFailed) ?? false;
+
 /** Whether CI has yet to be started, so that the time which it may take begins afterwards. */
 export const awaitsStart = ({ unapproved, excused, rerun, reword, unread }: CiReading): boolean =>
   (unapproved ?? excused ?? rerun ?? reword ?? unread) !== undefined;

@@ -15,7 +15,12 @@ import {
   updateAt,
 } from "../../features/final-pull-request/run/updates-from-base.ts";
 import { inspectMerge } from "../../features/inspections/run/clean-merges.ts";
-import { awaitsStart, readingOf, type CiReading } from "../ci/ci-passed-or-failed.ts";
+import {
+  awaitsStart,
+  hasUnreadFailure,
+  readingOf,
+  type CiReading,
+} from "../ci/ci-passed-or-failed.ts";
 import { ownUnitFilesMax } from "../config/settings.ts";
 import { shortSha, type Instant, type Sha } from "../kernel.ts";
 import { blockRun, continueRun } from "../run/approve-stop-retry.ts";
@@ -171,7 +176,7 @@ function withCi(run: Run, head: Sha, ci: CiReading, at: Instant, reviews?: Revie
   const since = last?.ci === "pending" && !awaitsStart(last) ? last.since : at;
   const reading = { at, since, head, ...readingOf(ci), ...reviews };
   // What passed on the units no longer speaks for a head whose own check has failed.
-  const hasFailed = ci.excused ?? ci.unread?.checks.some((one) => one.hasFailed);
+  const hasFailed = ci.excused ?? hasUnreadFailure(ci);
   const noted = withSilentCi(run, { ...ci, ...(hasFailed && { setsAside: true }) });
   const after = withFinal(noted, { ci: reading });
   const isFixed = run.final.problem?.kind === "ci" && ci.ci === "green";

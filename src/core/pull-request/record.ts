@@ -1,5 +1,6 @@
 // Every pull request of a run as one record, which is all that the gate, the poll and the check run
 // know of it.
+import { hasUnreadFailure } from "../ci/ci-passed-or-failed.ts";
 import { calledOffReasons, offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
@@ -71,7 +72,8 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
     sandbox: sandboxTermsOf(run),
     isVerified: onto !== null && phase?.verifiedOnto === onto,
     provers: (phase?.proof?.provers ?? []).map(({ tool }) => tool),
-    needsCi: demandsCi(run),
+    // Even CI that is not demanded counts while its failure is read, or its cause is corrected.
+    needsCi: demandsCi(run) || hasUnreadFailure(status) || status?.reword !== undefined,
     ci: status,
     approvedBy: status?.approvedBy ?? [],
     changesRequestedBy: status?.changesRequestedBy ?? [],
