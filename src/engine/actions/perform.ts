@@ -34,7 +34,7 @@ import { voteOnPulls } from "../../features/vote/engine/pull-requests.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/reserve-and-charge.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
-import type { LoadedRun } from "../loop/loaded-run.ts";
+import { Aborted, type LoadedRun } from "../loop/loaded-run.ts";
 import { openRepositorySlots } from "../loop/slots.ts";
 import type { Ports, Repository } from "../ports.ts";
 import { openTrees } from "../tree/trees.ts";
@@ -106,6 +106,8 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   upgrade: upgradeRun,
 };
 
+const passingActions: readonly ActionKind[] = ["postGate", "gateFinal", "merge"];
+
 /** @returns the function that performs any action; it fails as a Performer does. */
 export function openPerformer(ports: Ports, agents: Agents, spending: Spending, runs: Runs) {
   const now = (): Instant => ports.clock.now();
@@ -122,6 +124,9 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     let github: Repository | undefined;
     const { access, flush } = actions[action.kind];
     if (access === "write" || flush) await ports.journal.flush();
+    // The flush may take minutes, and a request that has come meanwhile holds the gate.
+    if (passingActions.includes(action.kind) && loaded.run.remarks !== run.remarks)
+      throw new Aborted();
     const tested = () => spending.charge(loaded, { kind: "tested", at: now() });
     const metLimit = (limitMs: number) =>
       spending.charge(loaded, { kind: "timeLimitMet", at: now(), limitMs });
