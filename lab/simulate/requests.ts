@@ -186,7 +186,10 @@ function standingPasses(hub: Hub, events: readonly Event[], request: Request): r
   const { pull, failedAt = Infinity } = request;
   const branch = hub.pulls.find(({ number }) => number === pull)?.branch;
   // A request may come before the run has heard of its own merge.
-  const mergedAt = passesIn(hub).find((one) => one.pull === pull && one.what === "was merged")?.at;
+  const mergedAt = (
+    passesIn(hub).find((one) => one.pull === pull && one.what === "was merged") ??
+    events.find((one) => one.kind === "finalLooked" && one.pull === pull && one.state === "merged")
+  )?.at;
   const [first, ...later] = events.filter(({ kind, at }) => kind === "published" && at > failedAt);
   return later.flatMap(({ at }) => {
     const gate = hub.gates.findLast((one) => one.pull === pull && one.at <= at);

@@ -6,6 +6,7 @@ import { approvesProject, awaitsProjectApproval } from "../../features/new-proje
 import { applyPlanAnswers } from "../../features/open-points/run.ts";
 import { rejectBrief } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { withPlanning } from "../../features/plan-edits/run/what-approval-covers.ts";
+import type { Instant } from "../kernel.ts";
 import { approveHead } from "../pull-request/approve-button.ts";
 import { forgetFinalCi, pollFinalNow, retryFinal } from "../pull-request/ready-for-review.ts";
 import type { Event, EventOf } from "./event.ts";
@@ -51,23 +52,32 @@ export function applyOrder(run: Run, event: EventOf<RunOrder>): Run {
       return markStatusStale(pollFinalNow({ ...run, phase: { ...stopped, ...closes } }, event.at));
     }
     case "retried": {
-      const resumed = resumeAfterRetry(run);
+      const resumed = resumeAfterRetry(run, event.at);
       return forwardRetry(retryFinal(resumed, event.at), event);
     }
   }
 }
 
-function resumeAfterRetry(before: Run): Run {
+function resumeAfterRetry(before: Run, at: Instant): Run {
   const run = before.planning ? withPlanning(before, { takesRetry: false }) : before;
   const { phase } = run;
   const resumed: Phase =
     phase.kind === "blocked" || phase.kind === "stopped" ? phase.resume : phase;
   const unread = forgetFinalCi(missedOnBranch(run).length > 0 ? withMeasurement(run, null) : run);
-  let after = markStatusStale({ ...unread, retries: new Map(), modelsDown: [], phase: resumed });
+  const retries = unsettledWrites(run, at);
+  let after = markStatusStale({ ...unread, retries, modelsDown: [], phase: resumed });
   for (const i of run.active) {
     after = withUnit(after, i, resumeUnit);
   }
   return continueRun(after);
+}
+
+/** What GitHub may have done without showing it yet keeps its wait, or it would be done twice. */
+function unsettledWrites({ retries, started }: Run, now: Instant): Run["retries"] {
+  const recent = [...retries].filter(
+    ([, { outcome, at }]) => outcome === "unknown" && now < at + started.pace.quietMs,
+  );
+  return new Map(recent.map(([key, one]) => [key, { ...one, times: 1, lasting: false }]));
 }
 
 /** A run that is back in its phase acts on what finished while it was blocked or stopped. */

@@ -45,6 +45,10 @@ it("meets every kind of fault and breaks no promise", async () => {
   seeds.push(921_524);
   // CI runs only at the end, and fails on a file of a child run.
   seeds.push(931_296);
+  // A check that is not demanded fails on a child run's pull request.
+  seeds.push(960_075);
+  // A request comes while a gate waits for the journal, and another after a person's merge.
+  seeds.push(961_021, 961_498);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));

@@ -117,6 +117,10 @@ describe("a campaign of 27 worlds", () => {
     expect((await campaign([1548, 1947], null, () => 0)).violations).toEqual([]);
   });
 
+  it("does not repeat a reply of unknown outcome when a person asks for a retry", async () => {
+    expect((await campaign([950_748], null, () => 0)).violations).toEqual([]);
+  });
+
   it("declines an answer that meets a person's commit, and does not call it needless", async () => {
     expect((await campaign([723], null, () => 0)).violations).toEqual([]);
   });
