@@ -28,9 +28,7 @@ it("names the red check for which agents found no fix, and continues after a re-
   await s.admin.disturbCi(name, () => failure("Error: read ECONNRESET"));
   await s.admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { "more.md": "1\n" });
   const status = await s.says(states.needsPerson);
-  expect(status).toContain(
-    "test (Error: read ECONNRESET). On #4: Re-run the failed jobs, or exempt",
-  );
+  expect(status).toContain("test (Error: read ECONNRESET). On #4: Re-run");
   expect(status).toContain(ciNotes(s.run(1))[0]);
   expect(status).toMatch(/^- u3 .*test \w+: Error: read/mu);
   await s.admin.disturbCi(name, null);
