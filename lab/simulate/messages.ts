@@ -10,7 +10,7 @@ export const messageOf = ({ started }: Run, text: string, at: number): EventOf<"
   kind: "messageHeard",
   at,
   by: started.by,
-  key: `words ${text}`,
+  key: `words ${started.run} ${text}`,
   words: { text, on: started.issue.number, isAddressed: true },
 });
 

@@ -69,7 +69,9 @@ function readingActions(run: Run): TimedAction[] {
   return readings.flatMap((one): TimedAction[] => {
     const { unread } = one ?? {};
     const isRead = unread?.checks.every(({ of }) => run.ci.diagnoses?.some((it) => it.of === of));
-    return unread && !isRead ? [[{ kind: "readChecks", ...unread }, 0]] : [];
+    // A poll that began before the last reading has replaced its call for another poll.
+    const isSettled = isRead && one?.confirmAt !== undefined;
+    return unread && !isSettled ? [[{ kind: "readChecks", ...unread }, 0]] : [];
   });
 }
 

@@ -49,6 +49,8 @@ it("meets every kind of fault and breaks no promise", async () => {
   seeds.push(960_075);
   // A request comes while a gate waits for the journal, and another after a person's merge.
   seeds.push(961_021, 961_498);
+  // A poll overtakes the reading of a failed check.
+  seeds.push(981_060);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
