@@ -8,7 +8,7 @@ import { listRefs } from "./refs.ts";
 import { makeStore, type Store } from "./store.ts";
 import { inTurn } from "./world.ts";
 
-/** Raised with every change of the store's shape. */
+/** Raised when the store's shape changes so that `readStore` cannot adapt an older one. */
 const version = 1;
 const fileOf = (root: string): string => join(root, "forge.state");
 
@@ -77,6 +77,9 @@ export async function readStore(root: string): Promise<Store> {
   for (const repository of kept.store.repositories.values()) {
     repository.dir = join(root, relative(kept.root, repository.dir));
     await putBack(repository.dir, kept.refs.get(repository.id) ?? new Map());
+    // An older state has only the number of annotations.
+    for (const run of repository.runs.values())
+      if (!Array.isArray(run.output.annotations)) run.output = { ...run.output, annotations: [] };
   }
   return kept.store;
 }
