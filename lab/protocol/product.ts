@@ -14,6 +14,7 @@ import { LoadedRun } from "../../src/engine/loop/loaded-run.ts";
 import { openWakes } from "../../src/engine/loop/wakes.ts";
 import type { Ports, Repository } from "../../src/engine/ports.ts";
 import { branchOf } from "../../src/features/child-runs/run/parent.ts";
+import { keyOfCheck } from "../../src/features/red-ci/model/diagnosis.ts";
 import { hub, standsAt, type Hub } from "../simulate/hub.ts";
 import { memoryJournal } from "../simulate/journal.ts";
 import { simulatedRepository } from "../simulate/repository.ts";
@@ -218,7 +219,26 @@ export function perform(
   };
   const spending = { reserve: unused, charge: () => {} };
   const runs = { start: unused, read: unused, tell: unused, loaded: unused };
-  return openPerformer(ports, agentsSaying(outcome), spending, runs)(loadAnew(run), action);
+  const loaded = loadAnew(withChecksRead(run, product.github));
+  return openPerformer(ports, agentsSaying(outcome), spending, runs)(loaded, action);
+}
+
+const failedTest = {
+  name: "test",
+  app: "ci",
+  status: "completed",
+  conclusion: "failure",
+  url: null,
+  summary: "",
+} as const;
+
+/** Reading a failed check is no step of the model, in which every failure is the code's. */
+function withChecksRead(run: Run, { ci }: Hub): Run {
+  const diagnoses = [...ci.keys()].map((head) => {
+    const of = keyOfCheck(head, failedTest);
+    return { of, head, check: failedTest.name, cure: "code", step: "" } as const;
+  });
+  return { ...run, ci: { ...run.ci, diagnoses } };
 }
 
 const silent = { debug() {}, info() {}, warn() {}, error() {} };
