@@ -96,6 +96,7 @@ export type Happening =
   | {
       readonly kind: "merge";
       readonly at: number;
+      readonly sentAt: number;
       readonly number: number;
       readonly head: Sha;
       readonly onto: Sha;

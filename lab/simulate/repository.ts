@@ -280,8 +280,9 @@ function plainRepository(world: World): Repository {
           ...failed,
         ];
       }),
-    merge: (pass) =>
-      call(true, () => {
+    merge: (pass) => {
+      const sentAt = world.now();
+      return call(true, () => {
         hub.passed.add(pass.head);
         const pull = hub.pulls.find((p) => p.number === pass.pull);
         if (!pull || pull.state !== "open") return no("closed" as const);
@@ -307,6 +308,7 @@ function plainRepository(world: World): Repository {
         hub.history.push({
           kind: "merge",
           at: world.now(),
+          sentAt,
           number: pull.number,
           head,
           onto,
@@ -314,7 +316,8 @@ function plainRepository(world: World): Repository {
         });
         world.happened({ pull: pull.number });
         return ok(made);
-      }),
+      });
+    },
     comment,
     check: (draft) => call(true, () => recordGate(hub, draft, world.now())),
     openIssue,

@@ -131,6 +131,8 @@ export function requestsIn(events: readonly Event[]): readonly Request[] {
 interface Pass {
   readonly what: string;
   readonly at: number;
+  /** When Quorum asked for the merge, which it cannot call back. */
+  readonly sentAt?: number;
   readonly pull: number;
   readonly head: Sha;
 }
@@ -167,6 +169,7 @@ function isUnmetAt(hub: Hub, pass: Pass, request: Request, later: readonly Reque
     takenAt + inFlightMs.slow,
   );
   if (pull !== pass.pull || pass.at < heardAt || pass.at >= droppedAt) return false;
+  if (pass.sentAt !== undefined && pass.sentAt < takenAt) return false;
   const { approvedAt = [], reviews = [] } = hub.pulls.find(({ number }) => number === pull) ?? {};
   const isWaived = approvedAt.some((at) => failedAt <= at && at <= pass.at);
   const isDeleted = reviews.some(

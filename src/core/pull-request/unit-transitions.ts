@@ -107,13 +107,13 @@ function applyPoll(
   return { ...state, phase: { ...polled, status: { ...status, ...(since && { since }) } } };
 }
 
-/** The pull request is there, and its body tells of the attempt in progress. */
+/** The pull request is there, and its body tells of the attempt during which it was written. */
 export function markPullOpened(
   state: UnitState,
-  { pull, saysFixes }: EventOf<"opened">,
+  { pull, saysFixes, attempt = state.attempt }: EventOf<"opened">,
 ): UnitState {
   const { saysFixes: _before, ...rest } = state;
-  return { ...rest, pull, describedAttempt: state.attempt, ...(saysFixes && { saysFixes }) };
+  return { ...rest, pull, describedAttempt: attempt, ...(saysFixes && { saysFixes }) };
 }
 
 export function markUnitMerged(

@@ -119,7 +119,7 @@ export const openUnitPull: Performer<"open"> = async (action, context) => {
   if (!state) return [];
   const draft = await pullDraft(context, unit);
   const fixes = completesRun(run, unit) && ({ saysFixes: true } as const);
-  const opened = { kind: "opened", unit, ...fixes } as const;
+  const opened = { kind: "opened", unit, attempt: state.attempt, ...fixes } as const;
   if (state.pull !== null) {
     await github.describe(state.pull, draft);
     return [{ ...opened, at: now(), pull: state.pull }];

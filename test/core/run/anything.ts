@@ -199,6 +199,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       at,
       unit: place,
       pull: n,
+      attempt: n,
       saysFixes: fc.constantFrom(true, undefined),
     }),
   },
