@@ -200,6 +200,23 @@ describe("open pull requests", () => {
   });
 });
 
+describe("a description", () => {
+  const failed = plus(opened(one), elect(0), pushed(0, a), pulled(0), looked(0, a, "red"));
+  const writtenFor = (attempt: number): Event => ({
+    kind: "opened",
+    at: 0,
+    unit: 0,
+    pull: 100,
+    attempt,
+  });
+  const correction = [...elect(0, 2), pushed(0, b, line, 2)];
+
+  it("is written again if a new attempt began while it was on its way", () => {
+    expect(keys(plus(failed, writtenFor(1), correction))).toContain("open/0");
+    expect(keys(plus(failed, correction, writtenFor(2)))).not.toContain("open/0");
+  });
+});
+
 describe("looks at CI", () => {
   const out = plus(opened(one), elect(0), pushed(0, a), pulled(0));
 
