@@ -96,9 +96,19 @@ export type RecipeFields = Omit<Recipe, "source" | "lacks" | "hasScenes">;
 /** The toolchains that a recipe can name. */
 export const setups = supportedLanguages.flatMap(({ testing }) => testing.inWorkflows.setups);
 
+/** What ld.so(8) reads after `LD_`. Other names with that prefix belong to applications. */
+const loaderVariables = [
+  "ASSUME_KERNEL AUDIT BIND_NOT BIND_NOW DEBUG DEBUG_OUTPUT DYNAMIC_WEAK HWCAP_MASK LIBRARY_PATH",
+  "ORIGIN_PATH POINTER_GUARD PREFER_MAP_32BIT_EXEC PRELOAD PROFILE PROFILE_OUTPUT SHOW_AUXV",
+  "TRACE_LOADED_OBJECTS TRACE_PRELINKING USE_LOAD_BIAS VERBOSE WARN",
+].join(" ");
+
 /** Variables that decide which programs and libraries a job loads. The sandbox sets them itself. */
-export const reservedVariable =
-  /^(?:PATH|HOME|TMPDIR|IFS|ENV|BASH_ENV|SHELLOPTS|NODE_OPTIONS|NODE_PATH|LD_.*|DYLD_.*)$/u;
+export const reservedVariable = new RegExp(
+  "^(?:PATH|HOME|TMPDIR|IFS|ENV|BASH_ENV|SHELLOPTS|NODE_OPTIONS|NODE_PATH|DYLD_.*|" +
+    `LD_(?:${loaderVariables.replaceAll(" ", "|")}))$`,
+  "u",
+);
 /** An install finds the registries through these. */
 const proxyVariable = /^(?:https?|all|no)_proxy$/iu;
 

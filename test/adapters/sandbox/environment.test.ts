@@ -3,10 +3,11 @@ import { describe, expect, it } from "vitest";
 import { variableRefusalOf } from "../../../src/adapters/sandbox/environment.ts";
 
 describe("variables of a job", () => {
-  it.each([{}, { NODE_ENV: "test" }, { GITHUB_ACTIONS: "true", FORCE_COLOR: "0" }])(
-    "takes %j",
-    (env) => expect(variableRefusalOf(env)).toBeNull(),
-  );
+  it.each([
+    {},
+    { NODE_ENV: "test", LD_DB_ENGINE: "postgres" },
+    { GITHUB_ACTIONS: "true", FORCE_COLOR: "0" },
+  ])("takes %j", (env) => expect(variableRefusalOf(env)).toBeNull());
 
   it.each([
     "GITHUB_TOKEN",
@@ -18,6 +19,8 @@ describe("variables of a job", () => {
     "PATH",
     "HOME",
     "LD_PRELOAD",
+    "LD_AUDIT",
+    "LD_LIBRARY_PATH",
     "NODE_OPTIONS",
     "BASH_ENV",
     "lower",
