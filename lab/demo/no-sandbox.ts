@@ -77,15 +77,16 @@ async function runCommand(
     folder: join(folder, "tree"),
     files: [],
     reports: false,
+    returnsFile: job.returnsFile,
     limitMs: job.limitMs,
     reportMark: job.printsReport ? "\0" : undefined,
     memoryMaxBytes,
     ends: [job.signal, stop],
   });
   if (job.signal?.aborted) return abortedOutcome;
-  const { limit, output, ms, code, signal } = ended;
+  const { limit, output, ms, code, signal, file } = ended;
   if (limit !== null) return { kind: "limit", which: limit, output, ms };
   const exit = signal === null ? code : 128 + constants.signals[signal];
-  if (exit !== null) return { kind: "finished", code: exit, output, ms };
+  if (exit !== null) return { kind: "finished", code: exit, output, ms, ...(file && { file }) };
   return { kind: "unavailable", because: `The command could not be started: ${ended.complaint}` };
 }

@@ -37,7 +37,7 @@ export function superviseScript(
 }
 
 /** The tree with files of Quorum's own, by path. */
-export function withFiles(tree: Tree, files: Readonly<Record<string, string>>): Tree {
+export function withFiles(tree: Tree, files: Readonly<Record<string, string | Uint8Array>>): Tree {
   const changes = Object.entries(files).map(([name, content]): Change => {
     const path = parseStoredPath(name);
     assert(path !== null, `${name} is not a path`);

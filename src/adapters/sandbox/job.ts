@@ -185,6 +185,7 @@ function launch(
     folder: "/",
     files,
     reports: true,
+    returnsFile: job.returnsFile,
     limitMs: job.limitMs,
     startLimitMs: servers?.startLimitMs,
     drainsFilters: job.workspace !== undefined,
@@ -203,10 +204,14 @@ function outcomeOf(
   { mark, setup }: SandboxJob & { readonly mark: string },
   { servers }: Provision,
 ): SandboxOutcome {
-  const { limit, ms, silentMs } = ended;
+  const { limit, ms, silentMs, file } = ended;
   const started = ended.output.startsWith(`${mark}\n`);
   const [first = "", ...rest] = (started ? ended.output.slice(mark.length + 1) : "").split(mark);
-  const printed = { output: first + rest.join(mark), ...(setup && { setupChars: first.length }) };
+  const printed = {
+    output: first + rest.join(mark),
+    ...(setup && { setupChars: first.length }),
+    ...(file && { file }),
+  };
   if (limit !== null && !started && servers !== undefined) {
     return unavailableOutcome(`The services reached the job's ${limit} limit while they started.`);
   }

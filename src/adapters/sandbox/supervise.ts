@@ -26,6 +26,8 @@ interface Launch {
   readonly files: readonly number[];
   /** Whether bubblewrap reports on the next descriptor that it started and how it ended. */
   readonly reports: boolean;
+  /** Whether `fileDescriptor` takes a file from the command. */
+  readonly returnsFile?: boolean | undefined;
   readonly limitMs: number;
   /** If present, the limit until the first output; `limitMs` counts from then. */
   readonly startLimitMs?: number | undefined;
@@ -52,6 +54,7 @@ export interface ProcessEnd {
   readonly signal: NodeJS.Signals | null;
   readonly limit: "wall" | "output" | "memory" | null;
   readonly output: string;
+  readonly file?: Uint8Array;
   /** What the program wrote to its standard error before the command took it over. */
   readonly complaint: string;
   readonly status: string;
@@ -89,6 +92,8 @@ const dyingMaxMs = 60_000;
 const timerMaxMs = 2 ** 31 - 1;
 /** The highest descriptor that can be replaced for a child; above it nothing is started. */
 const coverableMax = 1023;
+/** The Sandbox port names it. Bubblewrap's own descriptors lie below it. */
+const fileDescriptor = 6;
 
 /** Keeps the first bytes of a stream and counts all of them. */
 function captureStream(stream: Readable | null, max: number, arrived?: (total: number) => void) {
@@ -100,7 +105,8 @@ function captureStream(stream: Readable | null, max: number, arrived?: (total: n
     total += chunk.length;
     arrived?.(total);
   });
-  return { text: (): string => Buffer.concat(chunks).toString("utf8"), stream };
+  const bytes = (): Buffer => Buffer.concat(chunks);
+  return { bytes, text: (): string => bytes().toString("utf8"), stream };
 }
 
 /** @param arrived is told whether the output is now too long. */
@@ -202,6 +208,9 @@ async function watch(program: Program, launch: Launch): Promise<ProcessEnd> {
     printedAt = performance.now();
     if (isTooLong) stop("output");
   });
+  const file = captureStream(pipeAt(child, fileDescriptor), outputMaxBytes, (total) => {
+    if (total > outputMaxBytes) stop("output");
+  });
   const stopAfter = (ms: number) => setTimeout(() => stop("wall"), Math.min(ms, timerMaxMs));
   let wall = stopAfter(launch.startLimitMs ?? launch.limitMs);
   const restartClock = (): void => {
@@ -230,6 +239,7 @@ async function watch(program: Program, launch: Launch): Promise<ProcessEnd> {
     signal,
     limit,
     output: "line" in asked ? output.text().replace(asked.line, "") : output.text(),
+    ...(launch.returnsFile && { file: file.bytes() }),
     complaint: program.complaint(),
     status: status.text(),
     ms: Math.round(performance.now() - began),
@@ -329,12 +339,14 @@ function startChild(launch: Launch): ChildProcess | string {
   const input = launch.pauseMark === undefined ? "ignore" : "pipe";
   const stdio: ("ignore" | "pipe" | number)[] = [input, "pipe", "pipe", ...launch.files];
   if (launch.reports) stdio.push("pipe");
+  while (stdio.length < fileDescriptor) stdio.push("ignore");
+  if (launch.returnsFile) stdio.push("pipe");
   const devNull = openSync("/dev/null", "r");
   try {
     for (const inherited of inheritedDescriptors()) {
       if (inherited > coverableMax) return `the open file ${inherited} would be inherited`;
       while (stdio.length <= inherited) stdio.push("ignore");
-      if (inherited >= 3 + launch.files.length) stdio[inherited] = devNull;
+      if (stdio[inherited] === "ignore") stdio[inherited] = devNull;
     }
     const { program, args, folder: cwd } = launch;
     return spawn(program, args, { cwd, env: { ...launch.env }, detached: true, stdio });
@@ -346,7 +358,10 @@ function startChild(launch: Launch): ChildProcess | string {
 }
 
 /** The stream that bubblewrap reports on: the descriptor after the files. */
-function reportOf(child: ChildProcess, launch: Launch): Readable | null {
-  const stream = launch.reports ? child.stdio[3 + launch.files.length] : null;
+const reportOf = (child: ChildProcess, launch: Launch): Readable | null =>
+  launch.reports ? pipeAt(child, 3 + launch.files.length) : null;
+
+function pipeAt(child: ChildProcess, descriptor: number): Readable | null {
+  const stream = child.stdio[descriptor];
   return stream && "read" in stream ? stream : null;
 }

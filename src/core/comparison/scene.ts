@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { rowMark, type Harness } from "../../languages/scripts.ts";
 import { withFiles } from "../../languages/supervisor.ts";
+import { toBase64 } from "../text/encoding.ts";
 import { jsonIn } from "../text/json.ts";
 import { isScene, sceneMark } from "./harness.ts";
 import { statementsOf } from "./pasteable-calls.ts";
@@ -40,12 +41,12 @@ export const sceneHarness: Harness = {
   scriptOf: (setup) => asScene(setup),
 };
 
-const picturesMax = 6;
+const [picturesMax, pictureBytesMax] = [6, 600_000];
 
 const shotShape = z.object({
   label: z.string().max(400),
-  /** A JPEG of at most 600 KB. */
-  base64: z.base64().max(800_000).startsWith("/9j/"),
+  /** The length of its JPEG, which follows those of the earlier pictures in the job's file. */
+  bytes: z.int().positive(),
   /** The accessibility tree. */
   outline: z.string().max(5000),
   isPhone: z.boolean(),
@@ -56,17 +57,25 @@ const shotShape = z.object({
   followsFailure: z.boolean(),
 });
 
-export type Shot = Readonly<z.output<typeof shotShape>>;
+export type Shot = Readonly<Omit<z.output<typeof shotShape>, "bytes"> & { base64: string }>;
 
 const shotMark = `${rowMark}picture `;
 
-/** The repository's code runs beside the browser, so these lines are checked like any input. */
-export const shotsIn = (output: string): readonly Shot[] =>
-  output
+/** The repository's code runs beside the browser, so all this is checked like any input. */
+export function shotsIn({ output, file }: { output: string; file?: Uint8Array }): readonly Shot[] {
+  if (!file) return [];
+  let end = 0;
+  return output
     .split("\n")
     .filter((line) => line.startsWith(shotMark))
     .slice(0, picturesMax)
-    .flatMap((line) => shotShape.safeParse(jsonIn(line.slice(shotMark.length))).data ?? []);
+    .flatMap((line) => shotShape.safeParse(jsonIn(line.slice(shotMark.length))).data ?? [])
+    .flatMap(({ bytes, ...shot }) => {
+      const jpeg = file.subarray(end, (end += bytes));
+      const base64 = jpeg.length === bytes && bytes <= pictureBytesMax ? toBase64(jpeg) : "";
+      return base64.startsWith("/9j/") ? { ...shot, base64 } : [];
+    });
+}
 
 export const imageOf = ({ base64 }: Shot, name: string) =>
   ({ name, mediaType: "image/jpeg", base64 }) as const;

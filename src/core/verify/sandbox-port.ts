@@ -49,6 +49,11 @@ export interface SandboxJob {
   readonly isTimeBoxed?: boolean;
   /** It runs tests. Of more than 32 MiB of output, only their report and failures are kept. */
   readonly printsReport?: boolean;
+  /**
+   * What the command writes to descriptor 6 comes back as the outcome's `file`, apart from its
+   * output. More than 32 MiB end it, like too much output. Not for a job with a `workspace`.
+   */
+  readonly returnsFile?: boolean;
   /** Wall time for setup and command together, in milliseconds. */
   readonly limitMs: number;
   /** Additional CI-like variables; never secrets. Names that could hold one are refused. */
@@ -144,6 +149,8 @@ interface RunOutput {
   readonly savedMs?: number;
   /** So many characters of `output` come from `setup`: all of them, if it failed. */
   readonly setupChars?: number;
+  /** Present for a job with `returnsFile`. */
+  readonly file?: Uint8Array;
   /** Present for a job with a `workspace`. */
   readonly files?: FilesAfter;
 }

@@ -71,7 +71,7 @@ export function openJobOutcomes() {
   function keep(key: string, kept: KeptOutcome): KeptOutcome {
     const ended = (outcome: SandboxOutcome): void => {
       if (outcome.kind === "unavailable") return drop(key, kept);
-      kept.chars = outcome.output.length;
+      kept.chars = outcome.output.length + (outcome.file?.length ?? 0);
       trim(bases, basesMax);
       trim(changes, changesMax);
       trim(commands, commandsMax);

@@ -121,6 +121,14 @@ describe.each(kinds)("$name", ({ here, open }) => {
     expect(outcome.kind === "limit" && outcome.output.length).toBeLessThanOrEqual(32 * 1024 * 1024);
   });
 
+  suite("returns a file apart from the output, of at most 32 MiB", async () => {
+    const returnsFile = true;
+    const small = finished(await sandbox.run(job("echo a; printf '\\377b' >&6", { returnsFile })));
+    expect([small.output, [...(small.file ?? [])]]).toEqual(["a\n", [255, 98]]);
+    const endless = await sandbox.run(job("cat /dev/zero >&6", { returnsFile }));
+    expect(endless).toMatchObject({ kind: "limit", which: "output" });
+  });
+
   suite("keeps the report of a suite that prints more", async () => {
     const tests = `echo '=== RUN   TestA'; yes ${"noise".repeat(40)} | head -n 200000`;
     const end = String.raw`printf -- '--- PASS: TestA (0.00s)\nPASS\nok  \ta\t0.1s\n'`;

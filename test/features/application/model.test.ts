@@ -49,11 +49,22 @@ it("shows at most three pairs", () => {
   expect(pairsOf(all("AAAA"), all("BBBB"))).toHaveLength(3);
 });
 
-it("takes only a few JPEG files of bounded size from a scene's output", () => {
-  const read = (...shots: readonly Shot[]) =>
-    shotsIn(shots.map((one) => `@@quorum-row picture ${JSON.stringify(one)}`).join("\n")).length;
-  const others = [shot("a", "", { base64: "PHN2Zz4=" }), shot("a", "A".repeat(800_000))];
-  expect([read(...others), read(...Array(9).fill(shot("a", "AAAA")))]).toEqual([0, 6]);
+it("takes only a few whole JPEG files of bounded size from a scene", () => {
+  const jpeg = (length: number) => Buffer.alloc(length, Buffer.from([0xff, 0xd8, 0xff]));
+  const read = (files: readonly Buffer[], missing = 0) => {
+    const lines = files.map(
+      ({ length: bytes }) => `@@quorum-row picture ${JSON.stringify({ ...shot("a", ""), bytes })}`,
+    );
+    const all = Buffer.concat(files);
+    const shots = shotsIn({
+      output: lines.join("\n"),
+      file: all.subarray(0, all.length - missing),
+    });
+    return shots.map(({ base64 }) => Buffer.from(base64, "base64").length);
+  };
+  expect(read([Buffer.from("<svg>"), jpeg(600_001), jpeg(600_000)])).toEqual([600_000]);
+  expect(read([jpeg(5), jpeg(9)], 1)).toEqual([5]);
+  expect(read(Array(9).fill(jpeg(4)))).toHaveLength(6);
 });
 
 it("tells an agent each line of the accessibility tree once", () => {

@@ -46,6 +46,18 @@ describe.skipIf(!canPlay)(`a scene${needsChromium}`, { timeout: 240_000 }, () =>
     ]);
   });
 
+  it("carries demo data up to its limit, and refuses more with the reason", async () => {
+    const withBytes = (count: number) =>
+      play(`await show("size", () => sh("wc -c </tmp/big"));`, errands, {
+        ...recipe,
+        build: "echo ✓",
+        seed: `${recipe.seed}\nhead -c ${count} /dev/urandom >/tmp/big`,
+        data: [...(recipe.data ?? []), "/tmp/big"],
+      });
+    expect((await withBytes(19_900_000)).results).toEqual(["'19900000'"]);
+    expect((await withBytes(20_100_000)).noise).toContain("has 21 MB when it is compressed");
+  });
+
   it("goes on after a step that only the patch can do, and pairs the pictures", async () => {
     const script = `await page.getByLabel("Due").fill("2027-03-01");
 await picture("A due date.", { of: page.locator("form") });

@@ -42,7 +42,7 @@ export async function runProbe({ harness, script }: Probe, { tree, sandbox }: Si
     "rowsIn" in harness
       ? { rows: harness.rowsIn(last.output), ended: true, noise: "" }
       : readRows(last.output);
-  return { ...read, shots: shotsIn(last.output), ms: last.ms - (last.savedMs ?? 0) };
+  return { ...read, shots: shotsIn(last), ms: last.ms - (last.savedMs ?? 0) };
 }
 
 /** Repeats a run with more time if it stopped a row that is only slow. A hang gets no more. */

@@ -10,7 +10,6 @@ import type {
 import { setupWith } from "../../../core/verify/test-command-order.ts";
 import { commandLimitMs } from "../../../core/verify/time-limits.ts";
 import { shellWord } from "../../../languages/manifests.ts";
-import { rowMark } from "../../../languages/scripts.ts";
 import { withFiles } from "../../../languages/supervisor.ts";
 import { withApplication } from "../model.ts";
 import type { Application } from "../settings.ts";
@@ -40,11 +39,13 @@ async function jobOf(site: SceneSite, tree: Tree, command: string): Promise<Sand
     setup: setupWith(settings.setup, script ? { command: script, source: "" } : null),
     command,
     programs: ["scene"],
+    returnsFile: true,
     limitMs: commandLimitMs(settings.limits) + extraMs,
   };
 }
 
-const dataLine = new RegExp(`^${rowMark}data "([^"]*)"$`, "mu");
+const dataOf = (seeded: SandboxOutcome): Uint8Array | undefined =>
+  seeded.kind === "finished" && seeded.file?.length ? seeded.file : undefined;
 
 /** @param tree with the scene's script. */
 export async function runScene(site: SceneSite, tree: Tree, time: number): Promise<SandboxOutcome> {
@@ -52,11 +53,10 @@ export async function runScene(site: SceneSite, tree: Tree, time: number): Promi
   const seeding = await jobOf(site, today, `${sceneCommand} seed`);
   let seeded = await site.run(seeding, 1);
   // A busy machine must not spoil every later scene.
-  const wasTooSlow =
-    seeded.kind === "finished" && seeded.ms > startLimitMs && !dataLine.test(seeded.output);
+  const wasTooSlow = seeded.kind === "finished" && seeded.ms > startLimitMs && !dataOf(seeded);
   if (seeded.kind === "limit" || wasTooSlow) seeded = await site.run(seeding, 2);
   if (seeded.kind === "unavailable") return seeded;
-  const data = dataLine.exec(seeded.output)?.[1];
+  const data = dataOf(seeded);
   if (data !== undefined) {
     const job = await jobOf(site, withFiles(tree, { ".quorum-scene/data": data }), sceneCommand);
     return site.run({ ...job, buildsWithoutServers: true }, time);

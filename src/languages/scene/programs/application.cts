@@ -76,8 +76,8 @@ async function start(): Promise<() => Promise<void>> {
   };
 }
 
-/** @returns the archive of all data, in base64. */
-async function seed(): Promise<string> {
+/** @returns the archive of all data. */
+async function seed(): Promise<Buffer> {
   const stop = await start();
   if (recipe.seed) sh(recipe.seed);
   await stop();
@@ -88,13 +88,16 @@ async function seed(): Promise<string> {
   const archive = "/tmp/.quorum-data.tgz";
   const pack = `tar -cPSf - -T /dev/null -- "$@" | gzip -1 >${archive}`;
   withoutServices(() => sh(pack, ...paths.filter((path) => fs.existsSync(path))));
-  if (fs.statSync(archive).size > dataBytesMax)
-    throw new Error(`The demo data has more than ${dataBytesMax / 1e6} MB when it is compressed.`);
-  return fs.readFileSync(archive, "base64");
+  const { size } = fs.statSync(archive);
+  if (size <= dataBytesMax) return fs.readFileSync(archive);
+  throw new Error(
+    `The demo data has ${Math.ceil(size / 1e6)} MB when it is compressed, and the limit is ` +
+      `${dataBytesMax / 1e6} MB. Seed less, and leave caches and build output out of \`data\`.`,
+  );
 }
 
 function restore(): void {
-  const unpack = `rm -rf ${services}; base64 -d .quorum-scene/data | tar -xzPf -`;
+  const unpack = `rm -rf ${services}; tar -xzPf .quorum-scene/data`;
   withoutServices(() => sh(unpack));
 }
 

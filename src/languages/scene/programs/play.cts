@@ -1,5 +1,5 @@
-// Plays a scene in Chromium and prints its rows and pictures. With the argument `seed`, it prints
-// the demo data instead.
+// Plays a scene in Chromium. It prints the rows, and returns the pictures one after the other in
+// the job's file. With the argument `seed`, it returns the demo data instead.
 import type { Locator, Page } from "playwright-core";
 import type { Application } from "./application.cts";
 
@@ -23,6 +23,8 @@ const marginPixels = 24;
 const origin = `http://localhost:${application.recipe.port}`;
 
 const say = (kind: string, value: unknown) => console.log(mark + kind, JSON.stringify(value));
+/** See `returnsFile` in src/core/verify/sandbox-port.ts. */
+const appendToFile = (bytes: Buffer) => fs.writeFileSync(6, bytes);
 
 /** Playwright's log of a failed step differs from run to run, so only its causes are kept. */
 function describeError(error: unknown): string {
@@ -142,9 +144,10 @@ async function openStage(page: Page, broken: string | null) {
       const isLogin = past.loginPlaces.has(placeOf()) && (await asksToLogIn(page));
       const isError = seen.status >= 400 || !page.url().startsWith(origin) || (await isEmpty(page));
       if ((state.pictures += 1) > picturesMax) throw new Error(`at most ${picturesMax} pictures`);
+      appendToFile(bytes);
       say("picture", {
         label: label.slice(0, 400),
-        base64: bytes.toString("base64"),
+        bytes: bytes.length,
         outline: outline.slice(0, outlineCharsMax),
         isPhone: page.viewportSize()?.width === screens.phone.width,
         purpose,
@@ -220,7 +223,7 @@ async function play(): Promise<void> {
   say("end", "");
 }
 
-const work = process.argv[2] === "seed" ? application.seed().then((it) => say("data", it)) : play();
+const work = process.argv[2] === "seed" ? application.seed().then(appendToFile) : play();
 void work
   .catch((error: unknown) => console.log(describeError(error)))
   // The application and the browser end with the sandbox, once the output is written.
