@@ -166,13 +166,11 @@ export const answerFlags: readonly RedFlag[] = [
     "the answer says that the task cannot be done",
     "The model said that the task cannot be done. If it happens often, change the plan.",
   ),
-  {
-    id: "length",
-    severity: "spoil",
-    minimum: "off",
-    rule: "the answer exceeds its token limit",
-    explain: "The answer was too long; another one was drawn.",
-  },
+  spoilingFlag(
+    "length",
+    "the answer exceeds its token limit",
+    "The answer was too long; another one was drawn.",
+  ),
 ];
 
 // Finds the line of a changed file that raised a red flag.

@@ -38,6 +38,7 @@ describe("red flags in the settings", () => {
     ["file-kind", "warn"],
     ["oracle", "off"],
     ["format", "off"],
+    ["length", "off"],
     ["test-detected", "person"],
   ])("are refused where %s would become %s", (id, to) => {
     expect(mistakes(`${id}: ${to}`)).toEqual([
