@@ -4,9 +4,22 @@ import { calcPrice, type ModelPrice, type PriceCalculation } from "@pydantic/gen
 import { regionFactor } from "./service-tiers.ts";
 
 /** Resellers charge the maker's price for these. Every host of open weights sets its own. */
-const closedModels = /^(gpt-(?!oss)|o\d|claude-|gemini-|grok-)/i;
+const closedModels = /^(gpt-(?!oss|neo|[j2]\b)|chatgpt-|codex-|o\d|claude-|gemini-|grok-)/i;
 
-const bareName = (name: string): string => name.slice(name.lastIndexOf("/") + 1);
+/** As in `us.anthropic.claude-…` or `azure-gpt-…`. `qwen3-claude-distill` has open weights. */
+const resellerPrefixes =
+  /^((us|eu|apac|global|openai|anthropic|google|xai|azure|bedrock|vertex|databricks)[.:_-])+/i;
+
+const bareName = (name: string): string =>
+  name.slice(name.lastIndexOf("/") + 1).replace(resellerPrefixes, "");
+
+/** How gateways name a host that they forward to. A maker's name, as in `qwen/…`, says nothing. */
+const paidHosts =
+  /^(openrouter|azure(_ai)?|bedrock|vertex_ai|groq|together_ai|fireworks_ai|deepinfra)\//i;
+
+/** Whether the name alone shows that somebody bills for the model, wherever it is asked. */
+export const isPaidByName = (name: string): boolean =>
+  closedModels.test(bareName(name)) || paidHosts.test(name);
 
 /** A money cap errs to the safe side, so a maker's new model counts as much as its flagship. */
 const assumedPriceOf = (name: string) =>

@@ -8,6 +8,7 @@ import { isLocal } from "../http.ts";
 import {
   assumedListing,
   assumedPriceNote,
+  isPaidByName,
   lookUpModel,
   withSetPrices,
   type Listing,
@@ -161,7 +162,8 @@ export function parseModelSettings(
   });
 }
 
-const isFree = ({ access }: Route): boolean => isLocal(access.baseUrl);
+/** A server on this machine may also be a gateway to a paid model. */
+const isFree = ({ name, access }: Route): boolean => isLocal(access.baseUrl) && !isPaidByName(name);
 
 /** Prices that were set for an earlier default would let the new one run past every budget. */
 function underpricingNotes(

@@ -1,6 +1,6 @@
 // The operator's model settings: defaults, lists, and one clear line per mistake.
 import { describe, expect, it } from "vitest";
-import { parseModelSettings } from "../../../src/adapters/models/settings.ts";
+import { dayLimits, parseModelSettings } from "../../../src/adapters/models/settings.ts";
 
 const read = (env: Record<string, string>) =>
   parseModelSettings({ OPENAI_API_KEY: "sk-abc", ...env });
@@ -128,7 +128,8 @@ describe("prices", () => {
     [{ QUORUM_MODEL: "anthropic/claude-fable-5.2", OPENAI_API_KEY: "sk-or-a" }, [8, 40, 0.2, 10]],
     [{ OPENAI_BASE_URL: "eu.api.openai.com" }, [2.2, 11, 0.11, 2.75]],
     [{ OPENAI_BASE_URL: "eu.api.openai.com", QUORUM_MODEL: "gpt-4.1" }, [2, 8, 0.5, 2]],
-    [{ OPENAI_BASE_URL: "http://127.0.0.1:8080/v1/" }, [0, 0, 0, 0]],
+    [{ OPENAI_BASE_URL: "http://127.0.0.1:8080/v1/" }, [2, 10, 0.1, 2.5]],
+    [{ OPENAI_BASE_URL: "localhost", QUORUM_PRICE_IN: "0", QUORUM_PRICE_OUT: "0" }, [0, 0, 0, 0]],
   ])("of %j are %j", (env, expected) => {
     const [prices] = pricesOf(env);
     const found = [prices?.input, prices?.output, prices?.cacheRead, prices?.cacheWrite];
@@ -145,6 +146,27 @@ describe("prices", () => {
       models: [{ tiers: [{ input: 5, output: 20 }], windowTokens: null }],
       notes: [expect.stringContaining("is not known")],
     });
+  });
+
+  it.each([
+    ["gpt-6.2-sol", 2, 10],
+    ["openai/gpt-6.2-sol", 2, 10],
+    ["openrouter/anthropic/claude-sonnet-5.6", 2, 10],
+    ["bedrock/us.anthropic.claude-sonnet-5-5", 2, 10],
+    ["azure-gpt-6-luna", 0.1, 0.5],
+    ["openai:gpt-6-luna", 0.1, 0.5],
+    ["gemini/gemini-99-pro", 10, 50],
+    ["openrouter/qwen/qwen3-coder", 5, 20],
+    ["qwen/qwen3-coder", 0, 0],
+    ["openai/gpt-oss-20b", 0, 0],
+    ["gpt-oss:120b", 0, 0],
+    ["EleutherAI/gpt-j-6b", 0, 0],
+    ["google/gemma-3-27b", 0, 0],
+    ["Qwen3-14B-Claude-Opus-Distill", 0, 0],
+  ])("of %s on this machine are $%d and $%d", (QUORUM_MODEL, input, output) => {
+    const read = settingsOf({ QUORUM_MODEL, OPENAI_BASE_URL: "localhost:4000" });
+    expect(read.models[0].tiers[0]).toMatchObject({ input, output });
+    expect(dayLimits(read).microUsd).toBe(input > 0 ? 25e6 : null);
   });
 
   it("are set for all models at once, or for each", () => {
