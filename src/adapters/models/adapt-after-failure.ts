@@ -94,6 +94,12 @@ const toolWords = new RegExp(
   "i",
 );
 
+/** How Mistral's servers, and its chat templates elsewhere, refuse the order of the messages. */
+const orderWords = /role\W{1,3}user\W{1,3}after role\W{1,3}tool|roles must alternate/i;
+
+const mayHaveUserAfterTool = ({ api, prompt: { turns = [] }, without }: WireRequest): boolean =>
+  api === "chat" && !without.has("user after tool") && turns.some(({ calls }) => calls?.length);
+
 /** Once a server has taken the tier, no error's words remove it, since that can double the bill. */
 const mayLackTiers = (server: ModelServer, request: WireRequest): boolean =>
   !server.hasAnswered && namesTier(request);
@@ -102,6 +108,8 @@ const mayLackTiers = (server: ModelServer, request: WireRequest): boolean =>
 function adaptTo(failure: Refusal, server: ModelServer, request: WireRequest): CallRetry {
   const { because } = failure;
   const isBusy = failure.kind === "faltered" && failure.everybody;
+  if (mayHaveUserAfterTool(request) && orderWords.test(because))
+    return retryWithout(["user after tool"], because, server, request);
   const shown = request.history.imageFallbacks.filter((one) => !request.without.has(one));
   if (shown.length > 0 && !isBusy && imageWords.test(because))
     return retryWithout(shown, because, server, request);
@@ -199,6 +207,7 @@ function retryWithout(
 function nameOf(field: RequestField): string {
   if (field === "root") return "an address without /v1";
   if (field === "responses") return "the Responses API";
+  if (field === "user after tool") return "a user's message after a tool's result";
   if (field.startsWith("images ")) return "these images";
   if (/^(earlier )?reasoning\b/.test(field)) return "the reasoning of these earlier replies";
   return /^(earlier )?turns\b/.test(field) ? "these earlier replies" : `"${field}"`;

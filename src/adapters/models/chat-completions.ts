@@ -47,7 +47,7 @@ function bodyOf(request: WireRequest, host: string): OpenAI.ChatCompletionCreate
     messages: [
       { role: "system", content: prompt.system },
       { role: "user", content: contentOf(openingParts(request), host) },
-      ...(prompt.turns ?? []).flatMap(messagesOfTurn),
+      ...(prompt.turns ?? []).flatMap((turn) => messagesOfTurn(turn, without)),
     ],
     ...(prompt.tools?.length && {
       tools: prompt.tools.map((tool) => ({ type: "function", function: tool })),
@@ -89,7 +89,13 @@ const ownFields = z.object({
   calls: z.array(z.object({ call: fields, function: fields })),
 });
 
-function messagesOfTurn(turn: Turn): OpenAI.ChatCompletionMessageParam[] {
+/** For servers that refuse a user's message right after a tool's result. */
+const afterResults = { role: "assistant", content: "(continuing)" } as const;
+
+function messagesOfTurn(
+  turn: Turn,
+  without: WireRequest["without"],
+): OpenAI.ChatCompletionMessageParam[] {
   const { calls = [], feedback } = turn;
   const told = turn.images?.length ? contentOf(feedbackParts(turn)) : feedback;
   const own = ownFields.safeParse(nativeReply(turn)).data;
@@ -111,6 +117,7 @@ function messagesOfTurn(turn: Turn): OpenAI.ChatCompletionMessageParam[] {
       tool_call_id: id,
       content: result,
     })),
+    ...(told !== "" && calls.length > 0 && without.has("user after tool") ? [afterResults] : []),
     ...(told === "" && calls.length > 0 ? [] : [{ role: "user" as const, content: told }]),
   ];
 }

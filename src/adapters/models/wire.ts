@@ -11,7 +11,8 @@ import type { Api, Endpoint } from "./providers.ts";
  * What a server may refuse, and is not sent again once it did. `max_tokens` is then sent under its
  * other name, `responses` stands for that API, and `root` for an address without `/v1`. Without
  * `tools`, agents use them in plain text. Without `earlier reasoning`, replies go back with only
- * their text and calls, and without `earlier turns` they are retold in the first message.
+ * their text and calls, and without `earlier turns` they are retold in the first message. Without
+ * `user after tool`, a message of the assistant's stands between the two.
  */
 const requestFields = [
   "temperature",
@@ -30,6 +31,7 @@ const requestFields = [
   "root",
   "earlier reasoning",
   "earlier turns",
+  "user after tool",
 ] as const;
 
 /**

@@ -136,6 +136,28 @@ describe("a refusal", () => {
     expect(imagesIn(accepted[1])).toEqual(["P1", "P2"]);
   });
 
+  it.each([
+    "Unexpected role 'user' after role 'tool'",
+    "After the optional system message, conversation roles must alternate user and assistant roles",
+  ])("with %j puts a reply after the results, and keeps the images", async (words) => {
+    const rolesIn = (messages: unknown) => JSON.stringify(messages).match(/(?<="role":")\w+/g);
+    const { ask, accepted, refused } = serving(
+      (body) => String(rolesIn(body)).includes("tool,user") && words,
+    );
+    expect(await ask(turnsTo(1))).not.toHaveProperty("imagesLeftOut");
+    const [silent, told] = [
+      { reply: "", calls, feedback: "" },
+      { reply: "", calls, feedback: "Go on." },
+    ];
+    await ask([silent, told], { user: "Write g." });
+    expect(refused).toHaveLength(1);
+    expect(accepted.map(imagesIn)).toEqual([["P1"], []]);
+    expect(accepted.map((one) => rolesIn(one)?.slice(2).join())).toEqual([
+      "assistant,tool,assistant,user",
+      "assistant,tool,assistant,tool,assistant,user",
+    ]);
+  });
+
   it("of tools keeps the images", async () => {
     const { ask, accepted } = serving(
       (body) => "tools" in Object(body) && "Does not support tools",
