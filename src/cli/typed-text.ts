@@ -1,6 +1,7 @@
 // The text of a file that a person wrote, such as an issue or a probe.
+import { decode } from "../core/text/encoding.ts";
 
-/** UTF-16, UTF-32 and binary files have NULs throughout, so the first line already shows them. */
+/** UTF-32 and binary files have NULs throughout, so the first line already shows them. */
 const wideCharacters = /^[^\n]*(?:\0\n|\n\0|\0.?\0)/u;
 
 /**
@@ -8,13 +9,7 @@ const wideCharacters = /^[^\n]*(?:\0\n|\n\0|\0.?\0)/u;
  * the NULs of a pasted log. Null for anything else, since a guessed encoding alters words silently.
  */
 export function decodeTypedText(bytes: Uint8Array): string | null {
-  const mark = Buffer.from(bytes.subarray(0, 2)).toString("hex");
-  const encoding = { fffe: "utf-16le", feff: "utf-16be" }[mark] ?? "utf-8";
-  try {
-    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return wideCharacters.test(text) ? null : text.replaceAll("\0", "");
-  } catch (error) {
-    if (error instanceof TypeError) return null;
-    throw error;
-  }
+  const { encoding, text } = decode(bytes);
+  const isCertain = encoding === "utf-8" || text.startsWith("\uFEFF");
+  return isCertain && !wideCharacters.test(text) ? text.replace(/^\uFEFF|\0/gu, "") : null;
 }

@@ -5,6 +5,7 @@ import { parseEnv } from "node:util";
 import { readCommonSettings } from "../../adapters/github/settings.ts";
 import { readLimited } from "../../adapters/read-limited.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
+import { decodeText } from "../../core/text/encoding.ts";
 import { dataFolder, type Environment } from "../../service/settings.ts";
 import { environment, withSecretFiles } from "../secrets.ts";
 import { Refusal } from "../verb.ts";
@@ -127,12 +128,5 @@ function withSaved(
 /** A private key that was pasted without quotes, from its first line to its last. */
 const barePem = /^([ \t]*(?:export +)?\w+[ \t]*=[ \t]*)(-----BEGIN [^"]+?-----END [A-Z ]+-----)/gm;
 
-/**
- * Reads a `.env` file as editors and shells save it.
- * @param bytes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes.
- */
-function parseEnvFile(bytes: Uint8Array): Environment {
-  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : "utf-8";
-  const text = new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, "\n");
-  return parseEnv(`${text.replace(barePem, '$1"$2"')}\n`);
-}
+const parseEnvFile = (bytes: Uint8Array): Environment =>
+  parseEnv(`${decodeText(bytes).replace(barePem, '$1"$2"')}\n`);

@@ -3,6 +3,7 @@
 import { git, gitBytes, splitFields } from "../../adapters/git/git.ts";
 import { readLimited } from "../../adapters/read-limited.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
+import { decode } from "../../core/text/encoding.ts";
 import { parseStoredPath } from "../../core/tree.ts";
 import { causeOf } from "../../engine/log.ts";
 import { ifLasting } from "../../engine/ports.ts";
@@ -12,7 +13,6 @@ import {
   type FilePatch,
   type Hunk,
 } from "../../features/vote/model/patch-text.ts";
-import { decodeTypedText } from "../typed-text.ts";
 
 const patchBytesMax = 32 * 1024 * 1024;
 
@@ -23,9 +23,9 @@ const readable = (text: string): string => bytesOf(text).toString();
 function readText(file: string): Result<string, string> {
   try {
     const bytes = readLimited(file, patchBytesMax);
-    const hasMark = /^(?:fffe|feff|efbbbf)/u.test(bytes.toString("hex", 0, 3));
-    const decoded = hasMark ? decodeTypedText(bytes) : null;
-    if (decoded !== null) return ok(Buffer.from(decoded).toString("latin1"));
+    const { text } = decode(bytes);
+    const isMarked = text.startsWith("\uFEFF") && !text.slice(0, 10).includes("\0");
+    if (isMarked) return ok(Buffer.from(text.slice(1)).toString("latin1"));
     return bytes.subarray(0, 10).includes(0)
       ? no("it is compressed, or in an unknown encoding. Save it as UTF-8 text")
       : ok(bytes.toString("latin1"));

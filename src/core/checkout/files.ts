@@ -2,7 +2,7 @@
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { listFirst } from "../text/clip.ts";
-import { decodeUtf16, decodeUtf8, encodingOf, toBytes } from "../text/encoding.ts";
+import { decodeAs, encode, toBytes, withoutMark } from "../text/encoding.ts";
 import { isUndecodable, type Entry, type Tree } from "../tree.ts";
 import { conversionsIn, type Attributes } from "./git-patterns.ts";
 
@@ -87,7 +87,8 @@ function convertForCheckout(stored: Content, attributes: Attributes): Content {
   const [encoding, order, mark] = utf16.exec(String(attributes.get("working-tree-encoding"))) ?? [];
   if (encoding === undefined || content.length === 0) return content;
   const bom = order === undefined || mark !== undefined ? "\uFEFF" : "";
-  return toUtf16(bom + decodeUtf8(toBytes(content)), order?.toUpperCase() !== "BE");
+  const unmarked = withoutMark(decodeAs("utf-8", toBytes(content)));
+  return encode(bom + unmarked, order?.toUpperCase() === "BE" ? "utf-16be" : "utf-16le");
 }
 
 /** Undoes `convertForCheckout`, as `git add` does. */
@@ -95,16 +96,18 @@ export function convertForCommit(checkedOut: Uint8Array, attributes: Attributes)
   let bytes = checkedOut;
   const [encoding, order] = utf16.exec(String(attributes.get("working-tree-encoding"))) ?? [];
   const isBigEndian = order?.toUpperCase() === "BE" || (bytes[0] === 0xfe && bytes[1] === 0xff);
-  if (encoding !== undefined) bytes = toBytes(decodeUtf16(bytes, !isBigEndian));
+  if (encoding !== undefined) {
+    bytes = toBytes(withoutMark(decodeAs(isBigEndian ? "utf-16be" : "utf-16le", bytes)));
+  }
   const text = attributes.get("text") ?? attributes.get("crlf");
   if (attributes.get("eol") === "crlf" && text !== false) {
     const withLf = bytes.filter((byte, at, all) => byte !== cr || all[at + 1] !== lf);
     if (text !== "auto" || isNormalizedText(withLf)) bytes = withLf;
   }
-  if (attributes.get("ident") !== true || encodingOf(bytes) !== "utf-8") return bytes;
-  const expanded = decodeUtf8(bytes);
+  if (attributes.get("ident") !== true) return bytes;
+  const expanded = decodeAs("windows-1252", bytes);
   const collapsed = expanded.replace(/\$Id: [\da-f]{40} \$/gu, () => "$Id$");
-  return collapsed === expanded ? bytes : toBytes(collapsed);
+  return collapsed === expanded ? bytes : encode(collapsed, "windows-1252");
 }
 
 /** Whether git would re-encode a file in a way that `convertForCheckout` does not. */
@@ -138,13 +141,6 @@ function withCrlf(bytes: Uint8Array): Uint8Array {
     out[length++] = byte;
   }
   return out.subarray(0, length);
-}
-
-function toUtf16(text: string, littleEndian: boolean): Uint8Array {
-  const view = new DataView(new ArrayBuffer(text.length * 2));
-  for (let at = 0; at < text.length; at += 1)
-    view.setUint16(at * 2, text.charCodeAt(at), littleEndian);
-  return new Uint8Array(view.buffer);
 }
 
 const pointer =

@@ -1,7 +1,7 @@
 // Finds and decodes a repository's settings file. A file that exists is never ignored, and one in
 // the wrong place is pointed out.
 import { no, ok, type Result } from "../kernel.ts";
-import { decodeText, encodingOf } from "../text/encoding.ts";
+import { decode, decodeText, toBytes } from "../text/encoding.ts";
 import type { Entry } from "../tree.ts";
 import { configBytesMax, configOfSingleLayer, parseLayer, type Layer } from "./parse.ts";
 import { configSchema, defaultConfig, type Config } from "./settings.ts";
@@ -61,7 +61,8 @@ function parseFile({ mode, content }: Entry): Result<Layer, readonly string[]> {
   const pasted = suspect ? pastingMistakes(text) : [];
   if (pasted.length > 0) return no([...pasted, ...(read.ok ? [] : read.error)]);
   // Code pages cannot be told apart. That is harmless in a comment, but not in a command.
-  const guessed = encodingOf(content) === "windows-1252" && /\P{ASCII}/u.test(JSON.stringify(read));
+  const { encoding } = decode(toBytes(content));
+  const guessed = encoding === "windows-1252" && /\P{ASCII}/u.test(JSON.stringify(read));
   return guessed
     ? no(["a setting has non-ASCII characters in an encoding such as Windows-1252; save as UTF-8"])
     : read;

@@ -1,35 +1,72 @@
-// Reads settings and manifests in the encodings that editors save them in, and bytes as Base64.
+// Turns bytes into text and back, in the encodings that editors and shells save files in.
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { orElse } from "../kernel.ts";
-import type { Entry } from "../tree.ts";
 
-/** A pure web standard that the core's type library lacks. */
+/** Pure web standards that the core's type library lacks. */
 declare const TextDecoder: new (
   encoding: string,
-  options?: { fatal: boolean },
+  options?: { fatal?: boolean; ignoreBOM: boolean },
 ) => { decode(bytes: Uint8Array): string };
 declare const btoa: (binary: string) => string;
 declare const atob: (base64: string) => string;
 
-export const toBytes = (content: Entry["content"]): Uint8Array =>
+type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "windows-1252";
+
+export const toBytes = (content: string | Uint8Array): Uint8Array =>
   typeof content === "string" ? utf8ToBytes(content) : content;
 
-/** UTF-16 is detected as in YAML 1.2, section 5.2. Windows-1252 is a guess: any bytes fit it. */
-export function encodingOf(content: Entry["content"]) {
-  const [first, second] = toBytes(content.slice(0, 2));
-  if (first === 0 || (first === 0xfe && second === 0xff)) return "utf-16be";
-  if (second === 0 || (first === 0xff && second === 0xfe)) return "utf-16le";
-  if (typeof content === "string") return "utf-8";
-  const strict = new TextDecoder("utf-8", { fatal: true });
-  return orElse(() => strict.decode(content), null) === null ? "windows-1252" : "utf-8";
+const strictUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+
+/**
+ * The encoding of some bytes, and their text with its byte order mark and line endings. UTF-16 is
+ * recognized by its mark or an ASCII character at its start. Windows-1252 is a guess: any bytes fit
+ * it, and `encode` gives them back.
+ */
+export function decode(bytes: Uint8Array): { readonly encoding: Encoding; readonly text: string } {
+  const start = String.fromCharCode(...bytes.subarray(0, 4));
+  const as = (encoding: Encoding) => ({ encoding, text: decodeAs(encoding, bytes) });
+  if (/^(?:\xff\xfe|[^\0]\0(?!\0\0))/u.test(start)) return as("utf-16le");
+  if (/^(?:\xfe\xff|\0[^\0](?!\0\0))/u.test(start)) return as("utf-16be");
+  const text = orElse(() => strictUtf8.decode(bytes), null);
+  return text === null ? as("windows-1252") : { encoding: "utf-8", text };
 }
 
-/** The text without a byte order mark and with LF line endings. Never write it back. */
-export const decodeText = (content: Entry["content"]): string =>
-  new TextDecoder(encodingOf(content)).decode(toBytes(content)).replace(/\r\n?/g, "\n");
+/** What Windows-1252 has for the bytes 0x80 to 0x9F, where Latin-1 has control characters. */
+const windowsCharacters = "€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ";
 
-/** Keeps line endings. */
-export const decodeUtf8 = (bytes: Uint8Array): string => new TextDecoder("utf-8").decode(bytes);
+export function decodeAs(encoding: Encoding, bytes: Uint8Array): string {
+  const text = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
+  if (encoding !== "windows-1252") return text;
+  // Some releases of Node decode Latin-1 under this name.
+  return text.replace(/[\x80-\x9f]/gu, (char) =>
+    windowsCharacters.charAt(char.charCodeAt(0) - 128),
+  );
+}
+
+/** A character that Windows-1252 lacks is written in UTF-8, so that nothing is lost. */
+export function encode(text: string, encoding: Encoding): Uint8Array {
+  if (encoding === "utf-8") return toBytes(text);
+  if (encoding === "windows-1252") {
+    return fromBinary(
+      text.replace(/[^\0-\xff]/gu, (char) => {
+        const at = windowsCharacters.indexOf(char);
+        return String.fromCharCode(...(at < 0 ? toBytes(char) : [128 + at]));
+      }),
+    );
+  }
+  const view = new DataView(new ArrayBuffer(text.length * 2));
+  for (let at = 0; at < text.length; at += 1) {
+    view.setUint16(at * 2, text.charCodeAt(at), encoding === "utf-16le");
+  }
+  return new Uint8Array(view.buffer);
+}
+
+/** Without a byte order mark. */
+export const withoutMark = (text: string): string => text.replace(/^\uFEFF/u, "");
+
+/** The text without a byte order mark and with LF line endings, for reading only. */
+export const decodeText = (content: string | Uint8Array): string =>
+  withoutMark(decode(toBytes(content)).text).replace(/\r\n?/gu, "\n");
 
 export function toBase64(bytes: Uint8Array): string {
   let binary = "";
@@ -39,11 +76,8 @@ export function toBase64(bytes: Uint8Array): string {
   return btoa(binary);
 }
 
-export function fromBase64(text: string): Uint8Array {
-  const binary = atob(text);
-  return new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at));
-}
+export const fromBase64 = (text: string): Uint8Array => fromBinary(atob(text));
 
-/** Keeps line endings, and drops a byte order mark. */
-export const decodeUtf16 = (bytes: Uint8Array, isLittleEndian: boolean): string =>
-  new TextDecoder(isLittleEndian ? "utf-16le" : "utf-16be").decode(bytes);
+/** @param binary has one character for each byte. */
+const fromBinary = (binary: string): Uint8Array =>
+  new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at));

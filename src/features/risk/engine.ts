@@ -1,6 +1,6 @@
 // Learns from the history of the base branch. No failure of this reaches the run.
 import type { Instant, Sha } from "../../core/kernel.ts";
-import { decodeUtf8 } from "../../core/text/encoding.ts";
+import { decodeText } from "../../core/text/encoding.ts";
 import type { ActionContext, Performer } from "../../engine/actions/context.ts";
 import { Aborted } from "../../engine/loop/loaded-run.ts";
 import type { Clock, PastReader, Ports } from "../../engine/ports.ts";
@@ -99,7 +99,7 @@ export async function mineHistory(
       const mayAsk = n < limits.requests && bytes < limits.allBytes;
       const files = mayAsk ? await inTime(() => past.files([...ids], bounds)) : null;
       if (files === null) return { ...mined, cut: "limit" };
-      const texts = new Map([...files].map(([id, file]) => [id, decodeUtf8(file)]));
+      const texts = new Map([...files].map(([id, file]) => [id, decodeText(file)]));
       for (const file of files.values()) bytes += file.length;
       for (const commit of batch) {
         const change = trace(commit, texts);

@@ -1,7 +1,7 @@
 // What an issue refers to, as a run stores it and as agents read it. Images are stored by their
 // address and hash, never as bytes, so that a journal stays small.
 import { z } from "zod";
-import { decodeText, encodingOf } from "../../../core/text/encoding.ts";
+import { decodeText } from "../../../core/text/encoding.ts";
 
 export const materialLimits = {
   /** References that are followed. */
@@ -138,9 +138,8 @@ const isControl = (code: number): boolean => code < 7 || (code > 13 && code < 32
 
 function textOf(bytes: Uint8Array): Content {
   const neither = unusable("it is neither text nor a PNG, JPEG, GIF or WebP image");
-  // Videos start with NULs, and would pass for UTF-16 without a byte order mark.
-  const isUnmarked = encodingOf(bytes.subarray(0, 2)).startsWith("utf-16") && (bytes[0] ?? 0) < 254;
-  if (isUnmarked || latin1(bytes, 0, 5) === "%PDF-") return neither;
+  // Videos and fonts start with a NUL.
+  if (bytes[0] === 0 || latin1(bytes, 0, 5) === "%PDF-") return neither;
   const text = decodeText(bytes);
   const codes = Array.from(text.slice(0, 2000), (char) => char.charCodeAt(0));
   if (codes.filter(isControl).length > 2 + codes.length / 50) return neither;
