@@ -12,6 +12,7 @@ import {
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { readLimited } from "../../adapters/read-limited.ts";
 import { packageText } from "../../core/package-files.ts";
+import { plainText, restoreEndings } from "../../core/patch/apply.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { git } from "../checkout/git.ts";
 import { initRefusal } from "../init/repository.ts";
@@ -162,14 +163,9 @@ function readText(path: string): string | null {
   return bytes.toString();
 }
 
-/** A byte order mark and Windows' line endings stay. */
-function applyKeepingForm(edit: Edit, text: string): string {
-  const mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
-  const plain = text.slice(mark.length).replaceAll("\r\n", "\n");
-  const edited = edit.apply(plain);
-  if (edited === plain) return text;
-  return mark + (text.includes("\r\n") ? edited.replaceAll("\n", "\r\n") : edited);
-}
+/** A byte order mark and the ending of each line stay. */
+const applyKeepingForm = (edit: Edit, text: string): string =>
+  restoreEndings(text, edit.apply(plainText(text)));
 
 function outcomeOf(file: string, { before, after, parts }: Draft): string {
   if (before === after) return `${file} is up to date.`;

@@ -5,6 +5,7 @@ import { readLimited } from "../../adapters/read-limited.ts";
 import { otherSystems } from "../../core/ci/what-counts-as-ci.ts";
 import { readSettings, settingsPaths } from "../../core/config/file.ts";
 import type { Config } from "../../core/config/settings.ts";
+import { plainText, restoreEndings } from "../../core/patch/apply.ts";
 import type { Entry } from "../../core/tree.ts";
 import { git, gitFields } from "../checkout/git.ts";
 import { Refusal } from "../verb.ts";
@@ -57,12 +58,13 @@ export function readWorkflow(top: string): string | null {
     if (!fits) throw initRefusal(`${join(top, path)} is not a regular ${kind}. Move it away.`);
   }
   // Git may have converted the line endings.
-  return readLimited(join(top, workflowPath)).toString().replaceAll("\r\n", "\n");
+  return plainText(readLimited(join(top, workflowPath)).toString());
 }
 
 export function writeWorkflow(top: string, text: string): void {
-  mkdirSync(join(top, dirname(workflowPath)), { recursive: true });
-  writeFileSync(join(top, workflowPath), text);
+  const file = join(top, workflowPath);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, existsSync(file) ? restoreEndings(readLimited(file).toString(), text) : text);
 }
 
 const statOf = (top: string, path: string) =>

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { readLimited } from "../../adapters/read-limited.ts";
 import { settingsPaths } from "../../core/config/file.ts";
 import type { Config } from "../../core/config/settings.ts";
-import { settingsWith, staysDetected } from "../../core/config/write.ts";
+import { settingsFileWith, staysDetected } from "../../core/config/write.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { recipeLines, recipeWarnings } from "../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../core/recipe/workflows.ts";
@@ -21,7 +21,6 @@ import {
   trialRow,
   type DoctorRow,
 } from "../../core/report/terminal/doctor.ts";
-import { decodeText } from "../../core/text/encoding.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { baselineOf, steadyBaseline } from "../../core/verify/test-baseline.ts";
 import type { PreparedNotes, Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
@@ -297,7 +296,7 @@ async function redAndFlakyRows(
 }
 
 /** The work tree's settings file, or the name of a new one. Links are never written through. */
-function settingsFileOf(checkout: Checkout): { name: string; text: string | null } {
+function settingsFileOf(checkout: Checkout): { name: string; bytes: Uint8Array | null } {
   const entry = (name: string) => lstatSync(join(checkout.path, name), { throwIfNoEntry: false });
   const folder = dirname(settingsPaths[0]);
   if (entry(folder)?.isDirectory() === false) {
@@ -306,12 +305,12 @@ function settingsFileOf(checkout: Checkout): { name: string; text: string | null
     );
   }
   const [name, second] = settingsPaths.filter((one) => entry(one) ?? checkout.read(one) !== null);
-  if (name === undefined) return { name: settingsPaths[0], text: null };
+  if (name === undefined) return { name: settingsPaths[0], bytes: null };
   if (second) throw new Refusal(`--write needs one settings file: delete ${name} or ${second}.`);
   if (entry(name)?.isFile() !== true) {
     throw new Refusal(`${name} is deleted or is no regular file, so --write cannot add to it.`);
   }
-  return { name, text: decodeText(readLimited(join(checkout.path, name)).toString("latin1")) };
+  return { name, bytes: readLimited(join(checkout.path, name)) };
 }
 
 function writeSettings(
@@ -319,17 +318,17 @@ function writeSettings(
   findings: BaseTestFindings,
   candidates: readonly TestCommand[],
 ): DoctorRow {
-  const { name, text } = settingsFileOf(checkout);
+  const { name, bytes } = settingsFileOf(checkout);
   const pinsCommands = !staysDetected(findings.test, candidates);
   const needsCommands = [findings.test, findings.test.build].some(
     (one) => one?.source === setupSource,
   );
-  const written = settingsWith(text, { ...findings, pinsCommands, needsCommands });
+  const written = settingsFileWith(bytes, { ...findings, pinsCommands, needsCommands });
   const refusal = (because: string) =>
     new Refusal(`The settings were not written: ${visible(because)}`);
   if (!written.ok) throw refusal(`${name}: ${written.error.join("; ")}`);
   const { added } = written.value;
-  if (text !== null && added.length === 0) {
+  if (bytes !== null && added.length === 0) {
     return {
       name: "settings",
       text: `nothing to add to ${name}; --write never overwrites a setting`,
@@ -338,13 +337,10 @@ function writeSettings(
   const file = join(checkout.path, name);
   try {
     mkdirSync(dirname(file), { recursive: true });
-    const lineEnd = text !== null && readLimited(file).includes("\r") ? "\r\n" : "\n";
-    writeFileSync(file, written.value.text.replaceAll("\n", lineEnd), {
-      flag: text === null ? "wx" : "w",
-    });
+    writeFileSync(file, written.value.bytes, { flag: bytes === null ? "wx" : "w" });
   } catch (error) {
     throw refusal(error instanceof Error ? error.message : String(error));
   }
-  const what = text === null ? `wrote ${name}` : `added ${added.join(", ")} to ${name}`;
+  const what = bytes === null ? `wrote ${name}` : `added ${added.join(", ")} to ${name}`;
   return { name: "settings", text: `${what}; commit it to use it` };
 }

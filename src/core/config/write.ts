@@ -1,8 +1,10 @@
 // The settings file as `doctor --write` leaves it: with the commands and the recipe that worked.
-import { isScalar, parseDocument, YAMLMap, type Document } from "yaml";
+import { Document, isMap, isScalar, parseDocument, visit, YAMLMap } from "yaml";
 import type { FoundCommand, TestScript } from "../../languages/tooling.ts";
 import { no, ok, type Result } from "../kernel.ts";
+import { restoreEndings } from "../patch/apply.ts";
 import type { Recipe } from "../recipe/recipe.ts";
+import { decode, decodeText, encode } from "../text/encoding.ts";
 import { parseLayer } from "./parse.ts";
 
 type Command = FoundCommand & {
@@ -50,6 +52,20 @@ export function staysDetected(test: Command, detected: readonly Command[]): bool
 /** A path may contain a line break, which would end the YAML comment that quotes it. */
 const inOneLine = (text: string): string => text.replace(/[\s\p{C}]+/gu, " ").slice(0, 200);
 
+/** Like `settingsWith`, for a file that keeps its encoding, byte order mark and line endings. */
+export function settingsFileWith(existing: Uint8Array | null, setup: WorkingSetup) {
+  const plain = existing && decodeText(existing);
+  const written = settingsWith(plain, setup);
+  if (!written.ok) return written;
+  const { text, added } = written.value;
+  const old = decode(existing ?? new Uint8Array());
+  const [had, has] = [plain ?? "", text].map((one) => one.replace(/\p{ASCII}/gu, ""));
+  if (old.encoding === "windows-1252" && had !== has) {
+    return no(["the new settings have non-ASCII characters, so save the file as UTF-8 first"]);
+  }
+  return ok({ bytes: encode(restoreEndings(old.text, text), old.encoding), added });
+}
+
 /**
  * Adds what the file does not set, and changes nothing that it does set.
  * @param existing null if there is no file.
@@ -90,9 +106,42 @@ export function settingsWith(
       ...lines,
     ].join("\n");
   }
-  const text = document.toString({ lineWidth: 0, flowCollectionPadding: false });
+  const text = existing === null ? print(document) : printAsTyped(document, existing);
   const after = parseLayer(text);
   return after.ok ? ok({ text, added }) : no(after.error);
+}
+
+const print = (document: Document): string =>
+  document.toString({ lineWidth: 0, flowCollectionPadding: false });
+
+/**
+ * The YAML library would lay out every line anew, so only the new keys are printed, and put into
+ * the text as it was typed. That fails where they belong between braces, or have an empty value.
+ */
+function printAsTyped(document: Document, existing: string): string {
+  const typed = /[^\n]$/u.test(existing) ? `${existing}\n` : existing;
+  const recipe = document.get("recipe");
+  const [start = 0, end = 0] = (isMap(recipe) && recipe.range) || [];
+  const indent = " ".repeat(Math.max(0, start - typed.lastIndexOf("\n", start) - 1));
+  const at = end === 0 ? 0 : typed.indexOf("\n", end - 1) + 1;
+  const inRecipe = end === 0 ? "" : printNewKeys(recipe).replace(/^(?=.)/gmu, indent);
+  const text = typed.slice(0, at) + inRecipe + typed.slice(at) + printNewKeys(document.contents);
+  const read = parseDocument(text);
+  if (read.errors.length === 0 && JSON.stringify(read) === JSON.stringify(document)) return text;
+  visit(document, {
+    // A password such as 007 would be printed as 7.
+    Scalar(_, node) {
+      if (typeof node.value === "number" && /^0\d/u.test(node.source ?? ""))
+        node.value = node.source;
+    },
+  });
+  return print(document);
+}
+
+function printNewKeys(map: unknown): string {
+  const added = new YAMLMap();
+  added.items = isMap(map) ? map.items.filter(({ key }) => !(isScalar(key) && key.range)) : [];
+  return added.items.length === 0 ? "" : print(new Document(added));
 }
 
 function setKey(document: Document, name: string, value: unknown, source: string): void {

@@ -123,7 +123,7 @@ function replaceOnce(text: string, old: string, now: string): Result<string, str
 }
 
 /** A plain text with the BOM and line endings of the text that it was made from. */
-function restoreEndings(old: string, now: string): string {
+export function restoreEndings(old: string, now: string): string {
   const mark = old.startsWith("\uFEFF") ? "\uFEFF" : "";
   if (!old.includes("\r\n")) return mark + now;
   const [lines, usual] = [linesOf(old.slice(mark.length)), endingOf(old)];

@@ -80,13 +80,13 @@ describe.skipIf(!isolates)(
         "a.test.js":
           'require("node:test")("a", () => require("fs").statSync(process.env.SECRET_FOLDER));',
         ".github/workflows/ci.yml": JSON.stringify({ on: "push", jobs: { test: { steps } } }),
-        ".github/quorum.yml": "# mine\r\napproval: always\r\n",
+        ".github/quorum.yml": "# Prüfung\r\napproval: always\r\n",
       });
       const { out } = await inProcess(["doctor", "--repo", repo, "--runs", "1", "--write"]);
       expect(out).toMatch(/^recipe +variables SECRET_FOLDER \(from .github\/workflows\/ci.yml\)$/m);
       expect(out).toMatch(/^tests +1 passed, 0 failed/m);
       const text = readFileSync(join(repo, ".github/quorum.yml"), "utf8");
-      expect(text).toMatch(/^# mine\r\napproval: always\r\n/);
+      expect(text).toMatch(/^# Prüfung\r\napproval: always\r\n/);
       expect(parseConfig(text)).toMatchObject({
         value: { setup: "mkdir -p data", recipe: { env: { SECRET_FOLDER: "data" } } },
       });

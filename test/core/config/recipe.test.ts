@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { settingsFor } from "../../../src/core/config/monorepo-projects.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { settingsWith, staysDetected } from "../../../src/core/config/write.ts";
+import { settingsFileWith, settingsWith, staysDetected } from "../../../src/core/config/write.ts";
 
 function read(text: string) {
   const config = parseConfig(text);
@@ -106,6 +106,53 @@ describe("writing the settings", () => {
   ])("never writes an agent's recipe without its commands: %j", (existing, pinsCommands) => {
     expect(settingsWith(existing, { ...worked, pinsCommands, needsCommands: true })).toMatchObject({
       error: [expect.stringContaining("does not work without them")],
+    });
+  });
+
+  const typed = [
+    "# Größe   ",
+    "checks: { required: [ Pruefung ] }    # für alle",
+    "",
+    "",
+    "recipe:",
+    "    services:",
+    "    - {kind: mysql, password: 007}",
+    "approval:   'always'   # ja",
+    "",
+  ].join("\n");
+  const checked = typed.replace("Pruefung", "Prüfung, 検査");
+
+  it.each([
+    ["UTF-8", checked, "utf8"],
+    ["UTF-8 with a mark", `\uFEFF${checked}`, "utf8"],
+    ["UTF-16 with CRLF", `\uFEFF${checked.replaceAll("\n", "\r\n")}`, "utf16le"],
+    ["mixed line endings", checked.replace("\n", "\r\n"), "utf8"],
+    ["Latin-1", typed, "latin1"],
+  ] as const)("keeps every line of a file in %s", (_, text, encoding) => {
+    const written = settingsFileWith(Buffer.from(text, encoding), worked);
+    const lines = Buffer.from(written.ok ? written.value.bytes : [])
+      .toString(encoding)
+      .split("\n");
+    const old = text.split("\n").slice(0, -1);
+    expect(lines.filter((line) => line.trim() && old.includes(line))).toEqual(
+      old.filter((line) => line.trim()),
+    );
+    expect(read(lines.join("\n").trim())).toMatchObject({
+      test: "pytest",
+      recipe: { env: fields.env, services: [{ password: "007" }] },
+    });
+  });
+
+  it("keeps comments and values where it must lay the file out anew", () => {
+    const { text } = write("# für\nrecipe: {services: [{kind: mysql, password: 007}]} # alle\n");
+    expect(text).toMatch(/^# für\n.*# alle\n/su);
+    expect(read(text).recipe).toMatchObject({ ...fields, services: [{ password: "007" }] });
+  });
+
+  it("adds nothing to a file in Latin-1 that a run would refuse there", () => {
+    const test = { ...worked.test, command: "./prüfen" };
+    expect(settingsFileWith(Buffer.from(typed, "latin1"), { ...worked, test })).toMatchObject({
+      error: [expect.stringContaining("UTF-8")],
     });
   });
 
