@@ -32,7 +32,7 @@ form: >-
 
   ```yaml
 
-  toolchains: {python3: "3.12", node: ">=20"}  # or go cargo java mvn gradle ruby cmake bun deno
+  toolchains: {python3: "3.12", node: ">=20"}  # or go cargo java mvn gradle ruby php cmake bun deno
 
   packages: [libpq, pkg-config]  # native libraries and programs, by their names in conda-forge
 

@@ -53,6 +53,23 @@ it("prefers a committed PHPUnit to the host's", () => {
   expect(commandOf({ ...composer, "vendor/bin/phpunit": "" })).toContain("php vendor/bin/phpunit");
 });
 
+it.each([
+  [">=8.1", ">=8.1"],
+  ["^7.4|^8.0", "^7.4 || ^8.0"],
+  [">=8.1, <8.4", ">=8.1 <8.4"],
+  ["~8.1 || ~7.4.3", "^8.1 || ~7.4.3"],
+  ["8.2@dev", undefined],
+])("takes PHP's version from the constraint %s", (php, range) => {
+  const needs = tooling.toolchains?.(
+    treeOf({ "composer.json": JSON.stringify({ require: { php } }) }),
+  );
+  expect(needs?.map(({ program, version }) => [program, version?.range])).toEqual([["php", range]]);
+});
+
+it("needs no PHP for a composer.json that does not require it", () => {
+  expect(tooling.toolchains?.(treeOf({ "composer.json": "{}" }))).toEqual([]);
+});
+
 it.runIf(isolates && existsSync("/usr/bin/phpunit"))("runs PHPUnit in the sandbox", async () => {
   const suite = '<testsuite name="all"><directory>tests</directory></testsuite>';
   const files = {

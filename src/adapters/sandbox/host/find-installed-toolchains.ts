@@ -213,6 +213,7 @@ const kits: Readonly<Record<string, Kit>> = {
     variants: ["php[0-9].[0-9]"],
     locate: ["php", "-r", "echo PHP_BINARY;"],
     parts: ["bin/composer", "lib/php", libraries],
+    conda: { name: "php", preferred: "<=8.4" },
   },
   cmake: {
     title: "CMake",
