@@ -195,8 +195,7 @@ function afterPreparation(
 function detectedIn(whole: Tree, folder: string, test: string | null, source = "the settings") {
   const tree = subtree(whole, folder);
   const hints = [...(test === null ? [] : [{ command: test, source }]), ...hintsIn(tree)];
-  const [main = [], others = []] = languageCandidates(tree, hints);
-  const secondary = others.map((one): TestCommand => ({ ...one, isSecondary: true }));
+  const [main = [], secondary = []] = languageCandidates(tree, hints);
   const made = makeCommands(tree, ["tests?", "check"]).map((one) => ({ ...one, build: null }));
   const all: readonly TestCommand[] = [...main, ...secondary, ...made];
   const detected = folder === "" ? all : all.map((one) => moveIntoFolder(one, folder));
@@ -225,14 +224,18 @@ function supportsByUse(tree: Tree) {
   return supportedLanguages.toSorted((a, b) => filesOf(b) - filesOf(a));
 }
 
-/** Those of the main language, and those of the others. */
+/** Those of the most frequent language that has any, and those of the others. */
 function languageCandidates(tree: Tree, hints: readonly FoundCommand[]): readonly TestCommand[][] {
-  const [main = [], ...others] = supportsByUse(tree)
-    .map(({ tooling }) => tooling?.testCandidates?.(tree, hints) ?? [])
-    .filter(({ length }) => length > 0);
-  return [main, others.flat()].map((list) =>
-    list.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind)),
+  const all = supportsByUse(tree).map(
+    ({ tooling }) => tooling?.testCandidates?.(tree, hints) ?? [],
   );
+  const [first = [], ...others] = all.filter(({ length }) => length > 0);
+  const missesMainTests = first !== all[0] && hasMainTests(tree);
+  const ordered = (list: readonly TestCandidate[], isSecondary: boolean) =>
+    list
+      .toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind))
+      .map((one): TestCommand => (isSecondary ? { ...one, isSecondary } : one));
+  return [ordered(first, missesMainTests), ordered(others.flat(), true)];
 }
 
 /** `make` with the first of these targets that the Makefile has. @param targets patterns. */

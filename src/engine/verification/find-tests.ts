@@ -6,6 +6,7 @@ import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
+import { hasMainTests } from "../../core/verify/test-command-order.ts";
 import { shortCommandText, type BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 import {
   findRecipe,
@@ -247,9 +248,13 @@ function shortfallOf({ result, larger }: TriedRecipe, bench: RecipeBench): strin
   // Tests that run without their install do so only while a registry is down.
   if (chosenTestOf(bench) || result.findings.withoutInstall) return null;
   const { test, counts } = result.findings;
+  const tree = subtree(base.tree, folder);
+  if (test.isSecondary && hasMainTests(tree)) {
+    return `\`${shortCommandText(test)}\` does not run the tests of the main language`;
+  }
   // No recipe could be worth more.
   if (test.part && passedShareOf(counts) === 1) return null;
-  if (counts.passed === 0 && hasTestFiles(subtree(base.tree, folder))) {
+  if (counts.passed === 0 && hasTestFiles(tree)) {
     return "no test ran, although there are test files";
   }
   if (larger)

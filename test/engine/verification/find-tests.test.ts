@@ -249,6 +249,19 @@ describe("an agent", () => {
     expect(paid.agents).toBe(agents);
   });
 
+  it.each([
+    ["has tests", "tests/CartTest.php", 1],
+    ["has none", "src/Cart.php", 0],
+  ])("is paid for another language's command if the main one %s", async (_, path, agents) => {
+    const { find, paid } = repository();
+    const main = Object.fromEntries(["a.php", "b.php", "c.php", path].map((one) => [one, "<?php"]));
+    const result = await find({ ...suite("unit", 1), ...main }, (job) =>
+      pytest({ ...job, tree: new Map([...job.tree].filter(([one]) => !(one in main))) }),
+    );
+    expect(result).toMatchObject({ findings: { counts: { passed: 1 } } });
+    expect(paid.agents).toBe(agents);
+  });
+
   it("that could not improve usable tests is paid again only for another workflow", async () => {
     const { find, paid } = repository();
     const files = { ...suite("unit", 20), ...suite("net", 8, "raise") };
