@@ -265,11 +265,12 @@ function adviceOn({ test, outcome, report }: Trial, all: readonly Trial[]): stri
 
 // Finding the line of a command's output that says why it failed.
 
+const exception = /^(?:E +)?[\w.:]*(?:Error|Exception)(?: \[\w+\])?: +\S/u;
 /** The most specific first. */
 const causes = [
   /\b(?:EROFS|ENOSPC|ENOMEM|EAI_AGAIN|ENOTFOUND|ENETUNREACH)\b|Read-only file|No space left/u,
   /(?::|command) not found|No module named|cannot (?:find (?:module|package)|load such file)/iu,
-  /^(?:E +)?[\w.:]*(?:Error|Exception)(?: \[\w+\])?: +\S/u,
+  exception,
   /\b(?:error(?:\[\w+\]| \w+\d)?|fatal|panic): +\S/u,
   /not found|No such file|Permission denied|out of memory|could not|unable to|^\S+:\d+:\d+: /iu,
   /\b(?:error|fatal|cannot|unknown|unrecognized|invalid|missing|requires)\b.*\w/iu,
@@ -278,6 +279,8 @@ const causes = [
 const irrelevant = /^(?:[✓✔√>$] |ok \d|at |throw |raise |Subtest: |(?:\w+ |\[)?warn|[<{"])/iu;
 const passed = /\bPASS(?:ED)?\b|\.{3} ok$/u;
 const property = /^(?:code|errno|syscall|path|name|type): |^\w+: [|>]\d?-?$/u;
+/** Quorum's commands end by printing the report, which a runner that fails has not written. */
+const missingReport = /^cat: \S+\.(?:xml|json): No such file/u;
 const charsMax = 240;
 
 /** The lines of an output as people and agents should read them. */
@@ -287,14 +290,24 @@ export const readableLines = (output: string): readonly string[] =>
     plainLines(splitAtJunit(output).printed),
   );
 
+/** Python ends a traceback with the exception, whose class may have any name. */
+function raisedIn(lines: readonly string[]): string | undefined {
+  const start = lines.findLastIndex((line) => line.startsWith("Traceback (most recent call last)"));
+  return start < 0 ? undefined : lines.find((line, i) => i > start && /^\S/u.test(line));
+}
+
 /** One line of plain text: the likeliest cause, else the last line with words; "" for none. */
 export function causeIn(output: string): string {
-  const all = readableLines(output)
-    .map((line) => line.slice(0, 400).trim().replace(/^# +/u, ""))
-    .filter((line) => /\p{L}/u.test(line));
+  const printed = readableLines(output).map((line) => line.slice(0, 400));
+  const raised = raisedIn(printed)?.trim();
+  const all = printed
+    .map((line) => line.trim().replace(/^# +/u, ""))
+    .filter((line) => /\p{L}/u.test(line) && !missingReport.test(line));
   const lines = all.filter((line) => ![irrelevant, passed, property].some((one) => one.test(line)));
   for (const cause of causes) {
-    const found = lines.find((line) => cause.test(line));
+    const found = lines.find(
+      (line) => cause.test(line) || (cause === exception && line === raised),
+    );
     if (found === undefined) continue;
     // Cargo and Rollup say first what failed, and then why.
     const [next, reason] = lines.slice(lines.indexOf(found) + 1);

@@ -111,3 +111,14 @@ it("adds the line that an error announces with a colon", () => {
     "Error: the build failed: no entry",
   );
 });
+
+it("takes the end of a traceback for the cause, whatever the exception is called", () => {
+  const frames = '  File "app.py", line 3, in load\n    if missing(name):\n';
+  const text = `Traceback (most recent call last):\n${frames}app.BadSetup: Set a key\nSee the log`;
+  expect(causeIn(text)).toBe("app.BadSetup: Set a key");
+});
+
+it("does not blame the report that a failed runner has not written", () => {
+  const text = "The database is down.\ncat: /tmp/pytest.xml: No such file or directory";
+  expect(causeIn(text)).toBe("The database is down.");
+});
