@@ -7,8 +7,8 @@ hook_attributes:
   url: https://quorum.example.com/api/github/webhooks
   active: true
 # A private app can only be installed on the account that owns it, so register it under the
-# organization that owns the repositories. Anybody can install a public app and spend your model
-# budget: before you make it public, list the allowed accounts in QUORUM_ACCOUNTS.
+# organization that owns the repositories. A public app too serves only its owner, unless
+# QUORUM_ACCOUNTS lists the accounts that may spend your model budget.
 public: false
 default_permissions:
   # mandatory; also collaborators' permissions

@@ -55,7 +55,7 @@ export async function openGithub({ folder, atEnd }: Scope, count: number, port: 
     repositories,
     issues,
     threads,
-    variables: { ...own, WEBHOOK_SECRET: webhookSecret },
+    variables: { ...own, WEBHOOK_SECRET: webhookSecret, QUORUM_ACCOUNTS: "*" },
     async openIssue(): Promise<void> {
       const n = issues.length;
       const [repository, name, result] = [names[n % names.length] ?? "", `add${n + 1}`, n + 11];

@@ -98,6 +98,7 @@ function startApp(
     appId,
     privateKey,
     secrets: [secret],
+    accounts: "*" as const,
     apiUrl: forge.url,
     labels: defaultLabels,
     pacing: defaultPacing,

@@ -41,6 +41,7 @@ export async function measure(setting: Setting, scope: Scope) {
   const app = await forge.admin.renewApp("quorum", { webhookUrl, webhookSecret });
   const quorum = startQuorum(join(folder, "app"), {
     ...(url !== null && { QUORUM_DATABASE_URL: url }),
+    QUORUM_ACCOUNTS: "*",
     APP_ID: String(app.appId),
     PRIVATE_KEY: app.privateKeyPem,
     WEBHOOK_SECRET: webhookSecret,

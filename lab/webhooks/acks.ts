@@ -203,6 +203,7 @@ function settingsWith(
     privateKey: privateKey.export({ type: "pkcs1", format: "pem" }).toString(),
     secret,
     secrets: [secret],
+    accounts: "*",
     apiUrl,
     labels: defaultLabels,
     pacing: defaultPacing,

@@ -53,6 +53,7 @@ async function openSite(bench: Bench, databasePort = 0) {
   });
   const env = {
     APP_ID: github.variables.APP_ID,
+    QUORUM_ACCOUNTS: github.variables.QUORUM_ACCOUNTS,
     GITHUB_API_URL: github.forge.url,
     OPENAI_BASE_URL: model.url,
     QUORUM_MODEL: "lab",

@@ -259,6 +259,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
       appId: app.appId,
       privateKey: app.privateKeyPem,
       secrets: [secret],
+      accounts: "*",
       apiUrl: forge.url,
       labels: defaultLabels,
       pacing: { ...defaultPacing, spacingMs: 0, writesPerMinuteMax: 10_000 },

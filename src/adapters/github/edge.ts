@@ -5,6 +5,7 @@ import { openKeyedLock } from "../../engine/limits/queues.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import type { Clock } from "../../engine/ports.ts";
 import { soleShare, type WelcomeStore } from "../../engine/stores.ts";
+import { isAmong } from "./accounts.ts";
 import { makeAsApp } from "./api/app.ts";
 import { keepClients, makeRepositoryAddresses } from "./api/clients.ts";
 import { makeRateLimit, type RateLimit } from "./api/rate-limit.ts";
@@ -17,7 +18,7 @@ import type { BotIdentity } from "./repository/comments.ts";
 import { makeRepository } from "./repository/repository.ts";
 import { keepRecentTrees } from "./repository/tree.ts";
 import type { Runs } from "./runs-port.ts";
-import { isAccountAllowed, onlyAllowedAccounts, type GithubSettings } from "./settings.ts";
+import type { GithubSettings } from "./settings.ts";
 import type { ImportTarget } from "./takeover/import.ts";
 import { readTakeoverRecord } from "./takeover/record.ts";
 import { makeTakeovers, noTakeovers } from "./takeover/watch.ts";
@@ -29,6 +30,7 @@ import { makeTriggerReads, type TriggerContext } from "./trigger/start.ts";
 import { makeIngress } from "./webhook-endpoint.ts";
 import { makeDispatcher, makeReceiver } from "./webhook/dispatch.ts";
 import { makeWebhookHandler } from "./webhook/handle.ts";
+import { onlyServedAccounts } from "./webhook/other-accounts.ts";
 import { makeSweep } from "./webhook/sweep-missed-webhooks.ts";
 import { makeWelcomes } from "./welcome.ts";
 
@@ -54,6 +56,7 @@ export function openGithubEdge(
   const context = makeTriggerContext(settings, outside, { runs, clock, ended: stopping.signal });
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
   const checks = makePullChecks(context, takeovers.sweep, outside.repository);
+  const replying = (delivery: string): void => dispatcher.release(delivery);
   const handle = makeWebhookHandler({
     checks,
     gates,
@@ -66,7 +69,7 @@ export function openGithubEdge(
     own: () => ({ appId: settings.appId, login: outside.login() }),
     identify: outside.identity,
     learn: places.learn,
-    replying: (delivery): void => dispatcher.release(delivery),
+    replying,
     installation(id, gone) {
       share.announce(id, gone);
       installation(id, gone);
@@ -89,7 +92,8 @@ export function openGithubEdge(
     welcomes?.heard(event);
     await handle(event);
   };
-  const receive = makeReceiver(settings, onlyAllowedAccounts(settings.accounts, log, hear), log);
+  const served = onlyServedAccounts({ ...outside.asApp, context, log, replying }, hear);
+  const receive = makeReceiver(settings, served, log);
   const dispatcher = makeDispatcher({ inbox, clock, log, handle: receive });
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
@@ -233,7 +237,7 @@ function makeOutside(
     repository: (ref: RepositoryRef) => clientOf(ref).repository,
     mayWrite: ({ installation, owner }: RepositoryRef) =>
       !isPaused(settings.paused, installation) &&
-      isAccountAllowed(settings.accounts, owner) &&
+      isAmong(settings.accounts ?? "*", owner) &&
       rateLimitOf(installation).isIdle(),
     writes: () => [...rateLimits.values()].reduce((sum, one) => sum + one.figures().writes, 0),
   };

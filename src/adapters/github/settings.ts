@@ -1,17 +1,15 @@
-// The app's settings from the environment, among them the accounts that may use it. Each missing or
-// weak setting gets one clear line.
+// The app's settings from the environment. Each missing or weak setting gets one clear line.
 import { createPrivateKey } from "node:crypto";
-import { z } from "zod";
 import { complaintsOn, type Complain } from "../../core/config/variables.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Limits } from "../../engine/limits/rates-and-pauses.ts";
-import type { Log } from "../../engine/log.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 import type { RepositoryShare } from "../../engine/stores.ts";
 import { isLocal } from "../http.ts";
+import type { Accounts } from "./accounts.ts";
 import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
 import type { Paused } from "./paused-installations.ts";
-import { defaultLabels, type Labels, type WebhookEvent } from "./webhook/payload.ts";
+import { defaultLabels, type Labels } from "./webhook/payload.ts";
 
 export interface GithubSettings {
   readonly appId: number;
@@ -19,7 +17,8 @@ export interface GithubSettings {
   /** Used during a rotation, whenever GitHub rejects the other key. */
   readonly previousKey?: string;
   readonly paused?: Paused;
-  readonly accounts?: Accounts;
+  /** Absent: those of the app's owner. */
+  readonly accounts?: Accounts | undefined;
   /** The webhook secret first, then the one before it while it is rotated. */
   readonly secrets: readonly string[];
   /** Takes webhooks in addition to the standard path. */
@@ -67,8 +66,8 @@ export const githubVariables = {
   GHE_HOST: "in its place, only the host name of GitHub Enterprise Server",
   GHE_PROTOCOL: "with GHE_HOST: `https`, the default, or `http` for a server on this machine",
   QUORUM_ACCOUNTS:
-    "logins of the users and organizations that may use the app, separated by commas; " +
-    "by default every account that has installed it",
+    "logins of the users and organizations that may use the app, separated by commas, or `*` " +
+    "for everybody who installs it; by default only its owner",
   QUORUM_LABEL: `label that starts a run whose brief needs approval; default ${defaultLabels.plan}`,
   QUORUM_LABEL_AUTO: `label that starts a run without approval; default ${defaultLabels.auto}`,
   QUORUM_WRITE_SPACING_MS:
@@ -207,8 +206,9 @@ function readPaused(text: string | undefined, complain: ComplainAbout): Paused |
   return ids.map(Number);
 }
 
-function readAccounts(text: string | undefined, complain: ComplainAbout): Accounts {
-  if (!text) return undefined;
+function readAccounts(text: string | undefined, complain: ComplainAbout): Accounts | null {
+  if (!text) return null;
+  if (text === "*") return text;
   const logins = text.split(",").map((login) => login.trim().toLowerCase());
   if (!logins.every((login) => /^[\w-]+$/.test(login))) complain("QUORUM_ACCOUNTS", "is not valid");
   return logins;
@@ -318,34 +318,3 @@ function isPredictable(text: string, i: number): boolean {
     return true;
   return i >= 2 && text.slice(0, i).includes(text.slice(i - 2, i + 1));
 }
-
-// Anybody can install a public app and spend its model budget, unless the operator lists accounts.
-
-/** Logins of users and organizations in lowercase; undefined allows every account. */
-export type Accounts = readonly string[] | undefined;
-
-export const isAccountAllowed = (accounts: Accounts, login: string): boolean =>
-  accounts === undefined || accounts.includes(login.toLowerCase());
-
-/** A user or organization has a login, an enterprise a slug. */
-export const accountName = z
-  .object({ login: z.string().optional(), slug: z.string().optional() })
-  .nullish()
-  .transform((account) => account?.login ?? account?.slug ?? "");
-
-const originShape = z.object({
-  repository: z.object({ owner: accountName }).nullish(),
-  installation: z.object({ account: accountName }).nullish(),
-});
-
-/** Passes on the webhooks of allowed accounts, and logs the others. */
-export const onlyAllowedAccounts =
-  (accounts: Accounts, log: Log, handle: (event: WebhookEvent) => Promise<void>) =>
-  async (event: WebhookEvent): Promise<void> => {
-    if (accounts === undefined) return await handle(event);
-    const { repository, installation } = originShape.safeParse(event.payload).data ?? {};
-    const account = repository?.owner ?? installation?.account;
-    if (account === undefined || isAccountAllowed(accounts, account)) return await handle(event);
-    const fields = { delivery: event.delivery, event: event.name, account };
-    log.warn(fields, "webhook ignored: the account is not in QUORUM_ACCOUNTS");
-  };

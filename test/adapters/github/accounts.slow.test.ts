@@ -82,7 +82,8 @@ describe("the registration", () => {
   });
 
   it.each([
-    [undefined, [/^accounts other than octo can install the app and spend/]],
+    [undefined, [/^without QUORUM_ACCOUNTS only octo is served.+ignored: Acme$/]],
+    ["*", []],
     ["acme", []],
     ["amce", [/are ignored: Acme$/, /have not installed the app: amce\./]],
   ])("of a public app with QUORUM_ACCOUNTS=%s", async (accounts, warnings) => {
@@ -108,7 +109,8 @@ describe("the registration", () => {
 
 describe("a public app", () => {
   it.each([
-    [undefined, ["Acme", "octo"]],
+    [undefined, ["octo"]],
+    ["*", ["Acme", "octo"]],
     ["OCTO, acme", ["Acme", "octo"]],
     ["octo", ["octo"]],
   ])("with QUORUM_ACCOUNTS=%s starts runs for %j", async (accounts, served) => {
@@ -126,11 +128,27 @@ describe("a public app", () => {
     expect(runs.started.map((one) => one.repository?.owner ?? "").toSorted()).toEqual(served);
     if (served.includes("Acme")) return;
     expect(warned).toContainEqual(expect.objectContaining({ event: "issues", account: "Acme" }));
-    expect(admin.requests().filter((one) => one.path.includes("Acme"))).toEqual([]);
+    const asked = admin.requests().filter((one) => one.path.includes("Acme"));
+    expect(asked.filter((one) => !one.path.includes("/issues/1/comments"))).toEqual([]);
   });
 
-  it("blocks a run of an account that is no longer allowed", async () => {
-    const { admin, id, serve } = await registered({ public: true }, "octo");
+  it("tells another account once why its labels and commands do nothing", async () => {
+    const { admin, serve } = await registered({ public: true });
+    const { runs, settled } = serve();
+    await admin.install("quorum", ["Acme/a"]);
+    const said = ["Any news?", "/quorum run", "/quorum run"];
+    for (const _ of said) await admin.createIssue("Acme/a", "Acme", { title: "B", body: "b" });
+    for (const [i, body] of said.entries()) await admin.comment("Acme/a", "Acme", i + 1, body);
+    await admin.labelIssue("Acme/a", "Acme", 3, "quorum");
+    await settled();
+    const why = expect.stringMatching(/Acme may not use this app.+QUORUM_ACCOUNTS/);
+    const comments = await Promise.all([1, 2, 3].map((issue) => admin.comments("Acme/a", issue)));
+    expect(comments.map((all) => all.slice(1))).toEqual([[], [why], [why]]);
+    expect(runs.started).toEqual([]);
+  });
+
+  it.each([undefined, "octo"])("with QUORUM_ACCOUNTS=%s blocks another's run", async (accounts) => {
+    const { admin, id, serve } = await registered({ public: true }, accounts);
     const installation = await admin.install("quorum", ["Acme/a"]);
     const { edge, runs } = serve();
     const repository = { installation, id, owner: "Acme", name: "a" };

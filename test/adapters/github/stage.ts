@@ -96,6 +96,7 @@ export async function stage(faults: FaultPlan = {}, log: Log = silence): Promise
       appId,
       privateKey: privateKeyPem,
       secrets: [secret],
+      accounts: "*",
       apiUrl: forge.url,
       labels: defaultLabels,
       pacing: { ...defaultPacing, spacingMs: 0 },

@@ -55,7 +55,9 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
     makeApi({ octokit, tokens: given, rateLimit: makeRateLimit(clock, unpaced), clock }, named);
   const found = await describeRepository(direct());
   const tokens = app && makeTokens(app, octokit, clock);
-  const asApp = app && tokens && makeAsApp({ octokit, tokens, clock, log }, app.appId);
+  // The job spends its own repository's budget, whoever owns the app.
+  const asApp =
+    app && tokens && makeAsApp({ octokit, tokens, clock, log, accounts: "*" }, app.appId);
   const { installation } = (await asApp?.locate({ ...named, id: found.id }))?.repository ?? named;
   const identity = (await asApp?.identity()) ?? workflowIdentity;
   const repository = { ...named, installation, id: found.id };

@@ -5,8 +5,8 @@ import { z } from "zod";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import { accountName, isAmong, ownerShape, unservedText, type Accounts } from "../accounts.ts";
 import type { BotIdentity } from "../repository/comments.ts";
-import { accountName, isAccountAllowed, type Accounts } from "../settings.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
 import {
   appLacksText,
@@ -28,6 +28,13 @@ import {
 export type DeliveryAttempt = Readonly<z.output<typeof attemptShape>>;
 
 export type AsApp = ReturnType<typeof makeAsApp>;
+
+const selfShape = z.object({
+  id: z.number(),
+  slug: z.string().optional(),
+  events: z.array(z.string()).optional(),
+  owner: ownerShape,
+});
 
 const attemptShape = z.object({
   // Octokit parses an integer above 2^53 as a bigint.
@@ -116,15 +123,38 @@ interface Parts {
   readonly tokens: Tokens;
   readonly clock: Clock;
   readonly log: Log;
-  readonly accounts?: Accounts;
+  /** Undefined: those of the app's owner. */
+  readonly accounts: Accounts | undefined;
+}
+
+/** Before an account is refused, the owner is read again: it may have been renamed or replaced. */
+const ownerAgeMsMax = 60_000;
+
+/** Who the app is and whom it serves, from an answer of GitHub's that is kept. */
+function keepSelf(read: () => Promise<z.output<typeof selfShape>>, { clock, accounts }: Parts) {
+  let kept: { readonly at: number; readonly self: ReturnType<typeof read> } | null = null;
+  const self = async (ageMsMax = Infinity) => {
+    if (kept === null || clock.now() - kept.at > ageMsMax) kept = { at: clock.now(), self: read() };
+    return await kept.self.catch((error: unknown) => {
+      kept = null;
+      throw error;
+    });
+  };
+  const serves = async (login: string): Promise<boolean> =>
+    isAmong(accounts ?? (await self()).owner.accounts, login) ||
+    isAmong(accounts ?? (await self(ownerAgeMsMax)).owner.accounts, login);
+  return { self, serves };
 }
 
 /** Every method throws OutsideError; all but redeliver only look. */
-export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appId: number) {
+export function makeAsApp(parts: Parts, appId: number) {
+  const { octokit, tokens, clock, log } = parts;
   const send = makeSend(octokit, clock);
 
   const asApp = async <T>(route: string, parameters: object, shape: z.ZodType<T>): Promise<T> =>
     (await send(route, `bearer ${await tokens.app()}`, parameters, shape)).data;
+
+  const { self, serves } = keepSelf(() => asApp("GET /app", {}, selfShape), parts);
 
   const installed = async (installation: number) => {
     const authorization = `token ${await tokens.listing(installation)}`;
@@ -147,13 +177,10 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
 
   return {
     async identity(): Promise<BotIdentity> {
-      const self = await asApp("GET /app", {}, answers.self);
-      return {
-        appId,
-        login: `${self.slug ?? "unknown"}[bot]`,
-        ...(self.events && { events: self.events }),
-      };
+      const { slug = "unknown", events } = await self();
+      return { appId, login: `${slug}[bot]`, ...(events && { events }) };
     },
+    serves,
     /** One page of deliveries, newest first, and the next page's cursor. Null reads the first. */
     async attempts(cursor: string | null) {
       const { data, link } = await send(
@@ -173,11 +200,9 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
       const all = await readPages((page) =>
         asApp("GET /app/installations", { per_page: perPage, page }, installationsShape),
       );
-      const active = all.filter(
-        (one) => !one.suspended_at && isAccountAllowed(accounts, one.account),
-      );
       const lists = [];
-      for (const { id } of active) {
+      for (const { id, account, suspended_at } of all) {
+        if (suspended_at || !(await serves(account))) continue;
         try {
           lists.push(await installed(id).catch((error: unknown) => withNewToken(id, error)));
         } catch (error) {
@@ -188,7 +213,7 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
       return lists.flat();
     },
     /** Where a repository is now. Throws Denied when the app cannot work on it. */
-    locate: (ref: RepositoryRef) => locateRepository(send, tokens, accounts, ref),
+    locate: (ref: RepositoryRef) => locateRepository(send, tokens, serves, ref),
   };
 }
 
@@ -199,7 +224,7 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
 async function locateRepository(
   send: Send,
   tokens: Tokens,
-  accounts: Accounts,
+  serves: (login: string) => Promise<boolean>,
   ref: RepositoryRef,
 ): Promise<RepositoryPlace> {
   const suggested = await send(
@@ -214,12 +239,8 @@ async function locateRepository(
   });
   const installation = suggested?.data.id ?? ref.installation;
   const found = await tokens.describe({ ...ref, installation });
-  if (!isAccountAllowed(accounts, found.owner.login)) {
-    throw new Denied(
-      `The account ${found.owner.login} may not use this app: ask its operator to add the ` +
-        "account to QUORUM_ACCOUNTS, then comment `/quorum retry`.",
-    );
-  }
+  if (!(await serves(found.owner.login)))
+    throw new Denied(`${unservedText(found.owner.login)}, then comment \`/quorum retry\`.`);
   if (found.archived === true) throw new Denied(archivedText);
   const missing = suggested ? missingPermissionsText(suggested.data.permissions) : "";
   if (missing !== "") throw new Denied(appLacksText(missing));

@@ -4,8 +4,9 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import { listFirst } from "../../../core/text/clip.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { httpFetch } from "../../http.ts";
+import { accountName, isAmong, ownerShape, type Accounts } from "../accounts.ts";
 import { events, permissions as manifestPermissions } from "../app-manifest.ts";
-import { accountName, isAccountAllowed, type Accounts, type GithubSettings } from "../settings.ts";
+import type { GithubSettings } from "../settings.ts";
 import { perPage, readPages } from "./app.ts";
 import { readFailure } from "./errors.ts";
 import { makeOctokit, sendInTime } from "./request.ts";
@@ -71,7 +72,7 @@ export const grantsShape = z.object({
 const appShape = grantsShape.extend({
   id: z.number(),
   slug: z.string().optional(),
-  owner: accountName,
+  owner: ownerShape,
 });
 
 const installationShape = grantsShape.extend({
@@ -83,14 +84,14 @@ type App = z.output<typeof appShape>;
 type Installation = z.output<typeof installationShape>;
 type Registration = ReturnType<typeof registrationOf>;
 
-function registrationOf(app: App, installations: readonly Installation[], accounts: Accounts) {
+function registrationOf(app: App, installations: readonly Installation[], listed?: Accounts) {
   /** The accounts that have installed the app. */
   const installedOn = installations.map((one) => one.account);
-  const allowed = installations.filter((one) => isAccountAllowed(accounts, one.account));
+  const allowed = installations.filter((one) => isAmong(listed ?? app.owner.accounts, one.account));
   const unregistered = missingGrants(app);
   /** What is wrong and what to do. None of it stops the app from starting. */
   const warnings = [
-    ...reachWarnings(app.owner, installedOn, accounts),
+    ...reachWarnings(app, installedOn, listed),
     ...allowed.flatMap((one) => [...installationWarnings(one, unregistered)]),
   ];
   if (unregistered.length > 0) {
@@ -99,14 +100,15 @@ function registrationOf(app: App, installations: readonly Installation[], accoun
         'events" in its settings, then accept new permissions in each installation',
     );
   }
-  return { name: app.slug ?? `app ${app.id}`, owner: app.owner, installedOn, warnings };
+  return { name: app.slug ?? `app ${app.id}`, owner: app.owner.name, installedOn, warnings };
 }
 
 /** The first few of many names. */
 export const firstNamesText = (names: readonly string[]): string => listFirst(names, 10);
 
 /** GitHub's API does not say whether an app is public. */
-function* reachWarnings(owner: string, installedOn: readonly string[], accounts: Accounts) {
+function* reachWarnings(app: App, installedOn: readonly string[], listed?: Accounts) {
+  const owner = app.owner.name;
   if (installedOn.length === 0) {
     yield (
       'the app is not installed anywhere: choose "Install App" in its settings. ' +
@@ -114,17 +116,15 @@ function* reachWarnings(owner: string, installedOn: readonly string[], accounts:
       "transfer the app to it, or make the app public and set QUORUM_ACCOUNTS"
     );
   }
-  if (accounts === undefined && installedOn.some((one) => one !== owner)) {
-    yield (
-      `accounts other than ${owner} can install the app and spend your model budget: ` +
-      "list the allowed ones in QUORUM_ACCOUNTS"
-    );
-  }
-  const ignored = installedOn.filter((one) => !isAccountAllowed(accounts, one));
+  const ignored = installedOn.filter((one) => !isAmong(listed ?? app.owner.accounts, one));
   if (ignored.length > 0) {
-    yield `installations that are not in QUORUM_ACCOUNTS are ignored: ${firstNamesText(ignored)}`;
+    const which = listed
+      ? "installations that are not in QUORUM_ACCOUNTS"
+      : `without QUORUM_ACCOUNTS only ${owner} is served, so these installations`;
+    yield `${which} are ignored: ${firstNamesText(ignored)}`;
   }
-  const absent = accounts?.filter((one) => !installedOn.some((on) => on.toLowerCase() === one));
+  if (listed === "*") return;
+  const absent = listed?.filter((one) => !installedOn.some((on) => on.toLowerCase() === one));
   if (absent?.length && installedOn.length > 0) {
     yield (
       "QUORUM_ACCOUNTS lists accounts that have not " +

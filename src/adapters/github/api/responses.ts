@@ -172,9 +172,3 @@ export const permission = z.object({
   role_name: z.string().optional(),
   user: z.object({ id: z.number() }).nullable(),
 });
-
-export const self = z.object({
-  id: z.number(),
-  slug: z.string().optional(),
-  events: z.array(z.string()).optional(),
-});

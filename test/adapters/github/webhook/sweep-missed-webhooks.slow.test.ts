@@ -31,6 +31,7 @@ function stage() {
     appId,
     privateKey,
     secrets: ["0123456789abcdef"],
+    accounts: "*" as const,
     apiUrl: host,
     labels: defaultLabels,
     pacing: { ...defaultPacing, spacingMs: 0 },
