@@ -108,8 +108,17 @@ export function deriveFromPlan(run: Run): Run {
     units.length === 1 &&
     !units.some(isChild);
   const name = single ? base.branch : ownBranch ? runBranch(run.started) : run.branch.name;
-  const planned = { ...run, branch: { ...run.branch, name }, forecast: forecastOf(run) };
+  const planned = { ...run, branch: { ...run.branch, name }, forecast: forecastOrNone(run) };
   return withFinal(planned, { isOfOnlyUnit: single });
+}
+
+/** A run can do without its estimate, so a bug in that must not cost the plan. */
+function forecastOrNone(run: Run): Run["forecast"] {
+  try {
+    return forecastOf(run);
+  } catch {
+    return null;
+  }
 }
 
 /** Drops the plan, unless work on it has begun. */

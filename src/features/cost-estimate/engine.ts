@@ -1,6 +1,6 @@
 // Statistics of the newest finished runs; each journal is read once.
 import type { RunId } from "../../core/run/names.ts";
-import type { Journal } from "../../engine/ports.ts";
+import { OutsideError, type Journal } from "../../engine/ports.ts";
 import { pastOf, type PastRuns } from "./run/past-runs.ts";
 
 /** Older runs say little about today's models, and reading them costs time. */
@@ -18,7 +18,7 @@ export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): ()
     for (const id of journal.all({ countMax: live.size + endedMax })) {
       if (past.length >= runsMax) break;
       if (live.has(id)) continue;
-      const one = known.get(id) ?? pastOf(journal.read(id));
+      const one = known.get(id) ?? readPast(journal, id);
       known.set(id, one);
       newest.set(id, one);
       past = [...past, ...one];
@@ -26,4 +26,14 @@ export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): ()
     known = newest;
     return past;
   };
+}
+
+/** One run that cannot be read must not keep all later ones from starting. */
+function readPast(journal: Pick<Journal, "read">, id: RunId): PastRuns {
+  try {
+    return pastOf(journal.read(id));
+  } catch (error) {
+    if (error instanceof OutsideError && !error.lasting) throw error;
+    return [];
+  }
 }

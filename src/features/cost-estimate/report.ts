@@ -31,7 +31,7 @@ export function budgetNotes(run: Run): readonly string[] {
 
 /** For the plan. */
 export function estimateSentence({ forecast }: Run): string {
-  if (forecast === null) return "";
+  if (forecast === null) return "Quorum could not estimate the cost.";
   const { median, p90 } = forecast.microUsd ?? forecast.tokens;
   const shown = forecast.microUsd ? dollars : roughTokensText;
   if (forecast.runs === 0)
