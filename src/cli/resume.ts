@@ -79,7 +79,7 @@ export interface PackageChoices {
 /** Whether the run is over or waits for a person, and has delivered and published all. */
 export function isIdle(run: Run): boolean {
   if (isDelivering(run)) return false;
-  if (run.phase.kind === "failed") return true;
+  if (run.phase.kind === "failed" || run.retries.get("publish")?.lasting) return true;
   const told = (run.published?.revision ?? 0) >= run.revision;
   return told && headlineOf(run).state !== "working";
 }

@@ -3,6 +3,7 @@ import { postsGate } from "../core/pull-request/next.ts";
 import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import { evolve, mustRaiseFormat } from "../core/run/evolve.ts";
+import { journalKey } from "../core/run/failed-action-retries.ts";
 import type { RunId } from "../core/run/names.ts";
 import { allDueActions } from "../core/run/next.ts";
 import {
@@ -22,6 +23,7 @@ import { notRecordedError, openRecovery } from "./journal/recovery.ts";
 import type { Log, Watcher } from "./log.ts";
 import { openConversations } from "./loop/conversations.ts";
 import { openDormantRuns } from "./loop/dormant.ts";
+import { applyAll, failureEvent } from "./loop/failures.ts";
 import { listWorking, openHeartbeat } from "./loop/heartbeat.ts";
 import { liveStatusOf, nextStatusRefresh } from "./loop/live-status.ts";
 import {
@@ -30,8 +32,6 @@ import {
   abortWork,
   awaitsStop,
   concernsParent,
-  failureEvent,
-  journalKey,
   markDirty,
   LoadedRun,
   requestChildPoll,
@@ -65,6 +65,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const { pause } = recovery;
   const dormant = openDormantRuns({ clock, runs, loadedMax, resume: resumeRun, unload, pause });
   const conversationsOf = (id: RunId) => openConversations(ports.journal.conversations, id, log);
+  const startDue = (loaded: LoadedRun): void => haltOnBug(loaded, () => launchDue(loaded));
 
   function note(loaded: LoadedRun, event: Event): void {
     loaded.noted.push(event);
@@ -87,8 +88,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       events.unshift({ kind: "formatRaised", at, format: journalFormat });
     }
     if (events.length > 0 && !append(loaded, events)) return false;
-    failOnBug(loaded, () => {
-      for (const event of events) apply(loaded, event);
+    haltOnBug(loaded, () => {
+      applyAll(events, (event) => apply(loaded, event));
       if (events.length > 0) snapshots?.save(loaded.version, takeSnapshot(loaded.run));
       launchDue(loaded);
     });
@@ -120,7 +121,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const isWanted = (issue: number): boolean => (scope?.issue ?? issue) === issue;
     for (const loaded of loadedIn(scope?.repositoryId)) {
       if (!isWanted(loaded.run.started.issue.number)) continue;
-      failOnBug(loaded, () => hear(loaded, news) && launchDue(loaded));
+      haltOnBug(loaded, () => hear(loaded, news) && launchDue(loaded));
     }
     for (const { id, issue, subjects } of dormant.list(scope?.repositoryId)) {
       if (!isWanted(issue) || (news && !isNewsAbout(subjects, news))) continue;
@@ -133,15 +134,19 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       ({ run }) => repository === undefined || run.started.repository?.id === repository,
     );
 
-  /** A bug fails only the run in which it occurs. */
-  function failOnBug(loaded: LoadedRun, work: () => void): void {
+  /** A bug outside any action halts only the run in which it occurs. */
+  function haltOnBug(loaded: LoadedRun, work: () => void): void {
     try {
       work();
     } catch (error) {
-      const event = failureEvent(loaded.run, journalKey, error, clock.now(), log);
+      const event = failureEvent(loaded.run, null, error, clock.now(), log);
       try {
-        if (!append(loaded, [event])) return;
-        apply(loaded, event);
+        if (!loaded.run.retries.has(journalKey)) {
+          if (!append(loaded, [event])) return;
+          apply(loaded, event);
+          abortWork(loaded);
+          snapshots?.save(loaded.version, takeSnapshot(loaded.run));
+        }
         launchDue(loaded);
       } catch {
         unload(loaded);
@@ -176,8 +181,6 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     loaded.conversations.close();
     runs.delete(loaded.run.started.run);
   }
-
-  const startDue = (loaded: LoadedRun): void => failOnBug(loaded, () => launchDue(loaded));
 
   function launchDue(loaded: LoadedRun): void {
     if (stopping || runs.get(loaded.run.started.run) !== loaded) return;
@@ -231,7 +234,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const isHeld = actions[action.kind].access === "compute" && awaitsStop(loaded.run, runs);
     (isHeld ? Promise.resolve([]) : perform(loaded, action)).then(finish, (error: unknown) =>
       finish(
-        error instanceof Aborted ? [] : [failureEvent(loaded.run, key, error, clock.now(), log)],
+        error instanceof Aborted ? [] : [failureEvent(loaded.run, action, error, clock.now(), log)],
       ),
     );
 
@@ -256,10 +259,10 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const perform = openPerformer(ports, agents, spending, { start, read, tell, loaded: find });
 
   function foldOpen(id: RunId): { run: Run; version: Version } | null {
-    const { run, version, unreadable } = folds.take(id);
+    const { run, version, unreadable: because } = folds.take(id);
     ports.journal.folded?.(id);
-    if (unreadable) log.error({ run: id, because: unreadable }, "a run cannot be read; left alone");
-    return run === null || unreadable !== null ? null : { run, version };
+    if (because) log.error({ run: id, because }, "a run cannot be read; left alone");
+    return run === null || because !== null ? null : { run, version };
   }
 
   /** Loads the run from the journal if needed; the outcomes of its earlier actions are unknown. */
@@ -275,17 +278,23 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const isAdopted = adopted.delete(id);
     if (isAdopted) requestChildPolls(loaded);
     runs.set(id, loaded);
-    failOnBug(loaded, () => {
+    haltOnBug(loaded, () => {
       // The previous owner may have posted a gate that it could not record any more.
       const isUnsure = !isAdopted || allDueActions(loaded.run).some(postsGate);
       if (isUnsure && resumedAt !== null) loaded.noted.push({ kind: "resumed", at: resumedAt });
     });
-    for (const then of slept?.waiting ?? []) failOnBug(loaded, () => then(loaded));
+    for (const then of slept?.waiting ?? []) haltOnBug(loaded, () => then(loaded));
     return loaded;
   }
 
   function read(id: RunId): Run | null {
     return runs.get(id)?.run ?? folds.read(id).run;
+  }
+
+  function unreadable(id: RunId): string | null {
+    // After a bug, the loaded state may lack an event that the journal has.
+    const isSound = runs.get(id)?.run.retries.has(journalKey) === false;
+    return isSound ? null : folds.read(id).unreadable;
   }
 
   function resumeRun(id: RunId): void {
@@ -335,6 +344,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   async function tell(id: RunId, event: Event): Promise<boolean> {
+    if (runs.has(id) && unreadable(id) !== null) return false;
     const run = read(id);
     const loaded = run === null || (isOver(run) && !reopensRun(run, event)) ? null : loadRun(id);
     if (loaded === null) return false;
@@ -368,7 +378,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       const run = read(id);
       return run && { run, wait: null };
     },
-    unreadable: (id) => (runs.has(id) ? null : folds.read(id).unreadable),
+    unreadable,
     live: () => [...runs.values()].map((o) => o.run),
     snapshots: (repository) => [
       ...loadedIn(repository).map(({ run }) => takeSnapshot(run)),

@@ -56,22 +56,14 @@ describe("a run", () => {
     expect(eventsOf(one)).toHaveLength(version);
   });
 
-  it("fails with its cause when Quorum has a bug, and does no more", async () => {
-    const costMax = (): number => {
-      throw new Error("A bug in Quorum: planted");
-    };
-    const one = stage({ model: (model) => ({ ...model, costMax }) });
-    await one.play();
-    const { phase } = one.run();
-    expect(phase.kind === "failed" && phase.because).toMatch(/sample.*planted/);
-  });
-
   it.each(["failed", "blocked"] as const)(
     "that is %s does not ask on and on to say so where nobody lets it",
     async (kind) => {
       const gone = new OutsideError("the issue is gone", { outcome: "none", lasting: true });
       const costMax = (): number => {
-        throw kind === "failed" ? new Error("A bug in Quorum: planted") : gone;
+        const failed = { kind: "failed", at: one.time.now(), because: "it was replaced" } as const;
+        if (kind === "failed") void one.engine().tell(one.started.run, failed);
+        throw gone;
       };
       const one: Stage = stage({
         model: (model) => ({ ...model, costMax }),

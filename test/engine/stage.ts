@@ -20,7 +20,7 @@ import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { openEngine } from "../../src/engine/engine.ts";
 import type { Engine } from "../../src/engine/interface.ts";
-import type { Log } from "../../src/engine/log.ts";
+import type { Around, Log } from "../../src/engine/log.ts";
 import type { Clock, Journal, Model, Ports, Repository } from "../../src/engine/ports.ts";
 import type { DayStore } from "../../src/engine/stores.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
@@ -56,6 +56,7 @@ export interface Play extends Partial<Problem> {
   /** Appends become durable by themselves so long after; only by a flush when absent. */
   readonly commitMs?: number;
   readonly watch?: (event: Event, run: Run) => void;
+  readonly around?: Around;
   /** Is asked once for each process. */
   readonly observer?: () => Observer;
 }
@@ -219,6 +220,7 @@ export function stage(play: Play = {}): Stage {
     return {
       ...(play.days ? { days: play.days } : {}),
       ...(play.loadedMax !== undefined && { loadedMax: play.loadedMax }),
+      around: play.around,
       clock: play.clock?.(clock) ?? clock,
       journal: {
         ...inner,

@@ -124,22 +124,6 @@ describe("a journal that cannot be read for a while", () => {
   });
 });
 
-describe("a bug that only one run meets", () => {
-  it("while it is folded or watched ends that run with its cause, and tells people", async () => {
-    const one = stage({
-      watch(event) {
-        if (event.kind === "pushed") throw new Error("planted");
-      },
-    });
-    await one.play(30 * minute);
-    const { phase } = one.run();
-    expect(phase.kind === "failed" && phase.because).toMatch(/its journal: planted/);
-    expect(eventsOf(one, one.started.run).map((e) => e.kind)).toContain("failed");
-    expect(one.github.comments[0]?.body).toMatch(/planted/);
-    expect(one.engine().live()).toEqual([]);
-  });
-});
-
 function notAsked(): never {
   throw new Error("not asked");
 }

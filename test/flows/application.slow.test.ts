@@ -76,9 +76,14 @@ const replies: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-async function openErrands(settings = "") {
-  const sandbox = await opened({ install: (await privateRegistry()).settings() });
-  onTestFinished(() => sandbox.end());
+/** @param breaks whether a job of the sandbox meets a bug now. */
+async function openErrands(settings = "", breaks = () => false) {
+  const real = await opened({ install: (await privateRegistry()).settings() });
+  onTestFinished(() => real.end());
+  const sandbox: typeof real = {
+    ...real,
+    run: (job) => (breaks() ? Promise.reject(new RangeError("planted")) : real.run(job)),
+  };
   const asked: Prompt[] = [];
   const model: Model = {
     costMax: () => 1,
@@ -144,4 +149,17 @@ it.runIf(canPlay)(`goes on if the application does not start${needsChromium}`, l
   expect(await s.body()).toContain(`${phrases.pageUnseen}. The application's recipe fails`);
   expect(s.lastOf("setup")).toBeUndefined();
   expect(s.lastOf("examine")?.tools?.map(({ name }) => name)).not.toContain("scene");
+});
+
+it.runIf(canPlay)(`describes the change if its pictures fail${needsChromium}`, long, async () => {
+  let issue = 0;
+  const isVerified = (): boolean => {
+    const phase = issue > 0 ? s.run(issue).units[0]?.phase : undefined;
+    return phase?.kind === "elected" && phase.verifiedOnto !== null;
+  };
+  const s = await openErrands("", isVerified);
+  issue = await s.labelled("quorum:auto", request);
+  await until("it is ready", () => s.run(issue).phase.kind === "review");
+  expect(await s.body()).toMatch(/Errands can have a due date.*no pictures.*planted/su);
+  expect(s.asked.filter(({ about }) => about.task.role === "describe")).toHaveLength(1);
 });

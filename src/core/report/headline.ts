@@ -169,6 +169,10 @@ function doneAsks(run: Run): readonly Ask[] {
   return [{ because, ask: `Review and merge #${pull}.` }];
 }
 
+const bugAsk =
+  "All work so far is kept. Please report the bug. `/quorum retry` goes on from this step, also " +
+  "after an upgrade of Quorum.";
+
 /** What only people can do, the run's own need first. */
 export function asksOf(run: Run): readonly Ask[] {
   const { phase } = run;
@@ -189,6 +193,7 @@ export function asksOf(run: Run): readonly Ask[] {
       if (awaitsWaiver(run)) {
         return [{ ask: waiverAsk(run) }];
       }
+      if (phase.isBug) return [{ ask: bugAsk }];
       const ask = phase.budget
         ? budgetAsk(run, phase.budget)
         : "Fix the cause, then comment `/quorum retry`. To start over, comment " +

@@ -4,7 +4,7 @@ import { pageSentences } from "../../features/application/report.ts";
 import { decisionsSection } from "../../features/decisions/report.ts";
 import { listedDecisions } from "../../features/decisions/run/listed.ts";
 import type { Fact, Text } from "../../features/editor/model/description.ts";
-import { commitsSection } from "../../features/editor/report.ts";
+import { commitsSection, leftOutNotes } from "../../features/editor/report.ts";
 import { descriptionOf } from "../../features/editor/run.ts";
 import { limitationsIn, openingOf } from "../../features/summary/report.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
@@ -209,6 +209,7 @@ export function reviewNotes(
       ...pageSentences(run, i, medium),
     ]),
     ...commitsSection(run, i, medium),
+    ...leftOutNotes(run, i, medium),
     ...asideBlocks(examinedIn(run, i), description, medium),
   ];
   const wordsLeft =

@@ -66,6 +66,20 @@ export function statusComment(run: Run, wait: string | null = null): string {
   ].join("\n\n");
 }
 
+/** Takes the comment's place where writing that meets a bug, so it uses little of the run. */
+export function plainStatusComment({ started, phase }: Run, bug: string): string {
+  const isHalted = phase.kind === "blocked" || phase.kind === "stopped";
+  return [
+    statusMarker(started.run),
+    `**Quorum:** the status cannot be shown. ${sentence(bug, 600)} Please report it.`,
+    phase.kind === "approval"
+      ? "The plan waits for `/quorum approve`, and `/quorum status` lists its units."
+      : isHalted
+        ? `The run has halted: ${sentence(phase.cause, 600)} \`/quorum retry\` resumes it.`
+        : "That does not affect the run. `/quorum why` says where it stands.",
+  ].join("\n\n");
+}
+
 /** The same comment from a job of the Action that is cancelled. */
 export const pausedComment = (run: Run): string =>
   statusComment(run).replace(

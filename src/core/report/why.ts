@@ -109,8 +109,8 @@ const newCause = (run: Run, cause: string): string =>
   headlineOf(run).doing.includes(cause) ? "" : `: ${neutral(cause, 400).replace(/\.$/, "")}`;
 
 /** What an action does, as the subject of a sentence. */
-const actionNames: Readonly<Record<ActionKind, string>> = {
-  sample: "The model call",
+export const actionNames: Readonly<Record<ActionKind, string>> = {
+  sample: "An agent's work",
   prepareFiles: "Adding the approved packages",
   verify: "Verification in the sandbox",
   edit: "Ordering the change into commits",

@@ -282,7 +282,7 @@ type Fact =
       /** The digest of what a gate asks of people; absent in older journals. */
       readonly asks?: string;
     }
-  /** An action failed with an outside error. */
+  /** An action failed, with an outside error or a bug. */
   | {
       readonly kind: "faltered";
       readonly key: string;
@@ -298,6 +298,7 @@ type Fact =
       readonly budget?: BudgetLimit;
       /** Its agent got further since the last failure, so the count starts again. */
       readonly followsProgress?: true;
+      readonly isBug?: true;
     }
   | ChildEvent
   | BacklogEvent
@@ -330,7 +331,7 @@ type Fact =
       readonly because: string;
       /** A person ended the run by starting another. */
       readonly isReplaced?: true;
-      /** An action met a bug, so the state is sound and its best result is delivered. */
+      /** Only in older journals: an action met a bug, and the best result is delivered. */
       readonly isBug?: true;
     };
 

@@ -14,13 +14,16 @@ export const retriesMax = 10;
 /** The key under which the loss of access to the repository is recorded as a failure. */
 export const accessKey = "access";
 
+/** The key under which a bug outside any action is recorded. The state may then be wrong. */
+export const journalKey = "its journal";
+
 /** The run after an action failed; it waits for a person after ten in a row, or at once. */
 export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
   const known = run.retries.get(event.key);
   const times = event.followsProgress ? 1 : (known?.times ?? 0) + 1;
   const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
   const retries = new Map(run.retries);
-  const { at: when, because, outcome, retryAfterMs, budget } = event;
+  const { at: when, because, outcome, retryAfterMs, budget, isBug } = event;
   const modelsDown = event.lasting ? modelsDownAfter(run, event.model) : null;
   // Where another model answers in its place, the question is asked again at once.
   const lasting =
@@ -28,7 +31,8 @@ export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
     event.unit === undefined &&
     modelsDown === null &&
     !mustRetryAnyway(run, times);
-  const retry = { times, model, at: when, because, outcome, retryAfterMs, lasting };
+  const failure = { times, model, at: when, because, outcome, retryAfterMs, lasting };
+  const retry = { ...failure, ...(isBug && { isBug }) };
   // A draft that cannot be delivered must not hide why the run halted, or halt one that resumed.
   // So nobody is asked for a retry, and one stray refusal must not be final.
   if (isDeliveryKey(event.key)) {
@@ -46,7 +50,7 @@ export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
   // A request that was under way when access was lost is refused too, in words that hide the cause.
   const isExplained = run.phase.kind === "blocked" && run.retries.has(accessKey);
   if (lasting && isExplained && event.key !== accessKey) return after;
-  if (lasting) return blockRun(after, because, budget);
+  if (lasting) return isBug ? blockForBug(after, because) : blockRun(after, because, budget);
   // A pull request may wait for weeks, and outlasts an outage without a person.
   if (event.key === "pollFinal") return after;
   // A check has no other progress to show, and may have to wait for tomorrow's budget.
@@ -54,6 +58,11 @@ export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
   if (isLongWait(event) && run.callWaits && times === 1) return markStatusStale(after);
   if (times < retriesMax) return times === 1 ? after : markStatusStale(after);
   return blockRun(after, `gave up after ${times} tries: ${because}`, budget);
+}
+
+function blockForBug(before: Run, cause: string): Run {
+  const run = blockRun(before, cause);
+  return run.phase.kind === "blocked" ? { ...run, phase: { ...run.phase, isBug: true } } : run;
 }
 
 /** Whether a failure is a model's, after which no model would be asked again for this action. */
@@ -216,6 +225,12 @@ export function heldUntil(run: Run, action: Action, key: string): Instant {
   const held = action.kind === "merge" ? Math.max(restarted, run.mergesHeldUntil) : restarted;
   const retry = run.retries.size > 0 ? run.retries.get(key) : undefined;
   return retry ? Math.max(held, retryAt(retry, quietMs)) : held;
+}
+
+/** Until then, GitHub may not show what a failed write has done. */
+export function quietUntil({ retries, started }: Run, key: string): Instant {
+  const retry = retries.get(key);
+  return retry?.outcome === "unknown" ? retry.at + started.pace.quietMs : 0;
 }
 
 /**

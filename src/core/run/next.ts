@@ -18,7 +18,7 @@ import { leftoverActions } from "./cleanup.ts";
 import { briefToCorrect, correctedPullOf } from "./corrected-pull.ts";
 import { deliveryActions, isDelivering } from "./delivery.ts";
 import { earlySolutionActions } from "./early-solutions.ts";
-import { heldUntil } from "./failed-action-retries.ts";
+import { heldUntil, journalKey } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
 import { statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
 import type { Run } from "./state.ts";
@@ -35,6 +35,7 @@ export function allDueActions(run: Run): readonly DueAction[] {
 
 /** The actions of one place. */
 export function dueActionsIn(run: Run, place: RunPlace): readonly DueAction[] {
+  if (run.retries.has(journalKey)) return place === "run" ? onlyStatus(run) : [];
   const usual =
     place === "run"
       ? runActions(run)
@@ -46,6 +47,12 @@ export function dueActionsIn(run: Run, place: RunPlace): readonly DueAction[] {
 function dueActionOf(run: Run, [action, from]: TimedAction): DueAction {
   const key = keyOf(action);
   return { action, key, due: Math.max(from, heldUntil(run, action, key)) };
+}
+
+/** A state that may be wrong decides nothing, but people must learn of it. */
+function onlyStatus(run: Run): readonly DueAction[] {
+  const isShown = run.published?.revision === run.revision || run.started.repository === null;
+  return isShown ? [] : [dueActionOf(run, [{ kind: "publish", revision: run.revision }, 0])];
 }
 
 const mayPublish = (run: Run): boolean => !mayBeMerged(run) && !isDelivering(run);

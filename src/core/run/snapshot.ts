@@ -78,8 +78,8 @@ export const takeSnapshot = memoizeWeakly((run: Run): RunSnapshot => {
 });
 
 /**
- * A bug must fail only its own run. If this throws, the run is reported as due, so that the engine
- * loads it, meets the bug and fails it.
+ * A bug must halt only its own run. If this throws, the run is reported as due, so that the engine
+ * loads it, meets the bug and halts it.
  */
 function prospectsOf(run: Run): Pick<RunSnapshot, "dueAt" | "computes" | "gated" | "subjects"> {
   try {

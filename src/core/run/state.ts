@@ -65,6 +65,8 @@ export type Phase =
       readonly budget?: BudgetLimit;
       /** The final pull request's `problem` is the cause, so the block ends with it. */
       readonly isForProblem?: true;
+      /** The cause is a bug in Quorum. */
+      readonly isBug?: true;
     }
   | {
       readonly kind: "stopped";
@@ -304,7 +306,7 @@ export const withCiHistory = (run: Run, change: Partial<CiHistory>): Run => ({
 /** A failed action, remembered until it succeeds. */
 export interface Retry extends Pick<
   EventOf<"faltered">,
-  "at" | "because" | "outcome" | "retryAfterMs" | "budget"
+  "at" | "because" | "outcome" | "retryAfterMs" | "budget" | "isBug"
 > {
   readonly times: number;
   /** How many of those failures were caused by a model. */

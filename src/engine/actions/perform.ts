@@ -1,7 +1,6 @@
 // Performs an action as its row in core/run/action.ts says. The loop records the returned events.
 import { assert, type Instant } from "../../core/kernel.ts";
 import { actions, type Action, type ActionKind, type ActionOf } from "../../core/run/action.ts";
-import type { Run } from "../../core/run/state.ts";
 import { findApplication } from "../../features/application/engine/search.ts";
 import { compareBacklog, findNeeds, pollFinalWithBacklog } from "../../features/backlog/engine.ts";
 import { checkPull } from "../../features/check/engine/pull-request.ts";
@@ -34,16 +33,18 @@ import { voteOnPulls } from "../../features/vote/engine/pull-requests.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/reserve-and-charge.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
+import { ifBugRecurs } from "../loop/failures.ts";
 import { Aborted, type LoadedRun } from "../loop/loaded-run.ts";
 import { openRepositorySlots } from "../loop/slots.ts";
 import type { Ports, Repository } from "../ports.ts";
 import { openTrees } from "../tree/trees.ts";
 import { openRunSandboxes, projectOf } from "../verification/run-sandbox.ts";
 import { closePulls, deleteBranches } from "./cleanup.ts";
-import type { ActionOutcome, Performer, Runs } from "./context.ts";
+import type { ActionContext, ActionOutcome, Performer, Runs } from "./context.ts";
 import { proposeResult, pushResult, withdrawResult } from "./delivery.ts";
 import { drawSample, observeVersion, recordOutcome } from "./election.ts";
 import { gateFinal, postGate } from "./gate.ts";
+import { optionalSteps } from "./optional-steps.ts";
 import { pollPullRequest } from "./poll-pull-request.ts";
 import { dequeueUnit, mergeUnit, openUnitPull, pushUnit } from "./pull-request.ts";
 import { openBranch, openFinal, publishStatus, reopenFinal } from "./run.ts";
@@ -116,22 +117,14 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
   const shared = { ports, agents, spending, runs, now, trees, images, setups };
   const sandboxOf = openRunSandboxes(ports.sandbox, (run, tree) => projectOf(run, trees, tree));
 
-  const perform = async <K extends ActionKind>(
-    loaded: LoadedRun,
-    action: ActionOf<K>,
-    { run, signal }: { readonly run: Run; readonly signal: AbortSignal },
-  ): ActionOutcome<K> => {
+  function contextOf(loaded: LoadedRun, action: Action): ActionContext {
+    const [{ run }, { signal }] = [loaded, loaded.work];
     let github: Repository | undefined;
-    const { access, flush } = actions[action.kind];
-    if (access === "write" || flush) await ports.journal.flush();
-    // The flush may take minutes, and a request that has come meanwhile holds the gate.
-    if (passingActions.includes(action.kind) && loaded.run.remarks !== run.remarks)
-      throw new Aborted();
     const tested = () => spending.charge(loaded, { kind: "tested", at: now() });
     const metLimit = (limitMs: number) =>
       spending.charge(loaded, { kind: "timeLimitMet", at: now(), limitMs });
     const sandboxUntil = (end: AbortSignal) => sandboxOf(run, tested, end, metLimit);
-    const context = {
+    return {
       ...shared,
       run,
       loaded,
@@ -144,18 +137,38 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
         return (github ??= ports.repository(repository));
       },
     };
+  }
+
+  async function perform<K extends ActionKind>(
+    action: ActionOf<K>,
+    context: ActionContext,
+  ): ActionOutcome<K> {
+    const { access, flush } = actions[action.kind];
+    if (access === "write" || flush) await ports.journal.flush();
+    // The flush may take minutes, and a request that has come meanwhile holds the gate.
+    if (passingActions.includes(action.kind) && context.loaded.run.remarks !== context.run.remarks)
+      throw new Aborted();
     const work = () => performers[action.kind](action, context);
     return actions[action.kind].readsChildRuns ? retryUntilLoaded(work) : work();
-  };
+  }
+
   const { around } = ports;
   const openSlots = () => openRepositorySlots(ports.repositoriesAtOnce ?? Infinity, ports.clock);
   // After a downtime every poll is due, and commands would wait behind their requests.
   const slots = { compute: openSlots(), poll: openSlots(), read: null, write: null };
-  return (loaded: LoadedRun, action: Action) => {
-    const [{ run }, { signal }] = [loaded, loaded.work];
-    const own = () => perform(loaded, action, { run, signal });
+  return async (loaded: LoadedRun, action: Action) => {
+    const context = contextOf(loaded, action);
+    const { run, signal } = context;
+    const own = () => perform(action, context);
     const observed = () => (around ? around(run, action, own) : own());
     const inSlot = slots[actions[action.kind].access];
-    return inSlot ? inSlot(run.started.repository?.id ?? 0, signal, observed) : observed();
+    const done = inSlot ? inSlot(run.started.repository?.id ?? 0, signal, observed) : observed();
+    const leaveOut = withoutStep(action, context);
+    return await (leaveOut ? done.catch(ifBugRecurs(run, action, leaveOut)) : done);
   };
+}
+
+function withoutStep<K extends ActionKind>(action: ActionOf<K>, context: ActionContext) {
+  const leaveOut = optionalSteps[action.kind];
+  return leaveOut && ((because: string) => leaveOut(action, context, because));
 }

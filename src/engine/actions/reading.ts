@@ -1,6 +1,7 @@
 // Pays for the calls of a reader or the editor. A model that refuses them never blocks the run.
 import { no, type Result, type Sha } from "../../core/kernel.ts";
 import { keyOf, type AgentAction } from "../../core/run/action.ts";
+import type { Run } from "../../core/run/state.ts";
 import type { CallModel, Workplace } from "../agents/agents.ts";
 import { OutsideError } from "../ports.ts";
 import type { ActionContext } from "./context.ts";
@@ -23,10 +24,18 @@ export async function askWithoutBlocking<T>(
     const read = await ask({ ...own, run, tree, sandbox: null }, call);
     return read ?? no("no model reads comments here");
   } catch (error) {
-    if (!(error instanceof OutsideError)) throw error;
-    if (action.kind === "findNeeds" && !error.lasting) throw error;
-    const mayPass = !error.lasting && (error.retryAfterMs ?? 0) <= waitMsMax;
-    if (mayPass && (run.retries.get(keyOf(action))?.times ?? 0) < retriesMax) throw error;
-    return no(error.message);
+    const mayPass = error instanceof OutsideError && !error.lasting;
+    if (action.kind === "findNeeds" && mayPass) throw error;
+    return ifGivenUp(run, action, no)(error);
   }
 }
+
+/** For `catch`: turns an outside error into a value, unless another try may soon help. */
+export const ifGivenUp =
+  <T>(run: Run, action: AgentAction, leaveOut: (because: string) => T) =>
+  (error: unknown): T => {
+    if (!(error instanceof OutsideError)) throw error;
+    const mayPass = !error.lasting && (error.retryAfterMs ?? 0) <= waitMsMax;
+    if (mayPass && (run.retries.get(keyOf(action))?.times ?? 0) < retriesMax) throw error;
+    return leaveOut(error.message);
+  };

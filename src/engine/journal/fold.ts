@@ -44,7 +44,8 @@ export function foldJournal(
     const unreadable =
       `the journal of this run cannot be read beyond event ${version} (${why}). ` +
       "Quorum changed nothing in it and does nothing for this run. Start the version of Quorum " +
-      "that wrote it, or restore the journal from a backup; the run then resumes automatically";
+      "that wrote it or a later one, or restore the journal from a backup; the run then resumes " +
+      "automatically";
     return { run: run === null ? null : blockRun(run, unreadable), version, unreadable };
   }
 }

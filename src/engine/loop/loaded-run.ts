@@ -1,18 +1,11 @@
 // A run that this process has loaded: its state, which of its actions are due, and how those in
-// progress are aborted or fail.
+// progress are aborted.
 import type { Instant } from "../../core/kernel.ts";
 import type { Step } from "../../core/report/activity.ts";
 import { headlineOf } from "../../core/report/headline.ts";
-import {
-  actions,
-  isDeliveryKey,
-  keyOf,
-  laneOf,
-  type Action,
-  type DueAction,
-} from "../../core/run/action.ts";
+import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
-import { accessKey, retryAt } from "../../core/run/failed-action-retries.ts";
+import { accessKey, quietUntil, retryAt } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allDueActions, blockedUnits, dueActionsIn, type RunPlace } from "../../core/run/next.ts";
 import { hasUnshownProgress } from "../../core/run/poll-and-status-intervals.ts";
@@ -21,9 +14,7 @@ import type { SpendSum } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import { childOrders, childRunId } from "../../features/child-runs/run/parent.ts";
 import { addSums, Headroom } from "../budget/reasoning-headroom.ts";
-import type { Log } from "../log.ts";
-import { lastingError, OutsideError, type Version } from "../ports.ts";
-import { redact } from "../secrets.ts";
+import type { Version } from "../ports.ts";
 import type { Conversations } from "./conversations.ts";
 
 export class LoadedRun {
@@ -100,8 +91,9 @@ export function takeDueActions(loaded: LoadedRun, now: Instant) {
       if (loaded.inFlight.has(lane)) continue;
       const asked = askedAt(loaded, one);
       // An action without a due time starts only when the run is woken or retried.
-      const called = loaded.wokenLanes.delete(lane) && due === Infinity;
-      const at = called ? now : Math.min(asked, due);
+      const isCalled = loaded.wokenLanes.has(lane) && due === Infinity;
+      const at = isCalled ? quietUntil(run, key) : Math.min(asked, due);
+      if (!isCalled || at <= now) loaded.wokenLanes.delete(lane);
       if (at <= now) ready.push(one);
       else soonest = Math.min(soonest, at);
     }
@@ -209,38 +201,4 @@ export function awaitsStop({ started }: Run, runs: ReadonlyMap<RunId, LoadedRun>
     childRunId(parent, action.unit, action.attempt) === started.run;
   if (childOrders(parent).some(([action]) => stops(action))) return true;
   return !started.parent?.isBacklog && awaitsStop(parent, runs);
-}
-
-/** Stands for the action where the bug is in the fold, after which no state can be trusted. */
-export const journalKey = "its journal";
-
-/**
- * Logs an action's error and turns it into an event: an outside error is retried, a bug fails the
- * run.
- */
-export function failureEvent(run: Run, key: string, error: unknown, at: Instant, log: Log): Event {
-  const id = run.started.run;
-  if (error instanceof OutsideError) {
-    log.warn({ run: id, key, because: error.message, outcome: error.outcome }, "an action failed");
-    return falteredEvent(key, error, at);
-  }
-  const because = redact(error instanceof Error ? error.message : String(error));
-  log.error({ run: id, key, because, stack: error instanceof Error ? error.stack : "" }, "a bug");
-  // A failed run delivers too, so failing it would only repeat the action.
-  if (isDeliveryKey(key)) return falteredEvent(key, lastingError(because), at);
-  const { keepsResults, check } = run.started;
-  const delivers = keepsResults && !check && key !== journalKey && { isBug: true as const };
-  return { kind: "failed", at, because: `${key}: ${because}`, ...delivers };
-}
-
-function falteredEvent(key: string, error: OutsideError, at: Instant): Event {
-  const { message: because, outcome, retryAfterMs, lasting, model, unit, budget } = error;
-  const event = { kind: "faltered", at, key, because, outcome, retryAfterMs, lasting } as const;
-  return {
-    ...event,
-    ...(model === null ? {} : { model }),
-    ...(unit === null ? {} : { unit }),
-    ...(budget === null ? {} : { budget }),
-    ...(error.followsProgress && { followsProgress: true }),
-  };
 }

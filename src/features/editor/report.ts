@@ -1,14 +1,14 @@
 // What people read of the editor's work: its description, and the series of commits.
 import { explainsItself, isCode } from "../../core/comparison/pasteable-calls.ts";
 import { clipResult } from "../../core/comparison/script-output.ts";
-import { onGitHub, type Medium } from "../../core/report/medium.ts";
+import { onGitHub, sentenceIn, type Medium } from "../../core/report/medium.ts";
 import { capitalize } from "../../core/report/numbers.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { ResultRow, Text } from "./model/description.ts";
 import type { Series } from "./model/series.ts";
-import { descriptionOf, firstPushSinceWork } from "./run.ts";
+import { descriptionOf, firstPushSinceWork, latestDescriptionOf } from "./run.ts";
 
 /** The editor marks a refactoring for repositories whose subjects have a type. */
 export const withoutType = (subject: string): string =>
@@ -26,6 +26,16 @@ export function commitsSection(run: Run, i: number | undefined, medium: Medium):
   return medium === onGitHub
     ? [medium.folded(`${lines.length} commits in reading order, each tested`, list)]
     : [medium.section("Commits, in reading order", list)];
+}
+
+/** What the pull request lacks because of a bug in Quorum. */
+export function leftOutNotes(run: Run, i: number | undefined, medium: Medium): readonly string[] {
+  const ofText = latestDescriptionOf(run, i)?.bug;
+  const ofSeries = run.units[i ?? (isSingle(run) ? 0 : -1)]?.seriesBug;
+  return [
+    ...(ofText ? [`This description may be incomplete. ${sentenceIn(medium, ofText)}`] : []),
+    ...(ofSeries ? [`The change is not split into commits. ${sentenceIn(medium, ofSeries)}`] : []),
+  ];
 }
 
 function tableOf(rows: readonly ResultRow[], medium: Medium): string {

@@ -56,6 +56,8 @@ export const commitsToPush = ({ phase, branch }: UnitState, onto: Sha): readonly
 export function noteCommits(state: UnitState, onto: Sha): UnitState {
   const { subjects: earlier, ...rest } = state;
   if (state.branch === null) {
+    const series = state.phase.kind === "elected" ? state.phase.series : undefined;
+    if (series?.isBug && series.because) return { ...rest, seriesBug: series.because };
     const subjects = commitsToPush(state, onto).map(({ subject }) => subject);
     return subjects.length > 0 ? { ...rest, subjects } : rest;
   }

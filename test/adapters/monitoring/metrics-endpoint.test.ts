@@ -102,7 +102,7 @@ describe("a run", () => {
     });
     expect(sumOf(text, "quorum_journal_errors_total")).toBe(1);
     expect(sumOf(text, "quorum_actions_total", { outcome: "bug" })).toBeGreaterThan(0);
-    expect(sumOf(text, "quorum_run_transitions_total", { phase: "failed" })).toBe(1);
+    expect(sumOf(text, "quorum_run_transitions_total", { phase: "blocked" })).toBe(1);
   });
 });
 

@@ -10,6 +10,7 @@ import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { endingText } from "../../../src/core/report/terminal/ending.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { draftBranch } from "../../../src/core/run/names.ts";
+import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { objects } from "../../core/run/answers.ts";
@@ -185,7 +186,8 @@ describe("the best result is a draft pull request", () => {
   });
 
   it("that promises no continuation of a run that has failed", async () => {
-    const run = (await played({ agents: throwing(new Error("oops")) })).run();
+    const halted = (await played({ agents: throwing(new Error("oops")) })).run();
+    const run = evolve(halted, { kind: "failed", at: halted.at, because: "oops", isBug: true });
     const body = run.delivery && draftPull(run, run.delivery).body;
     expect(body).toContain("**Start a new run** with `/quorum run` on #7");
     expect(body).not.toContain("Let Quorum continue");
@@ -470,7 +472,7 @@ describe("a draft", () => {
       const one = await played({ ...asking, repository: (inner) => ({ ...inner, commit }) });
       expect(one.run().phase.kind).toBe("units");
       expect(one.github.comments[0]?.body).toMatch(
-        /could not be delivered: a rule forbids it[^]*\*\*Question[^]*```diff/,
+        /could not be delivered: .*a rule forbids it[^]*\*\*Question[^]*```diff/,
       );
     },
   );

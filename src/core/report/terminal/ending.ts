@@ -289,6 +289,8 @@ function whatNext(run: Run, place: LocalRunPlace): string {
   if (run.phase.kind === "failed") {
     return `Quorum ${kept}. This is a bug in Quorum: please report it with the replay output.`;
   }
+  if (run.phase.kind === "blocked" && run.phase.isBug)
+    return "All work so far is kept. Please report the bug. A later version can resume this run.";
   const blocked = run.phase.kind === "units" ? run.active : [];
   const remedies = new Set(blocked.flatMap((i) => remedyOf(run, i) ?? []));
   const anew = `If you change the issue or the settings, ${again}`;

@@ -59,6 +59,8 @@ export interface UnitState {
   readonly branch: Sha | null;
   /** Of the commits on its branch, if that began with a series. */
   readonly subjects?: readonly string[];
+  /** The bug in Quorum for which its branch began with one commit instead. */
+  readonly seriesBug?: string;
   /** Of its pull request, unless that is the final one. */
   readonly description?: Description;
   /** The winner that was pushed last, until the unit is merged. */

@@ -21,10 +21,11 @@ import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Performer } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
-import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
+import { askWithoutBlocking, ifGivenUp } from "../../../engine/actions/reading.ts";
 import type { Workplace } from "../../../engine/agents/agents.ts";
 import { editorGuide, issueSections } from "../../../engine/agents/assignment.ts";
 import { sectionCharsMax, type ReaderTask } from "../../../engine/agents/reader.ts";
+import { ifBugRecurs } from "../../../engine/loop/failures.ts";
 import { takePictures } from "../../application/engine/pictures.ts";
 import { applicationTexts } from "../../application/prompts.ts";
 import { picturedSceneIn } from "../../application/report.ts";
@@ -45,24 +46,30 @@ export const describePull: Performer<"describe"> = async (action, context) => {
   const built = unit !== null && run.branch.head && (await trees.built(run, unit, head));
   const tree = built && built.ok ? built.value.tree : await trees.at(run, head);
   // The pictures come first, so that a retry of them buys no reply again.
-  const pictures = await takePictures(action, tree, context);
-  const written = await askWithoutBlocking(
+  const pictures = await takePictures(action, tree, context)
+    .catch(ifGivenUp(run, action, withoutPictures))
+    .catch(ifBugRecurs(run, action, withoutPictures, "Taking them"));
+  const text = await askWithoutBlocking(
     action,
     context,
     async (place, call) =>
       (await agents.describe?.(action, { ...place, tree }, call)) ?? no("there is no editor"),
+  ).then(
+    (written) => (written.ok ? written.value : textWithoutEditor(run, unit)),
+    ifBugRecurs(run, action, (bug) => ({ ...textWithoutEditor(run, unit), bug })),
   );
-  const text = written.ok ? written.value : earlierText(run, unit);
   const description = { ...text, work, ...(pictures && { pictures }) };
   return [{ kind: "described", at: context.now(), unit, description }];
 };
 
+const withoutPictures = (because: string) => ({ pairs: [], because });
+
 /** An explanation that a correction has outdated in part is worth more than none. */
-function earlierText(run: Run, unit: number | null): Omit<Description, "work"> {
+export function textWithoutEditor(run: Run, unit: number | null): Omit<Description, "work"> {
   const i = scopeOf(run, unit);
   const earlier = latestDescriptionOf(run, i);
   if (!earlier?.parts[0] || !laterChanges(run, i)) return { parts: [], told: [] };
-  const { pictures: _outdated, ...text } = earlier;
+  const { pictures: _outdated, bug: _earlier, ...text } = earlier;
   return { writtenFor: commitOfWork(run, unit, earlier.work), ...text };
 }
 

@@ -47,6 +47,8 @@ export interface Description extends Text {
   readonly work: string;
   /** The editor could not rewrite it: the text is about this commit, or an unknown earlier one. */
   readonly writtenFor?: Sha | null;
+  /** The bug in Quorum for which the editor wrote nothing. */
+  readonly bug?: string;
   /** Always of this work, even where the text is older. */
   readonly pictures?: Pictures;
 }

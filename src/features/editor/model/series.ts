@@ -26,6 +26,8 @@ export interface Series {
   readonly commits: readonly PlannedCommit[];
   /** Why a large patch stays one commit. */
   readonly because?: string;
+  /** That cause is a bug in Quorum. */
+  readonly isBug?: true;
 }
 
 /** The tree after a commit. */

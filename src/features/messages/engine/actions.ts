@@ -35,9 +35,19 @@ export const readMessage: Performer<"readMessage"> = async (action, context) => 
   const message = context.run.messages?.[nth];
   if (!message || replaceMissingModels(context)) return [];
   const fixed = fixedReadingOf(message, context.run.phase.kind === "approval");
-  const read = fixed ? ok(fixed) : await askModel(action, message, context);
+  return recordReading(nth, fixed ? ok(fixed) : await askModel(action, message, context), context);
+};
+
+/** The orders that a message gives, and the event that records how it was read. */
+export function recordReading(
+  nth: number,
+  read: Result<Reading, string>,
+  context: ActionContext,
+): readonly (Order | EventOf<"messageRead">)[] {
   // The run has gone on meanwhile.
   let { run } = context.loaded;
+  const message = context.run.messages?.[nth];
+  if (!message) return [];
   const at = context.now();
   const reading = read.ok
     ? fitToPhase(run, withLatePlanAnswers(run, read.value))
@@ -56,7 +66,7 @@ export const readMessage: Performer<"readMessage"> = async (action, context) => 
     run = evolve(run, order);
   }
   return [...orders, { kind: "messageRead", at, nth, reading, results, joins: true }];
-};
+}
 
 function askModel(
   action: ActionOf<"readMessage">,

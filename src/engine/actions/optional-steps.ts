@@ -1,0 +1,58 @@
+// The actions that a run can do without, and what takes their place when a bug recurs.
+import { no } from "../../core/kernel.ts";
+import { plainStatusComment } from "../../core/report/status-comment.ts";
+import type { ActionKind, ActionOf } from "../../core/run/action.ts";
+import { statusMarker } from "../../core/run/names.ts";
+import { progressOf } from "../../core/run/poll-and-status-intervals.ts";
+import { textWithoutEditor } from "../../features/editor/engine/describe.ts";
+import { recordReading } from "../../features/messages/engine/actions.ts";
+import { unreadDiagnoses } from "../../features/red-ci/engine/reader.ts";
+import { receiptsDue } from "../../features/review-comments/run/remarks.ts";
+import { unavailableRisk } from "../../features/risk/model.ts";
+import type { ActionContext, ActionOutcome } from "./context.ts";
+
+type LeaveOut<K extends ActionKind> = (
+  action: ActionOf<K>,
+  context: ActionContext,
+  because: string,
+) => Awaited<ActionOutcome<K>> | ActionOutcome<K>;
+
+export const optionalSteps: { readonly [K in ActionKind]?: LeaveOut<K> } = {
+  learnRisk: (_, { now }) => [{ kind: "riskLearned", at: now(), risk: unavailableRisk }],
+
+  findApplication: (_, { now }, because) => [
+    { kind: "applicationSought", at: now(), search: { inputs: "", because, isPassing: true } },
+  ],
+
+  edit: ({ unit, attempt, onto }, { now }, because) => {
+    const series = { onto, digest: "", commits: [], because, isBug: true } as const;
+    return [{ kind: "edited", at: now(), unit, attempt, series }];
+  },
+
+  describe: ({ unit, work }, { run, now }, because) => {
+    const description = { ...textWithoutEditor(run, unit), work, bug: because };
+    return [{ kind: "described", at: now(), unit, description }];
+  },
+
+  findNeeds: ({ unit }, { now }) => [{ kind: "needsFound", at: now(), unit, needs: [] }],
+
+  readChecks: ({ pull, head, checks }, { now }) => [
+    { kind: "checksRead", at: now(), pull, head, diagnoses: unreadDiagnoses(checks) },
+  ],
+
+  readMessage: ({ nth }, context, because) => recordReading(nth, no(because), context),
+
+  acknowledgeRemarks: ({ pull }, { run, now }) => {
+    const keys = receiptsDue(run).flatMap((one) => (one.pull === pull ? one.key : []));
+    return [{ kind: "remarksAcknowledged", at: now(), keys }];
+  },
+
+  async publish({ revision }, { run, github, now }, because) {
+    const { issue, run: id, check } = run.started;
+    // What a check publishes is its result.
+    if (check) throw new Error(because);
+    const text = plainStatusComment(run, because);
+    const comment = await github.comment(issue.number, statusMarker(id), text);
+    return [{ kind: "published", at: now(), revision, comment, progress: progressOf(run) }];
+  },
+};
