@@ -86,3 +86,5 @@ jobs:
       - run: npm run bench:backlog
       - run: npm run quorum -- simulate --seeds 2000
       - run: npm run quorum -- simulate --action --seeds 2000
+      - run: npm run quorum -- simulate --seeds 1000 --from 2001 --bug exceptions
+      - run: npm run quorum -- simulate --action --seeds 1000 --from 2001 --bug exceptions

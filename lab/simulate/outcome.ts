@@ -13,6 +13,7 @@ import { unreviewedFlags } from "./doubts.ts";
 import { misedited, withoutFollowUps } from "./editors.ts";
 import { emptyCommits } from "./empty-commits.ts";
 import { chosenWord } from "./examining.ts";
+import { costlyBugs } from "./exceptions.ts";
 import type { Hub } from "./hub.ts";
 import { asksForNumber, unmet } from "./measures.ts";
 import { lostMessages } from "./messages.ts";
@@ -132,7 +133,7 @@ export function misrecorded(
   ];
   const twice = keys.filter((key, i) => keys.indexOf(key) < i);
   const overspent = spend.spent > spend.reserved ? ["more was spent than was reserved"] : [];
-  return [...twice.map((key) => `${key} was recorded twice`), ...overspent];
+  return [...twice.map((key) => `${key} was recorded twice`), ...overspent, ...costlyBugs(events)];
 }
 
 function pathsTaken(run: Run, asked: Plan): readonly string[] {

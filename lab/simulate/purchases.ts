@@ -62,14 +62,23 @@ export function openPurchases(count: (kind: string) => void) {
   /** By sample: how many replies its conversation has, and how many it got in all. */
   const samples = new Map<string, { readonly length: number; readonly replies: number }>();
   const excesses: string[] = [];
+  function add({ sample, turn }: Purchase, hasThrown: boolean): void {
+    const { length = 0, replies = 0 } = samples.get(sample) ?? {};
+    samples.set(sample, { length: turn + 1, replies: replies + 1 });
+    if (turn >= length) return;
+    count("reply bought again");
+    if (hasThrown) excesses.push(`a reply of ${sample} was bought again after an exception`);
+    const calls = length - turn + 1;
+    if (calls > callsAgainMax) excesses.push(`${calls} calls of ${sample} were bought again`);
+  }
   return {
-    add({ sample, turn }: Purchase): void {
-      const { length = 0, replies = 0 } = samples.get(sample) ?? {};
-      samples.set(sample, { length: turn + 1, replies: replies + 1 });
-      if (turn >= length) return;
-      count("reply bought again");
-      const calls = length - turn + 1;
-      if (calls > callsAgainMax) excesses.push(`${calls} calls of ${sample} were bought again`);
+    /** A crash may cost a few replies, but an exception within one process none. */
+    ofProcess() {
+      const thrown = new Set<string>();
+      return {
+        add: (one: Purchase) => add(one, thrown.has(one.sample)),
+        threw: (action: string) => void thrown.add(action),
+      };
     },
     /** The samples that went back further than a crash may take them. */
     excesses: (): readonly string[] => excesses,

@@ -18,6 +18,7 @@ import { simulatedBacklog } from "./backlog.ts";
 import { isDraftBranch } from "./delivery.ts";
 import { failedWording, readWording, reword, rewrite, type WordingRule } from "./descriptions.ts";
 import { recordGate } from "./doubts.ts";
+import type { exceptions } from "./exceptions.ts";
 import { ancestry, nextIssueOf, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 import { reviewsOn, simulatedRemarks } from "./reviews.ts";
@@ -39,7 +40,7 @@ export const bugs = [
   "every approval is new",
 ] as const;
 
-export type Bug = (typeof bugs)[number];
+export type Bug = (typeof bugs)[number] | typeof exceptions;
 
 interface Faults {
   /** Chance that a call fails, half of them after it took effect. */

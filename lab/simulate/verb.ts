@@ -11,11 +11,12 @@ import {
 import { nearestWord } from "../../src/core/text/nearest.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { actionCampaign } from "./action/campaign.ts";
-import { actionBugs } from "./action/scene.ts";
+import { actionBugs, type ActionBug } from "./action/scene.ts";
 import { simulateAction } from "./action/world.ts";
 import { campaign } from "./campaign.ts";
 import type { Coverage } from "./coverage.ts";
-import { bugs } from "./repository.ts";
+import { exceptions } from "./exceptions.ts";
+import { bugs, type Bug } from "./repository.ts";
 import { simulateWorld } from "./world.ts";
 
 export const verb: Verb = {
@@ -24,6 +25,8 @@ export const verb: Verb = {
     "npm run quorum -- simulate --seed 17     replays one seed and lists its outside errors\n" +
     'npm run quorum -- simulate --seeds 60 --bug "no quiet time"\n' +
     `  injects a bug, to check that it is found; one of: ${bugs.join(", ")}\n` +
+    `npm run quorum -- simulate --seeds 2000 --bug ${exceptions}\n` +
+    "  makes actions of every kind throw, which must lead to no violation; also with --action\n" +
     "npm run quorum -- simulate --action --seeds 200\n" +
     `  simulates the GitHub Action's jobs; its bugs: ${actionBugs.join(", ")}\n\n` +
     "It is one process on one core, so runsPerSecond is that of a core.",
@@ -42,26 +45,35 @@ export const verb: Verb = {
   run: (values) => (values["action"] ? simulate(ofAction, values) : simulate(ofApp, values)),
 };
 
-interface Simulation<Bug extends string> {
+interface Simulation<Name extends string> {
   readonly command: string;
-  readonly bugs: readonly Bug[];
-  one(seed: number, bug: Bug | null, log: Log): Promise<{ readonly violations: readonly string[] }>;
+  readonly bugs: readonly Name[];
+  one(
+    seed: number,
+    bug: Name | null,
+    log: Log,
+  ): Promise<{ readonly violations: readonly string[] }>;
   many(
     seeds: readonly number[],
-    bug: Bug | null,
+    bug: Name | null,
     now: () => number,
   ): Promise<Coverage & { readonly violations: readonly { readonly seed: number }[] }>;
 }
 
-const ofApp = { command: "simulate", bugs, one: simulateWorld, many: campaign };
-const ofAction = {
+const ofApp: Simulation<Bug> = {
+  command: "simulate",
+  bugs: [...bugs, exceptions],
+  one: simulateWorld,
+  many: campaign,
+};
+const ofAction: Simulation<ActionBug> = {
   command: "simulate --action",
-  bugs: actionBugs,
+  bugs: [...actionBugs, exceptions],
   one: simulateAction,
   many: actionCampaign,
 };
 
-export async function simulate<Bug extends string>(kind: Simulation<Bug>, values: OptionValues) {
+export async function simulate<Name extends string>(kind: Simulation<Name>, values: OptionValues) {
   const whole = { min: 1, max: 1e9, whole: true };
   const bug = bugOf(values, kind.bugs);
   const say = (what: unknown): void =>
@@ -91,7 +103,7 @@ export async function simulate<Bug extends string>(kind: Simulation<Bug>, values
   return 1;
 }
 
-function bugOf<Bug extends string>(values: OptionValues, all: readonly Bug[]): Bug | null {
+function bugOf<Name extends string>(values: OptionValues, all: readonly Name[]): Name | null {
   const name = textOf(values, "bug");
   if (name === null) return null;
   const found = all.find((bug) => bug === name);

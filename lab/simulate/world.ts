@@ -15,6 +15,7 @@ import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
 import { crewOf } from "./crew.ts";
 import { startEditors, withDecision, wordingRuleOf } from "./editors.ts";
 import { flakesOf } from "./empty-commits.ts";
+import { exceptions, plantExceptions } from "./exceptions.ts";
 import { watchingFinalGates } from "./final-gate.ts";
 import { hub } from "./hub.ts";
 import { deliverEdit, deliverLabel, triggerContext } from "./inbox.ts";
@@ -127,6 +128,7 @@ function lives(scene: Scene): Life {
   const [disk, aim] = [chance.fork("disk"), chance.fork("aim")];
   let current: { alive: boolean; engine: Engine; context: TriggerContext } | null = null;
   let crashes = 0;
+  const throwing = bug === exceptions ? plantExceptions(scene) : null;
   const states = new WeakMap<readonly Event[], Run>();
   const journal = memoryJournal(() => (current ? pauseIn(current, disk.between(1, 5)) : pause(1)));
 
@@ -136,10 +138,11 @@ function lives(scene: Scene): Life {
 
   function born(): void {
     const self = { alive: true };
+    const own = scene.purchases.ofProcess();
     const usual = simulatedAgents(scene.problem, hasLongSamples(scene.seed));
     const crew = crewOf(usual, scene, (ms) => pauseIn(self, ms));
     const agents = reportingPurchases(crew, (one) => {
-      scene.purchases.add(one);
+      own.add(one);
       // The tests of the steps and the push follow within seconds.
       if (isOfEditor(one) && aim.chance(0.3))
         void pauseIn(self, aim.between(0, 4000)).then(() => life.crash());
@@ -147,7 +150,7 @@ function lives(scene: Scene): Life {
       scene.count("crash in a long sample");
       void pauseIn(self, aim.between(0, 1000)).then(() => life.crash());
     });
-    const ports = portsOf(self);
+    const ports = { ...portsOf(self), around: throwing?.(own.threw) };
     const { engine, runs } = openRuns({
       ports,
       agents,

@@ -1,12 +1,13 @@
 // Takes one protection away from a job, at the interfaces through which the job gets its parts.
 import type { JobParts } from "../../../src/adapters/github/action/job.ts";
+import { exceptions } from "../exceptions.ts";
 import { minute, type ActionBug } from "./scene.ts";
 
 type Plant = (parts: JobParts) => Partial<JobParts>;
 
 const nothing = (): Promise<void> => Promise.resolve();
 
-const plants: Readonly<Record<ActionBug, Plant>> = {
+const plants: Readonly<Record<Exclude<ActionBug, typeof exceptions>, Plant>> = {
   "no lease": ({ ref }) => ({
     ref: {
       ...ref,
@@ -63,4 +64,4 @@ const plants: Readonly<Record<ActionBug, Plant>> = {
 };
 
 export const planted = (bug: ActionBug | null, parts: JobParts): JobParts =>
-  bug === null ? parts : { ...parts, ...plants[bug](parts) };
+  bug === null || bug === exceptions ? parts : { ...parts, ...plants[bug](parts) };

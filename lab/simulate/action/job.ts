@@ -14,6 +14,7 @@ import { simulatedAgents } from "../agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "../craft.ts";
 import { crewOf } from "../crew.ts";
 import { hasEditors, wordingRuleOf } from "../editors.ts";
+import type { plantExceptions } from "../exceptions.ts";
 import { watchingFinalGates } from "../final-gate.ts";
 import { hasLongSamples, isOfEditor, lateTurn, reportingPurchases } from "../purchases.ts";
 import type { Random } from "../random.ts";
@@ -36,6 +37,7 @@ export interface Surroundings {
   readonly archive: Archive;
   readonly watch: (machine: Machine) => Watch;
   readonly trigger: (trigger: Trigger) => void;
+  readonly throwing: ReturnType<typeof plantExceptions> | null;
   readonly startCi: (head: Sha) => void;
 }
 
@@ -172,7 +174,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
   });
 }
 
-function opener({ scene, machine, watch, chance, exposed }: Own): JobParts["open"] {
+function opener({ scene, machine, watch, chance, exposed, throwing }: Own): JobParts["open"] {
   const think = (ms: number): Promise<void> => machine.sleep(5 * ms);
   const inner = simulatedModel(`${scene.seed}/${chance()}`, usualOdds, think, scene.count);
   const test = (ms: number): Promise<void> => machine.sleep(5 * ms).then(watch.works);
@@ -192,9 +194,12 @@ function opener({ scene, machine, watch, chance, exposed }: Own): JobParts["open
         return abortable(inner.sample(prompt, draw), ended);
       },
     };
+    const own = scene.purchases.ofProcess();
+    const around = throwing?.(own.threw);
     const opened = openRuns({
-      ports: { ...given, clock: machine.clock, model: guarded(model), sandbox },
+      ports: { ...given, clock: machine.clock, model: guarded(model), sandbox, around },
       agents: reportingPurchases(agents, (one) => {
+        own.add(one);
         watch.bought(one);
         if (one.turn >= lateTurn || isOfEditor(one))
           machine.clock.at(machine.clock.now() + 1, exposed);

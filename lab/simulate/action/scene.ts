@@ -1,6 +1,7 @@
 // What all parts of one simulated repository with the Action share, and what goes wrong in it.
 import type { Sha } from "../../../src/core/kernel.ts";
 import type { Log } from "../../../src/engine/log.ts";
+import type { exceptions } from "../exceptions.ts";
 import type { Hub } from "../hub.ts";
 import type { Problem } from "../plans.ts";
 import type { Purchases } from "../purchases.ts";
@@ -31,7 +32,7 @@ export const actionBugs = [
   "no saved conversations",
 ] as const;
 
-export type ActionBug = (typeof actionBugs)[number];
+export type ActionBug = (typeof actionBugs)[number] | typeof exceptions;
 
 interface Weather {
   /**

@@ -77,7 +77,6 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
         if ((safe.get(name) ?? Infinity) < actors.indexOf(machine))
           flag(`a reply that should have been saved was bought again: ${name}`);
         replies.set(name, time.now());
-        scene.purchases.add(purchase);
       },
       works,
       caused: (repository) => caused(repository, archive, scene, issues),

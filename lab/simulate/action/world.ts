@@ -7,6 +7,7 @@ import { coverageOf, type WorldCoverage } from "../coverage.ts";
 import { passesCi } from "../craft.ts";
 import { hasEditors, startEditors, withDecision } from "../editors.ts";
 import { flakesOf } from "../empty-commits.ts";
+import { exceptions, plantExceptions } from "../exceptions.ts";
 import { hub } from "../hub.ts";
 import { configuredTree, isUsualIssue, randomProblem } from "../plans.ts";
 import { openPurchases } from "../purchases.ts";
@@ -52,7 +53,8 @@ export async function simulateAction(
   const { trigger } = runner;
   const watch = openWatch(scene, archive, issues);
   const startCi = ciOf(scene, () => trigger({ name: "workflow_run", payload: {} }));
-  const around: Surroundings = { scene, issues, archive, watch, trigger, startCi };
+  const throwing = bug === exceptions ? plantExceptions(scene) : null;
+  const around: Surroundings = { scene, issues, archive, watch, trigger, startCi, throwing };
   const arePeopleDone = startPeople(scene, around);
   const areEditorsDone = startEditors(
     scene,

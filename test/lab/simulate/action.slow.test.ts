@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { resolve } from "node:path";
 import { expect, it } from "vitest";
 import { actionCampaign } from "../../../lab/simulate/action/campaign.ts";
-import { actionBugs, type ActionBug } from "../../../lab/simulate/action/scene.ts";
+import { actionBugs } from "../../../lab/simulate/action/scene.ts";
 import { simulateAction } from "../../../lab/simulate/action/world.ts";
 
 const faults = [
@@ -62,7 +62,7 @@ it("meets every kind of fault and breaks no promise", async () => {
 });
 
 /** What each bug causes, and the seed from which to look for it. */
-const planted: Readonly<Record<ActionBug, readonly [RegExp, number]>> = {
+const planted: Readonly<Record<(typeof actionBugs)[number], readonly [RegExp, number]>> = {
   "no lease": [/^two jobs acted at once$/, 14],
   "no fence": [/^two jobs acted at once$/, 10],
   "save by force": [/^saved events of issue \d+ were overwritten$/, 7],
