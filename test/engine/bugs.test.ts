@@ -57,6 +57,13 @@ describe("a bug in a step that the run needs", () => {
     expect(one.violations()).toEqual([]);
   });
 
+  it("leaves no pass on a gate whose verdict it could not record", async () => {
+    const { one } = withBug("postGate");
+    await one.play(60 * minute);
+    expect(one.github.gates.at(-1)).toMatchObject({ passes: false });
+    expect(one.run().merged).toBe(0);
+  });
+
   it("needs nobody if it does not recur", async () => {
     const { one } = withBug("open", {}, 1);
     await one.play();

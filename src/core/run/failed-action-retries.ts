@@ -216,6 +216,8 @@ export const unitOfKey = (key: string): string | undefined =>
 
 const retryFirstMs = 1000;
 const retryMaxMs = 300_000;
+/** No webhook tells of the upgrade that fixes a bug. */
+const retryAfterBugMs = 15 * 60_000;
 
 /** The instant before which an action must wait, because of a failure or a restart. */
 export function heldUntil(run: Run, action: Action, key: string): Instant {
@@ -227,19 +229,13 @@ export function heldUntil(run: Run, action: Action, key: string): Instant {
   return retry ? Math.max(held, retryAt(retry, quietMs)) : held;
 }
 
-/** Until then, GitHub may not show what a failed write has done. */
-export function quietUntil({ retries, started }: Run, key: string): Instant {
-  const retry = retries.get(key);
-  return retry?.outcome === "unknown" ? retry.at + started.pace.quietMs : 0;
-}
-
 /**
  * When a failed action is tried again. The wait doubles from 1 s to 5 min, and is at least what the
- * server asked for, and the quiet time if the outcome is unknown. Infinity for a lasting failure,
- * which waits until the run is woken.
+ * server asked for, and the quiet time if the outcome is unknown. Infinity for a lasting outside
+ * failure, which waits until the run is woken.
  */
 export function retryAt(retry: Retry, quietMs: number): Instant {
-  if (retry.lasting) return Infinity;
+  if (retry.lasting) return retry.isBug ? retry.at + retryAfterBugMs : Infinity;
   const backoff = Math.min(retryMaxMs, retryFirstMs * 2 ** (retry.times - 1));
   const quiet = retry.outcome === "unknown" ? quietMs : 0;
   return retry.at + Math.max(backoff, quiet, retry.retryAfterMs ?? 0);

@@ -117,7 +117,7 @@ export function parseSnapshot(json: string | null | undefined): RunSnapshot | nu
 export function isRoutine(run: Run, { action, key, due }: DueAction, now: Instant): boolean {
   if (due <= now) return false;
   const retry = run.retries.get(key);
-  if (retry) return retry.times >= retriesMax;
+  if (retry) return retry.lasting || retry.times >= retriesMax;
   if (actions[action.kind].access !== "poll") return false;
   if (action.kind === "pollFinal") return !awaitsPoll(run);
   const state = action.kind === "pollPull" ? run.units[action.unit] : undefined;

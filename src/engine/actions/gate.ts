@@ -7,7 +7,8 @@ import { pullRequestOf, verdictOf } from "../../core/pull-request/record.ts";
 import { gateCheck, replacedGate } from "../../core/pull-request/report.ts";
 import { hasBecomeReady, isSingle, type PullPlace } from "../../core/pull-request/state.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
-import type { GateConclusion } from "../../core/run/action.ts";
+import { sentence } from "../../core/report/markdown.ts";
+import type { ActionOf, GateConclusion } from "../../core/run/action.ts";
 import { gateCheckId, gateName, type RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { CheckDraft } from "../ports.ts";
@@ -39,6 +40,18 @@ export const gateFinal: Performer<"gateFinal"> = async ({ pull, head, gate }, co
   await showVerdict(context, "final", head);
   return [{ kind: "finalGated", at: now(), gate, described }];
 };
+
+/** Where a verdict cannot be shown, an earlier pass must not stay in its place. */
+export function holdGate(
+  action: ActionOf<"postGate" | "gateFinal">,
+  context: GitHubContext,
+  bug: string,
+): Promise<void> {
+  const [owner, name] = gateOwnerOf(context.run, "unit" in action ? action.unit : "final");
+  const summary = `${sentence(bug, 600)} \`/quorum retry\` tries again.`;
+  const check = { status: "completed", conclusion: "action_required", title: "No verdict" } as const;
+  return writeGate(context, { owner, name, head: action.head }, { ...check, summary });
+}
 
 /** Posts the gate of a pull request, and ends the one that still waits on an earlier head. */
 export async function showVerdict(

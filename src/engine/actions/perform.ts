@@ -43,7 +43,7 @@ import { closePulls, deleteBranches } from "./cleanup.ts";
 import type { ActionContext, ActionOutcome, Performer, Runs } from "./context.ts";
 import { proposeResult, pushResult, withdrawResult } from "./delivery.ts";
 import { drawSample, observeVersion, recordOutcome } from "./election.ts";
-import { gateFinal, postGate } from "./gate.ts";
+import { gateFinal, holdGate, postGate } from "./gate.ts";
 import { optionalSteps } from "./optional-steps.ts";
 import { pollPullRequest } from "./poll-pull-request.ts";
 import { dequeueUnit, mergeUnit, openUnitPull, pushUnit } from "./pull-request.ts";
@@ -163,6 +163,10 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     const observed = () => (around ? around(run, action, own) : own());
     const inSlot = slots[actions[action.kind].access];
     const done = inSlot ? inSlot(run.started.repository?.id ?? 0, signal, observed) : observed();
+    if (action.kind === "postGate" || action.kind === "gateFinal") {
+      const hold = ifBugRecurs(run, action, (bug) => holdGate(action, context, bug));
+      return await done.catch((error: unknown) => hold(error).then(() => Promise.reject(error)));
+    }
     const leaveOut = withoutStep(action, context);
     return await (leaveOut ? done.catch(ifBugRecurs(run, action, leaveOut)) : done);
   };

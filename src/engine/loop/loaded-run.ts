@@ -5,7 +5,7 @@ import type { Step } from "../../core/report/activity.ts";
 import { headlineOf } from "../../core/report/headline.ts";
 import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
-import { accessKey, quietUntil, retryAt } from "../../core/run/failed-action-retries.ts";
+import { accessKey, retryAt } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allDueActions, blockedUnits, dueActionsIn, type RunPlace } from "../../core/run/next.ts";
 import { hasUnshownProgress } from "../../core/run/poll-and-status-intervals.ts";
@@ -91,9 +91,8 @@ export function takeDueActions(loaded: LoadedRun, now: Instant) {
       if (loaded.inFlight.has(lane)) continue;
       const asked = askedAt(loaded, one);
       // An action without a due time starts only when the run is woken or retried.
-      const isCalled = loaded.wokenLanes.has(lane) && due === Infinity;
-      const at = isCalled ? quietUntil(run, key) : Math.min(asked, due);
-      if (!isCalled || at <= now) loaded.wokenLanes.delete(lane);
+      const called = loaded.wokenLanes.delete(lane) && due === Infinity;
+      const at = called ? now : Math.min(asked, due);
       if (at <= now) ready.push(one);
       else soonest = Math.min(soonest, at);
     }
