@@ -120,7 +120,7 @@ export const phrases = {
   nothingToMerge: "no change is left to merge",
   workflowPushRefused: "push the workflow files",
   pauseAskedFor: "asked for a pause of",
-  pageUnusable: "an error, or the form to log in",
+  pageUnusable: "like the form to log in",
   pageUnseen: "No agent saw the page",
 
   // GitHub's words that Quorum looks for in a job's log.

@@ -339,7 +339,7 @@ function sampleOfReply(
   // Where tools are offered, DeepSeek also wants the reasoning of a reply without calls back.
   const isWanted = hasCalls || (api === "chat" && Boolean(prompt.tools?.length));
   const json = isWanted && native !== undefined ? JSON.stringify(native) : null;
-  const imagesLeftOut = history.lacksImages || (prompt.images?.length ?? 0) > images.length;
+  const imagesLeftOut = (prompt.images?.length ?? 0) > images.length;
   return {
     kind: "answered",
     text,
@@ -349,6 +349,7 @@ function sampleOfReply(
     ...(hasCalls && { calls }),
     ...(json !== null && { native: { model, json, after: history.digest } }),
     ...(imagesLeftOut && { imagesLeftOut }),
+    ...(history.lacksImages && { turnImagesLeftOut: true }),
   };
 }
 

@@ -168,7 +168,8 @@ function attachCount(outcome: CallOutcome, prompt: Prompt, server: ModelServer):
   if (sample.kind !== "answered") return outcome;
   const chars = messagesOf(prompt).reduce((sum, { content }) => sum + content.length, 0);
   if (tokens < Math.max(tokensMin, chars / charsPerTokenMax)) return outcome;
-  const unseen = sample.imagesLeftOut ? countImages(prompt) * imageTokensMax : 0;
+  const lacksImages = sample.imagesLeftOut ?? sample.turnImagesLeftOut;
+  const unseen = lacksImages ? countImages(prompt) * imageTokensMax : 0;
   const counted = { tokens: tokens + unseen, of: digestOf(prompt, server) };
   return { ...outcome, sample: { ...sample, counted } };
 }

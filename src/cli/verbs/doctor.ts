@@ -22,6 +22,7 @@ import {
 } from "../../core/report/terminal/doctor.ts";
 import { causeOf } from "../../engine/log.ts";
 import type { Model } from "../../engine/ports.ts";
+import { chromiumAdvice } from "../../features/application/model.ts";
 import { noSandboxText, readProcess, type Environment } from "../../service/settings.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
 import { namesServer } from "../model.ts";
@@ -107,9 +108,7 @@ async function checkSandbox(obstacle?: Error): Promise<DoctorFinding> {
 
 export const browserLine = (chromium: string | undefined): string =>
   chromium === undefined
-    ? "no Chromium, so runs go on without seeing an application's pages. On Debian, run " +
-      "`apt-get install chromium`. Ubuntu's is a snap, which jobs cannot start, so use " +
-      "Quorum's image there."
+    ? `no Chromium, so runs go on without seeing an application's pages. ${chromiumAdvice}`
     : `agents can see an application's pages, with ${chromium}`;
 
 /** Where the toolchains and servers that this machine lacks would come from. Downloads nothing. */

@@ -27,8 +27,8 @@ import { isQuoted } from "./issue.ts";
 export interface BriefBounds {
   /** The issue as the agents see it. */
   readonly issue: string;
-  /** The repository may be an application that agents could use. */
-  readonly hasPages?: boolean;
+  /** If the repository is a web application, agents could use it. */
+  readonly maySeePages?: boolean;
   /** Requirements that are settled; empty where the brief states its own. */
   readonly given: readonly Requirement[];
   /** Absent without a specification. */

@@ -150,6 +150,8 @@ export interface Examination extends StoredFindings {
   readonly tasks?: readonly Claim[];
   /** The scene that takes the pull request's pictures. */
   readonly pictured?: string;
+  /** An examiner or a voter has played a scene. */
+  readonly usedPage?: true;
   /** All so far, the most doubtful first. */
   readonly decisions: readonly Decision[];
   readonly overruled?: readonly Overruling[];

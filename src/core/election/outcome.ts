@@ -133,6 +133,8 @@ export interface Winner extends Behaviour, FromPatch {
     readonly tasks?: readonly Claim[];
     /** The scene that takes the pull request's pictures. */
     readonly pictured?: string;
+    /** An examiner or a voter has played a scene. */
+    readonly usedPage?: true;
     readonly decisions: readonly Decision[];
     /** The decisions that only the full evidence lists. */
     readonly minor?: readonly Decision[];

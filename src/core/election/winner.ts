@@ -116,6 +116,7 @@ function reportOf(
     overruled,
     tasks,
     pictured = revised?.examined?.pictured,
+    usedPage = revised?.examined?.usedPage,
   } = patch.examination ?? {};
   const minor = decisions.filter((one) => !isWorthShowing(one));
   const isComplete =
@@ -134,7 +135,7 @@ function reportOf(
       decisions: decisions.filter(isWorthShowing),
       ...(minor[0] && { minor }),
       probes,
-      ...definedFields({ overruled, surprises, tasks, pictured }),
+      ...definedFields({ overruled, surprises, tasks, pictured, usedPage }),
       ...(objections[0] && { dismissed: objections }),
     },
   };

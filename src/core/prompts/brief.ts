@@ -65,7 +65,7 @@ export function askBrief(
     "",
     prompts("keysRule") +
       (bounds.runsCommands ? ` ${prompts("generateRule", { commandCharsMax })}` : ""),
-    ...(bounds.hasPages ? [applicationTexts.pageRule] : []),
+    ...(bounds.maySeePages ? [applicationTexts.pageRule] : []),
     prompts("openRule"),
     ...(bounds.awaitsApproval ? [prompts("readerRule")] : []),
     bounds.isFollowed ? prompts("choicesForAuthors") : prompts("choicesBetweenUnits"),

@@ -140,8 +140,10 @@ export type Sample =
       readonly counted?: CountedInput;
       /** The budget covers only a few more calls, which the next turn says. */
       readonly isHurried?: true;
-      /** The prompt or its turns had images that the model was not shown. */
+      /** The model was not shown the prompt's own images. */
       readonly imagesLeftOut?: true;
+      /** It was not shown some images of the turns. */
+      readonly turnImagesLeftOut?: true;
       readonly usage: Usage;
     }
   | { readonly kind: "refused"; readonly text: string; readonly usage: Usage }

@@ -182,6 +182,26 @@ export function withinWindow(turns: readonly Turn[], charsMax: number): readonly
   return [...earlier.toReversed(), newest];
 }
 
+/**
+ * Takes out the oldest images once there are too many. That costs the provider's cache from the
+ * first changed turn on, so half of the room is cleared at once, unless the last turn needs it.
+ */
+export function withNewestImages(turns: readonly Turn[], imagesMax: number): readonly Turn[] {
+  const counts = turns.map(({ images = [] }) => images.length);
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  if (total <= imagesMax) return turns;
+  let excess = total - Math.min(imagesMax, Math.max(Math.floor(imagesMax / 2), counts.at(-1) ?? 0));
+  return turns.map((turn) => {
+    const { images = [], ...rest } = turn;
+    const gone = Math.min(excess, images.length);
+    if (gone === 0) return turn;
+    excess -= gone;
+    const names = images.slice(0, gone).map(({ name }) => name);
+    const feedback = `${prompts("imagesGone", { names: names.join("; ") })}\n${turn.feedback}`;
+    return { ...rest, feedback, ...(gone < images.length && { images: images.slice(gone) }) };
+  });
+}
+
 /** A turn that is too long by itself keeps its results, and the end of the reply. */
 function shortenTurn(turn: Turn, charsMax: number): Turn {
   if (sizeOf(turn) <= charsMax) return turn;

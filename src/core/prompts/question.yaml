@@ -18,5 +18,7 @@ howToAnswer: |-
 
 # Added to the newest turn when older ones are dropped.
 
+imagesGone: "These images were taken out to make room for newer ones: {{names}}."
+
 windowFull: >-
   Your context was full, so the start of this conversation is no longer shown. Your edits stay.

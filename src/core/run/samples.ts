@@ -72,14 +72,19 @@ export function recordSample(before: Run, event: EventOf<"answered">): Run {
   return enterElection(noted, unit, isOfBrief ? "briefing" : "voting", sample);
 }
 
-/** People are told once of each model that takes no images, and of each image that is gone. */
+/** People are told once of each model that got no images, and of each image that is gone. */
 export function withUnseenImages(run: Run, more: UnseenImages | undefined): Run {
   if (more === undefined) return run;
   const known = run.unseenImages ?? { models: [], lost: [] };
   const models = [...new Set([...known.models, ...more.models])];
   const lost = [...new Set([...known.lost, ...more.lost])];
+  const inScenes = [...new Set([...(known.inScenes ?? []), ...(more.inScenes ?? [])])];
+  const noted = {
+    ...run,
+    unseenImages: { models, lost, ...(inScenes.length > 0 && { inScenes }) },
+  };
   const isNews = models.length > known.models.length || lost.length > known.lost.length;
-  return isNews ? markStatusStale({ ...run, unseenImages: { models, lost } }) : run;
+  return isNews ? markStatusStale(noted) : inScenes.length > 0 ? noted : run;
 }
 
 /** An observation enters the election of its unit's attempt. */

@@ -77,7 +77,10 @@ export const drawSample: Performer<"sample"> = async (action, context) => {
     ];
   }
   const sample = { role: task.role, round: task.round, n: task.n, model, answer };
-  const unseen = blind.size + lost.length > 0 && { unseenImages: { models: [...blind], lost } };
+  const [models, inScenes] = [[...blind.toIssue], [...blind.toScenes]];
+  const unseen = models.length + inScenes.length + lost.length > 0 && {
+    unseenImages: { models, lost, ...(inScenes.length > 0 && { inScenes }) },
+  };
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample, ...unseen }];
 };
 
@@ -138,8 +141,8 @@ export function replaceMissingModels({ loaded, ports, agents, spending }: Action
 }
 
 /**
- * Chooses an agent's model and pays for each of its calls. `blind` collects the models that took no
- * images.
+ * Chooses an agent's model and pays for each of its calls. `blind` collects the models whose
+ * servers refused images.
  * @param conversation its name, such as "ballot 2", where the action has several.
  */
 export function openCalls(action: AgentAction, context: ActionContext, conversation = "") {
@@ -149,7 +152,7 @@ export function openCalls(action: AgentAction, context: ActionContext, conversat
   const savedAs = action.kind === "sample" ? keyOf(continuationOf(action)) : key;
   const drawn = drawFor(loaded.run, action, agents.models, conversation);
   const name = agents.models[drawn.how.model];
-  const blind = new Set<string>();
+  const blind = { toIssue: new Set<string>(), toScenes: new Set<string>() };
   const updateStep = (change: Partial<Step>): void => {
     const step = loaded.steps.get(action);
     if (step) loaded.steps.set(action, { ...step, ...change });
@@ -161,7 +164,8 @@ export function openCalls(action: AgentAction, context: ActionContext, conversat
   const paidCall: CallModel = async (prompt) => {
     const reply = await call(prompt);
     updateStep({ hasReply: true });
-    if (reply.kind === "answered" && reply.imagesLeftOut) blind.add(name ?? "");
+    if (reply.kind === "answered" && reply.imagesLeftOut) blind.toIssue.add(name ?? "");
+    if (reply.kind === "answered" && reply.turnImagesLeftOut) blind.toScenes.add(name ?? "");
     return reply;
   };
   return {

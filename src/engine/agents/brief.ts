@@ -34,7 +34,6 @@ import { resolvePath, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
 import { isOutdated } from "../../core/verify/test-baseline.ts";
-import { hasPages } from "../../features/application/model.ts";
 import { maySeePages } from "../../features/application/run.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { offersContracts, tryBriefContracts } from "../../features/contracts/engine.ts";
@@ -264,7 +263,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
   return {
     rearrangeRule: mayRearrange ? rearrangeRule(tree) : "",
     issue: issueWithMaterial(run),
-    hasPages: maySeePages(run) && (config.application !== undefined || hasPages(tree)),
+    maySeePages: maySeePages(run),
     language: config.language,
     splits: Boolean(run.planning?.split),
     hasEarlySolutions: index === null && writesEarlySolutions(run),

@@ -15,6 +15,7 @@ import {
   openingMessages,
   quoteSection,
   withinWindow,
+  withNewestImages,
   type AgentQuestion,
   type OpeningTerms,
   type Section,
@@ -48,8 +49,8 @@ const repeatsMax = 3;
 /** Ends a conversation with a model that is free, and that never answers or repeats itself. */
 const repliesMaxEver = 250;
 const outputCharsMax = 10_000;
-/** Providers take at most 100 images in one request, and each is paid for in every later one. */
-const imagesMax = 60;
+/** In a request with more, Anthropic refuses large ones, such as an issue's screenshot. */
+const imagesMax = 20;
 const charsPerToken = 3.6;
 /** No question fits into fewer characters. */
 const roomMin = 5000;
@@ -206,7 +207,8 @@ export async function converseIn<Result extends AnyResult>(
     for (;;) {
       if (progress.pending === null) {
         context.onStep?.("thinks");
-        progress.turns = withinWindow(progress.turns, talk.free);
+        const imagesFree = imagesMax - (prompt.images?.length ?? 0);
+        progress.turns = withNewestImages(withinWindow(progress.turns, talk.free), imagesFree);
         const { turns, counted } = progress;
         progress.pending = await call({ ...prompt, turns, ...(counted && { counted }) });
         await save();
@@ -478,11 +480,8 @@ async function useTool(use: ToolUse, talk: Conversation, charsMax: number) {
   const own = "text" in use && assignment.tools?.[use.kind];
   if (own) {
     const { text, hasFailed, images = [] } = await own(use.text);
-    const earlier = [...progress.turns.flatMap((turn) => turn.images ?? []), ...talk.seen];
-    const fits = earlier.length + images.length <= imagesMax;
-    if (fits) talk.seen.push(...images);
-    const note = fits ? "" : "\n[No more images can be shown to you.]";
-    return { text: clipText(text, charsMax) + note, hasFailed };
+    talk.seen.push(...images);
+    return { text: clipText(text, charsMax), hasFailed };
   }
   if (use.kind === "requests") {
     context.onStep?.("reads");

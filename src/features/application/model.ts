@@ -1,31 +1,15 @@
-// Applications: which repositories may be one, what is known of how one starts, and the pictures of
-// a change.
+// Applications: what is known of how one starts, and the pictures of a change.
 import { z } from "zod";
-import { memoizeWeakly } from "../../core/kernel.ts";
+import type { LeftOutPicture } from "../../core/comparison/scene.ts";
 import { portOf, type Recipe } from "../../core/recipe/recipe.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { textAt, type Tree } from "../../core/tree.ts";
 import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { applicationShape, type Application } from "./settings.ts";
 
-const markupEndings = [
-  "html? xhtml erb haml slim pug twig j2 jinja2? tmpl tpl gohtml templ hbs ejs njk liquid mustache",
-  "php jsp ftlh? heex cshtml razor astro svelte vue [jt]sx",
-].join(" ");
-const markup = new RegExp(`\\.(?:${markupEndings.replaceAll(" ", "|")})$`, "u");
-const besideProduct =
-  /(?:^|\/)(?:docs?|documentation|website|examples?|demos?|samples?|bench\w*|playground|vendor)\//u;
-
-/** Whether the product itself has a whole page. Only then is a brief asked about pages. */
-export const hasPages = memoizeWeakly((tree: Tree): boolean =>
-  [...tree.keys()].some(
-    (path) =>
-      markup.test(path) &&
-      !besideProduct.test(path) &&
-      !isTestPath(path, tree) &&
-      /<html\b|<body\b|doctype html|^!!!/imu.test(textAt(tree, path) ?? ""),
-  ),
-);
+/** Ubuntu's package only starts a snap, and GitHub's ARM runners have no other Chromium. */
+export const chromiumAdvice =
+  "In GitHub Actions, use an x64 runner such as `ubuntu-24.04`. On Debian, run " +
+  "`apt-get install chromium`. Ubuntu's package is a snap, which jobs cannot start, so use " +
+  "Quorum's image there.";
 
 export const searchShape = z.object({
   /** The digest of the files and settings that it depends on. */
@@ -74,6 +58,8 @@ export interface Pictures {
     readonly after: PictureAddress;
     readonly isPhone: boolean;
   }[];
-  /** Why there are none. */
+  /** Pictures that the agents meant to show. Without `says`, all those of a scene are meant. */
+  readonly leftOut?: readonly LeftOutPicture[];
+  /** Why there are none, if a step of Quorum's own has failed. */
   readonly because?: string;
 }

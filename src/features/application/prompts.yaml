@@ -81,7 +81,8 @@ pictures: >-
   change first, with believable data that the application has really stored, and the phone only where it differs. `of` is optional: it cuts
   the picture to an element that both versions have, so that a small change can be seen. You see
   today's picture beside it, which must be the same screen. For a page that does not exist today, add
-  `isNew: true`. Quorum plays your last scene with a picture again on the final commit.
+  `isNew: true`. Quorum plays your last scene with a picture again on the final commit. It shows no
+  picture that follows a failed step, a mocked request or injected markup.
 
 keepPictures: |-
   This scene takes the pull request's pictures:
@@ -89,8 +90,8 @@ keepPictures: |-
   The rest applies only if your edits make it fail, or its sentences untrue.
 
 noPictures: >-
-  No scene takes a picture that the pull request can show: one that follows no failed step and no
-  mocked request or injected markup, and that differs from today's. Play such a scene, unless nothing changes on any screen.
+  No scene takes a picture that the pull request can show. Play one that does, unless nothing
+  changes on any screen.
 
 forEditor: >-
   Pictures of the pages before and after follow your first part. They replace a block of code or a

@@ -3,12 +3,22 @@ import { isScene } from "../../core/comparison/harness.ts";
 import { winnersIn } from "../../core/report/evidence.ts";
 import { onGitHub, sentenceIn, type Medium } from "../../core/report/medium.ts";
 import type { Run } from "../../core/run/state.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { latestDescriptionOf } from "../editor/run.ts";
 import type { PictureAddress, Pictures } from "./model.ts";
+import { showsPictures } from "./run.ts";
 
-/** The scene that takes the pictures of unit `i`, or of the whole run. */
+/** The scenes that take the pictures of unit `i`, or of the whole run. The latest comes first. */
+export const picturedScenesIn = (run: Run, i: number | undefined): readonly string[] => [
+  ...new Set(
+    winnersIn(run, i)
+      .toReversed()
+      .flatMap(({ examined }) => examined?.pictured ?? []),
+  ),
+];
+
 export const picturedSceneIn = (run: Run, i: number | undefined): string | undefined =>
-  winnersIn(run, i).findLast(({ examined }) => examined?.pictured)?.examined?.pictured;
+  picturedScenesIn(run, i)[0];
 
 /** People can edit the Action's journal, so no address may end its link. */
 const safe = (address: string): string => address.replace(/[^\w:/.?=%@+~-]/gu, "");
@@ -41,25 +51,42 @@ export function withPictures(text: string, run: Run, i: number | undefined): str
   return blocks.filter(Boolean).join("\n\n") + text.slice(at);
 }
 
+/** Why pictures are missing, if any are. */
+function missingPictureSentences(run: Run, i: number | undefined, medium: Medium) {
+  const { pairs = [], leftOut = [], because } = latestDescriptionOf(run, i)?.pictures ?? {};
+  if (because !== undefined) return [`There are no pictures. ${sentenceIn(medium, because)}`];
+  const reasons = [...Map.groupBy(leftOut, (one) => one.because)].map(([reason, all]) => {
+    const named = all.length === 1 && all[0]?.says;
+    const what = named ? `the picture “${clipText(named, 100)}”` : "pictures";
+    return sentenceIn(medium, `Quorum left out ${what}, because ${reason}`);
+  });
+  return reasons[0] ? [[pairs[0] ? [] : "There are no pictures.", reasons].flat().join(" ")] : [];
+}
+
 /** For the list of tests: whether anybody has seen the page. */
 export function pageSentences(run: Run, i: number | undefined, medium: Medium): readonly string[] {
-  const [search, { unseenImages }] = [run.findings?.search, run];
-  if (search?.because) return [`No agent saw the page. ${sentenceIn(medium, search.because)}`];
-  if (!search) return [];
-  const scripts = winnersIn(run, i).flatMap(({ examined }) => [
-    ...(examined?.probes ?? []),
-    ...(examined?.tasks ?? []).flatMap(({ call }) => call?.script ?? []),
-    examined?.pictured ?? "",
-  ]);
-  const [blind] = unseenImages?.models ?? [];
-  const { because } = latestDescriptionOf(run, i)?.pictures ?? {};
+  const search = run.findings?.search;
+  const ofPages = run.plan.units.flatMap((unit, j) =>
+    j === (i ?? j) && unit.changesPage ? j : [],
+  );
+  if (search?.because && ofPages.length > 0)
+    return [`No agent saw the page. ${sentenceIn(medium, search.because)}`];
+  const changesPage = ofPages.some((j) => winnersIn(run, j).length > 0);
+  const wasUsed = winnersIn(run, i).some(
+    ({ examined }) => examined?.usedPage ?? examined?.pictured ?? examined?.probes.some(isScene),
+  );
+  if (!wasUsed) return changesPage ? ["No agent saw the page while checking this change."] : [];
+  const [blind] = run.unseenImages?.inScenes ?? [];
+  const owesPictures = changesPage && showsPictures(run) && !picturedSceneIn(run, i);
   return [
-    scripts.some(isScene) && "Used in Chromium, on demo data that the base branch wrote.",
+    "Used in Chromium, on demo data that the base branch wrote.",
     medium !== onGitHub &&
       pictureBlocks(run, i).length > 0 &&
       "The full evidence begins with pictures from before and after.",
     blind !== undefined &&
-      `Agents read the page but did not see it: ${medium.code(blind, 100)} takes no images.`,
-    because !== undefined && `There are no pictures. ${sentenceIn(medium, because)}`,
+      "Agents read the page, but did not see all its screenshots: " +
+        `the server of ${medium.code(blind, 100)} refused requests with them.`,
+    owesPictures && "There are no pictures. The agents took none.",
+    ...missingPictureSentences(run, i, medium),
   ].filter((line) => line !== false);
 }

@@ -9,7 +9,7 @@ import { usesSandbox } from "../../core/run/unit/terms.ts";
 export const applicationOf = (run: Run) =>
   usesSandbox(run) ? run.findings?.search?.application : undefined;
 
-/** Whether a brief is asked which units change a page, if the repository has any. */
+/** Whether a brief is asked which units change a page. */
 export const maySeePages = (run: Run): boolean =>
   usesSandbox(run) && Boolean(run.started.hasSetupAgent ?? run.started.config.application);
 

@@ -7,13 +7,10 @@ import type { UnreadReference } from "./model/material.ts";
 function accountOf({ started: { material, parent }, unseenImages }: Run) {
   const { texts = [], images = [], unread = [], moreUnread = 0 } = material ?? {};
   const { models = [], lost = [] } = unseenImages ?? {};
-  const takesNone =
-    models.length === 1
-      ? `the model ${models.join()} takes no images`
-      : `the models ${models.join(", ")} take no images`;
+  const refused = `the server of ${models.join(" and of ")} refused the request with the images`;
   const unseen = images.flatMap(({ name, sha256 }): UnreadReference | [] => {
     if (lost.includes(sha256)) return { name, because: "it was deleted or changed during the run" };
-    return models.length > 0 ? { name, because: takesNone } : [];
+    return models.length > 0 ? { name, because: refused } : [];
   });
   if (parent) return { read: [], unread: unseen, moreUnread: 0 };
   const seen = images.filter(({ name }) => !unseen.some((one) => one.name === name));

@@ -142,6 +142,7 @@ function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
   return {
     ...common,
     ...(onlyTests && { onlyTests }),
+    ...(parts.some((one) => one.changesPage) && { changesPage: true }),
     ...(generate !== "" && { generate }),
     ...(mechanical > 0 && { mechanical }),
     title: parts.map(({ title }) => title).join("; "),

@@ -86,7 +86,7 @@ describe.each([
     ["without tool calls", { ...turn(1), calls: [] }, [user(...told)]],
   ])("gets a turn's images %s", async (_, sent, end) => {
     const { ask, accepted } = serving(() => false, api, answer);
-    expect(await ask([sent])).not.toHaveProperty("imagesLeftOut");
+    expect(await ask([sent])).not.toHaveProperty("turnImagesLeftOut");
     expect(accepted[0]?.slice(-end.length)).toEqual(end);
   });
 });
@@ -101,7 +101,7 @@ describe("a refusal", () => {
   ])("with %j is not repeated in later turns, or after a trim", async (words, refusals) => {
     const { ask, accepted, refused } = takesAtMost(0, words);
     for (const turns of [turnsTo(1), turnsTo(2), turnsTo(4).slice(2)])
-      expect(await ask(turns)).toMatchObject({ kind: "answered", imagesLeftOut: true });
+      expect(await ask(turns)).toMatchObject({ kind: "answered", turnImagesLeftOut: true });
     expect(refused).toHaveLength(refusals);
     const content = "Image 1.jpg cannot be shown to you.\nGo on.";
     expect(accepted[0]?.at(-1)).toEqual({ role: "user", content });
@@ -110,7 +110,8 @@ describe("a refusal", () => {
 
   it("leaves what was sent before as it was, and other conversations their images", async () => {
     const { ask, accepted, refused } = takesAtMost(3);
-    for (const count of [2, 3, 4]) await ask(turnsTo(count), { images: [picture] });
+    for (const count of [2, 3, 4])
+      expect(await ask(turnsTo(count), { images: [picture] })).not.toHaveProperty("imagesLeftOut");
     await ask(turnsTo(3), { user: "Write g." });
     expect(refused).toHaveLength(1);
     const kept = [picture.base64, "P1", "P2"];
@@ -144,7 +145,7 @@ describe("a refusal", () => {
     const { ask, accepted, refused } = serving(
       (body) => String(rolesIn(body)).includes("tool,user") && words,
     );
-    expect(await ask(turnsTo(1))).not.toHaveProperty("imagesLeftOut");
+    expect(await ask(turnsTo(1))).not.toHaveProperty("turnImagesLeftOut");
     const [silent, told] = [
       { reply: "", calls, feedback: "" },
       { reply: "", calls, feedback: "Go on." },
@@ -169,7 +170,7 @@ describe("a refusal", () => {
   it("of earlier turns has them retold with a note for each image", async () => {
     const missing = "Function call is missing a thought_signature in functionCall parts.";
     const { ask, accepted } = serving((body) => /tool_calls/.test(JSON.stringify(body)) && missing);
-    expect(await ask(turnsTo(1))).toHaveProperty("imagesLeftOut");
+    expect(await ask(turnsTo(1))).toHaveProperty("turnImagesLeftOut");
     expect(JSON.stringify(accepted[0]?.[1])).toContain("Image 1.jpg cannot be shown to you.");
   });
 });

@@ -1,22 +1,7 @@
-// Which repositories have pages, which pictures are shown, and how a recipe is read.
+// Which pictures are shown, why the others are not, and how a recipe is read.
 import { expect, it } from "vitest";
-import { pairsOf, shotsIn, shownOf, type Shot } from "../../../src/core/comparison/scene.ts";
-import { hasPages } from "../../../src/features/application/model.ts";
+import { shotsIn, shownOf, sortPictures, type Shot } from "../../../src/core/comparison/scene.ts";
 import { readApplication } from "../../../src/features/application/prompts.ts";
-import { treeOf } from "../../adapters/sandbox/job.ts";
-
-it.each([
-  ["index.html", "<!doctype html>", true],
-  ["app/templates/base.j2", '<html lang="en">', true],
-  ["app/layout.tsx", "return <body>{children}</body>;", true],
-  ["src/Button.tsx", "return <button />;", false],
-  ["docs/index.html", "<!doctype html>", false],
-  ["examples/basic/index.html", "<!doctype html>", false],
-  ["test/page.html", "<!doctype html>", false],
-  ["src/parse.py", '"<html>"', false],
-])("%s with %j is a page of the product: %s", (path, text, expected) => {
-  expect(hasPages(treeOf({ [path]: text }))).toBe(expected);
-});
 
 const shot = (label: string, base64: string, more: Partial<Shot> = {}): Shot => ({
   label,
@@ -24,29 +9,50 @@ const shot = (label: string, base64: string, more: Partial<Shot> = {}): Shot => 
   outline: "",
   isPhone: false,
   purpose: "pair",
-  isWrongPage: false,
-  followsFailure: false,
+  status: 200,
+  isIntended: false,
   ...more,
 });
 
+const both = ["after", "before"];
+
 it.each<[string, Partial<Shot>, Partial<Shot>, readonly string[]]>([
-  ["a page that has changed", {}, {}, ["after", "before"]],
-  ["a step that only the patch can do", { followsFailure: true }, {}, ["after", "before"]],
-  ["a page that is an error today", { isWrongPage: true }, {}, ["after"]],
+  ["a page that has changed", {}, {}, both],
+  ["a step that only the patch can do", { flaw: "it follows a step" }, {}, both],
+  ["a page that crashes today", { status: 500 }, {}, both],
+  ["a page that is missing today", { status: 404 }, {}, ["after"]],
   ["a new page", { purpose: "new" }, { purpose: "new" }, ["after"]],
-  ["a page that stays as it is", { base64: "/9j/BBBB" }, {}, []],
-  ["an error or the form to log in", {}, { isWrongPage: true }, []],
-  ["a step that fails with the patch", {}, { followsFailure: true }, []],
-  ["a picture that today's code does not reach", { label: "other" }, {}, []],
+  ["a change to the error page", { status: 404 }, { status: 404 }, both],
+  ["a change to the form to log in", { seems: "login" }, { seems: "login" }, both],
+  ["a form that is now refused", {}, { status: 422 }, both],
+  ["a page that is meant to ask for a login", {}, { seems: "login", isIntended: true }, both],
+  ["a sentence that quotes the page", { label: "other" }, {}, both],
   ["a look of the agent's own", {}, { purpose: "look" }, []],
 ])("a pull request shows of %s", (_, today, changed, sides) => {
-  const pairs = pairsOf([shot("a", "AAAA", today)], [shot("a", "BBBB", changed)]);
-  expect(pairs.flatMap((pair) => Object.keys(pair))).toEqual(sides);
+  const { pairs, leftOut } = sortPictures([shot("a", "AAAA", today)], [shot("a", "BBBB", changed)]);
+  expect([pairs.flatMap((pair) => Object.keys(pair)), leftOut]).toEqual([sides, []]);
 });
 
-it("shows at most three pairs", () => {
-  const all = (base64: string) => ["a", "b", "c", "d"].map((label) => shot(label, base64));
-  expect(pairsOf(all("AAAA"), all("BBBB"))).toHaveLength(3);
+it.each<[Partial<Shot>, Partial<Shot>, string]>([
+  [{ base64: "/9j/BBBB" }, {}, "it is the same before and after"],
+  [{}, { status: 500 }, "its page has the HTTP status 500. If users are meant"],
+  [{}, { purpose: "new", status: 404 }, "its page has the HTTP status 404"],
+  [{}, { seems: "login" }, "its page looks like the form to log in"],
+  [{}, { seems: "empty" }, "its page looks empty"],
+  [{}, { flaw: "it follows a step", isIntended: true }, "it follows a step"],
+  [{}, { flaw: "it throws Error", base64: "" }, "it throws Error"],
+  [{ base64: "" }, {}, "the scene does not get as far on the code before"],
+])("with %j today and %j after the change, the agent hears that %s", (old, own, reason) => {
+  const [today, changed] = [[shot("a", "AAAA", old)], [shot("a", "BBBB", own)]];
+  expect(sortPictures(today, changed).pairs).toEqual([]);
+  expect(shownOf(today, changed).text).toContain(`The pull request will not show "a": ${reason}`);
+});
+
+it("pairs pictures of one label in their order, and says why a fourth is left out", () => {
+  const all = (side: string) => [1, 2, 3, 4].map((n) => shot("a", `${side}${n}`));
+  const { pairs, leftOut } = sortPictures(all("A"), all("B"));
+  expect(pairs.map(({ before }) => before?.base64)).toEqual(["/9j/A1", "/9j/A2", "/9j/A3"]);
+  expect(leftOut).toMatchObject([{ because: expect.stringContaining("at most 3") }]);
 });
 
 it("takes only a few whole JPEG files of bounded size from a scene", () => {
@@ -62,9 +68,9 @@ it("takes only a few whole JPEG files of bounded size from a scene", () => {
     });
     return shots.map(({ base64 }) => Buffer.from(base64, "base64").length);
   };
-  expect(read([Buffer.from("<svg>"), jpeg(600_001), jpeg(600_000)])).toEqual([600_000]);
-  expect(read([jpeg(5), jpeg(9)], 1)).toEqual([5]);
-  expect(read(Array(9).fill(jpeg(4)))).toHaveLength(6);
+  expect(read([Buffer.from("<svg>"), jpeg(600_001), jpeg(600_000)])).toEqual([0, 0, 600_000]);
+  expect(read([jpeg(5), jpeg(9)], 1)).toEqual([5, 0]);
+  expect(read(Array(8).fill(jpeg(4)))).toEqual([4, 4, 4, 4, 4, 4, 0, 0]);
 });
 
 it("tells an agent each line of the accessibility tree once", () => {

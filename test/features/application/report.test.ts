@@ -1,8 +1,12 @@
 // What a pull request says and shows of an application.
 import { expect, it } from "vitest";
+import { onGitHub } from "../../../src/core/report/medium.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
+import type { Run } from "../../../src/core/run/state.ts";
 import { withUnit } from "../../../src/core/run/unit/plan.ts";
-import { pictureBlocks } from "../../../src/features/application/report.ts";
+import { winnerOf } from "../../../src/core/run/unit/state.ts";
+import type { Pictures } from "../../../src/features/application/model.ts";
+import { pageSentences, pictureBlocks } from "../../../src/features/application/report.ts";
 import { goals } from "../../injection/goals.ts";
 import { livingMarkdown } from "../../injection/published.ts";
 import { playedWithoutBrowser } from "./blind.ts";
@@ -18,6 +22,48 @@ it("goes on without a browser, and says so once", async () => {
 it("looks for no application if no unit changes a page", async () => {
   const run = (await playedWithoutBrowser(false)).run();
   expect([run.merged, run.findings?.search]).toEqual([1, undefined]);
+});
+
+/** The run as if the application had started, and as if its patch had been examined like this. */
+async function examinedWith(more: object, pictures?: Pictures): Promise<Run> {
+  const run = (await playedWithoutBrowser()).run();
+  const search = { inputs: "", application: { start: "serve", port: 8000 } };
+  const found = { ...run, ...(run.findings && { findings: { ...run.findings, search } }) };
+  return withUnit(found, 0, (state) => {
+    const won = winnerOf(state);
+    const examined = { isComplete: true, isVotedOn: true, faults: [], decisions: [], probes: [] };
+    const phase = {
+      ...state.phase,
+      ...(won && { won: { ...won, examined: { ...examined, remote: [], ...more } } }),
+    };
+    const description = { parts: [], told: [], work: "", ...(pictures && { pictures }) };
+    return { ...state, phase, description };
+  });
+}
+
+const leftOut = [{ says: "A.", because: "its page looks empty" }];
+const used = "Used in Chromium, on demo data that the base branch wrote.";
+
+it.each<[object, Pictures | undefined, readonly string[]]>([
+  [{}, undefined, ["No agent saw the page while checking this change."]],
+  [{ usedPage: true }, undefined, [used, "There are no pictures. The agents took none."]],
+  [
+    { pictured: "scene" },
+    { pairs: [], leftOut },
+    [
+      used,
+      "There are no pictures. Quorum left out the picture “A.”, because its page looks empty.",
+    ],
+  ],
+])("says what is missing after an examination with %j", async (more, pictures, sentences) => {
+  expect(pageSentences(await examinedWith(more, pictures), 0, onGitHub)).toEqual(sentences);
+});
+
+it("blames no model for unseen screenshots if only the issue's images were refused", async () => {
+  const run = await examinedWith({ pictured: "scene" });
+  const said = (inScenes: readonly string[]) =>
+    pageSentences({ ...run, unseenImages: { models: ["a"], lost: [], inScenes } }, 0, onGitHub);
+  expect([said([]), said(["b"])[1]]).toEqual([[used], expect.stringContaining("`b` refused")]);
 });
 
 it("lets no order from a page act in the sentence or the address of a picture", async () => {

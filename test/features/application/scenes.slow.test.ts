@@ -1,7 +1,7 @@
 // Scenes in a real browser, on the sample application.
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
-import { pairsOf, sceneHarness } from "../../../src/core/comparison/scene.ts";
+import { doubtAbout, sceneHarness, sortPictures } from "../../../src/core/comparison/scene.ts";
 import { configSchema } from "../../../src/core/config/settings.ts";
 import { runProbe } from "../../../src/engine/agents/examining/run-probes.ts";
 import { openJobOutcomes } from "../../../src/engine/verification/job-outcomes.ts";
@@ -77,7 +77,7 @@ await picture("No such page.");`;
       isPhone: true,
       outline: expect.stringContaining('checkbox "Water the tomatoes"'),
     });
-    expect(pairsOf(today.shots, changed.shots)).toMatchObject([
+    expect(sortPictures(today.shots, changed.shots).pairs).toMatchObject([
       { before: { label: "A due date." }, after: { label: "A due date." } },
     ]);
   });
@@ -101,7 +101,7 @@ await picture("No such page.");`;
 
   it("takes no form to log in for a picture of the change", async () => {
     const { shots } = await play(`await picture("The list.");`, errands, { ...recipe, login: ";" });
-    expect(shots).toMatchObject([{ isWrongPage: true }]);
+    expect(shots).toMatchObject([{ seems: "login" }]);
   });
 
   it("notices a failed login behind a public first page", async () => {
@@ -112,7 +112,7 @@ await picture("No such page.");`;
     ]);
     const login = `await page.goto("/login");\n${recipe.login?.replace("garden", "wrong")}`;
     const { shots } = await play(`await picture("The list.");`, files, { ...recipe, login });
-    expect(shots).toMatchObject([{ isWrongPage: true }]);
+    expect(shots).toMatchObject([{ seems: "login" }]);
   });
 
   it("takes a page that has a password among other fields", async () => {
@@ -121,7 +121,7 @@ await picture("No such page.");`;
       `await picture("A");`,
       withReplaced(["public/list.html", "<ul>", fields]),
     );
-    expect(shots).toMatchObject([{ isWrongPage: false }]);
+    expect(shots.map(doubtAbout)).toEqual([undefined]);
   });
 
   it("goes on after a declaration that fails, and pictures nothing after it", async () => {
@@ -129,7 +129,9 @@ await picture("No such page.");`;
 await show("due", () => text);
 await picture("The list.");`);
     expect(results).toEqual([expect.stringContaining("TimeoutError"), "'the page fits'"]);
-    expect(shots).toMatchObject([{ followsFailure: true }]);
+    expect(shots).toMatchObject([
+      { flaw: expect.stringMatching(/^it follows a step that throws Timeout/u) },
+    ]);
   });
 
   it("takes no empty or staged page for a picture of the change", async () => {
@@ -137,7 +139,43 @@ await picture("The list.");`);
 await picture("Empty.");
 await page.setContent("<h1>Due dates</h1>");
 await picture("Staged.");`);
-    expect(shots).toMatchObject([{ isWrongPage: true }, { isWrongPage: true }]);
+    expect(shots).toMatchObject([
+      { seems: "empty" },
+      { flaw: "the scene has staged it with page.setContent" },
+    ]);
+  });
+
+  it("takes any host and port, a second tab and a shadow root for pages", async () => {
+    const page = "<p><template shadowrootmode=open><b>Hello</b></template></p>";
+    const other = `require("http").createServer((_, to) => to.end("<html>${page}")).listen(4567)`;
+    const start = `node -e '${other}' & ${recipe.start}`;
+    const { shots } = await play(
+      `await page.goto("http://acme.localhost:4567/");
+await picture("A subdomain.");
+await page.goto("http://127.0.0.1:4567/");
+await picture("An address.");
+const [tab] = await Promise.all([page.waitForEvent("popup"), page.evaluate("void open('/')")]);
+await page.goto("data:text/html,Hello");
+await tab.waitForLoadState();
+await picture("A tab.", { of: tab.locator("p") });
+await picture("No page.");`,
+      errands,
+      { ...recipe, start },
+    );
+    expect(shots.map((one) => one.flaw ?? doubtAbout(one))).toEqual([
+      undefined,
+      undefined,
+      undefined,
+      "no server has sent its page, data:text/html,Hello",
+    ]);
+  });
+
+  it("says why a picture past the limit is missing", async () => {
+    const { shots } = await play(`for (let n = 0; n < 6; n += 1) await look("A look");
+await picture("The list.");`);
+    expect(sortPictures([], shots).leftOut).toMatchObject([
+      { says: "The list.", because: expect.stringContaining("at most 6 pictures") },
+    ]);
   });
 
   it("has only its own loopback, and leaves no process", async () => {

@@ -32,6 +32,11 @@ describe("an edit of a plan", () => {
     expect(shape(mergeUnits(chain, pick(chain, "u2", "u1"), 5))).toEqual(["u1", "u3<u1"]);
   });
 
+  it("keeps the browser for merged units of which one changes a page", () => {
+    const units = [unit("u1"), { ...unit("u2"), changesPage: true } as const];
+    expect(mergeUnits(units, units, 5)).toMatchObject({ value: [{ changesPage: true }] });
+  });
+
   it("drops and reorders units that only share a file, which still follow each other", () => {
     const brief = readBrief("unit: A\nfiles: a.js\n".repeat(3), []);
     const units = brief.ok && brief.value.kind === "change" ? brief.value.units : [];

@@ -48,7 +48,13 @@ const eventShape = z.object({
     .optional(),
   search: searchShape.optional(),
   inheritedRecipe: storedRecipe.optional(),
-  unseenImages: z.object({ models: z.array(z.string()), lost: z.array(z.string()) }).optional(),
+  unseenImages: z
+    .object({
+      models: z.array(z.string()),
+      inScenes: z.array(z.string()).optional(),
+      lost: z.array(z.string()),
+    })
+    .optional(),
 });
 
 const startedShape = z.object({

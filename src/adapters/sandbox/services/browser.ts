@@ -6,6 +6,7 @@ import { memoizeWeakly } from "../../../core/kernel.ts";
 import { decodeText } from "../../../core/text/encoding.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { PreparedNotes, SandboxProject } from "../../../core/verify/sandbox-port.ts";
+import { chromiumAdvice } from "../../../features/application/model.ts";
 import { realPathOf } from "../find-tools.ts";
 import { mirrorFolder } from "../folders.ts";
 import type { Provision } from "../provision.ts";
@@ -141,7 +142,7 @@ export function openBrowser(folder: string, places: readonly string[] = usualPla
     if (chromium === undefined) {
       const warning =
         `The project uses ${used[0]}, but this machine has no Chromium, so tests that start ` +
-        "a browser fail. Install it, for example with `apt-get install chromium`.";
+        `a browser fail. ${chromiumAdvice}`;
       return { ...noBrowser, installEnv, warnings: [warning] };
     }
     const from = stage(chromium, () => listFiles(chromium));

@@ -7,7 +7,7 @@ import {
   openNewOptions,
   setupFor,
 } from "../../../core/comparison/pasteable-calls.ts";
-import { pairsOf, takesPictures } from "../../../core/comparison/scene.ts";
+import { leftOutLines, sortPictures, takesPictures } from "../../../core/comparison/scene.ts";
 import { isSlip, matchesSteady } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/documents.ts";
 import {
@@ -153,6 +153,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     ...(example && { example: bareClaim(example) }),
     ...(tasks.length > 0 && { tasks }),
     ...(pictured && { pictured }),
+    ...((probes.some(isScene) || earlierOf(confirming)?.usedPage) && { usedPage: true }),
     decisions,
     probes: probes.slice(0, probesMax),
     ...(!hasRows && mustProbe(patch, confirming) && { isUncompared: true }),
@@ -232,8 +233,9 @@ async function confirmPictures(confirming: Confirming) {
   if (!page?.owesPictures(task)) return { pictured, problems: [] };
   const shotsOn = async (one: Tree) =>
     pictured ? (await runProbe(prober.probeOf(pictured), prober.sideOf(one))).shots : [];
-  const pairs = pairsOf(...(await allEnded([shotsOn(tree), shotsOn(after)])));
-  return { pictured, problems: pairs[0] ? [] : [applicationTexts.noPictures] };
+  const shots = await allEnded([shotsOn(tree), shotsOn(after)]);
+  if (sortPictures(...shots).pairs[0]) return { pictured, problems: [] };
+  return { pictured, problems: [applicationTexts.noPictures, ...leftOutLines(...shots)] };
 }
 
 const treeOf = (tree: Tree, edits: readonly Edit[]): Tree =>

@@ -1,6 +1,6 @@
 // Finds out how the application starts, by the cheapest way that works: the settings, an earlier
 // run's recipe, and at last the setup agent. One fixed check accepts each of them.
-import { sceneHarness, shownOf } from "../../../core/comparison/scene.ts";
+import { doubtAbout, sceneHarness, shownOf } from "../../../core/comparison/scene.ts";
 import { digest } from "../../../core/kernel.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -26,7 +26,7 @@ import {
 } from "../../setup-agent/engine/agent.ts";
 import { setupInputsOf } from "../../setup-agent/model.ts";
 import { endOf } from "../../setup-agent/prompts.ts";
-import { searchShape, withApplication, type Search } from "../model.ts";
+import { chromiumAdvice, searchShape, withApplication, type Search } from "../model.ts";
 import { applicationQuestion, failedRecipeText, readApplication } from "../prompts.ts";
 import type { Application } from "../settings.ts";
 import { runScene } from "./scenes.ts";
@@ -35,8 +35,7 @@ interface Bench extends ActionContext {
   readonly project: SandboxProject;
 }
 
-const noBrowser =
-  "This machine has no Chromium. Install it, for example with `apt-get install chromium`.";
+const noBrowser = `This machine has no Chromium. ${chromiumAdvice}`;
 
 export const findApplication: Performer<"findApplication"> = async (action, context) => {
   const { run, trees, setups, now } = context;
@@ -131,7 +130,9 @@ async function tryApplication(application: Application, bench: Bench): Promise<T
     },
   );
   const { text, images } = shownOf([], shots);
-  const problem = shots[0]?.isWrongPage && "The page is empty, an error, or the form to log in.";
+  const cause = shots[0] && (shots[0].flaw ?? doubtAbout(shots[0]));
+  const problem =
+    cause && `The first picture does not count: ${cause}. \`login\` may end on any page.`;
   const lines = [text, noise, ...rows.map(({ result }) => result), problem];
   return { text: lines.filter(Boolean).join("\n"), images, hasFailed: !shots[0] || !!problem };
 }

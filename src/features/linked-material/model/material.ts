@@ -53,10 +53,12 @@ export type Material = Readonly<z.output<typeof materialShape>>;
 export type StoredImage = Readonly<z.output<typeof image>>;
 export type UnreadReference = Readonly<z.output<typeof unread>>;
 
-/** Images that were read at the start, and that agents did not get all the same. */
+/** Images that agents did not get. */
 export interface UnseenImages {
-  /** The names of models that take no images. */
+  /** The names of models whose servers refused the images that were read at the start. */
   readonly models: readonly string[];
+  /** The same for the screenshots of scenes. */
+  readonly inScenes?: readonly string[];
   /** The hashes of images that could not be read again. */
   readonly lost: readonly string[];
 }

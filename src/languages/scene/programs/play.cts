@@ -13,7 +13,7 @@ const application: Application = require("./application.cjs");
 
 // These repeat src/languages/scripts.ts and src/core/comparison/scene.ts.
 const mark = "@@quorum-row ";
-const [picturesMax, pictureBytesMax, outlineCharsMax] = [6, 600_000, 4000];
+const [picturesMax, pictureBytesMax, outlineCharsMax, flawCharsMax] = [6, 600_000, 4000, 300];
 
 const screens = { desktop: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } };
 /** A step that has failed has given the page time to settle, so the next one waits less. */
@@ -49,8 +49,9 @@ function watch(page: Page) {
   page.on("requestfailed", (one) => seen.requests.delete(one));
   page.on("requestfinished", (one) => seen.requests.delete(one));
   page.on("response", (response) => {
-    const [status, path] = [response.status(), response.url().replace(origin, "")];
-    if (status >= 400 && path !== "/favicon.ico") seen.errors.add(`HTTP ${status} for ${path}`);
+    const [status, path] = [response.status(), response.url().replace(`${origin}/`, "/")];
+    if (status >= 400 && !path.endsWith("/favicon.ico"))
+      seen.errors.add(`HTTP ${status} for ${path}`);
     if (response.request().isNavigationRequest() && !response.frame().parentFrame())
       seen.status = status;
   });
@@ -87,18 +88,36 @@ async function asksToLogIn(page: Page): Promise<boolean> {
   );
 }
 
+/** Unlike `innerText`, locators also see into shadow roots. */
 async function isEmpty(page: Page): Promise<boolean> {
-  const shown = page.locator("img, svg, canvas, input, textarea, iframe").filter({ visible: true });
-  return (await page.locator("body").innerText()).trim() === "" && (await shown.count()) === 0;
+  const things = "img, svg, canvas, video, object, embed, input, textarea, button, iframe, frame";
+  const shown = page.locator(things).or(page.getByText(/\S/u));
+  return (await shown.filter({ visible: true }).count()) === 0;
 }
 
 /** Calls `note` when a scene puts into the page what the application did not send. */
-function watchStaging(page: Page, note: () => void): void {
+function watchStaging(page: Page, note: (method: string) => void): void {
   const methods = ["setContent", "route", "addStyleTag", "addScriptTag"] as const;
   for (const name of methods) {
     const method: (...values: never[]) => unknown = page[name].bind(page);
-    Object.assign(page, { [name]: (...values: never[]) => (note(), method(...values)) });
+    Object.assign(page, { [name]: (...values: never[]) => (note(name), method(...values)) });
   }
+}
+
+interface Framing {
+  readonly of?: Locator | undefined;
+  readonly isNew?: boolean;
+  readonly isIntended?: boolean;
+}
+
+async function photograph(page: Page, target?: Locator): Promise<Buffer> {
+  const clip = await areaAround(page, target);
+  const shot = { type: "jpeg", animations: "disabled", timeout: loadLimitMs, clip } as const;
+  for (const quality of [85, 40]) {
+    const bytes = await page.screenshot({ ...shot, quality });
+    if (bytes.length <= pictureBytesMax) return bytes;
+  }
+  throw new Error(`a picture has at most ${pictureBytesMax / 1000} KB`);
 }
 
 /** @param broken why no step can run, if none can. */
@@ -106,7 +125,8 @@ async function openStage(page: Page, broken: string | null) {
   const { seen, settle } = watch(page);
   const device = await page.context().newCDPSession(page);
   const state = { broken, failure: null as string | null, pictures: 0 };
-  const past = { hasFailed: false, isStaged: false, loginPlaces: new Set<string>() };
+  /** `flaw` says why no later picture shows what a user would get. */
+  const past = { flaw: null as string | null, loginPlaces: new Set<string>() };
   const placeOf = ({ pathname, hash } = new URL(page.url())) => pathname + hash;
 
   async function step(work: () => unknown): Promise<void> {
@@ -115,12 +135,12 @@ async function openStage(page: Page, broken: string | null) {
       if (!state.broken && !state.failure) page.setDefaultTimeout(stepLimitMs);
     } catch (error) {
       state.failure ??= describeError(error);
-      past.hasFailed = true;
+      past.flaw ??= `it follows a step that ${state.failure}`;
       page.setDefaultTimeout(shortLimitMs);
     }
   }
 
-  async function show(label: string, work: () => unknown): Promise<void> {
+  async function show(label: string, work: () => unknown): Promise<string> {
     say("input", label);
     let value: unknown;
     await settle();
@@ -131,34 +151,45 @@ async function openStage(page: Page, broken: string | null) {
     say("result", errors[0] ? `${result}, and the console shows ${errors.join(", ")}` : result);
     seen.errors.clear();
     state.failure = null;
+    return result;
   }
 
-  const shoot = (purpose: string, label: string, target?: Locator) =>
-    show(label, async () => {
-      const clip = await areaAround(page, target);
-      const shot = { type: "jpeg", animations: "disabled", timeout: loadLimitMs, clip } as const;
-      let bytes = await page.screenshot({ ...shot, quality: 85 });
-      if (bytes.length > pictureBytesMax) bytes = await page.screenshot({ ...shot, quality: 40 });
-      const shown = target && (await target.count()) > 0 ? target.first() : page.locator("body");
+  /** Even a picture that fails gets its line, so that nobody loses one without hearing why. */
+  async function shoot(purpose: string, label: string, how: Framing): Promise<void> {
+    const shot = { label: label.slice(0, 400), purpose, isIntended: !!how.isIntended };
+    let taken: object | undefined;
+    const result = await show(label, async () => {
+      if ((state.pictures += 1) > picturesMax)
+        throw new Error(`a scene takes at most ${picturesMax} pictures, with those of look`);
+      // The element may be in a tab that the application has opened.
+      const tab = how.of?.page() ?? page;
+      const bytes = await photograph(tab, how.of);
+      const shown =
+        how.of && (await how.of.count()) > 0
+          ? how.of.first()
+          : tab.locator("body, frameset").first();
       const outline = purpose === "look" ? await shown.ariaSnapshot() : "";
-      const isLogin = past.loginPlaces.has(placeOf()) && (await asksToLogIn(page));
-      const isError = seen.status >= 400 || !page.url().startsWith(origin) || (await isEmpty(page));
-      if ((state.pictures += 1) > picturesMax) throw new Error(`at most ${picturesMax} pictures`);
+      const isLogin = past.loginPlaces.has(placeOf(new URL(tab.url()))) && (await asksToLogIn(tab));
+      // Nothing outside the sandbox can load, so every host and port is the application's.
+      const isServed = /^(?:blob:)?https?:/u.test(tab.url());
+      const flaw = past.flaw ?? (isServed ? null : `no server has sent its page, ${tab.url()}`);
+      const seems = isLogin ? "login" : (await isEmpty(tab)) ? "empty" : undefined;
       appendToFile(bytes);
-      say("picture", {
-        label: label.slice(0, 400),
+      taken = {
         bytes: bytes.length,
         outline: outline.slice(0, outlineCharsMax),
-        isPhone: page.viewportSize()?.width === screens.phone.width,
-        purpose,
-        isWrongPage: isError || isLogin || past.isStaged,
-        followsFailure: past.hasFailed,
-      });
+        isPhone: tab.viewportSize()?.width === screens.phone.width,
+        status: tab === page ? seen.status : 200,
+        seems,
+        flaw: flaw?.slice(0, flawCharsMax),
+      };
       const excess = Number(
-        await page.evaluate("document.documentElement.scrollWidth - innerWidth"),
+        await tab.evaluate("document.documentElement.scrollWidth - innerWidth"),
       );
       return excess > 0 ? `the page is ${excess} px wider than the screen` : "the page fits";
     });
+    say("picture", { ...shot, ...(taken ?? { flaw: `it ${result}`.slice(0, flawCharsMax) }) });
+  }
 
   const resize = async (name: keyof typeof screens) => {
     await device.send("Emulation.setTouchEmulationEnabled", { enabled: name === "phone" });
@@ -166,14 +197,13 @@ async function openStage(page: Page, broken: string | null) {
   };
   const given = {
     page,
-    show,
+    show: async (label: string, work: () => unknown) => void (await show(label, work)),
     step,
     sh: application.sh,
     phone: () => resize("phone"),
     desktop: () => resize("desktop"),
-    look: (label: string, target?: Locator) => shoot("look", label, target),
-    picture: (label: string, how: { of?: Locator; isNew?: boolean } = {}) =>
-      shoot(how.isNew ? "new" : "pair", label, how.of),
+    look: (label: string, of?: Locator) => shoot("look", label, { of }),
+    picture: (label: string, how: Framing = {}) => shoot(how.isNew ? "new" : "pair", label, how),
   };
   const run = (script: string): Promise<void> =>
     compileFunction(
@@ -198,7 +228,7 @@ async function openStage(page: Page, broken: string | null) {
   if (!broken) await enter().catch((error) => (state.broken = `${describeError(error)} (login)`));
   page.setDefaultTimeout(state.broken ? 1 : stepLimitMs);
   if (state.broken) page.setDefaultNavigationTimeout(1);
-  watchStaging(page, () => (past.isStaged = true));
+  watchStaging(page, (method) => (past.flaw ??= `the scene has staged it with page.${method}`));
   return async (script: string) => {
     await run(script);
     await settle();
