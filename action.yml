@@ -13,6 +13,24 @@ inputs:
   base-url:
     description: Address of the model server, as its provider shows it. By default that of the key's provider.
     required: false
+  openai-identity-provider-id:
+    description: "In place of model-key: ID of the provider at OpenAI that trusts this workflow. Needs the permission id-token."
+    required: false
+  openai-service-account-id:
+    description: ID of the service account at OpenAI that the workflow acts as.
+    required: false
+  anthropic-federation-rule-id:
+    description: "In place of Anthropic's key: ID of the rule that trusts this workflow. Needs the permission id-token."
+    required: false
+  anthropic-organization-id:
+    description: ID of the organization that has that rule.
+    required: false
+  anthropic-service-account-id:
+    description: ID of the service account at Anthropic that the workflow acts as.
+    required: false
+  anthropic-workspace-id:
+    description: ID of the workspace. Needed only if the rule covers several.
+    required: false
   workflow-token:
     description: Leave this unset. To act as another account than the workflow, use app-id and private-key.
     required: false

@@ -17,6 +17,8 @@ for (const usesApp of [false, true]) {
     workflowVariants.set(`${name}-settings.yml`, renderWorkflow({ ...options, ...settings }));
   }
 }
+const oidc = ["openai", "anthropic"] as const;
+workflowVariants.set("oidc.yml", renderWorkflow({ action: unpublishedAction, oidc }));
 
 export const checkWorkflow =
   /^on: pull_request\n[^`]+/mu.exec(packageText("docs/ci.md"))?.[0] ?? "";

@@ -91,9 +91,12 @@ export const inputNames = (env: Environment): Readonly<Record<string, string>> =
       .map(([variable, name]) => [variable, `the input \`${name}\``]),
   );
 
+export const isMissingKey = (mistake: string): boolean =>
+  mistake.startsWith("OPENAI_API_KEY is missing");
+
 /** A sentence about a variable, in the words of the workflow file. */
 export function inWorkflowWords(mistake: string): string {
-  if (mistake.startsWith("OPENAI_API_KEY is missing")) {
+  if (isMissingKey(mistake)) {
     return (
       "The input `model-key` is empty. Add the model's key as the secret that the workflow file " +
       "names, under Settings > Secrets and variables > Actions."

@@ -27,6 +27,7 @@ const secretVariables = [
   "INPUT_MODEL-KEY",
   "INPUT_WORKFLOW-TOKEN",
   "INPUT_PRIVATE-KEY",
+  "ACTIONS_ID_TOKEN_REQUEST_TOKEN",
 ] as const;
 
 const taken: Record<string, string> = {};

@@ -54,6 +54,7 @@ function layOut(root: string, files: Readonly<Record<string, string>> | null) {
     RUNNER_TEMP: temp,
     RUNNER_TOOL_CACHE: tools,
     ACTIONS_RUNTIME_TOKEN: canary("runtime"),
+    ACTIONS_ID_TOKEN_REQUEST_TOKEN: canary("identity"),
     "INPUT_WORKFLOW-TOKEN": canary("token"),
     NODE_AUTH_TOKEN: canary("registry"),
   };

@@ -35,6 +35,7 @@ describe.skipIf(!isolates)(`the sandbox of a workflow job${needsBubblewrap}`, ()
         "sign/.npmrc": canary("nested"),
         "sign/.git/config": canary("clone"),
         "sign/build/config.gypi": `"auth": "${env.NODE_AUTH_TOKEN}"`,
+        "sign/env.log": env.ACTIONS_ID_TOKEN_REQUEST_TOKEN,
         "sign/install.log": `https://x-access-token:${canary("checkout")}@github.com`,
       });
       linkSync(join(env.RUNNER_TEMP, "git-credentials-1.config"), join(modules, "hard"));

@@ -57,7 +57,10 @@ async function withClient(access: ServerAccess, send: (client: Anthropic) => Pro
   const sdk = await import("@anthropic-ai/sdk");
   try {
     const own = { openTelemetry: false, defaultHeaders: withheldHeaders(access) } as const;
-    return await send(new sdk.Anthropic({ ...clientOptions(access), ...own }));
+    // The API takes an exchanged token only with a header that the SDK adds for `credentials`.
+    const credentials = () => Promise.resolve({ token: access.apiKey, expiresAt: null });
+    const exchanged = access.exchange && { apiKey: null, credentials };
+    return await send(new sdk.Anthropic({ ...clientOptions(access), ...own, ...exchanged }));
   } catch (error) {
     if (error instanceof sdk.APIConnectionError) throw new APIConnectionError({ cause: error });
     if (!(error instanceof sdk.APIError)) throw error;

@@ -4,6 +4,7 @@ import { APIConnectionError, APIError } from "openai";
 import { z } from "zod";
 import type { Instant } from "../../core/kernel.ts";
 import { clipText } from "../../core/text/clip.ts";
+import { OutsideError } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
 import { AnswerTooLarge, type RequestField } from "./wire.ts";
 
@@ -111,6 +112,9 @@ export function failureOf(error: unknown, now: Instant): ModelFailure {
     if (cause instanceof AnswerTooLarge) return { kind: "too large" };
     cause = cause.cause;
   }
+  // No token could be had, so nothing was sent.
+  if (error instanceof OutsideError)
+    return callFailure(error.message, { lasting: error.lasting, everybody: error.lasting });
   if (error instanceof APIConnectionError) {
     const cause = rootCauseOf(error);
     return callFailure(`the model server could not be reached (${cause})`, {

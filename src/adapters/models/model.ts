@@ -26,6 +26,7 @@ import {
 } from "./server-state.ts";
 import { flexFactor } from "./service-tiers.ts";
 import type { ModelSettings } from "./settings.ts";
+import { withExchangedKey } from "./token-exchange.ts";
 import type { ServerAccess, Wire } from "./wire.ts";
 
 const wires: Readonly<Record<Api, (access: ServerAccess) => Wire>> = {
@@ -125,7 +126,8 @@ function usualPricesOf(server: ModelServer) {
 function wireOf(server: ModelServer, fetcher: ServerAccess["fetcher"]): Wire {
   const { access, unsupported } = server;
   const baseUrl = unsupported.has("root") ? `${access.baseUrl}/v1` : access.baseUrl;
-  return wires[apiOf(server)]({ ...access, baseUrl, fetcher });
+  const [open, now] = [wires[apiOf(server)], { ...access, baseUrl, fetcher }];
+  return access.exchange ? withExchangedKey(open, now, access.exchange) : open(now);
 }
 
 function withSecretsRestored(

@@ -125,8 +125,18 @@ export interface Wire {
   shutdownDate(model: string, signal: AbortSignal): Promise<string | null>;
 }
 
+/** A source of short-lived tokens. */
+export interface TokenExchange {
+  /** One that is still valid. Throws OutsideError. */
+  token(): Promise<string>;
+  /** The next token is a new one. */
+  forget(): void;
+}
+
 export interface ServerAccess extends Endpoint {
   readonly apiKey: string;
+  /** With it, each request has one of its tokens as the key. */
+  readonly exchange?: TokenExchange;
   readonly fetcher?: typeof fetch | undefined;
 }
 

@@ -8,8 +8,13 @@ import {
   placeholderKeys,
   variables as modelVariables,
 } from "../../adapters/models/settings.ts";
+import {
+  federationNames,
+  federations,
+  type Federation,
+} from "../../adapters/models/token-exchange.ts";
 import type { Config } from "../../core/config/settings.ts";
-import { complaintsOn } from "../../core/config/variables.ts";
+import { complaintsOn, splitList } from "../../core/config/variables.ts";
 import { packageFile } from "../../core/package-files.ts";
 import { boxMarker } from "../../features/decisions/run/boxes.ts";
 import type { Environment } from "../../service/settings.ts";
@@ -26,6 +31,12 @@ export const secretNames = {
   privateKey: "QUORUM_PRIVATE_KEY",
 } as const;
 
+/** The inputs for a provider's IDs, each with the repository variable that the workflow reads. */
+export const idVariablesOf = (provider: Federation) =>
+  federations[provider].ids
+    .map((id) => `${provider}-${id}`)
+    .map((input) => ({ input, variable: input.replaceAll("-", "_").toUpperCase() }));
+
 /** Every text must pass `isWritable`. */
 export interface WorkflowOptions {
   /** The value of `uses:`, such as `octo/quorum@v0.1.0`. */
@@ -35,6 +46,8 @@ export interface WorkflowOptions {
   readonly hasOtherCi?: boolean;
   /** Whether Quorum acts as a GitHub App instead of with the workflow's token. */
   readonly usesApp?: boolean;
+  /** The providers that take the workflow's OIDC token in place of a key. */
+  readonly oidc?: readonly Federation[];
   /** More inputs of the action, such as `model`. */
   readonly inputs?: Readonly<Record<string, string>>;
   /** More variables, such as QUORUM_DAY_USD. */
@@ -51,8 +64,10 @@ export const isWritable = (text: string): boolean =>
  */
 export function renderWorkflow(options: WorkflowOptions): string {
   const { action, labels = defaultLabels, hasOtherCi = false, usesApp = false } = options;
+  const ids = (options.oidc ?? []).flatMap(idVariablesOf);
   const inputs = [
-    `model-key: ${secret(secretNames.modelKey)}`,
+    ...(ids.length === 0 ? [`model-key: ${secret(secretNames.modelKey)}`] : []),
+    ...ids.map(({ input, variable }) => `${input}: \${{ vars.${variable} }}`),
     ...(usesApp ? appInputs : []),
     ...quotedPairs(options.inputs ?? {}),
   ];
@@ -67,6 +82,7 @@ export function renderWorkflow(options: WorkflowOptions): string {
     ...indentLines(2, [...triggers, ...(hasOtherCi ? otherCiTriggers : [])]),
     "permissions:",
     ...indentLines(2, [journalPermission, ...(usesApp ? [] : otherPermissions)]),
+    ...(ids.length > 0 ? ["  id-token: write # in place of the model's key"] : []),
     "jobs:",
     "  quorum:",
     "    runs-on: ubuntu-24.04",
@@ -279,11 +295,20 @@ export function readOptions(values: OptionValues, env: Environment, config: Conf
   const { QUORUM_MODEL: model, OPENAI_BASE_URL: baseUrl } = given;
   return {
     labels,
+    oidc: readFederations(textOf(values, "oidc")),
     inputs: { ...(model && { model }), ...(baseUrl && { "base-url": baseUrl }) },
     env: Object.fromEntries(
       Object.entries(given).filter(([name]) => carriedVariables.includes(name)),
     ),
   };
+}
+
+function readFederations(text: string | null): readonly Federation[] {
+  if (text === null) return [];
+  const given = splitList(text.toLowerCase());
+  const known = federationNames.filter((name) => given.includes(name));
+  if (known.length > 0 && known.length === given.length) return known;
+  throw new Misuse("--oidc takes openai, anthropic, or both with a comma.\nNothing was written.");
 }
 
 // What a workflow's `uses:` calls Quorum. No address is guessed: it would get the user's secrets.

@@ -4,6 +4,7 @@ import { realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { isLocal } from "../../adapters/http.ts";
 import { splitAddresses } from "../../adapters/models/routes.ts";
+import { federations } from "../../adapters/models/token-exchange.ts";
 import { splitList } from "../../core/config/variables.ts";
 import { packageFile } from "../../core/package-files.ts";
 import { visible } from "../../core/report/markdown.ts";
@@ -17,6 +18,7 @@ import {
   writeWorkflow,
 } from "../init/repository.ts";
 import {
+  idVariablesOf,
   nameAction,
   readOptions,
   releaseTag,
@@ -47,6 +49,7 @@ export const verb: Verb = {
     ),
     model: option("NAMES", "models, separated by commas; default: QUORUM_MODEL"),
     "base-url": option("URL", "address of the model server; default: OPENAI_BASE_URL"),
+    oidc: option("NAMES", "store no key: openai or anthropic trusts the workflow; use commas"),
     app: flag("act as a GitHub App, so that CI starts without approval"),
     "other-ci": flag("also start on results from CI other than GitHub Actions; default: detected"),
     force: flag("replace a workflow that has other content"),
@@ -107,6 +110,12 @@ interface WorkflowSetup {
 const countModels = ({ inputs }: WorkflowSetup["options"]): number =>
   splitList(inputs["model"]).length;
 
+const idLines = ({ oidc }: WorkflowSetup["options"]): string =>
+  oidc
+    .flatMap(idVariablesOf)
+    .map(({ variable }) => `\n   ${variable}`)
+    .join("");
+
 /** What `init` tells the person to do next, with links into their repository on GitHub. */
 function nextSteps(setup: WorkflowSetup): string {
   const { options, remote } = setup;
@@ -116,8 +125,14 @@ function nextSteps(setup: WorkflowSetup): string {
   const secrets = at("settings/secrets/actions/new", "Settings > Secrets and variables > Actions");
   const keys =
     countModels(options) > 1 ? "one key per model, separated by commas," : "your model's key";
+  const variables = at(
+    "settings/variables/actions/new",
+    "Settings > Secrets and variables > Actions",
+  );
   const steps = [
-    `Add ${keys} as the repository secret ${secretNames.modelKey}:${secrets}`,
+    options.oidc.length > 0
+      ? `Add the IDs of that setup as repository variables:${variables}${idLines(options)}`
+      : `Add ${keys} as the repository secret ${secretNames.modelKey}:${secrets}`,
     options.usesApp
       ? `Install your GitHub App on the repository. Add its ID as the secret ${secretNames.appId}` +
         `\n   and its private key as ${secretNames.privateKey}. The App needs no webhook.`
@@ -126,6 +141,12 @@ function nextSteps(setup: WorkflowSetup): string {
   ];
   return [
     ...setupNotes(setup),
+    ...options.oidc.map(
+      (provider) =>
+        `At ${federations[provider].title}, set up workload identity federation for GitHub ` +
+        `Actions.\nTrust only these claims:\n   aud: ${federations[provider].audience}\n` +
+        `   repository: ${remote?.repository ?? "OWNER/REPOSITORY"}\n   workflow: Quorum`,
+    ),
     "Two steps remain on GitHub:",
     steps.map((step, i) => `${i + 1}. ${step}`).join("\n"),
     `Then commit ${workflowPath}, push it to the default branch, and add the label\n` +

@@ -59,6 +59,15 @@ it("passes only inputs that the action has", () => {
   );
 });
 
+it("passes the IDs for OIDC in place of the key, and only then may ask for a token", () => {
+  const { permissions, jobs } = parsed({ oidc: ["openai", "anthropic"] });
+  const { inputs } = parse(readFileSync("action.yml", "utf8"));
+  const ids = Object.keys(inputs).filter((name) => /^(openai|anthropic)-/.test(name));
+  expect(Object.keys(jobs.quorum.steps[0].with)).toEqual(ids);
+  expect(permissions).toEqual({ ...parsed({}).permissions, "id-token": "write" });
+  expect(parsed({}).permissions).not.toHaveProperty("id-token");
+});
+
 it("carries any writable label unchanged into the variable and the condition", () => {
   const pieces = fc.constantFrom("'", '"', "\\", " #", ": ", "}}", "$", "{", "|", "\n", "\u0085");
   const unit = fc.oneof(pieces, fc.string({ unit: "binary", maxLength: 2 }));

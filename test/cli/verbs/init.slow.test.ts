@@ -166,6 +166,19 @@ it("asks for the App's secrets instead of the setting", async () => {
   expect(said).not.toContain("Allow GitHub Actions");
 });
 
+it("asks for a provider's trust and IDs instead of a key", async () => {
+  const repo = repository();
+  const { said } = await init(repo, "--oidc", "openai");
+  expect(stepIn(repo).with).toEqual({
+    "openai-identity-provider-id": "${{ vars.OPENAI_IDENTITY_PROVIDER_ID }}",
+    "openai-service-account-id": "${{ vars.OPENAI_SERVICE_ACCOUNT_ID }}",
+  });
+  expect(said).toMatch(/aud: https:\/\/api.openai.com\/v1\s+repository: octo\/shop/);
+  expect(said).toMatch(/variables[^]*OPENAI_IDENTITY_PROVIDER_ID\s+OPENAI_SERVICE_ACCOUNT_ID/);
+  expect(said).not.toContain("OPENAI_API_KEY");
+  expect((await init(repository(), "--oidc", "openai,google")).said).toContain("--oidc takes");
+});
+
 it("names menus without a remote on GitHub, and warns of a model on this machine", async () => {
   const { said } = await init(repository({}, "/srv/shop"), "--base-url", "http://localhost:1/v1");
   expect(said).toContain("Settings > Actions > General");
