@@ -52,6 +52,7 @@ function environmentIn(folder: string): NodeJS.ProcessEnv {
     ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !isSetting.test(name))),
     QUORUM_CACHE: join(folder, "cache"),
     XDG_STATE_HOME: join(folder, "state"),
+    QUORUM_MODEL: "known-good",
     QUORUM_MODEL_API: "chat",
     // This model answers at once, so the usual limit would count as Quorum's time.
     QUORUM_MODEL_TOKENS_PER_MINUTE: "1000000000",
