@@ -59,6 +59,7 @@ export const corePackages = [
   "@noble/hashes",
   "@actions/expressions",
   "re2js",
+  "semver",
 ];
 
 /** The runs, and as much of Quorum as folds them. */
