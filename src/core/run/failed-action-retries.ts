@@ -36,7 +36,7 @@ export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
   // A draft that cannot be delivered must not hide why the run halted, or halt one that resumed.
   // So nobody is asked for a retry, and one stray refusal must not be final.
   if (isDeliveryKey(event.key)) {
-    retries.set(event.key, { ...retry, lasting: times >= retriesMax });
+    retries.set(event.key, { ...retry, lasting: isBug ? lasting : times >= retriesMax });
     return markStatusStale({ ...run, retries });
   }
   retries.set(event.key, { ...retry, ...(budget && { budget }) });
