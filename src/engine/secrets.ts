@@ -1,11 +1,12 @@
 // The secrets that this process has loaded, and their removal from every text that leaves it.
 import {
   redactWith,
-  replaceSecrets,
-  secretCharsMin,
+  secretSpansIn,
   withValues,
   type KnownSecrets,
+  type Span,
 } from "../core/text/redact.ts";
+import { secretCharsMin } from "../core/text/secret-patterns.ts";
 
 /** One for the process, like its output: no sink can be opened without it. */
 let known: KnownSecrets = new Map();
@@ -29,24 +30,16 @@ export const holdsOwnSecret = (text: string): boolean =>
 /** The text with `[redacted]` in place of each secret. Apply it before a text is cut. */
 export const redact = (text: string): string => redactWith(text, known);
 
-/**
- * The text with each secret replaced by what the function makes of it.
- * @param holder as long as it lives, a text without secrets is not searched again.
- */
-export function mapSecrets(
-  text: string,
-  replacement: (secret: string) => string,
-  holder: object,
-): string {
+/** For what CI prints, where a password is no example, even if it reads like one. */
+export const redactLog = (text: string): string => redactWith(text, known, true);
+
+/** @param holder as long as it lives, a text without secrets is not searched again. */
+export function locateSecrets(text: string, holder: object = {}): readonly Span[] {
   const clean = cleanTexts.get(holder) ?? [];
-  if (clean.includes(text)) return text;
-  let isClean = true;
-  const mapped = replaceSecrets(text, known, (secret) => {
-    isClean = false;
-    return replacement(secret);
-  });
-  if (isClean) cleanTexts.set(holder, [...clean, text]);
-  return mapped;
+  if (clean.includes(text)) return [];
+  const spans = secretSpansIn(text, known);
+  if (spans.length === 0) cleanTexts.set(holder, [...clean, text]);
+  return spans;
 }
 
 /** As JSON, with every text in it redacted, except the values of the fields in `kept`. */
@@ -56,7 +49,7 @@ export const redactedJson = (value: unknown, kept: readonly string[] = []): stri
     return typeof inner === "string" && !kept.includes(key) ? redact(inner) : inner;
   });
 
-/** Error texts only: issues and answers are data, from which a resumed run makes its commits. */
+/** Error texts only. Text from GitHub is redacted as it enters, and answers become commits. */
 export const redactedEvent = (event: object): object =>
   "because" in event && typeof event.because === "string"
     ? { ...event, because: redact(event.because) }

@@ -2,25 +2,33 @@
 // with a token in it, even a fake one in a test, can therefore be edited and stays intact.
 import { createHash } from "node:crypto";
 import type { Image, Prompt } from "../../core/prompts/prompt.ts";
-import { secretCharsMin } from "../../core/text/redact.ts";
-import { mapSecrets } from "../../engine/secrets.ts";
+import { replaceSpans, type Span } from "../../core/text/redact.ts";
+import { secretCharsMin } from "../../core/text/secret-patterns.ts";
+import { locateSecrets } from "../../engine/secrets.ts";
 
 interface Disguised {
   readonly prompt: Prompt;
-  /** Puts back what the prompt held, also where an answer copies only a part of a stand-in. */
+  /** Puts back what the prompt held, also where an answer copies only the start of a stand-in. */
   readonly restore: (answer: string) => string;
 }
 
 export function disguiseSecrets(prompt: Prompt): Disguised {
   const originals = new Map<string, string>();
-  const disguise = (secret: string): string => {
+  const passwords = new Map<string, string>();
+  const disguise = (secret: string, { isPlaced }: Span): string => {
     const standIn = standInFor(secret);
     for (let at = 0; at + secretCharsMin <= secret.length; at += 1) {
       originals.set(partOf(standIn, at), partOf(secret, at));
     }
+    if (isPlaced) passwords.set(secret, standIn);
     return standIn;
   };
-  const hide = (text: string, holder: object): string => mapSecrets(text, disguise, holder);
+  const hide = (text: string, holder: object): string =>
+    replaceStrings(replaceSpans(text, locateSecrets(text, holder), disguise), passwords);
+  // Each step of a conversation has a new prompt, but the same oldest turn.
+  const conversation = prompt.turns?.[0] ?? prompt;
+  // The texts go in their order, so that a later one never changes what a server has cached.
+  const [system, user] = [hide(prompt.system, conversation), hide(prompt.user, conversation)];
   const hideName = (image: Image): Image => ({ ...image, name: hide(image.name, image) });
   const turns = prompt.turns?.map((turn) => ({
     ...turn,
@@ -35,38 +43,59 @@ export function disguiseSecrets(prompt: Prompt): Disguised {
       })),
     }),
   }));
-  // Each step of a conversation has a new prompt, but the same oldest turn.
-  const conversation = prompt.turns?.[0] ?? prompt;
   return {
-    prompt: {
-      ...prompt,
-      system: hide(prompt.system, conversation),
-      user: hide(prompt.user, conversation),
-      ...(turns && { turns }),
-    },
-    restore(answer) {
-      if (originals.size === 0) return answer;
-      const chars = answer.split("");
-      for (let at = 0; at < answer.length; at += 1) {
-        const original = originals.get(partOf(answer, at)) ?? "";
-        for (let i = 0; i < original.length; i += 1) chars[at + i] = original.charAt(i);
-      }
-      return chars.join("");
-    },
+    prompt: { ...prompt, system, user, ...(turns && { turns }) },
+    restore: (answer) => (originals.size === 0 ? answer : restore(answer, originals, passwords)),
   };
 }
+
+/**
+ * A secret comes back only where it is recognized again, so that redaction and the red flags still
+ * find it. A password also comes back as a whole string, so that code which moves it works.
+ * @param originals parts of secrets, by the same parts of their stand-ins.
+ * @param passwords the stand-ins of secrets that have no prefix, by the secret.
+ */
+function restore(
+  answer: string,
+  originals: ReadonlyMap<string, string>,
+  passwords: ReadonlyMap<string, string>,
+): string {
+  const chars = answer.split("");
+  for (let at = 0; at < answer.length; at += 1) {
+    const original = originals.get(partOf(answer, at)) ?? "";
+    for (let i = 0; i < original.length; i += 1) chars[at + i] = original.charAt(i);
+  }
+  const whole = chars.join("");
+  const spans = locateSecrets(whole);
+  const recognized = replaceSpans(answer, spans, (_, { from, to }) => whole.slice(from, to));
+  return replaceStrings(
+    recognized,
+    new Map([...passwords].map(([own, standIn]) => [standIn, own])),
+  );
+}
+
+/** Replaces what stands alone between quotes, also between escaped ones. */
+const replaceStrings = (text: string, others: ReadonlyMap<string, string>): string =>
+  others.size === 0
+    ? text
+    : text.replace(/(?<=["'])[^\s"'\\]{12,200}(?=\\?["'])/g, (one) => others.get(one) ?? one);
 
 const partOf = (text: string, at: number): string => text.slice(at, at + secretCharsMin);
 
 const hex = "0123456789abcdef";
-const alphanumeric = `${hex}ghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ`;
+const capitals = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+const alphanumeric = `${hex}ghijklmnopqrstuvwxyz${capitals.slice(10)}`;
 
 /**
  * The same length and punctuation, so code about such tokens can still be written, and the same
  * in every prompt.
  */
 function standInFor(secret: string): string {
-  const alphabet = /^[0-9a-f-]+$/.test(secret) ? hex : alphanumeric;
+  const alphabet = /^[0-9a-f-]+$/.test(secret)
+    ? hex
+    : /[a-z]/.test(secret)
+      ? alphanumeric
+      : capitals;
   const bytes = createHash("shake256", { outputLength: secret.length }).update(secret).digest();
   return secret.replace(/[A-Za-z0-9]/g, (_, at: number) =>
     alphabet.charAt(bytes.readUInt8(at) % alphabet.length),

@@ -1,58 +1,21 @@
-// Finds secrets in text, by their shape or as parts of known values, in linear time.
+// Removes secrets from text: those that the patterns find, and parts of known values.
+import { findSecrets, secretCharsMin } from "./secret-patterns.ts";
 
 /** From the first character of a secret to behind its last. */
-type Span = readonly [from: number, to: number];
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+  /** Only the text before it shows that it is a secret, as with a password. */
+  readonly isPlaced?: boolean;
+}
 
 /** Parts of secret values, by their length. Made by `withValues`. */
 export type KnownSecrets = ReadonlyMap<number, ReadonlySet<string>>;
 
-/** A shorter value may be an ordinary word, such as the key `not-needed` of a local server. */
-export const secretCharsMin = 12;
 /** Any part of this length gives a known value away, so a cut or wrapped one is still found. */
 const partChars = 16;
 /** A part with fewer different characters is filler, such as `xxxx`, that other texts have too. */
 const distinctMin = 4;
-
-const start = String.raw`(?:(?<![A-Za-z0-9])|(?<=\\[nrt]|%[0-9A-F]{2}))`;
-const header = String.raw`[Aa](?:uthorization|UTHORIZATION)["']?\s{0,3}[:=]\s{0,3}["']?`;
-/** As `{n,}`, with which the engine runs out of stack on a word of millions of characters. */
-const atLeast = (n: number, characters: string): string => `[${characters}]{${n}}[${characters}]*`;
-const credential = `${atLeast(16, String.raw`\w.~+/%-`)}=*`;
-const key = (length: number): string => atLeast(length, String.raw`\w-`);
-
-const hasDigit = (text: string): boolean => /\d/.test(text);
-const word = /^(?:[A-Z]+|[a-z]*)\d{0,4}(?:[A-Z][a-z]+){0,5}$/;
-
-/** False for a name, path or branch such as `config_http2_timeout`, which consists of words. */
-function isRandom(text: string): boolean {
-  const parts = text.slice(0, 200).split(/[-_./]/);
-  return hasDigit(text) && !(parts.length >= 3 && parts.every((part) => word.test(part)));
-}
-
-/**
- * Each shape has a prefix that stays visible, the secret after it, and a further test if ordinary
- * text can have that shape too. GitHub's are from its docs, "About authentication to GitHub".
- */
-const shapes = [
-  shape("gh[pousr]_", atLeast(36, "A-Za-z0-9")),
-  shape(`${start}gh[pousr]_`, atLeast(16, "A-Za-z0-9")),
-  shape(String.raw`ghs_\d{1,20}_`, String.raw`${atLeast(11, String.raw`\w.-`)}[\w-]`),
-  // `x-access-token:` in base64, as Git sends an installation token.
-  shape("eC1hY2Nlc3MtdG9rZW46", credential),
-  shape("github_pat_", atLeast(16, String.raw`\w`), isRandom),
-  shape(`${start}sk-(?:proj-|svcacct-|ant-|or-)?`, key(16), isRandom),
-  shape(`${start}(?:AIza|AQ\\.|gsk_|xai-|hf_|npm_|[rs]k_live_)`, key(24), isRandom),
-  shape(`${start}(?:glpat|xox[abeoprs])-`, key(16)),
-  // Without its signature, a JSON web token is only data.
-  shape(String.raw`(?<![\w-])eyJ[\w-]+\.eyJ[\w-]+\.`, key(16)),
-  shape(`${header}(?:[Bb]asic|[Bb]earer|[Tt]oken) `, credential),
-  shape(`${header}|[Bb]earer `, credential, isRandom),
-  shape(String.raw`://[^\s/:@]{0,100}:`, `${atLeast(16, String.raw`^\s/:@"'{}`)}(?=@)`, hasDigit),
-];
-
-function shape(visible: string, secret: string, isSecret?: (text: string) => boolean) {
-  return { pattern: new RegExp(`(?:${visible})(${secret})`, "g"), isSecret };
-}
 
 /** ANSI codes (raw, escaped, or as `visible` shows them), zero-width marks, Markdown's escapes. */
 const noise = new RegExp(
@@ -61,27 +24,45 @@ const noise = new RegExp(
   "g",
 );
 
-/** The text with `[redacted]` in place of each secret. It never gets longer. */
-export const redactWith = (text: string, known: KnownSecrets): string =>
-  replaceSecrets(text, known, () => "[redacted]");
+/**
+ * The text with `[redacted]` in place of each secret, also where it is repeated without its name.
+ * It never gets longer.
+ * @param takesPlain passwords that read like words go too. In code, most of those are examples.
+ */
+export function redactWith(text: string, known: KnownSecrets, takesPlain = false): string {
+  const spans = secretSpansIn(text, known, takesPlain);
+  return replaceSpans(text, mergeSpans([...spans, ...repeatsIn(text, spans)]), (secret) =>
+    secret.length < mark.length ? "[…]" : mark,
+  );
+}
+
+const mark = "[redacted]";
 
 /** For core, which knows no secret's value. Apply it before a text is cut or escaped. */
 export const redactShapes = (text: string): string => redactWith(text, nothing);
 
 const nothing: KnownSecrets = new Map();
 
-/** @param replacement gets each secret, which has at least `secretCharsMin` characters. */
-export function replaceSecrets(
+/** In their order. Without `takesPlain`, each has at least `secretCharsMin` characters. */
+export function secretSpansIn(
   text: string,
   known: KnownSecrets,
-  replacement: (secret: string) => string,
+  takesPlain = false,
+): readonly Span[] {
+  if (text.length < secretCharsMin) return [];
+  const find = (within: string) => [...spansIn(within, known, takesPlain)];
+  return mergeSpans([...find(text), ...splitSpansIn(text, find)]);
+}
+
+export function replaceSpans(
+  text: string,
+  spans: readonly Span[],
+  replacement: (secret: string, span: Span) => string,
 ): string {
-  if (text.length < secretCharsMin) return text;
-  const spans = [...spansIn(text, known), ...splitSpansIn(text, known)];
   let [result, end] = ["", 0];
-  for (const [from, to] of mergeSpans(spans)) {
-    result += text.slice(end, from) + replacement(text.slice(from, to));
-    end = to;
+  for (const span of spans) {
+    result += text.slice(end, span.from) + replacement(text.slice(span.from, span.to), span);
+    end = span.to;
   }
   return result + text.slice(end);
 }
@@ -102,45 +83,34 @@ export function withValues(known: KnownSecrets, values: readonly string[]): Know
   return all;
 }
 
-function* spansIn(text: string, known: KnownSecrets): Generator<Span> {
-  for (const { pattern, isSecret } of shapes) {
-    for (const { 0: whole, 1: secret = "", index } of text.matchAll(pattern)) {
-      const to = index + whole.length;
-      if (isSecret?.(secret) ?? true) yield [to - secret.length, to];
-    }
+function* spansIn(text: string, known: KnownSecrets, takesPlain: boolean): Generator<Span> {
+  for (const { from, to, kind, isPlain } of findSecrets(text)) {
+    if (takesPlain || !isPlain) yield { from, to, isPlaced: kind !== "format" && kind !== "part" };
   }
-  if (text.includes("PRIVATE KEY")) yield* keyLinesIn(text);
   for (const [length, parts] of known) {
-    for (let at = 0; at + length <= text.length; at += 1) {
-      if (parts.has(text.slice(at, at + length))) yield [at, at + length];
+    for (let from = 0; from + length <= text.length; from += 1) {
+      if (parts.has(text.slice(from, from + length))) yield { from, to: from + length };
     }
   }
 }
 
-const keyParts = new RegExp(
-  String.raw`-----(BEGIN|END) [A-Z0-9 ]{0,30}PRIVATE KEY|(?<!\\)${atLeast(12, "A-Za-z0-9+/")}=*`,
-  "g",
-);
-/** Room between two lines of a key for quotes, indentation and the headers of an encrypted one. */
-const gapCharsMax = 100;
+/** Each value takes one more pass over the text. */
+const repeatedValuesMax = 100;
 
-/** The lines of PEM keys, also without their last line. Code that only names the header stays. */
-function* keyLinesIn(text: string): Generator<Span> {
-  let reach = -1;
-  for (const { 0: part, 1: edge, index } of text.matchAll(keyParts)) {
-    const to = index + part.length;
-    if (edge !== undefined) reach = edge === "BEGIN" ? to + gapCharsMax : -1;
-    else if (index <= reach && (part.length >= 60 || /[\d+/]/.test(part))) {
-      reach = to + gapCharsMax;
-      yield [index, to];
+function* repeatsIn(text: string, spans: readonly Span[]): Generator<Span> {
+  const values = spans.filter((one) => one.isPlaced).map(({ from, to }) => text.slice(from, to));
+  const sought = [...new Set(values)].filter(({ length }) => length >= secretCharsMin);
+  for (const value of sought.slice(0, repeatedValuesMax)) {
+    for (let at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + value.length)) {
+      yield { from: at, to: at + value.length };
     }
   }
 }
 
 /** The secrets that appear once the noise is gone, at their places in the text. */
-function splitSpansIn(text: string, known: KnownSecrets): readonly Span[] {
+function splitSpansIn(text: string, find: (clean: string) => readonly Span[]): readonly Span[] {
   const clean = text.replace(noise, "");
-  const spans = clean.length === text.length ? [] : mergeSpans([...spansIn(clean, known)]);
+  const spans = clean.length === text.length ? [] : mergeSpans(find(clean));
   const gaps = text.matchAll(noise);
   let [gap, skipped] = [gaps.next(), 0];
   const placeOf = (at: number): number => {
@@ -149,15 +119,17 @@ function splitSpansIn(text: string, known: KnownSecrets): readonly Span[] {
     }
     return at + skipped;
   };
-  return spans.map(([from, to]) => [placeOf(from), placeOf(to - 1) + 1]);
+  return spans.map((span) => ({ ...span, from: placeOf(span.from), to: placeOf(span.to - 1) + 1 }));
 }
 
 function mergeSpans(spans: readonly Span[]): readonly Span[] {
-  const result: [number, number][] = [];
-  for (const [from, to] of spans.toSorted((a, b) => a[0] - b[0])) {
+  const result: { from: number; to: number; isPlaced: boolean }[] = [];
+  for (const { from, to, isPlaced = false } of spans.toSorted((a, b) => a.from - b.from)) {
     const last = result.at(-1);
-    if (last && from <= last[1]) last[1] = Math.max(last[1], to);
-    else result.push([from, to]);
+    if (last && from <= last.to) {
+      last.to = Math.max(last.to, to);
+      last.isPlaced &&= isPlaced;
+    } else result.push({ from, to, isPlaced });
   }
   return result;
 }

@@ -7,7 +7,7 @@ import { disguiseSecrets } from "../../../src/adapters/models/secret-stand-ins.t
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { registerSecrets } from "../../../src/engine/secrets.ts";
 import { nock } from "../../nock.ts";
-import { leaked, personalToken, shaped } from "../../secrets.ts";
+import { leaked, personalToken, random, shaped } from "../../secrets.ts";
 import { completion, draw, host, key, prompt, saying, settings } from "./questions.ts";
 
 afterEach(() => nock.cleanAll());
@@ -41,11 +41,23 @@ it.each([...shaped, ["the key in use", key, key.slice(3)] as const])(
   },
 );
 
-it("keeps a token's format, and restores one that the answer splits", async () => {
-  const split = (token: string): string => `"${token.slice(0, 20)}" +\n"${token.slice(20)}"`;
-  const { seen, text } = await ask({ user: personalToken }, split);
+it("keeps a token's format, and restores it only with its prefix", async () => {
+  const move = (token: string): string => `"${token.slice(4)}" ${token.slice(0, 24)}`;
+  const { seen, text } = await ask({ user: personalToken }, move);
   expect(seen[1]).toMatch(/^ghp_[A-Za-z0-9]{36}$/);
-  expect(text).toBe(split(personalToken));
+  expect(text).toBe(`"${seen[1]?.slice(4)}" ${personalToken.slice(0, 24)}`);
+});
+
+it("restores a password that code moves as a string, and none in a sentence", () => {
+  const password = random("moved", 24);
+  const { prompt: sent, restore } = disguiseSecrets({ ...prompt, user: `password="${password}"` });
+  const standIn = sent.user.slice(10, -1);
+  const code = (value: string): string => JSON.stringify({ new: `connect(user, "${value}")` });
+  expect(restore(code(standIn))).toBe(code(password));
+  expect(restore(`It was ${standIn}.`)).not.toContain(password);
+  const turns = [{ reply: code(password), feedback: "" }];
+  const next = disguiseSecrets({ ...prompt, user: `password="${password}"`, turns }).prompt;
+  expect(next.turns?.[0]?.reply).toBe(code(standIn));
 });
 
 it("gives no secret to an answer whose own prompt did not hold it", async () => {

@@ -59,8 +59,35 @@ it.each([
   '["http://localhost:3000","administrator@example.test"]',
   'if (key.startsWith("-----BEGIN RSA PRIVATE KEY-----")) return parsePrivateKeyText(key);',
   "https://user:password@example.test/0123456789abcdef0123456789abcdef01234567",
+  "const token = await oauth2Client.getAccessTokenV2(scope);",
+  "password: process.env.DB_PASSWORD, apiKey: settings.openai_api_key_v2",
+  "secret: getUserByIdOrName, private_key: ed25519.Ed25519PrivateKey",
+  "func derive(earlySecret *tls13.EarlySecret) {",
+  'const STORAGE_KEY = "user-preferences-v2", TOKEN_URL = "https://a.test/o2/v1x/2b3c";',
+  "NPM_TOKEN: ${{ secrets.NPM_TOKEN }} DB_PASSWORD=$DB_PASSWORD_2 PWD=/home/runner/w1",
+  'login({ password: "testpassword123" }); // POSTGRES_PASSWORD=postgres',
+  '"jsonwebtoken": "^9.0.2", "js-tokens": "4.0.0-beta.1"',
+  "postgres://admin:hunter22@db.internal/app",
 ])("leaves %s", (text) => {
   expect(redactShapes(text)).toBe(text);
+});
+
+it("redacts a password also where it is repeated without its name, and only once", () => {
+  const value = random("repeated", 20);
+  const redacted = redactShapes(`DB_PASSWORD=${value}\nrefused: ${value}`);
+  expect(redacted).toBe("DB_PASSWORD=[redacted]\nrefused: [redacted]");
+  expect(redactWith(redacted, new Map(), true)).toBe(redacted);
+});
+
+it.each([
+  ["mysql://admin:hunter22@db.internal/app", "mysql://admin:[…]@db.internal/app"],
+  ["DB_PASSWORD=correct-horse-battery ./run", "DB_PASSWORD=[redacted] ./run"],
+  ["Server=db;Pwd=winter2031;Encrypt=true", "Server=db;Pwd=[redacted];Encrypt=true"],
+  ["postgres://app:app@localhost POSTGRES_PASSWORD=postgres GH_TOKEN: ***", null],
+  ["    token = self.tokens[position]\nUnexpected token: identifier", null],
+])("takes a password that reads like words only from a log: %s", (text, inLog) => {
+  expect(redactShapes(text)).toBe(text);
+  expect(redactWith(text, new Map(), true)).toBe(inLog ?? text);
 });
 
 it("redacts any 16 characters of a known value, but no value that could be a word", () => {
@@ -80,6 +107,11 @@ it.each([
   "ghs_1",
   "://a:",
   "Bearer ",
+  "token=",
+  "API_KEY=a ",
+  "password: '",
+  "://a:@",
+  ":aaaaaaaa",
   "\u001b[1;",
   "ghp_\u001b[0m",
   "-----BEGIN PRIVATE KEY----- ",
@@ -88,7 +120,7 @@ it.each([
   expect(redactShapes(text).length).toBeLessThanOrEqual(text.length);
 });
 
-it.each(["ghp_", "Bearer ", "://a:", "PRIVATE KEY "])(
+it.each(["ghp_", "Bearer ", "://a:", "PRIVATE KEY ", "TOKEN="])(
   "reads a word of 12 million characters after %j",
   (before) => expect(redactShapes(before + "7".repeat(12e6))).toContain(before),
 );
