@@ -17,6 +17,7 @@ import {
   type IssueSite,
 } from "../../features/linked-material/model/references.ts";
 import { httpFetch } from "../http.ts";
+import { writtenText } from "./api/written-text.ts";
 import { defaultPacing, makeRateLimit } from "./api/rate-limit.ts";
 import { givenTokens, makeApi, makeOctokit, type Api } from "./api/request.ts";
 import { askForIssue, makeMayWrite } from "./api/user-access.ts";
@@ -260,7 +261,7 @@ async function findSignedAddress(api: Api, site: IssueSite, id: string, number: 
 
 const postShape = z.object({
   id: z.number(),
-  body: z.string().nullish(),
+  body: writtenText.nullish(),
   user: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
   author_association: z.string().optional(),
   created_at: z.string().optional(),
@@ -273,7 +274,7 @@ const postShape = z.object({
 type Post = z.output<typeof postShape>;
 
 const issueShape = postShape.extend({
-  title: z.string(),
+  title: writtenText,
   state: z.string(),
   repository_url: z.string(),
   pull_request: z.object({ merged_at: z.string().nullish() }).nullish(),

@@ -5,7 +5,6 @@ import { baseReadingOf, finalNumberOf } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { GitHubContext } from "../../engine/actions/context.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { redact } from "../../engine/secrets.ts";
 import { readJobLog } from "../red-ci/model/failure-logs.ts";
 import type { PullPage, ShownCheck } from "./model.ts";
 
@@ -61,7 +60,6 @@ async function explain(checks: Checks, { github }: GitHubContext): Promise<reado
       annotated && (await github.page?.annotations(annotated).catch(unlessPassing));
     shown.push({
       ...check,
-      summary: redact(check.summary),
       ...(log && { log: readJobLog(log).excerpt }),
       ...(annotations && { annotations }),
     });

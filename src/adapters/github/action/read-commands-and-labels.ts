@@ -7,6 +7,7 @@ import { digest, type Instant } from "../../../core/kernel.ts";
 import { issueOf, runOfBranch } from "../../../core/run/names.ts";
 import { boxMarker } from "../../../features/decisions/run/boxes.ts";
 import type { Api } from "../api/request.ts";
+import { writtenText } from "../api/written-text.ts";
 import { readPullNow, type GraphqlClient } from "../repository/pull-record.ts";
 import { concernsQuorum } from "../trigger/message.ts";
 import { answerMarker } from "../trigger/reply.ts";
@@ -268,7 +269,7 @@ const userShape = z.object({ id: z.number(), login: z.string(), type: z.string()
 const commentShape = z
   .object({
     id: z.number(),
-    body: z.string().catch(""),
+    body: writtenText.catch(""),
     user: userShape,
     issue_url: z.string().optional(),
     // These two are of comments in review threads.
@@ -299,7 +300,7 @@ const eventShape = z
     created_at: z.string(),
     actor: userShape,
     label: z.object({ name: z.string().nullable() }).nullish(),
-    rename: z.object({ from: z.string(), to: z.string() }).nullish(),
+    rename: z.object({ from: writtenText, to: writtenText }).nullish(),
     issue: issueShape.nullish(),
   })
   .transform((one) => ({ ...one, at: Date.parse(one.created_at) }));
@@ -344,7 +345,7 @@ const historyLagMs = 60_000;
 const changedIssueShape = z
   .object({
     number: z.int(),
-    body: z.string().catch(""),
+    body: writtenText.catch(""),
     updated_at: z.string(),
     pull_request: z.unknown().optional(),
   })

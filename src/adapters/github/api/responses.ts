@@ -2,6 +2,7 @@
 // Source: GitHub's OpenAPI description, one schema per operation named in the callers.
 import { z } from "zod";
 import { parseSha, type Sha } from "../../../core/kernel.ts";
+import { writtenText } from "./written-text.ts";
 
 const shaText = z.string().transform((text, context): Sha => {
   const parsed = parseSha(text);
@@ -40,8 +41,8 @@ export const pull = z.object({
   number: z.number().int(),
   node_id: z.string(),
   state: z.enum(["open", "closed"]),
-  title: z.string(),
-  body: z.string().nullable(),
+  title: writtenText,
+  body: writtenText.nullable(),
   draft: z.boolean().optional(),
   merged_at: z.string().nullable(),
   mergeable_state: z.string().optional(),
@@ -61,7 +62,7 @@ export const reviews = z.array(
     user,
     state: z.string(),
     commit_id: z.string().nullable(),
-    body: z.string().nullish(),
+    body: writtenText.nullish(),
   }),
 );
 
@@ -146,8 +147,8 @@ export const issue = z
     id: z.number(),
     state: z.enum(["open", "closed"]),
     labels: z.array(labelName),
-    title: z.string(),
-    body: z.string().nullish(),
+    title: writtenText,
+    body: writtenText.nullish(),
     updated_at: z.string(),
   })
   .transform(({ id, state, labels, title, body, updated_at: updated }) => ({
@@ -161,7 +162,7 @@ export const issue = z
 
 export const comment = z.object({
   id: z.number(),
-  body: z.string().nullish(),
+  body: writtenText.nullish(),
   user,
   performed_via_github_app: app,
 });

@@ -2,7 +2,6 @@
 import { isTrivialEdit } from "../../../core/brief/issue.ts";
 import { no, ok } from "../../../core/kernel.ts";
 import type { BacklogPort } from "../../../engine/ports.ts";
-import { redact } from "../../../engine/secrets.ts";
 import {
   backlogIssuesMax,
   byTitles,
@@ -61,8 +60,8 @@ const elsewhereText = "it belongs to another repository, and a run works in only
 /** The journal holds no secret, and its text has to equal a later reading. */
 const textOf = ({ number, title, body }: Issue) => ({
   number,
-  title: redact(title),
-  body: redact(body ?? ""),
+  title,
+  body: body ?? "",
 });
 
 /** An earlier run opened it for a part of its own plan, which ended with that run. */

@@ -9,6 +9,7 @@ import { actionsApp } from "../../../core/run/workflow-token.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { lastingError, type CheckDraft, type Repository } from "../../../engine/ports.ts";
 import { makeStatusRepeater } from "../action/commit-statuses.ts";
+import { redact, redactLog } from "../../../engine/secrets.ts";
 import type { Api } from "../api/request.ts";
 
 const summaryMax = 4000;
@@ -175,11 +176,8 @@ function checkOfRun(run: answers.CheckRun): Check {
     ...(output?.annotations_count && { annotated: run.id }),
     status: run.status === "completed" || run.status === "in_progress" ? run.status : "queued",
     conclusion: run.conclusion,
-    url: run.html_url ?? run.details_url ?? null,
-    summary: parts
-      .filter((text) => !!text)
-      .join("\n\n")
-      .slice(-summaryMax),
+    url: redact(run.html_url ?? run.details_url ?? "") || null,
+    summary: redactLog(parts.filter((text) => !!text).join("\n\n")).slice(-summaryMax),
   };
 }
 
@@ -191,8 +189,8 @@ function checkOfStatus(status: answers.Status): Check {
     app: "status",
     status: open ? "in_progress" : "completed",
     conclusion: open ? null : status.state,
-    url: status.target_url ?? null,
-    summary: (status.description ?? "").slice(-summaryMax),
+    url: redact(status.target_url ?? "") || null,
+    summary: redactLog(status.description ?? "").slice(-summaryMax),
   };
 }
 

@@ -1,7 +1,7 @@
 // The jobs of GitHub Actions: their logs, and running failed ones again.
 import { z } from "zod";
 import { OutsideError, type Jobs } from "../../../engine/ports.ts";
-import { redact } from "../../../engine/secrets.ts";
+import { redactLog } from "../../../engine/secrets.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import { isOwnWorkflow, listWorkflowRuns, wasHeld } from "./ci-and-own-checks.ts";
@@ -95,5 +95,5 @@ async function readLogTail(stream: ReadableStream<Uint8Array>): Promise<string> 
   const from = read > keptBytesMax ? text.indexOf("\n") + 1 : 0;
   const isCut = read >= readBytesMax;
   const whole = text.slice(from, isCut ? text.lastIndexOf("\n") : undefined);
-  return redact(isCut ? `${whole}\n[the rest of the log is too long to read]` : whole);
+  return redactLog(isCut ? `${whole}\n[the rest of the log is too long to read]` : whole);
 }

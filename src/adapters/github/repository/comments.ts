@@ -7,6 +7,7 @@ import { lastingError, type IssueDraft, type Repository } from "../../../engine/
 import { retryError, workflowLacks } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
+import { writtenText } from "../api/written-text.ts";
 
 /** GitHub takes 65,536 characters; the rest is room for our own last line. */
 const bodyMax = 65_000;
@@ -145,7 +146,7 @@ const issueIdsShape = z.object({ id: z.number().int(), number: z.number().int() 
 type IssueIds = z.output<typeof issueIdsShape>;
 
 const issueShape = issueIdsShape.extend({
-  body: z.string().nullish(),
+  body: writtenText.nullish(),
   user: z.object({ login: z.string() }).nullable(),
   performed_via_github_app: z.object({ id: z.number() }).nullish(),
   pull_request: z.unknown().optional(),

@@ -1,11 +1,12 @@
 // GitHub's history of the text of an issue or a pull request.
 import { z } from "zod";
+import { writtenText } from "../api/written-text.ts";
 import type { GraphqlClient } from "./pull-record.ts";
 
 const versionShape = z.object({
   editedAt: z.string(),
   /** Despite its name, the whole text after the edit. Null if somebody deleted that version. */
-  diff: z.string().nullable(),
+  diff: writtenText.nullable(),
   /** Only a person has the id. */
   editor: z.object({ login: z.string(), databaseId: z.number().nullish() }).nullable(),
 });

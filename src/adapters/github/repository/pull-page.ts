@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { parseSha } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
+import { redactLog } from "../../../engine/secrets.ts";
 import type { OpenThread, PagePort } from "../../../features/pull-page/model.ts";
 import { makeMayWrite } from "../api/user-access.ts";
 import { isWrittenBy } from "./comments.ts";
@@ -39,7 +40,7 @@ export const makePage = (parts: Parts): PagePort => ({
       .slice(0, annotationsMax)
       .map(({ path, start_line: line, title, message }) => {
         const words = [`${path}:${line}`, title, message].filter(Boolean).join(": ");
-        return clipText(safeText(words), 600);
+        return clipText(redactLog(safeText(words)), 600);
       });
   },
   async removal(number) {

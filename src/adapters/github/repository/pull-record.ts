@@ -6,6 +6,7 @@ import { lastingError } from "../../../engine/ports.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
+import { writtenText } from "../api/written-text.ts";
 import { listIssueEvents } from "./related-issues.ts";
 
 export type PullRecord = z.output<typeof answers.pull>;
@@ -64,8 +65,8 @@ export const pullNowShape = z
     merged_at: z.string().nullable(),
     updated_at: z.string(),
     draft: z.boolean().optional(),
-    title: z.string(),
-    body: z.string().nullable(),
+    title: writtenText,
+    body: writtenText.nullable(),
     user: z.object({ id: z.number(), login: z.string() }).nullable(),
     labels: z.array(z.object({ name: z.string() })),
     head: sideShape,

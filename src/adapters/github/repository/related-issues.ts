@@ -5,11 +5,12 @@ import type { LeftOut } from "../../../features/backlog/model.ts";
 import type { Omission } from "../../../features/backlog/run/event.ts";
 import type { Api } from "../api/request.ts";
 import { askForIssue, askTwice } from "../api/user-access.ts";
+import { writtenText } from "../api/written-text.ts";
 
 const issueShape = z.object({
   number: z.int(),
-  title: z.string(),
-  body: z.string().nullish(),
+  title: writtenText,
+  body: writtenText.nullish(),
   state: z.string(),
   state_reason: z.string().nullish(),
   updated_at: z.string(),

@@ -2,6 +2,7 @@
 import { z } from "zod";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
+import { writtenText } from "../api/written-text.ts";
 import { listIssueComments } from "./comments.ts";
 import type { GraphqlClient } from "./pull-record.ts";
 
@@ -16,7 +17,7 @@ export const listReviews = (api: Api, pull: number) =>
 const postShape = z.object({
   id: z.number(),
   user: z.object({ id: z.number(), login: z.string(), type: z.string().optional() }).nullable(),
-  body: z.string().catch(""),
+  body: writtenText.catch(""),
   created_at: z.string(),
   updated_at: z.string(),
 });

@@ -27,6 +27,7 @@ import { listedNumbers, type Backlog } from "../../../features/backlog/model.ts"
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import type { Api } from "../api/request.ts";
 import { atLeast, makeMayWrite, readIssueNow, readPermission } from "../api/user-access.ts";
+import { writtenText } from "../api/written-text.ts";
 import type { Threads } from "../repository/command-threads.ts";
 import { listIssueComments } from "../repository/comments.ts";
 import type { Runs } from "../runs-port.ts";
@@ -467,7 +468,7 @@ const unlistedBotText = ({ login }: Actor): string =>
 type Discussion = NonNullable<IssueSnapshot["comments"]>;
 
 const commentShape = z.object({
-  body: z.string().nullish(),
+  body: writtenText.nullish(),
   user: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
   created_at: z.string(),
   updated_at: z.string(),

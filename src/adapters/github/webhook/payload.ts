@@ -8,6 +8,7 @@ import type { Actor } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import type { BoxEdit } from "../../../features/decisions/run/ticks.ts";
 import type * as answers from "../api/responses.ts";
+import { writtenText } from "../api/written-text.ts";
 import type { NewsAddress } from "../runs-port.ts";
 
 /** Undefined when absent, null when malformed: a bad field only affects the events that need it. */
@@ -22,8 +23,8 @@ const ciShape = z.object({ head_sha: text, status: field(text), conclusion: fiel
 const issueShape = z.object({
   id,
   number: z.number().int().positive(),
-  title: text,
-  body: text.nullable(),
+  title: writtenText,
+  body: writtenText.nullable(),
   user: user.nullable(),
   state: text,
   labels: field(z.array(z.object({ name: text }))),
@@ -33,7 +34,7 @@ const issueShape = z.object({
 
 const commentShape = z.object({
   id,
-  body: field(text),
+  body: field(writtenText),
   user: field(user),
   created_at: field(text),
   updated_at: field(text),
@@ -44,7 +45,7 @@ const commentShape = z.object({
 const reviewShape = z.object({
   state: text,
   id: field(id),
-  body: field(text),
+  body: field(writtenText),
   user: field(user),
   submitted_at: field(text),
 });
@@ -59,7 +60,7 @@ const repositoryShape = z.object({
 const pullShape = z.object({
   number: id,
   state: field(text),
-  body: field(text),
+  body: field(writtenText),
   updated_at: field(text),
   head: z.object({ ref: text, sha: text, repo: field(z.object({ id })) }),
   base: field(z.object({ ref: text })),
@@ -79,8 +80,8 @@ const schema = z.object({
   changes: field(
     z.object({
       base: z.unknown().optional(),
-      title: field(z.object({ from: text })),
-      body: field(z.object({ from: text })),
+      title: field(z.object({ from: writtenText })),
+      body: field(z.object({ from: writtenText })),
     }),
   ),
   review: field(reviewShape),
