@@ -6,7 +6,6 @@ import { statusMarker } from "../../core/run/names.ts";
 import { progressOf } from "../../core/run/poll-and-status-intervals.ts";
 import { textWithoutEditor } from "../../features/editor/engine/describe.ts";
 import { recordReading } from "../../features/messages/engine/actions.ts";
-import { unreadDiagnoses } from "../../features/red-ci/engine/reader.ts";
 import { receiptsDue } from "../../features/review-comments/run/remarks.ts";
 import { unavailableRisk } from "../../features/risk/model.ts";
 import type { ActionContext, ActionOutcome } from "./context.ts";
@@ -35,10 +34,6 @@ export const optionalSteps: { readonly [K in ActionKind]?: LeaveOut<K> } = {
   },
 
   findNeeds: ({ unit }, { now }) => [{ kind: "needsFound", at: now(), unit, needs: [] }],
-
-  readChecks: ({ pull, head, checks }, { now }) => [
-    { kind: "checksRead", at: now(), pull, head, diagnoses: unreadDiagnoses(checks) },
-  ],
 
   readMessage: ({ nth }, context, because) => recordReading(nth, no(because), context),
 

@@ -15,14 +15,6 @@ import { unreadCure, type ChecksToRead, type Diagnosis } from "../model/diagnosi
 import { checksQuestion, parseDiagnoses } from "../prompts.ts";
 
 /** Without a usable answer, each check is treated as if nobody had been asked. */
-export const unreadDiagnoses = (checks: ChecksToRead["checks"]): readonly Diagnosis[] =>
-  checks.map(({ name, of, hasFailed }) => ({
-    of,
-    check: name,
-    cure: unreadCure(hasFailed),
-    step: "",
-  }));
-
 export const readChecks: Performer<"readChecks"> = async (action, context) => {
   const { agents, github, now } = context;
   const { pull, head, checks } = action;
@@ -37,7 +29,14 @@ export const readChecks: Performer<"readChecks"> = async (action, context) => {
     );
     return await agents.diagnose({ pull, head, checks, title, body }, { ...place, ...page }, call);
   });
-  const diagnoses = read.ok ? read.value : unreadDiagnoses(checks);
+  const diagnoses = read.ok
+    ? read.value
+    : checks.map(({ name, of, hasFailed }) => ({
+        of,
+        check: name,
+        cure: unreadCure(hasFailed),
+        step: "",
+      }));
   return [{ kind: "checksRead", at: now(), pull, head, diagnoses }];
 };
 
