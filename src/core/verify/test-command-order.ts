@@ -21,6 +21,8 @@ import { textAt, type Path, type Tree } from "../tree.ts";
 import { workflowCommands, type WorkflowCommands } from "./workflow-test-commands.ts";
 
 export interface TestCommand extends FoundCommand {
+  /** Absent unless a language's tooling has found it. */
+  readonly kind?: TestCandidate["kind"];
   /** Runs before it, after the settings' `setup`. */
   readonly build: FoundCommand | null;
   readonly script?: TestScript;
@@ -96,6 +98,10 @@ export function hasMainTests(tree: Tree): boolean {
       (main?.testing.hasInlineTests === true || isTestPath(path, tree)),
   );
 }
+
+/** Quorum wrote this call of a runner itself, with the options that make it name every test. */
+export const isRunnerCall = ({ kind }: TestCommand): boolean =>
+  kind === "build file" || kind === "runner settings";
 
 /** Whether a report comes from a runner of the most frequent language. */
 export const isMainRunner = (tree: Tree, runner: string): boolean =>

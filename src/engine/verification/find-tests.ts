@@ -6,7 +6,7 @@ import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
-import { hasMainTests } from "../../core/verify/test-command-order.ts";
+import { hasMainTests, isRunnerCall } from "../../core/verify/test-command-order.ts";
 import { shortCommandText, type BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 import {
   findRecipe,
@@ -254,9 +254,9 @@ function shortfallOf({ result, larger }: TriedRecipe, bench: RecipeBench): strin
   }
   // No recipe could be worth more.
   if (test.part && passedShareOf(counts) === 1) return null;
-  if (counts.passed === 0 && hasTestFiles(tree)) {
-    return "no test ran, although there are test files";
-  }
+  // A build tool that skips its tests still compiles, so its exit code notices broken code.
+  const ranNone = counts.passed === 0 || (test.byExitCode && isRunnerCall(test));
+  if (ranNone && hasTestFiles(tree)) return "no test ran, although there are test files";
   if (larger)
     return `\`${shortCommandText(larger.test)}\` runs more of the tests: ${larger.problem}`;
   return shortfallIn(counts);

@@ -262,6 +262,13 @@ describe("an agent", () => {
     expect(paid.agents).toBe(agents);
   });
 
+  it("is paid if a known runner passes without naming a test", async () => {
+    const silent = (job: SandboxJob) =>
+      pytest(job.command.includes("pytest") ? { ...job, command: "quiet" } : job);
+    const result = await repository().find(suite("unit", 3), silent, "run");
+    expect(result).toMatchObject({ findings: { test: { command: "run" }, counts: { passed: 3 } } });
+  });
+
   it("that could not improve usable tests is paid again only for another workflow", async () => {
     const { find, paid } = repository();
     const files = { ...suite("unit", 20), ...suite("net", 8, "raise") };
