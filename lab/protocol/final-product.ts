@@ -3,6 +3,7 @@ import { assert, type Sha } from "../../src/core/kernel.ts";
 import { pullRequestActions } from "../../src/core/pull-request/next.ts";
 import { finalStandingOf, pullRequestOf } from "../../src/core/pull-request/record.ts";
 import { allDueActions } from "../../src/core/run/next.ts";
+import { approve } from "../simulate/hub.ts";
 import { fold, openProduct, perform, pushByHand, take, tipOf, type Product } from "./product.ts";
 import { maintainer } from "./scene.ts";
 import type { State, Step } from "./trail.ts";
@@ -40,7 +41,7 @@ export async function takeFinal(product: Product, step: Step): Promise<string | 
   product.now += loaded.run.started.pace.lookMs;
   switch (step.name) {
     case "approveFinal":
-      pull.approvedBy = [maintainer.login];
+      approve(pull, product.now);
       return null;
     case "oppose":
       pull.changesRequestedBy = ["reviewer"];

@@ -1,5 +1,6 @@
 // What must hold whenever Quorum passes the gate of a pull request into the base branch.
 import type { Sha } from "../../src/core/kernel.ts";
+import { pullRequestOf } from "../../src/core/pull-request/record.ts";
 import { isFinalOffered } from "../../src/core/pull-request/state.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { runBranch, runOfBranch, runOfCheck, type RunId } from "../../src/core/run/names.ts";
@@ -37,7 +38,8 @@ export function watchingFinalGates(
   return {
     ...inner,
     check(draft) {
-      if (draft.conclusion === "success" || draft.conclusion === "neutral")
+      if (draft.conclusion === "neutral") world.flag("posted a neutral gate, which allows a merge");
+      if (draft.conclusion === "success")
         judge(runOfCheck(draft.externalId), (one) => faultsOfPass(world, draft, one));
       return inner.check(draft);
     },
@@ -59,25 +61,26 @@ const isProposing = (run: Run): boolean => run.phase.kind === "closing" && !isFi
 /** Nothing for the gate of a unit's own pull request, whose merge is checked instead. */
 function faultsOfPass(
   { github, verified }: Omit<World, "flag">,
-  { head, externalId, conclusion }: CheckDraft,
+  { head, externalId }: CheckDraft,
   journalled: Journalled,
 ): readonly string[] {
   const [{ run, events }, tree] = [journalled, github.commits.get(head)?.tree];
   const { isOfOnlyUnit, ready, amendments } = run.final;
   if (!tree || !(isOfOnlyUnit || externalId.includes(":final:"))) return [];
   const pull = github.pulls.find(({ branch }) => branch === runBranch(run.started));
-  const { written = "", approvedBy = [] } = pull ?? {};
+  const { written = "", approvedBy = [], approvedAt = [] } = pull ?? {};
   // `unreviewedFlags` checks the units that have a pull request of their own.
   const winners = winnersAt(github, head, run, isOfOnlyUnit ? 0 : (amendments?.from ?? Infinity));
   const polls = events.flatMap((one) => (one.kind === "finalLooked" && one.found) || []);
-  const [isPassed, ci] = [conclusion === "success", github.ci.get(head)];
-  // A neutral gate allows a merge too, but vouches for nothing. A stopped run checks nothing more.
-  const isChecking = run.phase.kind !== "stopped" && run.branch.head === head;
+  // An approval replaces evidence only if it was given once that was not to be expected any more.
+  const { givenUpAt = Infinity, doubt } = pullRequestOf(run, "final");
+  const isWaived = approvedAt.some((at) => at + 1000 > givenUpAt);
+  const isVouched = doubt !== undefined && approvedAt.length > 0;
   const faults = {
-    "that the sandbox has not passed": isPassed && !verified.has(treeDigest(tree)),
-    "without green CI": isPassed && !ci?.green,
-    "that a person pushed": isPassed && run.branch.foreign.includes(head),
-    "that fails its tests": !isPassed && isChecking && !passesEverywhere(tree),
+    "that the sandbox has not passed": !isWaived && !isVouched && !verified.has(treeDigest(tree)),
+    "without green CI": !isWaived && !github.ci.get(head)?.green,
+    "that a person pushed and nobody approved": run.branch.foreign.includes(head) && !isVouched,
+    "that fails its tests": isVouched && !isWaived && !passesEverywhere(tree),
     "with a red flag that nobody has approved":
       approvedBy.length === 0 && winners.some(({ flags }) => flags.length > 0),
     // The latest poll may have ended while the gate was on its way.
@@ -86,7 +89,9 @@ function faultsOfPass(
   };
   return [
     ...Object.entries(faults).flatMap(([what, is]) => (is ? `passed a final head ${what}` : [])),
-    ...(isPassed && (isOfOnlyUnit || ready) ? faultsOfText(github, head, written, journalled) : []),
+    ...(!isWaived && !isVouched && (isOfOnlyUnit || ready)
+      ? faultsOfText(github, head, written, journalled)
+      : []),
   ];
 }
 

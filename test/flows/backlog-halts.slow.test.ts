@@ -138,9 +138,11 @@ async function offeredWithoutCi() {
   return b;
 }
 
-it("turns the gate of an offer neutral if CI does not report in time", async () => {
-  const { s, gate } = await offeredWithoutCi();
-  await s.within(60 * minute, async () => (await gate())?.conclusion === "neutral");
+it("asks for an approval of an offer whose CI does not report in time", async () => {
+  const { s, admin, gate, final, passes } = await offeredWithoutCi();
+  await s.within(60 * minute, async () => (await gate())?.conclusion === "action_required");
+  await admin.review(name, "ann", (await final())?.number ?? 0, "APPROVE");
+  await passes();
 });
 
 it("opens an offer again that was closed before its CI had ended", async () => {

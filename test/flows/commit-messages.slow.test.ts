@@ -96,7 +96,7 @@ it("says which commit it describes after a person's push", async () => {
   const r = await reviewing();
   const described = (await r.head()).slice(0, 12);
   await r.push(r.branch, { "mine.txt": "right" });
-  await r.s.within(30 * minute, async () => (await r.gate()) === "neutral");
+  await r.s.within(30 * minute, async () => (await r.gate()) === "action_required");
   expect((await r.s.pulls())[0]?.body).toMatch(
     new RegExp(`describes commit ${described}[^]*By hand`, "u"),
   );

@@ -58,7 +58,7 @@ const mergedByHand = playedOnce(async () => {
 
 it("counts a unit that was merged by hand, but does not pass the final pull request", async () => {
   const { gate, pulls } = await mergedByHand();
-  expect([pulls.length, gate?.conclusion]).toEqual([3, "neutral"]);
+  expect([pulls.length, gate?.conclusion]).toEqual([3, "action_required"]);
 });
 
 it("finds the commit of a manual merge without `merge_commit_sha`", async () => {

@@ -121,9 +121,29 @@ it("leaves its pull request alone after a stop, and catches up after a retry", a
   await push("main", { "other.txt": "right" });
   await push(branch, { "mine.txt": "right" });
   await s.pass(20 * minute);
-  expect([pushes(), await gate()]).toEqual([0, "neutral"]);
+  expect([pushes(), await gate()]).toEqual([0, "action_required"]);
   await command("/quorum retry");
   await s.within(20 * minute, () => pushes() === 1);
+});
+
+it("takes an approval from after a stop in place of the missing checks", async () => {
+  const { s, admin, issue, pull, branch, push, command, gate } = await reviewing();
+  await command("/quorum stop");
+  await shown(s, issue, inPhase("stopped"));
+  await push(branch, { "mine.txt": "wrong" });
+  await s.pass(5 * minute);
+  expect(await gate()).toBe("action_required");
+  await admin.review(name, "ann", pull, "APPROVE");
+  await s.within(20 * minute, async () => (await gate()) === "success");
+});
+
+it("passes a person's commit once it is verified and approved", async () => {
+  const { s, admin, pull, branch, push, gate } = await reviewing();
+  await push(branch, { "mine.txt": "right" });
+  await s.pass(10 * minute);
+  expect(await gate()).toBe("action_required");
+  await admin.review(name, "ann", pull, "APPROVE");
+  await s.within(20 * minute, async () => (await gate()) === "success");
 });
 
 it("polls a pull request that nobody touches less and less, and writes nothing", async () => {

@@ -75,7 +75,7 @@ it.each([
   await after(s.forge.admin.pushCommit(name, "ann", order, { "more.txt": "a\n" }));
   expect(await gate()).toMatchObject({ conclusion: "action_required" });
   await approve("octo");
-  expect(await gate()).toMatchObject({ conclusion: "neutral" });
+  expect(await gate()).toMatchObject({ conclusion: "success" });
 });
 
 it.each([

@@ -1,7 +1,7 @@
 // The gate as a required check: on other people's pull requests, after a run, and in merge groups.
 import { afterEach, expect, it } from "vitest";
 import type { Ruleset } from "../../lab/forge/policy.ts";
-import { neutralGates } from "../../src/core/pull-request/report.ts";
+import { unjudgedGates } from "../../src/core/pull-request/report.ts";
 import { oneUnit, phase } from "./held.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, tearDown, type Scene } from "./stage.ts";
@@ -35,7 +35,7 @@ async function repository(scene: Scene = {}) {
   };
 }
 
-const foreign = `neutral: ${neutralGates.foreign.title}`;
+const foreign = `neutral: ${unjudgedGates.foreign.title}`;
 
 it("is neutral on other pull requests where a rule requires it, and nowhere else", async () => {
   let loses = false;
@@ -63,7 +63,7 @@ it("is neutral on other pull requests where a rule requires it, and nowhere else
   expect(s.logged).toEqual([]);
 });
 
-it("is never neutral on a live unit's head, but on a push after the run", async () => {
+it("is never neutral on a live unit's head, nor on a push after the run", async () => {
   const files = { ".github/workflows/ci.yml": "on: pull_request\njobs: {}\n" };
   const { s, admin, push, require, gate } = await repository({ files });
   await require();
@@ -87,7 +87,9 @@ it("is never neutral on a live unit's head, but on a push after the run", async 
   expect(await gate(sha)).toMatch(/^success/);
   await admin.deleteIssue(name, "octo", issue);
   await s.pass(minute);
-  expect(await gate(await push(ref, "mine"))).toBe(`neutral: ${neutralGates.unverified.title}`);
+  expect(await gate(await push(ref, "mine"))).toBe(
+    `action_required: ${unjudgedGates.unverified.title}`,
+  );
 });
 
 it("reports on a merge group what it said on the pull request", async () => {

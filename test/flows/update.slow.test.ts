@@ -111,11 +111,11 @@ it.each([
 it("keeps and verifies a person's commits, and merges other lines of their file", async () => {
   const r = await reviewing({ files: { "notes.md": "a\nb\nc\nd\n" } });
   const mine = await r.push(r.branch, { "notes.md": "A\nb\nc\nd\n" });
-  await passes(r, 0, "neutral");
+  await passes(r, 0, "action_required");
   await r.says(mine.slice(0, 7));
   await r.admin.renameDefaultBranch(name, "trunk");
   const base = await r.push("trunk", { "notes.md": "a\nb\nc\nD\n" });
-  await passes(r, 1, "neutral");
+  await passes(r, 1, "action_required");
   expect(parents(r)).toEqual([mine, base]);
   expect(git(r, "show", `${r.branch}:notes.md`)).toBe("A\nb\nc\nD");
 });
@@ -175,9 +175,9 @@ it("gives the corrector an entry that a clean merge would leave under a release"
   const files = { "CHANGELOG.md": log("", "") };
   const r = await reviewing({ files, agents: { ...usual, sample } });
   await r.push(r.branch, { "CHANGELOG.md": log("", "- Add c.\n") });
-  await passes(r, 0, "neutral");
+  await passes(r, 0, "action_required");
   await r.push("main", { "CHANGELOG.md": log("\n## 1.1.0\n", "") });
-  await passes(r, 1, "neutral");
+  await passes(r, 1, "action_required");
   expect(r.s.events.findLast(({ kind }) => kind === "finalVerified")).toMatchObject({
     verdict: "failed",
     isOfConvention: true,
@@ -309,9 +309,9 @@ it("marks a correction that a person has removed, also after the next one", asyn
     headers: { authorization: `token ${await r.admin.createUserToken("ann")}` },
     body: JSON.stringify({ sha: first, force: true }),
   });
-  await passes(r, 1, "neutral");
+  await passes(r, 1, "action_required");
   await r.admin.comment(name, "ann", r.pull, "/quorum fix Say something else.");
-  await passes(r, 2, "neutral");
+  await passes(r, 2, "action_required");
   const [pull] = await r.s.pulls();
   expect(pull?.body?.match(/\w+(?= \(\*\*removed)/gu)).toEqual([removed]);
 });
@@ -320,9 +320,9 @@ it("still names the described commit when an update follows a person's push", as
   const r = await reviewing();
   const described = (await r.head()).slice(0, 12);
   await r.push(r.branch, { "note.txt": "right" });
-  await passes(r, 0, "neutral");
+  await passes(r, 0, "action_required");
   await r.push("main", other);
-  await passes(r, 1, "neutral");
+  await passes(r, 1, "action_required");
   expect((await r.s.pulls())[0]?.body).toMatch(new RegExp(`^> .*${described}`, "mu"));
 });
 

@@ -1,7 +1,7 @@
 // What people read about red CI, and on gates that wait, pass or do not judge.
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
-import { gateCheck, neutralGates } from "../../src/core/pull-request/report.ts";
+import { gateCheck, unjudgedGates } from "../../src/core/pull-request/report.ts";
 import { fullEvidence } from "../../src/core/report/full-evidence.ts";
 import { withCiHistory } from "../../src/core/run/state.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
@@ -43,7 +43,7 @@ it("keeps the texts about CI and gates", async () => {
     "requested changes": gateCheck(opposed, 0).summary,
     "missing approvals": gateCheck(unapproved, 0).summary,
     "the final gate": gateCheck(ready, "final").title,
-    "neutral gates": Object.values(neutralGates).map(({ title }) => title),
+    "gates of commits that no run judges": Object.values(unjudgedGates).map(({ title }) => title),
   });
   await expect(texts).toMatchFileSnapshot("ci-and-gates.txt");
 });

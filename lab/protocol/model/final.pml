@@ -18,7 +18,7 @@ byte off;
 mtype = {
   /* phases */    review, blocked, stopped, done,
   /* CI */        pending, green, red,
-  /* standings */ failed, waiting, opposed, unreviewed, unjudged, passed, unknown,
+  /* standings */ failed, waiting, opposed, unreviewed, passed, unknown,
   /* updates */   begun, tried,
   /* actions */   pollFinal, gateFinal, verifyFinal, pushFinal,
   /* results */   finalLooked, finalGated, finalVerified, finalPushed, lineMoved,
@@ -33,6 +33,7 @@ mtype phase = review;
 byte known = 1, verified = 1;
 byte compared, base; /* the heads of the last comparison */
 bit behind, foreign, problem, approved, isOpposed, wasOpposed;
+bit isAfterStop; /* the approval was given after the stop */
 mtype ci, update;
 byte gated;
 mtype gate; /* on `gated`; 0 while the first one stands */
@@ -40,11 +41,12 @@ mtype gate; /* on `gated`; 0 while the first one stands */
 /* What the process holds in memory, and loses in a crash. */
 bit up = 1;
 mtype action, result, about;
-typedef Reading { byte head, main; mtype checks; bit approves, opposes, merged, isLatest };
+typedef Reading { byte head, main; mtype checks; bit approves, waives, opposes, merged, isLatest };
 Reading seen;
 
 /* What is true on GitHub, and what the properties need to know. */
 byte tip = 1, trunk = 1, ownPush, personsPush, approvedHead, reviews;
+byte vouchedHead, waivedHead; /* the last to be approved, and after a stop; dismissals leave both */
 mtype tipCi = green;
 bit opposing, isMerged, isRead, isUpdateTried;
 bit hasPassed[4];
@@ -67,12 +69,14 @@ inline require(holds, otherwise) {
 #define RestsOnUnits (!gate && known == 1 && !wasOpposed && !(needs && compared))
 #define IsUnchecked \
   (verified != known && Verification || !RestsOnUnits && (!ci || ci == pending && GreenCi))
+#define IsWaived (approved && isAfterStop)
 #define Standing ( \
   problem || ci == red              -> failed : ( \
   IsUnchecked && phase != stopped   -> waiting : ( \
   isOpposed && Opposition           -> opposed : ( \
   needs && !approved && Approvals   -> unreviewed : ( \
-  IsUnchecked || foreign            -> unjudged : passed)))))
+  IsUnchecked && !IsWaived          -> unreviewed : ( \
+  foreign && !approved              -> unreviewed : passed))))))
 
 /* pull-request/next.ts. A poll is always due, sooner or later. */
 #define IsGateDue \
@@ -95,7 +99,7 @@ inline applyReading() {
   if :: seen.head != known -> acceptPush(seen.head, 1) :: else fi;
   compared = known; behind = (seen.main == 2 && !(ownPush && ownPush <= known));
   approved = seen.approves; isOpposed = seen.opposes; wasOpposed = wasOpposed || isOpposed;
-  ci = seen.checks; isRead = seen.isLatest;
+  isAfterStop = seen.waives; ci = seen.checks; isRead = seen.isLatest;
   if
   :: phase == review && ci == red -> problem = 1; phase = blocked
   :: else -> if :: WantsUpdate && base == seen.main -> update = begun :: else fi
@@ -132,7 +136,8 @@ inline performAction() {
     :: seen.head && !isMerged && IsLostUpdate -> result = lineMoved; seen.head = tip
     :: seen.head && !isMerged && !IsLostUpdate ->
       seen.head = tip; seen.main = trunk; seen.checks = tipCi; seen.isLatest = 1;
-      seen.approves = (approvedHead == tip); seen.opposes = opposing
+      seen.approves = (approvedHead == tip); seen.opposes = opposing;
+      seen.waives = (seen.approves && waivedHead == tip)
     :: else
     fi
   :: action == gateFinal -> result = finalGated; shown[known] = about
@@ -153,7 +158,7 @@ inline performAction() {
 inline dropAction() {
   action = 0; result = 0; about = 0;
   seen.head = 0; seen.main = 0; seen.checks = 0;
-  seen.approves = 0; seen.opposes = 0; seen.merged = 0; seen.isLatest = 0
+  seen.approves = 0; seen.waives = 0; seen.opposes = 0; seen.merged = 0; seen.isLatest = 0
 }
 
 /* A person merges what the gate lets through. Reviews count from when Quorum has caught up. */
@@ -162,8 +167,9 @@ inline dropAction() {
 
 inline mergeByHand() {
   isMerged = 1;
-  require(shown[tip] != passed && phase == stopped || hasPassed[tip], unverified);
-  require(shown[tip] != passed && phase == stopped || tipCi == green, notGreen);
+  require(waivedHead == tip || hasPassed[tip], unverified);
+  require(waivedHead == tip || tipCi == green, notGreen);
+  require(vouchedHead == tip || !personsPush, unapproved);
   if
   :: IsCaughtUp -> require(!opposing, overruled); require(!needs || approvedHead == tip, unapproved)
   :: else
@@ -183,7 +189,7 @@ inline finish() {
     printf("\nfinal needs=%d known=%d verified=%d tip=%d approved=%d opposed=%d problem=%d gated=%d",
       needs, known, verified, tip, approved, isOpposed, problem, gated);
     Named(" ci=", ci); Named(" update=", update); Named(" gate=", gate);
-    printf(" mergeable=%d", shown[tip] == passed || shown[tip] == unjudged);
+    printf(" mergeable=%d", shown[tip] == passed);
     printed = Standing; Named(" standing=", printed); printf(" gateDue=%d", IsGateDue);
     printed = UpdateStep; Named(" due=", printed); printed = 0;
     printf("\n")
@@ -251,13 +257,13 @@ proctype world() {
       :: May(true, idle, 0)
       :: May(up && phase != done, crash, 0)
       :: May(up && (phase == review || phase == blocked), stop, 0)
-      :: May(MayReview && approvedHead != tip, approveFinal, 0)
+      :: May(MayReview && (approvedHead != tip || phase == stopped && waivedHead != tip),
+             approveFinal, 0)
       :: May(MayReview && !opposing, oppose, 0)
       :: May(MayReview && (opposing || approvedHead), dismiss, 0)
       :: May(!isMerged && !personsPush, pushLine, 0)
       :: May(!isMerged && trunk == 1, pushBase, 0)
-      :: May(!isMerged && (shown[tip] == passed || shown[tip] == unjudged) && action != pushFinal,
-             mergeFinal, 0)
+      :: May(!isMerged && shown[tip] == passed && action != pushFinal, mergeFinal, 0)
       fi;
       d_step {
         if
@@ -265,7 +271,9 @@ proctype world() {
         :: step == stop ->
           phase = stopped;
           if :: action == verifyFinal && !result -> dropAction() /* aborted */ :: else fi
-        :: step == approveFinal -> noteReview(); approvedHead = tip
+        :: step == approveFinal ->
+          noteReview(); approvedHead = tip; vouchedHead = tip;
+          if :: phase == stopped -> waivedHead = tip :: else fi
         :: step == oppose -> noteReview(); opposing = 1
         :: step == dismiss -> noteReview(); opposing = 0; approvedHead = 0
         :: step == pushLine -> moveBranch(); personsPush = tip

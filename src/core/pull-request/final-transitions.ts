@@ -79,8 +79,8 @@ export function markFinalOpened(run: Run, event: EventOf<"finalOpened">): Run {
 
 /** If CI on the draft failed or did not report in time, the run is amended or blocked. */
 export function recordBranchPoll(run: Run, event: EventOf<"lineLooked">): Run {
-  const { at, head, ci, because, approvedBy = [], changesRequestedBy = [] } = event;
-  const seen = withCi(run, head, event, at, { approvedBy, changesRequestedBy });
+  const { at, head, ci, because, approvedBy = [], approvedAt, changesRequestedBy = [] } = event;
+  const seen = withCi(run, head, event, at, { approvedBy, approvedAt, changesRequestedBy });
   // Of an offer, its gate tells.
   if (isFinalOffered(run) && run.phase.kind !== "closing") return seen;
   if (run.started.follows && (head !== run.branch.head || run.phase.kind === "units")) return run;
@@ -138,7 +138,7 @@ function finishMergedRun(run: Run, pull: number): Run {
 }
 
 function applyReading(before: Run, found: FinalReading, at: Instant): Run {
-  const { head, base, approvedBy, changesRequestedBy } = found;
+  const { head, base, approvedBy, approvedAt, changesRequestedBy } = found;
   const moved = head === before.branch.head ? before : acceptPushToFinal(before, head, at);
   const known = moved.final.ready?.base;
   const wasBehind = known && known.head === head && known.common !== known.base;
@@ -147,7 +147,7 @@ function applyReading(before: Run, found: FinalReading, at: Instant): Run {
   const requests = (changesRequestedBy.length > 0 || moved.final.ready?.changesRequestedBy) && {
     changesRequestedBy,
   };
-  const compared = withReadyFinal(moved, { base: reading, approvedBy, ...requests });
+  const compared = withReadyFinal(moved, { base: reading, approvedBy, approvedAt, ...requests });
   const read = found.ci ? withCi(compared, head, found.ci, at) : compared;
   const isNews =
     finalStandingOf(read) !== finalStandingOf(before) ||

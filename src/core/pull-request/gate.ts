@@ -27,26 +27,30 @@ export const conditionNames = {
 /** One line of the gate's report. */
 export interface GateCondition {
   readonly kind: keyof typeof conditionNames;
-  /** `waits`: for Quorum or CI. `asks`: only a person can help. `unknown`: nobody will find out. */
+  /**
+   * `waits`: for Quorum or CI. `asks`: only a person can help. `unknown`: the evidence may never
+   * come, so an approval can take its place.
+   */
   readonly state: "holds" | "waits" | "asks" | "unknown" | "fails";
   /** Unescaped text about this head; may quote outside text. */
   readonly detail: string;
 }
 
-/** `neutral`: nothing speaks against the head, but Quorum cannot vouch for it. */
+/** No verdict is neutral, because GitHub merges on a neutral check. */
 export type GateVerdict = { readonly conditions: readonly GateCondition[] } & (
-  | { readonly kind: "open"; readonly pass: Pass | null }
-  | { readonly kind: "shut" | "waiting" | "neutral" }
+  { readonly kind: "open"; readonly pass: Pass | null } | { readonly kind: "shut" | "waiting" }
 );
 
 /** Every condition must hold on the exact head; one that fails shuts the gate for this head. */
 export function evaluateGate(pull: PullRequest): GateVerdict {
-  const conditions = conditionsOf(pull).map((one) => (pull.isAbandoned ? abandon(one) : one));
+  const conditions = conditionsOf(pull)
+    .map((one) => (pull.isAbandoned ? abandon(one) : one))
+    .map((one) => acceptUnknown(one, pull));
   const has = (state: GateCondition["state"]) => conditions.some((one) => one.state === state);
   const { number, head, target, merge } = pull;
   if (has("fails")) return { kind: "shut", conditions };
-  if (has("waits") || has("asks") || head === null) return { kind: "waiting", conditions };
-  if (has("unknown")) return { kind: "neutral", conditions };
+  if (has("waits") || conditions.some(needsPerson) || head === null)
+    return { kind: "waiting", conditions };
   if (merge === null) return { kind: "open", pass: null, conditions };
   if (number === null) return { kind: "waiting", conditions };
   return { kind: "open", pass: { ...merge, pull: number, head, target } as Pass, conditions };
@@ -81,13 +85,23 @@ const condition = (
 ): GateCondition => ({ kind, state, detail });
 
 /**
- * A stopped run checks nothing more, and must not lock people out. Reviews still count, and so does
- * a prover, without whose report nothing may merge.
+ * A stopped run checks nothing more, and must not lock people out. No approval replaces a prover,
+ * without whose report nothing may merge.
  */
 function abandon(one: GateCondition): GateCondition {
   if (one.state !== "waits" && !(one.kind === "ci" && needsPerson(one))) return one;
   const state = one.kind === "proofs" ? "asks" : "unknown";
   return { ...one, state, detail: `${one.detail}, and the run is stopped` };
+}
+
+/** Whoever approved while checks were still expected has relied on them, and has waived none. */
+function acceptUnknown(one: GateCondition, pull: PullRequest): GateCondition {
+  const { approvedBy, approvedAt = -Infinity, givenUpAt = 0 } = pull;
+  // GitHub's times are whole seconds.
+  const isInformed = one.kind === "evidence" || approvedAt + 1000 > givenUpAt;
+  return one.state === "unknown" && approvedBy.length > 0 && isInformed
+    ? condition(one.kind, "holds", `${approvedBy.join(", ")} approved without it (${one.detail})`)
+    : one;
 }
 
 function currentCondition({ head, merge, isBehind }: PullRequest): GateCondition {
@@ -159,11 +173,13 @@ function acceptanceCondition({ toAccept, approvedBy }: PullRequest): GateConditi
 
 // A verdict in the words of GitHub and of the journal.
 
-export const needsPerson = ({ state }: GateCondition): boolean => state === "asks";
+export const needsPerson = ({ state }: GateCondition): boolean =>
+  state === "asks" || state === "unknown";
 
 /** Requests are settled in reviews, and CI starts with a button of its own. */
 export const needsApproval = (one: GateCondition): boolean =>
-  needsPerson(one) && !["reviews", "requests", "ci"].includes(one.kind);
+  one.state === "unknown" ||
+  (one.state === "asks" && !["reviews", "requests", "ci"].includes(one.kind));
 
 /** Nobody is asked about a head that is going to change. */
 const awaitsWork = (conditions: readonly GateCondition[]): boolean =>
@@ -171,8 +187,7 @@ const awaitsWork = (conditions: readonly GateCondition[]): boolean =>
 
 /** The conclusion of the gate's check run. `pending`: it waits, and asks nothing of anybody. */
 export function conclusionOf({ kind, conditions }: GateVerdict) {
-  if (kind !== "waiting")
-    return ({ open: "success", shut: "failure", neutral: "neutral" } as const)[kind];
+  if (kind !== "waiting") return kind === "open" ? "success" : "failure";
   return conditions.some(needsPerson) && !awaitsWork(conditions) ? "action_required" : "pending";
 }
 
@@ -183,13 +198,13 @@ export function conclusionOf({ kind, conditions }: GateVerdict) {
  * - opposed: for a review that requests changes, or a request that is unmet
  * - unreviewed: for an approval
  */
-export type Standing =
-  "failed" | "waiting" | "unapproved" | "opposed" | "unreviewed" | "unjudged" | "passed";
+export type Standing = "failed" | "waiting" | "unapproved" | "opposed" | "unreviewed" | "passed";
 
 export function standingOf({ kind, conditions }: GateVerdict): Standing {
-  if (kind !== "waiting")
-    return ({ open: "passed", shut: "failed", neutral: "unjudged" } as const)[kind];
-  const asked = conditions.filter(needsPerson).map((one) => one.kind);
+  if (kind !== "waiting") return kind === "open" ? "passed" : "failed";
+  const asked = conditions
+    .filter(needsPerson)
+    .map((one) => (one.state === "unknown" ? "approval" : one.kind));
   if (asked.includes("ci") && !awaitsWork(conditions)) return "unapproved";
   if (asked.length === 0 || conditions.some(({ state }) => state === "waits")) return "waiting";
   return asked.includes("reviews") || asked.includes("requests") ? "opposed" : "unreviewed";

@@ -1,5 +1,5 @@
 // How a run comes to look after its final pull request, and which one it watches.
-import { lacksProverReport } from "../../features/proofs/run.ts";
+import { hasUngatedWork } from "../../features/proofs/run.ts";
 import type { Instant } from "../kernel.ts";
 import { runBranch } from "../run/names.ts";
 import { withBranchHead, type Run } from "../run/state.ts";
@@ -32,7 +32,7 @@ export function markFinalReady(run: Run): Run {
   const { changesRequestedBy = [] } = run.final.ci ?? {};
   const ready = {
     first: head,
-    verified: { head: lacksProverReport(run) ? run.started.base.head : head },
+    verified: { head: hasUngatedWork({ ...run, branch }) ? run.started.base.head : head },
     base: null,
     update: null,
     updates: null,

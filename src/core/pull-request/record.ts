@@ -4,7 +4,7 @@ import { hasUnreadFailure } from "../ci/ci-passed-or-failed.ts";
 import { calledOffReasons, offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
-import { isCiLate } from "../../features/final-pull-request/run/updates-from-base.ts";
+import { ciDeadlineOf, isCiLate } from "../../features/final-pull-request/run/updates-from-base.ts";
 import { linesToAccept, measuredBarsOf } from "../../features/measurements/run.ts";
 import {
   hasPendingDemand,
@@ -14,6 +14,7 @@ import {
 import {
   hasProvers,
   hasUngatedUnit,
+  hasUngatedWork,
   lacksProverReport,
   onlyProves,
 } from "../../features/proofs/run.ts";
@@ -108,6 +109,9 @@ function finalPullRequestOf(run: Run): PullRequest {
   const [{ started, branch }, ci] = [run, finalCiOf(run)];
   const doubt = whyUnvouched(run);
   const fault = problem?.head === branch.head ? problem.because : strayProblemOf(run);
+  const isAbandoned =
+    ready !== undefined && run.phase.kind === "stopped" && !isGathering(run, number ?? 0);
+  const isLate = (ready !== undefined || offersFinishedParts(run)) && isCiLate(run);
   return {
     number,
     branch: runBranch(started),
@@ -118,8 +122,11 @@ function finalPullRequestOf(run: Run): PullRequest {
     awaits: workBeforeFinal(run),
     ...unmetField(run, number),
     ...(fault !== undefined && { problem: fault }),
-    isAbandoned:
-      ready !== undefined && run.phase.kind === "stopped" && !isGathering(run, number ?? 0),
+    isAbandoned,
+    givenUpAt: Math.min(
+      (isAbandoned && ready.stoppedAt) || Infinity,
+      isLate ? ciDeadlineOf(run) : Infinity,
+    ),
     // Where the sandbox has not judged this head, the gate says why instead.
     sandbox: { ...sandboxTermsOf(run), ...(isSandboxSilent(run) && { checks: null }) },
     isVerified: ready ? ready.verified.head === branch.head : !lacksProverReport(run),
@@ -129,8 +136,9 @@ function finalPullRequestOf(run: Run): PullRequest {
     needsCi: started.ciRoute !== "none" || !!started.otherCi || (ci !== null && ci.ci !== "green"),
     restsOnUnits: restsOnUnits(run),
     ci,
-    isCiLate: (ready !== undefined || offersFinishedParts(run)) && isCiLate(run),
+    isCiLate: isLate,
     approvedBy: (ready ?? ci)?.approvedBy ?? [],
+    approvedAt: (ready ?? ci)?.approvedAt,
     changesRequestedBy: (ready ?? run.final.ci)?.changesRequestedBy ?? [],
     // A child run's pull request is approved at its parent's gate.
     approvalsMin: started.parent ? 0 : (started.config.merge.approvals ?? 0),
@@ -181,14 +189,14 @@ function restsOnUnits(run: Run): boolean {
   const isAmended = pushedAmendments(run).length > 0;
   const hasUnitCi = ciRouteOf(run) !== "line";
   if (run.ci.hasSetAside || (isAmended && hasUnitCi)) return false;
+  if (run.started.follows && hasUngatedWork(run)) return false;
   return run.final.ready ? keepsFirstGate(run) : hasUnitCi && run.merged >= plannedUnitCount(run);
 }
 
 /** Whether nothing has happened to the final pull request since it became ready. */
 function keepsFirstGate(run: Run): boolean {
   const { number, ready } = run.final;
-  if (ready?.gate !== null || ready.first !== run.branch.head || lacksProverReport(run))
-    return false;
+  if (ready?.gate !== null || ready.first !== run.branch.head) return false;
   if (lateDemandsOf(run).length > 0 || hasReceipts(run, number)) return false;
   if (run.lateChanges?.isAfterReady || unmetRounds(run, number)[0]) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.

@@ -108,7 +108,6 @@ function verdictWords(run: Run, place: PullPlace): CheckText {
 const seeWhy = "Comment `/quorum why` on the issue to see what the run is waiting for.";
 const lastWords = {
   open: [],
-  neutral: ["Rely on your review."],
   waiting: [seeWhy],
   shut: [seeWhy],
 };
@@ -131,8 +130,7 @@ function finalNotes(run: Run): readonly string[] {
 }
 
 function titleOf({ kind, conditions }: GateVerdict, won: Winner | null): string {
-  if (kind === "neutral") return "Not fully verified";
-  const unmet = conditions.filter(({ state }) => state !== "holds" && state !== "unknown");
+  const unmet = conditions.filter(({ state }) => state !== "holds");
   // People need not wait for CI, so the title names what they must do.
   const asked = kind === "waiting" && unmet[0]?.kind !== "work" ? unmet.filter(needsPerson) : [];
   const first = asked.find((one) => one.kind !== "ci") ?? asked[0] ?? unmet[0];
@@ -143,6 +141,7 @@ function titleOf({ kind, conditions }: GateVerdict, won: Winner | null): string 
 }
 
 function awaitedText({ kind, state, detail }: GateCondition): string {
+  if (state === "unknown") return "not fully verified, so it needs an approval";
   if (kind === "reviews") return state === "asks" ? "a review requests changes" : "the reviews";
   if (kind === "requests") return "a requested change is not made";
   return kind === "work" ? detail : kind === "verified" ? "the sandbox" : conditionNames[kind];
@@ -156,12 +155,19 @@ function fixOf({ kind, state }: GateCondition, { number, ci }: PullRequest, run:
     return approvalAsk(run, number, ci?.unapproved ?? [{ name: "CI", url: null }]);
   if (kind === "evidence" && state === "fails")
     return "Set `test:` in .github/quorum.yml where a sandbox runs, or add a CI workflow.";
+  if (state === "unknown") return unknownAsk(kind, run);
   if (state !== "asks") return null;
   if (kind === "reviews") return `Dismiss the review, or approve.${withoutJobHint(run)}`;
   const [unmet] = unmetRounds(run, number);
   if (kind === "requests" && unmet) return unmetAsk(run, unmet);
   if (kind === "proofs") return "Comment `/quorum retry`.";
   return `Approve the pull request${kind === "measures" ? " to accept the result" : ""}.`;
+}
+
+function unknownAsk(kind: GateCondition["kind"], { phase }: Run): string {
+  if (kind === "evidence") return "Review the pull request, and approve it to vouch for it.";
+  const resume = phase.kind === "stopped" ? "Comment `/quorum retry`" : "Run CI again";
+  return `${resume}, or approve the pull request now to merge without it.`;
 }
 
 /** An older workflow gets no job for a dismissal, and none gets one for a bot's review. */
@@ -197,20 +203,23 @@ export function flagLine(run: Run): string | null {
 }
 
 /** The gate on commits that it does not judge, where a branch rule requires it all the same. */
-export const neutralGates = {
+export const unjudgedGates = {
   foreign: {
+    conclusion: "neutral",
     title: "Not a pull request from Quorum",
     summary:
       "A branch rule requires this check, but Quorum only judges its own pull requests. " +
       "It did not verify this commit, and does not block it.",
   },
   unverified: {
+    conclusion: "action_required",
     title: "Quorum did not verify this commit",
     summary:
       "The run that opened this pull request is over, and Quorum did not verify this commit. " +
-      "Rely on your CI and your review.",
+      "Comment `/quorum run` on the issue for a new run. Or bring the change onto a branch of " +
+      "your own with `git merge --squash`, and open a pull request from that.",
   },
-} as const satisfies Record<string, CheckText>;
+} as const;
 
 // The buttons of a unit's gate. Each stands for the command of its name.
 

@@ -36,6 +36,8 @@ export interface PullRequest extends Reviews {
   readonly problem?: string;
   /** Quorum has stopped working on it, and people may still merge it. */
   readonly isAbandoned?: boolean;
+  /** When Quorum ceased to expect checks, because the run was stopped or CI was late. */
+  readonly givenUpAt?: Instant;
   /** `checks`: what has to pass there, in words; null where only provers verify. */
   readonly sandbox: {
     readonly isUsed: boolean;
@@ -76,6 +78,8 @@ export interface MergeTerms {
 export interface Reviews {
   /** Those who have approved exactly this head. */
   readonly approvedBy: readonly string[];
+  /** When the latest of them did. */
+  readonly approvedAt?: Instant | undefined;
   readonly changesRequestedBy: readonly string[];
 }
 
@@ -123,6 +127,9 @@ interface ReadyFinal {
   /** Updates since a person last acted, and the latest of them. */
   readonly updates: { readonly times: number; readonly at: Instant; readonly base: Sha } | null;
   readonly approvedBy: readonly string[];
+  readonly approvedAt?: Instant | undefined;
+  /** When a person last stopped the run. */
+  readonly stoppedAt?: Instant;
   /** The latest approvals that a push of Quorum's has voided, and the head that they were for. */
   readonly voided?: { readonly by: readonly string[]; readonly head: Sha };
   /** Absent until somebody has requested changes. Unlike an approval, that outlasts a push. */

@@ -67,7 +67,7 @@ const isCheckedAgain = (run: Run): boolean =>
   ["waiting", "unapproved", "failed"].includes(finalStandingOf(run));
 
 const mayBeMergedNow = (run: Run): boolean =>
-  run.phase.kind === "review" && ["passed", "unjudged"].includes(finalStandingOf(run));
+  run.phase.kind === "review" && finalStandingOf(run) === "passed";
 
 /** What CI, or the sandbox where CI does not gate units, said about the unit's head. */
 function evidenceText(run: Run, state: UnitState | undefined): string {

@@ -9,6 +9,7 @@ import { withPlanning } from "../../features/plan-edits/run/what-approval-covers
 import type { Instant } from "../kernel.ts";
 import { approveHead } from "../pull-request/approve-button.ts";
 import { forgetFinalCi, pollFinalNow, retryFinal } from "../pull-request/ready-for-review.ts";
+import { withReadyFinal } from "../pull-request/state.ts";
 import type { Event, EventOf } from "./event.ts";
 import type { BudgetLimit } from "./spend.ts";
 import { withMeasurement, type Phase, type Run } from "./state.ts";
@@ -49,7 +50,10 @@ export function applyOrder(run: Run, event: EventOf<RunOrder>): Run {
       const resume = phase.kind === "blocked" ? phase.resume : phase;
       const cause = event.because ?? stoppedByCommand;
       const stopped = { kind: "stopped", by: event.by.login, cause, resume } as const;
-      return markStatusStale(pollFinalNow({ ...run, phase: { ...stopped, ...closes } }, event.at));
+      const after = withReadyFinal(run, { stoppedAt: event.at });
+      return markStatusStale(
+        pollFinalNow({ ...after, phase: { ...stopped, ...closes } }, event.at),
+      );
     }
     case "retried": {
       const resumed = resumeAfterRetry(run, event.at);

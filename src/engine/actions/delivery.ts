@@ -108,8 +108,7 @@ export const proposeResult: Performer<"proposeResult", GitHubContext> = async (_
   const { run, github, now } = context;
   const { delivery: draft, started } = run;
   if (!draft) return [];
-  // The failed gate comes first: a commit without a gate gets a neutral one once its run is over,
-  // and some repositories have no draft pull requests.
+  // The failed gate comes first, because some repositories have no draft pull requests.
   const failed = { status: "completed", conclusion: "failure", ...draftGate } as const;
   await writeGate(context, { owner: started.run, name: "draft", head: draft.head }, failed);
   const wanted = pullOf(run, draft);

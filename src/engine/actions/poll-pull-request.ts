@@ -1,6 +1,6 @@
 // Polls a pull request: its state, its head, its reviews and its CI.
 import { awaitsCi } from "../../core/ci/ci-passed-or-failed.ts";
-import type { Sha } from "../../core/kernel.ts";
+import { definedFields, type Sha } from "../../core/kernel.ts";
 import { approversOf } from "../../core/pull-request/approve-button.ts";
 import { deferralOf } from "../../core/pull-request/deferred-merge.ts";
 import { isDraftGated } from "../../core/pull-request/next.ts";
@@ -86,10 +86,11 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
     isReused: !!unit?.child,
   };
   const read = { head, approvedBy, changesRequestedBy, ci: await pollCi(query, context) };
+  const dated = { ...read, ...definedFields({ approvedAt: shown.approvedAt }) };
   const events =
     action.kind === "pollPull"
       ? unitEvents(action, read, shown, context)
-      : finalEvents(found, read, context);
+      : finalEvents(found, dated, context);
   return [...seen, ...(await events)];
 }
 

@@ -50,7 +50,7 @@ export const verifyFinal: Performer<"verifyFinal"> = async (action, context) => 
   if (verdict === "inconclusive" && (run.retries.get(keyOf(action))?.times ?? 0) < repeatsMax) {
     throw new OutsideError(because, { outcome: "none" });
   }
-  // Doubt about tests leaves the gate neutral, but a head without a prover's report must fail.
+  // A person can accept a doubt about tests, but a head without a prover's report must fail.
   const isUnproved = hasProvers(run.started) && !provers && merge.base === merge.common;
   if (verdict === "passed" && !isUnproved) return passed(because);
   return [{ ...event, at: now(), verdict: isUnproved ? "failed" : verdict, because }];
@@ -178,7 +178,7 @@ async function treeToPush(
 /**
  * Verifies the final pull request as a whole, against a commit of the base branch. Its tests and
  * protected files are taken as they are: each came with a verified unit, or from a person, whose
- * commits leave the gate neutral. Throws OutsideError without a sandbox.
+ * commits need an approval. Throws OutsideError without a sandbox.
  */
 export async function verifyFinalTree(
   tree: Tree,

@@ -57,6 +57,9 @@ export const hasUngatedUnit = (run: Run): boolean =>
         phase.kind === "merged" && !skipped && gatePosted !== `${phase.head}:success`,
     );
 
-/** People have changed the run branch, so the units' reports say nothing about its head. */
+/** People have changed the run branch, so the units' evidence says nothing about its head. */
+export const hasUngatedWork = (run: Run): boolean =>
+  run.branch.foreign.length > 0 || hasUngatedUnit(run);
+
 export const lacksProverReport = (run: Run): boolean =>
-  hasProvers(run.started) && (run.branch.foreign.length > 0 || hasUngatedUnit(run));
+  hasProvers(run.started) && hasUngatedWork(run);

@@ -32,9 +32,13 @@ const last = gated(1, second, first);
 it.each<[string, string, readonly Told[]]>([
   ["nobody else moved the branch", "success", [last]],
   ["the branch was restored where it was", "success", [last, ...restoredAt(second)]],
-  ["a push after the last unit", "neutral", [last, movedTo(other)]],
-  ["a push between two units", "neutral", [movedTo(other), gated(1, second, other)]],
-  ["the branch was created again at another commit", "neutral", [last, ...restoredAt(other)]],
+  ["a push after the last unit", "action_required", [last, movedTo(other)]],
+  ["a push between two units", "action_required", [movedTo(other), gated(1, second, other)]],
+  [
+    "the branch was created again at another commit",
+    "action_required",
+    [last, ...restoredAt(other)],
+  ],
 ])("%s: %s", (_, conclusion, events) => {
   const run = plus(half, ...events);
   expect(run.phase.kind).toBe("closing");

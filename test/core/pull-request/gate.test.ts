@@ -15,6 +15,9 @@ const measured = (holds: boolean | null) => ({
   measures: [{ bar: "m <= 1", holds, reading: "2" }],
 });
 
+const late = { ci: pending, isCiLate: true, givenUpAt: 5000 };
+const approvedAt = (at: number) => ({ approvedBy: ["ann"], approvedAt: at });
+
 const unit = passingPull(12, head, { target: "main", onto, title: "Unit u1" });
 const final = { ...unit, merge: null };
 
@@ -45,7 +48,7 @@ describe.each([
   it.each<[string, string, Partial<PullRequest>]>([
     ["work waits", "pending", { awaits: "a requested change" }],
     ["work waits, approval asks", "pending", { awaits: "a requested change", flags: ["secret"] }],
-    ["evidence unknown", "neutral", { doubt: "somebody else pushed" }],
+    ["evidence unknown", "action_required", { doubt: "somebody else pushed" }],
     ["ci fails", "failure", { restsOnUnits: true, ci: { ...green, ci: "red" } }],
     ["verified waits", "pending", { isVerified: false }],
     ["proofs waits", "pending", proving],
@@ -59,7 +62,8 @@ describe.each([
     ["approval asks", "action_required", { approvalsMin: 2, approvedBy: ["ann"] }],
     ["measures asks", "action_required", measured(false)],
     ["acceptance asks", "action_required", { toAccept: ["R1.A1 (proof)"] }],
-    ["ci unknown", "neutral", { ci: pending, isCiLate: true }],
+    ["ci unknown", "action_required", late],
+    ["ci unknown", "action_required", { ...late, ...approvedAt(4000) }],
     ["problem fails", "failure", { problem: "it conflicts with main" }],
     ["verified waits, ci fails", "failure", { isVerified: false, ci: { ...green, ci: "red" } }],
     ["proofs fails", "failure", { sandbox: { ...proving.sandbox, isUsed: false } }],
@@ -77,6 +81,8 @@ describe.each([
     ["an approval covers a flag", { flags: ["secret"], approvedBy: ["ann"] }],
     ["an approval waives a threshold", { ...measured(false), approvedBy: ["ann"] }],
     ["an approval accepts what a person sees", { toAccept: ["R1.A1"], approvedBy: ["ann"] }],
+    ["an approval vouches for a person's push", { doubt: "somebody pushed", ...approvedAt(0) }],
+    ["an approval waives CI that is late", { ...late, ...approvedAt(5000) }],
     ["CI stands in for the sandbox", { sandbox: { ...sandbox, isUsed: false }, isVerified: false }],
     ["the sandbox stands in for CI", { needsCi: false, ci: pending }],
     ["its units have passed", { restsOnUnits: true, ci: null }],
@@ -88,11 +94,17 @@ describe.each([
 
 it.each<[string, Partial<PullRequest>]>([
   ["passed", {}],
-  ["unjudged", { isVerified: false, ci: unstarted }],
+  ["unreviewed", { isVerified: false, ci: unstarted }],
+  ["unreviewed", { ci: pending, ...approvedAt(4000) }],
+  ["passed", { isVerified: false, ci: pending, ...approvedAt(6000) }],
+  ["failed", { ci: { ...green, ci: "red" }, ...approvedAt(6000) }],
+  ["unreviewed", { ...proving, isVerified: false, ...approvedAt(6000) }],
   ["opposed", { ci: null, changesRequestedBy: ["ann"] }],
   ["unreviewed", { ci: null, flags: ["secret"] }],
   ["unreviewed", { ...proving, isVerified: false }],
   ["failed", { problem: "it conflicts with main" }],
 ])("a stopped run's pull request is %s", (standing, change) => {
-  expect(standingOf(evaluateGate({ ...final, isAbandoned: true, ...change }))).toBe(standing);
+  expect(
+    standingOf(evaluateGate({ ...final, isAbandoned: true, givenUpAt: 5000, ...change })),
+  ).toBe(standing);
 });

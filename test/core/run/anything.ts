@@ -215,6 +215,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       failed,
       changesRequestedBy: people,
       approvedBy: people,
+      approvedAt: at,
     }),
   },
   { weight: 2, arbitrary: record("merged", { at, unit: place, head, commit: head, line: head }) },
@@ -257,6 +258,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     because,
     failed,
     approvedBy: fc.array(name),
+    approvedAt: at,
     changesRequestedBy: fc.array(name),
   }),
   record("finalOpened", {

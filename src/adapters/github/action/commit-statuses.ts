@@ -53,7 +53,7 @@ export function makeStatusRepeater(
   };
 }
 
-/** As for a check run, `neutral` satisfies a rule. */
+/** As for a check run, `neutral` satisfies a rule. Only other people's pull requests get it. */
 function stateOf({ conclusion }: CheckDraft): "success" | "failure" | "pending" {
   if (conclusion === "success" || conclusion === "neutral") return "success";
   return conclusion === "failure" ? "failure" : "pending";

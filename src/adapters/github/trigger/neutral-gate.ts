@@ -1,11 +1,13 @@
-// Keeps Quorum from blocking commits that no live run judges: posts a neutral gate where a branch
-// rule requires one, and completes the check suites that GitHub creates for Quorum.
+// Answers for commits that no live run judges. Where a branch rule requires the gate, it is neutral
+// on other people's pull requests, and holds those of a run that is over. This file also completes
+// the check suites that GitHub creates for Quorum.
 import { z } from "zod";
 import * as answers from "../api/responses.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
-import { neutralGates } from "../../../core/pull-request/report.ts";
+import { unjudgedGates } from "../../../core/pull-request/report.ts";
 import {
   checkName,
+  gateCheckId,
   gateName,
   issueOf,
   runOfBranch,
@@ -74,8 +76,9 @@ export function makeNeutralGates(parts: GateParts, limits = localLimits(parts.cl
         throw new OutsideError("GitHub does not show the unit's gate yet", { outcome: "none" });
       }
       if (!draft && !(await isRequired(ref, pull.base, 0))) return "no gate required";
-      await parts.repository(ref).checkOnce({ ...(draft ?? neutralGateOf(parts, pull)), head });
-      return draft?.conclusion ?? "neutral";
+      const gate = draft ?? unjudgedGateOf(parts, { ...pull, head });
+      await parts.repository(ref).checkOnce({ ...gate, head });
+      return String(gate.conclusion);
     },
     /** For the pull requests that were open before the rule, or whose webhook was lost. */
     async sweep({ repository: repo, defaultBranch }: RepositoryPlace) {
@@ -149,7 +152,7 @@ async function postNeutralGate(
     return false;
   };
   const repository = parts.repository(pull.repository);
-  return (await repository.checkOnce(neutralGateOf(parts, pull), isWanted)) ? "neutral" : whyNot;
+  return (await repository.checkOnce(unjudgedGateOf(parts, pull), isWanted)) ? "neutral" : whyNot;
 }
 
 /** A run may not know its own branch's head yet: its push is unrecorded, or it was a person's. */
@@ -174,21 +177,16 @@ async function isOnLiveBranch(
     .some(({ ref }) => parts.runs.judges(repository.id, head, ref.slice("refs/heads/".length)));
 }
 
-function neutralGateOf(
+function unjudgedGateOf(
   { runs }: GateParts,
   { repository, head, branch }: OpenPullHead,
 ): CheckDraft {
   const run = runOfBranch(repository.id, branch ?? "");
   const isOurs = run && runs.runsOf(repository.id, issueOf(run)).some(({ id }) => id === run);
-  const words = isOurs ? neutralGates.unverified : neutralGates.foreign;
-  return {
-    head,
-    name: gateName,
-    externalId: gateIds.neutral,
-    status: "completed",
-    conclusion: "neutral",
-    ...words,
-  };
+  const verdict = isOurs
+    ? { ...unjudgedGates.unverified, externalId: gateCheckId(run, "over", head) }
+    : { ...unjudgedGates.foreign, externalId: gateIds.neutral };
+  return { head, name: gateName, status: "completed", ...verdict };
 }
 
 const conclusions = ["success", "failure", "action_required", "neutral", "cancelled"] as const;

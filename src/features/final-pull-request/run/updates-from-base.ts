@@ -61,8 +61,12 @@ export function isCiRunning(run: Run): boolean {
 
 export function isCiLate(run: Run): boolean {
   const ci = finalCiOf(run);
-  return !!ci && awaitsCi(ci) && ci.at - ci.since > run.started.config.limits.ciMinutes * 60_000;
+  return !!ci && awaitsCi(ci) && ci.at > ciDeadlineOf(run);
 }
+
+/** Until when CI may report on the head. */
+export const ciDeadlineOf = (run: Run): Instant =>
+  (finalCiOf(run)?.since ?? Infinity) + run.started.config.limits.ciMinutes * 60_000;
 
 /** Why the checks that failed on the head are not its fault, if they are not. */
 export const excuseOf = (run: Run): CiExcuse | undefined => finalCiOf(run)?.excused;
