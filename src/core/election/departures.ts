@@ -1,7 +1,7 @@
 // Results that differ from what the brief's examples expect, and whether the brief only guessed.
 import type { Example } from "../brief/brief.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
-import { isWorkingResult, unsteady } from "../comparison/script-output.ts";
+import { isWorkingResult, reportsError, unsteady } from "../comparison/script-output.ts";
 import type { ChangedRow, Departure } from "./examination.ts";
 
 /** Inside strings every character counts; outside, layout and the kind of brackets do not. */
@@ -12,6 +12,37 @@ const plain = (text: string): string =>
 export function isAsStated(result: string, stated: string): boolean {
   const [got, said] = [plain(result), plain(stated)];
   return got === said || (said.startsWith("throws") && got.startsWith(said));
+}
+
+/** Agents often leave out what wraps a successful result, such as Go's nil error. */
+const wraps = (result: string, value: string): boolean =>
+  [`(${value}, nil)`, `(${value}, true)`, `Ok(${value})`, `Some(${value})`].some((one) =>
+    isAsStated(result, one),
+  );
+
+const literalStart = /^(?:-?\.?\d|["'[({]|(?:Ok|Some|Err)\()/u;
+const literalWord = /^(?:null|nil|none|undefined|true|false|nan|-?inf(?:inity)?)$/iu;
+
+/** Whether an agent has written a value, and neither a description nor a choice of values. */
+function isLiteral(stated: string): boolean {
+  const masked = stated.replace(/(["'])(?:\\.|(?!\1)[^\\])*\1/gu, '""');
+  const hasWords = /[\w"\])}] \(?[a-z]{2}|\.\.\.|…/iu.test(masked);
+  return literalWord.test(stated) || (literalStart.test(stated) && !hasWords);
+}
+
+/** Whether a result is certainly not the stated one. Only an agent can compare it with words. */
+export function contradicts(result: string, stated: string): boolean {
+  const value = stated.replace(/\.$/u, "").replace(/^`([^`]*)`$/u, "$1");
+  // The issue seldom gives an error's message, so only its type counts.
+  const [thrown] = /^throws(?: [A-Z][\w.]*(?:Error|Exception)(?=:|$))?/u.exec(value) ?? [];
+  if (thrown === "throws") return isWorkingResult(result) && !reportsError(result);
+  if (thrown) return !result.startsWith(thrown);
+  const isSameNumber = result.trim() !== "" && Number(result) === Number(value);
+  // A command prints its value, for example.
+  const isMentioned =
+    isWorkingResult(result) && !isLiteral(result) && plain(result).includes(plain(value));
+  const mayMatch = isAsStated(result, value) || wraps(result, value) || isSameNumber || isMentioned;
+  return isLiteral(value) && !mayMatch;
 }
 
 /** The examples that results contradict, however either is spelled. The first result counts. */
@@ -39,14 +70,7 @@ export function isWrongGuess(
 ): boolean {
   if (result === today || isDoubted) return false;
   if (expected === "") return !isWorkingResult(today);
-  // A brief often leaves out what wraps a successful result, such as Go's nil error.
-  const wrapped = [
-    `(${expected}, nil)`,
-    `(${expected}, true)`,
-    `Ok(${expected})`,
-    `Some(${expected})`,
-  ];
-  if (wrapped.some((one) => isAsStated(result, one))) return true;
+  if (wraps(result, expected)) return true;
   const value = expected.replace(/^throws [\w.]+: /u, "").replace(/^(["'])(.*)\1$/su, "$2");
   const words = issueText(issue);
   return !words.includes(value) && !isQuoted(value, words);

@@ -50,6 +50,11 @@ export interface Handover {
 /** A fault that is corrected. Its call has the result after the correction. */
 export interface Fault extends Claim {
   readonly before: string;
+  /**
+   * Present until a voter has accepted the new result, which Quorum could not compare with the
+   * right one: the words for that, or empty if its finder gave none.
+   */
+  readonly wanted?: string;
   /** No real caller would have met it, so its correction does not restart the count. */
   readonly isRare?: true;
 }

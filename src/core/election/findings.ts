@@ -71,6 +71,14 @@ export function storeFindings(findings: readonly Finding[]): StoredFindings {
   };
 }
 
+/** A voter is shown every excuse and every unconfirmed result, and accepts it unless it objects. */
+export const acceptByVote = (findings: readonly Finding[]): readonly Finding[] =>
+  findings.flatMap((one): Finding | [] => {
+    if (one.status !== "corrected") return one.status === "excused" ? [] : one;
+    const { wanted: _settled, ...corrected } = one;
+    return corrected;
+  });
+
 /** The latest word on a call gives its status, but only an examination ends a blocking one. */
 export function addFindings(known: readonly Finding[], reported: readonly Finding[]) {
   const added = withoutClaims(reported, withStatus(known, "blocking"));

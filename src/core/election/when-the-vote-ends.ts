@@ -15,6 +15,7 @@ import {
 } from "./election.ts";
 import { withoutClaims, type Claim } from "./examination.ts";
 import {
+  acceptByVote,
   addExamination,
   addFindings,
   addMarks,
@@ -149,9 +150,8 @@ function countSample(before: Poll, sample: DrawnSample, rules: VoteRules): Poll 
 }
 
 function recordAnswer(known: ExaminedPatch, { role, answer }: DrawnSample): ExaminedPatch {
-  // A voter is shown every excuse, and accepts it unless it objects again.
   const hasVoted = role === "vote" && answer.kind !== "spoiled";
-  const findings = known.findings.filter(({ status }) => !hasVoted || status !== "excused");
+  const findings = hasVoted ? acceptByVote(known.findings) : known.findings;
   const after = applyAnswer({ patch: known.patch, findings }, answer);
   return { ...after, findings: addMarks(after.findings, handoverOf(answer)?.marks ?? []) };
 }

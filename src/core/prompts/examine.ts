@@ -136,7 +136,11 @@ const probeSections = ({ setup = "" }: Review, harness: Harness | null): readonl
 export function findingSections(review: Review): readonly Section[] {
   const { purpose, objections, findings = [] } = review;
   const unless = purpose === "revise" ? ", unless an answer changes their result" : "";
-  const corrected = withStatus(findings, "corrected").map(shortClaimText);
+  const changed = withStatus(findings, "corrected");
+  const corrected = changed.filter(({ wanted }) => wanted === undefined).map(shortClaimText);
+  const unconfirmed = changed.flatMap(({ wanted, ...one }) =>
+    wanted === undefined ? [] : { ...one, should: wanted },
+  );
   const left = findings.filter(({ status }) => status !== "corrected");
   const old = new Set(withStatus(findings, "old").map(({ says }) => says));
   const numbered = numberedFindings(review).map((one, i) => {
@@ -154,6 +158,7 @@ export function findingSections(review: Review): readonly Section[] {
       ];
   return [
     [`earlier faults, which are corrected and must stay so${unless}`, corrected.join("\n")],
+    [prompts("unconfirmedResults"), claimsText(unconfirmed)],
     ...open,
   ];
 }

@@ -176,6 +176,9 @@ checkForm: |-
   For a regression, write `should: as today`. A listed finding has a call such as `F1`. Quorum runs each call, and drops a claim that does not reproduce.
   Add a line `rare: why` if no real user would meet it within a year; it is then only listed.
 
+unconfirmedResults: >-
+  earlier faults whose result an edit has changed; judge each new result, and list it as a fault if it is still wrong
+
 settleFindings: >-
   A blocking finding that you correct needs no line. It stays a fault until then, unless you list
   `call: F1` as a decision or a surprise. Judge each doubted one: list `call: F1` as a fault, corrected or not, or as an old bug, or

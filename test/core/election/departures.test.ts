@@ -1,6 +1,6 @@
 // Results that contradict the brief's examples, however either is spelled.
 import { expect, it } from "vitest";
-import { departuresOf } from "../../../src/core/election/departures.ts";
+import { contradicts, departuresOf } from "../../../src/core/election/departures.ts";
 
 it.each([
   ["'a'", '"a"', false],
@@ -14,4 +14,26 @@ it.each([
   expect(departuresOf(rows, [{ ...example, setup: "" }])).toEqual(
     departs ? [{ ...example, result }] : [],
   );
+});
+
+it.each([
+  ['"planet 0"', "null", true],
+  ["5401", "5400.", true],
+  ["[ 1, 2 ]", "[2, 1]", true],
+  ["{ name: 'a' }", '{ name: "a or b" }', true],
+  ["throws TypeError: 5 is bad", "5", true],
+  ["throws TypeError: no", "throws RangeError: too large", true],
+  ["3", "throws an error", true],
+  ["throws RangeError: above 9", "throws RangeError: too large", false],
+  ["throws RangeError: no", "throws Error", false],
+  ["5400.0", "5400", false],
+  ["(5, nil)", "5", false],
+  ["prints 5", "5", false],
+  ["[ 2 ]", "[1] or [2]", false],
+  ["[ 1, 2, 3 ]", "[1, 2, ...]", false],
+  ["7", "3 at least", false],
+  ["7", "a positive number", false],
+  ["7", "", false],
+])("whether %s contradicts %j: %s", (result, stated, does) => {
+  expect(contradicts(result, stated)).toBe(does);
 });

@@ -294,6 +294,15 @@ describe.skipIf(!isolates)("a voter with leads", () => {
     expect((await examine(place, asking, crash, asItIs)).faults).toHaveLength(1);
   });
 
+  it.each([
+    ["-7", { faults: [expect.not.objectContaining({ wanted: "-7" })], dismissed: [] }],
+    ["null", { faults: [], dismissed: [{ should: "null", call: { result: "-7" } }] }],
+    ["a number near it", { faults: [{ wanted: "a number near it" }], dismissed: [] }],
+  ])("changes a result to -7 that should be %s", async (should, found) => {
+    const task = votingOn(faulty, { objections: [{ ...regression, should, isRegression: false }] });
+    expect(await examine(place, task, swap("-7", "Math.floor(x)"), asItIs)).toMatchObject(found);
+  });
+
   it("ends a regression with today's result, also if words give the right one", async () => {
     const task = votingOn(faulty, {
       objections: [{ ...regression, should: "It is not floored." }],

@@ -324,6 +324,14 @@ describe.skipIf(!isolates)("a voter who checks a correction", () => {
   });
 });
 
+it("tells a voter what was wanted of a result that nobody has confirmed", async () => {
+  const call = { input: "round(9)", setup: [], script: script("round(9)"), result: "-7" };
+  const faults = [{ says: "It is far off.", quote: "", call, before: "0", wanted: "near nine" }];
+  const { seen } = await ask(workplace(), votingOn(task.patch, { faults }), "ANSWER\napprove");
+  expect(seen[0]).toContain("call: round(9)\ngives: -7\nshould: near nine");
+  expect(seen[0]).not.toContain("must stay so");
+});
+
 it("shows a voter the setup of earlier probes, and only one call of a new flag", async () => {
   const changed = ["1", "2", "3"].map(
     (after) => ({ input: `run(${after})`, today: "''", after, kind: "asked", why: "" }) as const,

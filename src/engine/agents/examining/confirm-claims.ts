@@ -8,7 +8,7 @@ import {
   setupFor,
 } from "../../../core/comparison/pasteable-calls.ts";
 import { leftOutLines, sortPictures, takesPictures } from "../../../core/comparison/scene.ts";
-import { isSlip, matchesSteady } from "../../../core/comparison/script-output.ts";
+import { clipResult, isSlip, matchesSteady } from "../../../core/comparison/script-output.ts";
 import { isDocument } from "../../../core/context/documents.ts";
 import {
   numberedFindings,
@@ -29,7 +29,12 @@ import {
   type Fault,
   type Surprise,
 } from "../../../core/election/examination.ts";
-import { blockingIn, storeFindings, withStatus } from "../../../core/election/findings.ts";
+import {
+  blockingIn,
+  storeFindings,
+  withStatus,
+  type Finding,
+} from "../../../core/election/findings.ts";
 import { applyEdits, treeAfterEdits } from "../../../core/patch/apply.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import { examinationTexts, type WrittenClaims } from "../../../core/prompts/examine.ts";
@@ -185,7 +190,7 @@ function problemsOfFaults(
   const owed = task.purpose === "correct" ? "blocking" : "doubted";
   const open = numberedFindings(task).flatMap((one, i) =>
     one.status === owed && !settled.some((it) => isSameClaim(one, it))
-      ? `F${i + 1}: ${one.says}`
+      ? `F${i + 1}: ${one.says}${missedText(one, findings)}`
       : [],
   );
   return [
@@ -195,6 +200,14 @@ function problemsOfFaults(
     ...(unworded[0] ? [examinationTexts.undone(unworded.map(({ says }) => says))] : []),
     ...(open[0] ? [examinationTexts.unsettled(open)] : []),
   ];
+}
+
+/** Tells a corrector whose edit has changed a fault's result that this is still not the right one. */
+function missedText(given: Claim, findings: readonly Finding[]): string {
+  const { call, should } =
+    withStatus(findings, "blocking").find((one) => isSameClaim(one, given)) ?? {};
+  const isMissed = call && should && call.result !== given.call?.result;
+  return isMissed ? ` It now gives ${clipResult(call.result)}, but should give ${should}.` : "";
 }
 
 function runClaims(written: WrittenClaims, { task, prober, after, demands }: Confirming) {

@@ -1,5 +1,6 @@
 // Gives each fault that an agent names, or was given, its status. An agent's word never makes a
-// fault corrected: where a call can run, its result must have changed.
+// fault corrected: where a call can run, its result must have changed, and be the right one. What
+// Quorum cannot compare is left to the next voter.
 import { stopsWorking, succeeds } from "../../../core/comparison/given-probe.ts";
 import { callKey, setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import {
@@ -8,7 +9,7 @@ import {
   notReached,
   reportsError,
 } from "../../../core/comparison/script-output.ts";
-import { isAsStated } from "../../../core/election/departures.ts";
+import { contradicts, isAsStated } from "../../../core/election/departures.ts";
 import { beginsRevision, isVote, type Review } from "../../../core/election/election.ts";
 import {
   bareClaim,
@@ -98,6 +99,8 @@ export async function confirmFaults(
 
   const stillBlocking = withStatus(allOf("finding", ofEarlier), "blocking");
   const all = [
+    // A corrector who lists an earlier fault as its own does not get around the next voter.
+    ...withStatus(allOf("finding", ofEarlier), "corrected").filter(({ wanted }) => wanted),
     ...allOf("finding", ofClaims),
     ...regressions.map((one) => ({ ...one, status: "blocking" }) as const),
     ...allOf("finding", ofEarlier),
@@ -174,16 +177,20 @@ async function judgeBlockingFault(fault: Objection, confirming: Confirming): Pro
   const call = fault.call && (await prober.run(fault.call, after));
   const isLifted = lifted.includes(claimKey(fault));
   // Without a call, only an agent can say that a fault is gone.
-  const isMet = call
-    ? meets(fault, call) || (fault.isRegression && (await isAsToday(call, confirming)))
-    : isLifted;
+  const isRight =
+    call !== null &&
+    (isExpected(call.result, fault.should) ||
+      (fault.isRegression && (await isAsToday(call, confirming))));
+  const isMet = call ? isRight || mayMeet(fault, call) : isLifted;
   const corrected = isMet && (await asCorrected({ ...fault, call }, confirming));
-  if (corrected) return { finding: corrected };
+  if (corrected) return { finding: { ...corrected, ...(!isRight && { wanted: fault.should }) } };
   if (isLifted && !call) return { withdrawn: bareClaim(fault) };
   // A correction can make a call pointless, as by removing what it names. A voter checks that.
   const isPointless = isCorrected && !fault.isRegression && call?.result !== fault.call?.result;
-  if (isLifted && isPointless)
-    return { withdrawn: bareClaim(fault), finding: asDoubt({ ...fault, call }) };
+  if (isLifted && isPointless) {
+    const says = fault.should ? `${fault.says} Its finder wanted: ${fault.should}.` : fault.says;
+    return { withdrawn: bareClaim(fault), finding: asDoubt({ ...fault, says, call }) };
+  }
   return { finding: { ...fault, call, status: "blocking" } };
 }
 
@@ -196,7 +203,7 @@ async function judgeListedFinding(listed: Claim, confirming: Confirming): Promis
   if (stopsWorking(listed.call.result, call.result))
     return { finding: asDoubt({ ...listed, call }) };
   const corrected = await asCorrected({ ...listed, call }, confirming);
-  return corrected ? { finding: { ...corrected, isRare: true } } : {};
+  return corrected ? { finding: { ...corrected, isRare: true, wanted: "" } } : {};
 }
 
 /** A bug is old only if today's code gives the same result. Otherwise it is a doubt. */
@@ -235,11 +242,13 @@ function keepsCode({ before, after, syntax }: Confirming): boolean {
 }
 
 /**
- * Whether another result can be the correction. A crash is none, unless the finder has asked for an
- * error. A call that worked must give its old result, or at least work again.
+ * Whether another result can be the correction. It must be the value that the finder has named, if
+ * any. A crash is none, unless the finder has asked for an error. A call that worked must give its
+ * old result, or at least work again.
  */
-function meets({ call, should, isRegression }: Objection, { result }: Call): boolean {
+function mayMeet({ call, should, isRegression }: Objection, { result }: Call): boolean {
   const was = call?.result ?? "";
+  if (contradicts(result, should)) return false;
   if (stopsWorking(was, result)) return asksForError(should);
   return !isRegression || should === "" || isAsStated(result, should) || stopsWorking(result, was);
 }
@@ -345,7 +354,8 @@ export async function confirmObjection(
 
 /** Types and nesting count, unlike in the brief's examples. An error may lack its message. */
 const isExpected = (result: string, should: string): boolean =>
-  callKey(result) === callKey(should) || (should.startsWith("throws") && result.startsWith(should));
+  (should !== "" && callKey(result) === callKey(should)) ||
+  (should.startsWith("throws") && result.startsWith(should));
 
 const unquoted = "It breaks nothing, and quotes no words of the issue.";
 
@@ -353,7 +363,7 @@ const unquoted = "It breaks nothing, and quotes no words of the issue.";
 function whyUnreproduced(objection: Objection, today: string, prober: Prober, isTold: boolean) {
   const { call, should, quote, isRegression } = objection;
   if (call === null) return prober.harness ? "An objection needs one." : null;
-  if (should !== "" && isExpected(call.result, should)) return "That is what you expect.";
+  if (isExpected(call.result, should)) return "That is what you expect.";
   if (isRegression) return null;
   // A name that the issue demands may really be missing.
   const isInsisted = isTold && isSlip(call.result) && quote !== "";
