@@ -6,6 +6,7 @@ import type { FaultPlan } from "../../lab/forge/faults.ts";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import { assert } from "../../src/core/kernel.ts";
 import { isFinalOffered } from "../../src/core/pull-request/state.ts";
 import { offersFinishedParts } from "../../src/features/backlog/run/offer.ts";
 import { finalExcuseAsks } from "../../src/features/red-ci/report.ts";
@@ -68,6 +69,45 @@ it.each(["open", "closed"])("completes an offer that is %s when the run goes on"
   await b.passes();
   const final = await b.final();
   expect([final?.number, final?.state, closedBy(final?.body)]).toEqual([offer, "open", [3, 1, 2]]);
+});
+
+/** Sets the branch back to the commit that the run began with, which Quorum knows. */
+async function resetToBase({ s, admin, parent }: Awaited<ReturnType<typeof twoIssues>>) {
+  const { branch, started } = s.run(parent);
+  await fetch(`${s.forge.url}/repos/${name}/git/refs/heads/${branch.name}`, {
+    method: "PATCH",
+    headers: { authorization: `token ${await admin.createUserToken("ann")}` },
+    body: JSON.stringify({ sha: started.base.head, force: true }),
+  });
+}
+
+it("closes neither the parent nor an issue that a reset took off the branch", async () => {
+  const b = await halted();
+  await b.s.pass(5 * minute);
+  await resetToBase(b);
+  await b.s.within(30 * minute, async () => closedBy((await b.final())?.body).length === 0);
+  await b.admin.comment(name, "ann", 1, "/quorum choose A");
+  await shown(b.s, b.parent, isReady);
+  await b.s.pass(5 * minute);
+  expect(closedBy((await b.final())?.body)).toEqual([1]);
+  expect((await b.gate())?.conclusion).toBe("action_required");
+});
+
+it("closes an issue only while a person's commits leave its work there", async () => {
+  const { s, admin, parent, final, passes } = await twoIssues({});
+  await shown(s, parent, isReady);
+  await passes();
+  const { branch, units } = s.run(parent);
+  const [edit] = units[1]?.child?.view?.result?.won.code ?? [];
+  assert(edit?.kind === "create", "the second issue has created a file");
+  const closesAfter = async (text: string | null) => {
+    const order = { branch: branch.name, message: "By hand" };
+    await admin.pushCommit(name, "ann", order, { [edit.path]: text });
+    await s.pass(10 * minute);
+    return closedBy((await final())?.body);
+  };
+  expect(await closesAfter(null)).toEqual([1]);
+  expect(await closesAfter(edit.text)).toEqual([3, 1, 2]);
 });
 
 it("completes an offer that GitHub has opened without an answer", async () => {

@@ -230,7 +230,9 @@ function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run
     withFinal(pushed, { problem: undefined, ...(ready && { polled: { at: 0, since: at } }) }),
   );
   if (unit === null || run.units[unit]?.phase.kind !== "elected") return run;
-  const ended = withUnit(run, unit, (state) => markUnitMerged(state, { head, commit: head }));
+  const ended = withUnit(run, unit, (state) =>
+    markUnitMerged(state, { head, commit: head }, before.branch.head ?? undefined),
+  );
   return settleAmendment(ended, unit, head);
 }
 

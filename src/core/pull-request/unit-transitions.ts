@@ -20,6 +20,7 @@ import {
 } from "../run/unit/plan.ts";
 import {
   blockedPhase,
+  electedPhaseOf,
   winnerOf,
   type TransitionContext,
   type UnitState,
@@ -119,6 +120,7 @@ export function markPullOpened(
 export function markUnitMerged(
   state: UnitState,
   event: Pick<EventOf<"merged">, "head" | "commit">,
+  onto = electedPhaseOf(state)?.push?.onto,
 ): UnitState {
   if (state.phase.kind !== "elected") return state;
   const { proof, measured, push } = state.phase;
@@ -127,7 +129,10 @@ export function markUnitMerged(
   const won = (isOvertaken && state.pushedWon) || state.phase.won;
   const { head, commit } = event;
   const { pushedWon: _merged, deferred: _over, ahead: _begun, ...rest } = state;
-  return { ...rest, phase: { kind: "merged", won, proof, measured, head, commit } };
+  return {
+    ...rest,
+    phase: { kind: "merged", won, proof, measured, head, commit, ...(onto && { onto }) },
+  };
 }
 
 /** The status comment changes only if the CI result or the unit's phase did. */

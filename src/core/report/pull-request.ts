@@ -6,6 +6,7 @@ import { documentationFaults, templateAbove } from "../../features/conventions/r
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
 import { describedCommitNote } from "../../features/editor/report.ts";
 import { descriptionOf, latestDescriptionOf } from "../../features/editor/run.ts";
+import { missingWorkNote } from "../../features/final-pull-request/report.ts";
 import { branchMeasures } from "../../features/measurements/run.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
 import { omitsPartOfIssue } from "../../features/plan-edits/run/rejections-and-edits.ts";
@@ -63,6 +64,7 @@ function describe(run: Run, opening: string, i?: number): string {
   const flags = flagBlocks(run, i);
   const above = [
     opening,
+    ...missingWorkNote(run),
     // They come early, because a description that is too long loses its later parts.
     ...doubtsMarkdown(i === undefined ? gatheredDoubts(run) : awaitedChildDoubts(run, i)),
     ...(scope === undefined ? coverageTotals(run) : []),
@@ -222,11 +224,14 @@ function purposeText(run: Run): string {
   const { issue, parent, followsUp } = run.started;
   if (followsUp) return `Follows up #${followsUp.pull}, for #${issue.number}.`;
   if (parent) return `Part of #${parent.issue}, all of #${issue.number}.`;
-  if (leavesPartsOpen(run)) return `Part of #${issue.number}, which stays open for the rest.`;
+  const isIncomplete = run.units.some(({ isMissing }) => isMissing);
+  if (leavesPartsOpen(run) || (run.started.backlog && isIncomplete))
+    return `Part of #${issue.number}, which stays open for the rest.`;
   if (run.started.backlog) return `Fixes #${issue.number}.${staysOpenText(run)}`;
-  const closed = [...(omitsPartOfIssue(run) ? [] : [issue.number]), ...childIssues(run)];
+  const staysOpen = isIncomplete || omitsPartOfIssue(run);
+  const closed = [...(staysOpen ? [] : [issue.number]), ...childIssues(run)];
   const fixes = `Fixes ${closed.map((number) => `#${number}`).join(", fixes ")}.`;
-  if (!omitsPartOfIssue(run)) return fixes + staysOpenText(run);
+  if (!staysOpen) return fixes + staysOpenText(run);
   const part = `Part of #${issue.number}, which stays open for what was dropped.`;
   return closed.length > 0 ? `${part} ${fixes}` : part;
 }

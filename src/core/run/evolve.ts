@@ -142,6 +142,8 @@ const steps: readonly ((run: Run, event: Event, before: Run) => Run)[] = [
   skipBlockedRefactorings,
   (run, event, before) => withUnitsAhead(before, run, unitIn(event)),
   (run, { at }, before) => withBriefTime(before, run, at),
+  (run, { at }, { branch }) =>
+    run.branch.head === branch.head ? run : { ...run, branch: { ...run.branch, movedAt: at } },
 ];
 
 const unitIn = (event: Event): number | null =>

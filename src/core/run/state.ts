@@ -333,7 +333,9 @@ interface RunBranch {
   /** When it was opened or created again; 0 before. */
   readonly openedAt: Instant;
   readonly head: Sha | null;
-  /** Known heads, newest first, at most 64. A read that shows an older one is out of date. */
+  /** When the run learned of that head. */
+  readonly movedAt?: Instant;
+  /** Known heads, newest first, at most 64. A read that shows an older one may be out of date. */
   readonly heads: readonly Sha[];
   readonly lost: boolean;
   /** Heads that somebody else moved it to, other than by merging a unit; at most 64. */

@@ -60,18 +60,22 @@ export async function foreignPushEvent(
   return { kind: "displaced", because: "branch moved", ...what };
 }
 
-/**
- * An event if somebody else moved or deleted the run branch. Null for any known head, because a
- * read may lag behind.
- */
+/** Whether a head of the run branch is no news. Once no read can lag, an older one means a reset. */
+export function isKnownHead({ branch, started }: Run, head: Sha, readAt: Instant): boolean {
+  const mayLag = readAt < (branch.movedAt ?? 0) + started.pace.quietMs;
+  return head === branch.head || (mayLag && branch.heads.includes(head));
+}
+
+/** An event if somebody else moved or deleted the run branch. */
 export async function detectBranchMove({
   run,
   github,
   now,
 }: GitHubContext): Promise<EventOf<"lineMoved"> | null> {
+  const readAt = now();
   const target = await github.head(run.branch.name);
   if (target === null) return missingBranchEvent(run, now());
-  return run.branch.heads.includes(target) ? null : { kind: "lineMoved", at: now(), head: target };
+  return isKnownHead(run, target, readAt) ? null : { kind: "lineMoved", at: now(), head: target };
 }
 
 /**

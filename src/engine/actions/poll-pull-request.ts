@@ -7,6 +7,7 @@ import { isDraftGated } from "../../core/pull-request/next.ts";
 import { pullRequestOf } from "../../core/pull-request/record.ts";
 import {
   baseReadingOf,
+  isFinalOffered,
   isPushingUpdate,
   isSingle,
   type BaseReading,
@@ -30,6 +31,7 @@ import {
   findSameChange,
   foreignPushEvent,
   isJustPushed,
+  isKnownHead,
   recognizeOwnPush,
   requireSecondLook,
 } from "./outside-changes.ts";
@@ -212,12 +214,17 @@ async function changesOfFinal(
   if (state === "closed" && run.phase.kind === "closing" && isDraftGated(run))
     throw lastingError(closedText(number));
   const readsCi = final.ready ? !isPushing(run) : isDraftGated(run);
-  if (state !== "open" || !readsCi) return [stateEvent(pull, context)];
+  if (state !== "open" || !readsCi) {
+    // An offer says which issues it closes, even while the run works on the others.
+    const isOffer = state === "open" && isFinalOffered(run) && !final.ready && !final.amendments;
+    const moved = isOffer && head !== branch.head && (await detectBranchMove(context));
+    return [stateEvent(pull, context), ...(moved ? [moved] : [])];
+  }
   // GitHub retargets it when its base is renamed, and a person may choose another.
   if (base !== undefined && base !== started.base.branch)
     return [{ kind: "baseRenamed", at: now(), to: base }];
   if (head === branch.head) return null;
-  const isOld = branch.heads.includes(head) && (mayLag || !final.ready);
+  const isOld = final.ready ? mayLag && branch.heads.includes(head) : isKnownHead(run, head, now());
   if (isOld || (await github.head(branch.name)) !== head) throw lagError(number);
   const isOwn = branch.head !== null && branch.foreign[0] !== branch.head;
   const same = isOwn && (await findSameChange(branch.head, head, started.base.branch, context));

@@ -15,6 +15,7 @@ import type { UnitState } from "../../core/run/unit/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { commitByRules } from "../../features/conventions/engine.ts";
 import { commitsOfPush } from "../../features/editor/engine/actions.ts";
+import { withMissingWork } from "../../features/final-pull-request/engine.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
 import { lastingError, passingError, type PullDraft } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
@@ -32,6 +33,7 @@ import {
   findUnrecordedPush,
   foreignPushEvent,
   isJustPushed,
+  isKnownHead,
   missingBranchEvent,
   recognizeOwnPush,
 } from "./outside-changes.ts";
@@ -99,8 +101,9 @@ export async function pullDraft(
   place: PullPlace,
   isEarly = false,
 ): Promise<PullDraft> {
-  const { run } = context;
-  const { branch: head, target: base } = pullRequestOf(run, place);
+  const { branch: head, target: base, head: commit } = pullRequestOf(context.run, place);
+  const closesIssues = place === "final" || isSingle(context.run);
+  const run = closesIssues ? await withMissingWork(commit, context) : context.run;
   if (place === "final") {
     // A workflow's token starts no CI by marking a pull request as ready.
     const mustBeReady = run.started.workflowToken && run.started.ciSkipsDrafts;
@@ -146,13 +149,14 @@ export const mergeUnit: Performer<"merge", TreeContext> = async (action, context
   if (github.usesWorkflowToken && !run.started.workflowToken && !isOwnBranch(pass.target)) {
     throw lastingError(tokenChangedText);
   }
+  const readAt = now();
   const target = await github.head(run.branch.name);
   // A merge queue brings the pull request up to date itself, and its base is seldom still.
   const hasQueue = async () => target !== null && (await github.rules(run.branch.name)).mergeQueue;
   if (target !== pass.onto && (isOwnBranch(run.branch.name) || !(await hasQueue()))) {
     const pull = await github.pull(pass.pull);
     if (pull.state === "merged") return adoptMerge(unit, pull, context);
-    if (target !== null && run.branch.heads.includes(target)) {
+    if (target !== null && isKnownHead(run, target, readAt)) {
       throw passingError("GitHub still shows an older head of the target branch");
     }
     const at = now();

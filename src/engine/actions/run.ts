@@ -60,11 +60,11 @@ async function branchStartOf(at: Sha, { run, github, trees }: TreeContext): Prom
 export const openFinal: Performer<"openFinal"> = async (action, context) => {
   const { run, github, now } = context;
   const { draft, head } = action;
-  // Only the head that was verified and measured may be proposed.
-  const elsewhere = draft && !run.branch.measured ? null : await detectBranchMove(context);
-  if (elsewhere !== null) return [elsewhere];
   const isOffer = draft && (offersFinishedParts(run) || isFinalOffered(run));
   const isEarly = draft && !isOffer;
+  // Only the head that was verified and measured may be proposed.
+  const elsewhere = isEarly && !run.branch.measured ? null : await detectBranchMove(context);
+  if (elsewhere !== null) return [elsewhere];
   const wanted = await pullDraft(context, "final", isEarly);
   // The gate comes first: the last unit has the same head, and its passed gate must not count.
   const isGated = run.phase.kind === "closing" || isOffer || needsEarlyGate(run);

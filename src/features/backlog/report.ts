@@ -157,16 +157,19 @@ function deliveredBlocks(run: Run): readonly string[] {
   const hasRoom = merged.map(({ name }) => name).join().length < 8000;
   const { edited = [], calledOff = [] } = run.lateChanges ?? {};
   const closed = merged.filter(
-    ({ issue }) => !edited.includes(issue) && !calledOff.some(({ part }) => part === issue),
+    ({ issue, state }) =>
+      !state.isMissing && !edited.includes(issue) && !calledOff.some(({ part }) => part === issue),
   );
   const rows = merged.map((one) => {
     const {
       issue,
       name,
-      state: { pull, child },
+      state: { pull, child, isMissing },
     } = one;
-    const inner = (child?.view?.issues ?? []).map((one) => `, fixes #${one}`).join("");
-    const verb = closed.includes(one) ? "Fixes" : "Work for";
+    const inner = ((!isMissing && child?.view?.issues) || [])
+      .map((one) => `, fixes #${one}`)
+      .join("");
+    const verb = closed.includes(one) ? "Fixes" : isMissing ? "No longer here:" : "Work for";
     return `- ${verb} ${hasRoom ? name : `#${issue}`} (#${pull})${inner}`;
   });
   const list = issueSummaries(run)[0]

@@ -2,12 +2,22 @@
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Conflict } from "../../core/pull-request/events.ts";
-import { amendedMergeOf, finalNumberOf, type BaseMerge } from "../../core/pull-request/state.ts";
+import { pushedAmendments } from "../../core/pull-request/record.ts";
+import {
+  amendedMergeOf,
+  finalNumberOf,
+  hasBecomeReady,
+  isAmendment,
+  isSingle,
+  type BaseMerge,
+} from "../../core/pull-request/state.ts";
 import { isDeclarativeEdit } from "../../core/red-flags/manifest-edits.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { winnerOf } from "../../core/run/unit/state.ts";
+import type { Run } from "../../core/run/state.ts";
+import { withUnit } from "../../core/run/unit/plan.ts";
+import { electedPhaseOf, winnerOf, type UnitPhase } from "../../core/run/unit/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath, type Tree } from "../../core/tree.ts";
@@ -24,6 +34,7 @@ import { preparedFiles } from "../new-packages/run.ts";
 import { starterIn } from "../new-project/run.ts";
 import { judgeWithProofs } from "../proofs/engine.ts";
 import { hasProvers } from "../proofs/run.ts";
+import { fileStepOf, findMissingUnits, type UnitStep } from "./model.ts";
 import { updateMessage } from "./report.ts";
 
 /** How often an inconclusive verification is repeated before it counts as the result. */
@@ -173,6 +184,55 @@ async function treeToPush(
   if (!built.ok) return built;
   const undone = await explainUndoneChange(head, built.value.tree, context);
   return undone === null ? ok(built.value.tree) : no(undone);
+}
+
+/** A phase never changes, so the trees of a unit are read once. */
+const knownSteps = new WeakMap<UnitPhase, UnitStep>();
+
+/** The run as the pull request at `head` is to describe it: with the work that this has lost. */
+export async function withMissingWork(head: Sha | null, context: TreeContext): Promise<Run> {
+  const { run, trees } = context;
+  const isPushedTo = isSingle(run)
+    ? !!run.units[0]?.manual || (hasBecomeReady(run) && run.branch.foreign.length > 0)
+    : run.branch.foreign.length > 0;
+  if (!head || run.started.parent || !(isPushedTo || pushedAmendments(run)[0])) return run;
+  const steps: UnitStep[] = [];
+  for (const [unit, { phase }] of run.units.entries()) {
+    const step = knownSteps.get(phase) ?? (await readStep(unit, context));
+    if (step) steps.push(step);
+    if (step) knownSteps.set(phase, step);
+  }
+  const [base, tree] = [await trees.at(run, run.started.base.head), await trees.at(run, head)];
+  const own = new Set(steps.flatMap(({ files }) => files.map(({ path }) => path)));
+  const others = changesBetween(base, tree).flatMap(({ path }) =>
+    own.has(path) ? [] : fileStepOf(base, tree, path),
+  );
+  const inOrder = steps.toSorted((a, b) => mergeRankOf(run, a.unit) - mergeRankOf(run, b.unit));
+  return findMissingUnits(inOrder, tree, others).reduce(
+    (after, i) => withUnit(after, i, (state) => ({ ...state, isMissing: true })),
+    run,
+  );
+}
+
+/** Later merges rank higher. The oldest heads are forgotten, and their units keep the plan's order. */
+function mergeRankOf({ units, branch }: Run, unit: number): number {
+  const phase = units[unit]?.phase;
+  return phase?.kind === "merged" ? branch.heads.toReversed().indexOf(phase.commit) : -1;
+}
+
+/** Null for a unit that has brought nothing to the final pull request. */
+async function readStep(unit: number, { run, trees }: TreeContext): Promise<UnitStep | null> {
+  const state = run.units[unit];
+  const pushed = isSingle(run) && unit === 0 ? electedPhaseOf(state)?.push : null;
+  const made = state?.phase.kind === "merged" ? state.phase : pushed;
+  if (!state || !made || state.skipped) return null;
+  const before = await trees.at(run, made.onto ?? run.started.base.head);
+  // A person may have taken the work out of the unit's own branch.
+  const won = state.manual && winnerOf(state);
+  const elected = won && (await trees.elected(run, unit, won, before));
+  const after = elected?.ok ? elected.value.tree : await trees.at(run, made.head);
+  const files = changesBetween(before, after).map(({ path }) => fileStepOf(before, after, path));
+  return { unit, isAmendment: isAmendment(run, unit), files };
 }
 
 /**

@@ -20,6 +20,7 @@ import {
   hasBecomeReady,
   isFinalClosed,
   isFinalMerged,
+  isSingle,
   plannedUnitCount,
   problemOf,
   voidedApprovalsOf,
@@ -157,6 +158,18 @@ export function haltAsk(run: Run): string | null {
   return hasBecomeReady(run)
     ? `${fix}; Quorum then continues by itself. \`/quorum retry\` tries again as it is.`
     : `${fix}, then comment \`/quorum retry\`.`;
+}
+
+/** Says which work the branch has lost, although the rest of the description tells of it. */
+export function missingWorkNote(run: Run): readonly string[] {
+  const names = run.units.flatMap(({ isMissing, pull }, i) => {
+    const issue = isSingle(run) ? run.started.issue.number : run.plan.units[i]?.issue;
+    return isMissing ? `${issue ? "for" : "of"} #${issue ?? pull}` : [];
+  });
+  const note =
+    `**Check this first:** This branch no longer has the work ${names.join(", ")}. ` +
+    "Bring it back, or start a new run for it after the merge.";
+  return names.length > 0 ? [note] : [];
 }
 
 const amendmentText = (run: Run, i: number): string =>

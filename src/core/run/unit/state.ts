@@ -81,6 +81,8 @@ export interface UnitState {
   readonly manual?: ManualChange;
   /** Why it ended without a change. Its phase is then `merged`, without a winner. */
   readonly skipped?: string;
+  /** The pull request that is being described has lost its work. No event sets this. */
+  readonly isMissing?: true;
   /** An issue of a backlog that is skipped, or will be as soon as its child run has ended. */
   readonly omission?: Omission;
   /** An issue of a backlog that builds on none of the unfinished ones before it. */
@@ -154,6 +156,8 @@ export type UnitPhase =
       readonly proof: TestEvidence | null;
       readonly measured: Measurement | null;
       readonly head: Sha;
+      /** What `head` was built on; absent where that is not known. */
+      readonly onto?: Sha;
       readonly commit: Sha;
     }
   | {

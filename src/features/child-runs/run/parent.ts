@@ -174,8 +174,8 @@ export const childFlags = (state: UnitState | undefined): readonly string[] =>
 
 /** The issues of all child runs, those of their own children included. */
 export const childIssues = (run: Run): readonly number[] =>
-  run.units.flatMap(({ child: one }) =>
-    one === null ? [] : [one.issue, ...(one.view?.issues ?? [])],
+  run.units.flatMap(({ child: one, isMissing }) =>
+    one === null || isMissing ? [] : [one.issue, ...(one.view?.issues ?? [])],
   );
 
 /** The branch that a unit's pull request comes from: its own, its child run's, or the run's. */

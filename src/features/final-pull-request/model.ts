@@ -1,0 +1,94 @@
+// Whether a tree still has the work of a unit. Only lines count and no history, so a squash or a
+// rebase keeps the work, and a revert loses it just like a reset.
+import { isProse, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { hashContent } from "../../core/patch/edit.ts";
+import type { Path, Tree } from "../../core/tree.ts";
+
+/** What a unit did to one file. */
+export interface FileStep {
+  readonly path: Path;
+  readonly isCode: boolean;
+  readonly isNew: boolean;
+  readonly added: ReadonlySet<string>;
+  readonly removed: ReadonlySet<string>;
+}
+
+export interface UnitStep {
+  readonly unit: number;
+  readonly isAmendment: boolean;
+  readonly files: readonly FileStep[];
+}
+
+/** Without what a formatter changes, and without lines that are only punctuation. */
+function linesIn(tree: Tree, path: Path): readonly string[] {
+  const content = tree.get(path)?.content;
+  if (typeof content !== "string") return [];
+  return content
+    .split("\n")
+    .filter((line) => /[\p{L}\d]/u.test(line))
+    .map((line) => line.replace(/[\s;,]/gu, "").replace(/['`]/gu, '"'));
+}
+
+/** It stands for the lines of a binary file, and of a change that only moves or repeats lines. */
+const wholeFile = (tree: Tree, path: Path): string =>
+  `\0${tree.get(path)?.mode} ${hashContent(tree.get(path))}`;
+
+export function fileStepOf(before: Tree, after: Tree, path: Path): FileStep {
+  const [old, fresh] = [new Set(linesIn(before, path)), new Set(linesIn(after, path))];
+  const added = new Set([...fresh].filter((line) => !old.has(line)));
+  const removed = new Set([...old].filter((line) => !fresh.has(line)));
+  if (added.size + removed.size === 0) removed.add(wholeFile(before, path));
+  const isCode = !isTestPath(path, after) && !isProse(path);
+  return { path, isCode, isNew: !before.has(path), added, removed };
+}
+
+/**
+ * The planned units whose work the tree lacks.
+ * @param steps in the order of their merges.
+ * @param others the changes of files that no unit has touched, to which work may have been moved.
+ */
+export function findMissingUnits(
+  steps: readonly UnitStep[],
+  tree: Tree,
+  others: readonly FileStep[],
+): readonly number[] {
+  const moved = new Set(others.flatMap(({ added }) => [...added]));
+  const kept: UnitStep[] = [];
+  for (const step of steps.toReversed()) {
+    const code = step.files.filter(({ isCode }) => isCode);
+    const signs = (code[0] ? code : step.files).flatMap((file) => signsOf(file, tree, moved, kept));
+    // Half is enough, because people may edit the work. Undoing it leaves nothing.
+    if (signs.filter(Boolean).length * 2 >= signs.length) kept.push(step);
+  }
+  return steps.flatMap((step) => (step.isAmendment || kept.includes(step) ? [] : step.unit));
+}
+
+/** For each changed line, whether the tree has that change, or later work that has replaced it. */
+function signsOf(
+  file: FileStep,
+  tree: Tree,
+  moved: ReadonlySet<string>,
+  later: readonly UnitStep[],
+): readonly boolean[] {
+  const lines = new Set([...linesIn(tree, file.path), wholeFile(tree, file.path)]);
+  const sameFile = (steps: readonly UnitStep[]) =>
+    steps.flatMap(({ files }) => files.filter(({ path }) => path === file.path));
+  const [all, replacing] = [sameFile(later), sameFile(later.filter((one) => replaces(one, file)))];
+  return [
+    ...[...file.added].flatMap((line) => {
+      if (replacing.some(({ removed }) => removed.has(line))) return true;
+      // A line that later work has written too says nothing about this work.
+      return all.some(({ added }) => added.has(line)) ? [] : lines.has(line) || moved.has(line);
+    }),
+    ...[...file.removed].map(
+      (line) => !lines.has(line) || replacing.some(({ added }) => added.has(line)),
+    ),
+  ];
+}
+
+/** An amendment that writes nothing in the place of earlier work has taken that out. */
+const replaces = ({ isAmendment, files }: UnitStep, earlier: FileStep): boolean =>
+  !isAmendment ||
+  files.some(({ path, isCode, isNew, added }) =>
+    path === earlier.path ? [...added].some((line) => !earlier.removed.has(line)) : isCode && isNew,
+  );
