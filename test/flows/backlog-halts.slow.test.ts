@@ -8,6 +8,7 @@ import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { isFinalOffered } from "../../src/core/pull-request/state.ts";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
 import { offersFinishedParts } from "../../src/features/backlog/run/offer.ts";
 import { finalExcuseAsks } from "../../src/features/red-ci/report.ts";
 import { planOf } from "../core/run/facts.ts";
@@ -97,8 +98,9 @@ it("closes an issue only while a person's commits leave its work there", async (
   const { s, admin, parent, final, passes } = await twoIssues({});
   await shown(s, parent, isReady);
   await passes();
-  const { branch, units } = s.run(parent);
-  const [edit] = units[1]?.child?.view?.result?.won.code ?? [];
+  const { branch } = s.run(parent);
+  const edits = s.run(2).units.flatMap((state) => winnerOf(state)?.code ?? []);
+  const edit = edits[0];
   assert(edit?.kind === "create", "the second issue has created a file");
   const closesAfter = async (text: string | null) => {
     const order = { branch: branch.name, message: "By hand" };

@@ -1,5 +1,6 @@
 // The merge order of units, and what follows for their pull requests. Only one unit is on its way
 // at a time: a merge makes every other pull request stale, which wastes its CI run and its writes.
+import { heldPushOfUnit } from "../../features/held-pushes/run.ts";
 import { closingUnits } from "../../features/whole-program/run/closing-units.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
@@ -22,7 +23,8 @@ export function unitHoldingPushes(run: Run): number | null {
 export function mayOpenPull(run: Run, i: number): boolean {
   const elected = run.active.flatMap((j) => {
     const phase = run.units[j]?.phase;
-    return phase?.kind === "elected" && !isParked(run, j) ? [{ j, phase }] : [];
+    const isSetAside = isParked(run, j) || heldPushOfUnit(run, j);
+    return phase?.kind === "elected" && !isSetAside ? [{ j, phase }] : [];
   });
   const queue = elected.filter(({ phase }) => phase.push === null);
   const next = queue.find(({ phase }) => phase.verifiedOnto === run.branch.head) ?? queue[0];

@@ -9,6 +9,7 @@ import {
   settledAt,
   updateAt,
 } from "../../features/final-pull-request/run/updates-from-base.ts";
+import { heldPushOfUnit } from "../../features/held-pushes/run.ts";
 import { isBranchUnmeasured, measuredBarsOf } from "../../features/measurements/run.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
 import { awaitsRound, unmetRounds } from "../../features/review-comments/run/remarks.ts";
@@ -79,6 +80,7 @@ const inconclusivePauseMs = 5000;
 function unitSteps(run: Run, unit: number): Steps {
   const [state, onto] = [run.units[unit], run.branch.head];
   if (state?.phase.kind !== "elected" || onto === null || run.branch.lost) return before();
+  if (heldPushOfUnit(run, unit)) return before();
   const { attempt, inconclusive } = state;
   const { push, verifiedOnto, proof } = state.phase;
   const retryAt = inconclusive ? inconclusive.at + inconclusivePauseMs * inconclusive.times : 0;

@@ -54,6 +54,8 @@ const safeToRun: ReadonlySet<string> = new Set([
   "unsettled",
 ]);
 
+export const isRiskyToRun = (id: string): boolean => !safeToRun.has(id);
+
 interface MergeTerms {
   readonly switches: Switches;
   /** Verification knows tests by name, and so notices when the process ends before they ran. */
@@ -67,4 +69,4 @@ export const holdsRunBranch = (id: string, terms: MergeTerms): boolean =>
   terms.switches[id] !== undefined ||
   falsifying.has(id) ||
   (id === "early-exit" && !terms.namesTests) ||
-  (terms.runsOutside && !safeToRun.has(id));
+  (terms.runsOutside && isRiskyToRun(id));

@@ -4,6 +4,8 @@ import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
 import { withUnderstood } from "../../features/decisions/report/understood.ts";
 import { readOverruling } from "../../features/decisions/run/overrule.ts";
+import { awaitedPushNames, pushApprovalProblem } from "../../features/held-pushes/report.ts";
+import { isPushName } from "../../features/held-pushes/run.ts";
 import { awaitsWaiver } from "../../features/measurements/run.ts";
 import { messageProblem } from "../../features/messages/report.ts";
 import { approvalProblem, unnamedPackages } from "../../features/new-packages/report.ts";
@@ -60,6 +62,10 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   }
   if (event.kind === "rejected" && rejectedPackageName(run, event.because)) return null;
   if (event.kind === "approved" && event.head && !isOver(run)) return headProblem(run, event.head);
+  if (event.kind === "approved" && isAboutPush(run, event.packages)) {
+    const problem = pushApprovalProblem(run, event.packages ?? []);
+    return problem && `Nothing was done: ${problem}`;
+  }
   if (event.kind === "approved" && awaitsProjectApproval(run)) {
     if (approvesProject(run, event.packages)) return null;
     return `Nothing was done: a new project is approved by name. ${projectAsk(run)}`;
@@ -72,6 +78,12 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   const problem = isOver(run) ? "the run is over" : raiseProblem(run, event);
   return problem === null ? null : `Nothing was done: ${problem}.`;
 }
+
+/** An approval without a name is about a push only if it has no other use. */
+const isAboutPush = (run: Run, names?: readonly string[]): boolean =>
+  !isOver(run) &&
+  (names?.some(isPushName) ??
+    (awaitedPushNames(run).length > 0 && whyInapplicable(run, "approved") !== null));
 
 const refusalOf = (result: Result<unknown, string>): string | null =>
   result.ok ? null : `Nothing was done: ${result.error}.`;

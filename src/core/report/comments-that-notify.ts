@@ -2,6 +2,7 @@
 import { blockersMarkdown, isWaitStuck } from "../../features/blockers/report.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { voidedApprovalNotice } from "../../features/final-pull-request/report.ts";
+import { heldPushOfUnit } from "../../features/held-pushes/run.ts";
 import { unansweredPoints } from "../../features/open-points/report.ts";
 import { digest } from "../kernel.ts";
 import { conclusionOf } from "../pull-request/gate.ts";
@@ -168,6 +169,7 @@ function unitNeeds(run: Run, i: number): readonly Need[] {
 /** Whether a pull request is held by something that may pass, such as a rule about checks. */
 const mayPass = (run: Run, i: number, { phase, deferred }: UnitState): boolean =>
   phase.kind === "elected" &&
+  !heldPushOfUnit(run, i) &&
   !phase.status?.excused &&
   !deferred?.isStacked &&
   conclusionOf(verdictOf(run, i)) !== "action_required" &&

@@ -9,7 +9,12 @@ import { verdictOf } from "../pull-request/record.ts";
 import { flagMeanings } from "../pull-request/report.ts";
 import { finalNumberOf } from "../pull-request/state.ts";
 import { bestResultOf } from "../run/best-result.ts";
-import { currentDeliveryOf, deliveryFailureOf, heldBackResults } from "../run/delivery.ts";
+import {
+  currentDeliveryOf,
+  deliveryFailureOf,
+  heldBackResults,
+  isTestedEnough,
+} from "../run/delivery.ts";
 import type { DeliveredPart, PushedResult } from "../run/event.ts";
 import { draftBranch } from "../run/names.ts";
 import { allQuestions } from "../run/question.ts";
@@ -233,7 +238,7 @@ export function replacedNote(run: Run): string {
 export function undeliveredText(run: Run): string | null {
   const failure = deliveryFailureOf(run);
   if (failure !== null) return `The best result so far could not be delivered: ${failure}`;
-  const [held] = heldBackResults(run);
+  const held = heldBackResults(run).find((one) => !isTestedEnough(run, one));
   if (held === undefined) return null;
   return (
     "The best answer was not pushed, because it has not passed in the sandbox and CI would run " +

@@ -6,6 +6,7 @@ import { materialNotes } from "../../features/linked-material/report.ts";
 import { manualCommitList } from "../../features/manual-commits/report.ts";
 import { workflowOffer } from "../../features/new-project/report.ts";
 import { planningNotes } from "../../features/plan-edits/report.ts";
+import { heldPushBlocks } from "../../features/held-pushes/report.ts";
 import { inspectionNotes } from "../../features/inspections/report.ts";
 import { ciNotes } from "../../features/red-ci/report.ts";
 import { remarkList } from "../../features/review-comments/report.ts";
@@ -97,6 +98,7 @@ const openingBlocks = (run: Run, wait: string | null = null): readonly string[] 
   ...draftMarkdown(run),
   ...questionMarkdown(run),
   ...askBlocks(run),
+  ...heldPushBlocks(run),
   ...callWaitNotes(run),
   ...timeLimitNotes(run),
   ...planningNotes(run),

@@ -1,6 +1,8 @@
 // What a unit is waiting for, as one line of unescaped text.
 import { isFundable } from "../../features/child-runs/run/budget.ts";
 import { partsAhead } from "../../features/child-runs/run/parallel-parts.ts";
+import { heldPushAsk } from "../../features/held-pushes/report.ts";
+import { heldPushOfUnit } from "../../features/held-pushes/run.ts";
 import { hasManualCommits } from "../../features/manual-commits/run.ts";
 import { packagesAsk } from "../../features/new-packages/report.ts";
 import {
@@ -226,6 +228,11 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
       case "merge":
         return wait("GitHub", `is being merged at ${shortSha(action.pass.head)}`);
     }
+  }
+  const held = heldPushOfUnit(run, i);
+  if (held) {
+    const words = `has a red flag (${held.flags.join(", ")}), and CI would run it beside secrets`;
+    return wait("person", words, heldPushAsk(run, held));
   }
   if (phase.push === null) return queuedWait(run);
   const deferred = deferralOf(state);

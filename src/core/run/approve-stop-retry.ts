@@ -1,5 +1,6 @@
 // Approving, rejecting, stopping, retrying and blocking a run.
 import { forwardRetry } from "../../features/child-runs/run/commands.ts";
+import { approvePushes, isPushName } from "../../features/held-pushes/run.ts";
 import { missedOnBranch, waiveThresholds } from "../../features/measurements/run.ts";
 import { approvePackages, rejectPackage } from "../../features/new-packages/run.ts";
 import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
@@ -33,6 +34,7 @@ export function applyOrder(run: Run, event: EventOf<RunOrder>): Run {
   switch (event.kind) {
     case "approved": {
       if (event.head) return approveHead(run, event.head, event.by.login);
+      if (event.packages?.some(isPushName)) return approvePushes(run, event);
       if (awaitsProjectApproval(run) && !approvesProject(run, event.packages)) return run;
       const after = approvePackages(applyPlanAnswers(run, event), event);
       if (phase.kind !== "approval")

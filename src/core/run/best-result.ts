@@ -6,6 +6,7 @@ import { emptyCount, hasLostVote, type Count } from "../election/outcome.ts";
 import { withStatus } from "../election/findings.ts";
 import { latestPatch } from "../election/when-the-vote-ends.ts";
 import { digest, type Sha } from "../kernel.ts";
+import { flaggedField } from "../red-flags/flag.ts";
 import type { EarlySolution } from "./event.ts";
 import { evidences, type BestResult } from "./result-evidence.ts";
 import type { Run } from "./state.ts";
@@ -30,12 +31,11 @@ export function bestResultOf(
   const phase = unpausedPhaseOf(state);
   if (phase.kind === "elected" && phase.won) {
     const onto = phase.verifiedOnto ?? best?.onto ?? context.target;
-    const { key, code, tests, summary, flags } = phase.won;
+    const { key, code, tests, summary, flags, flagged } = phase.won;
     const evidence = phase.verifiedOnto === null ? "elected" : "verified";
     const open = withOpenFaults(hasLostVote(phase.won) ? phase.won.objections : []);
-    return (
-      onto && { evidence, onto, key, code, tests, flags, ...open, ...(summary && { summary }) }
-    );
+    const more = { ...open, ...flaggedField(flagged), ...(summary && { summary }) };
+    return onto && { evidence, onto, key, code, tests, flags, ...more };
   }
   if (phase.kind !== "voting") return best ?? null;
   const latest = bestInElection(phase.election, phase.onto, count);
@@ -98,13 +98,17 @@ function bestInElection(election: Election, onto: Sha, count: Count): BestResult
 const withOpenFaults = (faults: readonly string[]): Pick<BestResult, "fault"> =>
   faults.length > 0 ? { fault: faults.join("; ") } : {};
 
-const triedResult = ({ key, edits, suite, summary, flags }: Solution, onto: Sha): BestResult => ({
+const triedResult = (
+  { key, edits, suite, summary, flags, flagged }: Solution,
+  onto: Sha,
+): BestResult => ({
   evidence: suite?.isPostponed ? "untried" : "tried",
   onto,
   key,
   code: edits,
   tests: suite?.edits ?? [],
   flags: [...new Set([...flags, ...(suite?.flags ?? [])])],
+  ...flaggedField(flagged, suite?.flagged),
   ...(summary && { summary }),
 });
 

@@ -2,6 +2,7 @@
 // unit is ever on that branch, so the gate cannot pass it and Quorum cannot merge it.
 import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { isStarved } from "../../features/child-runs/run/budget.ts";
+import { heldPushOf } from "../../features/held-pushes/run.ts";
 import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
 import { digest, memoizeWeakly, type Sha } from "../kernel.ts";
 import { finalNumberOf, isFinalProposed } from "../pull-request/state.ts";
@@ -32,9 +33,12 @@ const isProposed = ({ phase, pull, describedAttempt, manual }: UnitState): boole
   phase.kind === "merged" || pull !== null || describedAttempt > 0 || manual !== undefined;
 
 /** Pushed code reaches CI, so the operator's rule holds for a draft too. */
-const mayBePushed = (run: Run, { evidence }: BestResult): boolean =>
+export const isTestedEnough = (run: Run, { evidence }: BestResult): boolean =>
   run.started.pushUnverified !== false ||
   (usesSandbox(run) && evidence !== "refused" && evidence !== "untried");
+
+const mayBePushed = (run: Run, result: Deliverable["results"][number]): boolean =>
+  isTestedEnough(run, result) && !heldPushOf(run, result, run.units[result.unit ?? -1]);
 
 /** The best results of the units that have no pull request, or else of the whole issue. */
 function unproposedResults(run: Run): Deliverable["results"] {
@@ -50,7 +54,7 @@ const showsResults = (run: Run): boolean =>
   run.started.keepsResults === true &&
   (isHalted(run) || run.active.some((i) => run.units[i]?.phase.kind === "blocked"));
 
-/** The results that the operator's rule keeps off every branch. */
+/** The results that the operator's rule or a red flag keeps off every branch. */
 export const heldBackResults = (run: Run): Deliverable["results"] =>
   showsResults(run) ? unproposedResults(run).filter((one) => !mayBePushed(run, one)) : [];
 

@@ -16,7 +16,10 @@ export const evidences = ["verified", "elected", "tried", "refuted", "untried", 
 
 export type Evidence = (typeof evidences)[number];
 
-export interface BestResult extends Pick<Winner, "key" | "code" | "tests" | "summary" | "flags"> {
+export interface BestResult extends Pick<
+  Winner,
+  "key" | "code" | "tests" | "summary" | "flags" | "flagged"
+> {
   readonly evidence: Evidence;
   /** The commit that it was written or verified on. */
   readonly onto: Sha;

@@ -168,6 +168,8 @@ export interface Started extends Rules {
   readonly ciRoute: CiRoute;
   /** Without a person, the run branch or its pull request starts a workflow that units do not. */
   readonly hasCiAfterMerge?: true;
+  /** The workflows that name secrets, and that its pushes start unasked; absent for none. */
+  readonly workflowsWithSecrets?: readonly string[];
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];
   /** A workflow's condition depends on whether a pull request is a draft. Absent: not known. */

@@ -291,6 +291,8 @@ interface CiHistory {
   readonly silent: readonly string[];
   /** A check failed through no fault of the change, so the final gate reads its own CI. */
   readonly hasSetAside?: true;
+  /** The names of flagged code that a person has allowed to reach CI. */
+  readonly approvedPushes?: readonly string[];
   readonly reruns: readonly Rerun[];
   /** The titles and descriptions that were corrected for checks. */
   readonly rewordings: readonly Rewording[];

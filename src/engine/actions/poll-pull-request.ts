@@ -17,6 +17,7 @@ import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import { runsWorkflows } from "../../core/run/unit/terms.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
+import { heldPushOfUnit } from "../../features/held-pushes/run.ts";
 import { pollFindings } from "../../features/inspections/engine/findings.ts";
 import { shareNumber } from "../../features/inspections/model.ts";
 import { pollQueue } from "../../features/pull-page/engine.ts";
@@ -238,7 +239,8 @@ async function changesOfFinal(
 const isPushing = (run: Run): boolean =>
   run.phase.kind === "review"
     ? isPushingUpdate(run)
-    : run.phase.kind === "units" && run.active.some((i) => run.units[i]?.phase.kind === "elected");
+    : run.phase.kind === "units" &&
+      run.active.some((i) => run.units[i]?.phase.kind === "elected" && !heldPushOfUnit(run, i));
 
 async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContext): Outcome {
   const { run, github } = context;

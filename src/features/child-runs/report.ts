@@ -23,6 +23,7 @@ import { listedDecisions } from "../decisions/run/listed.ts";
 import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
 import { memoryOfChild } from "../memory/run.ts";
 import { replacedDesign, revisionsFor } from "../modules/run.ts";
+import { awaitedPushNames } from "../held-pushes/report.ts";
 import { awaitedPackages } from "../new-packages/run.ts";
 import { coverageOf } from "../specification/run.ts";
 import { limitationsIn } from "../summary/report.ts";
@@ -134,7 +135,7 @@ export function childView(run: Run): ChildView {
   // A single unit is proposed straight to the parent's run branch, which others move too.
   const only = isSingle(run) ? run.units[0]?.phase : undefined;
   const touched = !only && branch.foreign.length > 0;
-  const packages = awaitedPackages(run);
+  const [packages, pushes] = [awaitedPackages(run), awaitedPushNames(run)];
   const interrupted = allInterrupted(spend);
   const shortfall = shortfallOf(run);
   const decisions = state === "done" ? listedDecisions(run) : [];
@@ -172,6 +173,7 @@ export function childView(run: Run): ChildView {
       waits: waitsOf(run).slice(0, needsMax),
       retry: canRetry(run),
       ...(packages.length > 0 && { packages }),
+      ...(pushes.length > 0 && { pushes }),
     },
     ...(shortfall && { shortfall }),
   };

@@ -6,7 +6,7 @@ import { rebriefOrBlock } from "../../core/run/unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "../../core/run/unit/plan.ts";
 import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
-import { forwardPackages, liveChildren } from "../child-runs/run/commands.ts";
+import { forwardByName, liveChildren } from "../child-runs/run/commands.ts";
 import type { AdvisoryCheck, FilesPrepared, PreparedFile } from "./model.ts";
 
 /** The login of whoever approved the package; undefined if nobody has. */
@@ -82,7 +82,7 @@ export function approvePackages(run: Run, event: EventOf<"approved">): Run {
   if (named.length === 0) return run;
   const more = named.map((one) => ({ text: formatPackage(one), by: by.login }));
   const approvedPackages = [...(run.approvedPackages ?? []), ...more];
-  return forwardPackages(markStatusStale({ ...run, approvedPackages }), packages, event);
+  return forwardByName(markStatusStale({ ...run, approvedPackages }), packages, event);
 }
 
 /** The awaited package that a rejection starts with. */
@@ -107,7 +107,7 @@ export function rejectPackage(run: Run, event: EventOf<"rejected">): Run {
       rebriefOrBlock({ ...s, rebriefed: false }, cause, c),
     );
   }
-  return forwardPackages(after, [name], event);
+  return forwardByName(after, [name], event);
 }
 
 // What GitHub's advisory database knows against the packages that a unit adds.

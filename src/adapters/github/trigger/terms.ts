@@ -32,7 +32,12 @@ import {
 } from "../../../features/conventions/model/titles-and-scopes.ts";
 import type { Api } from "../api/request.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
-import { ciRoute, ciWithToken, startsAfterMerge } from "./workflow-filters.ts";
+import {
+  ciRoute,
+  ciWithToken,
+  startsAfterMerge,
+  workflowsWithSecrets,
+} from "./workflow-filters.ts";
 
 interface Base {
   readonly branch: string;
@@ -53,10 +58,13 @@ export function ciTerms(
   run: RunId,
   { branch, tree, config, rules }: Base,
   more: { readonly url: string; readonly hasOtherCi: boolean },
-): Pick<Started, "ciRoute" | "hasCiAfterMerge" | "workflowToken"> {
+): Pick<Started, "ciRoute" | "hasCiAfterMerge" | "workflowsWithSecrets" | "workflowToken"> {
   const branches = branchesOf(branch, { run, config });
   if (!usesWorkflowToken(place.repository)) {
+    // With a workflow's token, GitHub itself asks a person before any workflow runs.
+    const withSecrets = workflowsWithSecrets(tree, branches);
     return {
+      ...(withSecrets.length > 0 && { workflowsWithSecrets: withSecrets }),
       ciRoute: ciRoute(tree, config, branches),
       ...(startsAfterMerge(tree, branches) && { hasCiAfterMerge: true }),
     };

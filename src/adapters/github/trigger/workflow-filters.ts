@@ -7,7 +7,7 @@ import type { Config } from "../../../core/config/settings.ts";
 import { orElse, type Sha } from "../../../core/kernel.ts";
 import type { CiRoute } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
-import { textAt, type Tree } from "../../../core/tree.ts";
+import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { boxMarker } from "../../../features/decisions/run/boxes.ts";
 import { isWorkflowFile } from "../../../languages/manifests.ts";
 import type { JournalRef } from "../action/journal-ref.ts";
@@ -76,6 +76,55 @@ export const startsAfterMerge = (tree: Tree, { base, line, unit }: Branches): bo
     return pushStarts(on, line) || pulls.some(startsLater);
   });
 
+/** The paths of the workflows that name secrets, and start on a run's code before its review. */
+export function workflowsWithSecrets(tree: Tree, branches: Branches): readonly string[] {
+  const all = [...workflowsOf(tree)].map(([path, on]) => {
+    const text = textAt(tree, path) ?? "";
+    const document: unknown = orElse(() => parse(text, { logLevel: "error" }), null);
+    const { name = path } = z.object({ name: z.string() }).safeParse(document).data ?? {};
+    return { path, on, name, json: JSON.stringify(document) };
+  });
+  const started = new Set(all.filter(({ on }) => startsBeforeReview(on, branches)));
+  // A workflow can call another, or follow one. The loop also visits those that it adds.
+  for (const { name, json } of started) {
+    for (const other of all) {
+      const followed = followedShape.safeParse(other.on).data?.workflow_run.workflows ?? [];
+      if (json.includes(`"./${other.path}"`) || admitsBranch(followed, name)) started.add(other);
+    }
+  }
+  return [...started].flatMap(({ path, json }) => (namesSecrets(json) ? path : []));
+}
+
+const followedShape = z.object({ workflow_run: z.object({ workflows: nameList }) });
+
+function startsBeforeReview(on: Triggers, { base, line, unit }: Branches): boolean {
+  const pulls = ["pull_request", "pull_request_target"].flatMap((one) => filtersOf(on, one) ?? []);
+  const opens = ["opened", "synchronize", "reopened", "ready_for_review"];
+  const startsOn = (branch: string, events: readonly string[]): boolean =>
+    pulls.some(
+      (read) =>
+        passesBranchFilter(read, branch) &&
+        (read.types ?? opens).some((one) => events.includes(one)),
+    );
+  return (
+    Object.hasOwn(on, "create") ||
+    [unit, line].some((branch) => pushStarts(on, branch)) ||
+    startsOn(base, opens) ||
+    startsOn(line, [...opens, "closed"])
+  );
+}
+
+const ownToken = /\bsecrets(?:\.|\[')GITHUB_TOKEN\b/giu;
+
+/** @param json a workflow without its comments. Every job has the workflow's own token anyway. */
+const namesSecrets = (json: string): boolean =>
+  json.includes('"secrets":"inherit"') ||
+  json
+    .replace(ownToken, "")
+    .split("${{")
+    .slice(1)
+    .some((rest) => /(?<![\w.'-])secrets(?![\w-])/iu.test(rest.split("}}", 1).join("")));
+
 /**
  * The route with a workflow's token, for which only `pull_request` starts anything.
  * @returns also the paths of the workflows that only an App would start, and whether the final
@@ -98,8 +147,8 @@ export function ciWithToken(tree: Tree, config: Config, branches: Branches) {
 }
 
 /** By path, without Quorum's own. Files that do not parse start nothing, as on GitHub. */
-function workflowsOf(tree: Tree): ReadonlyMap<string, Triggers> {
-  const found = new Map<string, Triggers>();
+function workflowsOf(tree: Tree): ReadonlyMap<Path, Triggers> {
+  const found = new Map<Path, Triggers>();
   for (const path of tree.keys()) {
     if (!isWorkflowFile(path)) continue;
     const text = textAt(tree, path) ?? "";

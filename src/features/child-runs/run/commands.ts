@@ -41,12 +41,15 @@ export const forwardRetry = (run: Run, event: EventOf<"retried">): Run =>
     .filter(([, { view, told }]) => view?.needs?.retry && told === null)
     .reduce((after, [i, child]) => forwardCommand(after, i, child, event), run);
 
-/** Passes the approval or rejection of these packages to the child runs that wait for it. */
-export const forwardPackages = (
+/** Passes the approval or rejection of these packages or pushes to the child runs that wait for it. */
+export const forwardByName = (
   run: Run,
   names: readonly string[],
   event: EventOf<"approved" | "rejected">,
 ): Run =>
   liveChildren(run)
-    .filter(([, { view }]) => view?.needs?.packages?.some(({ name }) => names.includes(name)))
+    .filter(([, { view }]) => {
+      const { packages = [], pushes = [] } = view?.needs ?? {};
+      return [...packages.map(({ name }) => name), ...pushes].some((one) => names.includes(one));
+    })
     .reduce((after, [i, child]) => forwardCommand(after, i, child, event), run);

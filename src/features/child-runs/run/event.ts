@@ -152,6 +152,8 @@ interface Needs {
   readonly retry: boolean;
   /** Those that wait for approval; absent for none. */
   readonly packages?: readonly Package[];
+  /** The names of flagged code that waits for approval before its push; absent for none. */
+  readonly pushes?: readonly string[];
 }
 
 export interface OpenQuestion {

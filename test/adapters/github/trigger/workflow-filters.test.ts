@@ -6,6 +6,7 @@ import {
   ciRoute,
   matchesBranchPattern,
   startsAfterMerge,
+  workflowsWithSecrets,
 } from "../../../../src/adapters/github/trigger/workflow-filters.ts";
 import { renderWorkflow } from "../../../../src/cli/init/workflow.ts";
 import { parseConfig } from "../../../../src/core/config/parse.ts";
@@ -150,4 +151,43 @@ it.each([
 ])("a merge into the run branch brings code to more CI with %s: %s", (on, starts) => {
   const tree = treeOf({ ".github/workflows/ci.yml": `on: ${on}\njobs: {}\n` });
   expect(startsAfterMerge(tree, branches)).toBe(starts);
+});
+
+const using = (expression: string): string => `{steps: [{env: {A: "\${{ ${expression} }}"}}]}`;
+const deploying = using("secrets.DEPLOY_TOKEN");
+
+it.each([
+  ["push", deploying, true],
+  ["create", deploying, true],
+  ["{pull_request: {branches: [main]}}", deploying, true],
+  ["pull_request_target", using("secrets['KEY']"), true],
+  ["pull_request", using("toJSON(secrets)"), true],
+  ["pull_request", using("secrets.GITHUB_TOKEN || secrets.GITHUB_TOKEN_2"), true],
+  ["pull_request", "{uses: o/r/.github/workflows/ci.yml@v1, secrets: inherit}", true],
+  ["pull_request", using("secrets.GITHUB_TOKEN"), false],
+  ["pull_request", using("steps.secrets.outputs.found"), false],
+  ["pull_request", '{steps: [{run: "echo ${{ github.sha }} > secrets.txt"}]}', false],
+  ["pull_request", "{}\n# ${{ secrets.OLD }}", false],
+  ["{push: {branches: [main]}}", deploying, false],
+  ["{push: {tags: ['v*']}}", deploying, false],
+  ["{pull_request: {branches: [main], types: [closed]}}", deploying, false],
+  ["workflow_dispatch", deploying, false],
+])("a workflow on %s with the job %s has secrets beside a run's code: %s", (on, job, has) => {
+  const tree = treeOf({ ".github/workflows/ci.yml": `on: ${on}\njobs:\n  a: ${job}\n` });
+  expect(workflowsWithSecrets(tree, branches)).toHaveLength(Number(has));
+});
+
+it("finds the secrets of workflows that a started one calls, or that follow it", () => {
+  const files = {
+    ci: "name: CI\non: push\njobs: {a: {uses: ./.github/workflows/called.yml}}",
+    called: `on: workflow_call\njobs: {a: ${deploying}}`,
+    uncalled: `on: workflow_call\njobs: {a: ${deploying}}`,
+    after: `on: {workflow_run: {workflows: [CI]}}\njobs: {a: ${deploying}}`,
+    unrelated: `on: {workflow_run: {workflows: [Release]}}\njobs: {a: ${deploying}}`,
+  };
+  const pathOf = (name: string) => `.github/workflows/${name}.yml`;
+  const named = Object.entries(files).map(([name, text]) => [pathOf(name), text]);
+  expect(workflowsWithSecrets(treeOf(Object.fromEntries(named)), branches).toSorted()).toEqual(
+    ["after", "called"].map(pathOf),
+  );
 });
