@@ -176,7 +176,7 @@ function proposed(hub: Hub, expected: Expected, verified: ReadonlySet<string>): 
   const pushes = hub.history.filter((h) => h.kind === "ref");
   const own = pushes.filter((h) => issueOf(h.branch) === issue);
   // A person's commit counts once it was taken over; they may also push after the last poll.
-  // On a pull request that is ready, they may merge it without the gate, which shows that it counts.
+  // They may merge a pull request that is ready without its gate, which shows that it counts.
   const isMerged = (to: Sha): boolean =>
     hub.pulls.some(({ mergedHead }) => mergedHead === to) &&
     verified.has(treeDigest(hub.commits.get(to)?.tree ?? new Map()));

@@ -6,7 +6,6 @@ import type { FaultPlan } from "../../lab/forge/faults.ts";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
-import { assert } from "../../src/core/kernel.ts";
 import { isFinalOffered } from "../../src/core/pull-request/state.ts";
 import { winnerOf } from "../../src/core/run/unit/state.ts";
 import { offersFinishedParts } from "../../src/features/backlog/run/offer.ts";
@@ -100,16 +99,16 @@ it("closes an issue only while a person's commits leave its work there", async (
   await passes();
   const { branch } = s.run(parent);
   const edits = s.run(2).units.flatMap((state) => winnerOf(state)?.code ?? []);
-  const edit = edits[0];
-  assert(edit?.kind === "create", "the second issue has created a file");
-  const closesAfter = async (text: string | null) => {
+  const created = edits.filter((edit) => edit.kind === "create");
+  const closesAfter = async (isThere: boolean) => {
+    const files = created.map(({ path, text }) => [path, isThere ? text : null]);
     const order = { branch: branch.name, message: "By hand" };
-    await admin.pushCommit(name, "ann", order, { [edit.path]: text });
+    await admin.pushCommit(name, "ann", order, Object.fromEntries(files));
     await s.pass(10 * minute);
     return closedBy((await final())?.body);
   };
-  expect(await closesAfter(null)).toEqual([1]);
-  expect(await closesAfter(edit.text)).toEqual([3, 1, 2]);
+  expect(await closesAfter(false)).toEqual([1]);
+  expect(await closesAfter(true)).toEqual([3, 1, 2]);
 });
 
 it("completes an offer that GitHub has opened without an answer", async () => {

@@ -226,7 +226,7 @@ export const commands: readonly Command[] = [
     verb: "approve",
     usage: "approve [names] [answers]",
     needs: "write",
-    help: "Approves the plan, with answers such as `1b`, named packages or pushes, or a missed target.",
+    help: "Approves the plan with answers such as `1b`, packages, a push, or a missed target.",
     takesLine: (line, _, above) => isAnswerLine(line, above),
     effect(args, sent) {
       if (mayHoldAnswers(args)) {

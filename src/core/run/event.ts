@@ -57,7 +57,7 @@ export interface CommandOrigin {
 export type CommandEvent = CommandOrigin & Command;
 
 type Command =
-  /** `packages`: the new packages or held pushes that were named. `head`: only this commit is approved. */
+  /** `packages`: the packages or pushes that were named. `head`: only this commit is approved. */
   | {
       readonly kind: "approved";
       readonly packages?: readonly string[];

@@ -60,7 +60,7 @@ export async function foreignPushEvent(
   return { kind: "displaced", because: "branch moved", ...what };
 }
 
-/** Whether a head of the run branch is no news. Once no read can lag, an older one means a reset. */
+/** Whether a head of the run branch is no news. Once no read can lag, an older one is a reset. */
 export function isKnownHead({ branch, started }: Run, head: Sha, readAt: Instant): boolean {
   const mayLag = readAt < (branch.movedAt ?? 0) + started.pace.quietMs;
   return head === branch.head || (mayLag && branch.heads.includes(head));

@@ -214,7 +214,7 @@ export async function withMissingWork(head: Sha | null, context: TreeContext): P
   );
 }
 
-/** Later merges rank higher. The oldest heads are forgotten, and their units keep the plan's order. */
+/** Later merges rank higher. Units whose commits are forgotten keep the plan's order. */
 function mergeRankOf({ units, branch }: Run, unit: number): number {
   const phase = units[unit]?.phase;
   return phase?.kind === "merged" ? branch.heads.toReversed().indexOf(phase.commit) : -1;

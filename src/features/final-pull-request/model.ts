@@ -5,7 +5,7 @@ import { hashContent } from "../../core/patch/edit.ts";
 import type { Path, Tree } from "../../core/tree.ts";
 
 /** What a unit did to one file. */
-export interface FileStep {
+interface FileStep {
   readonly path: Path;
   readonly isCode: boolean;
   readonly isNew: boolean;
@@ -54,35 +54,45 @@ export function findMissingUnits(
 ): readonly number[] {
   const moved = new Set(others.flatMap(({ added }) => [...added]));
   const kept: UnitStep[] = [];
-  for (const step of steps.toReversed()) {
+  for (const [n, step] of [...steps.entries()].toReversed()) {
     const code = step.files.filter(({ isCode }) => isCode);
-    const signs = (code[0] ? code : step.files).flatMap((file) => signsOf(file, tree, moved, kept));
+    const around = { tree, moved, earlier: steps.slice(0, n), later: kept };
+    const signs = (code[0] ? code : step.files).flatMap((file) => signsOf(file, around));
     // Half is enough, because people may edit the work. Undoing it leaves nothing.
     if (signs.filter(Boolean).length * 2 >= signs.length) kept.push(step);
   }
   return steps.flatMap((step) => (step.isAmendment || kept.includes(step) ? [] : step.unit));
 }
 
+interface Surroundings {
+  readonly tree: Tree;
+  readonly moved: ReadonlySet<string>;
+  readonly earlier: readonly UnitStep[];
+  /** Only those that the tree has. */
+  readonly later: readonly UnitStep[];
+}
+
 /** For each changed line, whether the tree has that change, or later work that has replaced it. */
-function signsOf(
-  file: FileStep,
-  tree: Tree,
-  moved: ReadonlySet<string>,
-  later: readonly UnitStep[],
-): readonly boolean[] {
+function signsOf(file: FileStep, { tree, moved, earlier, later }: Surroundings): boolean[] {
   const lines = new Set([...linesIn(tree, file.path), wholeFile(tree, file.path)]);
-  const sameFile = (steps: readonly UnitStep[]) =>
-    steps.flatMap(({ files }) => files.filter(({ path }) => path === file.path));
-  const [all, replacing] = [sameFile(later), sameFile(later.filter((one) => replaces(one, file)))];
+  const inFile = (steps: readonly UnitStep[], how: "added" | "removed") => {
+    const files = steps.flatMap((step) => step.files.filter(({ path }) => path === file.path));
+    return new Set(files.flatMap((one) => [...one[how]]));
+  };
+  const replacing = later.filter((step) => replaces(step, file));
+  const [replaced, restored] = [inFile(replacing, "removed"), inFile(replacing, "added")];
+  const [addedLater, addedEarlier] = [inFile(later, "added"), inFile(earlier, "added")];
   return [
     ...[...file.added].flatMap((line) => {
-      if (replacing.some(({ removed }) => removed.has(line))) return true;
+      if (replaced.has(line)) return true;
       // A line that later work has written too says nothing about this work.
-      return all.some(({ added }) => added.has(line)) ? [] : lines.has(line) || moved.has(line);
+      return addedLater.has(line) ? [] : lines.has(line) || moved.has(line);
     }),
-    ...[...file.removed].map(
-      (line) => !lines.has(line) || replacing.some(({ added }) => added.has(line)),
-    ),
+    ...[...file.removed].flatMap((line) => {
+      if (lines.has(line)) return restored.has(line);
+      // Neither does the absence of a line that may have gone with earlier work.
+      return addedEarlier.has(line) ? [] : true;
+    }),
   ];
 }
 

@@ -8,7 +8,7 @@ import { liveChildren } from "../child-runs/run/commands.ts";
 import { heldPushOf, heldPushOfUnit, type HeldPush } from "./run.ts";
 
 /** Those of the run's units, and of its draft. */
-export function heldPushesOf(run: Run): readonly HeldPush[] {
+function heldPushesOf(run: Run): readonly HeldPush[] {
   const all = [
     ...run.active.map((i) => heldPushOfUnit(run, i)),
     ...heldBackResults(run)
@@ -34,9 +34,10 @@ export const heldPushAsk = ({ started }: Run, { name }: HeldPush): string =>
 export function pushApprovalProblem(run: Run, names: readonly string[]): string | null {
   const open = awaitedPushNames(run);
   if (names.length > 0 && names.every((name) => open.includes(name))) return null;
+  const commands = open.slice(0, 5).map(commandFor).join(" or ");
   return open.length === 0
     ? "no code waits for approval before its push."
-    : `flagged code is approved by its name. Read it, then comment ${open.slice(0, 5).map(commandFor).join(" or ")}.`;
+    : `flagged code is approved by its name. Read it, then comment ${commands}.`;
 }
 
 const [shownMax, editsCharsMax] = [2, 5000];
@@ -54,7 +55,8 @@ export function heldPushBlocks(run: Run): readonly string[] {
       const ask =
         run.phase.kind === "failed" ? "" : ` To allow that, comment ${commandFor(held.name)}.`;
       return [
-        `**Flagged code is not pushed.** CI would run it beside the secrets of ${workflows.join(", ")}.${ask}`,
+        "**Flagged code is not pushed.** " +
+          `CI would run it beside the secrets of ${workflows.join(", ")}.${ask}`,
         fitLines(flags, 2500).join("\n"),
         folded("Its edits, the flagged files first", fenced(editsText(held), editsCharsMax)),
       ];

@@ -1,5 +1,5 @@
-// CI runs what is pushed. Where it has secrets, flagged code therefore waits for a person before its
-// push, and not only before its merge.
+// CI runs what is pushed. Where it has secrets, flagged code therefore waits for a person before
+// its push, and not only before its merge.
 import type { Winner } from "../../core/election/outcome.ts";
 import { digest } from "../../core/kernel.ts";
 import type { Edit } from "../../core/patch/edit.ts";

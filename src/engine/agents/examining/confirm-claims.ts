@@ -202,7 +202,7 @@ function problemsOfFaults(
   ];
 }
 
-/** Tells a corrector whose edit has changed a fault's result that this is still not the right one. */
+/** Tells a corrector whose edit has changed a fault's result that this is still wrong. */
 function missedText(given: Claim, findings: readonly Finding[]): string {
   const { call, should } =
     withStatus(findings, "blocking").find((one) => isSameClaim(one, given)) ?? {};

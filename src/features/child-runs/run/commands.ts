@@ -41,7 +41,7 @@ export const forwardRetry = (run: Run, event: EventOf<"retried">): Run =>
     .filter(([, { view, told }]) => view?.needs?.retry && told === null)
     .reduce((after, [i, child]) => forwardCommand(after, i, child, event), run);
 
-/** Passes the approval or rejection of these packages or pushes to the child runs that wait for it. */
+/** Passes the approval or rejection of packages or pushes to the child runs that wait for it. */
 export const forwardByName = (
   run: Run,
   names: readonly string[],
