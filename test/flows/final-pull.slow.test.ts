@@ -5,6 +5,7 @@ import { asksOf, headlineOf } from "../../src/core/report/headline.ts";
 import { unitTable } from "../../src/core/report/unit-table.ts";
 import { finalProgress } from "../../src/features/final-pull-request/report.ts";
 import { phrases } from "../pins/phrases.ts";
+import { closedBy } from "./backlog.ts";
 import { expectIn, held, inPhase, isReady, needsPerson, oneUnit, shown } from "./held.ts";
 import { reviewing } from "./reviewing.ts";
 import { modelOf, name, tearDown, twoUnits } from "./stage.ts";
@@ -144,6 +145,18 @@ it("passes a person's commit once it is verified and approved", async () => {
   expect(await gate()).toBe("action_required");
   await admin.review(name, "ann", pull, "APPROVE");
   await s.within(20 * minute, async () => (await gate()) === "success");
+});
+
+it.each([
+  ["one unit", oneUnit],
+  ["two units", twoUnits],
+])("does not close its issue once a person has reverted the first of %s", async (_, plan) => {
+  const { s, admin, issue, pull, branch } = await reviewing({ plan });
+  const closed = async () => closedBy((await s.pulls()).find((one) => one.number === pull)?.body);
+  expect(await closed()).toEqual([issue]);
+  await admin.pushCommit(name, "ann", { branch, message: "Revert" }, { "u1/s1.txt": null });
+  await s.pass(10 * minute);
+  expect(await closed()).toEqual([]);
 });
 
 it("polls a pull request that nobody touches less and less, and writes nothing", async () => {

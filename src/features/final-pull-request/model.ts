@@ -7,7 +7,7 @@ import type { Path, Tree } from "../../core/tree.ts";
 /** What a unit did to one file. */
 interface FileStep {
   readonly path: Path;
-  readonly isCode: boolean;
+  readonly kind: "code" | "prose" | "test";
   readonly isNew: boolean;
   readonly added: ReadonlySet<string>;
   readonly removed: ReadonlySet<string>;
@@ -38,8 +38,8 @@ export function fileStepOf(before: Tree, after: Tree, path: Path): FileStep {
   const added = new Set([...fresh].filter((line) => !old.has(line)));
   const removed = new Set([...old].filter((line) => !fresh.has(line)));
   if (added.size + removed.size === 0) removed.add(wholeFile(before, path));
-  const isCode = !isTestPath(path, after) && !isProse(path);
-  return { path, isCode, isNew: !before.has(path), added, removed };
+  const kind = isTestPath(path, after) ? "test" : isProse(path) ? "prose" : "code";
+  return { path, kind, isNew: !before.has(path), added, removed };
 }
 
 /**
@@ -55,9 +55,9 @@ export function findMissingUnits(
   const moved = new Set(others.flatMap(({ added }) => [...added]));
   const kept: UnitStep[] = [];
   for (const [n, step] of [...steps.entries()].toReversed()) {
-    const code = step.files.filter(({ isCode }) => isCode);
+    const { code, prose, test = [] } = Object.groupBy(step.files, ({ kind }) => kind);
     const around = { tree, moved, earlier: steps.slice(0, n), later: kept };
-    const signs = (code[0] ? code : step.files).flatMap((file) => signsOf(file, around));
+    const signs = (code ?? prose ?? test).flatMap((file) => signsOf(file, around));
     // Half is enough, because people may edit the work. Undoing it leaves nothing.
     if (signs.filter(Boolean).length * 2 >= signs.length) kept.push(step);
   }
@@ -99,6 +99,8 @@ function signsOf(file: FileStep, { tree, moved, earlier, later }: Surroundings):
 /** An amendment that writes nothing in the place of earlier work has taken that out. */
 const replaces = ({ isAmendment, files }: UnitStep, earlier: FileStep): boolean =>
   !isAmendment ||
-  files.some(({ path, isCode, isNew, added }) =>
-    path === earlier.path ? [...added].some((line) => !earlier.removed.has(line)) : isCode && isNew,
+  files.some(({ path, kind, isNew, added }) =>
+    path === earlier.path
+      ? [...added].some((line) => !earlier.removed.has(line))
+      : kind === "code" && isNew,
   );
