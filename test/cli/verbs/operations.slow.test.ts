@@ -39,7 +39,11 @@ async function modelServer(reply?: Reply) {
     const [status, body] = reply(request);
     response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
   });
-  const env = { OPENAI_BASE_URL: `http://127.0.0.1:${port}/v1`, QUORUM_MODEL_CONCURRENCY: "8" };
+  const env = {
+    OPENAI_BASE_URL: `http://127.0.0.1:${port}/v1`,
+    QUORUM_MODEL_CONCURRENCY: "8",
+    QUORUM_ACCOUNTS: "octo,ann",
+  };
   const asked = (words: string) => until(words, () => prompts.some((one) => one.includes(words)));
   return { prompts, env, asked };
 }
