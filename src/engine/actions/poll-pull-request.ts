@@ -236,11 +236,13 @@ async function changesOfFinal(
 }
 
 /** A push of Quorum's whose response was lost would look like a person's. */
-const isPushing = (run: Run): boolean =>
-  run.phase.kind === "review"
-    ? isPushingUpdate(run)
-    : run.phase.kind === "units" &&
-      run.active.some((i) => run.units[i]?.phase.kind === "elected" && !heldPushOfUnit(run, i));
+function isPushing(run: Run): boolean {
+  const { phase, retries, active, units } = run;
+  if (phase.kind === "review") return isPushingUpdate(run);
+  if (phase.kind === "units")
+    return active.some((i) => units[i]?.phase.kind === "elected" && !heldPushOfUnit(run, i));
+  return phase.kind === "blocked" && retries.get("pushFinal")?.outcome === "unknown";
+}
 
 async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContext): Outcome {
   const { run, github } = context;
