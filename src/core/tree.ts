@@ -2,6 +2,7 @@
 // with the tree that it was made from. A unit makes some 60 trees, so what is derived from a base
 // is kept, and only the changed files are read again.
 import { memoizeWeakly, type Brand } from "./kernel.ts";
+import { bytesOf, type FileContent } from "./text/file-content.ts";
 
 /**
  * A relative path that stays in the repository: no empty, `.`, `..` or `.git`-like part. It may
@@ -12,10 +13,8 @@ export type Path = Brand<string, "Path">;
 /** Git file modes: file, executable, symbolic link, submodule. */
 export type Mode = "100644" | "100755" | "120000" | "160000";
 
-/** A file: text where the bytes are valid UTF-8, raw bytes otherwise. */
-export interface Entry {
+export interface Entry extends FileContent {
   readonly mode: Mode;
-  readonly content: string | Uint8Array;
   /** A submodule's files, where they are available. Only tests see them. */
   readonly submodule?: Tree;
   /** What a Git LFS pointer stands for, where it is available. Only tests see it. */
@@ -157,12 +156,13 @@ export function hasFolder(tree: Tree, folder: string): boolean {
 /** Whether both have the same mode and content, or both are absent. */
 export function isSameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
   if (!a || !b || a.mode !== b.mode) return a === b;
-  const [one, other] = [a.content, b.content];
+  const [one, other] =
+    a.encoding === b.encoding ? [a.content, b.content] : [bytesOf(a), bytesOf(b)];
   if (one === other || typeof one === "string" || typeof other === "string") return one === other;
   return one.length === other.length && one.every((byte, at) => byte === other[at]);
 }
 
-/** The text at a path; null when it is absent, not a regular file, or not UTF-8. */
+/** The text at a path; null when it is absent, not a regular file, or no text. */
 export function textAt(tree: Tree, path: Path): string | null {
   const entry = tree.get(path);
   if (!entry || (entry.mode !== "100644" && entry.mode !== "100755")) return null;

@@ -9,11 +9,12 @@ import { gitRepository } from "../../src/adapters/git/repository.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { cautionsOf, checkOutFiles } from "../../src/core/checkout/files.ts";
 import { digest, sha, type Sha } from "../../src/core/kernel.ts";
-import { withChanges, type Tree } from "../../src/core/tree.ts";
+import { applyEdits } from "../../src/core/patch/apply.ts";
+import { withChanges, type Change, type Tree } from "../../src/core/tree.ts";
 import type { Repository } from "../../src/engine/ports.ts";
 import { draft, name, stage, tearDown, value } from "../adapters/github/stage.ts";
 import { git, repository, write } from "../cli/halves.ts";
-import { changesOf } from "../core/patch/trees.ts";
+import { changesOf, pathAt } from "../core/patch/trees.ts";
 
 type Files = Record<string, string>;
 const root = mkdtempSync(join(tmpdir(), "quorum-files-"));
@@ -105,6 +106,35 @@ it.each(["git", "GitHub"])("on %s, tests see what git checks out", async (edge) 
   expect(seen(await port.tree(head))).toMatchObject(Object.fromEntries(expected));
   await expectCommit(port, head, Object.fromEntries(odd.map((path) => [path, "new\n"])));
 });
+
+it.each(["git", "GitHub"])(
+  "on %s, a file in Latin-1 keeps its bytes when it is edited",
+  async (edge) => {
+    const latin = (words: string) => Buffer.from(`// Größe $Id$\n${words}\n`, "latin1");
+    let { port, head } = await copied(committed({ a: "" }));
+    if (edge === "GitHub") {
+      const staged = await stage();
+      port = staged.repository;
+      head = sha(await staged.forge.admin.pushDirectory(name, { a: "" }, "Two"));
+    }
+    const path = pathAt("a.js");
+    const commit = (changes: readonly Change[], onto: Sha, expected: Sha | null) =>
+      port.commit({
+        branch: draft.head,
+        onto,
+        changes,
+        message: "Edit",
+        expected,
+        parents: [onto],
+      });
+    const entry = { mode: "100644", content: new Uint8Array(latin("one")) } as const;
+    const first = value(await commit([{ path, entry }], head, null));
+    const edit = { kind: "replace", path, old: "one", new: "fünf" } as const;
+    const changes = value(applyEdits(await port.tree(first), [edit]));
+    const second = value(await commit(changes, first, first));
+    expect(seen(await port.tree(second))["a.js"]).toBe(latin("fünf").toString("latin1"));
+  },
+);
 
 it.each(["--depth=1", "--filter=blob:none", "--filter=tree:0"])(
   "a clone with %s can fetch and merge a run's work",

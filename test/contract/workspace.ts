@@ -79,6 +79,19 @@ export function workspaceContract(sandboxOf: () => Sandbox, isPossible = true, o
     expect([second.output, second.isNew, second.changes]).toEqual(["2\nm", false, {}]);
   });
 
+  check(
+    "keeps the bytes of a file in Latin-1, also from a command that destroys them",
+    async (start) => {
+      const latin = (text: string) => ({ ...file(text), encoding: "windows-1252" }) as const;
+      const agent = start({ a: latin("ö\n") });
+      const first = await agent.run("od -An -tx1 a; echo x >> a");
+      expect([first.output, first.changes]).toEqual([" f6 0a\n", { a: latin("ö\nx\n") }]);
+      const second = await agent.run("printf '\\357\\277\\275\\nx\\n' > a");
+      expect([second.changes, second.leftOut]).toEqual([{}, { a: saying("not in UTF-8") }]);
+      expect((await agent.run("od -An -tx1 a")).output).toBe(" f6 0a 78 0a\n");
+    },
+  );
+
   check("sees an edit that keeps a file's size and time", async (start) => {
     const agent = start({ a: "1\n" });
     const { changes } = await agent.run('cp -p a "$TMPDIR/a"; echo 2 > a; touch -r "$TMPDIR/a" a');

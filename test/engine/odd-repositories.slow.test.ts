@@ -20,7 +20,7 @@ const nested = (depth: number): string => `let a = ${"(".repeat(depth)}1${")".re
 /** By path; what may be written there is said below. */
 const odd: Readonly<Record<string, Entry>> = {
   "img/logo.png": file(new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0, 255, 254, 10])),
-  "src/latin.js": file(new Uint8Array(Buffer.from('export const a = "é";\n', "latin1"))),
+  "src/latin.js": { ...file('export const a = "é";\n'), encoding: "windows-1252" },
   "src/link.js": file("price.js", "120000"),
   "src/outside": file("../../etc", "120000"),
   "vendor/lib": file("0123456789012345678901234567890123456789", "160000"),
@@ -105,7 +105,6 @@ describe("a repository with binaries, links, submodules, texts too long or deep 
 
   it.each([
     ["a binary", "img/logo.png append", "is not a text file"],
-    ["text that is not UTF-8", "src/latin.js append", "is not a text file"],
     ["a symbolic link", "src/link.js append", "is not a text file"],
     ["a link to a folder", "src/outside append", "is not a text file"],
     ["what is behind a link", "src/outside/passwd new", "src/outside"],

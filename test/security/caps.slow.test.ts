@@ -95,7 +95,7 @@ const caps: readonly [string, number, (size: number) => boolean | Promise<boolea
   [
     "bytes of a file that models see",
     2 * mib,
-    (n) => typeof decodeContent(Buffer.alloc(n, "x"), treeLimits) === "string",
+    (n) => typeof decodeContent(Buffer.alloc(n, "x"), treeLimits).content === "string",
   ],
   ["bytes of a model's response", mib, isModelResponseRead],
   ["characters of a reply of 8,000 tokens", 64_000, isReplyRead],

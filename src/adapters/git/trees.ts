@@ -5,6 +5,7 @@ import { lstat, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { lfsPointer } from "../../core/checkout/files.ts";
 import { sha } from "../../core/kernel.ts";
+import { storedContent } from "../../core/text/file-content.ts";
 import type { Entry, Path, Tree } from "../../core/tree.ts";
 import { OutsideError, type CommitDraft } from "../../engine/ports.ts";
 import {
@@ -29,7 +30,7 @@ export async function readTree(
   requireWithinTreeLimits(files, treeLimits);
   const unread = files.filter(({ mode, id }) => !known.has(mode + id));
   for (const { mode, id, bytes } of await readBlobs(dir, unread)) {
-    known.set(mode + id, withLfs(dir, { mode, content: decodeContent(bytes, treeLimits) }));
+    known.set(mode + id, withLfs(dir, { mode, ...decodeContent(bytes, treeLimits) }));
   }
   const tree = new Map<Path, Entry>();
   for (const { path, mode, id } of files) {
@@ -67,10 +68,12 @@ export async function writeTree(
   return await git(dir, ["write-tree"]);
 }
 
-const writeEntry = async (dir: string, { mode, content }: Entry): Promise<string> =>
-  mode === submodule
-    ? sha(String(content))
-    : await git(dir, ["hash-object", "-w", "--no-filters", "--stdin"], { input: content });
+const writeEntry = async (dir: string, entry: Entry): Promise<string> =>
+  entry.mode === submodule
+    ? sha(String(entry.content))
+    : await git(dir, ["hash-object", "-w", "--no-filters", "--stdin"], {
+        input: storedContent(entry),
+      });
 
 // Copies what a commit only points to: submodules and Git LFS files. Both are taken from the
 // checkout by their hash, so nothing is downloaded and no uncommitted change gets in.

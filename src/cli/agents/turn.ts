@@ -1,10 +1,10 @@
 // A coding agent's turn in a checkout: where it began, and whether it has changed any code. This
 // runs twice in every turn, so it loads nothing that a check needs.
-import { isUtf8 } from "node:buffer";
 import { hash } from "node:crypto";
 import { existsSync, lstatSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { isDocument } from "../../core/context/documents.ts";
+import { readContent, type FileContent } from "../../core/text/file-content.ts";
 import { hiddenEdits, otherCheckouts, withoutSubmodules } from "../checkout/elsewhere.ts";
 import { commitBelow, git, gitFields, isAncestor, neverMeant } from "../checkout/git.ts";
 import { allUncommittedPaths } from "../checkout/submodules.ts";
@@ -149,11 +149,12 @@ export function saveStart({ top, head }: Place, file: string): void {
   const files = allUncommittedPaths(top)
     .filter((path) => !neverMeant.some((one) => one.test(path)))
     .slice(0, readFilesMax)
-    .flatMap((path): [string, string | null][] => {
+    .flatMap((path): [string, FileContent | null][] => {
       if (!existsSync(join(top, path))) return [[path, null]];
       const stat = lstatSync(join(top, path));
       const bytes = stat.isFile() && stat.size <= readBytesMax && readFileSync(join(top, path));
-      return bytes && isUtf8(bytes) ? [[path, bytes.toString()]] : [];
+      const read = bytes && readContent(bytes);
+      return read && typeof read.content === "string" ? [[path, read]] : [];
     });
   writeFileSync(file, JSON.stringify({ head, files: Object.fromEntries(files) }), { mode: 0o600 });
 }

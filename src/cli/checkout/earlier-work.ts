@@ -2,6 +2,7 @@
 import { hash } from "node:crypto";
 import { z } from "zod";
 import { readLimited } from "../../adapters/read-limited.ts";
+import type { FileContent } from "../../core/text/file-content.ts";
 import { Refusal } from "../verb.ts";
 import { findMergeBase, readSides } from "./change.ts";
 import type { Checkout } from "./checkout.ts";
@@ -9,8 +10,13 @@ import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { changesBetween, mergeTrees } from "../../engine/tree/merge.ts";
 import { treeDigest } from "../../engine/tree/digest.ts";
 
+const fileShape = z.union([
+  z.object({ content: z.string(), encoding: z.literal("windows-1252").optional() }),
+  z.string().transform((content) => ({ content })),
+]);
+
 /** HEAD, and the uncommitted files. A deleted one is null. */
-const startShape = z.object({ head: z.hex(), files: z.record(z.string(), z.string().nullable()) });
+const startShape = z.object({ head: z.hex(), files: z.record(z.string(), fileShape.nullable()) });
 
 function readStart(file: string) {
   try {
@@ -24,14 +30,13 @@ function readStart(file: string) {
 function withFiles(
   tree: Tree,
   now: Tree,
-  files: ReadonlyMap<string, string | null>,
+  files: ReadonlyMap<string, FileContent | null>,
   folder = "",
 ): Tree {
   const changes = [...new Map([...tree, ...now])].flatMap(
     ([path, { mode, submodule }]): Change[] => {
-      const [content, old] = [files.get(folder + path), tree.get(path)?.submodule];
-      if (content !== undefined)
-        return [{ path, entry: content === null ? null : { mode, content } }];
+      const [file, old] = [files.get(folder + path), tree.get(path)?.submodule];
+      if (file !== undefined) return [{ path, entry: file && { mode, ...file } }];
       const inner = old && submodule && withFiles(old, submodule, files, `${folder}${path}/`);
       if (!inner || inner === old) return [];
       const isAsNow = changesBetween(inner, submodule).length === 0;

@@ -3,6 +3,7 @@ import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { listFirst } from "../text/clip.ts";
 import { decodeAs, encode, toBytes, withoutMark } from "../text/encoding.ts";
+import { bytesOf, storedContent } from "../text/file-content.ts";
 import { isUndecodable, type Entry, type Tree } from "../tree.ts";
 import { conversionsIn, type Attributes } from "./git-patterns.ts";
 
@@ -21,9 +22,12 @@ export function* checkOutFiles(tree: Tree): Generator<readonly [string, Entry]> 
 
 function* filesOf(tree: Tree, folder: string): Generator<readonly [string, Entry]> {
   const attributesOf = conversionsIn(tree);
-  for (const [path, { mode, content: stored, submodule, lfs }] of tree) {
+  for (const [path, entry] of tree) {
+    const { mode, submodule, lfs } = entry;
     const isFile = mode === "100644" || mode === "100755";
-    const content = isFile ? (lfs ?? convertForCheckout(stored, attributesOf(path))) : stored;
+    const content = isFile
+      ? (lfs ?? convertForCheckout(entry, attributesOf(path)))
+      : storedContent(entry);
     yield [folder + path, { mode, content }];
     if (submodule) yield* filesOf(submodule, `${folder}${path}/`);
   }
@@ -74,10 +78,11 @@ const [cr, lf] = [13, 10];
 const utf16 = /^UTF-?16(LE|BE)?(-BOM)?$/i;
 
 /** Applies `ident`, `eol` and `working-tree-encoding`, in git's order. */
-function convertForCheckout(stored: Content, attributes: Attributes): Content {
-  let content = stored;
-  if (attributes.get("ident") === true && typeof content === "string") {
-    content = content.replaceAll("$Id$", `$Id: ${blobId(toBytes(content))} $`);
+function convertForCheckout(entry: Entry, attributes: Attributes): Content {
+  let content = storedContent(entry);
+  if (attributes.get("ident") === true && typeof entry.content === "string") {
+    const expanded = entry.content.replaceAll("$Id$", `$Id: ${blobId(bytesOf(entry))} $`);
+    content = storedContent({ ...entry, content: expanded });
   }
   const text = attributes.get("text") ?? attributes.get("crlf");
   if (attributes.get("eol") === "crlf" && text !== false) {

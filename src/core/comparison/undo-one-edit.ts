@@ -65,5 +65,5 @@ export function undoHunk(head: Tree, { path, line, added, removed }: Hunk): Tree
   const content = [lines.slice(0, line - 1), removed, lines.slice(line - 1 + added)]
     .flat()
     .join("");
-  return withChanges(head, [{ path, entry: { mode: head.get(path)?.mode ?? "100644", content } }]);
+  return withChanges(head, [{ path, entry: { mode: "100644", ...head.get(path), content } }]);
 }

@@ -1,7 +1,8 @@
 // Finds and decodes a repository's settings file. A file that exists is never ignored, and one in
 // the wrong place is pointed out.
 import { no, ok, type Result } from "../kernel.ts";
-import { decode, decodeText, toBytes } from "../text/encoding.ts";
+import { decode, decodeText } from "../text/encoding.ts";
+import { bytesOf } from "../text/file-content.ts";
 import type { Entry } from "../tree.ts";
 import { configBytesMax, configOfSingleLayer, parseLayer, type Layer } from "./parse.ts";
 import { configSchema, defaultConfig, type Config } from "./settings.ts";
@@ -47,7 +48,8 @@ export function readLayer(
 
 const meaningOf = (layer: Layer): string => JSON.stringify(configOfSingleLayer(layer));
 
-function parseFile({ mode, content }: Entry): Result<Layer, readonly string[]> {
+function parseFile(entry: Entry): Result<Layer, readonly string[]> {
+  const { mode, content } = entry;
   if (mode === "120000") return no(["it is a symbolic link; commit the file itself"]);
   if (content.length > configBytesMax) {
     return no([`the file is larger than ${configBytesMax} bytes`]);
@@ -61,7 +63,7 @@ function parseFile({ mode, content }: Entry): Result<Layer, readonly string[]> {
   const pasted = suspect ? pastingMistakes(text) : [];
   if (pasted.length > 0) return no([...pasted, ...(read.ok ? [] : read.error)]);
   // Code pages cannot be told apart. That is harmless in a comment, but not in a command.
-  const { encoding } = decode(toBytes(content));
+  const { encoding } = decode(bytesOf(entry));
   const guessed = encoding === "windows-1252" && /\P{ASCII}/u.test(JSON.stringify(read));
   return guessed
     ? no(["a setting has non-ASCII characters in an encoding such as Windows-1252; save as UTF-8"])

@@ -2,6 +2,7 @@
 // tells which files the edits move.
 import { assert, no, ok, type Result } from "../kernel.ts";
 import { fromBase64 } from "../text/encoding.ts";
+import { findUnfitCharacter, readContent, type FileContent } from "../text/file-content.ts";
 import { escapeInvisible } from "../text/sanitize.ts";
 import { openPrompts } from "../text/templates.ts";
 import {
@@ -22,7 +23,7 @@ const prompts = openPrompts("src/core/patch/apply.yaml");
 
 /**
  * One change for each file that differs afterwards; each edit sees the result of those before it.
- * CRLF and LF match each other; untouched lines keep their ending, a file its mode and BOM.
+ * CRLF and LF match each other; lines keep their ending, and a file its mode, encoding and BOM.
  * Fails with a message for the model that names the file and says what to do.
  */
 export function applyEdits(tree: Tree, edits: readonly Edit[]): Result<readonly Change[], string> {
@@ -57,10 +58,7 @@ function applyEdit(tree: Tree, edit: Edit, base: Tree): Result<Entry | null, str
   }
   if (edit.kind === "put") {
     const { mode, content, over } = edit;
-    const now = {
-      mode,
-      content: typeof content === "string" ? content : fromBase64(content.base64),
-    };
+    const now = { mode, ...readPut(content) };
     if (hashContent(entry) === over || isSameEntry(entry, now)) return ok(now);
     return no(`${path} ${over === null ? "already exists" : "has changed since it was edited"}.`);
   }
@@ -71,10 +69,8 @@ function applyEdit(tree: Tree, edit: Edit, base: Tree): Result<Entry | null, str
     const old = textAt(base, path);
     const usual = base.get(path)?.mode ?? modeOfNew(base, path, edit.text);
     const mode = usual === "100755" ? usual : "100644";
-    return ok({
-      mode,
-      content: old === null ? edit.text : restoreEndings(old, plainText(edit.text)),
-    });
+    if (old === null) return ok({ mode, content: edit.text });
+    return rewriteFile(path, { ...base.get(path), mode }, old, plainText(edit.text));
   }
   if (!entry) {
     const or = edit.kind === "delete" ? "" : `, or create it with "@@ ${path} new"`;
@@ -93,7 +89,32 @@ function applyEdit(tree: Tree, edit: Edit, base: Tree): Result<Entry | null, str
       ? ok(text + (text === "" || text.endsWith("\n") ? "" : "\n") + plainText(edit.text))
       : replaceOnce(text, plainText(edit.old), plainText(edit.new));
   if (!now.ok) return no(`In ${path}, ${now.error}`);
-  return ok({ mode: entry.mode, content: restoreEndings(old, now.value) });
+  return rewriteFile(path, entry, old, now.value);
+}
+
+/** Bytes that are valid UTF-8 were put as bytes because they are too many to read as text. */
+function readPut(content: Extract<Edit, { kind: "put" }>["content"]): FileContent {
+  if (typeof content === "string") return { content };
+  const bytes = fromBase64(content.base64);
+  const file = readContent(bytes);
+  return file.encoding ? file : { content: bytes };
+}
+
+/** The file with a new plain text, in the encoding and with the line endings of its old one. */
+function rewriteFile(
+  path: Path,
+  { mode, encoding }: Pick<Entry, "mode" | "encoding">,
+  old: string,
+  now: string,
+): Result<Entry, string> {
+  const unfit = encoding && findUnfitCharacter(old, now);
+  if (!unfit) return ok({ mode, content: restoreEndings(old, now), ...(encoding && { encoding }) });
+  return no(
+    `${path} is not in UTF-8, and its encoding cannot hold the character "${unfit}". ` +
+      "It is shown and saved as Latin-1. Use ASCII or the language's escape sequence. " +
+      "If its letters look garbled, it has another encoding, such as Shift-JIS: then convert " +
+      "your text with iconv in a command.",
+  );
 }
 
 /** Without a byte order mark, and with LF for CRLF. */

@@ -39,6 +39,7 @@ function editFile(path: Path, old: Entry | undefined, now: Entry): readonly Edit
   if (old && old.mode !== "100644" && old.mode !== "100755") return whole;
   if (old && isSameEntry({ ...old, mode }, now)) return [setMode];
   if (typeof content !== "string" || content.includes("\0")) return whole;
+  if (now.encoding && !old?.encoding) return whole;
   if (!old) {
     // A new script would otherwise get the mode of its neighbours.
     const statesMode = mode === "100755" || isScript(content);
@@ -48,7 +49,7 @@ function editFile(path: Path, old: Entry | undefined, now: Entry): readonly Edit
   if (Math.max(old.content.length, content.length) > hunkedCharsMax) return whole;
   const tree = new Map([[path, old]]);
   const hunks = [...editsForText(tree, path, content), ...(old.mode === mode ? [] : [setMode])];
-  // Hunks keep a file's line endings and byte order mark, so they cannot state a change of those.
+  // Hunks keep a file's encoding, line endings and byte order mark, so they cannot change those.
   const applied = applyEdits(tree, hunks);
   return applied.ok && isSameEntry(applied.value[0]?.entry ?? undefined, now) ? hunks : whole;
 }

@@ -1,5 +1,6 @@
 // Compares and merges texts by lines, and writes a change as a unified diff for models and people
 // to read. Such a diff is never applied.
+import { isReencoded } from "../text/file-content.ts";
 import { isSameEntry, type Change, type Entry, type Tree } from "../tree.ts";
 
 /** A line that is kept, removed or added. */
@@ -109,8 +110,8 @@ function fileDiff(tree: Tree, change: Change): readonly string[] {
   const { path, entry } = change;
   const old = tree.get(path);
   if (isSameEntry(old, entry ?? undefined)) return [];
-  const modes = modeLines(old, entry);
-  const head = modes.length === 0 ? [] : [`diff --git a/${path} b/${path}`, ...modes];
+  const notes = [...modeLines(old, entry), ...encodingLines(old, entry)];
+  const head = notes.length === 0 ? [] : [`diff --git a/${path} b/${path}`, ...notes];
   if (old && entry && isSameEntry({ ...old, mode: entry.mode }, entry)) return head;
   const rows = rowsOf(tree, change);
   if (rows === null) {
@@ -129,6 +130,11 @@ function modeLines(old: Entry | undefined, now: Entry | null): readonly string[]
   if (!now || now.mode === (old?.mode ?? "100644")) return [];
   return old ? [`old mode ${old.mode}`, `new mode ${now.mode}`] : [`new file mode ${now.mode}`];
 }
+
+const encodingLines = (old: Entry | undefined, now: Entry | null): readonly string[] =>
+  old && now && isReencoded(old, now)
+    ? [`old encoding ${old.encoding ?? "utf-8"}`, `new encoding ${now.encoding ?? "utf-8"}`]
+    : [];
 
 function hunkLines(rows: readonly DiffRow[]): readonly string[] {
   const spans: { start: number; end: number }[] = [];

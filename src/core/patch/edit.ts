@@ -2,7 +2,8 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import type { Span } from "../../languages/syntax.ts";
-import { toBase64, toBytes } from "../text/encoding.ts";
+import { toBase64 } from "../text/encoding.ts";
+import { bytesOf, storedContent } from "../text/file-content.ts";
 import type { Entry, Mode, Path } from "../tree.ts";
 
 export type Edit =
@@ -29,15 +30,13 @@ interface Put {
 export const editCharsMax = 2_000_000;
 
 export const hashContent = (entry: Entry | undefined): string | null =>
-  entry ? bytesToHex(sha256(toBytes(entry.content))) : null;
+  entry ? bytesToHex(sha256(bytesOf(entry))) : null;
 
-export const putEntry = (path: Path, old: Entry | undefined, { mode, content }: Entry): Edit => ({
-  kind: "put",
-  path,
-  mode,
-  content: typeof content === "string" ? content : { base64: toBase64(content) },
-  over: hashContent(old),
-});
+export function putEntry(path: Path, old: Entry | undefined, now: Entry): Edit {
+  const stored = storedContent(now);
+  const content = typeof stored === "string" ? stored : { base64: toBase64(stored) };
+  return { kind: "put", path, mode: now.mode, content, over: hashContent(old) };
+}
 
 /** Replaces a stretch of a text. */
 export interface Splice extends Span {

@@ -27,6 +27,7 @@ export function voteKey(before: Tree, changes: readonly Change[], syntax: Syntax
         path,
         tree.get(path)?.mode,
         formOf(tree, path, parsedAt(tree, path, syntax)),
+        ...(tree.get(path)?.encoding ? ["not UTF-8"] : []),
       ]),
     );
     return old === now ? [] : [now];

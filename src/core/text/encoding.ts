@@ -17,6 +17,10 @@ export const toBytes = (content: string | Uint8Array): Uint8Array =>
 
 const strictUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
+/** Null for bytes that are not valid UTF-8. */
+export const decodeUtf8 = (bytes: Uint8Array): string | null =>
+  orElse(() => strictUtf8.decode(bytes), null);
+
 /**
  * The encoding of some bytes, and their text with its byte order mark and line endings. UTF-16 is
  * recognized by its mark or an ASCII character at its start. Windows-1252 is a guess: any bytes fit
@@ -27,12 +31,12 @@ export function decode(bytes: Uint8Array): { readonly encoding: Encoding; readon
   const as = (encoding: Encoding) => ({ encoding, text: decodeAs(encoding, bytes) });
   if (/^(?:\xff\xfe|[^\0]\0(?!\0\0))/u.test(start)) return as("utf-16le");
   if (/^(?:\xfe\xff|\0[^\0](?!\0\0))/u.test(start)) return as("utf-16be");
-  const text = orElse(() => strictUtf8.decode(bytes), null);
+  const text = decodeUtf8(bytes);
   return text === null ? as("windows-1252") : { encoding: "utf-8", text };
 }
 
 /** What Windows-1252 has for the bytes 0x80 to 0x9F, where Latin-1 has control characters. */
-const windowsCharacters = "€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ";
+export const windowsCharacters = "€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ";
 
 export function decodeAs(encoding: Encoding, bytes: Uint8Array): string {
   const text = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);

@@ -3,6 +3,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import { memoizeWeakly } from "../../core/kernel.ts";
 import { toBytes } from "../../core/text/encoding.ts";
+import { bytesOf } from "../../core/text/file-content.ts";
 import { layersOf, type Entry, type Path, type Tree } from "../../core/tree.ts";
 
 /** Kept while a tree holds the file: a patched tree shares most with its base. */
@@ -12,7 +13,7 @@ export function digestOf(entry: Entry): string {
   const { mode, content } = entry;
   // Commits share the bytes of a large file even where they do not share its entry.
   const key = typeof content === "string" ? entry : content;
-  const digest = digests.get(key) ?? bytesToHex(sha256(toBytes(content)));
+  const digest = digests.get(key) ?? bytesToHex(sha256(bytesOf(entry)));
   digests.set(key, digest);
   return `${mode} ${digest}`;
 }

@@ -2,7 +2,10 @@
 // changed conflicts.
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { mergeText } from "../../core/patch/diff.ts";
+import { decodeAs, encode } from "../../core/text/encoding.ts";
+import { bytesOf, readContent, type FileContent } from "../../core/text/file-content.ts";
 import {
+  isSameEntry as isSameAsHeld,
   pathsReplaced,
   withChanges,
   type Change,
@@ -20,8 +23,7 @@ export interface MergedTree {
 }
 
 const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
-  a === b ||
-  (!!a && !!b && ((a.mode === b.mode && a.content === b.content) || digestOf(a) === digestOf(b)));
+  a === b || (!!a && !!b && (isSameAsHeld(a, b) || digestOf(a) === digestOf(b)));
 
 const isFile = ({ mode }: Entry): boolean => mode === "100644" || mode === "100755";
 
@@ -45,13 +47,17 @@ export function mergeTrees(common: Tree, ours: Tree, theirs: Tree): MergedTree {
 /** Null unless both sides have a text file there. */
 function mergeEntry(before: Entry | undefined, own: Entry | undefined, other: Entry | undefined) {
   if (!own || !other || !isFile(own) || !isFile(other)) return null;
-  const [common, ours, theirs] = [before?.content ?? "", own.content, other.content];
-  if (typeof common !== "string" || typeof ours !== "string" || typeof theirs !== "string") {
-    return null;
-  }
+  const sides: readonly FileContent[] = [before ?? { content: "" }, own, other];
+  if (sides.some(({ content }) => typeof content !== "string")) return null;
+  // The sides may differ in their encoding. As in Git, their bytes are merged then.
+  const encoding = sides.find((one) => one.encoding)?.encoding;
+  const [common = "", ours = "", theirs = ""] = sides.map((one) =>
+    encoding ? decodeAs(encoding, bytesOf(one)) : String(one.content),
+  );
   const { text, isClean } = mergeText(common, ours, theirs);
   const mode = own.mode === before?.mode ? other.mode : own.mode;
-  return { entry: { mode, content: text }, isClean };
+  const merged = encoding ? readContent(encode(text, encoding)) : { content: text };
+  return { entry: { mode, ...merged }, isClean };
 }
 
 /** Written paths that are a file on one side and a folder on the other. */

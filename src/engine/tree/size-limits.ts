@@ -1,7 +1,7 @@
 // How much of a tree a Repository reads, and which files count as text.
-import { orElse } from "../../core/kernel.ts";
 import { plain } from "../../core/report/markdown.ts";
-import type { Entry, Mode } from "../../core/tree.ts";
+import { readContent, type FileContent } from "../../core/text/file-content.ts";
+import type { Mode } from "../../core/tree.ts";
 import { lastingError, type OutsideError } from "../ports.ts";
 
 export interface TreeLimits {
@@ -20,12 +20,8 @@ export const treeLimits: TreeLimits = {
 /** Smaller, because a server holds the trees of many repositories in memory. */
 export const appTreeLimits: TreeLimits = { ...treeLimits, bytesMax: 512 * 1024 * 1024 };
 
-const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-
-export function decodeContent(bytes: Uint8Array, limits: TreeLimits): Entry["content"] {
-  if (bytes.length > limits.textBytesMax) return new Uint8Array(bytes);
-  return orElse(() => utf8.decode(bytes), null) ?? new Uint8Array(bytes);
-}
+export const decodeContent = (bytes: Uint8Array, limits: TreeLimits): FileContent =>
+  bytes.length > limits.textBytesMax ? { content: new Uint8Array(bytes) } : readContent(bytes);
 
 export function parseMode(text: string): Mode | null {
   return text === "100644" || text === "100755" || text === "120000" || text === "160000"

@@ -37,6 +37,10 @@ export interface StyleResult {
 
 const untouched: StyleResult = { edits: [], complaints: [] };
 
+/** Formatters read files as UTF-8, and would destroy the letters of another encoding. */
+const isUtf8Text = (tree: Tree, path: Path): boolean =>
+  textAt(tree, path) !== null && !tree.get(path)?.encoding;
+
 /**
  * Takes no job if no tool reads the files, one if they are clean, and otherwise a second on the
  * base. A job that does not finish changes nothing.
@@ -47,7 +51,7 @@ export async function applyStyle(
   execute: ExecuteStyleCommand,
 ): Promise<StyleResult> {
   const paths = [...new Set(changed)]
-    .filter((path) => textAt(tree, path) !== null && all.some((tool) => readsFile(tool, path)))
+    .filter((path) => isUtf8Text(tree, path) && all.some((tool) => readsFile(tool, path)))
     .sort();
   if (paths.length === 0) return untouched;
   const tools = all.filter((tool) => paths.some((path) => readsFile(tool, path)));
@@ -82,10 +86,12 @@ export async function applyStyle(
  */
 function counterpartsOf(paths: readonly Path[], base: Tree): readonly Path[] {
   const found = paths.flatMap((path) => {
-    if (textAt(base, path) !== null) return path;
+    if (isUtf8Text(base, path)) return path;
     const folderOf = (one: string): string => one.slice(0, one.lastIndexOf("/") + 1);
     const ending = path.slice(path.lastIndexOf("."));
-    const alike = [...base.keys()].filter((one) => one.endsWith(ending) && textAt(base, one));
+    const alike = [...base.keys()].filter(
+      (one) => one.endsWith(ending) && textAt(base, one) && isUtf8Text(base, one),
+    );
     return alike.find((one) => folderOf(one) === folderOf(path)) ?? alike[0] ?? [];
   });
   return [...new Set(found)];

@@ -125,6 +125,7 @@ async function withPackages(
   for (const [i, path] of paths.entries()) {
     const file = sections[additions.length + i];
     if (file?.code !== 0) return no(`${path} could not be read from the sandbox`);
+    if (tree.get(path)?.encoding) return no(`${path} is not in UTF-8, so no package can be added`);
     if (file.output !== "") tree = withFileText(tree, path, file.output);
   }
   return ok(tree);

@@ -81,6 +81,15 @@ it("holds a turn against the work that its submodules began with", async () => {
   expect(differences(earlier.tree, head)).toEqual(["inner/b 3"]);
 });
 
+it("does not count earlier work on a file in Latin-1 as the turn's", async () => {
+  const checkout = checkoutAfter("printf '\\366' > inner/b");
+  const [place, file] = [{ ...checkout, top: checkout.path }, join(checkout.path, ".git/out")];
+  saveStart(place, file);
+  const { base: tree, head } = await sidesOf(checkout);
+  const earlier = await withEarlierWork(checkout, { commit: place.head, tree }, head, file);
+  expect([differences(tree, head), differences(earlier.tree, head)]).toEqual([["inner/b ö"], []]);
+});
+
 it("does not take a candidate with work in a nested submodule for read", async () => {
   const checkout = checkoutAfter("echo 2 > inner/lib/deep/a");
   expect((await readCandidates(checkout, [checkout.path], null)).unread).toEqual([checkout.path]);

@@ -8,8 +8,8 @@ import { treeOf } from "../patch/trees.ts";
 const plain =
   "version: 1\nbudget:\n  runUsd: 1.5\nvote:\n  replan: false\nredFlags: {scope: off}\n";
 const read = (saved: string | Buffer) => {
-  const content = decodeContent(Buffer.from(saved), treeLimits);
-  return readSettings(treeOf({ ".github/quorum.yaml": { mode: "100644", content } }));
+  const file = decodeContent(Buffer.from(saved), treeLimits);
+  return readSettings(treeOf({ ".github/quorum.yaml": { mode: "100644", ...file } }));
 };
 
 it.each([

@@ -6,6 +6,8 @@ import { editsBetween } from "../../../src/core/patch/between.ts";
 import { changedLines, diffOf } from "../../../src/core/patch/diff.ts";
 import type { Edit } from "../../../src/core/patch/edit.ts";
 import { readEdits, writeEdits } from "../../../src/core/patch/format.ts";
+import { toBytes } from "../../../src/core/text/encoding.ts";
+import { bytesOf, readContent } from "../../../src/core/text/file-content.ts";
 import { withChanges, type Entry, type Tree } from "../../../src/core/tree.ts";
 import { treeOf } from "./trees.ts";
 
@@ -14,6 +16,11 @@ function applied(tree: Tree, edits: readonly Edit[]) {
   return changes.ok ? withChanges(tree, changes.value) : changes.error;
 }
 
+const stored = (tree: Tree | string) =>
+  typeof tree === "string"
+    ? tree
+    : new Map([...tree].map(([path, entry]) => [path, [entry.mode, ...bytesOf(entry)]]));
+
 const binary = (...bytes: number[]): Entry => ({ mode: "100644", content: Uint8Array.from(bytes) });
 const script = (content: string): Entry => ({ mode: "100755", content });
 
@@ -21,16 +28,18 @@ it("gives exactly the other tree, also after a journal has stored the edits", ()
   const unit = fc.constantFrom("a", "a\n", "b\n", "b\r\n", "\n", "\r", "\uFEFF", "#!/bin/sh\n");
   const text = fc.string({ unit, maxLength: 8 });
   const bytes = fc.uint8Array({ maxLength: 2 }).map((some) => Uint8Array.from([255, ...some]));
-  const entry: fc.Arbitrary<Entry> = fc.record({
-    mode: fc.constantFrom("100644", "100644", "100644", "100755", "120000"),
-    content: fc.oneof(text, text, text, text, bytes),
-  });
+  const entry: fc.Arbitrary<Entry> = fc
+    .tuple(
+      fc.constantFrom("100644", "100644", "100644", "100755", "120000"),
+      fc.oneof(text, text, text, text, bytes),
+    )
+    .map(([mode, content]) => ({ mode, ...readContent(toBytes(content)) }));
   const tree = fc
     .dictionary(fc.constantFrom("a", "a/b", "b", "bin/b"), entry)
     .filter((files) => !("a" in files && "a/b" in files))
     .map(treeOf);
   const property = fc.property(tree, tree, (before, after) => {
-    expect(applied(before, editsBetween(before, after))).toEqual(after);
+    expect(stored(applied(before, editsBetween(before, after)))).toEqual(stored(after));
   });
   fc.assert(property, { numRuns: 4000 });
 });

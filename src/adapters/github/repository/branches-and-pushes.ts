@@ -2,12 +2,13 @@
 // it writes only Quorum's own.
 import { hash } from "node:crypto";
 import { z } from "zod";
+import { storedContent } from "../../../core/text/file-content.ts";
 import * as answers from "../api/responses.ts";
 import { assert, no, ok, sha, shortSha, type Result, type Sha } from "../../../core/kernel.ts";
 import type { Pass } from "../../../core/pull-request/gate.ts";
 import { requireOwnBranch, trailersOf } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
-import type { Change, Entry } from "../../../core/tree.ts";
+import type { Change } from "../../../core/tree.ts";
 import {
   lastingError,
   OutsideError,
@@ -22,7 +23,7 @@ import { earlierBots, type BotIdentity } from "./comments.ts";
 
 type Refs = Pick<Repository, "head" | "createBranch" | "commit">;
 
-/** The binary files that a series has uploaded, by their content, which its later trees repeat. */
+/** The blobs that a series has uploaded, by their content, which its later trees repeat. */
 type Blobs = Map<string, Sha>;
 
 export function makeRefs(api: Api): Refs {
@@ -227,20 +228,20 @@ async function writeTree(api: Api, draft: CommitDraft, blobs: Blobs): Promise<Sh
 
 async function prepareTreeEntry(api: Api, { path, entry }: Change, blobs: Blobs): Promise<object> {
   if (entry === null) return { path, mode: "100644", type: "blob", sha: null };
-  const { mode, content } = entry;
+  const [{ mode }, content] = [entry, storedContent(entry)];
   if (mode === "160000") return { path, mode, type: "commit", sha: sha(String(content)) };
   if (typeof content === "string") return { path, mode, type: "blob", content };
   const key = hash("sha256", content);
-  if (!blobs.has(key)) blobs.set(key, await writeBlob(api, entry));
+  if (!blobs.has(key)) blobs.set(key, await writeBlob(api, content));
   return { path, mode, type: "blob", sha: blobs.get(key) };
 }
 
-async function writeBlob(api: Api, entry: Entry): Promise<Sha> {
+async function writeBlob(api: Api, content: Uint8Array): Promise<Sha> {
   const made = await api.want({
     route: "POST /repos/{owner}/{repo}/git/blobs",
     phase: "refs",
-    doing: "writing a binary file",
-    parameters: { content: Buffer.from(entry.content).toString("base64"), encoding: "base64" },
+    doing: "writing a file",
+    parameters: { content: Buffer.from(content).toString("base64"), encoding: "base64" },
     shape: answers.object,
   });
   return made.sha;

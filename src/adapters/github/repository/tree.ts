@@ -7,6 +7,7 @@ import { sharedRepository } from "../../../core/config/account-presets.ts";
 import { settingsStem } from "../../../core/config/file.ts";
 import { configBytesMax } from "../../../core/config/parse.ts";
 import { shortSha, type Sha } from "../../../core/kernel.ts";
+import type { FileContent } from "../../../core/text/file-content.ts";
 import type { Entry, Path, Tree } from "../../../core/tree.ts";
 import {
   decodeContent,
@@ -20,7 +21,7 @@ import type { TokenPhase } from "../api/tokens.ts";
 import { gitFetch, listPackedFiles, objectNotSentError, type ListedFile } from "./git-protocol.ts";
 
 /** By object id; the size is in bytes. */
-type Blobs = Map<string, { readonly content: Entry["content"]; readonly size: number }>;
+type Blobs = Map<string, { readonly file: FileContent; readonly size: number }>;
 
 const blobsOf = new WeakMap<Tree, Blobs>();
 
@@ -126,7 +127,7 @@ async function downloadBlobs(
   for (const id of missing.keys()) {
     const object = objects.get(id);
     if (object?.type !== "blob") throw objectNotSentError(id);
-    blobs.set(id, { content: decodeContent(object.bytes, limits), size: object.bytes.length });
+    blobs.set(id, { file: decodeContent(object.bytes, limits), size: object.bytes.length });
     objects.delete(id);
   }
 }
@@ -134,8 +135,8 @@ async function downloadBlobs(
 function assembleTree(files: readonly ListedFile[], blobs: Blobs): Tree {
   const tree = new Map<Path, Entry>();
   for (const { path, mode, id } of files) {
-    const content = mode === "160000" ? id : blobs.get(id)?.content;
-    if (content !== undefined) tree.set(path, { mode, content });
+    const file = mode === "160000" ? { content: id } : blobs.get(id)?.file;
+    if (file !== undefined) tree.set(path, { mode, ...file });
   }
   return tree;
 }

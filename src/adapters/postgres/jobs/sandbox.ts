@@ -267,6 +267,7 @@ const emptyTree: Tree = new Map();
 
 function isSameEntry(a: Entry, b: Entry | undefined): boolean {
   if (a.mode !== b?.mode || a.submodule !== b.submodule || a.lfs !== b.lfs) return false;
+  if (a.encoding !== b.encoding) return false;
   if (a.content === b.content) return true;
   if (typeof a.content === "string" || typeof b.content === "string") return false;
   return Buffer.compare(a.content, b.content) === 0;

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { pipeline, Readable } from "node:stream";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { decodeText } from "../../../core/text/encoding.ts";
+import { storedContent } from "../../../core/text/file-content.ts";
 import { parseStoredPath, type Tree } from "../../../core/tree.ts";
 import { dependenciesOf } from "../../../core/verify/dependencies.ts";
 import type { PrepareFailure, SandboxProject } from "../../../core/verify/sandbox-port.ts";
@@ -301,7 +302,8 @@ async function buildRepository(program: string, folder: string, tree: Tree, orig
 /** The input of git-fast-import(1) for one commit; it answers with the id of the tree. */
 function* fastImportOf(tree: Tree): Generator<string | Uint8Array> {
   yield `commit refs/heads/main\nmark :1\ncommitter ${signature}\ndata 5\nBase\n`;
-  for (const [path, { mode, content }] of tree) {
+  for (const [path, entry] of tree) {
+    const [{ mode }, content] = [entry, storedContent(entry)];
     const quoted = `"${path.replace(/["\\]/gu, "\\$&").replaceAll("\n", "\\n")}"`;
     if (mode !== "160000") {
       yield `M ${mode} inline ${quoted}\ndata ${Buffer.byteLength(content)}\n`;

@@ -3,6 +3,7 @@ import { hash, randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { memoizeWeakly, no, ok, type Result } from "../../../core/kernel.ts";
+import { storedContent } from "../../../core/text/file-content.ts";
 import type { Entry } from "../../../core/tree.ts";
 import type { JobSignal, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
 import { untilAborted } from "../../../engine/wait.ts";
@@ -33,7 +34,9 @@ type InstallLookup = Result<
 >;
 
 const rememberedMax = 1000;
-const digestOfEntry = memoizeWeakly(({ mode, content }: Entry) => mode + hash("sha256", content));
+const digestOfEntry = memoizeWeakly(
+  (entry: Entry) => entry.mode + hash("sha256", storedContent(entry)),
+);
 const digestOf = (entry: Entry | undefined): string | null => (entry ? digestOfEntry(entry) : null);
 
 /**

@@ -280,8 +280,10 @@ async function readContents(folder: string, files: Awaited<ReturnType<typeof rea
   for (const { path, mode, id, isBlob, size } of files) {
     const start = end + 2;
     if (isBlob) end = start + size;
-    const content = isBlob ? decodeContent(contents.subarray(start, end), appTreeLimits) : id;
-    if (path !== null && mode !== null) tree.set(path, { mode, content });
+    const file = isBlob
+      ? decodeContent(contents.subarray(start, end), appTreeLimits)
+      : { content: id };
+    if (path !== null && mode !== null) tree.set(path, { mode, ...file });
   }
   return tree;
 }

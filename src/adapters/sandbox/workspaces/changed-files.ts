@@ -34,7 +34,7 @@ import {
   type IgnoreRule,
 } from "../../../core/checkout/git-patterns.ts";
 import { orElse } from "../../../core/kernel.ts";
-import { toBytes } from "../../../core/text/encoding.ts";
+import { bytesOf, readContent, storedContent } from "../../../core/text/file-content.ts";
 import {
   isUndecodable,
   parseStoredPath,
@@ -85,7 +85,8 @@ export const stampOf = ({ ino, size, mode, ctimeMs }: Stats): string =>
 /** Compares bytes, so a text equals its encoded form. */
 export const hasSameBytes = (a: Entry, b: Entry | null | undefined): boolean =>
   a.mode === b?.mode &&
-  (a.content === b.content || Buffer.compare(toBytes(a.content), toBytes(b.content)) === 0);
+  ((a.content === b.content && a.encoding === b.encoding) ||
+    Buffer.compare(bytesOf(a), bytesOf(b)) === 0);
 
 /** Undoes a `chmod 000`, which would hide a folder from the next command and from Quorum. */
 export function restoreAccess(folder: string, { mode }: Stats = lstatSync(folder)): void {
@@ -336,6 +337,7 @@ const causes = {
   total: `one command can change at most ${totalMaxMb} MiB of files`,
   submodule: "it belongs to a submodule",
   lfs: "it is stored in Git LFS",
+  encoding: "it is not in UTF-8, and the command destroyed its letters by reading it as UTF-8",
 } as const;
 
 type LeftOut = FilesAfter["leftOut"][number];
@@ -399,10 +401,11 @@ export async function readChanges(
     else {
       const isLink = seen.mode === "120000";
       const bytes = isLink ? seen.content : convertForCommit(seen.content, attributesOf(name));
-      const entry = {
-        mode: seen.mode,
-        content: isUtf8(bytes) ? Buffer.from(bytes).toString() : new Uint8Array(bytes),
-      };
+      const entry = { mode: seen.mode, ...readContent(bytes) };
+      if (old?.encoding && !entry.encoding && String(entry.content).includes("\uFFFD")) {
+        leaveOut(name, causes.encoding);
+        continue;
+      }
       if (!hasSameBytes(entry, old)) changes.set(path, { path, entry });
       bytesLeft -= bytes.length;
       held.set(name, bytes === seen.content ? entry : seen);
@@ -425,7 +428,7 @@ export async function readChanges(
 
 function withoutRewrite(read: ReturnType<typeof readEntry> | null, rewrite: Rewrite | undefined) {
   if (!rewrite || typeof read === "string" || !hasSameBytes(rewrite.built, read)) return read;
-  return { mode: rewrite.original.mode, content: toBytes(rewrite.original.content) };
+  return { mode: rewrite.original.mode, content: bytesOf(rewrite.original) };
 }
 
 const sizeOf = ({ found }: TouchedFile): number => found?.size ?? 0;
@@ -440,7 +443,7 @@ function readEntry(full: string, found: Stats, held: Entry | null | undefined, b
   }
   if (!found.isFile()) return causes.special;
   // A large file of the tree may only have been touched.
-  if (!held || found.size !== Buffer.byteLength(held.content)) {
+  if (!held || found.size !== Buffer.byteLength(storedContent(held))) {
     if (found.size > fileMaxMb * mebibyte) return causes.large;
     if (found.size > bytesLeft) return causes.total;
   }

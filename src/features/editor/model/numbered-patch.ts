@@ -32,6 +32,8 @@ const isPlainText = ({ mode, content }: Entry): boolean =>
 
 function rowsOf(old: Entry | undefined, now: Entry | null): readonly DiffRow[] | null {
   if (!now || !isPlainText(now) || (old && !isPlainText(old))) return null;
+  // Lines in two encodings cannot be mixed in one commit.
+  if (old && old.encoding !== now.encoding) return null;
   const rows = compareLines(linesOf(String(old?.content ?? "")), linesOf(String(now.content)));
   return rows.some(({ sign }) => sign !== " ") ? rows : null;
 }
@@ -98,7 +100,7 @@ export function changesWith(patch: NumberedPatch, has: Selection): readonly Chan
       .map(({ text }) => text);
     // A last line without a line break may now have others after it.
     const ended = lines.map((one, n) => (n < lines.length - 1 ? one.replace(/\n?$/u, "\n") : one));
-    return [...gone, { path, entry: { mode: entry.mode, content: ended.join("") } }];
+    return [...gone, { path, entry: { ...entry, content: ended.join("") } }];
   });
 }
 

@@ -15,7 +15,7 @@ it("reads a test file of 600 KB like any other", { timeout: 60_000 }, () => {
   const one = (n: number) =>
     `def test_${n}():\n    """${"Words. ".repeat(80)}"""\n    assert f(${n})\n`;
   const old = Array.from({ length: 1000 }, (_, n) => one(n)).join("");
-  expect(decodeContent(Buffer.from(old), treeLimits)).toBeTypeOf("string");
+  expect(decodeContent(Buffer.from(old), treeLimits).content).toBeTypeOf("string");
   expect(flagsOf(test(old + one(1000), old, "test_a.py"))).toEqual([]);
   expect(flagsOf(test(old.replace(one(5), ""), old, "test_a.py"))).toEqual(["test-weakened"]);
 });
