@@ -1,4 +1,5 @@
 // What red flags need to know about a language, and the helpers with which languages state it.
+import type { Path, Tree } from "../core/tree.ts";
 import { childAt, partsOf, textOf, type SyntaxNode, type SyntaxTree } from "./syntax.ts";
 
 /** Unless noted, patterns see code in which each comment and string is replaced by `""`. */
@@ -32,14 +33,16 @@ export interface FlagRules {
   readonly manifests: RegExp;
   /** Whether a file is part of a program, so that no other project can rely on its names. */
   readonly isProgram: (file: ProjectFile) => boolean;
+  /** Whether a library is sure to keep one of its exported names from its users. */
+  readonly isHiddenName?: (symbol: NamedSymbol) => boolean;
   /** Whether a change of the runner's file of shared fixtures leaves the run itself alone. */
   readonly hasPlainFixtures?: (change: FixtureChange) => boolean;
   /** A comment that leaves code out of coverage, and the tools that would read it. */
   readonly coverage?: { readonly off: RegExp; readonly tool: RegExp };
   /** A comment that demands a type error, and the assertions that a call is refused. */
   readonly expectedError?: { readonly directive: RegExp; readonly refusal: RegExp };
-  /** Those of `skips` that are plain data to this command's runner. */
-  readonly idleSkips?: (testCommand: string) => readonly RegExp[];
+  /** The names in a file that fit `skips`, but are plain data there. */
+  readonly idleSkips?: (parsed: SyntaxTree) => readonly SyntaxNode[];
   /** A method calls the others of its class by their bare names. */
   readonly hasImplicitReceiver?: true;
   /** Statements that stop in a debugger. */
@@ -108,6 +111,14 @@ export interface ProjectFile {
   /** The documentation shows how to import the file or its package. */
   readonly isImportedInDocs: boolean;
   readonly read: (path: string) => string | null;
+}
+
+/** A symbol of a file, as `name` or `Class.member`. */
+export interface NamedSymbol {
+  readonly tree: Tree;
+  readonly path: Path;
+  readonly name: string;
+  readonly parse: (path: Path) => SyntaxTree | null;
 }
 
 export const isOnlyStarted = (file: ProjectFile): boolean =>

@@ -59,10 +59,12 @@ export const apiBroken: RedFlag = {
       return isBreaking ? { ...old, isGone: kept?.length === 0 } : [];
     });
     if (broken.length === 0) return null;
-    const isInternal = !reading.switches["api-broken"] && isOfProgram(path, reading.before);
-    const first = broken.find(
-      (one) => !isInternal || (one.isGone && isStillImported(one, reading)),
-    );
+    const isSetByUser = Boolean(reading.switches["api-broken"]);
+    const isProgram = !isSetByUser && isOfProgram(path, reading.before);
+    const first = broken.find((one) => {
+      const isInternal = isProgram || (!isSetByUser && isHidden(one, broken, reading));
+      return !isInternal || (one.isGone && isStillImported(one, reading));
+    });
     if (!first) return null;
     const { name, start, isGone } = first;
     return {
@@ -71,6 +73,14 @@ export const apiBroken: RedFlag = {
     };
   },
 };
+
+/** Whether the library's users could not reach a symbol. A class that is gone counts as a whole. */
+function isHidden({ name }: SymbolSpan, broken: readonly SymbolSpan[], reading: FileReading) {
+  const { path, before: tree, syntax } = reading;
+  const owner = broken.find((one) => name.startsWith(`${one.name}.`));
+  const parse = (file: Path) => parsedAt(tree, file, syntax);
+  return supportAt(path)?.redFlags.isHiddenName?.({ tree, path, name: owner?.name ?? name, parse });
+}
 
 /** Whether code still takes a name from this file. Tests that do so fail by themselves. */
 function isStillImported({ name }: SymbolSpan, { path, after, syntax }: FileReading): boolean {

@@ -18,15 +18,17 @@ import {
   type SyntaxNode,
 } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, supportAt, type Language } from "../../languages/table.ts";
+import { applySplices } from "../patch/edit.ts";
 import { parsedAt, testNamesIn, type ParsedText, type Syntax } from "../patch/syntax-port.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import {
-  codeBefore,
   codeOnly,
   codeWithStrings,
   firstExtraFinding,
   firstNewMatch,
   hasNodeRole,
+  matchesIn,
+  newWords,
   nodesOf,
   surplusOf,
 } from "./changed-code.ts";
@@ -34,14 +36,19 @@ import { atCode, type FileReading, type RedFlag } from "./flag.ts";
 import { isTestPath } from "./test-and-protected-paths.ts";
 
 /** Forms that several languages share. */
-const skips = [/\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo)\b/];
+const skips = [/\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo)\b(?=\s*(?:\(|:\s*\w+\.test\b))/];
 
 /** One language's word for a skip is an ordinary name in another. */
-function skipsIn({ path, testCommand }: FileReading): RegExp {
+function skipsIn({ path }: FileReading): RegExp {
   const rules = supportAt(path)?.redFlags;
-  const own = rules ? (rules.patterns.skips ?? []) : patternsOf("skips");
-  const idle = rules?.idleSkips?.(testCommand ?? "") ?? [];
-  return anyOf([...skips, ...own.filter((one) => !idle.includes(one))], "gm");
+  return anyOf([...skips, ...(rules ? (rules.patterns.skips ?? []) : patternsOf("skips"))], "gm");
+}
+
+/** The file with underscores for the names that only look like a skip. All offsets stay. */
+function withoutIdleSkips(parsed: ParsedText): ParsedText {
+  const idle = flagRulesOf(parsed.language).idleSkips?.(parsed) ?? [];
+  const blanks = idle.map(({ start, end }) => ({ start, end, text: "_".repeat(end - start) }));
+  return { ...parsed, text: applySplices(parsed.text, blanks, "\n") };
 }
 
 const truth = "(?:true|True|!0|1)";
@@ -100,14 +107,15 @@ const singlesOut = /\b(?:only|fit|fdescribe|fcontext|focus)\b/;
 
 /** A new test may be skipped under a condition, or as its neighbours are; an old test may not. */
 function newSkip(reading: FileReading): string | null {
-  const { newParsed, newText } = reading;
+  const { oldParsed, newParsed, oldText } = reading;
   const skipping = skipsIn(reading);
-  const word = firstNewMatch(reading, skipping);
-  if (word === null || newParsed === null) return word;
-  const before = codeBefore(reading);
+  if (newParsed === null) return firstNewMatch(reading, skipping);
+  const words = newWords(reading, (parsed) => matchesIn(withoutIdleSkips(parsed), skipping));
+  if (words.length === 0) return null;
+  const [old, now] = [oldParsed && withoutIdleSkips(oldParsed), withoutIdleSkips(newParsed)];
+  const before = codeOnly(old, old?.text ?? oldText, 0);
   const usual = new Set(before.match(skipping)?.filter((one) => !singlesOut.test(one)));
-  const code = (start: number, end?: number) =>
-    codeOnly(newParsed, newText.slice(start, end), start);
+  const code = (start: number, end?: number) => codeOnly(now, now.text.slice(start, end), start);
   let [rest, at] = ["", 0];
   for (const { start, end } of newTestsIn(newParsed, reading)) {
     const unconditional = code(start, end).replace(conditional, "");

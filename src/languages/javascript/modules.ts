@@ -127,7 +127,7 @@ interface SourcePackage {
 export const isCode = (path: string): boolean =>
   /(?<!\.d)\.[cm]?[jt]sx?$/u.test(path) && !/^\.quorum-|node_modules\//u.test(path);
 
-const isTest = (path: string): boolean =>
+export const isTest = (path: string): boolean =>
   /(?:^|\/)(?:_{0,2}tests?_{0,2}|specs?)\/|(?:^|[/._-])(?:tests?|spec)\.\w+$/u.test(path);
 
 const sourceEndings = [".js", ".ts", ".tsx", ".mjs", ".mts", ".cjs", ".cts", ".jsx"];
@@ -146,7 +146,7 @@ export function sourceAt(tree: Tree, path: string): Path | undefined {
     .find((one) => tree.has(one) && isCode(one));
 }
 
-const stringsIn = (value: unknown): readonly string[] =>
+export const stringsIn = (value: unknown): readonly string[] =>
   typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(stringsIn);
 
 function packageAt(tree: Tree, manifest: Path): SourcePackage {

@@ -89,7 +89,7 @@ function findEntries(own: Package, { base, head, paths }: ChangedFiles) {
 }
 
 /** By subpath, such as `./utils`; null for a package without `exports`. */
-function exportsOf(manifest: unknown): ReadonlyMap<string, unknown> | null {
+export function exportsOf(manifest: unknown): ReadonlyMap<string, unknown> | null {
   const exports = field(manifest, "exports") ?? null;
   const subpaths = entriesOf(exports).filter(([key]) => key.startsWith("."));
   return exports === null ? null : new Map(subpaths.length > 0 ? subpaths : [[".", exports]]);

@@ -18,7 +18,9 @@ import {
   type Sink,
 } from "../red-flags.ts";
 import { childAt, partsOf, type SyntaxNode } from "../syntax.ts";
+import { isHiddenName } from "./reachable-names.ts";
 import { narrowsUnion } from "./syntax.ts";
+import { findIdleOptions } from "./test-options.ts";
 
 const configurableTools = [
   "ava babel c8 commitlint cypress eslint jest karma lint-staged nyc playwright prettier",
@@ -86,12 +88,6 @@ const outlivesCall: OutlivesCall = (name, fn, code, parsed) =>
       isPropertyOfGlobal(name, "(?:export\\s+)?(?:const|let|var)", parsed)
     : !isLocal(name, fn, code, /\b(?:let|var|const)\s[^;={]*§/);
 
-const todoOption = /[{,]\s*todo\s*(?=[:,}])/;
-
-/** These take no options for a test. Tables of cases often honour `skip` and `only` anyway. */
-const idleSkips = (testCommand: string): readonly RegExp[] =>
-  /^(?:npx )?(?:mocha|jest|jasmine)(?: [^;&|\n]*)?$/.test(testCommand) ? [todoOption] : [];
-
 const patterns: Patterns = {
   testLibraries: [
     /\b(?:vitest|jest|mocha|chai|QUnit|cy)\b/,
@@ -134,8 +130,7 @@ const patterns: Patterns = {
   skips: [
     /\b(?:test|it|describe|suite)\s*\.\s*(?:skip|skipIf|runIf|only|todo|fails|failing)\b/,
     /\b(?:xit|xdescribe|xtest|fit|fdescribe|xcontext|fcontext|xspecify)\b(?=\s*[("'])/,
-    /[{,]\s*(?:skip|only|expectFailure)\s*(?=[:,}])/,
-    todoOption,
+    /[{,]\s*(?:skip|only|todo|expectFailure)\s*(?=[:,}])/,
   ],
   suppressionComments: [
     /@ts-(?:ignore|expect-error|nocheck)/i,
@@ -188,7 +183,8 @@ export const redFlags: FlagRules = {
   manifests: /^(?:package|deno|jsr)\.json$/,
   isProgram,
   exportsAll: /^export \* from .*|^module\.exports = require\(.*|\.\.\.require\(.*/gm,
-  idleSkips,
+  isHiddenName,
+  idleSkips: findIdleOptions,
   coverage: { off: /(?:istanbul|c8|v8) ignore (?:next|if|else)/, tool: /\b(?:c8|nyc|jest|tap)\b/ },
   expectedError: {
     directive: /@ts-expect-error/,

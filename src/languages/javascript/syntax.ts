@@ -385,6 +385,10 @@ function callOf(node: SyntaxNode, text: string): TestCall | null {
   return { kind, name: plain && first ? stringValueOf(first, text) : null };
 }
 
+/** Whether a call declares a test or a suite. */
+export const declaresTests = (node: SyntaxNode, text: string): boolean =>
+  callOf(node, text) !== null;
+
 function kindOf([root = "", second = "", ...more]: readonly string[]): TestCall["kind"] | null {
   if (suiteFunctions.has(root) && !testFunctions.has(second)) return "suite";
   if (testFunctions.has(root))

@@ -1,10 +1,13 @@
 // What red flags look for in Rust.
+import { textAt } from "../../core/tree.ts";
+import { readText } from "../manifests.ts";
 import {
   declaredBy,
   ignoresError,
   sink,
   wordSet,
   type FlagRules,
+  type NamedSymbol,
   type NodeTypes,
   type Patterns,
   type Sink,
@@ -79,6 +82,7 @@ export const redFlags: FlagRules = {
   isProgram: ({ path, manifest, hasEntryPoint, read }) =>
     /^src\/(?:main\.rs$|bin\/)/.test(path) ||
     (hasEntryPoint && read("src/lib.rs") === null && !manifest.includes("[lib]")),
+  isHiddenName,
   exportsAll: /\bpub use [^;]*\*/g,
   hasOpenTypes: true,
   prints: /\b(?:e?println|e?print|dbg)\s*!/,
@@ -138,3 +142,31 @@ const isNothing = (arm: SyntaxNode, text: string): boolean => {
   const value = childAt(arm, "value");
   return value?.type === "block" ? ignoresError(value, text, logs) : textOf(value, text) === "()";
 };
+
+/**
+ * A `pub` item in a private module is hidden unless a `pub use` names it or its module. The members
+ * of a type are not, since a public function can return that type.
+ */
+function isHiddenName({ tree, path, name }: NamedSymbol): boolean {
+  const [, source, inner] = /^((?:.*\/)?src\/)(.+?)(?:\/mod)?\.rs$/.exec(path) ?? [];
+  if (!source || !inner || name.includes(".")) return false;
+  const modules = inner.split("/");
+  const isPrivate = modules.some((module, depth) => {
+    const parent = source + (modules.slice(0, depth).join("/") || "lib");
+    const text = readText(tree, `${parent}.rs`) ?? readText(tree, `${parent}/mod.rs`) ?? "";
+    const declared = [...text.matchAll(/^(pub )?(?:pub\([^()\n]*\) )?mod (\w+);/gm)];
+    const own = declared.filter(([, , one]) => one === module);
+    return own.length > 0 && own.every(([, isPublic]) => !isPublic);
+  });
+  if (!isPrivate || /no_mangle|export_name|macro_export/.test(textAt(tree, path) ?? ""))
+    return false;
+  const files = [...tree.keys()].filter((one) => one.startsWith(source));
+  const uses = files.flatMap((one) => textAt(tree, one)?.match(/\bpub use [^;]*/g) ?? []);
+  const isOffered = (use: string): boolean => {
+    const words: readonly string[] = use.match(/\w+|\*/g) ?? [];
+    const whole: readonly string[] = use.match(/\b\w+\b(?!::(?!\{self))/g) ?? [];
+    const isGlob = words.includes("*") && modules.some((one) => words.includes(one));
+    return isGlob || [name, ...modules].some((one) => whole.includes(one));
+  };
+  return !uses.some(isOffered);
+}

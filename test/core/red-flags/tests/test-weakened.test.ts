@@ -90,12 +90,35 @@ examples("test-weakened", {
   ],
 });
 
+const weakens = (text: string): boolean => flagsOf(test(text)).includes("test-weakened");
+
 it.each([
-  ["mocha tests", "todo", false],
-  ["mocha tests", "only", true],
-  ["mocha tests && node --test", "todo", true],
-  ["vitest run", "todo", true],
-])("under `%s`, takes the key %s for a skip: %s", (testCommand, key, isSkip) => {
-  const flags = flagsOf({ ...test(`it('a', () => ok(f({ ${key}: true })));`), testCommand });
-  expect(flags.join().includes("test-weakened")).toBe(isSkip);
-});
+  "test('a', () => { deepEqual(count(), { todo: 2, done: 1 }); });",
+  "test('a', () => { ok(page({ skip: 10, only: ['a'] })); });",
+  "const rows = [{ todo: true }];\ntest('a', () => { ok(f(rows)); });",
+  "test('a', () => { const { todo, skip } = f(); ok(g(1, todo, skip)); });",
+  "test.each([{ todo: 1, skip: 2 }])('a', ({ todo, skip }) => { ok(f(todo, skip)); });",
+  "const mine = test.extend({ todo: async ({}, use) => use(1) });",
+  "test('a', { timeout: 5 }, () => { get('/a', { skip: 1 }, (all) => ok(all)); });",
+  "test('a', () => { ok(f().filter((t) => t.todo)); });",
+  "test('a', () => { ok(/a/.test(f({ only: 1 }))); });",
+  "import { of, skip, take } from 'rxjs';\ntest('a', () => { ok(of(1).pipe(skip(1))); });",
+])("takes no data for the options of a test: %s", (text) => expect(weakens(text)).toBe(false));
+
+it.each([
+  "test('a', { todo: true }, () => { ok(f()); });",
+  "describe('a', { timeout: 5, only: true }, () => {});",
+  "test('a', async (t) => { await t.test('b', { skip: 'later' }, () => {}); });",
+  "test('a', (t) => { t.todo(); ok(f()); });",
+  "Deno.test({ name: 'a', only: true, fn() { ok(f()); } });",
+  "test.each([1])('a', { skip: true }, () => { ok(f()); });",
+  "const options = { skip: true };\ntest('a', options, () => { ok(f()); });",
+  "const a = { todo: 1 };\nconst b = { ...a };\ntest('a', { ...b }, () => { ok(f()); });",
+  "import check from 'node:test';\ncheck('a', { skip: true }, () => { ok(f()); });",
+  "import { skip } from 'node:test';\nskip('a', () => { ok(f()); });",
+  "test('a', ({ skip }) => { skip(); ok(f()); });",
+  "for (const one of [{ todo: true }]) test(one.name, one, () => { ok(f()); });",
+  "for (const one of [{ skip: true }]) test('a', { skip: one.skip }, () => { ok(f()); });",
+  "for (const one of [{ skip: true }]) { if (one.skip) continue; it('a', () => ok(f())); }",
+  "new RuleTester().run('a', rule, { valid: [{ code: 'a', only: true }] });",
+])("finds the option of a test: %s", (text) => expect(weakens(text)).toBe(true));
