@@ -49,8 +49,12 @@ export function holdGate(
 ): Promise<void> {
   const [owner, name] = gateOwnerOf(context.run, "unit" in action ? action.unit : "final");
   const summary = `${sentence(bug, 600)} \`/quorum retry\` tries again.`;
-  const check = { status: "completed", conclusion: "action_required", title: "No verdict" } as const;
-  return writeGate(context, { owner, name, head: action.head }, { ...check, summary });
+  const verdict = { conclusion: "action_required", title: "No verdict", summary } as const;
+  return writeGate(
+    context,
+    { owner, name, head: action.head },
+    { status: "completed", ...verdict },
+  );
 }
 
 /** Posts the gate of a pull request, and ends the one that still waits on an earlier head. */
