@@ -116,9 +116,12 @@ function startsBeforeReview(on: Triggers, { base, line, unit }: Branches): boole
 
 const ownToken = /\bsecrets(?:\.|\[')GITHUB_TOKEN\b/giu;
 
-/** @param json a workflow without its comments. Every job has the workflow's own token anyway. */
+/**
+ * Every job has the workflow's own token anyway, but an OIDC token opens other services.
+ * @param json a workflow without its comments.
+ */
 const namesSecrets = (json: string): boolean =>
-  json.includes('"secrets":"inherit"') ||
+  ['"secrets":"inherit"', '"id-token":"write"'].some((one) => json.includes(one)) ||
   json
     .replace(ownToken, "")
     .split("${{")

@@ -164,6 +164,7 @@ it.each([
   ["pull_request", using("toJSON(secrets)"), true],
   ["pull_request", using("secrets.GITHUB_TOKEN || secrets.GITHUB_TOKEN_2"), true],
   ["pull_request", "{uses: o/r/.github/workflows/ci.yml@v1, secrets: inherit}", true],
+  ["pull_request", "{permissions: {id-token: write}}", true],
   ["pull_request", using("secrets.GITHUB_TOKEN"), false],
   ["pull_request", using("steps.secrets.outputs.found"), false],
   ["pull_request", '{steps: [{run: "echo ${{ github.sha }} > secrets.txt"}]}', false],
