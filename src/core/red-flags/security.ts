@@ -1,10 +1,15 @@
 // Red flags about security: secrets, new capabilities, and characters that deceive a reader.
-import { anyOf, type Sink } from "../../languages/red-flags.ts";
+import type { Sink } from "../../languages/red-flags.ts";
 import { textOf, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf } from "../../languages/table.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
-import { redactShapes } from "../text/redact.ts";
 import { invisiblePattern } from "../text/sanitize.ts";
+import {
+  findSecrets,
+  keyHeader,
+  secretCharsMin,
+  type FoundSecret,
+} from "../text/secret-patterns.ts";
 import { firstNewMatch, isOwnName, matchesIn, newLines, type Match } from "./changed-code.ts";
 import { atCode, type FileReading, type FlagFinding, type RedFlag } from "./flag.ts";
 import { movedBy, movedInPlaceBy, nodesAround } from "./moved-code.ts";
@@ -13,62 +18,22 @@ import { isTestData } from "./test-and-protected-paths.ts";
 
 // Keys and passwords in added lines. Their values are never shown.
 
-const urlWithPassword =
-  /\b[a-z][a-z0-9+.-]{1,20}:\/\/[^\s/:@"'`${}]+:[^\s/:@"'`${}]{3,80}@\w(?:[\w.-]*\w)?/;
-
-/** Patterns that only secrets match, each with the name that is shown for it. */
-const shapes: readonly (readonly [name: string, shape: RegExp])[] = [
-  ["an AWS access key id", /\b(?:AKIA|ASIA|ABIA|ACCA)[A-Z0-9]{16}\b/],
-  ["a GitHub token", /\bgh[pousr]_[A-Za-z0-9]{36,255}\b|\bgithub_pat_[A-Za-z0-9_]{50,255}\b/],
-  ["a GitHub token", /\bghs_\d{1,20}_[\w-]{10,2000}\.[\w-]{10,2000}\.[\w-]{10,2000}/],
-  ["a GitLab token", /\bglpat-[A-Za-z0-9_-]{20,64}\b/],
-  ["a Slack token", /\bxox[abeoprs]-[A-Za-z0-9-]{10,250}\b/],
-  ["a Slack webhook", /hooks\.slack\.com\/services\/T\w{6,12}\/B\w{6,12}\/\w{20,30}/],
-  ["a Google API key", /\b(?:AIza[A-Za-z0-9_-]{35}|AQ\.Ab[A-Za-z0-9_-]{40,250})\b/],
-  ["a Stripe key", /\b[rs]k_live_[A-Za-z0-9]{16,250}\b/],
-  ["an OpenAI key", /\bsk-(?:proj-|svcacct-)?[A-Za-z0-9_-]{32,250}\b/],
-  ["an Anthropic key", /\bsk-ant-[A-Za-z0-9_-]{20,250}\b/],
-  ["an npm token", /\bnpm_[A-Za-z0-9]{36}\b/],
-  ["a SendGrid key", /\bSG\.[A-Za-z0-9_-]{16,32}\.[A-Za-z0-9_-]{16,64}\b/],
-  ["a JSON web token", /\beyJ[\w-]{10,500}\.eyJ[\w-]{10,2000}\.[\w-]{10,500}/],
-  ["a password in a URL", urlWithPassword],
-];
-
-/** Passwords in example URLs, as tests and documentation write them. */
-const examplePassword = /:(?:pass(?:word|wd)?|pwd|secret|bar|test|x+|\*+)@/gi;
-
-/** This machine, and the names that RFC 2606 reserves for examples. */
-const exampleHost = anyOf(
-  [
-    /@(?:127(?:\.\d+){3}|0\.0\.0\.0)$/,
-    /[@.](?:localhost|example\.(?:com|net|org))$|\.(?:example|invalid|test)$/,
-  ],
-  "i",
-);
-
-/** A password that looks generated may be in use elsewhere, whatever the host. */
-const isExampleUrl = (url: string): boolean => exampleHost.test(url) && redactShapes(url) === url;
-
-const keyHeader = /-----BEGIN (?:[A-Z0-9]+ )*PRIVATE KEY(?: BLOCK)?-----/;
-const keyLine = /(?<!\\)[A-Za-z0-9+/]{40,200}/g;
-
 const lineCharsMax = 20_000;
 
-/** What the added lines hold that looks like a secret. A key's header alone gives nothing away. */
+/** The secrets of a line, each with its prefix. */
+const secretsOf = (line: string) =>
+  findSecrets(line).map((one) => ({ ...one, value: line.slice(one.start, one.to) }));
+
+/** What the added lines hold that only secrets look like. A key's header alone is none. */
 function secretsIn(reading: FileReading) {
-  const lines = newLines(reading);
   // A header that has moved here can still open a new key.
-  const hasHeader = newLines({ ...reading, siblings: [] }).some((line) => keyHeader.test(line));
-  const sought = hasHeader ? [...shapes, ["a private key", keyLine] as const] : shapes;
-  return lines.flatMap((line) => {
-    const text = line.slice(0, lineCharsMax).replace(examplePassword, "@");
-    return sought.flatMap(([name, shape]) =>
-      [...text.matchAll(new RegExp(shape, "g"))]
-        .map(([value]) => ({ name, value, line, isUrl: shape === urlWithPassword }))
-        .filter(({ value, isUrl }) => !(isUrl && isExampleUrl(value)))
-        .filter(({ value }) => !reading.oldText.includes(value)),
-    );
-  });
+  const [header = ""] = keyHeader.exec(newLines({ ...reading, siblings: [] }).join("\n")) ?? [];
+  return newLines(reading).flatMap((line) =>
+    secretsOf(`${header} ${line.slice(0, lineCharsMax)}`)
+      .filter(({ kind }) => kind === "format" || kind === "url")
+      .filter(({ value }) => !reading.oldText.includes(value))
+      .map((one) => ({ ...one, line })),
+  );
 }
 
 export const secrets: RedFlag = {
@@ -87,10 +52,10 @@ export const secrets: RedFlag = {
         ({ content }) => typeof content === "string" && content.includes(value),
       );
     let known: FlagFinding | null = null;
-    for (const { name, value, line, isUrl } of secretsIn(reading)) {
+    for (const { name, value, line, isPlain } of secretsIn(reading)) {
       const finding = { said: `an added line holds ${name}`, code: line, isSecret: true } as const;
       // People paste real tokens into issues, and those must not get into the history.
-      const isQuoted = isUrl && words.includes(value) && redactShapes(value) === value;
+      const isQuoted = isPlain && words.includes(value);
       const isOld = isCommitted(value);
       if (!isOld && !isQuoted) return finding;
       if (!isOld || role === "code") known ??= { ...finding, severity: "person" };
@@ -99,12 +64,9 @@ export const secrets: RedFlag = {
   },
 };
 
-const names = "(?:api[_-]?key|secret|token|password|passwd|credential)s?";
-const secretAssignment = new RegExp(`${names}["']?\\s*[:=]\\s*["']([^"'\\s]{12,200})["']`, "i");
 /** A lexer's name for a kind of token: two or three plain words. */
 const tokenKind =
   /(?:\bt|[eE]xpectedT)oken\s*[:=]\s*["'][A-Za-z][a-z]{1,11}(?:[-_A-Z][a-z]{2,11}){1,2}["']/g;
-const standIn = /example|placeholder|changeme|dummy|sample|test|fake|your|xxx|\*\*\*|<|\$\{/i;
 
 /** This pattern also matches harmless text, so a person decides. */
 export const namedSecret: RedFlag = {
@@ -115,8 +77,12 @@ export const namedSecret: RedFlag = {
   raised(reading) {
     if (reading.role === "tests") return null;
     for (const line of newLines(reading)) {
-      const value = secretAssignment.exec(line.slice(0, lineCharsMax).replace(tokenKind, ""))?.[1];
-      if (value !== undefined && !standIn.test(value))
+      const text = line.slice(0, lineCharsMax).replace(tokenKind, "");
+      const isLong = ({ kind, isPlain, from, to }: FoundSecret): boolean =>
+        kind === "named" &&
+        to - from >= secretCharsMin &&
+        (!isPlain || /["']/.test(text.charAt(to)));
+      if (findSecrets(text).some(isLong))
         return { said: "an added line looks like a password", code: line, isSecret: true };
     }
     return null;

@@ -35,6 +35,8 @@ examples("secret", {
     body(`g("${key("AQ.", `Ab${"c1".repeat(24)}`)}");`),
     body(`g("${key("xoxb-", "1234567890-abc")}");`),
     body(`g("${key("postgres://admin:", "hunter22@db.internal/x")}");`),
+    body(`g("${key("ya29.", "a1".repeat(30))}");`),
+    body(`g("${key("abc8", `Q~${"a1".repeat(17)}`)}");`),
     file("notes.txt", `${header}\n${keyLine}\n`),
   ],
   quiet: [
@@ -49,6 +51,8 @@ examples("secret", {
     body('return g("postgres://${user}:${password}@db/x");'),
     body(`return g("${key("sk_test_", "a1".repeat(12))}");`),
     body('return "AKIA";'),
+    using(key("AKIA", "IOSFODNN7EXAMPLE")),
+    using(key("sk-", "test-0123456789abcdef")),
     body(`g("${key("AKIA", "ABCDEFGHIJKLMNOP")}");`, {
       files: { "src/a.js": `function f(a) {\n  g("${key("AKIA", "ABCDEFGHIJKLMNOP")}");\n}\n` },
     }),
