@@ -6,8 +6,9 @@ import { dirname, join, sep } from "node:path";
 import { isDocument } from "../../core/context/documents.ts";
 import { readContent, type FileContent } from "../../core/text/file-content.ts";
 import { hiddenEdits, otherCheckouts, withoutSubmodules } from "../checkout/elsewhere.ts";
-import { commitBelow, git, gitFields, isAncestor, neverMeant } from "../checkout/git.ts";
+import { commitBelow, git, gitFields, isAncestor } from "../checkout/git.ts";
 import { allUncommittedPaths } from "../checkout/submodules.ts";
+import { uncommittedWork } from "../checkout/uncommitted-work.ts";
 import { Refusal } from "../verb.ts";
 import { openMemory, type Turn } from "./hook-memory.ts";
 import { hosts } from "./hosts.ts";
@@ -146,8 +147,7 @@ export function takeTurn(place: Place, session: string): Turn | undefined {
 
 /** Keeps the uncommitted work for `check --turn`. A large or binary file counts as the turn's. */
 export function saveStart({ top, head }: Place, file: string): void {
-  const files = allUncommittedPaths(top)
-    .filter((path) => !neverMeant.some((one) => one.test(path)))
+  const files = allUncommittedPaths(top, (...repository) => uncommittedWork(...repository).paths)
     .slice(0, readFilesMax)
     .flatMap((path): [string, FileContent | null][] => {
       if (!existsSync(join(top, path))) return [[path, null]];

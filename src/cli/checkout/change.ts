@@ -5,22 +5,15 @@ import { copyCommit, git as gitInCopy, listCommitFiles } from "../../adapters/gi
 import { copyExternal, readTree, submoduleIn } from "../../adapters/git/trees.ts";
 import { withTemporaryFolder } from "../../adapters/make-folder.ts";
 import { orElse } from "../../core/kernel.ts";
-import { shortList } from "../../core/verify/compare-reports.ts";
+import { listFirst } from "../../core/text/clip.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limits.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
 import { git, requireFilesOf, type Checkout } from "./checkout.ts";
-import {
-  commitOf,
-  gitFields,
-  gitText,
-  isAncestor,
-  isShallow,
-  neverMeant,
-  uncommittedFiles,
-} from "./git.ts";
+import { commitOf, gitFields, gitText, isAncestor, isShallow } from "./git.ts";
 import { hasUncommittedWork, submodulesOf } from "./submodules.ts";
+import { uncommittedWork, type LeftOut } from "./uncommitted-work.ts";
 
 const remoteBases = ["upstream", "origin"].map((remote) =>
   ["HEAD", "main", "master"].map((branch) => `${remote}/${branch}`),
@@ -169,9 +162,20 @@ export async function readSides(
       base: await readTree(dir, base, known),
       head: await readTree(dir, id, known),
       unread,
-      notes: leftOut.length > 0 ? [`Left out until you \`git add\` it: ${shortList(leftOut)}`] : [],
+      notes: leftOutNotes(leftOut),
     };
   });
+}
+
+function leftOutNotes(files: readonly LeftOut[]): readonly string[] {
+  const note = (words: string, cause: LeftOut["because"]) => {
+    const paths = files.filter(({ because }) => because === cause).map(({ path }) => path);
+    return paths.length > 0 ? [`${words}: ${listFirst(paths, 20)}`] : [];
+  };
+  return [
+    ...note("Left out until you commit it, because it may hold credentials", "credentials"),
+    ...note("Left out until you `git add` it", "stray"),
+  ];
 }
 
 // Writes a checkout's uncommitted work into a copy, so that the checkout is not written and its
@@ -179,8 +183,7 @@ export async function readSides(
 
 interface WorkingTree {
   readonly id: string;
-  /** Untracked files that nobody means to commit. */
-  readonly leftOut: readonly string[];
+  readonly leftOut: readonly LeftOut[];
   /** Submodules whose work cannot be copied, each with the cause. */
   readonly unread: readonly string[];
 }
@@ -193,13 +196,8 @@ async function writeWorkingTree(
   place: Place,
   withSubmodules: boolean,
 ): Promise<WorkingTree> {
-  const [leftOut, unread] = [new Set<string>(), [] as string[]];
-  const files = uncommittedFiles(place.path, place.ignoresUntracked);
-  const paths = files.flatMap(({ path, isTracked }) => {
-    const found = isTracked ? null : neverMeant.map((one) => one.exec(path)).find(Boolean);
-    if (found) leftOut.add(path.slice(0, found.index + found[0].length));
-    return found ? [] : path;
-  });
+  const { paths, leftOut } = uncommittedWork(place.path, place.ignoresUntracked);
+  const unread: string[] = [];
   const sizes = paths.map((path) => ({ path, size: sizeOf(join(place.path, path)) }));
   requireWithinTreeLimits(sizes, treeLimits);
   const habits = ["core.autocrlf", "core.fileMode"].flatMap((key) => {
@@ -217,7 +215,7 @@ async function writeWorkingTree(
       const inner = await commitSubmodule(dir, one);
       const input = `160000 ${inner.id}\t${one.name}\0`;
       await gitInCopy(dir, ["update-index", "-z", "--index-info"], { input });
-      for (const path of inner.leftOut) leftOut.add(`${one.name}/${path}`);
+      for (const file of inner.leftOut) leftOut.push({ ...file, path: `${one.name}/${file.path}` });
       unread.push(...inner.unread.map((path) => `${one.name}/${path}`));
     } catch (error) {
       if (!(error instanceof OutsideError)) throw error;
@@ -227,7 +225,7 @@ async function writeWorkingTree(
   const id = await gitInCopy(dir, ["write-tree"]);
   // A submodule may stand at a commit that no commit of the checkout names.
   if (paths.length > 0) await copyExternal(dir, place.path, id);
-  return { id, leftOut: [...leftOut], unread };
+  return { id, leftOut, unread };
 }
 
 /** The same work always gives the same commit, by which its results are cached. */

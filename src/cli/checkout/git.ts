@@ -81,12 +81,6 @@ export function commitBelow(
   return newest.find((id) => !isAncestor(folder, id, start)) ?? newest[0];
 }
 
-/** Credentials, installed packages and other repositories, which people forget to ignore. */
-export const neverMeant = [
-  /(?:^|\/)(?:node_modules|\.?venv|__pycache__)(?:\/|$)/u,
-  /(?:^|\/)\.(?:env[^/]{0,40}|(?:npm|net|pypi)rc)$|\.(?:pem|key|p12)$|\/$/u,
-];
-
 /** The arguments of a `git status` that runs no filters on modified files. */
 function statusIn(folder: string): readonly string[] {
   const keys = gitFields(folder, "config", "-z", "--name-only", "--get-regexp", "^filter\\.");
@@ -105,6 +99,10 @@ export function uncommittedFiles(path: string, ignoresUntracked = false) {
   }
   const entries = said.value.split("\0").filter(Boolean);
   return entries
-    .map((entry) => ({ path: entry.slice(3), isTracked: !entry.startsWith("??") }))
+    .map((entry) => ({
+      path: entry.slice(3),
+      isTracked: !entry.startsWith("??"),
+      isStaged: entry[1] === " ",
+    }))
     .filter(({ isTracked }) => isTracked || !ignoresUntracked);
 }

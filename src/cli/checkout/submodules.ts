@@ -41,13 +41,19 @@ export const allSubmodulesOf = (top: string): readonly Submodule[] =>
     ...allSubmodulesOf(outer.path).map((one) => ({ ...one, name: `${outer.name}/${one.name}` })),
   ]);
 
-/** The uncommitted files of a checkout and of all its submodules. Throws Refusal. */
-export const allUncommittedPaths = (top: string): readonly string[] => [
-  ...uncommittedFiles(top).map(({ path }) => path),
+/**
+ * The uncommitted files of a checkout and of all its submodules. Throws Refusal.
+ * @param list finds those of one repository.
+ */
+export const allUncommittedPaths = (top: string, list = everyPath): readonly string[] => [
+  ...list(top, false),
   ...allSubmodulesOf(top).flatMap((one) =>
-    uncommittedFiles(one.path, one.ignoresUntracked).map(({ path }) => `${one.name}/${path}`),
+    list(one.path, one.ignoresUntracked).map((path) => `${one.name}/${path}`),
   ),
 ];
+
+const everyPath = (top: string, skipsUntracked: boolean): readonly string[] =>
+  uncommittedFiles(top, skipsUntracked).map(({ path }) => path);
 
 export const hasUncommittedWork = (top: string): boolean =>
   isDirty(top) || submodulesOf(top).some(({ path }) => hasUncommittedWork(path));

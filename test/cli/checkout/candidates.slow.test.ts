@@ -28,11 +28,11 @@ it("puts branches, worktrees and patches on the newest commit that one started f
   const script = `git checkout -qb old; echo old > a; save old
     git checkout -qb clash main; echo clash > c; save clash
     git checkout -q main; echo 2 > c; save later
-    git worktree add -q out/tree; (cd out/tree; echo tree > a; save tree; echo new > d)
+    git worktree add -q out/tree; (cd out/tree; echo tree > a; save tree; echo new > d.js)
     echo patch > b; git diff > out/fix.patch; git checkout -q b; echo words > out/text`;
   expect(await read(script, ["old", "out/tree", "out/fix.patch", "clash", "out/text"])).toEqual([
     { a: "old\n" },
-    { a: "tree\n", d: "new\n" },
+    { a: "tree\n", "d.js": "new\n" },
     { b: "patch\n" },
     "it conflicts with the base in c",
     expect.stringContaining("it holds no unified diff"),

@@ -12,8 +12,8 @@ import { repositoryAfter } from "./repository.ts";
 
 it("compares all of the work with the merge base, and writes nothing to the checkout", async () => {
   const path = repositoryAfter(`git branch work; echo 2 > later; save later; git checkout -q work
-    echo 2 > a; save 'Edit a'; rm b; mkdir b; echo 3 > 'b/ü x'; ln -s /absent link
-    git config core.autocrlf true; printf '4\\r\\n' > c; echo 5 > out; echo KEY=1 > .env`);
+    echo 2 > a; save 'Edit a'; rm b; mkdir b; echo 3 > 'b/ü x.js'; ln -s /absent link
+    git config core.autocrlf true; printf '4\\r\\n' > c.js; echo 5 > out; echo KEY=1 > .env`);
   const index = readFileSync(join(path, ".git/index"));
   const checkout = openCheckout(path);
   const { commit } = findMergeBase(checkout, null);
@@ -22,8 +22,8 @@ it("compares all of the work with the merge base, and writes nothing to the chec
   expect(Object.fromEntries(changes)).toEqual({
     a: "2\n",
     b: null,
-    "b/ü x": "3\n",
-    c: "4\n",
+    "b/ü x.js": "3\n",
+    "c.js": "4\n",
     link: "/absent",
   });
   expect(notes).toEqual([expect.stringContaining(".env")]);

@@ -33,7 +33,7 @@ const differences = (base: Tree, head: Tree): readonly string[] =>
 it.each([
   ["echo 2 > inner/a", ["inner/a 2"]],
   ["echo 2 > inner/lib/deep/a", ["inner/lib/deep/a 2"]],
-  ["echo 2 > inner/new; echo 2 > inner/out", ["inner/new 2"]],
+  ["echo 2 > inner/new.js; echo 2 > inner/out", ["inner/new.js 2"]],
   ["rm inner/a; echo 3 > b", ["b 3", "inner/a gone"]],
   [
     "cd inner/lib/deep; echo 2 > a; save moved; echo 3 > b",
@@ -57,7 +57,7 @@ it("runs no filter of a submodule", async () => {
 });
 
 it("does not pass where a submodule's work is too large to read", async () => {
-  const { path: repo } = checkoutAfter("truncate -s 9G inner/lib/deep/large");
+  const { path: repo } = checkoutAfter("truncate -s 9G inner/lib/deep/large.js");
   const caller = {
     stop: new AbortController().signal,
     spent: { microUsd: 0, tokens: 0, calls: 0 },
