@@ -104,6 +104,12 @@ export function largestFitting(low: number, high: number, fits: (n: number) => b
   return fits(middle) ? largestFitting(middle, high, fits) : largestFitting(low, middle - 1, fits);
 }
 
+/** The items that are not among `others`, in a time that suits the names of a whole suite. */
+export function without<T>(items: readonly T[], others: readonly T[]): readonly T[] {
+  const excluded = new Set(others);
+  return items.filter((one) => !excluded.has(one));
+}
+
 /** The first item of each list, then the second of each, and so on. */
 export function inTurns<T>(lists: readonly (readonly T[])[]): readonly T[] {
   const length = Math.max(0, ...lists.map((one) => one.length));

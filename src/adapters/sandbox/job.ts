@@ -145,6 +145,18 @@ async function storageOf(
   return persistentStorage(tree, storage);
 }
 
+/** Linux takes no argument of 128 KiB, which a command that lists paths can reach. */
+const argumentBytesMax = 127 * 1024;
+
+/** A longer script travels as a file. */
+function asArgument(script: string, name: string, folder: string) {
+  if (Buffer.byteLength(script) <= argumentBytesMax) return { word: script, mounts: [] };
+  const mount = { from: join(folder, name), at: `/opt/long/${name}` };
+  writeFileSync(mount.from, script);
+  chmodSync(mount.from, 0o644);
+  return { word: `eval "$(cat ${mount.at})"`, mounts: [mount] };
+}
+
 function launch(
   { tools, system, seccomp, limits, end }: SandboxMachine,
   job: SandboxJob & { readonly mark: string },
@@ -163,12 +175,15 @@ function launch(
     processesMax: processesMax(cores, outside, mounted.wrapper.length > 0),
   };
   const optionsAt = join(folder, "options");
-  const words = bubblewrapOptions(system, { mounts: provision.mounts, env }, mounted, bounds);
+  const setup = asArgument(job.setup ?? "", "setup", folder);
+  const command = asArgument(job.command, "command", folder);
+  const mounts = [...provision.mounts, ...setup.mounts, ...command.mounts];
+  const words = bubblewrapOptions(system, { mounts, env }, mounted, bounds);
   // A zero byte would end the value and start an option.
   if (words.some((word) => word.includes("\0"))) throw new Error("a value has a zero byte");
   writeFileSync(optionsAt, `${words.join("\0")}\0`, { mode: 0o600 });
   const shell = job.workspace === undefined ? "/bin/sh" : agentShell;
-  const script = { mark: job.mark, setup: job.setup ?? "", command: job.command, shell };
+  const script = { mark: job.mark, setup: setup.word, command: command.word, shell };
   // Only the servers of a workspace leave data that anybody reads again.
   const around = { start: servers?.start, stop: stop && servers?.stop };
   const [program = "", ...args] = isolatedCommand(tools, outside, bounds, mounted, {

@@ -16,7 +16,8 @@ export interface ScriptRow {
 const inputLengthMax = 300;
 const resultLengthMax = 2000;
 const noiseLengthMax = 1200;
-const marked = new RegExp(`^${rowMark}(input|ms|result|end) (".*")$`, "su");
+/** It matches only the start of a line, because a row can have many megabytes. */
+const marked = new RegExp(`^${rowMark}(input|ms|result|end) (?=")`, "u");
 
 /**
  * Reads the output of a harness's job, even one that the sandbox stopped.
@@ -31,8 +32,8 @@ export function readRows(output: string) {
   let open: string | null = null;
   let ended = false;
   for (const line of output.split(/\r?\n/u)) {
-    const [, kind, json] = marked.exec(line) ?? [];
-    const text = json === undefined ? null : jsonIn(json);
+    const [start, kind] = marked.exec(line) ?? [];
+    const text = start === undefined ? null : jsonIn(line.slice(start.length));
     if (typeof text !== "string") {
       if (isUseful(line)) other.push(line);
     } else if (kind === "end") {

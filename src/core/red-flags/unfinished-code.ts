@@ -238,7 +238,7 @@ function isCode(comment: string, language: Language, syntax: Syntax): boolean {
   if (lines.filter((line) => shapes.some((shape) => shape.test(line))).length < linesMin) {
     return false;
   }
-  const margin = Math.min(...lines.map((line) => line.search(/\S/)));
+  const margin = lines.reduce((least, line) => Math.min(least, line.search(/\S/)), Infinity);
   const inner = lines.map((line) => `  ${line.slice(margin)}`).join("\n");
   const parsed = syntax.parse(
     language,

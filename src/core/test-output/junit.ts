@@ -11,8 +11,10 @@ import {
   type TestStatus,
 } from "./reader.ts";
 
-const attribute = /([\w.:-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/gu;
-const tag = /<(\/?)([\w.:-]+)((?:\s+[\w.:-]+\s*=\s*(?:"[^"]*"|'[^']*'))*)\s*(\/?)>/uy;
+// A message can have many megabytes. With the flag `u`, `[^"]*` would overflow the stack on it,
+// so the patterns that cross one lack that flag.
+const attribute = /([\w.:-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/g;
+const tag = /<(\/?)([\w.:-]+)((?:\s+[\w.:-]+\s*=\s*(?:"[^"]*"|'[^']*'))*)\s*(\/?)>/y;
 /** Between these nothing is a tag. */
 const hidden = [
   ["<![CDATA[", "]]>"],
@@ -168,7 +170,7 @@ const decodeXml = (text: string): string =>
 // Why tests failed.
 
 const attributes = `(?:\\s+[\\w.:-]+\\s*=\\s*(?:"[^"]*"|'[^']*'))*`;
-const element = new RegExp(`<(testcase|failure|error)(${attributes})\\s*(/?)>`, "gu");
+const element = new RegExp(`<(testcase|failure|error)(${attributes})\\s*(/?)>`, "g");
 const opening = /<system-(?:out|err)>/u;
 /** Characters of an element's text that are looked at. */
 const bodyMax = 16_000;
@@ -199,7 +201,7 @@ export const whyJunit: FailureReader = (_, whole) => {
 
 /** ctest says only how a program ended; the reason is in its output. */
 const failureWithOutput =
-  /<failure message="([^"<]*)"\/>(?:\s*<\/?propert[^<>]*>)*\s*<system-out>([^<]*)<\/system-out>/gu;
+  /<failure message="([^"<]*)"\/>(?:\s*<\/?propert[^<>]*>)*\s*<system-out>([^<]*)<\/system-out>/g;
 
 function withOutput(_: string, message: string, output: string): string {
   const name = /^(?:Failed)?$/u.test(message) ? "failure" : "error";
@@ -228,7 +230,7 @@ const typed = /^(?:[\w$]+[.\\])*\w*(?:Error|Exception|Failure|Failed)\b/u;
  * looked for as Node's cause, in the message, in the text, and in the attribute.
  */
 function headOf(element: string, list: string, content: readonly string[]): string {
-  const message = decodeXml(attributeOf(list, "message"));
+  const message = decodeXml(attributeOf(list, "message").slice(0, bodyMax));
   const type = attributeOf(list, "type");
   const causes = content.flatMap((line) => /^ *cause: (.+)$/u.exec(line)?.[1] ?? []);
   const lines = [...causes, message, ...content.map((line) => line.trim())];
@@ -249,8 +251,7 @@ function caseOf(list: string): string {
 }
 
 const attributeOf = (list: string, key: string): string =>
-  new RegExp(`\\s${key}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`, "u").exec(list)?.slice(1).find(Boolean) ??
-  "";
+  new RegExp(`\\s${key}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`).exec(list)?.slice(1).find(Boolean) ?? "";
 
 // Any test runner can name its tests by writing JUnit XML to a known place.
 

@@ -164,7 +164,7 @@ function addPoint(levels: Level[], depth: number, match: RegExpExecArray): boole
   own.seen += 1;
   const children = inner[0]?.leaves ?? [];
   if (children.length === 0) own.leaves.push({ path: [name], status });
-  else own.leaves.push(...children.map((c) => ({ path: [name, ...c.path], status: c.status })));
+  for (const child of children) own.leaves.push({ ...child, path: [name, ...child.path] });
   const whole = inner.length === 0 || (inner.length === 1 && inner[0]?.planned === inner[0]?.seen);
   return whole && Number(number) === own.seen;
 }

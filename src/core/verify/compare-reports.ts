@@ -1,4 +1,5 @@
 // Whether a change passes, from the test results of the base and of the change, compared by name.
+import { without } from "../kernel.ts";
 import {
   endsWithTestName,
   statusesOf,
@@ -71,7 +72,7 @@ export function judgeTestReport(
 /** Every test that must pass did: what is left is new failures, and what the exit code says. */
 function judgeExitCode(base: Baseline, after: EndedReport): ReportVerdict {
   const failing = [...after.tests].flatMap(([name, s]) => (s === "failed" ? [name] : []));
-  const steady = failing.filter((name) => !base.flaky.includes(name));
+  const steady = without(failing, base.flaky);
   const fresh = steady.filter((name) => base.tests.get(name) !== "failed");
   if (fresh.length > 0) return failed(brokenTestsText(after, fresh), fresh);
   if (after.code === 0) return { kind: "passed" };

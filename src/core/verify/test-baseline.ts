@@ -1,5 +1,6 @@
 // The baseline of the tests, and what a run shows beside it: new cases, and what fails that did not
 // before.
+import { without } from "../kernel.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import { failuresOf, withoutRepeatNumber, type TestReport } from "../test-output/reader.ts";
 import { clipText } from "../text/clip.ts";
@@ -32,14 +33,12 @@ export function steadyBaseline(first: TestReport | Baseline, second: TestReport)
 }
 
 /** The baseline in which these tests decide nothing. */
-export const withTestsSetAside = (base: Baseline, names: readonly string[]): Baseline =>
-  names.length === 0
-    ? base
-    : {
-        ...base,
-        tests: new Map([...base.tests].filter(([name]) => !names.includes(name))),
-        flaky: [...base.flaky, ...names],
-      };
+export function withTestsSetAside(base: Baseline, names: readonly string[]): Baseline {
+  if (names.length === 0) return base;
+  const tests = new Map(base.tests);
+  for (const name of names) tests.delete(name);
+  return { ...base, tests, flaky: [...base.flaky, ...names] };
+}
 
 const extensions = supportedLanguages
   .filter(({ testing }) => testing.namesStartWithFile)
@@ -104,13 +103,13 @@ export function casesOf(
   after: TestReport,
   retired: readonly string[] = [],
 ): CaseChanges {
-  const names = [...after.tests.keys()].filter((name) => !base.flaky.includes(name));
+  const names = without([...after.tests.keys()], base.flaky);
   const now = (name: string) => after.tests.get(name) ?? "skipped";
   const passed = [...base.tests.keys()].filter((name) => base.tests.get(name) === "passed");
   return {
     fresh: names.filter((name) => !base.tests.has(name) && now(name) !== "skipped"),
     failed: names.filter((name) => now(name) === "failed" && base.tests.get(name) !== "failed"),
-    lost: passed.filter((name) => now(name) === "skipped" && !retired.includes(name)),
+    lost: without(passed, retired).filter((name) => now(name) === "skipped"),
   };
 }
 

@@ -1,5 +1,6 @@
 // When tests are repeated, for runs and checks alike. An existing test counts against a change only
 // if it fails again and passes on the base. A new one must pass every time.
+import { without } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { TestReport } from "../../core/test-output/reader.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
@@ -100,7 +101,7 @@ async function passingOnce(rerun: Rerun, names: readonly string[], runs: number)
     const report = await rerun("change", time);
     failing = failing.filter((name) => report.tests.get(name) !== "passed");
   }
-  return names.filter((name) => !failing.includes(name));
+  return without(names, failing);
 }
 
 /** Those of the doubted tests that pass when they are repeated, or fail on the base too. */

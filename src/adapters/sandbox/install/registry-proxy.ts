@@ -100,9 +100,14 @@ export async function withRegistries<Outcome>(
     try {
       await share("ca.pem", proxy.certificate);
       await share(forwarder, await readFile(forwarderSource));
+      // It may list more paths than fit into an argument.
+      await share("command", command);
       if (owner !== null) await chown(folder, owner.uid, owner.gid);
       const start = `${insideNode} --no-warnings ${inside}/${forwarder} ${port} ${inside}/socket`;
-      const outcome = await run(`${start} ${shellWord(command)}`, accessTo(folder));
+      const outcome = await run(
+        `${start} ${shellWord(`eval "$(cat ${inside}/command)"`)}`,
+        accessTo(folder),
+      );
       return { outcome, problems: new Map(proxy.problems) };
     } finally {
       await proxy.close();

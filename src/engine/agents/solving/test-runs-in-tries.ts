@@ -1,4 +1,5 @@
 // Test runs during an election: the existing tests on new code, and one author's tests on any code.
+import { without } from "../../../core/kernel.ts";
 import type { Unit } from "../../../core/brief/brief.ts";
 import type { SuiteRun } from "../../../core/election/election.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
@@ -276,7 +277,7 @@ async function compareRuns(
     failed: byExitCode
       ? cases.failed.map((name) => ({ name, error: tailOf(after.output, 4000) }))
       : errorsOf(after, after.output, cases.failed),
-    setAside: failing.filter((name) => !cases.failed.includes(name)),
+    setAside: without(failing, cases.failed),
     skipped: namesWith(after, "skipped").filter((name) => !before.tests.has(name)),
     broken:
       after.limit === null ? brokenText(unrun, unloaded, isUnclear) : stoppedText(after.limit),

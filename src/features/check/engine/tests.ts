@@ -1,4 +1,5 @@
 // The repository's tests in a check: which of them the change breaks, and what the new ones prove.
+import { without } from "../../../core/kernel.ts";
 import type { Moves } from "../../../core/patch/apply.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges, type Path, type Tree } from "../../../core/tree.ts";
@@ -73,7 +74,7 @@ export async function testChange(
   const suspectFiles: Path[] = [];
   for (const round of rounds) {
     const own = await confirmBroken(round, base, head, context);
-    failures.push(...failuresOf(round.after, own));
+    for (const failure of failuresOf(round.after, own)) failures.push(failure);
     if (own.length > 0) suspectFiles.push(...round.files);
   }
   const broken = failures.map(({ name }) => name);
@@ -331,7 +332,7 @@ async function confirmBroken(
     return { ...report, tests: new Map(report.tests).set(shortCommandText(after.test), status) };
   };
   const flaky = await findFlaky(rerun, { names: suspects, report: after.report }, repeatsOfTry);
-  const broken = suspects.filter((name) => !flaky.includes(name));
+  const broken = without(suspects, flaky);
   if (broken.length > 0 && after.problem) notes.push(`The tests with the change: ${after.problem}`);
   return broken;
 }
