@@ -1,9 +1,11 @@
 // Values as large as the limits allow pass through patterns, calls and argument lists.
 import { expect, it, onTestFinished } from "vitest";
 import { readRows } from "../../src/core/comparison/script-output.ts";
+import { applyEdits } from "../../src/core/patch/apply.ts";
+import { editsBetween } from "../../src/core/patch/between.ts";
 import { casesOf, steadyBaseline } from "../../src/core/verify/test-baseline.ts";
 import { readFailures, readReport } from "../../src/core/verify/test-report.ts";
-import { job } from "../adapters/sandbox/job.ts";
+import { job, treeOf } from "../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../adapters/sandbox/opened.ts";
 
 /** One character beyond Latin-1 makes a pattern use far more stack for the whole text. */
@@ -46,6 +48,13 @@ it("compares suites of 200,000 tests whose names differ in each run", () => {
   }));
   const changes = first && second && casesOf(steadyBaseline(first, second), second);
   expect(changes).toEqual({ fresh: [], failed: [], lost: [] });
+});
+
+it("makes an edit of 200,000 added lines", () => {
+  const before = treeOf({ "a.csv": "n\n" });
+  const after = treeOf({ "a.csv": `n\n${many.join("\n")}\n` });
+  const applied = applyEdits(before, editsBetween(before, after));
+  expect(applied.ok).toBe(true);
 });
 
 it.runIf(isolates)("runs a setup and a command that list 20,000 paths", async () => {

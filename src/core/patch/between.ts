@@ -99,7 +99,7 @@ function shareInCommon(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
 /** The edits that give a text file the wanted lines. It keeps its line endings and BOM. */
 export function editsForText(tree: Tree, path: Path, wanted: string): readonly Edit[] {
   const [from, to] = [plainText(textAt(tree, path) ?? ""), plainText(wanted)];
-  const lines = [...linesOf(from)];
+  let lines = linesOf(from);
   const edits: Edit[] = [];
   let [at, removed] = [0, 0];
   let added: string[] = [];
@@ -113,7 +113,7 @@ export function editsForText(tree: Tree, path: Path, wanted: string): readonly E
           path,
           ...widenUntilUnique(lines, at, removed, added.join("")),
         });
-        lines.splice(at, removed, ...added);
+        lines = lines.slice(0, at).concat(added, lines.slice(at + removed));
       }
       [at, removed, added] = [at + added.length + 1, 0, []];
     }
