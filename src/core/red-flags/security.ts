@@ -3,6 +3,7 @@ import type { Sink } from "../../languages/red-flags.ts";
 import { textOf, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf } from "../../languages/table.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
+import { asUtf8 } from "../text/file-content.ts";
 import { invisiblePattern } from "../text/sanitize.ts";
 import {
   findSecrets,
@@ -227,11 +228,15 @@ export const invisible: RedFlag = {
   explain: "The change adds characters that nobody can see; please check that they belong there.",
   fix: "Remove the character or write it as an escape sequence.",
   raised(reading) {
-    const { path, oldText } = reading;
+    const { path, before, after, moves } = reading;
+    // In another encoding, a byte of a letter can look like a control character. And one stray byte
+    // must not hide what a compiler would read in the rest.
+    const oldText = asUtf8(reading.oldText, before.get(moves?.get(path) ?? path));
     const isMoved = movedBy(reading, linesWithInvisible);
     const isOld = (line: string) =>
       line.search(hidden) >= 0 && !deceptive.test(line) && isMoved(line);
-    const newText = reading.newText.replace(/[^\n]+/g, (line) => (isOld(line) ? "" : line));
+    const written = asUtf8(reading.newText, after.get(path));
+    const newText = written.replace(/[^\n]+/g, (line) => (isOld(line) ? "" : line));
     const [had, isData] = [invisibleCharactersIn(oldText), isTestData(path)];
     const added = [...invisibleCharactersIn(newText)]
       .filter(([one, { length }]) => length > (had.get(one)?.length ?? 0))

@@ -30,6 +30,10 @@ export const storedContent = ({ content, encoding }: FileContent): string | Uint
 
 export const bytesOf = (file: FileContent): Uint8Array => toBytes(storedContent(file));
 
+/** A text of this file as a program reads it that expects UTF-8. */
+export const asUtf8 = (text: string, file: FileContent | undefined): string =>
+  file?.encoding ? decodeAs("utf-8", encode(text, file.encoding)) : text;
+
 /** Whether a text's letters are stored as other bytes than before, which its lines do not show. */
 export const isReencoded = (old: FileContent, now: FileContent): boolean =>
   old.encoding !== now.encoding &&

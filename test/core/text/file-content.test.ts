@@ -48,8 +48,8 @@ describe.each([
     expect(treeDigest(after)).toBe(treeDigest(raw));
   });
 
-  it("has a diff, and raises no red flag", () => {
-    const after = treeWith(now);
+  it("has a diff, and raises no red flag when it gains letters", () => {
+    const after = treeWith(now + comment);
     expect(diffOf(base, changesBetween(base, after))).toContain("-const a = 1;\n+const a = 3;");
     expect(flagsBetween(base, after)).toEqual([]);
   });
@@ -130,6 +130,7 @@ describe("the letters of a file that is not UTF-8", () => {
 
   it.each([
     ["syntax", "function ( {\n"],
+    ["invisible", `// ${utf8("\u202E")}\n`],
   ])("do not hide what raises the red flag %s", (id, added) => {
     expect(flagsBetween(base, treeWith(storedIn(base) + added)).join()).toContain(id);
   });
