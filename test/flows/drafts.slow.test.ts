@@ -52,6 +52,10 @@ const mergedByHand = playedOnce(async () => {
   release();
   await done(s, issue);
   const head = await s.head(runBranch(s.run(issue).started));
+  await until(
+    "the whole is judged",
+    () => !!s.run(issue).final.ready?.gate?.includes(":unreviewed"),
+  );
   const gate = await s.check(head ?? "", "quorum/gate");
   return { gate, pulls: await s.pulls(), requests: admin.requests() };
 });

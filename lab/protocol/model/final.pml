@@ -46,7 +46,7 @@ Reading seen;
 
 /* What is true on GitHub, and what the properties need to know. */
 byte tip = 1, trunk = 1, ownPush, personsPush, approvedHead, reviews;
-byte vouchedHead, waivedHead; /* the last to be approved, and after a stop; dismissals leave both */
+bit wasVouched, wasWaived; /* the tip has had an approval: after a person's push, after a stop */
 mtype tipCi = green;
 bit opposing, isMerged, isRead, isUpdateTried;
 bit hasPassed[4];
@@ -69,13 +69,12 @@ inline require(holds, otherwise) {
 #define RestsOnUnits (!gate && known == 1 && !wasOpposed && !(needs && compared))
 #define IsUnchecked \
   (verified != known && Verification || !RestsOnUnits && (!ci || ci == pending && GreenCi))
-#define IsWaived (approved && isAfterStop)
 #define Standing ( \
   problem || ci == red              -> failed : ( \
   IsUnchecked && phase != stopped   -> waiting : ( \
   isOpposed && Opposition           -> opposed : ( \
   needs && !approved && Approvals   -> unreviewed : ( \
-  IsUnchecked && !IsWaived          -> unreviewed : ( \
+  IsUnchecked && !isAfterStop       -> unreviewed : ( \
   foreign && !approved              -> unreviewed : passed))))))
 
 /* pull-request/next.ts. A poll is always due, sooner or later. */
@@ -92,6 +91,7 @@ inline require(holds, otherwise) {
 
 inline acceptPush(commit, isForeign) {
   known = commit; foreign = foreign || isForeign; update = 0; approved = 0; ci = 0; problem = 0;
+  isAfterStop = 0;
   if :: phase == blocked -> phase = review :: else fi
 }
 
@@ -116,13 +116,14 @@ inline evolve() {
   :: result == finalVerified && phase == review && update -> update = tried
   :: result == finalVerified && phase == review && !update ->
     if :: about == passed -> verified = known :: else -> problem = 1; phase = blocked fi
-  :: result == finalPushed -> known++; verified = known; update = 0; approved = 0; ci = 0
+  :: result == finalPushed ->
+    known++; verified = known; update = 0; approved = 0; isAfterStop = 0; ci = 0
   :: result == lineMoved -> acceptPush(seen.head, action != pollFinal)
   :: else
   fi
 }
 
-inline moveBranch() { tip++; tipCi = pending }
+inline moveBranch() { tip++; tipCi = pending; wasVouched = 0; wasWaived = 0 }
 
 #define IsLostUpdate (tip != known && tip == ownPush && known != personsPush)
 
@@ -137,7 +138,7 @@ inline performAction() {
     :: seen.head && !isMerged && !IsLostUpdate ->
       seen.head = tip; seen.main = trunk; seen.checks = tipCi; seen.isLatest = 1;
       seen.approves = (approvedHead == tip); seen.opposes = opposing;
-      seen.waives = (seen.approves && waivedHead == tip)
+      seen.waives = (seen.approves && wasWaived)
     :: else
     fi
   :: action == gateFinal -> result = finalGated; shown[known] = about
@@ -167,9 +168,9 @@ inline dropAction() {
 
 inline mergeByHand() {
   isMerged = 1;
-  require(waivedHead == tip || hasPassed[tip], unverified);
-  require(waivedHead == tip || tipCi == green, notGreen);
-  require(vouchedHead == tip || !personsPush, unapproved);
+  require(wasWaived || hasPassed[tip], unverified);
+  require(wasWaived || tipCi == green, notGreen);
+  require(wasVouched || !personsPush, unapproved);
   if
   :: IsCaughtUp -> require(!opposing, overruled); require(!needs || approvedHead == tip, unapproved)
   :: else
@@ -257,7 +258,7 @@ proctype world() {
       :: May(true, idle, 0)
       :: May(up && phase != done, crash, 0)
       :: May(up && (phase == review || phase == blocked), stop, 0)
-      :: May(MayReview && (approvedHead != tip || phase == stopped && waivedHead != tip),
+      :: May(MayReview && (approvedHead != tip || phase == stopped && !wasWaived),
              approveFinal, 0)
       :: May(MayReview && !opposing, oppose, 0)
       :: May(MayReview && (opposing || approvedHead), dismiss, 0)
@@ -272,8 +273,8 @@ proctype world() {
           phase = stopped;
           if :: action == verifyFinal && !result -> dropAction() /* aborted */ :: else fi
         :: step == approveFinal ->
-          noteReview(); approvedHead = tip; vouchedHead = tip;
-          if :: phase == stopped -> waivedHead = tip :: else fi
+          noteReview(); approvedHead = tip;
+          wasVouched = (personsPush > 0); wasWaived = (phase == stopped)
         :: step == oppose -> noteReview(); opposing = 1
         :: step == dismiss -> noteReview(); opposing = 0; approvedHead = 0
         :: step == pushLine -> moveBranch(); personsPush = tip

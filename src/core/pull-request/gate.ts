@@ -188,7 +188,10 @@ const awaitsWork = (conditions: readonly GateCondition[]): boolean =>
 /** The conclusion of the gate's check run. `pending`: it waits, and asks nothing of anybody. */
 export function conclusionOf({ kind, conditions }: GateVerdict) {
   if (kind !== "waiting") return kind === "open" ? "success" : "failure";
-  return conditions.some(needsPerson) && !awaitsWork(conditions) ? "action_required" : "pending";
+  const has = (state: GateCondition["state"]) => conditions.some((one) => one.state === state);
+  // Nobody is asked to stand in for evidence while a check may still fail.
+  const asks = has("asks") ? !awaitsWork(conditions) : has("unknown") && !has("waits");
+  return asks ? "action_required" : "pending";
 }
 
 /**

@@ -19,7 +19,6 @@ import {
   conditionNames,
   evaluateGate,
   needsApproval,
-  needsPerson,
   type GateCondition,
   type GateVerdict,
 } from "./gate.ts";
@@ -132,8 +131,15 @@ function finalNotes(run: Run): readonly string[] {
 function titleOf({ kind, conditions }: GateVerdict, won: Winner | null): string {
   const unmet = conditions.filter(({ state }) => state !== "holds");
   // People need not wait for CI, so the title names what they must do.
-  const asked = kind === "waiting" && unmet[0]?.kind !== "work" ? unmet.filter(needsPerson) : [];
-  const first = asked.find((one) => one.kind !== "ci") ?? asked[0] ?? unmet[0];
+  const asked =
+    kind === "waiting" && unmet[0]?.kind !== "work"
+      ? unmet.filter(({ state }) => state === "asks")
+      : [];
+  const first =
+    asked.find((one) => one.kind !== "ci") ??
+    asked[0] ??
+    unmet.find(({ state }) => state !== "unknown") ??
+    unmet[0];
   if (kind === "shut") return `Blocked: ${unmet.find(({ state }) => state === "fails")?.detail}`;
   if (first) return `Waiting: ${awaitedText(first)}`;
   const votes = won ? `, votes ${scoreText(won)}` : "";

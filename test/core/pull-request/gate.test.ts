@@ -49,6 +49,7 @@ describe.each([
     ["work waits", "pending", { awaits: "a requested change" }],
     ["work waits, approval asks", "pending", { awaits: "a requested change", flags: ["secret"] }],
     ["evidence unknown", "action_required", { doubt: "somebody else pushed" }],
+    ["verified waits, evidence unknown", "pending", { doubt: "a push", isVerified: false }],
     ["ci fails", "failure", { restsOnUnits: true, ci: { ...green, ci: "red" } }],
     ["verified waits", "pending", { isVerified: false }],
     ["proofs waits", "pending", proving],
