@@ -13,7 +13,7 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { homedir, tmpdir } from "node:os";
+import { homedir } from "node:os";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { readLimited } from "../../adapters/read-limited.ts";
 import { cacheFolder } from "../../adapters/sandbox/install/cache-folder.ts";
@@ -25,6 +25,7 @@ import { decodeTypedText } from "../typed-text.ts";
 import { callersFolder } from "../terminal.ts";
 import { operandsOf, Refusal, textOf, textsOf, type OptionValues } from "../verb.ts";
 import { requireGit } from "../versions.ts";
+import { lastingTmpdir } from "./host.ts";
 import { fewestMounts, insidePath, type Mount } from "./paths.ts";
 
 const inside = (path: string): string => insidePath(path, process.platform);
@@ -32,7 +33,7 @@ const isPipe = (path: string): boolean => !statSync(path).isFile() && !statSync(
 
 /** Colima shares only the home folder with its containers, and so not the temporary one. */
 function sharedFolder(): string {
-  if (process.platform === "linux") return tmpdir();
+  if (process.platform === "linux") return lastingTmpdir();
   const folder = join(cacheFolder(process.env, null), "container");
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   return folder;

@@ -17,8 +17,12 @@ export const hostVariable = "QUORUM_CONTAINER_HOST";
 /** Null outside such a container. */
 export const host: Host | null = JSON.parse(process.env[hostVariable] ?? "null");
 
+/** A restart may empty `/tmp`, but not `/var/tmp`. */
+export const lastingTmpdir = (): string =>
+  process.platform === "linux" && !process.env["TMPDIR"] ? "/var/tmp" : tmpdir();
+
 /** Where results outlive the command. */
-export const resultsFolder = (): string => host?.results ?? tmpdir();
+export const resultsFolder = (): string => host?.results ?? lastingTmpdir();
 
 /** The command's streams are pipes, which here stand for the host's terminal. */
 export function adoptTerminal({ terminals, rows }: Host): void {
