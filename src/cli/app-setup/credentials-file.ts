@@ -59,4 +59,4 @@ export function writeSaved(data: string, saved: SavedCredentials): void {
 
 /** Every sandbox job sees `/usr`, with the rights of the service's user. The path must exist. */
 export const isSeenBySandbox = (path: string): boolean =>
-  process.platform === "linux" && realpathSync(path).startsWith("/usr/");
+  process.platform === "linux" && `${realpathSync(path)}/`.startsWith("/usr/");

@@ -1,6 +1,6 @@
 // The App's variables: the environment, then `.env` in the working folder, then the saved file.
-import { readdirSync, statSync } from "node:fs";
-import { resolve } from "node:path";
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { parseEnv } from "node:util";
 import { readCommonSettings } from "../../adapters/github/settings.ts";
 import { readLimited } from "../../adapters/read-limited.ts";
@@ -53,6 +53,27 @@ export function readServiceEnvironment(
   given: Environment,
   folder: string,
 ): Result<ServiceEnvironment, string> {
+  const read = readVariables(given, folder);
+  const exposed = read.ok && privatePathsOf(read.value.env, folder).find(isSeenBySandbox);
+  return exposed ? no(`sandbox jobs could read ${exposed}: move it out of /usr`) : read;
+}
+
+/** The places with the App's keys, and with the code of all its repositories. */
+function privatePathsOf(env: Environment, folder: string): readonly string[] {
+  const envFile = resolve(folder, ".env");
+  const keys = [env["PRIVATE_KEY_PATH"], env["PRIVATE_KEY_PREVIOUS_PATH"]];
+  const data = resolve(folder, dataFolder(env));
+  return [
+    ...(setsAny(readEnvFile(envFile, env, []), secretNames) ? [envFile] : []),
+    ...keys.flatMap((path) => (path ? resolve(folder, path) : [])),
+    // The data folder may not exist yet.
+    existsSync(data) ? data : dirname(data),
+  ].filter((path) => existsSync(path));
+}
+
+const secretNames = ["PRIVATE_KEY", "WEBHOOK_SECRET", "OPENAI_API_KEY", "ANTHROPIC_API_KEY"];
+
+function readVariables(given: Environment, folder: string): Result<ServiceEnvironment, string> {
   const warnings: string[] = [];
   const written = withSecretFiles(readEnvFile(resolve(folder, ".env"), given, warnings));
   const stated = layerVariables(given, written);
@@ -92,9 +113,7 @@ function readEnvFile(path: string, given: Environment, warnings: string[]): Envi
     for (const name of Object.keys(env).filter((one) => /^NODE_(?!ENV$)/.test(one))) {
       if (!given[name]) warnings.push(`${name} has no effect in .env: set it in the environment`);
     }
-    if (setsAny(env, ["PRIVATE_KEY", "WEBHOOK_SECRET", "OPENAI_API_KEY", "ANTHROPIC_API_KEY"])) {
-      warnings.push(...exposureWarnings(path));
-    }
+    if (setsAny(env, secretNames)) warnings.push(...exposureWarnings(path));
     return env;
   } catch {
     warnings.push(`${path} cannot be read and is ignored`);
@@ -102,10 +121,8 @@ function readEnvFile(path: string, given: Environment, warnings: string[]): Envi
   }
 }
 
-function exposureWarnings(path: string): readonly string[] {
-  if (isSeenBySandbox(path)) return [`sandbox jobs can see ${path}: move it out of /usr`];
-  return statSync(path).mode & 0o004 ? [`every user can read ${path}: chmod 600`] : [];
-}
+const exposureWarnings = (path: string): readonly string[] =>
+  statSync(path).mode & 0o004 ? [`every user can read ${path}: chmod 600`] : [];
 
 /** Saved credentials are never combined with another app or sent to another server. */
 function withSaved(

@@ -145,6 +145,17 @@ describe("the saved file", () => {
     expect([folder, join(folder, "data")].map(isSeenBySandbox)).toEqual([false, true]);
   });
 
+  it
+    .runIf(process.platform === "linux")
+    .each([
+      { QUORUM_DATA: "/usr/bin" },
+      { QUORUM_DATA: "/usr/not-made-yet" },
+      { APP_ID: "1", PRIVATE_KEY_PATH: "/usr/bin/env" },
+    ])("keeps the App from starting where jobs could read it: %j", (given) => {
+    const error = expect.stringContaining("move it out of /usr");
+    expect(readServiceEnvironment(given, folderWith())).toEqual({ ok: false, error });
+  });
+
   it("is refused when it is damaged, without being quoted", () => {
     const folder = saved();
     const path = join(folder, ".quorum/credentials.json");
