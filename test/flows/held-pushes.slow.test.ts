@@ -6,6 +6,7 @@ import type { Agents } from "../../src/engine/agents/agents.ts";
 import { flagging } from "../engine/flagging.ts";
 import { fileBacklog } from "./backlog.ts";
 import { inPhase, needsPerson, oneUnit, shown } from "./held.ts";
+import { otherCi } from "./other-ci.ts";
 import { reviewing, steadySandbox } from "./reviewing.ts";
 import { name, settings, tearDown, twoUnits } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -59,6 +60,14 @@ it.each([
   const { s, pushed } = await flagged(terms);
   await s.labelled();
   await s.within(20 * minute, () => pushed() === 1);
+});
+
+it("assumes that another CI system has secrets", async () => {
+  const { s, pushed } = await flagged({ secret: "GITHUB_TOKEN" });
+  const ci = await otherCi(s, "circleci");
+  await ci.status((await s.head("main")) ?? "", "ci/circleci: test", "success");
+  const { status } = await shown(s, await s.labelled(), needsPerson);
+  expect([pushed(), status]).toEqual([0, expect.stringContaining("CircleCI")]);
 });
 
 it("holds the draft of a stopped run too", async () => {

@@ -80,6 +80,17 @@ it("CI that never builds Quorum's branches delays a run once", async () => {
   expect((await s.status(issue))?.body).toMatch(/\| u2 .*\| sandbox \|/);
 });
 
+it("the gate waits for a system that reports on the base and is silent here", async () => {
+  const jenkins = "continuous-integration/jenkins/branch";
+  const { s, ci, sha } = await proposed(sandboxed(), jenkins);
+  const gate = async () => await s.check(sha, "quorum/gate");
+  await s.pass(40 * minute);
+  expect(await gate()).toMatchObject({ conclusion: "action_required" });
+  expect((await gate())?.output.summary).toContain("Jenkins");
+  await ci.status(sha, jenkins, "success");
+  await s.within(5 * minute, async () => (await gate())?.conclusion === "success");
+});
+
 it("a deployment preview is not waited for", async () => {
   const { s, isDone } = await proposed(sandboxed(), "netlify/shop/deploy-preview");
   await s.within(minute, isDone);

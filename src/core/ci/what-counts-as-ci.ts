@@ -54,6 +54,9 @@ export function otherSystems(recent: Checks, paths: readonly string[]): readonly
   return systems.filter(({ files }) => paths.some((one) => files.test(one))).map((s) => s.name);
 }
 
+/** Whether another system is known to be in use, and not only named by a file. */
+export const hasOtherReports = (recent: Checks): boolean => othersAmong(recent).length > 0;
+
 /** Those of the expected systems that have posted nothing. */
 export function unheardSystems(expected: readonly string[], checks: Checks): readonly string[] {
   const heard = othersAmong(checks);

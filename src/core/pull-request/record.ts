@@ -61,6 +61,8 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
   const number = state?.pull ?? null;
   const isDeferred = defersDoubts(run, i);
   const unread = hasUnreadMessage(run) ? "a comment to be read" : null;
+  const entersBase = run.branch.name === base.branch && !parent;
+  const doubt = entersBase ? silentCiDoubt(run, status?.silent) : null;
   return {
     number,
     branch: branchOf(run, i),
@@ -78,7 +80,8 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
     ci: status,
     approvedBy: status?.approvedBy ?? [],
     changesRequestedBy: status?.changesRequestedBy ?? [],
-    approvalsMin: run.branch.name === base.branch && !parent ? (config.merge.approvals ?? 0) : 0,
+    ...(doubt !== null && { doubt }),
+    approvalsMin: entersBase ? (config.merge.approvals ?? 0) : 0,
     flags: isDeferred ? [] : approvalReasons(run, i),
     measures: measuredBarsOf(run, i, onto),
     toAccept: isDeferred ? [] : linesToAccept(run, i),
@@ -173,8 +176,15 @@ function whyUnvouched(run: Run): string | null {
   const doubt = run.final.ready?.verified.doubt;
   if (doubt) return `the sandbox could not judge it: ${doubt}`;
   if (run.branch.foreign.length > 0) return "somebody else pushed to the run branch";
-  return hasUngatedUnit(run) ? "a unit was merged before the gate had passed it" : null;
+  if (hasUngatedUnit(run)) return "a unit was merged before the gate had passed it";
+  const ci = finalCiOf(run);
+  const silent = ci?.ci === "green" ? ci.silent : restsOnUnits(run) ? run.ci.silent : [];
+  return run.started.parent ? null : silentCiDoubt(run, silent);
 }
+
+/** Units go on without a system that stays silent, but the base branch needs its report. */
+const silentCiDoubt = ({ started }: Run, silent: readonly string[] = []): string | null =>
+  started.isOtherCiActive && silent.length > 0 ? `${silent.join(", ")} has not reported` : null;
 
 /** The amendments that have become a commit of the final pull request, oldest first. */
 export const pushedAmendments = (run: Run): readonly { unit: number; commit: Sha }[] =>

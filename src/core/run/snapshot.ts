@@ -25,7 +25,7 @@ import { isOver, type Phase, type Run } from "./state.ts";
 import { electedPhaseOf, type UnitState } from "./unit/state.ts";
 
 /** Raise it when a field changes, or what is due in a run. Stored snapshots are then made again. */
-const format = 10;
+const format = 11;
 
 export interface RunSnapshot {
   readonly format: typeof format;
@@ -227,7 +227,7 @@ export function mayChangeDecision(
 ): boolean {
   const last = lastReading(run, place);
   if (!ci || ci.state === "failed" || !last || last.head !== head) return true;
-  if (last.unapproved ?? last.excused) return true;
+  if (last.unapproved ?? last.excused ?? last.silent) return true;
   const conclusion = place === "run" ? null : conclusionOf(verdictOf(run, place));
   // An open gate is not read again before the merge. Any other is, before it opens.
   if (last.ci === "green") return conclusion === "success";

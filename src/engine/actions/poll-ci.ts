@@ -81,7 +81,7 @@ async function readChecks(query: CiQuery, context: GitHubContext): Promise<Polle
   const isAbsent = !query.demanded && usesSandbox(run) && !checks.some(counts);
   if (isAbsent) return holdForFirstReport([], last, context, () => bySandbox);
   if (query.isIdle && last?.ci === "green" && last.because === because) {
-    return { ci: "green", because, failed: [] };
+    return { ci: "green", because, failed: [], ...(last.silent && { silent: last.silent }) };
   }
   return await readDemandedChecks(checks, query, context);
 }
@@ -178,11 +178,13 @@ function holdForFirstReport(
   otherwise: () => PolledCi,
 ): PolledCi {
   const { otherCi = [], config, pace } = run.started;
-  const silent = unheardSystems(otherCi, checks).filter((name) => !run.ci.silent.includes(name));
+  const silent = unheardSystems(otherCi, checks);
   if (silent.length === 0) return otherwise();
+  const awaited = silent.filter((name) => !run.ci.silent.includes(name));
+  if (awaited.length === 0) return { ...otherwise(), silent };
   const waitMs = Math.min(looksForFirstReport * pace.lookMs, config.limits.ciMinutes * 60_000);
   const limit = `Quorum goes on without it after ${duration(waitMs)}`;
-  const because = `waiting for a first report from ${silent.join(", ")}; ${limit}`;
+  const because = `waiting for a first report from ${awaited.join(", ")}; ${limit}`;
   const confirmAt = (last?.because === because ? last.confirmAt : undefined) ?? now() + waitMs;
   return now() < confirmAt ? { ...pendingReading(because), confirmAt } : { ...otherwise(), silent };
 }

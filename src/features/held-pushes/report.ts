@@ -5,7 +5,7 @@ import { code, fenced, fitLines, folded } from "../../core/report/markdown.ts";
 import { heldBackResults, isTestedEnough } from "../../core/run/delivery.ts";
 import type { Run } from "../../core/run/state.ts";
 import { liveChildren } from "../child-runs/run/commands.ts";
-import { heldPushOf, heldPushOfUnit, type HeldPush } from "./run.ts";
+import { ciWithSecretsOf, heldPushOf, heldPushOfUnit, type HeldPush } from "./run.ts";
 
 /** Those of the run's units, and of its draft. */
 function heldPushesOf(run: Run): readonly HeldPush[] {
@@ -44,7 +44,9 @@ const [shownMax, editsCharsMax] = [2, 5000];
 
 /** The blocks of the status comment. */
 export function heldPushBlocks(run: Run): readonly string[] {
-  const workflows = (run.started.workflowsWithSecrets ?? []).slice(0, 5).map((one) => code(one));
+  const workflows = ciWithSecretsOf(run.started)
+    .slice(0, 5)
+    .map((one) => code(one));
   return heldPushesOf(run)
     .slice(0, shownMax)
     .flatMap((held) => {

@@ -24,6 +24,12 @@ export interface HeldPush {
 /** No package is expected to have such a name. */
 export const isPushName = (name: string): boolean => /^push_[\da-f]{10}$/u.test(name);
 
+/** The secrets of other systems than GitHub Actions cannot be seen, so they are assumed. */
+export const ciWithSecretsOf = (started: Run["started"]): readonly string[] => [
+  ...(started.workflowsWithSecrets ?? []),
+  ...((started.isOtherCiActive && started.otherCi) || []),
+];
+
 /**
  * Null if the patch may be pushed.
  * @param unit the one that it is for, whose new packages are pushed with it.
@@ -33,7 +39,7 @@ export function heldPushOf(
   patch: Pick<Winner, "code" | "tests" | "flags" | "flagged">,
   unit: UnitState | undefined,
 ): HeldPush | null {
-  if (!started.workflowsWithSecrets) return null;
+  if (ciWithSecretsOf(started).length === 0) return null;
   const flags = [...patch.flags, ...advisoryFlags(unit)].filter(isRiskyToRun);
   if (flags.length === 0) return null;
   const edits = [...patch.code, ...patch.tests];
