@@ -140,7 +140,7 @@ export function openProjects(
         warnings.push("Dependencies are not installed, because `install.enabled` is false.");
       }
       const libraries = libraryInstalls.map((install) => taskOf(install, new Map()));
-      for (const { key } of [...tasks, ...libraries]) installer.forget(key);
+      for (const { key } of [...tasks, ...libraries]) installer.forgetUnlessFresh(key);
       const failures: PrepareFailure[] = [];
       for (const { key, task } of tasks) {
         const result = await installer.obtain(key, task, signal);

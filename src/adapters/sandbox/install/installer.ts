@@ -34,6 +34,8 @@ type InstallLookup = Result<
 >;
 
 const rememberedMax = 1000;
+/** One run prepares many times, and an install that waits for a registry takes minutes. */
+const incompleteLifeMs = 10 * 60_000;
 const digestOfEntry = memoizeWeakly(
   (entry: Entry) => entry.mode + hash("sha256", storedContent(entry)),
 );
@@ -75,7 +77,7 @@ export function openInstaller(workshop: Workbench) {
   const { settings } = workshop;
   const share = openSharedWork<InstallLookup>();
   /** Lasting failures and incomplete installs. Jobs reuse them; the next run tries again. */
-  const setbacks = new Map<string, InstallLookup>();
+  const setbacks = new Map<string, InstallLookup & { readonly at?: number }>();
 
   async function find(key: string, task: InstallTask, signal: AbortSignal): Promise<InstallLookup> {
     const cache = makeCacheFolder(settings.folder, workshop.owner);
@@ -103,13 +105,17 @@ export function openInstaller(workshop: Workbench) {
       const folder = isComplete ? lasting : join(cache, randomBytes(16).toString("hex"));
       await publishDraft(draft, folder, warnings);
       const installed = ok({ folder, warnings, isCached: false, isComplete });
-      return isComplete ? installed : remember(setbacks, key, installed);
+      return isComplete ? installed : remember(setbacks, key, { ...installed, at: Date.now() });
     });
   }
 
   return {
     /** Lets the next `obtain` retry what failed. */
     forget: (key: string): void => void setbacks.delete(key),
+    /** The same, but an incomplete install that was just made stays. */
+    forgetUnlessFresh(key: string): void {
+      if (Date.now() - (setbacks.get(key)?.at ?? 0) > incompleteLifeMs) setbacks.delete(key);
+    },
     /** Never rejects. The caller must `hold` the folder while it uses it. */
     async obtain(key: string, task: InstallTask, signal?: JobSignal): Promise<InstallLookup> {
       try {

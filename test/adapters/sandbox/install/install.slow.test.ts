@@ -1,6 +1,6 @@
 // Real installs in the sandbox, with npm where it matters, from a private registry on loopback.
 import { readdirSync } from "node:fs";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { SandboxProject } from "../../../../src/core/verify/sandbox-port.ts";
 import { until } from "../../../until.ts";
 import { job, projectWith, treeOf } from "../job.ts";
@@ -89,6 +89,20 @@ describe.runIf(isolates)(`an install${needsBubblewrap}`, () => {
     expect(await sandbox.prepare?.(project)).toEqual(failed("check the credentials", true));
     state.status = 200;
     expect(await output("ls", project)).toBe("");
+    await sandbox.prepare?.(project);
+    expect(await output("ls", project)).toBe("sign\n");
+  });
+
+  it("that ended without a download is repeated only after ten minutes", async () => {
+    const { sandbox, output, state, alias } = await scene();
+    const project = installing(`curl -fsS -o sign ${alias}sign/-/sign-1.2.0.tgz || true`);
+    state.status = 503;
+    expect(JSON.stringify(await sandbox.prepare?.(project))).toContain("without some downloads");
+    state.status = 200;
+    await sandbox.prepare?.(project);
+    expect(await output("ls", project)).toBe("");
+    vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 11 * 60_000, shouldAdvanceTime: true });
+    onTestFinished(() => void vi.useRealTimers());
     await sandbox.prepare?.(project);
     expect(await output("ls", project)).toBe("sign\n");
   });
