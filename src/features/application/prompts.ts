@@ -5,7 +5,7 @@ import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
-import { shortCommandText } from "../../core/verify/usable-test-command.ts";
+import { shortCommandText, type BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 import { fileSections, readYamlAnswer } from "../setup-agent/prompts.ts";
 import { applicationShape, type Application } from "./settings.ts";
 
@@ -20,12 +20,17 @@ export const applicationTexts = {
 const yamlOf = (value: object): string => stringify(value, { lineWidth: 0 }).trimEnd();
 
 /** @param earlier a recipe that worked for an earlier commit, and what it does now. */
-export function applicationQuestion(project: SandboxProject, earlier: string): AgentQuestion {
+export function applicationQuestion(
+  project: SandboxProject,
+  findings: Pick<BaseTestFindings, "warnings"> | undefined,
+  earlier: string,
+): AgentQuestion {
   const { source: _source, ...tested } = project.recipe ?? {};
   const installs = installsOf(project).map((one) => `${one.source}: ${shortCommandText(one)}`);
   const sections: Section[] = [
     ["the recipe of the tests, which yours adds to", Object.keys(tested)[0] ? yamlOf(tested) : ""],
     ["the installs", installs.join("\n")],
+    ["notes from installing and testing", findings?.warnings.join("\n") ?? ""],
     ["your last recipe, which no longer works", earlier],
     ["the folder of the only project that is wanted", project.folder ?? ""],
     ...fileSections(project.base.tree, project.folder ?? "", "Dockerfile"),

@@ -46,7 +46,7 @@ form: |-
     await page.getByRole("button", { name: "Log in" }).click();
   toolchains: {node: ">=20"}  # these three only if something is missing; the agents' shell gets them too, so keep what the tests need
   packages: [libpq]  # from conda-forge
-  install: {download: "npm ci && python3 -m venv .venv && .venv/bin/pip install -r dev.txt psycopg2-binary", files: [dev.txt], path: [.venv/bin]}  # replaces all installs
+  install: {download: "npm ci && python3 -m venv .venv && .venv/bin/pip install -r dev.txt psycopg2-binary", files: [dev.txt], path: [.venv/bin]}  # replaces all installs, and starts without the tools that they fetch, such as uv and pnpm
   ```
   If the repository has no web application, or it cannot run here, answer only, in at most 400 characters: giveUp: the cause, and what a maintainer can do about it
 

@@ -55,6 +55,10 @@ form: >-
 
   ```
 
+  Steer the detected install by `env` and `toolchains` where you can. An install of your own starts
+  without the tools that the detected one fetches, such as uv, pnpm and Yarn, and compiles no
+  dependencies ahead, which slows every later job.
+
   The test command must name every test: pytest -v, unittest -v, Django's test -v 2, go test -v,
   cargo test --no-fail-fast, jest --verbose, vitest run --reporter=verbose, mocha, TAP, or else
   JUnit XML written to /tmp/quorum-junit.xml or into the folder /tmp/quorum-junit/, a path that the

@@ -1,7 +1,8 @@
 // Which pictures are shown, why the others are not, and how a recipe is read.
 import { expect, it } from "vitest";
 import { shotsIn, shownOf, sortPictures, type Shot } from "../../../src/core/comparison/scene.ts";
-import { readApplication } from "../../../src/features/application/prompts.ts";
+import { applicationQuestion, readApplication } from "../../../src/features/application/prompts.ts";
+import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 
 const shot = (label: string, base64: string, more: Partial<Shot> = {}): Shot => ({
   label,
@@ -91,4 +92,10 @@ it("reads a recipe as an agent writes it, and names what is wrong with one", () 
     error: expect.stringMatching(/^port: /u),
   });
   expect(readApplication("giveUp: a library")).toEqual({ ok: true, value: "a library" });
+});
+
+it("tells the setup agent what the install of the tests lacks", () => {
+  const warnings = ["left-pad could not be downloaded."];
+  const { sections } = applicationQuestion(projectWith(treeOf({ a: "" })), { warnings }, "");
+  expect(sections).toContainEqual(["notes from installing and testing", warnings[0]]);
 });

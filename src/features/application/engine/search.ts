@@ -151,7 +151,7 @@ async function askAgent(agent: SetupAgent, bench: Bench, outdated: string) {
     return tried;
   }
   const dialogue: Dialogue<{ readonly kind: "solved"; readonly application: Application }> = {
-    asked: applicationQuestion(project, outdated),
+    asked: applicationQuestion(project, run.findings, outdated),
     effort: 1,
     draft: openSetupDraft(project.base.tree),
     memory: { application: memory },
