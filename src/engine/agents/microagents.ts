@@ -188,7 +188,8 @@ const wordsCharsMax = 500;
 
 /** The words of an answer that consists of a line `wrong environment: …`. */
 function complaintIn(body: string): string | null {
-  const words = /^[`* ]*wrong (?:environment|test command):[`* ]*(\S[^]*)/iu.exec(body.trim())?.[1];
+  const complaint = /^[`* ]*wrong (?:environment|test command):[`*]* *(\S[^]*)/iu;
+  const words = complaint.exec(body.trim())?.[1];
   if (words === undefined || /^@@ /mu.test(body)) return null;
   return clipText(words.replace(/\s+/gu, " "), wordsCharsMax);
 }

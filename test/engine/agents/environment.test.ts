@@ -7,7 +7,7 @@ import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.t
 import { stage } from "../stage.ts";
 import { ask, coding, workplace } from "./workplace.ts";
 
-const words = "the command runs only test/a.js; it must run test/";
+const words = "`npm test` runs only test/a.js; it must run test/";
 const place = workplace({ benches: openRunSandboxes(null) });
 const where = { repo: "/r", git: "/g", journal: "/j", seed: "7", folder: "/f", kept: false };
 
