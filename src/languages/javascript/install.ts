@@ -83,7 +83,9 @@ export function planNodeInstalls(tree: Tree, options: InstallOptions): readonly 
     ...scriptSteps(workspace, manager),
     `${removeOwnBuild} || true`,
   ];
+  const unpacks = local.length > 0 && usesArchives(tree, manager);
   const steps = [
+    ...(unpacks ? ["export YARN_NODE_LINKER=node-modules"] : []),
     scripts === true ? `export ${localHeaders}` : guardGitDependencies,
     ...managerSetup(tree, manager),
     ...installSteps(tree, manager, packages, { scripts: scripts === true, filters }),
@@ -105,7 +107,7 @@ export function planNodeInstalls(tree: Tree, options: InstallOptions): readonly 
         .sort(),
       registries: registriesOf.npm,
       programs: ["node_modules/.bin", ...(manager.spec === null ? [] : [`${managerHome}/bin`])],
-      env: offlineVariables.npm,
+      env: { ...offlineVariables.npm, ...(unpacks && { YARN_NODE_LINKER: "node-modules" }) },
       skippedScripts,
     },
   ];
@@ -360,6 +362,10 @@ function localPackages({ tree, root, members }: Workspace): readonly LocalPackag
     }),
   );
 }
+
+/** Plug'n'Play, the default since Yarn 2, keeps copies in archives, which no job can update. */
+const usesArchives = (tree: Tree, { isBerry }: PackageManager): boolean =>
+  isBerry && (field(readYaml(tree, ".yarnrc.yml"), "nodeLinker") ?? "pnp") === "pnp";
 
 /** Leaves a link to the sources alone. Of a copy, it replaces everything but `node_modules`. */
 const copyAgain = `again() {

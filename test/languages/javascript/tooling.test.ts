@@ -50,6 +50,18 @@ describe("the install", () => {
     expect(planNodeInstalls(repository(manifest, files), off)[0]?.command).toMatch(command);
   });
 
+  it.each([
+    ["file:./lib", "", "node-modules"],
+    ["file:./lib", "nodeLinker: pnpm", undefined],
+    ["1", "", undefined],
+  ])("by Yarn 4 of %s with %j chooses the linker %s", (lib, settings, linker) => {
+    const files = { "lib/package.json": "{}", ".yarnrc.yml": settings };
+    const manifest = { packageManager: "yarn@4.5.3", dependencies: { lib } };
+    const [install] = planNodeInstalls(repository(manifest, files), off);
+    expect(/YARN_NODE_LINKER=(\S+)/u.exec(install?.command ?? "")?.[1]).toBe(linker);
+    expect(install?.env?.["YARN_NODE_LINKER"]).toBe(linker);
+  });
+
   it("depends on manifests and settings, and not on sources or fixtures", () => {
     const inputs = [".npmrc", "p/a/package.json", "package.json", "yarn.lock"];
     const others = ["p/a/test/package.json", "p/old/package.json", "p/a/index.js"];
