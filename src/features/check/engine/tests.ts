@@ -11,6 +11,7 @@ import {
   withoutSetAside,
 } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
+import { withNewCause } from "../../../core/verify/failure-causes.ts";
 import { errorsOf } from "../../../core/verify/test-baseline.ts";
 import type { SandboxJob } from "../../../core/verify/sandbox-port.ts";
 import { testLimitMs } from "../../../core/verify/time-limits.ts";
@@ -371,14 +372,18 @@ const lostTests = (before: Trial, after: Trial): readonly string[] =>
 
 /** @returns the tests that are lost. */
 function noteOtherLosses(rounds: readonly Round[], { changes, notes, doubts }: CheckContext) {
-  const count = (side: "before" | "after", status: "passed" | "failed"): number =>
-    rounds.reduce((sum, round) => sum + round[side].counts[status], 0);
+  const countPassed = (side: "before" | "after"): number =>
+    rounds.reduce((sum, round) => sum + round[side].counts.passed, 0);
   const failing = rounds.flatMap(({ before, after }) => newFailures(before, after));
-  // Where the base has failures too, the sandbox probably lacks what some tests need.
-  if (failing.length > 0) {
-    (count("before", "failed") > 0 ? notes : doubts).push(`New tests fail: ${shortList(failing)}.`);
-  }
-  const [passedBefore, passedAfter] = [count("before", "passed"), count("after", "passed")];
+  // Where the base has the same error, the sandbox probably lacks what those tests need.
+  const known = rounds.map(({ before }) => before);
+  const own = rounds.flatMap(({ before, after }) =>
+    withNewCause(after, newFailures(before, after), known),
+  );
+  if (own.length > 0) doubts.push(`New tests fail: ${shortList(own)}.`);
+  else if (failing.length > 0)
+    notes.push(`New tests fail with an error that the base has too: ${shortList(failing)}.`);
+  const [passedBefore, passedAfter] = [countPassed("before"), countPassed("after")];
   if (passedAfter >= passedBefore) return [];
   const lost = rounds.flatMap(({ before, after }) => lostTests(before, after));
   const isDrastic = changes.tests.length === 0 && passedAfter < 0.9 * passedBefore;
