@@ -6,7 +6,7 @@ import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import { anyFile, anyProgram, moduleName } from "../../languages/testing.ts";
 import { nameHash } from "../context/code-index.ts";
 import { stemOf } from "../context/file.ts";
-import { isDocument } from "../context/documents.ts";
+import { isDocument, isOnlyForPeople } from "../context/documents.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import { doubtfulTests, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { withoutRepeatNumber } from "../test-output/reader.ts";
@@ -47,7 +47,7 @@ export function affectedTests(
   tree: Tree,
   changed: readonly Path[],
 ): readonly Path[] | null {
-  const code = changed.filter((path) => !isDocument(path));
+  const code = changed.filter((path) => !isOnlyForPeople(path, tree));
   if (index.unread > 0 || code.length === 0 || !code.every(hasImports)) return null;
   const namesOf = importNamesIn(tree);
   const reached = importersOf(code, index, tree, namesOf);

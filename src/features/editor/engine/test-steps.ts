@@ -1,5 +1,5 @@
 // Tests each commit of a series for what it adds, and joins those that fail with the next.
-import { isDocument } from "../../../core/context/documents.ts";
+import { isOnlyForPeople } from "../../../core/context/documents.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
@@ -35,7 +35,7 @@ interface StepBench extends Pick<Workplace, "run" | "tree"> {
 export async function explainFailedStep({ changes, added, of }: Step, bench: StepBench) {
   const { run, tree: base, sandbox, outdated } = bench;
   const news = changes.filter(({ path }) => added.includes(path));
-  if (news.every(({ path }) => isDocument(path) && !isTestPath(path, base))) return null;
+  if (news.every(({ path }) => isOnlyForPeople(path, base) && !isTestPath(path, base))) return null;
   const tree: Tree = withChanges(base, changes);
   // Code and tests are applied apart, so no edit may move a file from one to the other.
   function editsOf(areTests: boolean) {
