@@ -3,8 +3,9 @@ import { expect, it } from "vitest";
 import { assert } from "../../src/core/kernel.ts";
 import { checksSection } from "../../src/core/prompts/weak-evidence.ts";
 import { verdictOf } from "../../src/core/pull-request/record.ts";
-import { evidenceLines, partLines } from "../../src/core/report/evidence.ts";
+import { evidenceLines, partLines, untestedSentences } from "../../src/core/report/evidence.ts";
 import { fullEvidence } from "../../src/core/report/full-evidence.ts";
+import { onGitHub } from "../../src/core/report/medium.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { TestCommand } from "../../src/core/verify/test-command-order.ts";
@@ -31,6 +32,7 @@ function textsFor(more: Partial<TestCommand>, hasTests = false) {
   return [
     ...evidenceLines(run),
     ...(fullEvidence(run).match(/^- Sandbox.*/gmu) ?? []),
+    ...untestedSentences(run, 0, onGitHub).filter((one) => one.startsWith("Not run")),
     ...conditions.map(({ kind, detail }) => `gate, ${kind}: ${detail}`),
     `agents: ${checksSection(test, 300_000)[1]}`,
   ];
@@ -38,6 +40,7 @@ function textsFor(more: Partial<TestCommand>, hasTests = false) {
 
 it("keeps the texts about weak evidence", async () => {
   const part = { charsMax: 1000, isInWorkflows: false };
+  const suite = { example: pathAt("a.test.js"), folder: "", isInWorkflows: false };
   const texts = titled({
     "an exit code, with new tests": textsFor({ byExitCode: true }, true),
     "an exit code, without new tests": textsFor({ byExitCode: true }),
@@ -45,6 +48,11 @@ it("keeps the texts about weak evidence", async () => {
     "red on the base": textsFor({ isBuildOnly: true, redBase: "CAUSE" }),
     "a long suite": textsFor({ part }, true),
     "a long suite that CI runs": textsFor({ part: { ...part, isInWorkflows: true } }, true),
+    "another language": textsFor({ otherSuites: [suite] }, true),
+    "another language that CI runs": textsFor(
+      { otherSuites: [{ ...suite, isInWorkflows: true }] },
+      true,
+    ),
     "the files that ran": partLines({ part: { ran: 1, all: 13, files: [pathAt("a.test.js")] } }),
   });
   await expect(texts).toMatchFileSnapshot("weak-evidence.txt");

@@ -9,7 +9,13 @@ import { holdsRunBranch, reasonsOf, type Doubts } from "../red-flags/doubts.ts";
 import { isProse } from "../red-flags/test-and-protected-paths.ts";
 import type { Run } from "../run/state.ts";
 import { electedPhaseOf, winnerOf, type UnitState } from "../run/unit/state.ts";
-import { ciRunsTheRest, gathersDoubts, usesSandbox } from "../run/unit/terms.ts";
+import {
+  ciRuns,
+  ciRunsTheRest,
+  gathersDoubts,
+  unrunSuitesOf,
+  usesSandbox,
+} from "../run/unit/terms.ts";
 import { isAmendment, isSingle } from "./state.ts";
 
 /** Why a person has to approve the unit itself. */
@@ -118,6 +124,8 @@ function weaknessOfUnit(run: Run, i: number): string | null {
   if ((isChild(unit) && !state.manual) || isProofUnit(run.started, unit)) return null;
   const whole = weaknessOfRun(run);
   if (whole !== null) return whole;
+  const unrun = unrunSuitesOf(run, i).find((suite) => !ciRuns(run, suite));
+  if (unrun) return `tests such as ${unrun.example} did not run, and no CI is known to run them`;
   const { won, proof } = state.phase;
   if (!test.byExitCode)
     return proof?.tests === 0 && !hasProvers(run.started) ? "no test ran" : null;

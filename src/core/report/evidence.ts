@@ -9,7 +9,7 @@ import type { Winner } from "../election/outcome.ts";
 import { recipeLines } from "../recipe/recipe.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf, type TestEvidence } from "../run/unit/state.ts";
-import { ciRunsTheRest, proofIn, usesSandbox } from "../run/unit/terms.ts";
+import { ciRunsTheRest, proofIn, unrunSuitesOf, usesSandbox } from "../run/unit/terms.ts";
 import type { TestCommand } from "../verify/test-command-order.ts";
 import {
   resultText,
@@ -196,6 +196,7 @@ export function untestedSentences(run: Run, i: number | undefined, medium: Mediu
   if (winners.length === 0 && run.merged === 0) return [];
   const weaker = onlyProves(run) ? null : weakerEvidenceOf(run);
   const skipped = [...new Set(winners.flatMap((won) => won.skipped ?? []))];
+  const unrun = unrunSuitesOf(run, i).map(({ example }) => example);
   const services = run.findings?.recipe?.lacks ?? [];
   const cause = run.findings?.test.redBase;
   const isUnexamined = winners.some(({ examined }) => examined?.isComplete === false);
@@ -204,6 +205,9 @@ export function untestedSentences(run: Run, i: number | undefined, medium: Mediu
     ...(cause ? [`Cause: ${medium.prose(cause, 500)}`] : []),
     ...(skipped[0]
       ? [`Not run, because they are skipped here: ${namesText(skipped, medium)}.`]
+      : []),
+    ...(unrun[0]
+      ? [`Not run, because they are in another language: tests like ${namesText(unrun, medium)}.`]
       : []),
     ...(services[0] ? [`Not tested with ${namesText(services, medium)}, which only CI has.`] : []),
     ...(overviewOf(run, i)?.gaps ?? []).map((text) => medium.prose(text, 300)),

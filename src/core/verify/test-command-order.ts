@@ -18,6 +18,7 @@ import type { Config } from "../config/settings.ts";
 import type { RecipeSettings } from "../recipe/workflows.ts";
 import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
+import type { OtherSuite } from "./other-suites.ts";
 import { workflowCommands, type WorkflowCommands } from "./workflow-test-commands.ts";
 
 export interface TestCommand extends FoundCommand {
@@ -45,6 +46,8 @@ export interface TestCommand extends FoundCommand {
   };
   /** Test files that hang on the base, or end its run early. No job has them. */
   readonly setAside?: readonly Path[];
+  /** The suites in other languages, which it does not run. */
+  readonly otherSuites?: readonly OtherSuite[];
   /** How long it took on the base, and was allowed to. Absent in the runs of earlier releases. */
   readonly time?: { readonly baseMs: number; readonly limitMs: number };
   /** On the base it needed more than `limits.testSeconds`, and gets more. */

@@ -161,6 +161,48 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     expect(result).toMatchObject({ verdict: "unjudged", because: "New tests fail: red." });
   });
 
+  it.each([
+    ['assert.equal(initial("b"), "C");', 'assert.equal(initial("c"), "D");', "unjudged"],
+    ['throw new Error("no database");', "initial(null);", "unjudged"],
+    ['throw new Error("no database");', 'throw new Error("no database");', "passed"],
+  ])("holds a base that fails with `%s` against a new `%s`: %s", async (old, own, verdict) => {
+    const base = { ...library, "test/b.test.js": testOf("old", old) };
+    expect(await check(base, { "test/c.test.js": testOf("own", own) })).toMatchObject({ verdict });
+  });
+
+  it.each<[string, string, Partial<CheckedChange>]>([
+    ["a test names it", '"NOTES.md"', {}],
+    ["all tests are asked for", '"NOTES.m" + "d"', { runsAllTests: true }],
+  ])("runs the tests for a document if %s", async (_, name, more) => {
+    const body = `assert.ok(process.getBuiltinModule("fs").readFileSync(${name}).includes("a"));`;
+    const base = { ...library, "NOTES.md": "a", "test/b.test.js": testOf("reads", body) };
+    expect(await check(base, { "NOTES.md": "b" }, null, more)).toMatchObject({
+      verdict: "regression",
+    });
+  });
+
+  it("runs nothing for a document that only people read", async () => {
+    expect(await check(library, { "README.md": "Hello" })).toMatchObject({
+      verdict: "passed",
+      notes: [expect.stringContaining("nothing was run")],
+    });
+  });
+
+  it("does not pass a change to a language whose tests did not run", async () => {
+    const base = {
+      ...library,
+      "api/sum.py": "def total(a):\n    return a\n",
+      "api/test_sum.py": "from sum import total\ndef test_total():\n    assert total(1) == 1\n",
+    };
+    const harmless = { "index.js": source("return text.slice(0, 1).toUpperCase();") };
+    const broken = { ...harmless, "api/sum.py": "def total(a):\n    return 0\n" };
+    expect(await check(base, broken)).toMatchObject({
+      verdict: "unjudged",
+      because: expect.stringContaining("did not run, such as api/test_sum.py"),
+    });
+    expect(await check(base, harmless)).toMatchObject({ verdict: "passed" });
+  });
+
   it("keeps what it has proved when the model fails", async () => {
     const call = () => () => Promise.reject(new Error("no credit"));
     const agent = { ...scripted({}).agent, call, isLasting: () => true };

@@ -6,9 +6,10 @@ import type { Requirement } from "../../brief/brief.ts";
 import { isKnownSystem } from "../../ci/what-counts-as-ci.ts";
 import { assert } from "../../kernel.ts";
 import { isSingle } from "../../pull-request/state.ts";
+import { suitesTouchedBy, type OtherSuite } from "../../verify/other-suites.ts";
 import type { CiRoute, Started } from "../started.ts";
 import type { Run } from "../state.ts";
-import type { TransitionContext } from "./state.ts";
+import { winnerOf, type TransitionContext } from "./state.ts";
 
 /** The requirements that hold after unit `i`. */
 export const requirementsOf = (run: Run, i: number): readonly Requirement[] =>
@@ -91,11 +92,26 @@ export const ciHasReported = (run: Run): boolean =>
 export const runsWorkflows = (run: Run): boolean =>
   ciRouteOf(run) === "units" || (isSingle(run) && ciRouteOf(run) === "line");
 
+/** The suites in other languages that unit `i` touches, or any unit. The sandbox runs none. */
+export function unrunSuitesOf(run: Run, i?: number): readonly OtherSuite[] {
+  const edits = run.units.flatMap((state, j) => {
+    const won = j === (i ?? j) ? winnerOf(state) : null;
+    return won ? [...won.code, ...won.tests] : [];
+  });
+  return suitesTouchedBy(
+    edits.map(({ path }) => path),
+    run.findings?.test.otherSuites,
+  );
+}
+
 /** Whether CI runs the whole of a long suite before a change reaches the base branch. */
-export function ciRunsTheRest(run: Run): boolean {
+export const ciRunsTheRest = (run: Run): boolean => ciRuns(run, run.findings?.test.part);
+
+/** Whether CI runs these tests before a change reaches the base branch. */
+export function ciRuns(run: Run, tests?: { readonly isInWorkflows: boolean }): boolean {
   const { otherCi, config } = run.started;
   const route = ciRouteOf(run);
   const starts = route === "units" || (route === "line" && config.merge.into !== "base");
-  if (starts && run.findings?.test.part?.isInWorkflows) return true;
+  if (starts && tests?.isInWorkflows) return true;
   return otherCi?.some((name) => isKnownSystem(name) && !run.ci.silent.includes(name)) ?? false;
 }

@@ -2,6 +2,7 @@
 import { probeDoesNotRun, stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { callKey } from "../../../core/comparison/pasteable-calls.ts";
 import { switchesOf } from "../../../core/config/settings.ts";
+import { isOnlyForPeople } from "../../../core/context/documents.ts";
 import { hasNoCallers } from "../../../core/context/vendored-files.ts";
 import { firstOfEach } from "../../../core/kernel.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
@@ -11,6 +12,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { isSameEntry, textAt, withChanges, type Change, type Path } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
+import { findOtherSuites, suitesTouchedBy } from "../../../core/verify/other-suites.ts";
 import { packagesDayOf } from "../../../engine/verification/find-tests.ts";
 import { wordSet } from "../../../languages/red-flags.ts";
 import { supportAt } from "../../../languages/table.ts";
@@ -54,10 +56,9 @@ export async function checkChange(
   means: CheckMeans,
   judge?: Judge,
 ): Promise<CheckResult> {
-  const { product, tests } = sortChanges(change);
   const start = { ...emptyResult, flags: findFlags(change, means) };
   const refuse = (because: string): CheckResult => ({ ...start, verdict: "unjudged", because });
-  if (product.length + tests.length === 0) {
+  if (needsNoRun(change)) {
     return { ...start, notes: ["No code and no test has changed, so nothing was run."] };
   }
 
@@ -90,6 +91,14 @@ export async function checkChange(
     return { ...refuse(because), notes: [clipText(lack, 1000)] };
   }
   return { ...start, ...(await judgeChange(context, tested, given, judge)) };
+}
+
+/** Whoever asks for all tests or gives a probe knows better what a file is read by. */
+function needsNoRun(change: CheckedChange): boolean {
+  const { tests, others } = sortChanges(change);
+  const isInert = ({ path }: Change) =>
+    path.startsWith(".github/") || isOnlyForPeople(path, change.head);
+  return !change.runsAllTests && !change.givenProbe && tests.length === 0 && others.every(isInert);
 }
 
 async function judgeChange(
@@ -254,6 +263,17 @@ function holdsOnlyTypes(path: Path, { base, head }: CheckContext): boolean {
   );
 }
 
+function findUnrunTests(context: CheckContext, changed: readonly Path[]): string | null {
+  const { suites, head, project, isProbeOnly } = context;
+  if (!suites.head || isProbeOnly) return null;
+  const others = findOtherSuites(head.tree, project.folder ?? "", suites.head.trial);
+  const examples = suitesTouchedBy(changed, others).map(({ example }) => example);
+  return examples.length === 0
+    ? null
+    : "The change touches another language, whose tests did not run, such as " +
+        `${shortList(examples)}. Set \`test:\` or --test to a command that runs them too.`;
+}
+
 /** @returns the cause and what would help; null if a pass means enough. */
 function findDoubt(context: CheckContext, evidence: Evidence): string | null {
   const { agent, base, head, changes, syntax, compared, coverage, updated } = context;
@@ -277,6 +297,8 @@ function findDoubt(context: CheckContext, evidence: Evidence): string | null {
       ? `No test broke, but the probe compared no call into ${foreign}.`
       : `No test broke, but only a model or a probe can compare calls into ${foreign}.`;
   }
+  const unrun = findUnrunTests(context, [...edited, ...changes.tests.map(({ path }) => path)]);
+  if (unrun) return unrun;
   if (evidence.comparedCalls > 0) return null;
 
   const readers = [...compared.lines.keys()].filter(

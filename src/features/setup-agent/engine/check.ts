@@ -30,6 +30,7 @@ import {
   type BaseTestFindings,
   type Trial,
 } from "../../../core/verify/usable-test-command.ts";
+import { findOtherSuites } from "../../../core/verify/other-suites.ts";
 import { leftToCi } from "../../../core/verify/workflow-test-commands.ts";
 import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
 import {
@@ -91,9 +92,12 @@ export async function inspectWith(
   const errors = [...lines, ...failed.map(({ outcome }) => outcome.output)];
   const advice = recipe.install && errors.some(mayShowHiddenCode) ? [hiddenCodeAdvice] : [];
   function withRecipe(found: FoundTests): Inspection {
-    const forCi = leftToCi(project.base.tree, project.folder ?? "", found.trial.test);
+    const [{ tree }, folder] = [project.base, project.folder ?? ""];
+    const forCi = leftToCi(tree, folder, found.trial.test);
+    const otherSuites = findOtherSuites(tree, folder, found.trial);
+    const test = { ...found.findings.test, ...(otherSuites.length > 0 && { otherSuites }) };
     const warnings = [...advice, ...found.findings.warnings, ...forCi];
-    return { ...found, findings: { ...found.findings, recipe, warnings } };
+    return { ...found, findings: { ...found.findings, test, recipe, warnings } };
   }
   return {
     result: result.kind === "found" ? withRecipe(result) : advice.reduce(withNoteOnFailure, result),
