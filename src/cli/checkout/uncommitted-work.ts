@@ -69,28 +69,35 @@ const isSource = (path: string): boolean => sourceExtensions.has(extensionOf(pat
 
 /** These are for credentials, in whatever form. */
 const credentialNames = [
-  /(?:^|\/)\.(?:aws|azure|docker|gnupg|kube|ssh|secrets?)\//u,
   /(?:^|\/)(?:\.env[^/]{0,40}|\.dev\.vars[^/]{0,40}|id_(?:rsa|dsa|ecdsa|ed25519)|kubeconfig)$/u,
   /(?:^|\/)\.(?:(?:npm|net|pypi)rc|pgpass|htpasswd|my\.cnf)$/u,
   /\.(?:env|pem|key|p8|p12|pfx|ppk|jks|keystore|kdbx)(?:\.bak|\.local)?$/u,
   /\.tf(?:vars|state)(?:\.json|\.backup)?$/u,
+  /(?:^|\/)[^/]{0,40}(?:token|api.?key|password)(?:\.txt)?$/u,
+];
+/** So are these, unless they are committed, as a translation's `passwords.yml` is. */
+const likelyCredentialNames = [
+  /(?:^|\/)\.(?:auth|aws|azure|docker|gnupg|kube|ssh|secrets?)\//u,
   /(?:^|[/._-])(?:secrets?|credentials?|creds|passwords)(?:\.[\w.]{1,30})?$/u,
-  /(?:^|\/)(?:secrets?\/[^/]+|[^/]{0,40}(?:token|api.?key|password)(?:\.txt)?)$/u,
+  /(?:^|\/)secrets?\/[^/]+$/u,
 ];
 const template = /[._-](?:example|sample|template|dist)(?:\.\w+)?$/u;
 /** In these, a password is meant even if it reads like words. */
 const privateName = /secret|credential|passw|(?<![a-z])(?:local|private|env)(?![a-z])/u;
-const settingsName = /conf|setting|database|application|\.(?:cfg|ini|properties)$/u;
+const settingsName = /conf|setting|database|application|compose|\.(?:cfg|ini|properties|sh)$/u;
 
 function holdsCredentials(top: string, { path, text, hasContent, isTracked, isStaged }: File) {
   const [lower, name] = [path.toLowerCase(), posix.basename(path).toLowerCase()];
   const isCode = isSource(path) || /\.(?:mdx?|rst)$/u.test(name);
   if (!hasContent || (isStaged && isTestPath(path))) return false;
-  if (!isCode && !template.test(name) && credentialNames.some((one) => one.test(lower)))
-    return true;
-  if (isTestPath(path) && (isCode || !privateName.test(name))) return false;
+  const isNamed = (names: readonly RegExp[]): boolean =>
+    !isCode && !template.test(name) && names.some((one) => one.test(lower));
+  const isLikely = isNamed(likelyCredentialNames);
+  if (isNamed(credentialNames) || (isLikely && !isTracked)) return true;
+  if (isTestPath(path) && (isCode || !(privateName.test(name) || name.includes("auth"))))
+    return false;
   const isForSettings =
-    privateName.test(name) || (settingsName.test(name) && !(isCode && isTracked));
+    isLikely || privateName.test(name) || (settingsName.test(name) && !(isCode && isTracked));
   // A secret in ordinary source is part of the change, and raises a red flag.
   if (isCode && !isForSettings) return false;
   const secrets = findSecrets(text).filter(({ isPlain }) => isForSettings || !isPlain);

@@ -20,6 +20,7 @@ const committed: Files = {
   "config/database.yml": "password: changeme\n",
   "compose.yml": "services: {}\n",
   "locales/en.json": "{}\n",
+  "locales/passwords.yml": "a: b\n",
   "db/migrations/1/up.sql": "\n",
   "README.md": "Keep your own notes in notes.txt.\n",
 };
@@ -55,6 +56,10 @@ const credentials: Files = {
   "src/local_settings.py": 'PASSWORD = "winter2031"\n',
   "locales/account.json": `{ "key": "${personalToken}" }`,
   "test/.env.test": "A=b\n",
+  "test/auth.json": `{ "password": "${password}" }`,
+  "e2e/.auth/user.json": "{}\n",
+  "compose.yml": "services: { db: { environment: { DB_PASSWORD: winter2031 } } }\n",
+  "run.sh": "DB_PASSWORD=winter2031 node src/app.js\n",
 };
 
 it.each([":", "git add src config.json prod.env app"])(
@@ -75,11 +80,11 @@ it("leaves out what lies around until it is added", async () => {
     "notes.txt": "mine\n",
     "dump.sql": "mine\n",
     "scratch/customers.csv": "mine\n",
-    "deploy.sh": `export DB_PASSWORD=${password}\n`,
+    "deploy.py": `DB_PASSWORD = "${password}"\n`,
   };
   const { paths, notes } = await readAfter(files, "git add dump.sql");
   expect(paths).toEqual(["dump.sql"]);
-  expect(notes).toEqual([expect.stringMatching(/deploy\.sh.*notes\.txt.*customers\.csv/u)]);
+  expect(notes).toEqual([expect.stringMatching(/deploy\.py.*notes\.txt.*customers\.csv/u)]);
 });
 
 it("reads every file that the change needs", async () => {
@@ -93,6 +98,7 @@ it("reads every file that the change needs", async () => {
     "head.part": "a\n",
     "schema.xml": "<a/>\n",
     "rates.csv": "1\n",
+    "locales/passwords.yml": "a: c\n",
     "locales/de.json": '{ "password": "Passwort-eingeben" }\n',
     "db/migrations/2/up.sql": "select 1;\n",
     "packages/new/package.json": '{ "dependencies": { "jsonwebtoken": "9.0.2" } }\n',
