@@ -17,9 +17,12 @@ const bareName = (name: string): string =>
 const paidHosts =
   /^(openrouter|azure(_ai)?|bedrock|vertex_ai|groq|together_ai|fireworks_ai|deepinfra)\//i;
 
+/** Makers of open weights serve them under these names, which no local copy has. */
+const hostedNames = /^(deepseek-(chat|reasoner)|(mi|mini|magi|code|dev)stral-[\w-]{0,20}latest)$/i;
+
 /** Whether the name alone shows that somebody bills for the model, wherever it is asked. */
 export const isPaidByName = (name: string): boolean =>
-  closedModels.test(bareName(name)) || paidHosts.test(name);
+  closedModels.test(bareName(name)) || hostedNames.test(bareName(name)) || paidHosts.test(name);
 
 /** A money cap errs to the safe side, so a maker's new model counts as much as its flagship. */
 const assumedPriceOf = (name: string) =>

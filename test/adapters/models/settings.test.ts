@@ -169,6 +169,14 @@ describe("prices", () => {
     expect(dayLimits(read).microUsd).toBe(input > 0 ? 25e6 : null);
   });
 
+  it.each(["deepseek/deepseek-chat", "mistral/mistral-large-latest"])(
+    "of %s on this machine are not zero",
+    (QUORUM_MODEL) => {
+      const read = settingsOf({ QUORUM_MODEL, OPENAI_BASE_URL: "localhost:4000" });
+      expect(read.models[0].tiers[0]?.input).toBeGreaterThan(0);
+    },
+  );
+
   it("are set for all models at once, or for each", () => {
     const env = { QUORUM_MODEL: "a, b", QUORUM_PRICE_IN: "1", QUORUM_PRICE_OUT: "2,3.5" };
     expect(pricesOf(env)).toMatchObject([
