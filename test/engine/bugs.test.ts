@@ -93,6 +93,13 @@ describe("a bug in a step that the run can do without", () => {
     expect(statusOf(one)).toMatch(/cannot be shown.*planted/u);
   });
 
+  it("leaves no failure standing once the history is left unread", async () => {
+    const { one } = withBug("learnRisk", { terms: { risk: "due" } });
+    await one.play();
+    expect(one.logged).toContain("a bug");
+    expect([one.run().phase.kind, one.run().retries.size]).toEqual(["done", 0]);
+  });
+
   it("costs only the estimate where that cannot be computed", async () => {
     const one = stage({ terms: { unitCosts: JSON.parse("[null]") } });
     await one.play();

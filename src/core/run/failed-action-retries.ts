@@ -186,7 +186,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   solversResumed: null,
   tested: null,
   timeLimitMet: null,
-  riskLearned: null,
+  riskLearned: (key) => key === "learnRisk",
   chosen: null,
   decided: null,
   upgraded: null,
