@@ -95,8 +95,8 @@ export function makeNeutralGates(parts: GateParts, limits = localLimits(parts.cl
       let posted = 0;
       for (const pull of due) {
         const result = posted < postsPerSweepMax ? await post(pull) : "later";
-        if (result === "neutral") posted += 1;
-        if (result === "neutral" || result === "has a gate") done.add(pull.head);
+        if (result === "posted") posted += 1;
+        if (result === "posted" || result === "has a gate") done.add(pull.head);
       }
     },
   };
@@ -152,7 +152,7 @@ async function postNeutralGate(
     return false;
   };
   const repository = parts.repository(pull.repository);
-  return (await repository.checkOnce(unjudgedGateOf(parts, pull), isWanted)) ? "neutral" : whyNot;
+  return (await repository.checkOnce(unjudgedGateOf(parts, pull), isWanted)) ? "posted" : whyNot;
 }
 
 /** A run may not know its own branch's head yet: its push is unrecorded, or it was a person's. */

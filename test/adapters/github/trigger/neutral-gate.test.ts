@@ -36,9 +36,9 @@ function stage(runs: Runs) {
 it("a flood of pushes gets 150 neutral gates an hour", async () => {
   const { clock, pushed } = stage(fakeRuns());
   const results = await Promise.all(Array.from({ length: 160 }, pushed));
-  expect(results.filter((one) => one === "neutral")).toHaveLength(150);
+  expect(results.filter((one) => one === "posted")).toHaveLength(150);
   clock.move(3_600_000);
-  expect(await pushed()).toBe("neutral");
+  expect(await pushed()).toBe("posted");
 });
 
 it("a fork's head that a live run's branch shows gets none", async () => {
