@@ -54,8 +54,9 @@ export function otherSystems(recent: Checks, paths: readonly string[]): readonly
   return systems.filter(({ files }) => paths.some((one) => files.test(one))).map((s) => s.name);
 }
 
-/** Whether another system is known to be in use, and not only named by a file. */
-export const hasOtherReports = (recent: Checks): boolean => othersAmong(recent).length > 0;
+/** The known systems that are in use. An unknown one may only deploy the base branch. */
+export const activeSystems = (recent: Checks): readonly string[] =>
+  othersAmong(recent).filter(isKnownSystem);
 
 /** Those of the expected systems that have posted nothing. */
 export function unheardSystems(expected: readonly string[], checks: Checks): readonly string[] {

@@ -183,8 +183,10 @@ function whyUnvouched(run: Run): string | null {
 }
 
 /** Units go on without a system that stays silent, but the base branch needs its report. */
-const silentCiDoubt = ({ started }: Run, silent: readonly string[] = []): string | null =>
-  started.isOtherCiActive && silent.length > 0 ? `${silent.join(", ")} has not reported` : null;
+function silentCiDoubt({ started }: Run, silent: readonly string[] = []): string | null {
+  const missing = silent.filter((name) => started.activeCi?.includes(name));
+  return missing.length > 0 ? `${missing.join(", ")} has not reported` : null;
+}
 
 /** The amendments that have become a commit of the final pull request, oldest first. */
 export const pushedAmendments = (run: Run): readonly { unit: number; commit: Sha }[] =>

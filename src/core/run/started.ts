@@ -172,8 +172,8 @@ export interface Started extends Rules {
   readonly workflowsWithSecrets?: readonly string[];
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];
-  /** They have reported on the base lately, so their files are no leftovers. */
-  readonly isOtherCiActive?: true;
+  /** Those of them that are known to run tests, and have reported on the base lately. */
+  readonly activeCi?: readonly string[];
   /** A workflow's condition depends on whether a pull request is a draft. Absent: not known. */
   readonly ciSkipsDrafts?: boolean;
   /** Present if the run was started with a workflow's token. */

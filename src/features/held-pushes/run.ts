@@ -27,7 +27,7 @@ export const isPushName = (name: string): boolean => /^push_[\da-f]{10}$/u.test(
 /** The secrets of other systems than GitHub Actions cannot be seen, so they are assumed. */
 export const ciWithSecretsOf = (started: Run["started"]): readonly string[] => [
   ...(started.workflowsWithSecrets ?? []),
-  ...((started.isOtherCiActive && started.otherCi) || []),
+  ...(started.activeCi ?? []),
 ];
 
 /**

@@ -5,7 +5,7 @@ import { z } from "zod";
 import { issueRefusal } from "../../../core/brief/issue.ts";
 import type { RunRules } from "../../../core/ci/branch-rules.ts";
 import type { Checks } from "../../../core/ci/ci-passed-or-failed.ts";
-import { hasOtherReports, otherSystems } from "../../../core/ci/what-counts-as-ci.ts";
+import { activeSystems, otherSystems } from "../../../core/ci/what-counts-as-ci.ts";
 import { parseCommands } from "../../../core/command/parse.ts";
 import { quoteWord } from "../../../core/command/replies.ts";
 import { resolveSettings, type Settings } from "../../../core/config/account-presets.ts";
@@ -418,6 +418,7 @@ async function firstEventOf(
   const { url = "" } = context.repository(place.repository);
   const recent = await context.recentChecks(place.repository, base.head);
   const otherCi = otherSystems(recent, [...base.tree.keys()]);
+  const activeCi = activeSystems(recent);
   const notes = [...base.notes, ...guideNotes(base.tree, config)];
   return {
     kind: "started",
@@ -438,7 +439,7 @@ async function firstEventOf(
     ...((await context.hearsTicks?.(base)) && { hearsTicks: true }),
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
-    ...(hasOtherReports(recent) && { isOtherCiActive: true }),
+    ...(activeCi.length > 0 && { activeCi }),
     ...(await readHistoryTerms(context.repository(place.repository), base, sender)),
     ...(notes.length > 0 && { notes }),
     ciSkipsDrafts: skipsDrafts(base.tree),
