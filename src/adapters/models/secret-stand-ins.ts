@@ -8,9 +8,12 @@ import { locateSecrets } from "../../engine/secrets.ts";
 
 interface Disguised {
   readonly prompt: Prompt;
-  /** Puts back what the prompt held, also where an answer copies only the start of a stand-in. */
+  /** Puts back what the prompt held, also where an answer copies only a part of a stand-in. */
   readonly restore: (answer: string) => string;
 }
+
+/** Each of them takes one more pass over every later text. */
+const passwordsMax = 100;
 
 export function disguiseSecrets(prompt: Prompt): Disguised {
   const originals = new Map<string, string>();
@@ -20,11 +23,15 @@ export function disguiseSecrets(prompt: Prompt): Disguised {
     for (let at = 0; at + secretCharsMin <= secret.length; at += 1) {
       originals.set(partOf(standIn, at), partOf(secret, at));
     }
-    if (isPlaced) passwords.set(secret, standIn);
+    if (isPlaced && passwords.size < passwordsMax) passwords.set(secret, standIn);
     return standIn;
   };
-  const hide = (text: string, holder: object): string =>
-    replaceStrings(replaceSpans(text, locateSecrets(text, holder), disguise), passwords);
+  const hide = (text: string, holder: object): string => {
+    let hidden = replaceSpans(text, locateSecrets(text, holder), disguise);
+    // An earlier answer may have moved a password to where no pattern finds it.
+    for (const [secret, standIn] of passwords) hidden = hidden.replaceAll(secret, () => standIn);
+    return hidden;
+  };
   // Each step of a conversation has a new prompt, but the same oldest turn.
   const conversation = prompt.turns?.[0] ?? prompt;
   // The texts go in their order, so that a later one never changes what a server has cached.
@@ -45,40 +52,22 @@ export function disguiseSecrets(prompt: Prompt): Disguised {
   }));
   return {
     prompt: { ...prompt, system, user, ...(turns && { turns }) },
-    restore: (answer) => (originals.size === 0 ? answer : restore(answer, originals, passwords)),
+    restore: (answer) => (originals.size === 0 ? answer : restore(answer, originals)),
   };
 }
 
 /**
- * A secret comes back only where it is recognized again, so that redaction and the red flags still
- * find it. A password also comes back as a whole string, so that code which moves it works.
+ * In any place, because a stand-in that stayed would be committed as if it were the real value.
  * @param originals parts of secrets, by the same parts of their stand-ins.
- * @param passwords the stand-ins of secrets that have no prefix, by the secret.
  */
-function restore(
-  answer: string,
-  originals: ReadonlyMap<string, string>,
-  passwords: ReadonlyMap<string, string>,
-): string {
+function restore(answer: string, originals: ReadonlyMap<string, string>): string {
   const chars = answer.split("");
   for (let at = 0; at < answer.length; at += 1) {
     const original = originals.get(partOf(answer, at)) ?? "";
     for (let i = 0; i < original.length; i += 1) chars[at + i] = original.charAt(i);
   }
-  const whole = chars.join("");
-  const spans = locateSecrets(whole);
-  const recognized = replaceSpans(answer, spans, (_, { from, to }) => whole.slice(from, to));
-  return replaceStrings(
-    recognized,
-    new Map([...passwords].map(([own, standIn]) => [standIn, own])),
-  );
+  return chars.join("");
 }
-
-/** Replaces what stands alone between quotes, also between escaped ones. */
-const replaceStrings = (text: string, others: ReadonlyMap<string, string>): string =>
-  others.size === 0
-    ? text
-    : text.replace(/(?<=["'])[^\s"'\\]{12,200}(?=\\?["'])/g, (one) => others.get(one) ?? one);
 
 const partOf = (text: string, at: number): string => text.slice(at, at + secretCharsMin);
 

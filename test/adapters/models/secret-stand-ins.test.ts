@@ -41,24 +41,27 @@ it.each([...shaped, ["the key in use", key, key.slice(3)] as const])(
   },
 );
 
-it("keeps a token's format, and restores it only with its prefix", async () => {
-  const move = (token: string): string => `"${token.slice(4)}" ${token.slice(0, 24)}`;
-  const { seen, text } = await ask({ user: personalToken }, move);
+it("keeps a token's format, and restores one that the answer splits", async () => {
+  const split = (token: string): string => `"${token.slice(0, 20)}" +\n"${token.slice(20)}"`;
+  const { seen, text } = await ask({ user: personalToken }, split);
   expect(seen[1]).toMatch(/^ghp_[A-Za-z0-9]{36}$/);
-  expect(text).toBe(`"${seen[1]?.slice(4)}" ${personalToken.slice(0, 24)}`);
+  expect(text).toBe(split(personalToken));
 });
 
-it("restores a password that code moves as a string, and none in a sentence", () => {
-  const password = random("moved", 24);
-  const { prompt: sent, restore } = disguiseSecrets({ ...prompt, user: `password="${password}"` });
-  const standIn = sent.user.slice(10, -1);
-  const code = (value: string): string => JSON.stringify({ new: `connect(user, "${value}")` });
-  expect(restore(code(standIn))).toBe(code(password));
-  expect(restore(`It was ${standIn}.`)).not.toContain(password);
-  const turns = [{ reply: code(password), feedback: "" }];
-  const next = disguiseSecrets({ ...prompt, user: `password="${password}"`, turns }).prompt;
-  expect(next.turns?.[0]?.reply).toBe(code(standIn));
-});
+it.each(['connect(user, "§")', 'get("/items/§")', "t(`§`)", "id: §", "./login §"])(
+  "restores a password that moves to %s, and hides it there in the next step",
+  (code) => {
+    const password = random("moved", 24);
+    const given = { ...prompt, user: `password="${password}"` };
+    const { prompt: sent, restore } = disguiseSecrets(given);
+    const standIn = sent.user.slice(10, -1);
+    expect(standIn).not.toBe(password);
+    const reply = restore(code.replace("§", standIn));
+    expect(reply).toBe(code.replace("§", password));
+    const next = disguiseSecrets({ ...given, turns: [{ reply, feedback: "" }] }).prompt;
+    expect(next.turns?.[0]?.reply).toBe(code.replace("§", standIn));
+  },
+);
 
 it("gives no secret to an answer whose own prompt did not hold it", async () => {
   const [, standIn = ""] = (await ask({ user: personalToken }, () => "Done.")).seen;
