@@ -11,6 +11,9 @@ import type { GithubSettings } from "./settings.ts";
 
 /** Files and the names of branches must arrive as they are, whatever they look like. */
 const verbatimFields = ["content", "contents", "path", "ref", "head", "base", "branch"];
+/** An update repeats people's words, which must stay. Quorum's own were redacted before the merge. */
+const isPullUpdate = (method: string, path: string): boolean =>
+  method === "PATCH" && /\/pulls\/\d+$/.test(path);
 const tokenRoute = /\/app\/installations\/(\d+)\/access_tokens$/;
 const tokenLifeMs = 3_600_000;
 const revokeMs = 2000;
@@ -57,7 +60,8 @@ export function openOutbound(settings: Settings, log: Log) {
     }
     const given = typeof init.body === "string" ? init.body : "";
     if (!isWrite(method, path, given)) return await send(url, init);
-    const body = given && redactedJson(JSON.parse(given), verbatimFields);
+    const kept = [...verbatimFields, ...(isPullUpdate(method, path) ? ["title", "body"] : [])];
+    const body = given && redactedJson(JSON.parse(given), kept);
     let response: Response | undefined;
     try {
       return (response = await send(url, body ? { ...init, body } : init));

@@ -71,6 +71,18 @@ it("logs one line for each write, with its scope, also if no response arrives", 
   expect(lines.slice(before)).toMatchObject([{ method: "PATCH", status: null }]);
 });
 
+it.each([
+  ["PATCH", "pulls/3", true],
+  ["PATCH", "pulls/comments/3", false],
+  ["POST", "pulls", false],
+])("leaves people's words only in a pull request's update: %s %s", async (method, to, stays) => {
+  const echo: typeof globalThis.fetch = async (_, init) => new Response(init?.body);
+  const { fetch } = openOutbound({ apiUrl: "http://127.0.0.1", fetch: echo }, silence);
+  const body = JSON.stringify({ title: statelessToken, body: statelessToken });
+  const sent = await fetch(`http://127.0.0.1/repos/${name}/${to}`, { method, body });
+  expect((await sent.text()) === body).toBe(stays);
+});
+
 it("logs the hash of a push's pack", async () => {
   const lines: unknown[] = [];
   const settings = { apiUrl: "http://127.0.0.1", fetch: async () => new Response("") };

@@ -41,8 +41,9 @@ export const pull = z.object({
   number: z.number().int(),
   node_id: z.string(),
   state: z.enum(["open", "closed"]),
-  title: writtenText,
-  body: writtenText.nullable(),
+  /** Title and body are not redacted, so that a rewrite keeps what people wrote. */
+  title: z.string(),
+  body: z.string().nullable(),
   draft: z.boolean().optional(),
   merged_at: z.string().nullable(),
   mergeable_state: z.string().optional(),

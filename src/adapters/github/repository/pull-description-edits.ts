@@ -21,7 +21,7 @@ const task = /(?<=^[ \t]*(?:[-*+]|\d+\.) +)\[([ xX])\](.*)/gmu;
 
 /** GitHub's editor changes line endings, and a tick is no change of the text. */
 const digestOf = (text: string): string =>
-  hash("sha256", redact(text).trim().replaceAll(/\[x\]/giu, "[ ]")).slice(0, 6);
+  hash("sha256", text.trim().replaceAll(/\[x\]/giu, "[ ]")).slice(0, 6);
 
 const paragraphsOf = (body: string): readonly string[] =>
   body.replaceAll("\r\n", "\n").split("\n\n");
@@ -51,8 +51,14 @@ function keepTicks(old: string, body: string): string {
   });
 }
 
+const redacted = ({ title, body }: Description): Description => ({
+  title: redact(title),
+  body: redact(body),
+});
+
 /** The description of a new pull request. */
-export function stampedBody(wanted: Description): string {
+export function stampedBody(own: Description): string {
+  const wanted = redacted(own);
   const body = withStamp(wanted.body, wanted);
   return body.length > bodyMax ? wanted.body : body;
 }
@@ -70,8 +76,9 @@ export function dropBoxes(body: string): string {
 export const hasOwnTitle = ({ title, body }: Description): boolean =>
   stamp.exec(body)?.[1]?.startsWith(digestOf(title)) === true;
 
-/** `wanted`, with a person's title, their paragraphs, and without those that they removed. */
-export function mergeDescriptions(there: Description, wanted: Description): Description {
+/** `own` without its secrets, with a person's title and paragraphs, and without those they removed. */
+export function mergeDescriptions(there: Description, own: Description): Description {
+  const wanted = redacted(own);
   const [title, ...written] = stamp.exec(there.body)?.[1]?.split(" ") ?? [];
   if (title === undefined) {
     // An earlier version left no stamp. Without its summary, a person replaced the description.

@@ -11,6 +11,7 @@ import {
   type Repository,
   type WordingPort,
 } from "../../../engine/ports.ts";
+import { redact, redactWritten } from "../../../engine/secrets.ts";
 import { retryError, shortMessage, workflowLacks } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
@@ -105,10 +106,12 @@ export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient)
 const makeWording = (api: Api): WordingPort => ({
   async read(number) {
     const pull = await readPull(api, number);
-    const words = { title: pull.title, body: pull.body ?? "" };
-    return { ...words, isOwnTitle: hasOwnTitle(words) };
+    const [title, body] = [pull.title, pull.body ?? ""];
+    const isOwnTitle = hasOwnTitle({ title, body });
+    return { title: redactWritten(title), body: redactWritten(body), isOwnTitle };
   },
-  async change(number, { title, addition = "", dropsBoxes }) {
+  async change(number, { dropsBoxes, ...own }) {
+    const [title, addition] = [redact(own.title ?? ""), redact(own.addition ?? "")];
     const pull = await readPull(api, number);
     requireOwnBranch(pull.head.ref);
     const body = dropsBoxes ? dropBoxes(pull.body ?? "") : (pull.body ?? "");

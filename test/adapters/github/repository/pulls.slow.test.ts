@@ -4,6 +4,7 @@ import { stampedBody } from "../../../../src/adapters/github/repository/pull-des
 import { makeGraphqlClient } from "../../../../src/adapters/github/repository/pull-record.ts";
 import { makePulls } from "../../../../src/adapters/github/repository/pulls.ts";
 import { nock } from "../../../nock.ts";
+import { personalToken, random } from "../../../secrets.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
 import { pullFrom } from "./pull.ts";
 
@@ -128,6 +129,34 @@ describe("describing", () => {
       .reply(200, { data: {} });
     await pulls().describe(3, { ...draft, title: "T2", body: "B2", draft: false });
     expect(patched.isDone() && ready.isDone()).toBe(true);
+  });
+
+  const link = `https://staging.test/?token=${random("link", 20)}`;
+  const mark = "ghp_[redacted]";
+
+  it.each([
+    ["added", `${mark}\n\n${link}`],
+    ["put in place of a redacted value", personalToken],
+  ])("keeps a token that a person %s, and redacts only its own", async (_, theirs) => {
+    const body = stampedBody({ title: "T", body: `${personalToken}\n\nB` }).replace(mark, theirs);
+    nock(host)
+      .get(`${R}/pulls/3`)
+      .times(3)
+      .reply(200, pull({ title: link, body }));
+    const patches: unknown[] = [];
+    nock(host)
+      .patch(`${R}/pulls/3`, (fields) => patches.push(fields) > 0)
+      .times(2)
+      .reply(200, {});
+    const port = pulls();
+    await port.describe(3, { ...draft, body: `${personalToken}\n\nB\n\nC ${personalToken}` });
+    const merged: unknown = expect.stringContaining(`${theirs}\n\nB\n\nC ${mark}\n`);
+    expect(patches.at(-1)).toEqual({ title: link, body: merged });
+    await port.wording?.change(3, { addition: `D ${personalToken}` });
+    expect(patches.at(-1)).toEqual({ body: `${body}\n\nD ${mark}` });
+    const read = JSON.stringify(await port.wording?.read(3));
+    expect(read).toContain(mark);
+    expect([link, personalToken].filter((one) => read.includes(one))).toEqual([]);
   });
 
   it("writes nothing when nothing differs", async () => {
