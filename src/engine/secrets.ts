@@ -31,7 +31,10 @@ export const holdsOwnSecret = (text: string): boolean =>
 export const redact = (text: string): string => redactWith(text, known);
 
 /** For what CI prints, where a password is no example, even if it reads like one. */
-export const redactLog = (text: string): string => redactWith(text, known, true);
+export const redactLog = (text: string): string => redactWith(text, known, "log");
+
+/** For what people write, where a quoted argument of a call is an example. */
+export const redactWritten = (text: string): string => redactWith(text, known, "people");
 
 /** @param holder as long as it lives, a text without secrets is not searched again. */
 export function locateSecrets(text: string, holder: object = {}): readonly Span[] {

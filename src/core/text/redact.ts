@@ -1,5 +1,5 @@
 // Removes secrets from text: those that the patterns find, and parts of known values.
-import { findSecrets, secretCharsMin } from "./secret-patterns.ts";
+import { findSecrets, secretCharsMin, type FoundSecret } from "./secret-patterns.ts";
 
 /** From the first character of a secret to behind its last. */
 export interface Span {
@@ -11,6 +11,9 @@ export interface Span {
 
 /** Parts of secret values, by their length. Made by `withValues`. */
 export type KnownSecrets = ReadonlyMap<number, ReadonlySet<string>>;
+
+/** `people` wrote an issue or a comment, and `log` is what CI printed. */
+type Source = "people" | "log" | "other";
 
 /** Any part of this length gives a known value away, so a cut or wrapped one is still found. */
 const partChars = 16;
@@ -27,10 +30,9 @@ const noise = new RegExp(
 /**
  * The text with `[redacted]` in place of each secret, also where it is repeated without its name.
  * It never gets longer.
- * @param takesPlain passwords that read like words go too. In code, most of those are examples.
  */
-export function redactWith(text: string, known: KnownSecrets, takesPlain = false): string {
-  const spans = secretSpansIn(text, known, takesPlain);
+export function redactWith(text: string, known: KnownSecrets, source: Source = "other"): string {
+  const spans = secretSpansIn(text, known, source);
   return replaceSpans(text, mergeSpans([...spans, ...repeatsIn(text, spans)]), (secret) =>
     secret.length < mark.length ? "[…]" : mark,
   );
@@ -43,14 +45,14 @@ export const redactShapes = (text: string): string => redactWith(text, nothing);
 
 const nothing: KnownSecrets = new Map();
 
-/** In their order. Without `takesPlain`, each has at least `secretCharsMin` characters. */
+/** In their order. Except in a log, each has at least `secretCharsMin` characters. */
 export function secretSpansIn(
   text: string,
   known: KnownSecrets,
-  takesPlain = false,
+  source: Source = "other",
 ): readonly Span[] {
   if (text.length < secretCharsMin) return [];
-  const find = (within: string) => [...spansIn(within, known, takesPlain)];
+  const find = (within: string) => [...spansIn(within, known, source)];
   return mergeSpans([...find(text), ...splitSpansIn(text, find)]);
 }
 
@@ -83,9 +85,25 @@ export function withValues(known: KnownSecrets, values: readonly string[]): Know
   return all;
 }
 
-function* spansIn(text: string, known: KnownSecrets, takesPlain: boolean): Generator<Span> {
-  for (const { from, to, kind, isPlain } of findSecrets(text)) {
-    if (takesPlain || !isPlain) yield { from, to, isPlaced: kind !== "format" && kind !== "part" };
+/** A generated value of this length is a key, whatever its format. */
+const keyCharsMin = 32;
+
+/** Examples stay, because a bug report or a failed assertion is of no use without its values. */
+function isExample(found: FoundSecret, text: string, source: Source): boolean {
+  const { kind, isPlain, start, from, to } = found;
+  if (kind !== "named") return isPlain && source !== "log";
+  const lead = text.slice(start, from);
+  if (isPlain) return source !== "log" || !/^_?[pP](?:ass|ASS|wd|WD)|[A-Z]=["']?$/.test(lead);
+  if (source !== "people" || !/["']$/.test(lead) || to - from >= keyCharsMin) return false;
+  // A parenthesis after a name is still open, so the value is an argument.
+  return /\w\([^()]*$/.test(text.slice(Math.max(0, start - 200), start));
+}
+
+function* spansIn(text: string, known: KnownSecrets, source: Source): Generator<Span> {
+  for (const found of findSecrets(text)) {
+    const { from, to, kind } = found;
+    const isPlaced = kind !== "format" && kind !== "part";
+    if (!isExample(found, text, source)) yield { from, to, isPlaced };
   }
   for (const [length, parts] of known) {
     for (let from = 0; from + length <= text.length; from += 1) {

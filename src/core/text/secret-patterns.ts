@@ -76,10 +76,36 @@ const placeholder = /example|placeholder|changeme|dummy|sample|test|fake|your|xx
 /** A variable, a template's field, an address, or what was redacted before. */
 const reference = /^(?:\$[A-Za-z_]+$|\$\(|%\w+%$|\[|<)|\$\{|\{\{|#\{|:\/\/|\[redacted\]/;
 
+/** As in `TOKEN=value`, where a shell takes the value as it stands. */
+const isShellVariable = (lead: string): boolean => /[A-Z]=$/.test(lead);
+
+const camelCase = /^[a-z]{3,}\d{0,4}(?:[A-Z][a-z]{2,}\d{0,4}){1,6}$/;
+const nameEnding = /(?:Key|Token|Secret|Password|Pwd|Hash|Hasher|Credentials)$/;
+
+/** Abbreviations make code such as `cfg.s3.kmsKeyId` or `pbkdf2Sha256Hash` look generated. */
+function isIdentifier(value: string, lead: string): boolean {
+  if (/["']$/.test(lead) || isShellVariable(lead)) return false;
+  const parts = value.replace(/[.!?:]$/, "").split(/[?!]?\./);
+  // Some tokens have dots too, but between long random parts.
+  const isMember = (part: string) => parts.length > 1 && (part.length < 20 || !isGenerated(part));
+  return parts.every(
+    (part) =>
+      /^[A-Za-z_$][\w$]*$/.test(part) &&
+      (isMember(part) || camelCase.test(part) || nameEnding.test(part)),
+  );
+}
+
+/** The public address of an account or a token on Ethereum. A private key is longer. */
+const address = /^0x[\da-fA-F]{40}$/;
+
 const always: Judge = () => "secret";
 const ifRandom: Judge = (value) => (isRandom(value) ? "secret" : null);
-const ifGenerated: Judge = (value) =>
-  isGenerated(value) && !reference.test(value) ? "secret" : null;
+const ifGenerated: Judge = (value, lead) => {
+  if (reference.test(value) || address.test(value) || isIdentifier(value, lead)) return null;
+  return isGenerated(value) ? "secret" : null;
+};
+const unlessPlaceholder: Judge = (value) =>
+  !isGenerated(value) && (placeholder.test(value) || /^[A-Z_]+$/.test(value)) ? null : "secret";
 
 /** Other names, such as `STORAGE_KEY`, also have harmless values. */
 const passwordName = /^(?:_?(?:pass|pwd)|(?:secret(?:.?key)?|token|credential|api.?key)s?\b)/i;
@@ -87,15 +113,16 @@ const passwordName = /^(?:_?(?:pass|pwd)|(?:secret(?:.?key)?|token|credential|ap
 const judgeAssigned: Judge = (value, lead, rest) => {
   const isQuoted = /["'`]$/.test(lead);
   const isCode = !isQuoted && /^[([]/.test(rest);
-  if (isCode || reference.test(value)) return null;
-  if (isGenerated(value)) return "secret";
+  if (isCode || reference.test(value) || address.test(value)) return null;
+  const isExample = isQuoted && value.length < 20 && /p[a@]ssw[o0]rd/i.test(value);
+  if (!isExample && ifGenerated(value, lead, rest)) return "secret";
   const isInCondition = /["'] : /.test(lead);
   if (!passwordName.test(lead) || isInCondition || placeholder.test(value)) return null;
   if (/^[./~^#]|^[\d.]+$|[^!-~]/.test(value)) return null;
   const isMixed = hasDigit(value) && /[A-Za-z]/.test(value);
   // Without quotes, it may well be an expression, unless a variable is set as in a shell.
   if (!isQuoted && /[.([]/.test(value)) return null;
-  const isLiteral = isQuoted || /[A-Z]=$/.test(lead);
+  const isLiteral = isQuoted || isShellVariable(lead);
   if (isLiteral && isMixed && /^[A-Za-z0-9]{16,}$/.test(value)) return "secret";
   return isMixed || (isLiteral && value.length >= secretCharsMin) ? "plain" : null;
 };
@@ -162,19 +189,24 @@ const keyKinds = spellings(
   "api access account app auth client encryption license master private secret shared signing " +
     "storage subscription",
 );
+/** Names that end like a secret's, but whose values are public or only point at data. */
+const harmlessName =
+  "(?:PUBLIC|PUBLISHABLE|CACHE|PARTITION|SORT|RANGE|ROW|FOREIGN|IDEMPOTENCY)_KEY|" +
+  "(?:[pP]age|[pP]agination|[nN]ext|[cC]ursor|[cC]ontinuation)[_ -]?[tT]oken";
 /** The end of a secret's usual name, such as `clientSecret`, `x-api-key` or `DB_PASSWORD_PROD`. */
 const secretName =
   `(?:${spellings("secret token password passwd passphrase credential apikey")}|` +
   `(?:${keyKinds})[_ -]?(?:${spellings("key")})|` +
-  raw`[pP]wd|_pass|\bpass(?=["':=])|_auth|_(?:KEY|PASS|PWD|PAT|AUTH))` +
+  raw`[pP]wd|_pass|\bpass(?=["':=])|_auth|_(?:KEY|PASS|PWD|PAT|AUTH))(?<!${harmlessName})` +
   "(?:[sS]|_key_base|_(?!ID|UR[LI]|FILE|PATH|NAME|TYPE|HASH|SHA)[A-Z0-9]{1,12})?";
 /** With a type, as in Python, and as the default of a shell's variable. */
 const operator = "(?:: ?[a-zA-Z]{3,6} =|=>|:[=-]|[:=])";
-/** The stars are Markdown's. */
-const assigned = raw`["'\]*]{0,2}[ \t]{0,20}${operator}(?:\*\*)?[ \t]{0,20}`;
+/** The stars and the backtick are Markdown's. */
+const assigned = raw`["'\x60\]*]{0,2}[ \t]{0,20}${operator}(?:\*\*)?[ \t]{0,20}`;
 const quoted = atLeast(6, raw`^\s"'\x60\\`);
 const unquoted = `(?![=:])${atLeast(6, raw`^\s"'\x60\\;,&<>(){}[\]`)}`;
 const header = raw`[Aa](?:uthorization|UTHORIZATION)["']?\s{0,3}[:=]\s{0,3}["']?`;
+const curlUser = raw`(?:-u|--user)(?<=curl [^]{0,300})[ =]?["']?[^\s:]{0,100}:(?!//)`;
 const awsId = "(?:AKIA|ASIA|ABIA|ACCA)";
 
 const rows: readonly Row[] = [
@@ -213,8 +245,9 @@ const rows: readonly Row[] = [
   placed("header", "://", `${alphanumeric(32)}(?=@)`, ifGenerated),
   placed("header", ":", raw`[^\s:"'\x60]{12,100}(?=@tcp\()`, ifGenerated),
   placed("header", "[?&;](?:sig|(?:X-Amz-|X-Goog-)?Signature)=", credential, ifGenerated),
-  placed("header", `${header}(?:[Bb]asic|[Bb]earer|[Tt]oken) `, credential, always),
+  placed("header", `${header}(?:[Bb]asic|[Bb]earer|[Tt]oken) `, credential, unlessPlaceholder),
   placed("header", `${header}|[Bb]earer |"auth": ?"`, credential, ifGenerated),
+  placed("header", curlUser, atLeast(12, raw`^\s"'\x60\\`), ifGenerated),
 
   placed("named", raw`${secretName}${assigned}["'\x60]`, quoted, judgeAssigned),
   placed("named", secretName + assigned, unquoted, judgeAssigned),
@@ -223,8 +256,21 @@ const rows: readonly Row[] = [
   // After an option or a word, in an XML element, and as the next argument of a call.
   placed(
     "named",
-    raw`${secretName}(?:(?: is)? {1,3}["'\x60]?|>|["'], ?["'])`,
+    raw`${secretName}(?:\x60?(?: is| to)? {1,3}["'\x60]|\x60? is {1,3}| {1,3}|>|["'], ?["'])`,
     unquoted,
+    ifGenerated,
+  ),
+  // As a pair of `name` and `value`, as in Kubernetes, and in the next cell of a Markdown table.
+  placed(
+    "named",
+    raw`${secretName}["']?,?(?:\s|\\[rn]){1,40}"?[vV]alue"?: ?["']?`,
+    unquoted,
+    ifGenerated,
+  ),
+  placed(
+    "named",
+    raw`${secretName}[\x60*]{0,2} {0,40}\| {0,40}\x60?`,
+    raw`[^\s"'\x60\\|]{12,200}(?=\x60? {0,40}\|)`,
     ifGenerated,
   ),
 ];

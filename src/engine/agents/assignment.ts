@@ -86,7 +86,7 @@ export interface AgentAssignment extends Omit<Dialogue<Answer>, "mustAnswer"> {
 /** The issue, and what people decided about it since. */
 export const issueOf = (run: Run): string =>
   [
-    issueText(run.started.issue),
+    explainRedaction(issueText(run.started.issue)),
     ...(backlogAbove(run)?.decided ?? []),
     ...rejectionReasonsText(run),
     ...droppedText(run.planning),
@@ -100,6 +100,11 @@ export const issueOf = (run: Run): string =>
     ...answersIn(run).map(answerText),
     ...standingDemandsOf(run).map((one) => decidedText(one, one.by.login)),
   ].join("\n\n");
+
+const explainRedaction = (issue: string): string =>
+  issue.includes("[redacted]")
+    ? `${issue}\n\n[redacted] stands for a value that looked like a secret. If you need one, make it up.`
+    : issue;
 
 const backlogAbove = ({ started: { parent } }: Run) => parent?.isBacklog && parent.top;
 

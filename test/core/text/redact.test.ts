@@ -68,6 +68,17 @@ it.each([
   'login({ password: "testpassword123" }); // POSTGRES_PASSWORD=postgres',
   '"jsonwebtoken": "^9.0.2", "js-tokens": "4.0.0-beta.1"',
   "postgres://admin:hunter22@db.internal/app",
+  "make({ apiKey: cfg.s3.kmsKeyId, token: ctx?.grpcJwtToken, password: env.pgsqlPwd })",
+  "password: pbkdf2Sha256Hash, token: OAuth2JWTToken, Authorization: ctx.grpcJwtToken",
+  ...["PUBLIC", "CACHE", "PARTITION", "SORT", "IDEMPOTENCY"].map(
+    (kind) => `${kind}_KEY = "${random(kind, 24)}"`,
+  ),
+  ...["?pageToken=", '"NextToken": "', "next_page_token: "].map((name) => name + random(name, 24)),
+  `token: "0x${"A0b8".repeat(10)}"`,
+  'curl -H "Authorization: Bearer YOUR_ACCESS_TOKEN_HERE"',
+  'validate(password="Str0ng!Passw0rd") returns False',
+  "git push -u git@host.test:a1b2c3d4/e5f6",
+  "| `API_TOKEN` | authentication | yes |",
 ])("leaves %s", (text) => {
   expect(redactShapes(text)).toBe(text);
 });
@@ -76,7 +87,7 @@ it("redacts a password also where it is repeated without its name, and only once
   const value = random("repeated", 20);
   const redacted = redactShapes(`DB_PASSWORD=${value}\nrefused: ${value}`);
   expect(redacted).toBe("DB_PASSWORD=[redacted]\nrefused: [redacted]");
-  expect(redactWith(redacted, new Map(), true)).toBe(redacted);
+  expect(redactWith(redacted, new Map(), "log")).toBe(redacted);
 });
 
 it.each([
@@ -85,9 +96,24 @@ it.each([
   ["Server=db;Pwd=winter2031;Encrypt=true", "Server=db;Pwd=[redacted];Encrypt=true"],
   ["postgres://app:app@localhost POSTGRES_PASSWORD=postgres GH_TOKEN: ***", null],
   ["    token = self.tokens[position]\nUnexpected token: identifier", null],
+  ['Expected: {"token": "abc123"}\nReceived: {"token": "abc124"}', null],
+  ["--- FAIL: TestLex: token: IDENT1 want token: NUMBER2", null],
+  ["API_TOKEN=winter2031 password: summer2031", "API_TOKEN=[redacted] password: [redacted]"],
 ])("takes a password that reads like words only from a log: %s", (text, inLog) => {
   expect(redactShapes(text)).toBe(text);
-  expect(redactWith(text, new Map(), true)).toBe(inLog ?? text);
+  expect(redactWith(text, new Map(), "log")).toBe(inLog ?? text);
+});
+
+it.each([
+  ['login(user, password="§") fails', random("argument", 16), true],
+  ['login({\n  password: "§",\n})', random("argument", 16), true],
+  ['login(user) with password="§"', random("argument", 16), false],
+  ['client("s3", aws_secret_access_key="§")', random("argument", 40), false],
+  ['login(token="§")', `glpat-${random("argument", 20)}`, false],
+])("leaves people a call's argument, unless it is a key: %s", (form, value, stays) => {
+  const text = form.replace("§", value);
+  expect(redactWith(text, new Map(), "people").includes(value)).toBe(stays);
+  expect(redactShapes(text)).not.toContain(value);
 });
 
 it("redacts any 16 characters of a known value, but no value that could be a word", () => {
@@ -111,6 +137,10 @@ it.each([
   "API_KEY=a ",
   "password: '",
   "://a:@",
+  "curl -u",
+  "TOKEN|",
+  "TOKEN\n value:",
+  "token:a.",
   ":aaaaaaaa",
   "\u001b[1;",
   "ghp_\u001b[0m",

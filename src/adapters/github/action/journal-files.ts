@@ -11,7 +11,7 @@ import {
   type RunId,
 } from "../../../core/run/names.ts";
 import { lastingError, type ConversationStore, type Journal } from "../../../engine/ports.ts";
-import { redact, redactedEvent } from "../../../engine/secrets.ts";
+import { redactedEvent, redactWritten } from "../../../engine/secrets.ts";
 import type { RefSnapshot } from "../repository/git-push.ts";
 import { journalRef, startOverText, type JournalRef } from "./journal-ref.ts";
 
@@ -266,7 +266,7 @@ function updateFolder(name: string, folder: Folder, json: string | null) {
   if (json === null) return removals;
   // Whoever can read the repository can read the ref, and push protection would refuse the whole
   // save. Redacting would change the agent's edits, so the last text without a secret stays.
-  if (json === folder.text || redact(json) !== json) return [];
+  if (json === folder.text || redactWritten(json) !== json) return [];
   const before = folder.paths.length < filesMax ? folder.text : null;
   if (before === null) folder.paths = [];
   const path = `${name}/${folder.paths.length}.json`;

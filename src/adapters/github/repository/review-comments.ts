@@ -3,7 +3,7 @@ import { addresseeOf, mayNamePerson, reviewWordsIn } from "../../../core/command
 import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import type { RemarkPort, SubmittedReview } from "../../../engine/ports.ts";
-import { redact } from "../../../engine/secrets.ts";
+import { redact, redactWritten } from "../../../engine/secrets.ts";
 import {
   commentAsks,
   handedOverBy,
@@ -92,7 +92,7 @@ function commandIdOf({ key }: Remark): number {
   return id < reviewIdsFrom ? id : 0;
 }
 
-export const safeText = (body: string): string => redact(sanitize(body).text).trim();
+export const safeText = (body: string): string => redactWritten(sanitize(body).text).trim();
 export const threadOf = (comment: ReviewComment): number => comment.in_reply_to_id ?? comment.id;
 
 type ThreadPost = Post & { readonly record: ReviewComment };

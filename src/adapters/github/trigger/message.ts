@@ -7,7 +7,7 @@ import { isOver } from "../../../core/run/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
-import { redact } from "../../../engine/secrets.ts";
+import { redactWritten } from "../../../engine/secrets.ts";
 import { isSmallTalk, wishIn } from "../../../features/messages/model/fixed-rules.ts";
 import type { MessageWords } from "../../../features/messages/model/message.ts";
 import { heldReply } from "../../../features/messages/report.ts";
@@ -34,7 +34,7 @@ export function wordsIn(
     .join("\n");
   const addressee = qualifiesApproval || isAboutCommand(rest) ? "anybody" : addresseeOf(rest, app);
   const { own, quote } = splitQuote(rest);
-  const text = redact(sanitize(own).text).trim();
+  const text = redactWritten(sanitize(own).text).trim();
   const pointsAtQuote =
     addressee === "quorum" && quote !== "" && /^[@/]\S+(?: this)?\W*$/u.test(text);
   const mayApprove = commands.length === 0 && wishIn(text, true) !== undefined;
@@ -128,7 +128,7 @@ export async function readQuoted(
   { place, issue, body, at }: CommentOutcome,
 ): Promise<Pick<MessageWords, "quoted">> {
   const { own, quote } = splitQuote(body);
-  const text = clipText(redact(sanitize(quote).text), quoteCharsMax);
+  const text = clipText(redactWritten(sanitize(quote).text), quoteCharsMax);
   const { remarks } = context.repository(place.repository);
   const named = await remarks?.quote?.(
     issue.number,
