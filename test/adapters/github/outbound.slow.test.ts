@@ -77,9 +77,9 @@ it.each([
   ["POST", "pulls", false],
 ])("leaves people's words only in a pull request's update: %s %s", async (method, to, stays) => {
   const echo: typeof globalThis.fetch = async (_, init) => new Response(init?.body);
-  const { fetch } = openOutbound({ apiUrl: "http://127.0.0.1", fetch: echo }, silence);
+  const outbound = openOutbound({ apiUrl: "http://127.0.0.1", fetch: echo }, silence);
   const body = JSON.stringify({ title: statelessToken, body: statelessToken });
-  const sent = await fetch(`http://127.0.0.1/repos/${name}/${to}`, { method, body });
+  const sent = await outbound.fetch(`http://127.0.0.1/repos/${name}/${to}`, { method, body });
   expect((await sent.text()) === body).toBe(stays);
 });
 
