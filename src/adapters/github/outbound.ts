@@ -11,7 +11,7 @@ import type { GithubSettings } from "./settings.ts";
 
 /** Files and the names of branches must arrive as they are, whatever they look like. */
 const verbatimFields = ["content", "contents", "path", "ref", "head", "base", "branch"];
-/** An update repeats people's words, which must stay. Quorum's own were redacted before the merge. */
+/** An update repeats people's words, which must stay. Quorum's own are redacted already. */
 const isPullUpdate = (method: string, path: string): boolean =>
   method === "PATCH" && /\/pulls\/\d+$/.test(path);
 const tokenRoute = /\/app\/installations\/(\d+)\/access_tokens$/;

@@ -103,7 +103,7 @@ export const issueOf = (run: Run): string =>
 
 const explainRedaction = (issue: string): string =>
   issue.includes("[redacted]")
-    ? `${issue}\n\n[redacted] stands for a value that looked like a secret. If you need one, make it up.`
+    ? `${issue}\n\n[redacted] replaces what looked like a secret. Make up a value if you need one.`
     : issue;
 
 const backlogAbove = ({ started: { parent } }: Run) => parent?.isBacklog && parent.top;

@@ -76,7 +76,7 @@ export function dropBoxes(body: string): string {
 export const hasOwnTitle = ({ title, body }: Description): boolean =>
   stamp.exec(body)?.[1]?.startsWith(digestOf(title)) === true;
 
-/** `own` without its secrets, with a person's title and paragraphs, and without those they removed. */
+/** `own`, redacted, with a person's title and paragraphs, and without those they removed. */
 export function mergeDescriptions(there: Description, own: Description): Description {
   const wanted = redacted(own);
   const [title, ...written] = stamp.exec(there.body)?.[1]?.split(" ") ?? [];
