@@ -1,5 +1,6 @@
 // The promises about drafts: a halted run has delivered its solutions, and a draft is no way round
 // the gate.
+import { isDeliveryKey } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { draftBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -47,7 +48,10 @@ export function undelivered(run: Run, events: readonly Event[], hub: Hub): reado
     phase.kind === "blocked" ||
     (phase.kind === "units" && active.every((i) => units[i]?.phase.kind === "blocked"));
   const isTold = published?.revision === revision && events.at(-1)?.kind === "published";
-  const isRetrying = [...run.retries.values()].some(({ lasting }) => !lasting);
+  // A bug in the delivery itself keeps the draft back until it is fixed.
+  const isRetrying = [...run.retries].some(
+    ([key, { lasting, isBug }]) => !lasting || (isBug && isDeliveryKey(key)),
+  );
   if (!started.keepsResults || !isHalted || !isTold || isRetrying || run.final.ready) return [];
   // The work on an issue that was closed is not wanted.
   if (phase.kind === "stopped" && events.findLast((one) => one.kind === "stopped")?.closesPulls)
