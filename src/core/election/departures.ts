@@ -30,19 +30,55 @@ function isLiteral(stated: string): boolean {
   return literalWord.test(stated) || (literalStart.test(stated) && !hasWords);
 }
 
-/** Whether a result is certainly not the stated one. Only an agent can compare it with words. */
+const scalar = /(["'])(?:\\.|(?!\1)[^\\])*\1|[\w.+-]+/gu;
+const isNumber = (text: string): boolean => /^-?\.?\d/u.test(text) && !Number.isNaN(Number(text));
+const isString = (text: string): boolean => /^["']/u.test(text) && text.match(scalar)?.[0] === text;
+const isScalar = (text: string): boolean =>
+  isNumber(text) || isString(text) || literalWord.test(text);
+
+/** The items of a flat list of scalars; null for anything else. */
+function scalarsIn(text: string): readonly string[] | null {
+  const items = text.match(scalar) ?? [];
+  return /^\[[\s,]*\]$/u.test(text.replace(scalar, "")) && items.every(isScalar) ? items : null;
+}
+
+const inOneSpelling = (word: string): string =>
+  word
+    .toLowerCase()
+    .replace(/^(?:nil|none)$/u, "null")
+    .replace("infinity", "inf");
+
+/** Agents leave out quotes, and write keywords and escapes as another language does. */
+function scalarsDiffer(result: string, stated: string): boolean {
+  const [got, said] = [plain(result), plain(stated)];
+  if (isString(result) && isString(stated))
+    return got !== said && !/\\[ux\d]|\.\.\.|…/u.test(result + stated);
+  if (!isNumber(got) || !isNumber(said)) return inOneSpelling(got) !== inOneSpelling(said);
+  const [a, b] = [Number(got), Number(said)];
+  const noise = Number.isInteger(a) && Number.isInteger(b) ? 0 : 1e-7 * Math.max(1, Math.abs(b));
+  return Math.abs(a - b) > noise;
+}
+
+/** Any other type may be a subclass of the one that was asked for. */
+const basicError = /^throws ((?:Type|Range|Value|Reference)?Error)(?::|$)/u;
+
+/** Whether a result is certainly not the stated one. Only an agent can compare the rest. */
 export function contradicts(result: string, stated: string): boolean {
   const value = stated.replace(/\.$/u, "").replace(/^`([^`]*)`$/u, "$1");
-  // The issue seldom gives an error's message, so only its type counts.
-  const [thrown] = /^throws(?: [A-Z][\w.]*(?:Error|Exception)(?=:|$))?/u.exec(value) ?? [];
-  if (thrown === "throws") return isWorkingResult(result) && !reportsError(result);
-  if (thrown) return !result.startsWith(thrown);
-  const isSameNumber = result.trim() !== "" && Number(result) === Number(value);
-  // A command prints its value, for example.
-  const isMentioned =
-    isWorkingResult(result) && !isLiteral(result) && plain(result).includes(plain(value));
-  const mayMatch = isAsStated(result, value) || wraps(result, value) || isSameNumber || isMentioned;
-  return isLiteral(value) && !mayMatch;
+  if (value.startsWith("throws")) {
+    // The issue seldom gives an error's message, so only its type counts.
+    const wanted = /^throws ([A-Z]\w*(?:Error|Exception))(?::|$)/u.exec(value)?.[1];
+    const thrown = basicError.exec(result)?.[1];
+    return wanted && thrown ? wanted !== thrown : isWorkingResult(result) && !reportsError(result);
+  }
+  if (!isLiteral(value) || isAsStated(result, value) || wraps(result, value)) return false;
+  if (!isWorkingResult(result)) return true;
+  if (isScalar(result) && isScalar(value)) return scalarsDiffer(result, value);
+  const [got, said] = [scalarsIn(result), scalarsIn(value)];
+  if (got && said)
+    return got.length !== said.length || got.some((one, i) => scalarsDiffer(one, said[i] ?? ""));
+  const both = [result, value];
+  return both.some((one) => literalWord.test(one)) && both.some((one) => /^[[{]/u.test(one));
 }
 
 /** The examples that results contradict, however either is spelled. The first result counts. */
