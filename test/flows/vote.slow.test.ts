@@ -16,7 +16,7 @@ import { minute, virtualStage } from "./virtual.ts";
 afterEach(tearDown);
 
 /** The first candidate wins, and gets the tests of the last. */
-function elect({ entrants }: Poll): HeldVote {
+function elect({ entrants }: Poll, flags: readonly string[]): HeldVote {
   const [winner = "", ...losers] = entrants.map((one) => one.name);
   const edits = editsBetween(new Map(), withFiles(new Map(), { "more.test.js": "more\n" }));
   const result = {
@@ -25,7 +25,7 @@ function elect({ entrants }: Poll): HeldVote {
     winner,
     because: null,
     candidates: [
-      { name: winner, standing: "winner", reasons: [], flags: [] },
+      { name: winner, standing: "winner", reasons: [], flags },
       ...losers.map((one) => ({ name: one, standing: "refused", reasons: [], flags: [] }) as const),
     ],
     rows: [
@@ -41,17 +41,18 @@ function elect({ entrants }: Poll): HeldVote {
   return { result, commits: [{ message: "Add tests", edits }] };
 }
 
-async function open(isEndless = false) {
+async function open({ isEndless = false, flag = "", files = {} } = {}) {
   const { scene, jobs } = checking();
   const polls: Poll[] = [];
   const voter: Voter = {
     async vote(poll, { sandbox }) {
       polls.push(poll);
       if (isEndless) await sandbox.run({ tree: new Map(), command: "", limitMs: 1 });
-      return elect(poll);
+      return elect(poll, flag ? [flag] : []);
     },
   };
-  const s = await virtualStage({ ...scene, agents: { ...scene.agents, ...voter } });
+  const agents = { ...scene.agents, ...voter };
+  const s = await virtualStage({ ...scene, agents, files: { ...scene.files, ...files } });
   const { admin } = s.forge;
   const issue = await admin.createIssue(name, "ann", { title: "Halves", body: "Round them up." });
   const attempt = (branch: string, body = `Fixes #${issue}`) =>
@@ -121,8 +122,24 @@ it("gives a fork the base's packages, and pushes none of its code", async () => 
   expect(report).not.toMatch(/`quorum\/\S+`/u);
 });
 
+it.each([
+  ["capability", "secrets.DEPLOY_TOKEN", false],
+  ["capability", "github.sha", true],
+  ["large", "secrets.DEPLOY_TOKEN", true],
+])("an offer with the flag %s, where CI uses %s, is pushed: %s", async (flag, used, isPushed) => {
+  const workflow = `on: push\nenv:\n  VALUE: \${{ ${used} }}\njobs: {}\n`;
+  const s = await open({ flag, files: { ".github/workflows/deploy.yml": workflow } });
+  await s.attempt("a");
+  await s.attempt("b");
+  await s.say("/quorum vote");
+  await s.pass(minute);
+  const [report = ""] = await s.reports();
+  expect(/`quorum\/\S+`/u.test(report)).toBe(isPushed);
+  expect(report.includes("```diff\n+more")).toBe(!isPushed);
+});
+
 it("ends with a stop, another vote or its issue, and holds up no run", async () => {
-  const s = await open(true);
+  const s = await open({ isEndless: true });
   await s.attempt("a");
   await s.attempt("b");
   await s.say("/quorum vote");

@@ -1,11 +1,13 @@
 // Starts the vote of `/quorum vote`. It is a run of its issue that changes nothing, so it neither
 // waits for another run there nor holds one up.
+import { activeSystems } from "../../../core/ci/what-counts-as-ci.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { checkCommands } from "../../../core/report/command-replies.ts";
 import { code } from "../../../core/report/markdown.ts";
 import { voteId, type RunId } from "../../../core/run/names.ts";
 import type { VotedPull } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
+import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { candidatesMax, candidatesMin } from "../../../features/vote/model/result.ts";
 import { NotFound } from "../api/errors.ts";
@@ -15,6 +17,8 @@ import * as refusals from "./refusal-texts.ts";
 import { startJudging } from "./pull-checks-and-forks.ts";
 import type { CommentOutcome } from "./reply.ts";
 import { readBase, readIssue, runSuffixOf, type TriggerContext } from "./start.ts";
+import { branchesOf } from "./terms.ts";
+import { workflowsWithSecrets } from "./workflow-filters.ts";
 
 /**
  * Throws OutsideError when it has to be tried again.
@@ -54,10 +58,18 @@ export function requestVote(
       pulls.push({ number, head, base, isFork: own === null });
       paths.push(...changed);
     }
+    const withSecrets = usesWorkflowToken(place.repository)
+      ? []
+      : workflowsWithSecrets(main.value.tree, branchesOf(branch, { run, ...main.value }));
+    const activeCi = activeSystems(await context.recentChecks(place.repository, target));
+    const ci = {
+      ...(withSecrets.length > 0 && { workflowsWithSecrets: withSecrets }),
+      ...(activeCi.length > 0 && { activeCi }),
+    };
     const started = await startJudging(context, comment, main.value, paths, async () => {
       await endVotes(context, place, issue.number);
       const base = { branch, head: target };
-      return { run, check: { ...base, pulls }, ...read.value, base };
+      return { run, check: { ...base, pulls }, ...read.value, base, ...ci };
     });
     return started.ok ? started : refuse(started.error);
   });

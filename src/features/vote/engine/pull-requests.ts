@@ -1,15 +1,17 @@
 // The two actions of a vote on GitHub: holding it among pull requests, and showing its result.
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import { isRiskyToRun } from "../../../core/red-flags/doubts.ts";
 import { spentText } from "../../../core/report/terminal/live.ts";
 import { runBranch, statusMarker } from "../../../core/run/names.ts";
-import type { VotedPull } from "../../../core/run/started.ts";
+import type { Started, VotedPull } from "../../../core/run/started.ts";
 import type { ActionContext, Performer } from "../../../engine/actions/context.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact, redactedJson } from "../../../engine/secrets.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { baseProject } from "../../../engine/verification/sandbox.ts";
 import { withMeansOfRun } from "../../check/engine/pull-request.ts";
+import { ciWithSecretsOf } from "../../held-pushes/run.ts";
 import { quotableText } from "../../linked-material/model/material.ts";
 import type { HeldVote, VoteResult } from "../model/result.ts";
 import { pullName, voteComment } from "../report/comment.ts";
@@ -35,7 +37,7 @@ export const voteOnPulls: Performer<"checkPull"> = (action, context) => {
       issue: { ...issue, body: [issue.body, linked].join("\n\n").trimEnd() },
       entrants,
     };
-    return { result: null, vote: storable(await vote(poll, means), pulls) };
+    return { result: null, vote: storable(await vote(poll, means), run.started) };
   });
 };
 
@@ -49,15 +51,18 @@ const editCharsMax = 200_000;
 
 /**
  * The vote without secrets, and without commits that are not to be pushed. A fork's code would run
- * in CI with the repository's secrets, and an examiner has read every candidate.
+ * in CI with the repository's secrets, and an examiner has read every candidate. So would flagged
+ * code, of which an offer can have only the kinds that its candidate has.
  */
-function storable({ result, commits }: HeldVote, pulls: readonly VotedPull[]): HeldVote {
+function storable({ result, commits }: HeldVote, started: Started): HeldVote {
   const { on, testsOf = [] } = result.offer ?? {};
   const isExamined = result.evidence?.isJudged === true;
   const hasPart = (name: string) => name === on || isExamined || testsOf.includes(name);
-  const isForeign = pulls.some((one) => one.isFork && hasPart(pullName(one)));
+  const isForeign = started.check?.pulls?.some((one) => one.isFork && hasPart(pullName(one)));
+  const isFlagged = result.candidates.find(({ name }) => name === on)?.flags.some(isRiskyToRun);
+  const isHeld = !!isForeign || (isFlagged && ciWithSecretsOf(started).length > 0);
   const edits = JSON.stringify(commits ?? []);
-  const mayPush = commits && !isForeign && edits.length <= editCharsMax && redact(edits) === edits;
+  const mayPush = commits && !isHeld && edits.length <= editCharsMax && redact(edits) === edits;
   return { result: JSON.parse(redactedJson(result)) as VoteResult, ...(mayPush && { commits }) };
 }
 
