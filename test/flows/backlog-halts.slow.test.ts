@@ -5,13 +5,15 @@ import { afterEach, expect, it } from "vitest";
 import type { FaultPlan } from "../../lab/forge/faults.ts";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
-import { unit } from "../../lab/simulate/plans.ts";
+import { asPart, unit } from "../../lab/simulate/plans.ts";
 import { isFinalOffered } from "../../src/core/pull-request/state.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import { winnerOf } from "../../src/core/run/unit/state.ts";
 import { offersFinishedParts } from "../../src/features/backlog/run/offer.ts";
 import { finalExcuseAsks } from "../../src/features/red-ci/report.ts";
 import { planOf } from "../core/run/facts.ts";
 import { firstIsUnclear } from "../features/backlog/backlog.ts";
+import { inner } from "../features/child-runs/parted.ts";
 import { closedBy, fileBacklog } from "./backlog.ts";
 import { expectIn, inPhase, isReady, shown } from "./held.ts";
 import { steadySandbox } from "./reviewing.ts";
@@ -110,6 +112,37 @@ it("closes an issue only while a person's commits leave its work there", async (
   expect(await closesAfter(false)).toEqual([1]);
   expect(await closesAfter(true)).toEqual([3, 1, 2]);
 });
+
+it("closes no issue whose own run branch has lost a unit", async () => {
+  const hook = { sending: async () => {} };
+  const { s, admin, parent, final } = await twoIssues({
+    plan: planOf(asPart(unit("u1")), unit("u2")),
+    inner,
+    sending: () => hook.sending(),
+  });
+  hook.sending = async () => {
+    const child = s.engine.live().find(isFirstPartBegun);
+    if (!child) return;
+    hook.sending = async () => {};
+    const created = (winnerOf(child.units[0])?.code ?? []).map(({ path }) => [path, null]);
+    const order = { branch: child.branch.name, message: "Revert" };
+    await admin.pushCommit(name, "ann", order, Object.fromEntries(created));
+  };
+  await shown(s, parent, isFinalOffered);
+  await s.pass(10 * minute);
+  const own = (await s.pulls()).find(({ number }) => number === s.run(parent).units[0]?.pull);
+  expect(own?.body).toContain("no longer has the work");
+  await admin.review(name, "ann", own?.number ?? 0, "APPROVE");
+  // It is then built again on the second issue, and the new head needs its own approval.
+  await s.pass(5 * minute);
+  await admin.review(name, "ann", own?.number ?? 0, "APPROVE");
+  await shown(s, parent, isReady);
+  expect(closedBy((await final())?.body)).toEqual([2]);
+  expect((await final())?.body).toContain("no longer has the work for #1");
+});
+
+const isFirstPartBegun = ({ started, units }: Run): boolean =>
+  started.issue.number === 1 && units[0]?.phase.kind === "merged";
 
 it("completes an offer that GitHub has opened without an answer", async () => {
   const outage = { hasBegun: false, isDue: () => false };

@@ -110,7 +110,9 @@ export async function pullDraft(
     const draft = !mustBeReady && (isEarly || isDraftTarget(run, base));
     return { ...(isSingle(run) ? unitPull(run, 0) : finalPull(run, isEarly)), head, base, draft };
   }
-  const child = await readPartRun(context, place);
+  const part = await readPartRun(context, place);
+  const made = run.units[place]?.child?.view?.head ?? null;
+  const child = part && (await withMissingWork(made, { ...context, run: part }));
   const ofChild = child && (isSingle(child) ? unitPull(child, 0) : finalPull(child));
   return { ...(ofChild ?? unitPull(run, place)), head, base, draft: isDraft(run, place) };
 }

@@ -9,6 +9,7 @@ import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { completePartPoll, openPart, readPartMaterial, steerPart } from "../backlog/engine.ts";
 import { issueOfPart, listedPart } from "../backlog/run/parts.ts";
 import { repairOf } from "../backlog/run/repair.ts";
+import { withMissingWork } from "../final-pull-request/engine.ts";
 import { childClosing, childIssue, childView } from "./report.ts";
 import { childBudget } from "./run/budget.ts";
 import type { ChildRun, ChildView } from "./run/event.ts";
@@ -64,7 +65,7 @@ export const pollChild: Performer<"pollChild"> = async ({ unit, attempt }, conte
   const before = part && context.runs.read(state.child.run);
   if (before) await steerPart(unit, before, context);
   const child = context.runs.read(state.child.run);
-  const view = child ? childView(child) : missingChildView;
+  const view = child ? await readChildView(child, context) : missingChildView;
   const more = {
     ...(view.shortfall && { promised: context.loaded.promised }),
     ...(outbox.length > 0 && { delivered: outbox.map(({ key }) => key) }),
@@ -72,6 +73,13 @@ export const pollChild: Performer<"pollChild"> = async ({ unit, attempt }, conte
   const seen = { kind: "childSeen", at: context.now(), unit, attempt, view, ...more } as const;
   return part && child ? await completePartPoll(seen, part, child, context) : [seen];
 };
+
+/** Only the child knows its units, so the parent cannot see for itself that one is lost. */
+async function readChildView(child: Run, context: ActionContext): Promise<ChildView> {
+  const view = childView(child);
+  if (view.standing !== "done") return view;
+  return childView(await withMissingWork(view.head, { ...context, run: child }));
+}
 
 export const tellChild: Performer<"tellChild"> = async (
   { unit, attempt, order },

@@ -161,6 +161,7 @@ export function childView(run: Run): ChildView {
     ...(withheld.length > 0 && { withheld }),
     ...changedContracts(run),
     touched,
+    ...(run.units.some(({ isMissing }) => isMissing) && { isIncomplete: true }),
     ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),
     microUsd: spend.spent + spend.children.microUsd,
     tokens: spend.tokens + spend.children.tokens,

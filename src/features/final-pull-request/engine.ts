@@ -191,11 +191,22 @@ const knownSteps = new WeakMap<UnitPhase, UnitStep>();
 
 /** The run as the pull request at `head` is to describe it: with the work that this has lost. */
 export async function withMissingWork(head: Sha | null, context: TreeContext): Promise<Run> {
+  const { run } = context;
+  const lostBelow = run.units.flatMap(({ phase, skipped, child }, i) =>
+    phase.kind === "merged" && !skipped && child?.view?.isIncomplete ? i : [],
+  );
+  return [...lostBelow, ...(await findLostUnits(head, context))].reduce(
+    (after, i) => withUnit(after, i, (state) => ({ ...state, isMissing: true })),
+    run,
+  );
+}
+
+async function findLostUnits(head: Sha | null, context: TreeContext): Promise<readonly number[]> {
   const { run, trees } = context;
   const isPushedTo = isSingle(run)
     ? !!run.units[0]?.manual || (hasBecomeReady(run) && run.branch.foreign.length > 0)
-    : run.branch.foreign.length > 0;
-  if (!head || run.started.parent || !(isPushedTo || pushedAmendments(run)[0])) return run;
+    : run.branch.foreign.length > 0 || run.units.some(({ child, manual }) => child && manual);
+  if (!head || !(isPushedTo || pushedAmendments(run)[0])) return [];
   const steps: UnitStep[] = [];
   for (const [unit, { phase }] of run.units.entries()) {
     const step = knownSteps.get(phase) ?? (await readStep(unit, context));
@@ -203,15 +214,9 @@ export async function withMissingWork(head: Sha | null, context: TreeContext): P
     if (step) knownSteps.set(phase, step);
   }
   const [base, tree] = [await trees.at(run, run.started.base.head), await trees.at(run, head)];
-  const own = new Set(steps.flatMap(({ files }) => files.map(({ path }) => path)));
-  const others = changesBetween(base, tree).flatMap(({ path }) =>
-    own.has(path) ? [] : fileStepOf(base, tree, path),
-  );
+  const changes = changesBetween(base, tree).map(({ path }) => fileStepOf(base, tree, path));
   const inOrder = steps.toSorted((a, b) => mergeRankOf(run, a.unit) - mergeRankOf(run, b.unit));
-  return findMissingUnits(inOrder, tree, others).reduce(
-    (after, i) => withUnit(after, i, (state) => ({ ...state, isMissing: true })),
-    run,
-  );
+  return findMissingUnits(inOrder, tree, changes);
 }
 
 /** Later merges rank higher. Units whose commits are forgotten keep the plan's order. */
@@ -228,8 +233,9 @@ async function readStep(unit: number, { run, trees }: TreeContext): Promise<Unit
   if (!state || !made || state.skipped) return null;
   const before = await trees.at(run, made.onto ?? run.started.base.head);
   // A person may have taken the work out of the unit's own branch.
-  const won = state.manual && winnerOf(state);
-  const elected = won && (await trees.elected(run, unit, won, before));
+  const won = winnerOf(state);
+  const isEdited = state.manual && (won ?? state.child);
+  const elected = isEdited && (await trees.elected(run, unit, won, before));
   const after = elected?.ok ? elected.value.tree : await trees.at(run, made.head);
   const files = changesBetween(before, after).map(({ path }) => fileStepOf(before, after, path));
   return { unit, isAmendment: isAmendment(run, unit), files };

@@ -9,6 +9,8 @@ interface FileStep {
   readonly path: Path;
   readonly kind: "code" | "prose" | "test";
   readonly isNew: boolean;
+  /** The lines that the file had before. */
+  readonly old: ReadonlySet<string>;
   readonly added: ReadonlySet<string>;
   readonly removed: ReadonlySet<string>;
 }
@@ -19,14 +21,26 @@ export interface UnitStep {
   readonly files: readonly FileStep[];
 }
 
-/** Without what a formatter changes, and without lines that are only punctuation. */
+/**
+ * Each as its tokens with spaces between them, without a trailing comment or what a formatter
+ * changes. Lines that are only punctuation are left out.
+ */
 function linesIn(tree: Tree, path: Path): readonly string[] {
   const content = tree.get(path)?.content;
   if (typeof content !== "string") return [];
   return content
     .split("\n")
+    .map((line) => line.replace(/(?<=\S)\s+(?:#|\/\/)\s.*/u, "").replace(/['`]/gu, '"'))
     .filter((line) => /[\p{L}\d]/u.test(line))
-    .map((line) => line.replace(/[\s;,]/gu, "").replace(/['`]/gu, '"'));
+    .map((line) => line.match(/[\p{L}\d_]+|[^\s;,]/gu)?.join(" ") ?? "");
+}
+
+/** Brackets, dots and quotes are in most lines, so they do not make two of them alike. */
+const tokensOf = (line: string): ReadonlySet<string> => new Set(line.match(/[^ ()[\]{}.:"]+/gu));
+
+function isEditedIn(edits: readonly ReadonlySet<string>[], line: string): boolean {
+  const tokens = [...tokensOf(line)];
+  return edits.some((edit) => tokens.filter((one) => edit.has(one)).length * 2 > tokens.length);
 }
 
 /** It stands for the lines of a binary file, and of a change that only moves or repeats lines. */
@@ -39,24 +53,31 @@ export function fileStepOf(before: Tree, after: Tree, path: Path): FileStep {
   const removed = new Set([...old].filter((line) => !fresh.has(line)));
   if (added.size + removed.size === 0) removed.add(wholeFile(before, path));
   const kind = isTestPath(path, after) ? "test" : isProse(path) ? "prose" : "code";
-  return { path, kind, isNew: !before.has(path), added, removed };
+  return { path, kind, isNew: !before.has(path), old, added, removed };
 }
 
 /**
  * The planned units whose work the tree lacks.
  * @param steps in the order of their merges.
- * @param others the changes of files that no unit has touched, to which work may have been moved.
+ * @param changes all that the tree differs in from the base of the run.
  */
 export function findMissingUnits(
   steps: readonly UnitStep[],
   tree: Tree,
-  others: readonly FileStep[],
+  changes: readonly FileStep[],
 ): readonly number[] {
-  const moved = new Set(others.flatMap(({ added }) => [...added]));
+  const planned = Map.groupBy(
+    steps.flatMap(({ isAmendment, files }) => (isAmendment ? [] : files)),
+    ({ path }) => path,
+  );
+  const rewrites = changes.map(({ path, added }) => {
+    const isPlanned = (line: string) => planned.get(path)?.some((one) => one.added.has(line));
+    return { path, lines: [...added].filter((line) => !isPlanned(line)) };
+  });
   const kept: UnitStep[] = [];
   for (const [n, step] of [...steps.entries()].toReversed()) {
     const { code, prose, test = [] } = Object.groupBy(step.files, ({ kind }) => kind);
-    const around = { tree, moved, earlier: steps.slice(0, n), later: kept };
+    const around = { tree, rewrites, earlier: steps.slice(0, n), later: kept };
     const signs = (code ?? prose ?? test).flatMap((file) => signsOf(file, around));
     // Half is enough, because people may edit the work. Undoing it leaves nothing.
     if (signs.filter(Boolean).length * 2 >= signs.length) kept.push(step);
@@ -66,15 +87,21 @@ export function findMissingUnits(
 
 interface Surroundings {
   readonly tree: Tree;
-  readonly moved: ReadonlySet<string>;
+  /** The new lines of each file that no planned unit wrote there. They may be its work, edited. */
+  readonly rewrites: readonly { readonly path: Path; readonly lines: readonly string[] }[];
   readonly earlier: readonly UnitStep[];
   /** Only those that the tree has. */
   readonly later: readonly UnitStep[];
 }
 
 /** For each changed line, whether the tree has that change, or later work that has replaced it. */
-function signsOf(file: FileStep, { tree, moved, earlier, later }: Surroundings): boolean[] {
-  const lines = new Set([...linesIn(tree, file.path), wholeFile(tree, file.path)]);
+function signsOf(file: FileStep, { tree, rewrites, earlier, later }: Surroundings): boolean[] {
+  // Similar lines count only where the work is, because a merge of the base brings many others.
+  const rewritten = rewrites
+    .filter(({ path, lines }) => path === file.path || lines.some((one) => file.added.has(one)))
+    .flatMap(({ lines }) => lines.filter((one) => !file.old.has(one)));
+  const [moved, edits] = [new Set(rewritten), rewritten.map(tokensOf)];
+  const present = new Set([...linesIn(tree, file.path), wholeFile(tree, file.path)]);
   const inFile = (steps: readonly UnitStep[], how: "added" | "removed") => {
     const files = steps.flatMap((step) => step.files.filter(({ path }) => path === file.path));
     return new Set(files.flatMap((one) => [...one[how]]));
@@ -86,10 +113,12 @@ function signsOf(file: FileStep, { tree, moved, earlier, later }: Surroundings):
     ...[...file.added].flatMap((line) => {
       if (replaced.has(line)) return true;
       // A line that later work has written too says nothing about this work.
-      return addedLater.has(line) ? [] : lines.has(line) || moved.has(line);
+      return addedLater.has(line)
+        ? []
+        : present.has(line) || moved.has(line) || isEditedIn(edits, line);
     }),
     ...[...file.removed].flatMap((line) => {
-      if (lines.has(line)) return restored.has(line);
+      if (present.has(line)) return restored.has(line);
       // Neither does the absence of a line that may have gone with earlier work.
       return addedEarlier.has(line) ? [] : true;
     }),

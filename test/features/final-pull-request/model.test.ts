@@ -16,10 +16,7 @@ function missingIn(head: Files, ...history: readonly Files[]) {
   const steps = history.slice(1).map((after, unit) => {
     return { unit, isAmendment: unit > 1, files: stepsBetween(history[unit] ?? {}, after) };
   });
-  const others = stepsBetween(history[0] ?? {}, head).filter(({ path }) =>
-    history.every((files) => !(path in files)),
-  );
-  return findMissingUnits(steps, treeOf(head), others);
+  return findMissingUnits(steps, treeOf(head), stepsBetween(history[0] ?? {}, head));
 }
 
 const inch = "export function inch(x) {\n  return x * 2.54;\n}\n";
@@ -56,4 +53,47 @@ it("keeps work that a later unit has deleted", () => {
 it("notices the loss of a change that only reorders lines", () => {
   const [before, after] = [{ "a.js": "a();\nb();\n" }, { "a.js": "b();\na();\n" }];
   expect([missingIn(after, before, after), missingIn(before, before, after)]).toEqual([[], [0]]);
+});
+
+const slug = "def slug(s):\n    t = s.lower()\n    return t.replace(' ', '-')\n";
+const plain = { "a.py": "x = 1\n", "b.py": "y = 2\n" };
+const withSlug = { ...plain, "a.py": `x = 1\n${slug}` };
+const withBoth = { ...withSlug, "b.py": "y = 3\n" };
+
+it("keeps work that was moved into a file which other work has changed", () => {
+  const moved = { ...plain, "b.py": `y = 3\n${slug}` };
+  expect(missingIn(moved, plain, withSlug, withBoth)).toEqual([]);
+  expect(missingIn(moved, plain, withSlug, withBoth, moved)).toEqual([]);
+});
+
+it.each(["a.py", "b.py"] as const)("keeps work whose variable has another name in %s", (path) => {
+  const renamed = { ...plain, [path]: plain[path] + slug.replace(/\bt\b/gu, "text") };
+  expect(missingIn(renamed, plain, withSlug)).toEqual([]);
+});
+
+it.each([
+  ["", "guard(v)", "guard(v)  # It may be empty.", []],
+  ["", "guard(v)", "guard(v) /* It may be empty. */", []],
+  ["", "guard(v)", "log(w)", [0]],
+  ["if i < size:", "if i <= size:", "if i <= size:  # The end counts.", []],
+  ["if i < size:", "if i <= size:", "if i < size:", [0]],
+  ["if i < size:", "if i <= size:", "if i < size:  # The end does not count.", [0]],
+])("a fix from %j to %j that now reads %j lacks the units %j", (old, fix, now, missing) => {
+  const having = (line: string) => ({ "a.py": `x = 1\n${line}\n` });
+  expect(missingIn(having(now), having(old), having(fix))).toEqual(missing);
+});
+
+it("does not take the similar lines of other work for those that were dropped", () => {
+  const similar = slug.replace("slug", "snake").replace("'-'", "'_'");
+  const [beside, apart] = [{ "a.py": `x = 1\n${similar}` }, { "b.py": `y = 2\n${similar}` }];
+  const together = { ...plain, "a.py": `x = 1\n${slug}${similar}` };
+  expect(missingIn({ ...plain, ...beside }, plain, withSlug, together)).toEqual([0]);
+  expect(missingIn({ ...plain, ...apart }, plain, withSlug, { ...withSlug, ...apart })).toEqual([
+    0,
+  ]);
+});
+
+it("sees the revert of a fix to a line that an earlier unit wrote", () => {
+  const fixed = { ...withSlug, "a.py": withSlug["a.py"].replace("lower", "casefold") };
+  expect(missingIn(withSlug, plain, withSlug, fixed)).toEqual([1]);
 });

@@ -98,6 +98,8 @@ export interface ChildView {
   readonly contracts?: readonly Requirement[];
   /** Somebody else pushed to its run branch: a person must approve what is in it. */
   readonly touched: boolean;
+  /** Its branch has lost the work of a unit, so its issue is not fixed. Known once it is done. */
+  readonly isIncomplete?: true;
   /** Present when its branch holds changes by people: their commits in its units. */
   readonly manual?: readonly ManualCommit[];
   /** What it took so far, its own children included. */
