@@ -14,6 +14,7 @@ import { finalExcuseAsks } from "../../src/features/red-ci/report.ts";
 import { planOf } from "../core/run/facts.ts";
 import { firstIsUnclear } from "../features/backlog/backlog.ts";
 import { inner } from "../features/child-runs/parted.ts";
+import { phrases } from "../pins/phrases.ts";
 import { closedBy, fileBacklog } from "./backlog.ts";
 import { expectIn, inPhase, isReady, shown } from "./held.ts";
 import { steadySandbox } from "./reviewing.ts";
@@ -131,14 +132,14 @@ it("closes no issue whose own run branch has lost a unit", async () => {
   await shown(s, parent, isFinalOffered);
   await s.pass(10 * minute);
   const own = (await s.pulls()).find(({ number }) => number === s.run(parent).units[0]?.pull);
-  expect(own?.body).toContain("no longer has the work");
+  expect(own?.body).toContain(phrases.workIsMissing);
   await admin.review(name, "ann", own?.number ?? 0, "APPROVE");
   // It is then built again on the second issue, and the new head needs its own approval.
   await s.pass(5 * minute);
   await admin.review(name, "ann", own?.number ?? 0, "APPROVE");
   await shown(s, parent, isReady);
   expect(closedBy((await final())?.body)).toEqual([2]);
-  expect((await final())?.body).toContain("no longer has the work for #1");
+  expect((await final())?.body).toContain(`${phrases.workIsMissing} for #1`);
 });
 
 const isFirstPartBegun = ({ started, units }: Run): boolean =>

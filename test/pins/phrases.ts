@@ -15,6 +15,7 @@ export const phrases = {
   pullWithoutRun: "belongs to no run",
   repliesPerHour: "replies an hour",
   mergeByHand: "merge the pull request on GitHub",
+  workIsMissing: "no longer has the work",
   voteNeedsIssue: "about an issue",
   voteNeedsOpenPull: "is no open pull request",
   checkNeedsPull: "about a pull request",
