@@ -132,9 +132,9 @@ export function descriptionOf(run: Run, i: number | undefined): Description | un
 /** Only a pull request that people are to read is worth the editor's time. */
 export function describeAction(run: Run, place: PullPlace): Action | undefined {
   const { started, phase, branch } = run;
-  // A stop can come between a change of the ready pull request and its new description.
-  const isInterrupted =
-    phase.kind === "stopped" && hasBecomeReady(run) && !offersFinishedParts(run);
+  // A stop or a bug can come between a change of the ready pull request and its new description.
+  const isHalted = phase.kind === "stopped" || (phase.kind === "blocked" && phase.isBug === true);
+  const isInterrupted = isHalted && hasBecomeReady(run) && !offersFinishedParts(run);
   // An inspection holds no gate, so the pull request stays open to readers.
   const isInspected = phase.kind === "units" && run.active.some((i) => run.units[i]?.inspection);
   const isRead =
