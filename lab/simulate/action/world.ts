@@ -1,5 +1,6 @@
 // One simulated repository from one seed, in which the Action works on up to three issues.
 import type { Sha } from "../../../src/core/kernel.ts";
+import { allDueActions } from "../../../src/core/run/next.ts";
 import { isOver } from "../../../src/core/run/state.ts";
 import type { Log } from "../../../src/engine/log.ts";
 import { fileBacklog, hasBacklog } from "../backlog.ts";
@@ -69,6 +70,7 @@ export async function simulateAction(
       trigger({ name: "schedule", payload: {} });
     });
   }
+  const hasLeftovers = throwing ? scheduleLeftovers(scene, around) : () => false;
   const isDone = (): boolean =>
     runner.isQuiet() &&
     arePeopleDone() &&
@@ -77,7 +79,8 @@ export async function simulateAction(
     issues.commands.every(
       (one) =>
         one.by.level === "read" || one.reactions.has("+1") || repliesTo(scene, one).length > 0,
-    );
+    ) &&
+    !hasLeftovers();
   await time.run(() => runner.jobs() >= jobsMax || isDone(), limitMs);
   if (archive.on(7)[0]?.started.backlog) scene.count("backlog");
   if (archive.on(7)[0]?.started.followsUp) scene.count("follow-up");
@@ -97,6 +100,24 @@ export async function simulateAction(
     faults,
     virtualMinutes: Math.round((time.now() - startMs) / minute),
   };
+}
+
+/**
+ * Nobody retries a run that is over, so what a bug has left undone waits for a scheduled job.
+ * @returns whether something does.
+ */
+function scheduleLeftovers({ time, problems, github }: Scene, { archive, trigger }: Surroundings) {
+  const hasLeftovers = (): boolean =>
+    [...problems.keys(), ...github.issues.map(({ number }) => number)]
+      .flatMap(archive.on)
+      .filter(isOver)
+      .some((run) => allDueActions(run).some(({ key }) => run.retries.get(key)?.isBug));
+  const look = (): void => {
+    if (hasLeftovers()) trigger({ name: "schedule", payload: {} });
+    time.at(time.now() + 6 * 60 * minute, look);
+  };
+  look();
+  return hasLeftovers;
 }
 
 function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
