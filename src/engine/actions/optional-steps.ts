@@ -42,10 +42,11 @@ export const optionalSteps: { readonly [K in ActionKind]?: LeaveOut<K> } = {
     return [{ kind: "remarksAcknowledged", at: now(), keys }];
   },
 
-  async publish({ revision }, { run, github, now }, because) {
+  async publish({ revision }, { run, github, ports, now }, because) {
     const { issue, run: id, check } = run.started;
     // What a check publishes is its result.
     if (check) throw new Error(because);
+    await ports.journal.flush();
     const text = plainStatusComment(run, because);
     const comment = await github.comment(issue.number, statusMarker(id), text);
     return [{ kind: "published", at: now(), revision, comment, progress: progressOf(run) }];
