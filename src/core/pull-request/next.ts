@@ -247,6 +247,11 @@ export function haltedGateActions(run: Run, unit: number): TimedAction[] {
   const isOpen = shows("action_required") || shows("failure") || shows("pending");
   if (run.phase.kind === "stopped" && (isOpen || isOutdated))
     return [[{ kind: "postGate", unit, head, conclusion: "cancelled" }, 0]];
+  // A child run has passed the gate of its work itself.
+  const mayHavePassed = shows("success") || shows("unknown") || (!!state.child && !gatePosted);
+  const isAsked = awaitsRound(run, state.pull) || unmetRounds(run, state.pull).length > 0;
+  if (run.phase.kind === "blocked" && mayHavePassed && isAsked)
+    return [[{ kind: "postGate", unit, head, conclusion: "pending" }, 0]];
   if (run.phase.kind === "units" && isOutdated) {
     const isUndecided =
       phase.kind === "elected" && conclusionOf(verdictOf(run, unit)) === "pending";

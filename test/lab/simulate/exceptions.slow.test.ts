@@ -15,3 +15,12 @@ it.each([
   const kinds = Object.keys(faults).filter((one) => one.startsWith("exception in "));
   expect(kinds.length).toBeGreaterThan(10);
 });
+
+it("takes a pass back while halted, and saves the journal before a plain status", async () => {
+  expect((await campaign([4_000_109, 4_000_219], exceptions, () => 0)).violations).toEqual([]);
+});
+
+it("neither repeats a lost push nor passes with an old description while halted", async () => {
+  const { violations } = await actionCampaign([2_000_078, 3_000_026], exceptions, () => 0);
+  expect(violations).toEqual([]);
+});
