@@ -141,7 +141,7 @@ describe.skipIf(!isolates)(`a unit${needsBubblewrap}`, { timeout: 240_000 }, () 
     const same = `assert.equal(${read("limit.json")}, ${read("test/limit.golden")});`;
     const generate =
       "cp limit.json test/limit.golden; grep -q 20 limit.json || " +
-      "{ printf '\\211P' > logo.png; ln -sf limit.json current; }";
+      "{ printf '\\211\\000' > logo.png; ln -sf limit.json current; }";
     const done = await deliver({
       files: { "test/limit.golden": "20\n", "test/limit.test.js": testOf("golden", same) },
       brief: `does: Raises the limit.\nfiles: limit.json, test/limit.golden\ntests: none\ngenerate: ${generate}`,
