@@ -25,7 +25,7 @@ const kinds = [
   },
 ];
 
-describe.each(kinds)("$name", ({ here, open }) => {
+describe.each(kinds)("$name", ({ name, here, open }) => {
   const suite = it.skipIf(!here);
   let sandbox: Sandbox;
   let close: () => Promise<void>;
@@ -92,7 +92,11 @@ describe.each(kinds)("$name", ({ here, open }) => {
     const tree = treeOf({ out: file("a\0b", "120000") });
     expect(await sandbox.run(job("ls", { tree }))).toMatchObject({ kind: "unavailable" });
     expect(await sandbox.run(job("echo a\0b"))).toMatchObject({ kind: "unavailable" });
-    expect(await sandbox.run(job("#".repeat(3_000_000)))).toMatchObject({ kind: "unavailable" });
+  });
+
+  it.runIf(here && name === "bubblewrap")("runs a command too long for an argument", async () => {
+    const outcome = await sandbox.run(job(`${"#".repeat(3_000_000)}\necho last`));
+    expect(outcome).toMatchObject({ kind: "finished", output: "last\n" });
   });
 
   suite("ends at the wall limit, with what was printed until then", async () => {
