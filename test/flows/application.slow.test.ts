@@ -13,7 +13,7 @@ import { aroundData } from "../injection/obeying.ts";
 import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { edit } from "./scripted.ts";
-import { stage, tearDown } from "./stage.ts";
+import { stage, tearDown, type Scene } from "./stage.ts";
 
 afterEach(tearDown);
 
@@ -76,14 +76,9 @@ const replies: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** @param breaks whether a job of the sandbox meets a bug now. */
-async function openErrands(settings = "", breaks = () => false) {
-  const real = await opened({ install: (await privateRegistry()).settings() });
-  onTestFinished(() => real.end());
-  const sandbox: typeof real = {
-    ...real,
-    run: (job) => (breaks() ? Promise.reject(new RangeError("planted")) : real.run(job)),
-  };
+async function openErrands(settings = "", more: Scene = {}) {
+  const sandbox = await opened({ install: (await privateRegistry()).settings() });
+  onTestFinished(() => sandbox.end());
   const asked: Prompt[] = [];
   const model: Model = {
     costMax: () => 1,
@@ -99,7 +94,7 @@ async function openErrands(settings = "", breaks = () => false) {
   const agents = openAgents(await openSyntax(), machineTimeSlices(), ["scripted"]);
   const seeded = withReplaced(["seed.js", "Water the tomatoes", injected]);
   const files = { ...seeded, ".github/quorum.yml": `limits: {testRuns: 1}\n${settings}` };
-  const s = await stage({ sandbox, files, speed: 10, agents, model, hasSetupAgent: true });
+  const s = await stage({ sandbox, files, speed: 10, agents, model, hasSetupAgent: true, ...more });
   const body = async () => (await s.pulls()).at(-1)?.body ?? "";
   const lastOf = (role: string) => asked.findLast(({ about }) => about.task.role === role);
   return { ...s, asked, body, lastOf };
@@ -152,13 +147,9 @@ it.runIf(canPlay)(`goes on if the application does not start${needsChromium}`, l
 });
 
 it.runIf(canPlay)(`describes the change if its pictures fail${needsChromium}`, long, async () => {
-  let issue = 0;
-  const isVerified = (): boolean => {
-    const phase = issue > 0 ? s.run(issue).units[0]?.phase : undefined;
-    return phase?.kind === "elected" && phase.verifiedOnto !== null;
-  };
-  const s = await openErrands("", isVerified);
-  issue = await s.labelled("quorum:auto", request);
+  const keepPictures = () => Promise.reject(new RangeError("planted"));
+  const s = await openErrands("", { repository: { keepPictures } });
+  const issue = await s.labelled("quorum:auto", request);
   await until("it is ready", () => s.run(issue).phase.kind === "review");
   expect(await s.body()).toMatch(/Errands can have a due date.*no pictures.*planted/su);
   expect(s.asked.filter(({ about }) => about.task.role === "describe")).toHaveLength(1);

@@ -33,7 +33,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import type { Engine } from "../../src/engine/interface.ts";
-import type { Clock, Model } from "../../src/engine/ports.ts";
+import type { Clock, Model, Repository } from "../../src/engine/ports.ts";
 import { memoryDays } from "../../src/engine/stores.ts";
 import { githubPace, openRuns } from "../../src/service/runs.ts";
 import { makeContract } from "../contract/openapi/watched.ts";
@@ -96,6 +96,8 @@ export interface Scene {
   /** Instead of agents of one mind; `plan` and `answer` say nothing then. */
   readonly agents?: Agents;
   readonly model?: Model;
+  /** Replaces methods of the app's repository. */
+  readonly repository?: Partial<Repository>;
   /** In memory by default. */
   readonly journalFile?: string;
   /** None by default: then CI alone verifies. */
@@ -237,7 +239,8 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     journal,
     model: scene.model ?? modelOf(scene.answer ?? (() => "right")),
     sandbox: scene.sandbox ?? null,
-    repository: (ref: Parameters<GithubEdge["repository"]>[0]) => edge.repository(ref),
+    repository: (ref: Parameters<GithubEdge["repository"]>[0]) =>
+      scene.repository ? { ...edge.repository(ref), ...scene.repository } : edge.repository(ref),
   };
   const agents = withEditor(scene.agents ?? simulatedAgents({ plan: twoUnits, ...scene }));
   const { engine, runs } = openRuns({
