@@ -9,7 +9,7 @@ import { readTraces } from "../../../src/adapters/monitoring/trace-settings.ts";
 import { openTraces, type Traces } from "../../../src/adapters/monitoring/traces.ts";
 import { redact } from "../../../src/engine/secrets.ts";
 import { openLog } from "../../../src/service/log.ts";
-import { stage, type Play } from "../../engine/stage.ts";
+import { minute, stage, type Play } from "../../engine/stage.ts";
 import { until } from "../../until.ts";
 import { openCollector } from "./collector.ts";
 
@@ -33,12 +33,15 @@ async function traced(play: Play, env: Variables = {}) {
       return traces;
     },
   });
+  await s.play(60 * minute);
+  // A run's own span is sent when it ends.
+  void s.engine().tell(s.started.run, { kind: "failed", at: s.time.now(), because: "its text" });
   await s.play();
   await Promise.all(processes.map((one) => one.close()));
   return { s, collector, processes };
 }
 
-/** A failure ends the run, so that its own span is sent. */
+/** The run halts in its second unit. */
 const failsLast: Play = {
   agents: (agents) => ({
     ...agents,
