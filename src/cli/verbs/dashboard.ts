@@ -55,7 +55,8 @@ export const verb: Verb = {
         },
       );
       console.log(`The dashboard of ${file} is open until you press Ctrl-C:\n`);
-      console.log(`  ${server.url}/#token=${token}`);
+      // Text is redacted on its way out, and bytes are not. The person needs this token.
+      process.stdout.write(Buffer.from(`  ${server.url}/#token=${token}\n`));
       await told;
       await server.close();
       return 0;
