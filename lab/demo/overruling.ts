@@ -3,7 +3,7 @@ import { pullRequestActions } from "../../src/core/pull-request/next.ts";
 import { finalStandingOf } from "../../src/core/pull-request/record.ts";
 import { reviewNotesText } from "../../src/core/report/review-notes.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { listedDecisions } from "../../src/features/decisions/run/listed.ts";
+import { listedDecisions } from "../../src/core/decisions/run/listed.ts";
 import type { Forge } from "../forge/forge.ts";
 
 /** @returns a function that does so once, and says whether the run still works on it. */

@@ -4,7 +4,7 @@ import type { Sha } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
-import { decisionsBefore } from "../../src/features/decisions/run/listed.ts";
+import { decisionsBefore } from "../../src/core/decisions/run/listed.ts";
 import type { Clock } from "../../src/engine/ports.ts";
 import { changesBetween } from "../../src/engine/tree/merge.ts";
 import { isDraftBranch } from "./delivery.ts";

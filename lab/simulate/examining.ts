@@ -5,7 +5,7 @@ import { assert } from "../../src/core/kernel.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath } from "../../src/core/tree.ts";
-import { answersIn } from "../../src/features/decisions/run/listed.ts";
+import { answersIn } from "../../src/core/decisions/run/listed.ts";
 import { hash } from "./random.ts";
 
 export function patchOf(files: readonly string[], text: string): Patch {

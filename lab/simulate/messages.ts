@@ -1,7 +1,7 @@
 // A maintainer who writes in their own words, and the check that none of them is lost or doubled.
 import type { EventOf } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { roundOf } from "../../src/features/messages/run/state.ts";
+import { roundOf } from "../../src/core/messages/run/state.ts";
 import type { Hub } from "./hub.ts";
 
 export const messageTexts = ["Keep it short.", "Why this word?", "Go ahead.", "Merge it."] as const;

@@ -1,8 +1,8 @@
 // A maintainer who overrules a decision, and the check that the answer reaches the code.
 import type { Run } from "../../src/core/run/state.ts";
 import type { Entry } from "../../src/core/tree.ts";
-import { listedDecisions } from "../../src/features/decisions/run/listed.ts";
-import { readOverruling } from "../../src/features/decisions/run/overrule.ts";
+import { listedDecisions } from "../../src/core/decisions/run/listed.ts";
+import { readOverruling } from "../../src/core/decisions/run/overrule.ts";
 import { chosenWord } from "./examining.ts";
 
 /** The later ones may find a correction in progress, or each other waiting for it. */

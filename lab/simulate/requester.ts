@@ -3,7 +3,7 @@ import type { Sha } from "../../src/core/kernel.ts";
 import { finalCiOf, finalNumberOf } from "../../src/core/pull-request/state.ts";
 import { isOver, type Run } from "../../src/core/run/state.ts";
 import { electedPhaseOf } from "../../src/core/run/unit/state.ts";
-import { decisionsOnPull } from "../../src/features/decisions/run/listed.ts";
+import { decisionsOnPull } from "../../src/core/decisions/run/listed.ts";
 import { approve, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 import { requestTexts } from "./requests.ts";

@@ -8,8 +8,8 @@ import type { Agents } from "../../src/engine/agents/agents.ts";
 import { askReader } from "../../src/engine/agents/reader.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
-import { editorTaskFor } from "../../src/features/editor/engine/editor.ts";
-import type { NumberedPatch } from "../../src/features/editor/model/numbered-patch.ts";
+import { editorTaskFor } from "../../src/engine/editor/editor.ts";
+import type { NumberedPatch } from "../../src/core/editor/model/numbered-patch.ts";
 import type { Hub } from "./hub.ts";
 import { random } from "./random.ts";
 

@@ -27,8 +27,8 @@ import { budgetOf, isOver, type Run } from "../core/run/state.ts";
 import { areChildrenIdle } from "../features/child-runs/report.ts";
 import { liveChildren } from "../features/child-runs/run/commands.ts";
 import type { OpenQuestion } from "../features/child-runs/run/event.ts";
-import { namesDecision } from "../features/decisions/model.ts";
-import { readOverruling } from "../features/decisions/run/overrule.ts";
+import { namesDecision } from "../core/decisions/model.ts";
+import { readOverruling } from "../core/decisions/run/overrule.ts";
 import { approvalProblem, packageNamesOf } from "../features/new-packages/report.ts";
 import {
   approvablePackages,

@@ -14,7 +14,7 @@ import {
 } from "../core/run/snapshot.ts";
 import { journalFormat, type Started } from "../core/run/started.ts";
 import { isOver, type Run } from "../core/run/state.ts";
-import { reopensRun } from "../features/decisions/run/overrule.ts";
+import { reopensRun } from "../core/decisions/run/overrule.ts";
 import { openPerformer } from "./actions/perform.ts";
 import type { Agents } from "./agents/agents.ts";
 import type { Engine, WakeScope } from "./interface.ts";

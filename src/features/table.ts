@@ -1,7 +1,7 @@
 // The features that add to pull requests, in the order in which their lines appear.
 import { backlogFeature } from "./backlog/report.ts";
 import type { Feature } from "./feature.ts";
-import { finalPullRequestFeature } from "./final-pull-request/report.ts";
+import { finalPullRequestFeature } from "../core/final-pull-request/report.ts";
 import { generatedFilesFeature } from "./generated-files/report.ts";
 import { layoutFeature } from "./layout/report.ts";
 import { manualCommitsFeature } from "./manual-commits/report.ts";

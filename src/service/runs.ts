@@ -28,8 +28,8 @@ import {
   unitCostsOf,
   type CostRecord,
 } from "../features/cost-estimate/run/past-runs.ts";
-import { readPlanApproval } from "../features/open-points/report.ts";
-import { applyIssueEdit } from "../features/plan-edits/run/rejections-and-edits.ts";
+import { readPlanApproval } from "../core/open-points/report.ts";
+import { applyIssueEdit } from "../core/plan-edits/run/rejections-and-edits.ts";
 
 interface RunsParts {
   readonly ports: Ports;

@@ -8,7 +8,7 @@ import { evolve } from "../../src/core/run/evolve.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { openHistory } from "../../src/features/cost-estimate/engine.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
-import { enlarged, files } from "../features/editor/editing.ts";
+import { enlarged, files } from "../core/editor/editing.ts";
 import { withEditor } from "../flows/editor.ts";
 import { minute, stage, type Play, type Stage } from "./stage.ts";
 

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { unit, type Trouble } from "../../lab/simulate/plans.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { questionOf } from "../../src/core/run/question.ts";
-import { listedDecisions } from "../../src/features/decisions/run/listed.ts";
+import { listedDecisions } from "../../src/core/decisions/run/listed.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { statusReply } from "../../src/core/report/status-comment.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
-import { readerTaskFor } from "../../src/features/messages/engine/reader.ts";
+import { readerTaskFor } from "../../src/engine/requests/message-reader.ts";
 import { maintainer, planOf, unit } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 

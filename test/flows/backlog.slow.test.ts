@@ -9,7 +9,7 @@ import { backlogFeature, backlogPlan } from "../../src/features/backlog/report.t
 import { backlogForecastOf } from "../../src/features/cost-estimate/run/forecast.ts";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import { planningNotes } from "../../src/features/plan-edits/report.ts";
+import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { replyTo } from "../cli/new-project.ts";
 import { agents } from "../engine/agents/workplace.ts";

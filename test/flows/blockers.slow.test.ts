@@ -2,7 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import type { Blocker } from "../../src/features/blockers/model.ts";
 import { blockersMarkdown } from "../../src/features/blockers/report.ts";
-import { heldReply } from "../../src/features/messages/report.ts";
+import { heldReply } from "../../src/core/messages/report.ts";
 import { until } from "../until.ts";
 import { fileBacklog, proposeFix } from "./backlog.ts";
 import { done, expectIn, inPhase, isReady, needsPerson, oneUnit, phase, shown } from "./held.ts";

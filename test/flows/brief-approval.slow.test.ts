@@ -1,7 +1,7 @@
 // An approval is for the issue and the brief that its author saw, on the forge.
 import { describe, expect, it } from "vitest";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import { planningNotes } from "../../src/features/plan-edits/report.ts";
+import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { jobStage, schedule } from "../adapters/github/action/stage.ts";
 import { phrases } from "../pins/phrases.ts";
 import { expectIn, expectRefused } from "./held.ts";

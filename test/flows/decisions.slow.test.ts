@@ -3,7 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { readCommit } from "../../lab/forge/objects.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { gateName } from "../../src/core/run/names.ts";
-import { disputedDecisions } from "../../src/features/decisions/run/listed.ts";
+import { disputedDecisions } from "../../src/core/decisions/run/listed.ts";
 import { phrases } from "../pins/phrases.ts";
 import { expectRefused, inPhase, isReady, needsPerson, shown } from "./held.ts";
 import { mendingStage, oneUnit } from "./mending.ts";

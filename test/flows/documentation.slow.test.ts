@@ -3,7 +3,7 @@ import { afterEach, expect, it, onTestFinished } from "vitest";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { winnerOf } from "../../src/core/run/unit/state.ts";
-import { documentationLines } from "../../src/features/conventions/report.ts";
+import { documentationLines } from "../../src/core/conventions/report.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import {
   agents,

@@ -1,7 +1,7 @@
 // The real editor for agents whose other answers are made up. Only its model's words are replaced.
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { askReader } from "../../src/engine/agents/reader.ts";
-import { describerTaskFor } from "../../src/features/editor/engine/describe.ts";
+import { describerTaskFor } from "../../src/engine/editor/describe.ts";
 
 export const editorWords = "The editor has read this:";
 

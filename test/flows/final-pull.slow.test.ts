@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { afterEach, expect, it } from "vitest";
 import { asksOf, headlineOf } from "../../src/core/report/headline.ts";
 import { unitTable } from "../../src/core/report/unit-table.ts";
-import { finalProgress } from "../../src/features/final-pull-request/report.ts";
+import { finalProgress } from "../../src/core/final-pull-request/report.ts";
 import { phrases } from "../pins/phrases.ts";
 import { closedBy } from "./backlog.ts";
 import { expectIn, held, inPhase, isReady, needsPerson, oneUnit, shown } from "./held.ts";

@@ -5,8 +5,8 @@ import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { headlineSentence } from "../../src/core/report/headline.ts";
 import { openPrompts } from "../../src/core/text/templates.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
-import { heldReply, resultTexts } from "../../src/features/messages/report.ts";
-import { planningNotes } from "../../src/features/plan-edits/report.ts";
+import { heldReply, resultTexts } from "../../src/core/messages/report.ts";
+import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { keys } from "../keys.ts";
 import { phrases } from "../pins/phrases.ts";
 import { fileBacklog } from "./backlog.ts";
@@ -260,7 +260,7 @@ it.each([
   await s.reach(phase);
   const read = s.prompts.find(({ about }) => about.task.role === "message");
   expect(`${read?.system}${read?.user}`).toContain(
-    openPrompts("src/features/messages/prompts.yaml")("approval"),
+    openPrompts("src/core/messages/prompts.yaml")("approval"),
   );
   expect(s.prompts.some(({ about }) => about.task.role === "code")).toBe(phase === "review");
 });

@@ -3,7 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { gateName } from "../../src/core/run/names.ts";
-import { flagsText } from "../../src/features/review-comments/prompts.ts";
+import { flagsText } from "../../src/core/review-comments/prompts.ts";
 import { planOf } from "../core/run/facts.ts";
 import { decidingMind, toggle } from "./deciding.ts";
 import { created, mendingStage } from "./mending.ts";

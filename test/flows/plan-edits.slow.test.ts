@@ -1,7 +1,7 @@
 // People reject and edit a plan by commands, on the forge.
 import { describe, expect, it } from "vitest";
 import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
-import { planningNotes } from "../../src/features/plan-edits/report.ts";
+import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { fruit, planning, threeFruits } from "./planning.ts";
 
 describe("a rejection", () => {

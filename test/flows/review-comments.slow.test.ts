@@ -9,14 +9,14 @@ import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { haltedGateActions } from "../../src/core/pull-request/next.ts";
 import { finalStandingOf } from "../../src/core/pull-request/record.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { remarksText } from "../../src/features/review-comments/prompts.ts";
+import { remarksText } from "../../src/core/review-comments/prompts.ts";
 import {
   receiptText,
   reviewAgainText,
   remarkList,
   unreadReviewText,
-} from "../../src/features/review-comments/report.ts";
-import type { RoundOutcome } from "../../src/features/review-comments/run/remarks.ts";
+} from "../../src/core/review-comments/report.ts";
+import type { RoundOutcome } from "../../src/core/review-comments/run/remarks.ts";
 import { planOf } from "../core/run/facts.ts";
 import { plainScene, reading, stored, units } from "../injection/scene.ts";
 import { keys } from "../keys.ts";

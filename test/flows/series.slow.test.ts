@@ -9,7 +9,7 @@ import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import { planOf } from "../core/run/facts.ts";
-import { answerWith, enlarged, files } from "../features/editor/editing.ts";
+import { answerWith, enlarged, files } from "../core/editor/editing.ts";
 import { until } from "../until.ts";
 import { modelOf, name, settings, stage, tearDown } from "./stage.ts";
 

@@ -1,7 +1,7 @@
 // Pull requests that somebody puts into one of GitHub's stacks, by each way in which Quorum merges.
 import { afterEach, expect, it } from "vitest";
 import type { Policy, Ruleset } from "../../lab/forge/policy.ts";
-import { updateAt } from "../../src/features/final-pull-request/run/updates-from-base.ts";
+import { updateAt } from "../../src/core/final-pull-request/run/updates-from-base.ts";
 import { firstAskOf, shows, unitQueued } from "./status.ts";
 import { until } from "../until.ts";
 import { proposeFix } from "./backlog.ts";

@@ -2,10 +2,10 @@
 import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
 import { gateName } from "../../src/core/run/names.ts";
-import { changesNothing } from "../../src/features/decisions/model.ts";
-import { tickHint } from "../../src/features/decisions/run/boxes.ts";
+import { changesNothing } from "../../src/core/decisions/model.ts";
+import { tickHint } from "../../src/core/decisions/run/boxes.ts";
 import { ciNotes } from "../../src/features/red-ci/report.ts";
-import { replyMarker } from "../../src/features/review-comments/report.ts";
+import { replyMarker } from "../../src/core/review-comments/report.ts";
 import { phrases } from "../pins/phrases.ts";
 import { states } from "./status.ts";
 import { correctionsIn, decidingMind, toggle } from "./deciding.ts";

@@ -5,7 +5,7 @@ import { ciBlockOf } from "../../src/core/report/blocked.ts";
 import { headlineSentence } from "../../src/core/report/headline.ts";
 import { duration } from "../../src/core/report/numbers.ts";
 import { rulesMarkdown } from "../../src/core/report/run-conditions.ts";
-import { planningNotes } from "../../src/features/plan-edits/report.ts";
+import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import { planOf } from "../core/run/facts.ts";
 import { phrases } from "../pins/phrases.ts";

@@ -2,13 +2,13 @@
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { currentRules } from "../../src/core/run/rules.ts";
-import { announceFollowUp } from "../../src/features/decisions/report/understood.ts";
-import { followUpOf } from "../../src/features/decisions/run/follow-up.ts";
-import { readOverruling } from "../../src/features/decisions/run/overrule.ts";
+import { announceFollowUp } from "../../src/core/decisions/report/understood.ts";
+import { followUpOf } from "../../src/core/decisions/run/follow-up.ts";
+import { readOverruling } from "../../src/core/decisions/run/overrule.ts";
 import { examined } from "../core/run/answers.ts";
 import { planOf, unit } from "../core/run/facts.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
-import { choice } from "../features/decisions/facts.ts";
+import { choice } from "../core/decisions/facts.ts";
 
 export async function overruled(): Promise<Stage> {
   const one = stage({

@@ -25,7 +25,7 @@ import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { upgradedSolvers } from "../engine/upgraded-solvers.ts";
 import { eventfulBacklog } from "../features/backlog/backlog.ts";
 import { inner, parted, twiceRed } from "../features/child-runs/parted.ts";
-import { answerWith, describing, editing } from "../features/editor/editing.ts";
+import { answerWith, describing, editing } from "../core/editor/editing.ts";
 import { referring } from "../features/linked-material/referring.ts";
 import { brokenLater, later, measuring } from "../features/measurements/measuring.ts";
 import { overrulingBacklog } from "../features/memory/story.ts";

@@ -15,7 +15,7 @@ import { evolve } from "../../src/core/run/evolve.ts";
 import { withCiHistory, type Run } from "../../src/core/run/state.ts";
 import { blockedPhase } from "../../src/core/run/unit/state.ts";
 import { pullsSetting } from "../../src/core/run/workflow-token.ts";
-import { planningNotes } from "../../src/features/plan-edits/report.ts";
+import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import { commit, fold, opened, planOf, plus, readyUnit, startedWith } from "../core/run/facts.ts";
 import { firstAskOf } from "../flows/status.ts";

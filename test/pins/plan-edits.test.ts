@@ -5,9 +5,9 @@ import { commandRefusalOf } from "../../src/core/report/command-replies.ts";
 import { finalPull } from "../../src/core/report/pull-request.ts";
 import { lateBlockersText } from "../../src/features/blockers/report.ts";
 import { approvalProblem } from "../../src/features/new-packages/report.ts";
-import { notedText } from "../../src/features/open-points/report.ts";
-import type { PlanEdit } from "../../src/features/plan-edits/model.ts";
-import { droppedList, planningNotes } from "../../src/features/plan-edits/report.ts";
+import { notedText } from "../../src/core/open-points/report.ts";
+import type { PlanEdit } from "../../src/core/plan-edits/model.ts";
+import { droppedList, planningNotes } from "../../src/core/plan-edits/report.ts";
 import { briefed, fold, maintainer, planOf, plus, startedWith } from "../core/run/facts.ts";
 import { titled } from "./titled.ts";
 

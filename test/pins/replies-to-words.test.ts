@@ -6,10 +6,10 @@ import {
   messageProblem,
   messageReply,
   resultTexts,
-} from "../../src/features/messages/report.ts";
-import type { Message } from "../../src/features/messages/run/state.ts";
-import { flagsText, type Remark } from "../../src/features/review-comments/prompts.ts";
-import { remarkReply } from "../../src/features/review-comments/report.ts";
+} from "../../src/core/messages/report.ts";
+import type { Message } from "../../src/core/messages/run/state.ts";
+import { flagsText, type Remark } from "../../src/core/review-comments/prompts.ts";
+import { remarkReply } from "../../src/core/review-comments/report.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { commit, maintainer, opened, planOf, plus } from "../core/run/facts.ts";
 import { titled } from "./titled.ts";

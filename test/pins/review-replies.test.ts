@@ -1,13 +1,13 @@
 // What reviewers read about their comments, and how agents are shown those comments.
 import { expect, it } from "vitest";
 import { withFinal } from "../../src/core/pull-request/state.ts";
-import { remarksText } from "../../src/features/review-comments/prompts.ts";
+import { remarksText } from "../../src/core/review-comments/prompts.ts";
 import {
   receiptText,
   remarkList,
   unreadReviewText,
-} from "../../src/features/review-comments/report.ts";
-import type { RoundOutcome } from "../../src/features/review-comments/run/remarks.ts";
+} from "../../src/core/review-comments/report.ts";
+import type { RoundOutcome } from "../../src/core/review-comments/run/remarks.ts";
 import { commit, fold, maintainer, plus, startedWith } from "../core/run/facts.ts";
 import { key, replyTo } from "./review-replies.ts";
 import { titled } from "./titled.ts";

@@ -1,6 +1,6 @@
 // Renders the reply to a review comment from what came of it.
-import { remarkReply } from "../../src/features/review-comments/report.ts";
-import type { RoundOutcome } from "../../src/features/review-comments/run/remarks.ts";
+import { remarkReply } from "../../src/core/review-comments/report.ts";
+import type { RoundOutcome } from "../../src/core/review-comments/run/remarks.ts";
 import { fold, startedWith } from "../core/run/facts.ts";
 
 /** The key of the comment among the notes of an outcome. */

@@ -22,11 +22,11 @@ import { withCiHistory, type Run } from "../../src/core/run/state.ts";
 import { backlogFeature, backlogPlan } from "../../src/features/backlog/report.ts";
 import type { Blocker } from "../../src/features/blockers/model.ts";
 import { childIssue } from "../../src/features/child-runs/report.ts";
-import { documentationLines } from "../../src/features/conventions/report.ts";
+import { documentationLines } from "../../src/core/conventions/report.ts";
 import { linesToAccept } from "../../src/features/measurements/run.ts";
-import { heldReply } from "../../src/features/messages/report.ts";
+import { heldReply } from "../../src/core/messages/report.ts";
 import { advisoryList, newPackagesFeature } from "../../src/features/new-packages/report.ts";
-import { planningNotes } from "../../src/features/plan-edits/report.ts";
+import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import { noModelText } from "../../src/features/risk/report.ts";
 import {
@@ -40,7 +40,7 @@ import {
   unit,
   type Settings,
 } from "../core/run/facts.ts";
-import { minute, single } from "../features/decisions/facts.ts";
+import { minute, single } from "../core/decisions/facts.ts";
 import { eventsOf } from "../golden/golden.ts";
 
 type Change = (event: Event) => Event;

@@ -24,6 +24,20 @@ const featureParts: Readonly<Record<string, string | null>> = {
   report: "report",
 };
 
+/** Folders of core that have the parts of a feature. Their actions are in `engine/`. */
+const foldersWithParts = [
+  "conventions",
+  "decisions",
+  "editor",
+  "final-pull-request",
+  "held-pushes",
+  "messages",
+  "open-points",
+  "plan-edits",
+  "review-comments",
+  "summary",
+];
+
 /** Packages that belong to one adapter; entries may wire them. */
 export const ownPackages: readonly (readonly [name: RegExp, adapter: string])[] = [
   [/^(openai|@anthropic-ai\/sdk|@pydantic\/genai-prices)(\/|$)/, "models"],
@@ -80,6 +94,7 @@ export function layerOf(file: string): Layer {
     case "languages":
       return pure(first);
     case "core":
+      if (foldersWithParts.includes(second)) return featureLayer(third.replace(/\.ts$/, ""));
       // Pull requests are a part of a run, and their texts a part of its report.
       if (second === "pull-request") return pure(third === "report.ts" ? "report" : "run");
       return pure(second);

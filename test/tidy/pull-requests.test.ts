@@ -15,7 +15,7 @@ it("reads the stored final pull request in few files outside its folder", () => 
   const readers = placesOf(/\.final\b|[{,]\s+final(?:[,:]|\s+\})/gu).filter(
     (file) => !/^src\/core\/(?:pull-request|run\/format\d)\//u.test(file),
   );
-  expect(readers).toContain("src/features/final-pull-request/run/amendments.ts");
+  expect(readers).toContain("src/core/final-pull-request/run/amendments.ts");
   const files = [...new Set(readers)];
   expect(files.length, `ask core/pull-request/state.ts instead: ${files.join()}`).toBeLessThan(11);
 });

@@ -20,7 +20,7 @@ import {
   type Repository,
 } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
-import { historyMax, type PastCommit } from "../../features/conventions/model/titles-and-scopes.ts";
+import { historyMax, type PastCommit } from "../../core/conventions/model/titles-and-scopes.ts";
 import { botEmail, botName, git, splitFields } from "./git.ts";
 import { gitPast } from "./history.ts";
 import { readTree, writeTree } from "./trees.ts";

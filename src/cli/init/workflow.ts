@@ -16,7 +16,7 @@ import {
 import type { Config } from "../../core/config/settings.ts";
 import { complaintsOn, splitList } from "../../core/config/variables.ts";
 import { packageFile } from "../../core/package-files.ts";
-import { boxMarker } from "../../features/decisions/run/boxes.ts";
+import { boxMarker } from "../../core/decisions/run/boxes.ts";
 import type { Environment } from "../../service/settings.ts";
 import { git } from "../checkout/checkout.ts";
 import { Misuse, textOf, type OptionValues } from "../verb.ts";

@@ -1,5 +1,5 @@
 // Whom a comment speaks to, as far as its mentions tell. Quotes and code address nobody.
-import { wishIn } from "../../features/messages/model/fixed-rules.ts";
+import { wishIn } from "../messages/model/fixed-rules.ts";
 import { linesOf, parseComment } from "./parse.ts";
 
 type Addressee = "quorum" | "colleague" | "anybody";

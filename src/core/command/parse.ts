@@ -1,6 +1,6 @@
 // Reads the commands out of a comment. Each is a whole line in its author's own words, and a guess
 // at what was meant is only ever a hint.
-import { mayHoldAnswers } from "../../features/open-points/model.ts";
+import { mayHoldAnswers } from "../open-points/model.ts";
 import { isTypo } from "../text/nearest.ts";
 import { commandOf, commands, type Command } from "./table.ts";
 

@@ -1,8 +1,8 @@
 // Every command. Parsing, permissions, `/quorum help` and the documentation use this table. It
 // begins with what a command is, and the readers of arguments that the command line shares.
 import { contractMistakeClause, readWrittenContract } from "../../features/contracts/run/edits.ts";
-import { isAnswerLine, mayHoldAnswers } from "../../features/open-points/model.ts";
-import type { PlanEdit } from "../../features/plan-edits/model.ts";
+import { isAnswerLine, mayHoldAnswers } from "../open-points/model.ts";
+import type { PlanEdit } from "../plan-edits/model.ts";
 import { candidatesMax, candidatesMin } from "../../features/vote/model/result.ts";
 import { tokensMax, usdMax } from "../config/settings.ts";
 import { no, ok, type Result } from "../kernel.ts";

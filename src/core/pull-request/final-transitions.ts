@@ -8,12 +8,8 @@ import {
   startAmendment,
   withdrawAmendments,
   type AmendmentRequest,
-} from "../../features/final-pull-request/run/amendments.ts";
-import {
-  fixesCi,
-  isCiLate,
-  updateAt,
-} from "../../features/final-pull-request/run/updates-from-base.ts";
+} from "../final-pull-request/run/amendments.ts";
+import { fixesCi, isCiLate, updateAt } from "../final-pull-request/run/updates-from-base.ts";
 import { inspectMerge } from "../../features/inspections/run/clean-merges.ts";
 import {
   awaitsStart,

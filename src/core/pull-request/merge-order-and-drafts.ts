@@ -1,6 +1,6 @@
 // The merge order of units, and what follows for their pull requests. Only one unit is on its way
 // at a time: a merge makes every other pull request stale, which wastes its CI run and its writes.
-import { heldPushOfUnit } from "../../features/held-pushes/run.ts";
+import { heldPushOfUnit } from "../held-pushes/run.ts";
 import { closingUnits } from "../../features/whole-program/run/closing-units.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";

@@ -3,16 +3,12 @@
 // moves, and Quorum merges it. The final one has its target merged in, and people merge it.
 import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { hasUncheckedContract } from "../../features/contracts/run/record.ts";
-import { awaitsEditor, describeAction } from "../../features/editor/run.ts";
-import {
-  isCiRunning,
-  settledAt,
-  updateAt,
-} from "../../features/final-pull-request/run/updates-from-base.ts";
-import { heldPushOfUnit } from "../../features/held-pushes/run.ts";
+import { awaitsEditor, describeAction } from "../editor/run.ts";
+import { isCiRunning, settledAt, updateAt } from "../final-pull-request/run/updates-from-base.ts";
+import { heldPushOfUnit } from "../held-pushes/run.ts";
 import { isBranchUnmeasured, measuredBarsOf } from "../../features/measurements/run.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
-import { awaitsRound, unmetRounds } from "../../features/review-comments/run/remarks.ts";
+import { awaitsRound, unmetRounds } from "../review-comments/run/remarks.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Action, TimedAction } from "../run/action.ts";
 import { nextPollAt } from "../run/poll-and-status-intervals.ts";

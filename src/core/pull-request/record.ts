@@ -3,14 +3,10 @@
 import { hasUnreadFailure } from "../ci/ci-passed-or-failed.ts";
 import { calledOffReasons, offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
-import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
-import { ciDeadlineOf, isCiLate } from "../../features/final-pull-request/run/updates-from-base.ts";
+import { conventionalTitleOf, creditsOf } from "../conventions/run.ts";
+import { ciDeadlineOf, isCiLate } from "../final-pull-request/run/updates-from-base.ts";
 import { linesToAccept, measuredBarsOf } from "../../features/measurements/run.ts";
-import {
-  hasPendingDemand,
-  hasUnreadMessage,
-  lateDemandsOf,
-} from "../../features/messages/run/state.ts";
+import { hasPendingDemand, hasUnreadMessage, lateDemandsOf } from "../messages/run/state.ts";
 import {
   hasProvers,
   hasUngatedUnit,
@@ -25,7 +21,7 @@ import {
   isUnmet,
   openRounds,
   unmetRounds,
-} from "../../features/review-comments/run/remarks.ts";
+} from "../review-comments/run/remarks.ts";
 import { digest, shortSha, type Sha } from "../kernel.ts";
 import { reasonsOf } from "../red-flags/doubts.ts";
 import { runBranch } from "../run/names.ts";

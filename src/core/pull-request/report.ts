@@ -1,8 +1,8 @@
 // The check run `quorum/gate` in words: the verdict as a title, every condition as a line, the
 // meaning of red flags, and the buttons.
 import { advisoryList } from "../../features/new-packages/report.ts";
-import { unmetAsk } from "../../features/review-comments/report.ts";
-import { unmetRounds } from "../../features/review-comments/run/remarks.ts";
+import { unmetAsk } from "../review-comments/report.ts";
+import { unmetRounds } from "../review-comments/run/remarks.ts";
 import type { Winner } from "../election/outcome.ts";
 import { reasonsOf } from "../red-flags/doubts.ts";
 import { canRetry } from "../report/command-replies.ts";

@@ -1,6 +1,6 @@
 // The record of any pull request, and what a run stores about its final one, which goes into the
 // base branch. A unit's state has the same facts about the unit's pull request.
-import type { Description } from "../../features/editor/model/description.ts";
+import type { Description } from "../editor/model/description.ts";
 import type { ManualCommit } from "../../features/manual-commits/model.ts";
 import type { CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";

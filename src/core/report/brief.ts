@@ -8,8 +8,8 @@ import {
   plannedMeasurementOf,
   readingsOf,
 } from "../../features/measurements/run.ts";
-import { droppedList } from "../../features/plan-edits/report.ts";
-import { rejectionReasonsOf } from "../../features/plan-edits/run/what-approval-covers.ts";
+import { droppedList } from "../plan-edits/report.ts";
+import { rejectionReasonsOf } from "../plan-edits/run/what-approval-covers.ts";
 import { specSummary } from "../../features/specification/report.ts";
 import {
   isAboutReadme,

@@ -1,9 +1,9 @@
 // The short new comments that tell a person what waits for them: an edit notifies nobody.
 import { blockersMarkdown, isWaitStuck } from "../../features/blockers/report.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
-import { voidedApprovalNotice } from "../../features/final-pull-request/report.ts";
-import { heldPushOfUnit } from "../../features/held-pushes/run.ts";
-import { unansweredPoints } from "../../features/open-points/report.ts";
+import { voidedApprovalNotice } from "../final-pull-request/report.ts";
+import { heldPushOfUnit } from "../held-pushes/run.ts";
+import { unansweredPoints } from "../open-points/report.ts";
 import { digest } from "../kernel.ts";
 import { conclusionOf } from "../pull-request/gate.ts";
 import { verdictOf } from "../pull-request/record.ts";

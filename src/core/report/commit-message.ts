@@ -1,12 +1,12 @@
 // The message of a unit's commit: a subject, a short reason, and its trailers.
-import type { ChangeDescription } from "../../features/conventions/model/titles-and-scopes.ts";
-import { conventionalTitleOf, creditsOf, describeChange } from "../../features/conventions/run.ts";
-import type { PlannedCommit } from "../../features/editor/model/series.ts";
-import { withoutType } from "../../features/editor/report.ts";
-import { requestForAnswers } from "../../features/final-pull-request/run/amendments.ts";
-import type { Remark } from "../../features/review-comments/prompts.ts";
-import { openRounds } from "../../features/review-comments/run/remarks.ts";
-import { summaryOf } from "../../features/summary/report.ts";
+import type { ChangeDescription } from "../conventions/model/titles-and-scopes.ts";
+import { conventionalTitleOf, creditsOf, describeChange } from "../conventions/run.ts";
+import type { PlannedCommit } from "../editor/model/series.ts";
+import { withoutType } from "../editor/report.ts";
+import { requestForAnswers } from "../final-pull-request/run/amendments.ts";
+import type { Remark } from "../review-comments/prompts.ts";
+import { openRounds } from "../review-comments/run/remarks.ts";
+import { summaryOf } from "../summary/report.ts";
 import type { Unit } from "../brief/brief.ts";
 import type { Winner } from "../election/outcome.ts";
 import { pathsChanged, smallFixLinesMax } from "../election/revision.ts";

@@ -1,6 +1,6 @@
 // What people read about a result that has not passed the gate: which evidence it has, what is
 // missing, and why.
-import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
+import { conventionalTitleOf, creditsOf } from "../conventions/run.ts";
 import { savingsOf } from "../../features/cost-estimate/report.ts";
 import { examinedPatches } from "../election/election.ts";
 import { gatheredDoubts } from "../pull-request/doubts.ts";

@@ -1,14 +1,14 @@
 // All evidence for a change, as Markdown for the gate's check run and for a local run's folder: the
 // calls behind the review notes with their helpers, votes, tests, requirements and cost.
 import { contractsMarkdown } from "../../features/contracts/report.ts";
-import { documentationLines } from "../../features/conventions/report.ts";
+import { documentationLines } from "../conventions/report.ts";
 import { costMarkdown } from "../../features/cost-estimate/report.ts";
-import { decisionEvidence } from "../../features/decisions/report.ts";
-import { descriptionOf } from "../../features/editor/run.ts";
+import { decisionEvidence } from "../decisions/report.ts";
+import { descriptionOf } from "../editor/run.ts";
 import { isDecidedByProver } from "../../features/proofs/run.ts";
 import { riskLine } from "../../features/risk/report.ts";
 import { coverageMarkdown } from "../../features/specification/report.ts";
-import { limitationsIn } from "../../features/summary/report.ts";
+import { limitationsIn } from "../summary/report.ts";
 import { wholeSetupFor } from "../comparison/pasteable-calls.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
 import type { Call, Claim, Fault } from "../election/examination.ts";

@@ -1,16 +1,11 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
 import { backlogProgress } from "../../features/backlog/report.ts";
 import { isWaitStuck, waitHeadline } from "../../features/blockers/report.ts";
-import {
-  finalAsks,
-  finalHeadline,
-  finalProgress,
-  haltAsk,
-} from "../../features/final-pull-request/report.ts";
+import { finalAsks, finalHeadline, finalProgress, haltAsk } from "../final-pull-request/report.ts";
 import { awaitsWaiver, isBranchUnmeasured } from "../../features/measurements/run.ts";
 import { projectAsk } from "../../features/new-project/report.ts";
 import { awaitsProjectApproval } from "../../features/new-project/run.ts";
-import { withPlanForBrief } from "../../features/plan-edits/report.ts";
+import { withPlanForBrief } from "../plan-edits/report.ts";
 import { finalExcuseAsks } from "../../features/red-ci/report.ts";
 import { readingProgress } from "../../features/specification/report.ts";
 import { retiredSettings } from "../config/settings.ts";

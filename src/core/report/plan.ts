@@ -3,12 +3,8 @@ import { backlogPlan } from "../../features/backlog/report.ts";
 import { contractHint, contractItems } from "../../features/contracts/report.ts";
 import { budgetNotes, budgetOffer, estimateSentence } from "../../features/cost-estimate/report.ts";
 import { projectNames } from "../../features/new-project/run.ts";
-import {
-  exampleReply,
-  pointMarkdown,
-  unansweredPoints,
-} from "../../features/open-points/report.ts";
-import { editHint, planningNotes } from "../../features/plan-edits/report.ts";
+import { exampleReply, pointMarkdown, unansweredPoints } from "../open-points/report.ts";
+import { editHint, planningNotes } from "../plan-edits/report.ts";
 import { specSummary } from "../../features/specification/report.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { codePathsOf, isChild, type Unit } from "../brief/brief.ts";

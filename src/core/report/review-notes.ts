@@ -1,12 +1,12 @@
 // What a maintainer must know and decide before a merge, in sentences. The pull request and the
 // terminal show these notes; the calls behind them are in `full-evidence.ts`.
 import { pageSentences } from "../../features/application/report.ts";
-import { decisionsSection } from "../../features/decisions/report.ts";
-import { listedDecisions } from "../../features/decisions/run/listed.ts";
-import type { Fact, Text } from "../../features/editor/model/description.ts";
-import { commitsSection, leftOutNotes } from "../../features/editor/report.ts";
-import { descriptionOf } from "../../features/editor/run.ts";
-import { limitationsIn, openingOf } from "../../features/summary/report.ts";
+import { decisionsSection } from "../decisions/report.ts";
+import { listedDecisions } from "../decisions/run/listed.ts";
+import type { Fact, Text } from "../editor/model/description.ts";
+import { commitsSection, leftOutNotes } from "../editor/report.ts";
+import { descriptionOf } from "../editor/run.ts";
+import { limitationsIn, openingOf } from "../summary/report.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
 import { callKey, explainsItself, type CallWithSetup } from "../comparison/pasteable-calls.ts";
 import { isWorkingResult, notReached, reportsError } from "../comparison/script-output.ts";

@@ -1,6 +1,6 @@
 // What people read about a run's conditions: the branch rules, its base branch and project, and
 // models that were replaced.
-import { allowedWordings } from "../../features/conventions/run.ts";
+import { allowedWordings } from "../conventions/run.ts";
 import type { BranchRules, MergeMethod, MessagePattern, RunRules } from "../ci/branch-rules.ts";
 import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";

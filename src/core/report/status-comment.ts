@@ -5,11 +5,11 @@ import { budgetNotes, estimateMarkdown } from "../../features/cost-estimate/repo
 import { materialNotes } from "../../features/linked-material/report.ts";
 import { manualCommitList } from "../../features/manual-commits/report.ts";
 import { workflowOffer } from "../../features/new-project/report.ts";
-import { planningNotes } from "../../features/plan-edits/report.ts";
-import { heldPushBlocks } from "../../features/held-pushes/report.ts";
+import { planningNotes } from "../plan-edits/report.ts";
+import { heldPushBlocks } from "../held-pushes/report.ts";
 import { inspectionNotes } from "../../features/inspections/report.ts";
 import { ciNotes } from "../../features/red-ci/report.ts";
-import { remarkList } from "../../features/review-comments/report.ts";
+import { remarkList } from "../review-comments/report.ts";
 import { coverageMarkdown } from "../../features/specification/report.ts";
 import { majorityOf } from "../election/samples.ts";
 import { leadAfterFault } from "../election/when-the-vote-ends.ts";

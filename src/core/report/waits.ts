@@ -1,8 +1,8 @@
 // What a unit is waiting for, as one line of unescaped text.
 import { isFundable } from "../../features/child-runs/run/budget.ts";
 import { partsAhead } from "../../features/child-runs/run/parallel-parts.ts";
-import { heldPushAsk } from "../../features/held-pushes/report.ts";
-import { heldPushOfUnit } from "../../features/held-pushes/run.ts";
+import { heldPushAsk } from "../held-pushes/report.ts";
+import { heldPushOfUnit } from "../held-pushes/run.ts";
 import { hasManualCommits } from "../../features/manual-commits/run.ts";
 import { packagesAsk } from "../../features/new-packages/report.ts";
 import {
@@ -11,8 +11,8 @@ import {
   unapprovedPackages,
 } from "../../features/new-packages/run.ts";
 import { excuseAsk } from "../../features/red-ci/report.ts";
-import { isOpenPull, unmetAsk } from "../../features/review-comments/report.ts";
-import { openRounds, unmetRounds } from "../../features/review-comments/run/remarks.ts";
+import { isOpenPull, unmetAsk } from "../review-comments/report.ts";
+import { openRounds, unmetRounds } from "../review-comments/run/remarks.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { isChild } from "../brief/brief.ts";
 import type { Deferral } from "../ci/branch-rules.ts";

@@ -1,6 +1,6 @@
 // The actions of a run: their arguments, and a table of how each is identified and scheduled.
 // Performing an action twice is harmless.
-import type { ReplyCause } from "../../features/messages/run/state.ts";
+import type { ReplyCause } from "../messages/run/state.ts";
 import { todayKey, type ObservationTask, type Seat, type Task } from "../election/election.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { conclusionOf, Pass } from "../pull-request/gate.ts";

@@ -1,12 +1,12 @@
 // Approving, rejecting, stopping, retrying and blocking a run.
 import { forwardRetry } from "../../features/child-runs/run/commands.ts";
-import { approvePushes, isPushName } from "../../features/held-pushes/run.ts";
+import { approvePushes, isPushName } from "../held-pushes/run.ts";
 import { missedOnBranch, waiveThresholds } from "../../features/measurements/run.ts";
 import { approvePackages, rejectPackage } from "../../features/new-packages/run.ts";
 import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
-import { applyPlanAnswers } from "../../features/open-points/run.ts";
-import { rejectBrief } from "../../features/plan-edits/run/rejections-and-edits.ts";
-import { withPlanning } from "../../features/plan-edits/run/what-approval-covers.ts";
+import { applyPlanAnswers } from "../open-points/run.ts";
+import { rejectBrief } from "../plan-edits/run/rejections-and-edits.ts";
+import { withPlanning } from "../plan-edits/run/what-approval-covers.ts";
 import type { Instant } from "../kernel.ts";
 import { approveHead } from "../pull-request/approve-button.ts";
 import { forgetFinalCi, pollFinalNow, retryFinal } from "../pull-request/ready-for-review.ts";

@@ -1,11 +1,11 @@
 // Applies commands to a run, each comment at most once, and resumes what a budget had blocked.
 import { forwardAnswer } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit } from "../../features/contracts/run/edits.ts";
-import { applyOverruling } from "../../features/decisions/run/overrule.ts";
-import { recordMessage } from "../../features/messages/run/transitions.ts";
-import { applyPlanAnswers } from "../../features/open-points/run.ts";
-import { applyPlanEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
-import { queueFixRequest } from "../../features/review-comments/run/rounds.ts";
+import { applyOverruling } from "../decisions/run/overrule.ts";
+import { recordMessage } from "../messages/run/transitions.ts";
+import { applyPlanAnswers } from "../open-points/run.ts";
+import { applyPlanEdit } from "../plan-edits/run/rejections-and-edits.ts";
+import { queueFixRequest } from "../review-comments/run/rounds.ts";
 import { applyOrder, continueRun, isOrder } from "./approve-stop-retry.ts";
 import type { CommandEvent, Event, EventOf } from "./event.ts";
 import { applyPersonsAnswer } from "./question.ts";

@@ -2,7 +2,7 @@
 // unit is ever on that branch, so the gate cannot pass it and Quorum cannot merge it.
 import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { isStarved } from "../../features/child-runs/run/budget.ts";
-import { heldPushOf } from "../../features/held-pushes/run.ts";
+import { heldPushOf } from "../held-pushes/run.ts";
 import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
 import { digest, memoizeWeakly, type Sha } from "../kernel.ts";
 import { finalNumberOf, isFinalProposed } from "../pull-request/state.ts";

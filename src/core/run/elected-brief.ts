@@ -3,11 +3,8 @@ import { withWorkToRepair } from "../../features/backlog/run/repair.ts";
 import { forecastOf } from "../../features/cost-estimate/run/forecast.ts";
 import { addDesign, withRevisions } from "../../features/modules/run.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
-import { divideUnit } from "../../features/plan-edits/model.ts";
-import {
-  markBriefReplaced,
-  withPlanning,
-} from "../../features/plan-edits/run/what-approval-covers.ts";
+import { divideUnit } from "../plan-edits/model.ts";
+import { markBriefReplaced, withPlanning } from "../plan-edits/run/what-approval-covers.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { highestIdNumber, isChild, type Brief, type Unit } from "../brief/brief.ts";
 import { splitInPlace } from "../brief/unit-graph.ts";

@@ -16,20 +16,16 @@ import { recordResult } from "../../features/check/run.ts";
 import type { ChildEvent } from "../../features/child-runs/run/event.ts";
 import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";
 import { withChildContracts } from "../../features/contracts/run/edits.ts";
-import { beginFollowUp } from "../../features/decisions/run/follow-up.ts";
-import { recordDescription, recordSeries } from "../../features/editor/run.ts";
+import { beginFollowUp } from "../decisions/run/follow-up.ts";
+import { recordDescription, recordSeries } from "../editor/run.ts";
 import { skipBlockedRefactorings } from "../../features/layout/run.ts";
 import { adoptManualCommits } from "../../features/manual-commits/run.ts";
 import { missedOnBranch, recordMeasurements } from "../../features/measurements/run.ts";
-import type { MessageEvent } from "../../features/messages/run/state.ts";
-import {
-  applyMessageEvent,
-  isMessageEvent,
-  queueDemands,
-} from "../../features/messages/run/transitions.ts";
+import type { MessageEvent } from "../messages/run/state.ts";
+import { applyMessageEvent, isMessageEvent, queueDemands } from "../messages/run/transitions.ts";
 import { recordPreparedFiles } from "../../features/new-packages/run.ts";
-import { applyIssueEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
-import { withBriefTime } from "../../features/plan-edits/run/what-approval-covers.ts";
+import { applyIssueEdit } from "../plan-edits/run/rejections-and-edits.ts";
+import { withBriefTime } from "../plan-edits/run/what-approval-covers.ts";
 import {
   inspectFindings,
   recordFindingReply,
@@ -41,9 +37,9 @@ import {
   recordRewording,
   withCiRemedies,
 } from "../../features/red-ci/run.ts";
-import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts";
-import { applyRemarkEvent, isRemarkEvent } from "../../features/review-comments/run/rounds.ts";
-import { advanceRounds } from "../../features/review-comments/run/request-states.ts";
+import type { RemarkEvent } from "../review-comments/run/remarks.ts";
+import { applyRemarkEvent, isRemarkEvent } from "../review-comments/run/rounds.ts";
+import { advanceRounds } from "../review-comments/run/request-states.ts";
 import { recordLoadedSpec } from "../../features/specification/run.ts";
 import { assert, definedFields, shortSha, unreachable } from "../kernel.ts";
 import { unitAt } from "../pull-request/approve-button.ts";

@@ -1,5 +1,5 @@
 // When CI is polled without a webhook, and when the status comment is edited.
-import { markBriefShown } from "../../features/plan-edits/run/what-approval-covers.ts";
+import { markBriefShown } from "../plan-edits/run/what-approval-covers.ts";
 import { awaitsCi, type CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant } from "../kernel.ts";
 import type { EventOf } from "./event.ts";

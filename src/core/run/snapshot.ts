@@ -6,7 +6,7 @@ import { listedNumbers } from "../../features/backlog/model.ts";
 import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { costOfReadyRun, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
-import { isCiRunning } from "../../features/final-pull-request/run/updates-from-base.ts";
+import { isCiRunning } from "../final-pull-request/run/updates-from-base.ts";
 import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
 import { memoizeWeakly, type Instant, type Sha } from "../kernel.ts";
 import { deferralOf, recheckAt } from "../pull-request/deferred-merge.ts";

@@ -10,7 +10,7 @@ import { deliverableOf, draftBaseOf, type Deliverable } from "../../core/run/del
 import type { DeliveredPart, PushedResult } from "../../core/run/event.ts";
 import { draftBranch } from "../../core/run/names.ts";
 import type { Delivery, Run } from "../../core/run/state.ts";
-import { commitByRules } from "../../features/conventions/engine.ts";
+import { commitByRules } from "../tree/conventions.ts";
 import { lastingError, OutsideError, passingError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { closeUntouchedPull } from "./cleanup.ts";

@@ -23,7 +23,7 @@ import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { readBacklogSoFar } from "../../features/backlog/engine/examiner.ts";
-import { findLostLines } from "../../features/final-pull-request/engine.ts";
+import { findLostLines } from "./final-pull-request.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { recallIssues } from "../../features/memory/engine.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";

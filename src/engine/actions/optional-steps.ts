@@ -4,9 +4,9 @@ import { plainStatusComment } from "../../core/report/status-comment.ts";
 import type { ActionKind, ActionOf } from "../../core/run/action.ts";
 import { statusMarker } from "../../core/run/names.ts";
 import { progressOf } from "../../core/run/poll-and-status-intervals.ts";
-import { textWithoutEditor } from "../../features/editor/engine/describe.ts";
-import { recordReading } from "../../features/messages/engine/actions.ts";
-import { receiptsDue } from "../../features/review-comments/run/remarks.ts";
+import { textWithoutEditor } from "../editor/describe.ts";
+import { recordReading } from "../requests/messages.ts";
+import { receiptsDue } from "../../core/review-comments/run/remarks.ts";
 import { unavailableRisk } from "../../features/risk/model.ts";
 import type { ActionContext, ActionOutcome } from "./context.ts";
 

@@ -11,21 +11,17 @@ import {
   startChild,
   tellChild,
 } from "../../features/child-runs/engine.ts";
-import { editUnit } from "../../features/editor/engine/actions.ts";
-import { describePull } from "../../features/editor/engine/describe.ts";
-import { pushFinal, verifyFinal } from "../../features/final-pull-request/engine.ts";
+import { editUnit } from "../editor/actions.ts";
+import { describePull } from "../editor/describe.ts";
+import { pushFinal, verifyFinal } from "./final-pull-request.ts";
 import { openImages } from "../../features/linked-material/engine.ts";
 import { readManualCommits } from "../../features/manual-commits/engine.ts";
-import { answerMessage, readMessage } from "../../features/messages/engine/actions.ts";
+import { answerMessage, readMessage } from "../requests/messages.ts";
 import { prepareFiles } from "../../features/new-packages/engine.ts";
 import { answerFinding } from "../../features/inspections/engine/findings.ts";
 import { readChecks } from "../../features/red-ci/engine/reader.ts";
 import { mergeBase, rerunJobs, rewordPull } from "../../features/red-ci/engine/remedies.ts";
-import {
-  acknowledgeRemarks,
-  answerRemark,
-  readRemarks,
-} from "../../features/review-comments/engine.ts";
+import { acknowledgeRemarks, answerRemark, readRemarks } from "../requests/review-comments.ts";
 import { learnRisk } from "../../features/risk/engine.ts";
 import { openSetups } from "../../features/setup-agent/engine/known-setups.ts";
 import { loadSpec } from "../../features/specification/engine.ts";

@@ -17,12 +17,12 @@ import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import { runsWorkflows } from "../../core/run/unit/terms.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
-import { heldPushOfUnit } from "../../features/held-pushes/run.ts";
+import { heldPushOfUnit } from "../../core/held-pushes/run.ts";
 import { pollFindings } from "../../features/inspections/engine/findings.ts";
 import { shareNumber } from "../../features/inspections/model.ts";
 import { pollQueue } from "../../features/pull-page/engine.ts";
 import type { PolledCi } from "../../features/red-ci/engine/choose-remedy.ts";
-import { pollNewReviews, pollUnmetRequests } from "../../features/review-comments/engine.ts";
+import { pollNewReviews, pollUnmetRequests } from "../requests/review-comments.ts";
 import { lastingError, passingError, type OutsideError, type PullState } from "../ports.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {

@@ -28,8 +28,8 @@ import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
-import { answerText } from "../../features/decisions/model.ts";
-import { answersIn, listedDecisions } from "../../features/decisions/run/listed.ts";
+import { answerText } from "../../core/decisions/model.ts";
+import { answersIn, listedDecisions } from "../../core/decisions/run/listed.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
 import {
   earlierIssueSections,
@@ -37,17 +37,17 @@ import {
   lookUpIssues,
   withEarlierIssues,
 } from "../../features/memory/prompts.ts";
-import { decidedText, quotedText } from "../../features/messages/prompts.ts";
-import { standingDemandsOf } from "../../features/messages/run/state.ts";
+import { decidedText, quotedText } from "../../core/messages/prompts.ts";
+import { standingDemandsOf } from "../../core/messages/run/state.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
-import { pointForJudges } from "../../features/open-points/prompts.ts";
-import { keepsPointNumbers, openPointsIn } from "../../features/open-points/run.ts";
+import { pointForJudges } from "../../core/open-points/prompts.ts";
+import { keepsPointNumbers, openPointsIn } from "../../core/open-points/run.ts";
 import {
   droppedText,
   rejectionReasonsText,
-} from "../../features/plan-edits/run/what-approval-covers.ts";
-import { openRounds } from "../../features/review-comments/run/remarks.ts";
+} from "../../core/plan-edits/run/what-approval-covers.ts";
+import { openRounds } from "../../core/review-comments/run/remarks.ts";
 import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
 import { allSections, specSection, unitSpecText } from "../../features/specification/run.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";

@@ -37,7 +37,7 @@ import { isOutdated } from "../../core/verify/test-baseline.ts";
 import { maySeePages } from "../../features/application/run.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { offersContracts, tryBriefContracts } from "../../features/contracts/engine.ts";
-import { isDocumentation } from "../../features/conventions/model/documentation.ts";
+import { isDocumentation } from "../../core/conventions/model/documentation.ts";
 import { doubtGenerators } from "../../features/generated-files/engine.ts";
 import { rearrangeRule } from "../../features/layout/prompts.ts";
 import { moduleBounds } from "../../features/modules/engine.ts";
@@ -49,7 +49,7 @@ import {
   packageMistake,
 } from "../../features/new-packages/model.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
-import { withWishes } from "../../features/plan-edits/run/what-approval-covers.ts";
+import { withWishes } from "../../core/plan-edits/run/what-approval-covers.ts";
 import {
   briefProofSection,
   proofMistakes,

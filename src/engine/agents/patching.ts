@@ -36,7 +36,7 @@ import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { isSameEntry, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
-import { isDocumentation } from "../../features/conventions/model/documentation.ts";
+import { isDocumentation } from "../../core/conventions/model/documentation.ts";
 import { applyStyle, formattersOf, type StyleResult } from "../../features/formatting/model.ts";
 import {
   regenerateEdits,

@@ -4,7 +4,7 @@ import { winnersIn } from "../../core/report/evidence.ts";
 import { onGitHub, sentenceIn, type Medium } from "../../core/report/medium.ts";
 import type { Run } from "../../core/run/state.ts";
 import { clipText } from "../../core/text/clip.ts";
-import { latestDescriptionOf } from "../editor/run.ts";
+import { latestDescriptionOf } from "../../core/editor/run.ts";
 import type { PictureAddress, Pictures } from "./model.ts";
 import { showsPictures } from "./run.ts";
 

@@ -9,7 +9,7 @@ import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { completePartPoll, openPart, readPartMaterial, steerPart } from "../backlog/engine.ts";
 import { issueOfPart, listedPart } from "../backlog/run/parts.ts";
 import { repairOf } from "../backlog/run/repair.ts";
-import { withMissingWork } from "../final-pull-request/engine.ts";
+import { withMissingWork } from "../../engine/actions/final-pull-request.ts";
 import { childClosing, childIssue, childView } from "./report.ts";
 import { childBudget } from "./run/budget.ts";
 import type { ChildRun, ChildView } from "./run/event.ts";

@@ -1,7 +1,7 @@
 // An inspection is an amendment that nobody has demanded. Its corrector may find nothing to change,
 // and it neither holds the gate nor halts the run.
 import type { Instant, Sha } from "../../core/kernel.ts";
-import type { Remark } from "../review-comments/prompts.ts";
+import type { Remark } from "../../core/review-comments/prompts.ts";
 
 export type Inspection = (FindingsInspection | MergeInspection) & {
   /** Changes when a person pushes, or has something changed. Each period has few inspections. */

@@ -1,7 +1,7 @@
 // What an inspection adds to the question of an agent.
 import { extendQuestion, type AgentQuestion } from "../../core/prompts/question.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import type { Remark } from "../review-comments/prompts.ts";
+import type { Remark } from "../../core/review-comments/prompts.ts";
 import type { Inspection } from "./model.ts";
 
 const prompts = openPrompts("src/features/inspections/prompts.yaml");

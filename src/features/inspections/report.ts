@@ -4,8 +4,8 @@ import { readableCause } from "../../core/report/blocked.ts";
 import { code, sentence } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf, type UnitState } from "../../core/run/unit/state.ts";
-import { markOn, type Remark } from "../review-comments/prompts.ts";
-import { replyMarker } from "../review-comments/report.ts";
+import { markOn, type Remark } from "../../core/review-comments/prompts.ts";
+import { replyMarker } from "../../core/review-comments/report.ts";
 import type { Inspection } from "./model.ts";
 import { notesOn } from "./run/bot-findings.ts";
 

@@ -11,7 +11,7 @@ import { markStatusStale } from "../../core/run/unit/plan.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { gathersDoubts, usesSandbox } from "../../core/run/unit/terms.ts";
 import { changedTestsText, withoutOwnTests } from "../backlog/run/own-tests.ts";
-import { disputedDecisions } from "../decisions/run/listed.ts";
+import { disputedDecisions } from "../../core/decisions/run/listed.ts";
 import { changedAnswerLines } from "../memory/run.ts";
 import {
   isAboutReadme,

@@ -21,7 +21,7 @@ import { readNames } from "../../engine/agents/solving/outdated-tests.ts";
 import { hasResult, type Prober } from "../../engine/agents/examining/probe-tool.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { allEnded } from "../../engine/verification/sandbox.ts";
-import { listedDecisions } from "../decisions/run/listed.ts";
+import { listedDecisions } from "../../core/decisions/run/listed.ts";
 import { pointsOf, selectRelevant, type EarlierIssue, type Point } from "./model.ts";
 import { overrulingTexts, pointLine } from "./prompts.ts";
 import { earlierIssuesOf, withAnswer } from "./run.ts";

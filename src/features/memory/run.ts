@@ -7,9 +7,9 @@ import type { IssueSnapshot } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { clipText } from "../../core/text/clip.ts";
-import type { ListedDecision } from "../decisions/model.ts";
-import { demandText } from "../messages/prompts.ts";
-import { standingDemandsOf } from "../messages/run/state.ts";
+import type { ListedDecision } from "../../core/decisions/model.ts";
+import { demandText } from "../../core/messages/prompts.ts";
+import { standingDemandsOf } from "../../core/messages/run/state.ts";
 import type { EarlierIssue, Point } from "./model.ts";
 
 /** What people have settled in a run, besides their answers to listed decisions. */

@@ -3,7 +3,7 @@ import { fenced, flat, folded } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import type { Feature } from "../feature.ts";
-import { pointLines } from "../open-points/report.ts";
+import { pointLines } from "../../core/open-points/report.ts";
 import { starterOf } from "./model.ts";
 import { projectNames, starterIn } from "./run.ts";
 

@@ -14,11 +14,11 @@ import { fitLines, neutral, plainIn, prose, sentence } from "../../core/report/m
 import { many } from "../../core/report/numbers.ts";
 import { topBranchOf } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
-import { ticketsIn } from "../conventions/model/message-rules.ts";
-import { hasOnlyDecisionsUnticked } from "../decisions/run/boxes.ts";
-import { excuseOf } from "../final-pull-request/run/updates-from-base.ts";
-import { knownIssueOf } from "../messages/run/state.ts";
-import { withReferences } from "../review-comments/report.ts";
+import { ticketsIn } from "../../core/conventions/model/message-rules.ts";
+import { hasOnlyDecisionsUnticked } from "../../core/decisions/run/boxes.ts";
+import { excuseOf } from "../../core/final-pull-request/run/updates-from-base.ts";
+import { knownIssueOf } from "../../core/messages/run/state.ts";
+import { withReferences } from "../../core/review-comments/report.ts";
 import type { Diagnosis } from "./model/diagnosis.ts";
 
 /** Empty where CI has never failed. */

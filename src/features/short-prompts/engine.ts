@@ -13,7 +13,7 @@ import {
   type UnitContext,
 } from "../../engine/agents/assignment.ts";
 import { refuseMalformed } from "../../engine/agents/conversation.ts";
-import { planAnswersIn } from "../open-points/run.ts";
+import { planAnswersIn } from "../../core/open-points/run.ts";
 import { declarationEdits, declarationsIn } from "./model.ts";
 import { codeIn, shortForm, shortOpening, shortWanted } from "./prompts.ts";
 

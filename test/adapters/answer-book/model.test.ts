@@ -14,9 +14,9 @@ import { describeTask, editTask, type Prompt } from "../../../src/core/prompts/p
 import { readReply } from "../../../src/core/prompts/tools.ts";
 import { bookExceptions, exceptionsOfBook } from "../../../src/core/run/rules.ts";
 import { withContract } from "../../../src/features/contracts/model/brief.ts";
-import { readDescription } from "../../../src/features/editor/model/description.ts";
-import { numberedText, numberLines } from "../../../src/features/editor/model/numbered-patch.ts";
-import { describerQuestion, readCommits } from "../../../src/features/editor/prompts.ts";
+import { readDescription } from "../../../src/core/editor/model/description.ts";
+import { numberedText, numberLines } from "../../../src/core/editor/model/numbered-patch.ts";
+import { describerQuestion, readCommits } from "../../../src/core/editor/prompts.ts";
 import { treeOf } from "../sandbox/job.ts";
 import { syntax } from "./prompts.ts";
 import { bookOf, documented, textIn } from "./stage.ts";

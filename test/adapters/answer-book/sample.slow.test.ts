@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { heldBackFailures, wrongUnits } from "../../../lab/demo/heldback.ts";
 import { openBook } from "../../../src/adapters/answer-book/model.ts";
 import { differingPaths, treeAfter } from "../../../src/adapters/answer-book/patches.ts";
-import { listedDecisions } from "../../../src/features/decisions/run/listed.ts";
+import { listedDecisions } from "../../../src/core/decisions/run/listed.ts";
 import { top } from "../../tidy/source.ts";
 import { syntax } from "./prompts.ts";
 import { bookOf, command, plain, play, read, sample, textIn, unchecked } from "./stage.ts";

@@ -1,6 +1,6 @@
 // Which review comments ask for nothing.
 import { expect, it } from "vitest";
-import { isCourtesy } from "../../../src/features/review-comments/model/thanks-and-lgtm.ts";
+import { isCourtesy } from "../../../src/core/review-comments/model/thanks-and-lgtm.ts";
 
 it.each(["", "👍", "+1", "LGTM, thanks!", "> Rename it\n\nDone :tada:"])("%j is", (text) => {
   expect(isCourtesy(text)).toBe(true);

@@ -5,8 +5,8 @@ import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import type { UnitState } from "../../../src/core/run/unit/state.ts";
 import type { Path } from "../../../src/core/tree.ts";
-import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
-import type { Remark } from "../../../src/features/review-comments/prompts.ts";
+import { conventionsIn } from "../../../src/core/conventions/model/find.ts";
+import type { Remark } from "../../../src/core/review-comments/prompts.ts";
 import { livingLine } from "../../injection/published.ts";
 import * as story from "./story.ts";
 

@@ -9,7 +9,7 @@ import { bytesOf, readContent } from "../../../src/core/text/file-content.ts";
 import type { Tree } from "../../../src/core/tree.ts";
 import { treeDigest } from "../../../src/engine/tree/digest.ts";
 import { changesBetween, mergeTrees } from "../../../src/engine/tree/merge.ts";
-import { changesWith, numberLines } from "../../../src/features/editor/model/numbered-patch.ts";
+import { changesWith, numberLines } from "../../../src/core/editor/model/numbered-patch.ts";
 import { applyStyle } from "../../../src/features/formatting/model.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";
 import { judge } from "../red-flags/reading.ts";

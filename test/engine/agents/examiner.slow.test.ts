@@ -5,7 +5,7 @@ import { assert } from "../../../src/core/kernel.ts";
 import { examinationTexts } from "../../../src/core/prompts/examine.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { decision, examined, tests } from "../../core/run/answers.ts";
-import { choose, single } from "../../features/decisions/facts.ts";
+import { choose, single } from "../../core/decisions/facts.ts";
 import {
   append,
   ask,

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { briefMarkdown } from "../../../src/core/report/brief.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { childIssue } from "../../../src/features/child-runs/report.ts";
-import { rejectBrief } from "../../../src/features/plan-edits/run/rejections-and-edits.ts";
+import { rejectBrief } from "../../../src/core/plan-edits/run/rejections-and-edits.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { opened, planOf, requirement, unit } from "../../core/run/facts.ts";
 import { childPart } from "../../features/child-runs/parted.ts";

@@ -10,7 +10,7 @@ import { childClosing, childView } from "../../../src/features/child-runs/report
 import type { ChildEvent, ChildView } from "../../../src/features/child-runs/run/event.ts";
 import { childRunId, childStart } from "../../../src/features/child-runs/run/parent.ts";
 import { asksPeople } from "../../../src/features/measurements/run.ts";
-import { limitationsIn } from "../../../src/features/summary/report.ts";
+import { limitationsIn } from "../../../src/core/summary/report.ts";
 import { withheldText } from "../../../src/features/withheld-patches/report.ts";
 import {
   childPart,

@@ -2,12 +2,12 @@
 import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
-import { followUpOf } from "../../../src/features/decisions/run/follow-up.ts";
-import { listedDecisions } from "../../../src/features/decisions/run/listed.ts";
-import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
+import { followUpOf } from "../../../src/core/decisions/run/follow-up.ts";
+import { listedDecisions } from "../../../src/core/decisions/run/listed.ts";
+import { readOverruling } from "../../../src/core/decisions/run/overrule.ts";
 import { pointsOf } from "../../../src/features/memory/model.ts";
 import { minute } from "../../engine/stage.ts";
-import { choice } from "../decisions/facts.ts";
+import { choice } from "../../core/decisions/facts.ts";
 import { overrulingBacklog } from "./story.ts";
 
 it("gives an issue those that are done, and stores none in its journal", async () => {

@@ -25,7 +25,7 @@ import { leadAfterExamination, leadAfterFault } from "../../../core/election/whe
 import { electionRulesOf } from "../../../core/run/unit/count.ts";
 import { clipAround } from "../../../core/text/clip.ts";
 import { redact } from "../../../engine/secrets.ts";
-import { optionLetter } from "../../../features/decisions/model.ts";
+import { optionLetter } from "../../../core/decisions/model.ts";
 import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import { isPollOpen, type Poll } from "../fold.ts";
 import type { Page } from "../frame.ts";

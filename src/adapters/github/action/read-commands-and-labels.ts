@@ -5,7 +5,7 @@ import { z } from "zod";
 import { startsRunIn } from "../../../core/command/parse.ts";
 import { digest, type Instant } from "../../../core/kernel.ts";
 import { issueOf, runOfBranch } from "../../../core/run/names.ts";
-import { boxMarker } from "../../../features/decisions/run/boxes.ts";
+import { boxMarker } from "../../../core/decisions/run/boxes.ts";
 import type { Api } from "../api/request.ts";
 import { writtenText } from "../api/written-text.ts";
 import { readPullNow, type GraphqlClient } from "../repository/pull-record.ts";

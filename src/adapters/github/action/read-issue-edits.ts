@@ -3,8 +3,8 @@
 import { isTrivialEdit } from "../../../core/brief/issue.ts";
 import { isPartOfPlan, type Actor } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
-import { knownIssueOf } from "../../../features/messages/run/state.ts";
-import { isBeforeApproval } from "../../../features/plan-edits/run/rejections-and-edits.ts";
+import { knownIssueOf } from "../../../core/messages/run/state.ts";
+import { isBeforeApproval } from "../../../core/plan-edits/run/rejections-and-edits.ts";
 import type { Api } from "../api/request.ts";
 import { makeMayWrite } from "../api/user-access.ts";
 import { readEditHistory } from "../repository/edit-history.ts";

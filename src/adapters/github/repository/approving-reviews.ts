@@ -2,10 +2,7 @@
 import { digest, type Sha } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import type { PullState } from "../../../engine/ports.ts";
-import {
-  isBareSummary,
-  isCourtesy,
-} from "../../../features/review-comments/model/thanks-and-lgtm.ts";
+import { isBareSummary, isCourtesy } from "../../../core/review-comments/model/thanks-and-lgtm.ts";
 import type { Api } from "../api/request.ts";
 import { hasWriteAccess } from "../api/user-access.ts";
 import { listComments, listReviews } from "./review-records.ts";

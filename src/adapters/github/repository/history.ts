@@ -7,8 +7,8 @@ import {
   type PastReader,
   type Repository,
 } from "../../../engine/ports.ts";
-import { noreplyAddress } from "../../../features/conventions/model/find.ts";
-import { historyMax } from "../../../features/conventions/model/titles-and-scopes.ts";
+import { noreplyAddress } from "../../../core/conventions/model/find.ts";
+import { historyMax } from "../../../core/conventions/model/titles-and-scopes.ts";
 import type { CommitLog, LoggedCommit } from "../../../features/outcomes/engine.ts";
 import type { ChangedFile, LandedCommit } from "../../../features/risk/model.ts";
 import type { Api } from "../api/request.ts";

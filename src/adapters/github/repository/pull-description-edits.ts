@@ -2,8 +2,8 @@
 import { hash } from "node:crypto";
 import { compareLines } from "../../../core/patch/diff.ts";
 import { redact } from "../../../engine/secrets.ts";
-import { withTicksOf } from "../../../features/conventions/report.ts";
-import { withoutBoxes, withoutTicks } from "../../../features/decisions/run/boxes.ts";
+import { withTicksOf } from "../../../core/conventions/report.ts";
+import { withoutBoxes, withoutTicks } from "../../../core/decisions/run/boxes.ts";
 
 interface Description {
   readonly title: string;

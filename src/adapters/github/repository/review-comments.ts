@@ -14,9 +14,9 @@ import {
   quotationsOf,
   summaryAsks,
   type Post,
-} from "../../../features/review-comments/model/conversation.ts";
-import type { Quotation, Remark } from "../../../features/review-comments/prompts.ts";
-import { replyMarker } from "../../../features/review-comments/report.ts";
+} from "../../../core/review-comments/model/conversation.ts";
+import type { Quotation, Remark } from "../../../core/review-comments/prompts.ts";
+import { replyMarker } from "../../../core/review-comments/report.ts";
 import type { Api } from "../api/request.ts";
 import { anything } from "../api/responses.ts";
 import { makeMayWrite } from "../api/user-access.ts";

@@ -12,7 +12,7 @@ import { journalFormat, type Pace, type Started } from "../../../core/run/starte
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
 import { searchShape } from "../../../features/application/model.ts";
-import { conventionsShape } from "../../../features/conventions/model/titles-and-scopes.ts";
+import { conventionsShape } from "../../../core/conventions/model/titles-and-scopes.ts";
 import { materialShape } from "../../../features/linked-material/model/material.ts";
 
 /** What the App decides, whatever a run says. */

@@ -8,14 +8,14 @@ import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { wait } from "../../../engine/wait.ts";
-import { announceFollowUp } from "../../../features/decisions/report/understood.ts";
+import { announceFollowUp } from "../../../core/decisions/report/understood.ts";
 import {
   cancelsFollowUp,
   followUpOf,
   mergedPulls,
   runForAnswers,
-} from "../../../features/decisions/run/follow-up.ts";
-import { listedDecisions } from "../../../features/decisions/run/listed.ts";
+} from "../../../core/decisions/run/follow-up.ts";
+import { listedDecisions } from "../../../core/decisions/run/listed.ts";
 import { readPull } from "../repository/pull-record.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
 import { startFollowUp, type TriggerContext } from "./start.ts";

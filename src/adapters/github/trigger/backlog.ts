@@ -6,7 +6,7 @@ import type { Run } from "../../../core/run/state.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { withoutParts, type Backlog, type LeftOut } from "../../../features/backlog/model.ts";
 import { isSameBacklog } from "../../../features/backlog/run/transitions.ts";
-import { isBeforeApproval } from "../../../features/plan-edits/run/rejections-and-edits.ts";
+import { isBeforeApproval } from "../../../core/plan-edits/run/rejections-and-edits.ts";
 import { findBlockerCode, type BlockerContext } from "./blockers.ts";
 
 /** Null for an issue without open parts. `error` is an unescaped clause. Throws OutsideError. */

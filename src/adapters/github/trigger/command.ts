@@ -21,13 +21,13 @@ import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../core/run/
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { isOnlyAnswers } from "../../../features/decisions/model.ts";
+import { isOnlyAnswers } from "../../../core/decisions/model.ts";
 import { awaitsWaiver } from "../../../features/measurements/run.ts";
-import { isLetter } from "../../../features/messages/model/fixed-rules.ts";
+import { isLetter } from "../../../core/messages/model/fixed-rules.ts";
 import { approvablePackages } from "../../../features/new-packages/run.ts";
 import { awaitsProjectApproval } from "../../../features/new-project/run.ts";
-import { unreadReviewText } from "../../../features/review-comments/report.ts";
-import { fixablePulls } from "../../../features/review-comments/run/rounds.ts";
+import { unreadReviewText } from "../../../core/review-comments/report.ts";
+import { fixablePulls } from "../../../core/review-comments/run/rounds.ts";
 import { atLeast } from "../api/user-access.ts";
 import type { OwnChecks } from "../repository/ci-and-own-checks.ts";
 import type { Reaction } from "../repository/command-threads.ts";

@@ -8,10 +8,10 @@ import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { redactWritten } from "../../../engine/secrets.ts";
-import { isSmallTalk, wishIn } from "../../../features/messages/model/fixed-rules.ts";
-import type { MessageWords } from "../../../features/messages/model/message.ts";
-import { heldReply } from "../../../features/messages/report.ts";
-import { isHeld } from "../../../features/messages/run/transitions.ts";
+import { isSmallTalk, wishIn } from "../../../core/messages/model/fixed-rules.ts";
+import type { MessageWords } from "../../../core/messages/model/message.ts";
+import { heldReply } from "../../../core/messages/report.ts";
+import { isHeld } from "../../../core/messages/run/transitions.ts";
 import type { CommentOutcome } from "./reply.ts";
 import type { TriggerContext } from "./start.ts";
 

@@ -25,11 +25,8 @@ import type { Actor, Started } from "../../../core/run/started.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
 import { ifLasting, type Repository } from "../../../engine/ports.ts";
-import { conventionsIn, noreplyAddress } from "../../../features/conventions/model/find.ts";
-import {
-  historyMax,
-  type Conventions,
-} from "../../../features/conventions/model/titles-and-scopes.ts";
+import { conventionsIn, noreplyAddress } from "../../../core/conventions/model/find.ts";
+import { historyMax, type Conventions } from "../../../core/conventions/model/titles-and-scopes.ts";
 import type { Api } from "../api/request.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
 import {

@@ -5,16 +5,16 @@ import type { Instant } from "../../../core/kernel.ts";
 import { isOver } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { boxesIn } from "../../../features/decisions/run/boxes.ts";
-import { runForAnswers } from "../../../features/decisions/run/follow-up.ts";
-import { decisionsOnPull } from "../../../features/decisions/run/listed.ts";
+import { boxesIn } from "../../../core/decisions/run/boxes.ts";
+import { runForAnswers } from "../../../core/decisions/run/follow-up.ts";
+import { decisionsOnPull } from "../../../core/decisions/run/listed.ts";
 import {
   changesBoxes,
   readTicks,
   seriesIn,
   type BoxEdit,
   type TickSeries,
-} from "../../../features/decisions/run/ticks.ts";
+} from "../../../core/decisions/run/ticks.ts";
 import { makeMayWrite } from "../api/user-access.ts";
 import type { WebhookOutcome } from "../webhook/payload.ts";
 import { pause, readCurrentRuns, tellChoice } from "./answers.ts";

@@ -8,7 +8,7 @@ import { orElse, type Sha } from "../../../core/kernel.ts";
 import type { CiRoute } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
-import { boxMarker } from "../../../features/decisions/run/boxes.ts";
+import { boxMarker } from "../../../core/decisions/run/boxes.ts";
 import { isWorkflowFile } from "../../../languages/manifests.ts";
 import type { JournalRef } from "../action/journal-ref.ts";
 

@@ -5,8 +5,8 @@ import { parseSha } from "../../../core/kernel.ts";
 import { parseButton } from "../../../core/pull-request/report.ts";
 import { runOfBranch } from "../../../core/run/names.ts";
 import type { GitHubNews } from "../../../core/run/snapshot.ts";
-import { boxesIn } from "../../../features/decisions/run/boxes.ts";
-import { changesBoxes } from "../../../features/decisions/run/ticks.ts";
+import { boxesIn } from "../../../core/decisions/run/boxes.ts";
+import { changesBoxes } from "../../../core/decisions/run/ticks.ts";
 import type { NewsAddress } from "../runs-port.ts";
 import {
   appName,

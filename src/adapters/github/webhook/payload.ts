@@ -6,7 +6,7 @@ import type { ButtonVerb } from "../../../core/pull-request/report.ts";
 import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
-import type { BoxEdit } from "../../../features/decisions/run/ticks.ts";
+import type { BoxEdit } from "../../../core/decisions/run/ticks.ts";
 import type * as answers from "../api/responses.ts";
 import { writtenText } from "../api/written-text.ts";
 import type { NewsAddress } from "../runs-port.ts";

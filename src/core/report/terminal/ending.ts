@@ -3,7 +3,7 @@ import { pictureBlocks } from "../../../features/application/report.ts";
 import { partsText } from "../../../features/child-runs/report.ts";
 import { branchOf } from "../../../features/child-runs/run/parent.ts";
 import { contractsText } from "../../../features/contracts/report.ts";
-import { overruleHint } from "../../../features/decisions/report.ts";
+import { overruleHint } from "../../decisions/report.ts";
 import { generatedText } from "../../../features/generated-files/report.ts";
 import { rearrangementLines } from "../../../features/layout/report.ts";
 import { packageNamesOf } from "../../../features/new-packages/report.ts";

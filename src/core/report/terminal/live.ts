@@ -1,12 +1,12 @@
 // The lines that a terminal shows while a run works: one for each event, and what is in progress
 // between them. Control characters are removed from untrusted text.
 import { isChildEvent } from "../../../features/child-runs/run/parent.ts";
-import { seriesLine } from "../../../features/editor/report.ts";
-import { finalEventLine } from "../../../features/final-pull-request/report.ts";
+import { seriesLine } from "../../editor/report.ts";
+import { finalEventLine } from "../../final-pull-request/report.ts";
 import { noCodeText } from "../../../features/new-project/report.ts";
-import { remarkLine } from "../../../features/review-comments/report.ts";
-import type { RemarkEvent } from "../../../features/review-comments/run/remarks.ts";
-import { isRemarkEvent } from "../../../features/review-comments/run/rounds.ts";
+import { remarkLine } from "../../review-comments/report.ts";
+import type { RemarkEvent } from "../../review-comments/run/remarks.ts";
+import { isRemarkEvent } from "../../review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/conformance-round.ts";
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
 import { isWorthShowing, type Examination } from "../../election/examination.ts";

@@ -1,7 +1,7 @@
 // The rules that a run of format 2 had for each unit, and what they made of its election.
 import { isNewCode } from "../../../features/modules/model/brief.ts";
 import { isDecidedByProver, isProofUnit } from "../../../features/proofs/run.ts";
-import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { openRounds } from "../../review-comments/run/remarks.ts";
 import {
   dutyOf,
   hasLeadAuthor,

@@ -1,6 +1,6 @@
 // Counts a unit's open election under the current rules. That says what is due: more samples, or
 // the record of the outcome. The fold never counts, so these rules can change between releases.
-import { decisionsBefore } from "../../../features/decisions/run/listed.ts";
+import { decisionsBefore } from "../../decisions/run/listed.ts";
 import { countRefactoring } from "../../../features/layout/run.ts";
 import { proofRules } from "../../../features/proofs/run.ts";
 import { countDutyElection } from "../../../features/whole-program/run/election.ts";

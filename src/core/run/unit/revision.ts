@@ -1,6 +1,6 @@
 // Whether a unit's attempt changes a patch that exists, and why. Every cause leads to one
 // corrector: a failed verification, red CI, a conflict, a review and an overruled decision.
-import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { openRounds } from "../../review-comments/run/remarks.ts";
 import { isWithCorrector, type Revision } from "../../election/revision.ts";
 import { isAmendment } from "../../pull-request/state.ts";
 import { correctedPullOf } from "../corrected-pull.ts";

@@ -2,8 +2,8 @@
 import type { Omission } from "../../../features/backlog/run/event.ts";
 import type { ChildRun, DroppedPull } from "../../../features/child-runs/run/event.ts";
 import type { ContractRecord } from "../../../features/contracts/model/event.ts";
-import type { Description } from "../../../features/editor/model/description.ts";
-import type { Series } from "../../../features/editor/model/series.ts";
+import type { Description } from "../../editor/model/description.ts";
+import type { Series } from "../../editor/model/series.ts";
 import type { ManualChange } from "../../../features/manual-commits/model.ts";
 import type { MeasureReading } from "../../../features/measurements/model.ts";
 import type { FilesPrepared } from "../../../features/new-packages/model.ts";

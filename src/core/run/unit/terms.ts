@@ -1,6 +1,6 @@
 // The terms of a unit's work: its requirements, who writes its tests, and whether the sandbox or
 // CI verifies it.
-import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { openRounds } from "../../review-comments/run/remarks.ts";
 import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import type { Requirement } from "../../brief/brief.ts";
 import { isKnownSystem } from "../../ci/what-counts-as-ci.ts";

@@ -17,14 +17,14 @@ import { openPrompts } from "../../../core/text/templates.ts";
 import { resolvePath, type Path, type Tree } from "../../../core/tree.ts";
 import { pageOf } from "../../../features/application/engine/agents.ts";
 import { withContract } from "../../../features/contracts/model/brief.ts";
-import { documentationInstructions } from "../../../features/conventions/engine.ts";
-import { answersIn, decisionsBefore } from "../../../features/decisions/run/listed.ts";
+import { documentationInstructions } from "../../tree/conventions.ts";
+import { answersIn, decisionsBefore } from "../../../core/decisions/run/listed.ts";
 import { earlierDemands } from "../../../features/memory/model.ts";
 import { comparableCells } from "../../../features/modules/engine.ts";
-import { planAnswersIn } from "../../../features/open-points/run.ts";
+import { planAnswersIn } from "../../../core/open-points/run.ts";
 import { provedSection } from "../../../features/proofs/engine.ts";
 import { isProofUnit } from "../../../features/proofs/run.ts";
-import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { openRounds } from "../../../core/review-comments/run/remarks.ts";
 import { unitSpecText } from "../../../features/specification/run.ts";
 import { checkedSection } from "../../../features/whole-program/engine/checks.ts";
 import {

@@ -13,7 +13,7 @@ import type { ChangedRow, Decision, Examination } from "../../../core/election/e
 import type { Syntax } from "../../../core/patch/syntax-port.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import type { Tree } from "../../../core/tree.ts";
-import type { DecisionAnswer } from "../../../features/decisions/model.ts";
+import type { DecisionAnswer } from "../../../core/decisions/model.ts";
 import type { Prober } from "./probe-tool.ts";
 
 export interface ExaminedWork {

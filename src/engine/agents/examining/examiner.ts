@@ -28,7 +28,7 @@ import type { Section } from "../../../core/prompts/question.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
 import { regeneratedIn } from "../../../features/generated-files/model.ts";
-import { accountText } from "../../../features/summary/prompts.ts";
+import { accountText } from "../../../core/summary/prompts.ts";
 import { joinWithheld } from "../../../features/withheld-patches/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import type { AgentAssignment } from "../assignment.ts";

@@ -15,8 +15,8 @@ import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { regeneratedIn } from "../../../features/generated-files/model.ts";
-import { remarksText } from "../../../features/review-comments/prompts.ts";
-import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { remarksText } from "../../../core/review-comments/prompts.ts";
+import { openRounds } from "../../../core/review-comments/run/remarks.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import {
   codeCharsFor,

@@ -17,10 +17,7 @@ import {
 } from "../../../core/run/early-solutions.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import type { Tree } from "../../../core/tree.ts";
-import {
-  documentationInstructions,
-  withNamedDocuments,
-} from "../../../features/conventions/engine.ts";
+import { documentationInstructions, withNamedDocuments } from "../../tree/conventions.ts";
 import { choosesLayout } from "../../../features/layout/engine.ts";
 import { designRule } from "../../../features/layout/prompts.ts";
 import { importSection, settingsSection } from "../../../features/new-project/prompts.ts";

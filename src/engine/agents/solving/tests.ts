@@ -17,7 +17,7 @@ import { shortList } from "../../../core/verify/compare-reports.ts";
 import { stemOf } from "../../../features/modules/model/brief.ts";
 import { testsRule } from "../../../features/modules/prompts.ts";
 import { importSection } from "../../../features/new-project/prompts.ts";
-import { reviewedEdits } from "../../../features/review-comments/engine.ts";
+import { reviewedEdits } from "../../requests/review-comments.ts";
 import { missingCitationText, testDuties } from "../../../features/specification/run.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import { allEnded } from "../../verification/sandbox.ts";

@@ -17,7 +17,7 @@ import { runProbe } from "../../../engine/agents/examining/run-probes.ts";
 import { ifLasting } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { allEnded } from "../../../engine/verification/sandbox.ts";
-import { scopeOf } from "../../editor/run.ts";
+import { scopeOf } from "../../../core/editor/run.ts";
 import { endOf } from "../../setup-agent/prompts.ts";
 import type { Pictures } from "../model.ts";
 import { picturedScenesIn } from "../report.ts";

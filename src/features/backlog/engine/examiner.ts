@@ -12,7 +12,7 @@ import type { AgentAssignment, UnitContext } from "../../../engine/agents/assign
 import type { Prober } from "../../../engine/agents/examining/probe-tool.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { allEnded } from "../../../engine/verification/sandbox.ts";
-import { limitationsIn } from "../../summary/report.ts";
+import { limitationsIn } from "../../../core/summary/report.ts";
 
 /** The prompt must not grow with the backlog. */
 const limitsMax = 20;

@@ -5,7 +5,7 @@ import type { Winner } from "../../../core/election/outcome.ts";
 import type { Repair } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
-import { askedIn } from "../../review-comments/run/remarks.ts";
+import { askedIn } from "../../../core/review-comments/run/remarks.ts";
 
 /** Null where some of the work is no agent's patch: a new project's files, or a further run's. */
 export function repairOf(finished: Run, cause: string): Repair | null {

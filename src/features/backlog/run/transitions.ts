@@ -23,8 +23,11 @@ import {
 } from "../../../core/run/unit/plan.ts";
 import { lowerBudget } from "../../child-runs/run/budget.ts";
 import { giveUpChild } from "../../child-runs/run/parallel-parts.ts";
-import { dropUnits } from "../../plan-edits/model.ts";
-import { markBriefReplaced, withPlanning } from "../../plan-edits/run/what-approval-covers.ts";
+import { dropUnits } from "../../../core/plan-edits/model.ts";
+import {
+  markBriefReplaced,
+  withPlanning,
+} from "../../../core/plan-edits/run/what-approval-covers.ts";
 import { neededText, withoutParts, type Backlog } from "../model.ts";
 import type { BacklogEvent, LateChanges, Omission } from "./event.ts";
 import { listedPart, nextPart, overtakenParts, partsAtWork } from "./parts.ts";

@@ -19,10 +19,10 @@ import { hasWorkingTests, overtakenParts } from "../../backlog/run/parts.ts";
 import { adoptResult } from "../../backlog/run/result.ts";
 import { requirementForChild } from "../../contracts/run/record.ts";
 import { expectedUnits } from "../../cost-estimate/run/forecast.ts";
-import { decidedText } from "../../messages/prompts.ts";
-import { standingDemandsOf } from "../../messages/run/state.ts";
+import { decidedText } from "../../../core/messages/prompts.ts";
+import { standingDemandsOf } from "../../../core/messages/run/state.ts";
 import { designOf, interfacesFor } from "../../modules/run.ts";
-import { rejectionReasonsText } from "../../plan-edits/run/what-approval-covers.ts";
+import { rejectionReasonsText } from "../../../core/plan-edits/run/what-approval-covers.ts";
 import { specOfPart } from "../../specification/run.ts";
 import {
   budgetLimitOf,

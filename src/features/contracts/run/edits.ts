@@ -7,7 +7,10 @@ import type { Run } from "../../../core/run/state.ts";
 import { retryUnit } from "../../../core/run/unit/attempts.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
 import { markStatusStale, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
-import { markBriefReplaced, withPlanning } from "../../plan-edits/run/what-approval-covers.ts";
+import {
+  markBriefReplaced,
+  withPlanning,
+} from "../../../core/plan-edits/run/what-approval-covers.ts";
 import { contractOptions } from "../model/breaches.ts";
 import { withContract } from "../model/brief.ts";
 import type { Contract } from "../model/contract.ts";

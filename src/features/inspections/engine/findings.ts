@@ -10,10 +10,10 @@ import type { AgentAssignment, UnitContext } from "../../../engine/agents/assign
 import { failTry } from "../../../engine/agents/patching.ts";
 import type { PullState } from "../../../engine/ports.ts";
 import type { OpenThread } from "../../pull-page/model.ts";
-import { collectNotes, retryBriefly } from "../../review-comments/engine.ts";
-import type { Remark } from "../../review-comments/prompts.ts";
-import { replyMarker } from "../../review-comments/report.ts";
-import { remarksPerRound } from "../../review-comments/run/remarks.ts";
+import { collectNotes, retryBriefly } from "../../../engine/requests/review-comments.ts";
+import type { Remark } from "../../../core/review-comments/prompts.ts";
+import { replyMarker } from "../../../core/review-comments/report.ts";
+import { remarksPerRound } from "../../../core/review-comments/run/remarks.ts";
 import { askInspection, unshownText } from "../prompts.ts";
 import { findingReply } from "../report.ts";
 import { mayBeTried, mayTryFindings } from "../run/bot-findings.ts";

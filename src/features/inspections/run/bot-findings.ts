@@ -12,10 +12,10 @@ import type { Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
-import { startAmendment } from "../../final-pull-request/run/amendments.ts";
-import { hasPendingDemand, hasUnreadMessage } from "../../messages/run/state.ts";
-import type { Remark } from "../../review-comments/prompts.ts";
-import { placesOf } from "../../review-comments/run/remarks.ts";
+import { startAmendment } from "../../../core/final-pull-request/run/amendments.ts";
+import { hasPendingDemand, hasUnreadMessage } from "../../../core/messages/run/state.ts";
+import type { Remark } from "../../../core/review-comments/prompts.ts";
+import { placesOf } from "../../../core/review-comments/run/remarks.ts";
 import { findingsOf, periodOf } from "./inspection.ts";
 
 /** People come first, and a claim can only be tried in the sandbox. */

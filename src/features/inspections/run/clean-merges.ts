@@ -1,7 +1,7 @@
 // When the corrector looks at a merge of the base branch in which Git found no conflict.
 import { baseReadingOf, type BaseMerge } from "../../../core/pull-request/state.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { startAmendment } from "../../final-pull-request/run/amendments.ts";
+import { startAmendment } from "../../../core/final-pull-request/run/amendments.ts";
 import type { MergeInspection } from "../model.ts";
 import { periodOf } from "./inspection.ts";
 

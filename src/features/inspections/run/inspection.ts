@@ -6,7 +6,7 @@ import { isActionOfUnit, retriesMax } from "../../../core/run/failed-action-retr
 import type { Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
 import { winnerOf, type UnitState } from "../../../core/run/unit/state.ts";
-import { withdrawAmendments } from "../../final-pull-request/run/amendments.ts";
+import { withdrawAmendments } from "../../../core/final-pull-request/run/amendments.ts";
 import type { Inspection } from "../model.ts";
 
 /** It changes when a person pushes, or has something changed. */

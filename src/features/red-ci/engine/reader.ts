@@ -7,7 +7,7 @@ import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { askWithoutBlocking } from "../../../engine/actions/reading.ts";
 import { issueOf, numberSection } from "../../../engine/agents/assignment.ts";
 import { readingTask, type ReaderTask } from "../../../engine/agents/reader.ts";
-import { hasOnlyDecisionsUnticked } from "../../decisions/run/boxes.ts";
+import { hasOnlyDecisionsUnticked } from "../../../core/decisions/run/boxes.ts";
 import { readPullPage } from "../../pull-page/engine.ts";
 import { withPage } from "../../pull-page/prompts.ts";
 import type { PullPage } from "../../pull-page/model.ts";

@@ -6,9 +6,9 @@ import type { ActionOutcome, GitHubContext, Performer } from "../../../engine/ac
 import { detectBranchMove } from "../../../engine/actions/outside-changes.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
-import { commitByRules } from "../../conventions/engine.ts";
-import { findBrokenConvention } from "../../final-pull-request/engine.ts";
-import { updateMessage } from "../../final-pull-request/report.ts";
+import { commitByRules } from "../../../engine/tree/conventions.ts";
+import { findBrokenConvention } from "../../../engine/actions/final-pull-request.ts";
+import { updateMessage } from "../../../core/final-pull-request/report.ts";
 
 export async function rerunJobs(
   { head, id, attempt }: ActionOf<"rerunJobs">,

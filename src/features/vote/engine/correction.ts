@@ -24,7 +24,7 @@ import type { CheckContext } from "../../check/engine/context.ts";
 import { failuresOf, runTestFiles } from "../../check/engine/tests.ts";
 import { applyStyle, probeStyle, type ExecuteStyleCommand } from "../../formatting/model.ts";
 import { regenerate, type GeneratorContext } from "../../generated-files/model.ts";
-import { readAccount } from "../../summary/prompts.ts";
+import { readAccount } from "../../../core/summary/prompts.ts";
 import { allCases } from "../model/standings.ts";
 import { voteTexts } from "../prompts.ts";
 import { ownTestFiles, patchOf, testWidely, type Admit, type Contender } from "./admit.ts";

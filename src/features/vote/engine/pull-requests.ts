@@ -11,7 +11,7 @@ import { redact, redactedJson } from "../../../engine/secrets.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { baseProject } from "../../../engine/verification/sandbox.ts";
 import { withMeansOfRun } from "../../check/engine/pull-request.ts";
-import { ciWithSecretsOf } from "../../held-pushes/run.ts";
+import { ciWithSecretsOf } from "../../../core/held-pushes/run.ts";
 import { quotableText } from "../../linked-material/model/material.ts";
 import type { HeldVote, VoteResult } from "../model/result.ts";
 import { pullName, voteComment } from "../report/comment.ts";

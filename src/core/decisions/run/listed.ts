@@ -1,0 +1,206 @@
+// The decisions that a pull request lists. People answer by number, so a decision keeps its place.
+import { decisionsMax, type Decision } from "../../election/examination.ts";
+import { isSingle } from "../../pull-request/state.ts";
+import type { Run } from "../../run/state.ts";
+import { activeRevisionOf, isFollowUp } from "../../run/unit/revision.ts";
+import { winnerOf, type UnitState } from "../../run/unit/state.ts";
+import { standingPoints } from "../../../features/memory/run.ts";
+import type { OpenPoint } from "../../open-points/model.ts";
+import { keepsPointNumbers, numberedTopics, openPointsIn } from "../../open-points/run.ts";
+import { answersNotedIn } from "../../review-comments/prompts.ts";
+import { isRoundOpen, type RemarkRound } from "../../review-comments/run/remarks.ts";
+import { optionLetter, type ListedDecision } from "../model.ts";
+
+const answersOf = (run: Run, isMeant: (round: RemarkRound) => boolean) =>
+  (run.remarks?.rounds ?? []).filter(isMeant).flatMap(({ remarks, outcome, queuedAt: at }) =>
+    remarks.flatMap((remark) => {
+      const noted = outcome?.kind === "pushed" ? answersNotedIn(outcome.notes, remark) : [];
+      const answers =
+        remark.answers ?? noted.map((one) => (at === undefined ? one : { ...one, at }));
+      return answers.map((one) => ({ ...one, by: remark.by }));
+    }),
+  );
+
+/** The answers on which work has begun, oldest first. */
+export const answersIn = (run: Run) => [
+  ...(run.started.followsUp?.answers ?? []),
+  ...answersOf(run, ({ unit, outcome }) => unit !== undefined && outcome?.kind !== "declined"),
+];
+
+/** The answers that this run has put into the code. */
+export const carriedAnswers = (run: Run) =>
+  answersOf(run, ({ outcome }) => outcome?.kind === "pushed");
+
+/** While a unit is elected again, its pull request still shows the last winner. */
+function decisionsOfUnit(state: UnitState | undefined): readonly Decision[] {
+  const won = state?.pushedWon ?? winnerOf(state);
+  return won?.examined?.decisions ?? state?.child?.view?.decisions ?? [];
+}
+
+/** The decisions that a follow-up starts from, without their answers. */
+const mergedDecisions = ({ started }: Run): readonly Decision[] =>
+  (started.followsUp?.decisions ?? []).map(
+    ({ answer: _answer, by: _by, answeredAt: _at, pending: _pending, ...decision }) => decision,
+  );
+
+/** Each unit's most doubtful decision comes before any unit's second. */
+function allDecisionsOf(run: Run): readonly Decision[] {
+  const ofUnits: readonly (readonly Decision[])[] = run.started.backlog
+    ? standingPoints(run).map(({ decisions }) => decisions)
+    : run.units.map(decisionsOfUnit);
+  const ranked = ofUnits
+    .filter((_, i) => !isFollowUp(run, i))
+    .flatMap((own, unit) => own.map((decision, rank) => ({ decision, rank, unit })))
+    .toSorted(
+      (a, b) => a.rank - b.rank || Number(b.decision.isDisputed) - Number(a.decision.isDisputed),
+    );
+  // Of a backlog, those that the list has room for stand issue by issue.
+  const grouped = run.started.backlog && run.started.hasEditor ? backlogDecisionsMax : 0;
+  const ordered = [
+    ...ranked.slice(0, grouped).toSorted((a, b) => a.unit - b.unit),
+    ...ranked.slice(grouped),
+  ];
+  const later = run.units.filter(({ phase }, i) => isFollowUp(run, i) && phase.kind === "merged");
+  const all = [
+    ...mergedDecisions(run),
+    ...ordered.map(({ decision }) => decision),
+    ...later.flatMap(decisionsOfUnit),
+  ];
+  // A map keeps the first place of a key, and its last value.
+  return [...new Map(all.map((one) => [one.says, one])).values()];
+}
+
+/** An answer names a decision with two digits at most. */
+const backlogDecisionsMax = 99;
+
+/** Whether the decisions are those of a backlog's issues. */
+export const listsManyIssues = ({ started }: Run): boolean =>
+  Boolean(started.backlog ?? started.followsUp?.earlier);
+
+const decisionsOfRun = (run: Run): readonly Decision[] =>
+  listsManyIssues(run)
+    ? allDecisionsOf(run).slice(0, backlogDecisionsMax)
+    : afterPlanPoints(
+        run,
+        allDecisionsOf(run),
+        Math.max(decisionsMax, mergedDecisions(run).length),
+      );
+
+export const countUnlistedDecisions = (run: Run): number =>
+  Math.max(0, run.started.backlog ? allDecisionsOf(run).length - backlogDecisionsMax : 0);
+
+/**
+ * Of the pull request of unit `i`, or of the whole run.
+ * @param withPending also with the answers that are not in the code yet.
+ */
+export function listedDecisions(
+  run: Run,
+  i?: number,
+  withPending = false,
+): readonly ListedDecision[] {
+  const answers = answersOf(run, ({ outcome }) =>
+    withPending ? outcome?.kind !== "declined" : outcome?.kind === "pushed",
+  );
+  const open = answersOf(run, isRoundOpen);
+  const merged = (run.started.followsUp?.decisions ?? []).flatMap(
+    ({ says, answer, by = "", answeredAt: at }) =>
+      answer ? { decision: says, answer, by, at } : [],
+  );
+  const isWhole = i === undefined || run.started.followsUp;
+  const decisions = isWhole
+    ? decisionsOfRun(run)
+    : afterPlanPoints(run, decisionsOfUnit(run.units[i]), Infinity, i);
+  return decisions.map((one) => {
+    const given = [...merged, ...answers].findLast(({ decision }) => decision === one.says);
+    const pending = open.findLast(({ decision }) => decision === one.says)?.answer;
+    return {
+      ...one,
+      ...(given && { answer: given.answer, by: given.by }),
+      ...(given?.at !== undefined && { answeredAt: given.at }),
+      ...(pending !== undefined && { pending }),
+    };
+  });
+}
+
+/** The same by the number of a pull request. */
+export function decisionsOnPull(run: Run, pull: number | undefined, withPending = false) {
+  const unit = isSingle(run) ? -1 : run.units.findIndex((one) => one.pull === pull);
+  return listedDecisions(run, unit < 0 ? undefined : unit, withPending);
+}
+
+/** The decisions of the work that unit `i` now changes or replaces. */
+export function decisionsBefore(run: Run, i: number): readonly Decision[] {
+  const won = activeRevisionOf(run, i)?.won ?? run.units[i]?.pushedWon;
+  const known =
+    won?.examined?.decisions ?? (isFollowUp(run, i) ? decisionsOfRun(run) : mergedDecisions(run));
+  if (!listsManyIssues(run)) return known;
+  // A corrector reads each of them and Quorum runs its call, so it gets only some of a long list.
+  const answered = answersIn(run).map(({ decision }) => decision);
+  return decisionsOfRun(run)
+    .filter(({ says }, n) => n < decisionsMax || answered.includes(says))
+    .map((one) => known.find(({ says }) => says === one.says) ?? one);
+}
+
+/** Quorum does not merge these into the base branch by itself. */
+export function disputedDecisions(run: Run, i: number): readonly Decision[] {
+  const { config, parent, followsUp } = run.started;
+  if (config.merge.into !== "base" || parent || followsUp || isFollowUp(run, i)) return [];
+  return listedDecisions(run, i).filter(({ isDisputed, answer }) => isDisputed && !answer);
+}
+
+// The open points of an approved plan keep their numbers and letters among the decisions.
+
+/** So many of the examiner's own decisions are listed, however many points the plan has. */
+const ownMin = 4;
+
+const topicOnly = (says: string, others: readonly string[] = []): Decision => ({
+  says,
+  others,
+  taken: null,
+  call: null,
+  quote: "",
+  isDisputed: false,
+});
+
+/** A reading that the plan did not offer gets the next letter. */
+function amongOptions(decision: Decision, options: readonly string[], at: number): Decision {
+  if (options.length === 0) return decision;
+  const taken = at < 0 ? options.length : at;
+  return { ...decision, others: options.toSpliced(taken, 1), taken };
+}
+
+function decisionOn(point: OpenPoint, decisions: readonly Decision[]): Decision {
+  const { number, topic, options, answer } = point;
+  if (answer !== undefined) {
+    const says = options.includes(answer) ? answer : `${topic} ${answer}`;
+    return amongOptions({ ...topicOnly(says), taken: 0 }, options, options.indexOf(answer));
+  }
+  const settling = decisions.find((one) => Number.parseInt(one.point ?? "", 10) === number);
+  if (!settling) return topicOnly(topic, options);
+  const at = options.findIndex((_, n) => settling.point === `${number}${optionLetter(n)}`);
+  return amongOptions(settling, options, at);
+}
+
+/**
+ * The plan's points, and then the other decisions, up to `max` in all.
+ * @param unit whose pull request lists them; absent for the whole run.
+ */
+function afterPlanPoints(
+  run: Run,
+  decisions: readonly Decision[],
+  max: number,
+  unit?: number,
+): readonly Decision[] {
+  const hasResult = run.units.some(
+    (state, i) => i === (unit ?? i) && (state.pushedWon ?? winnerOf(state) ?? state.child?.view),
+  );
+  if (!keepsPointNumbers(run) || !hasResult) return decisions.slice(0, max);
+  const units = run.plan.units.filter((_, i) => i === (unit ?? i));
+  const open = openPointsIn(run, units);
+  const points = numberedTopics(run).map((topic, n) => {
+    const point = open.find(({ number }) => number === n + 1);
+    return point ? decisionOn(point, decisions) : topicOnly(`Not part of this change: ${topic}`);
+  });
+  const others = decisions.filter(({ says }) => points.every((one) => one.says !== says));
+  return [...points, ...others.slice(0, Math.max(ownMin, max - points.length))];
+}

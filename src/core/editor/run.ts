@@ -1,0 +1,160 @@
+// When the editor orders a patch into commits and describes it, and what the run keeps of that.
+import type { Winner } from "../election/outcome.ts";
+import { digest, type Sha } from "../kernel.ts";
+import { linesOf } from "../patch/diff.ts";
+import type { Edit } from "../patch/edit.ts";
+import { pushedAmendments } from "../pull-request/record.ts";
+import {
+  finalDescriptionOf,
+  hasBecomeReady,
+  isAmendment,
+  isSingle,
+  withFinalDescription,
+  type PullPlace,
+} from "../pull-request/state.ts";
+import type { Action } from "../run/action.ts";
+import type { EventOf } from "../run/event.ts";
+import { isOwnBranch } from "../run/names.ts";
+import { isPartOfPlan } from "../run/started.ts";
+import type { Run } from "../run/state.ts";
+import { withUnit } from "../run/unit/plan.ts";
+import { winnerOf, type UnitState } from "../run/unit/state.ts";
+import { usesSandbox } from "../run/unit/terms.ts";
+import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
+import type { Description } from "./model/description.ts";
+import { commitLinesMax, type PlannedCommit } from "./model/series.ts";
+
+function writtenText(edit: Edit): string {
+  if (edit.kind === "replace") return edit.old + edit.new;
+  if (edit.kind === "put") return typeof edit.content === "string" ? edit.content : "";
+  return "text" in edit ? edit.text : "";
+}
+
+/** Only the trees tell exactly, because the edits of tests include lines that stay. */
+const mayBeLarge = ({ lines, tests }: Winner): boolean =>
+  tests.reduce((sum, edit) => sum + linesOf(writtenText(edit)).length, lines) > commitLinesMax;
+
+/** Quorum never rewrites a branch, so only its first push can be a series. */
+export function awaitsEditor(run: Run, { phase, branch }: UnitState, onto: Sha): boolean {
+  if (phase.kind !== "elected" || !phase.won || branch !== null) return false;
+  if (!usesSandbox(run) || run.started.config.pulls?.commits === "one") return false;
+  return phase.series?.onto !== onto && mayBeLarge(phase.won);
+}
+
+export function recordSeries(state: UnitState, { attempt, series }: EventOf<"edited">): UnitState {
+  if (state.phase.kind !== "elected" || attempt !== state.attempt) return state;
+  return { ...state, phase: { ...state.phase, series } };
+}
+
+/** The commits that a push onto this commit makes; none where it makes one. */
+export const commitsToPush = ({ phase, branch }: UnitState, onto: Sha): readonly PlannedCommit[] =>
+  branch === null && phase.kind === "elected" && phase.series?.onto === onto
+    ? phase.series.commits
+    : [];
+
+/** A branch that is pushed anew, after somebody deleted it, has lost its earlier series. */
+export function noteCommits(state: UnitState, onto: Sha): UnitState {
+  const { subjects: earlier, ...rest } = state;
+  if (state.branch === null) {
+    const series = state.phase.kind === "elected" ? state.phase.series : undefined;
+    if (series?.isBug && series.because) return { ...rest, seriesBug: series.because };
+    const subjects = commitsToPush(state, onto).map(({ subject }) => subject);
+    return subjects.length > 0 ? { ...rest, subjects } : rest;
+  }
+  // Somebody has reworded the commits that were pushed.
+  if (state.phase.kind === "elected" && state.phase.push?.onto === onto) return rest;
+  const won = winnerOf(state);
+  if (!earlier || !won || won.key === state.pushedWon?.key) return state;
+  return { ...rest, subjects: [...earlier, won.stated?.["commit"] ?? "A later correction"] };
+}
+
+// A description is about one unit, or about the whole run.
+
+/** @param unit null for the final pull request. */
+export const scopeOf = (run: Run, unit: number | null): number | undefined =>
+  unit === null || isSingle(run) ? undefined : unit;
+
+/** Changes with each patch that the pull request gets. Null where it has none to describe. */
+function digestOfWork(run: Run, i: number | undefined): string | null {
+  const keys = run.units.flatMap((state, j) => {
+    const { phase, skipped } = state;
+    if (j !== (i ?? j) || skipped || (isAmendment(run, j) && phase.kind !== "merged")) return [];
+    return winnerOf(state)?.key ?? (phase.kind === "merged" && i === undefined ? phase.head : []);
+  });
+  return keys.length > 0 ? digestOfKeys(keys) : null;
+}
+
+const digestOfKeys = (keys: readonly string[]): string => digest(keys.join()).slice(0, 12);
+
+/**
+ * The commit with the work that a description is about; null if it is no longer known. The latest
+ * gate does not tell, because a correction can get one before the editor has seen it.
+ * @param unit null for the final pull request.
+ */
+export function commitOfWork(run: Run, unit: number | null, work: string): Sha | null {
+  if (unit !== null) {
+    const { pushedWon, manual, branch = null } = run.units[unit] ?? {};
+    return pushedWon && !manual && digestOfKeys([pushedWon.key]) === work ? branch : null;
+  }
+  const last = run.units.findIndex(
+    (_, j) => digestOfWork({ ...run, units: run.units.slice(0, j + 1) }, undefined) === work,
+  );
+  if (last < 0) return null;
+  const [own, ...later] = run.units
+    .slice(last)
+    .flatMap(({ phase, skipped }) => (phase.kind === "merged" && !skipped ? phase.head : []));
+  if (isAmendment(run, last)) return own ?? null;
+  // The planned units are merged in any order, so their work ends where the amendments begin.
+  const { heads } = run.branch;
+  const beforeAmendments = heads.find((_, n) => n > 0 && heads[n - 1] === later[0]);
+  return run.final.ready?.first ?? beforeAmendments ?? null;
+}
+
+/** The place in `heads` of a person's first push after the agents' latest work; -1 without one. */
+export function firstPushSinceWork(run: Run): number {
+  const [{ name, head, heads, foreign }, { ready }] = [run.branch, run.final];
+  // Where the run has no branch of its own yet, `heads` are those of the branch it merges into.
+  if (!head || (!ready && (isSingle(run) || !isOwnBranch(name)))) return -1;
+  const work = heads.indexOf(pushedAmendments(run).at(-1)?.commit ?? ready?.first ?? head);
+  return heads.findLastIndex((one, n) => (work < 0 || n <= work) && foreign.includes(one));
+}
+
+/** It may be about work that has changed since. */
+export const latestDescriptionOf = (run: Run, i: number | undefined) =>
+  i === undefined ? finalDescriptionOf(run) : run.units[i]?.description;
+
+/** Absent where the editor gave none for the work as it is now. */
+export function descriptionOf(run: Run, i: number | undefined): Description | undefined {
+  const latest = latestDescriptionOf(run, i);
+  return latest?.parts[0] && latest.work === digestOfWork(run, i) ? latest : undefined;
+}
+
+/** Only a pull request that people are to read is worth the editor's time. */
+export function describeAction(run: Run, place: PullPlace): Action | undefined {
+  const { started, phase, branch } = run;
+  // A stop or a bug can come between a change of the ready pull request and its new description.
+  const isHalted = phase.kind === "stopped" || (phase.kind === "blocked" && phase.isBug === true);
+  const isInterrupted = isHalted && hasBecomeReady(run) && !offersFinishedParts(run);
+  // An inspection holds no gate, so the pull request stays open to readers.
+  const isInspected = phase.kind === "units" && run.active.some((i) => run.units[i]?.inspection);
+  const isRead =
+    place === "final"
+      ? phase.kind === "review" ||
+        isInspected ||
+        isInterrupted ||
+        (phase.kind === "closing" && isOwnBranch(branch.name))
+      : !isAmendment(run, place) && (isSingle(run) || !isOwnBranch(branch.name));
+  if (!started.hasEditor || !isRead || isPartOfPlan(started)) return undefined;
+  const unit = place === "final" ? null : place;
+  const i = scopeOf(run, unit);
+  const work = digestOfWork(run, i);
+  const isDue = work !== null && work !== latestDescriptionOf(run, i)?.work;
+  return isDue ? { kind: "describe", unit, work } : undefined;
+}
+
+export function recordDescription(run: Run, { unit, description }: EventOf<"described">): Run {
+  const i = scopeOf(run, unit);
+  return i === undefined
+    ? withFinalDescription(run, description)
+    : withUnit(run, i, (state) => ({ ...state, description }));
+}
