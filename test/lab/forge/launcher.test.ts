@@ -28,7 +28,9 @@ it("tells the exit code and the errors of a program that reads no input", async 
 
 it("rejects what cannot be started, and goes on after the end of a shell", async () => {
   await expect(launch(["/no-such-path"], plain)).rejects.toThrow("no-such-path");
-  await expect(launch(["true"], { ...plain, cwd: "/no-such-path" })).rejects.toThrow("no-such-path");
+  await expect(launch(["true"], { ...plain, cwd: "/no-such-path" })).rejects.toThrow(
+    "no-such-path",
+  );
   await expect(launch(["true", "a\0b"], plain)).rejects.toThrow("zero byte");
   await expect(launch(["sh", "-c", "kill $PPID"], plain)).rejects.toThrow("has ended");
   expect((await launch(["true"], plain)).code).toBe(0);
