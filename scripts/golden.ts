@@ -1,14 +1,14 @@
 // Records golden journals: `npm run golden -- NAME` plays a story of test/golden/stories.ts and
-// writes its events and what they fold to; `npm run golden -- --states` records the states anew.
+// writes its events and what they mean; `npm run golden -- --pins` pins every meaning anew.
 import { existsSync, writeFileSync } from "node:fs";
-import { eventsOf, journalOf, names, shown, stateOf } from "../test/golden/golden.ts";
+import { allNames, eventsOf, journalOf, meaningOf, pinOf, runOf } from "../test/golden/golden.ts";
 import { stories } from "../test/golden/stories.ts";
 
 const known = Object.keys(stories).join(", ");
 
-function recordState(name: string): void {
-  const state = shown(eventsOf(name));
-  writeFileSync(stateOf(name), `${JSON.stringify(state, null, 1)}\n`);
+function pinMeaning(name: string): void {
+  const meaning = meaningOf(runOf(eventsOf(name)));
+  writeFileSync(pinOf(name), `${JSON.stringify(meaning, null, 1)}\n`);
 }
 
 async function record(name: string): Promise<void> {
@@ -23,15 +23,15 @@ async function record(name: string): Promise<void> {
   const one = await story();
   const events = [...one.journal.read(one.started.run)].flat();
   writeFileSync(journalOf(name), events.map((event) => `${JSON.stringify(event)}\n`).join(""));
-  recordState(name);
+  pinMeaning(name);
   console.log(`${name}: ${events.length} events`);
 }
 
 const wanted = process.argv.slice(2);
 try {
-  if (wanted.length === 0) throw new Error(`Which? Name stories, or --states: ${known}.`);
+  if (wanted.length === 0) throw new Error(`Which? Name stories, or --pins: ${known}.`);
   for (const name of wanted) {
-    if (name === "--states") names().forEach(recordState);
+    if (name === "--pins") allNames().forEach(pinMeaning);
     else await record(name);
   }
 } catch (error) {

@@ -1,27 +1,18 @@
-// Old journals still fold: each recorded one comes to the state that it came to when it was
-// recorded. A new field of the state is no matter; another value in an old one is.
+// Old journals still open: each recorded one means to people what it meant when it was recorded.
 //
 // `npm run golden -- NAME` plays and records a new one of stories.ts, see CONTRIBUTING.md.
 import { readFileSync } from "node:fs";
+import { isDeepStrictEqual } from "node:util";
 import { describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
-import { eventsOf, names, shown, stateOf } from "./golden.ts";
+import { allNames, eventsOf, meaningOf, names, pinOf, runOf } from "./golden.ts";
 import { stories } from "./stories.ts";
 
-const recorded = (name: string): object => JSON.parse(readFileSync(stateOf(name), "utf8"));
-
-const isKept = (name: string, events: readonly Event[]): boolean => {
-  try {
-    expect(shown(events)).toMatchObject(recorded(name));
-    return true;
-  } catch {
-    return false;
-  }
-};
+const pinned = (name: string): unknown => JSON.parse(readFileSync(pinOf(name), "utf8"));
 
 describe("a recorded journal", () => {
-  it.each(names())("still folds to what it folded to: %s", (name) => {
-    expect(shown(eventsOf(name))).toMatchObject(recorded(name));
+  it.each(allNames())("means what it meant: %s", (name) => {
+    expect(meaningOf(runOf(eventsOf(name)))).toEqual(pinned(name));
   });
 
   it("is there for every story", () => {
@@ -123,23 +114,32 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   failed: true,
 };
 
-describe("a fold that", () => {
-  const journals = names().map((name) => ({ name, events: eventsOf(name) }));
+/** Whether the run would be another one, or unreadable, with the other events. */
+function differs(events: readonly Event[], others: readonly Event[]): boolean {
+  try {
+    return !isDeepStrictEqual(runOf(events), runOf(others));
+  } catch {
+    return true;
+  }
+}
 
-  it.each(Object.keys(kinds))("took no notice of %s would be noticed", (kind) => {
-    const isNoticed = journals.some(({ name, events }) => {
+describe("the recorded journals", () => {
+  const journals = names().map(eventsOf);
+
+  it.each(Object.keys(kinds))("have an event %s that changes its run", (kind) => {
+    const matters = journals.some((events) => {
       const others = events.filter((event) => event.kind !== kind);
-      return others.length < events.length && !isKept(name, others);
+      return others.length < events.length && differs(events, others);
     });
-    expect(isNoticed).toBe(true);
+    expect(matters).toBe(true);
   });
 
-  it("counted a vote for another version would be noticed", () => {
+  it("would mean something else if a vote were counted for another version", () => {
     const other = (event: Event): Event => {
       if (event.kind !== "answered" || event.sample.answer.kind !== "code") return event;
       const answer = { ...event.sample.answer, key: "x" };
       return { ...event, sample: { ...event.sample, answer } };
     };
-    expect(isKept("plain", eventsOf("plain").map(other))).toBe(false);
+    expect(meaningOf(runOf(eventsOf("plain").map(other)))).not.toEqual(pinned("plain"));
   });
 });

@@ -1,15 +1,20 @@
-// Journals that were recorded once, and what each of them folds to, as plain JSON.
+// Journals that were recorded once, and what each of them means to people, as plain JSON.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listedDecisions } from "../../src/core/decisions/run/listed.ts";
+import { digest } from "../../src/core/kernel.ts";
+import { finalNumberOf, isFinalMerged } from "../../src/core/pull-request/state.ts";
+import { headlineOf } from "../../src/core/report/headline.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import { evolve } from "../../src/core/run/evolve.ts";
-import { allDueActions } from "../../src/core/run/next.ts";
+import type { RunId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { winnerOf, type UnitState } from "../../src/core/run/unit/state.ts";
+import { foldJournal } from "../../src/engine/journal/fold.ts";
 
 export const folder = import.meta.dirname;
 
 export const journalOf = (name: string): string => join(folder, `${name}.jsonl`);
-export const stateOf = (name: string): string => join(folder, `${name}.json`);
+export const pinOf = (name: string): string => join(folder, `${name}.json`);
 
 /** The names of the recorded journals. @param under a subfolder. */
 export const names = (under = ""): readonly string[] =>
@@ -17,29 +22,66 @@ export const names = (under = ""): readonly string[] =>
     file.endsWith(".jsonl") ? [file.slice(0, -6)] : [],
   );
 
+/** With those of format 1, which commit 59ebab2 wrote. */
+export const allNames = (): readonly string[] => [
+  ...names(),
+  ...names("format1").map((name) => `format1/${name}`),
+];
+
 /** The events of a journal, one on each line. */
 export const eventsOf = (name: string): readonly Event[] =>
   readFileSync(journalOf(name), "utf8")
     .split("\n")
     .flatMap((line): Event[] => (line === "" ? [] : [JSON.parse(line)]));
 
-/**
- * Everything that a run has come to, as JSON: its state without what its first event says anyway,
- * and the actions that should be running, each with its time.
- */
-export function shown(events: readonly Event[]): unknown {
-  let run: Run | null = null;
-  for (const event of events) run = evolve(run, event);
-  if (run === null) throw new Error("a journal has a first event");
-  const { started, units, retries, ...rest } = run;
-  const due = allDueActions(run).map(({ key, due: at }) => `${key} from ${at}`);
-  const state = {
-    run: started.run,
-    format: started.format,
-    units,
-    retries: [...retries],
-    ...rest,
-    due,
+/** The run as the engine reads it from a store. */
+export function runOf(events: readonly Event[]): Run {
+  const { run, unreadable } = foldJournal({ read: () => [events] }, "golden" as RunId);
+  if (run === null || unreadable !== null) throw new Error(unreadable ?? "the journal is empty");
+  return run;
+}
+
+const questionOf = ({ phase }: Run | UnitState) =>
+  phase.kind === "blocked" && phase.question
+    ? [phase.question.text, ...phase.question.options]
+    : undefined;
+
+const decisionsOf = (run: Run, unit?: number) =>
+  listedDecisions(run, unit, true).map(({ says, answer, pending }, i) =>
+    [`${i + 1}. ${says}`, answer ?? [], pending ? `pending: ${pending}` : []].flat().join(" | "),
+  );
+
+function unitMeaning(run: Run, state: UnitState, i: number) {
+  const [{ phase, pull, skipped, child }, won] = [state, winnerOf(state)];
+  return {
+    unit: `${run.plan.units[i]?.id} ${run.plan.units[i]?.title}`,
+    stands: phase.kind,
+    skipped,
+    pull: pull ?? undefined,
+    commit: phase.kind === "merged" ? phase.commit : undefined,
+    patch: won ? digest(JSON.stringify([won.code, won.tests])).slice(0, 16) : undefined,
+    childIssue: child?.issue,
+    decisions: run.units.length > 1 && won ? decisionsOf(run, i) : undefined,
+    question: questionOf(state),
   };
-  return JSON.parse(JSON.stringify(state));
+}
+
+/** What a run means to people. It names no more of the state than they can see on GitHub. */
+export function meaningOf(run: Run): unknown {
+  const { spent, tokens, calls, children } = run.spend;
+  const meaning = {
+    stands: `${run.phase.kind}: ${headlineOf(run).state}`,
+    question: questionOf(run),
+    requirements: run.requirements.map(({ says }) => says),
+    units: run.units.map((state, i) => unitMeaning(run, state, i)),
+    head: run.branch.head,
+    final: { pull: finalNumberOf(run), isMerged: isFinalMerged(run), best: run.delivery?.pull },
+    spend: { microUsd: spent, tokens, calls, children },
+    decisions: decisionsOf(run),
+    answers: run.decisions.map(({ by, question, answer }) => `${question} | ${by}: ${answer}`),
+    requests: (run.remarks?.rounds ?? []).map(
+      ({ pull, state, remarks }) => `#${pull} ${state}: ${remarks.map(({ key }) => key).join(" ")}`,
+    ),
+  };
+  return JSON.parse(JSON.stringify(meaning));
 }
