@@ -12,7 +12,7 @@ import { findChromium } from "../../src/adapters/sandbox/services/browser.ts";
 import { splitIssue } from "../../src/cli/issue-file.ts";
 import { Refusal } from "../../src/cli/verb.ts";
 import { packageFile, packageText } from "../../src/core/package-files.ts";
-import { outcomeText } from "../../src/core/report/terminal/ending.ts";
+import { outcomeText } from "../../src/cli/ending.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { openSite } from "../forge/site/site.ts";
 import { featureLine } from "./feature-story.ts";

@@ -1,6 +1,6 @@
 // How the demo ends: what was made and where it is, and one JSON object as the last line.
 import { flat } from "../../src/core/report/markdown.ts";
-import { outcomeText } from "../../src/core/report/terminal/ending.ts";
+import { outcomeText } from "../../src/cli/ending.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { examinedIn } from "../../src/core/report/review-notes.ts";

@@ -2,7 +2,7 @@
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { openReader } from "../../src/adapters/sqlite/reader.ts";
-import { outcomeText } from "../../src/core/report/terminal/ending.ts";
+import { outcomeText } from "../../src/cli/ending.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { commandsOf } from "../../src/core/run/test-commands.ts";
 import { foldJournal } from "../../src/engine/journal/fold.ts";

@@ -31,7 +31,7 @@ import {
   workflowFile,
   type AwaitedReview,
   type LocalRunPlace,
-} from "../core/report/terminal/ending.ts";
+} from "./ending.ts";
 import { eventLine, localEventLine, spentText } from "../core/report/terminal/live.ts";
 import { deliverableOf } from "../core/run/delivery.ts";
 import type { Event } from "../core/run/event.ts";

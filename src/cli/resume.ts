@@ -13,11 +13,7 @@ import { questionText } from "../core/report/blocked.ts";
 import { blockingBudget } from "../core/report/budget.ts";
 import { headlineOf, statusLine } from "../core/report/headline.ts";
 import { many } from "../core/report/numbers.ts";
-import {
-  finalReviewName,
-  localStateOf,
-  type AwaitedReview,
-} from "../core/report/terminal/ending.ts";
+import { finalReviewName, localStateOf, type AwaitedReview } from "./ending.ts";
 import { isDelivering } from "../core/run/delivery.ts";
 import type { CommandEvent } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";

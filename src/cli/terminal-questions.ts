@@ -4,7 +4,7 @@ import { answerTo, type Question } from "../core/brief/brief.ts";
 import { answerProblem } from "../core/command/table.ts";
 import { noSuchOptionText, questionText } from "../core/report/blocked.ts";
 import { visible } from "../core/report/markdown.ts";
-import { awaitedReviewsOf, type AwaitedReview } from "../core/report/terminal/ending.ts";
+import { awaitedReviewsOf, type AwaitedReview } from "./ending.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
 import type { Run } from "../core/run/state.ts";

@@ -6,7 +6,7 @@ import { provisionsOf } from "../../src/cli/checkout/packages-and-generated-file
 import { openLocalSandbox } from "../../src/cli/checkout/project.ts";
 import { gitHost, workLocally, type LocalWork } from "../../src/cli/local-run.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import { endingText } from "../../src/core/report/terminal/ending.ts";
+import { endingText } from "../../src/cli/ending.ts";
 
 const fenced = (text: string, fence = "```"): string => `${fence}\n${text}\n${fence}\n`;
 const create = (path: string, text: string): string => `@@ ${path} new\n${fenced(text, "````")}`;

@@ -15,7 +15,7 @@ import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { gitHost } from "../../src/cli/local-run.ts";
 import { assert, sha } from "../../src/core/kernel.ts";
 import type { Image } from "../../src/core/prompts/prompt.ts";
-import { evidenceFile } from "../../src/core/report/terminal/ending.ts";
+import { evidenceFile } from "../../src/cli/ending.ts";
 import type { Repository } from "../../src/engine/ports.ts";
 import { hasChromium, useChromium } from "../adapters/dashboard/chromium.ts";
 import { smallCopy } from "../adapters/git/copy.ts";

@@ -7,7 +7,7 @@ import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { withFinal } from "../../src/core/pull-request/state.ts";
 import { finalPull, unitPull } from "../../src/core/report/pull-request.ts";
-import { endingText } from "../../src/core/report/terminal/ending.ts";
+import { endingText } from "../../src/cli/ending.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";

@@ -5,7 +5,7 @@ import { commitMessage } from "../../src/core/report/commit-message.ts";
 import { fullEvidence } from "../../src/core/report/full-evidence.ts";
 import { finalPull, unitPull } from "../../src/core/report/pull-request.ts";
 import { statusComment } from "../../src/core/report/status-comment.ts";
-import { endingText } from "../../src/core/report/terminal/ending.ts";
+import { endingText } from "../../src/cli/ending.ts";
 import { explainRun } from "../../src/core/report/why.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";

@@ -5,7 +5,7 @@ import { isPullApproved } from "../../adapters/git/repository.ts";
 import { statusLine } from "../../core/report/headline.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { capitalize } from "../../core/report/numbers.ts";
-import { awaitedReviewsOf } from "../../core/report/terminal/ending.ts";
+import { awaitedReviewsOf } from "../ending.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
 import { parseRunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";

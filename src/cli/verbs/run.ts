@@ -6,7 +6,7 @@ import { machineClock } from "../../adapters/clock.ts";
 import { namesIn, parseBudget } from "../../core/command/table.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { visible } from "../../core/report/markdown.ts";
-import { diffHint, endingText, interruptedText } from "../../core/report/terminal/ending.ts";
+import { diffHint, endingText, interruptedText } from "../ending.ts";
 import { exceptionsOfBook } from "../../core/run/rules.ts";
 import type { BudgetAmount } from "../../core/run/spend.ts";
 import type { FollowUp } from "../../core/run/started.ts";

@@ -7,7 +7,7 @@ import { readClaims } from "../../../src/core/prompts/examine.ts";
 import { readLimitations } from "../../../src/core/prompts/limitations.ts";
 import { withFinal } from "../../../src/core/pull-request/state.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
-import { endingText } from "../../../src/core/report/terminal/ending.ts";
+import { endingText } from "../../../src/cli/ending.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";

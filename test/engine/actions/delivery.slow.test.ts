@@ -7,7 +7,7 @@ import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Answer, Role } from "../../../src/core/election/election.ts";
 import { draftPull } from "../../../src/core/report/delivery.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
-import { endingText } from "../../../src/core/report/terminal/ending.ts";
+import { endingText } from "../../../src/cli/ending.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { draftBranch } from "../../../src/core/run/names.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Answer } from "../../../src/core/election/election.ts";
-import { endingText } from "../../../src/core/report/terminal/ending.ts";
+import { endingText } from "../../../src/cli/ending.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { stage } from "../stage.ts";
 import { ask, coding, workplace } from "./workplace.ts";

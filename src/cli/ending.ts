@@ -1,42 +1,47 @@
 // The summary that a local run prints when it ends, and the approvals that its units wait for.
-import { pictureBlocks } from "../../../features/application/report.ts";
-import { partsText } from "../../../features/child-runs/report.ts";
-import { branchOf } from "../../../features/child-runs/run/parent.ts";
-import { contractsText } from "../../../features/contracts/report.ts";
-import { overruleHint } from "../../decisions/report.ts";
-import { generatedText } from "../../../features/generated-files/report.ts";
-import { rearrangementLines } from "../../../features/layout/report.ts";
-import { packageNamesOf } from "../../../features/new-packages/report.ts";
-import { awaitedPackages } from "../../../features/new-packages/run.ts";
-import { projectText, workflowOf, workflowPath } from "../../../features/new-project/report.ts";
-import { awaitsProjectApproval, projectNames } from "../../../features/new-project/run.ts";
-import { proofsText } from "../../../features/proofs/report.ts";
-import { coverageText } from "../../../features/specification/report.ts";
-import { wholeText } from "../../../features/whole-program/report.ts";
-import { withheldText } from "../../../features/withheld-patches/report.ts";
-import type { Question } from "../../brief/brief.ts";
-import { shortSha, unreachable, type Sha } from "../../kernel.ts";
-import { awaitedChildDoubts, gatheredDoubts } from "../../pull-request/doubts.ts";
-import { needsPerson } from "../../pull-request/gate.ts";
-import { verdictOf } from "../../pull-request/record.ts";
-import { flagMeanings } from "../../pull-request/report.ts";
-import { finalNumberOf, isFinalMerged } from "../../pull-request/state.ts";
-import { currentDeliveryOf } from "../../run/delivery.ts";
-import { branchStartOf, draftBranch, runBranch, type RunId } from "../../run/names.ts";
-import { allQuestions, questionOf } from "../../run/question.ts";
-import type { Run } from "../../run/state.ts";
-import { draftsOf, questionText, remedyOf } from "../blocked.ts";
-import { blockingBudget, doubledBudgetText, interruptedCost, usageText } from "../budget.ts";
-import { whyInapplicable } from "../command-replies.ts";
-import { draftText, pushedText, undeliveredText } from "../delivery.ts";
-import { doubtsText } from "../doubts.ts";
-import { fullEvidence } from "../full-evidence.ts";
-import { headlineOf, statusLine, waitsBelow } from "../headline.ts";
-import { exact, fenced, flat, prose, visible } from "../markdown.ts";
-import { inTerminal } from "../medium.ts";
-import { capitalize, many } from "../numbers.ts";
-import { evidenceName, reviewNotesText } from "../review-notes.ts";
-import { unitWait } from "../waits.ts";
+import { pictureBlocks } from "../features/application/report.ts";
+import { partsText } from "../features/child-runs/report.ts";
+import { branchOf } from "../features/child-runs/run/parent.ts";
+import { contractsText } from "../features/contracts/report.ts";
+import { overruleHint } from "../core/decisions/report.ts";
+import { generatedText } from "../features/generated-files/report.ts";
+import { rearrangementLines } from "../features/layout/report.ts";
+import { packageNamesOf } from "../features/new-packages/report.ts";
+import { awaitedPackages } from "../features/new-packages/run.ts";
+import { projectText, workflowOf, workflowPath } from "../features/new-project/report.ts";
+import { awaitsProjectApproval, projectNames } from "../features/new-project/run.ts";
+import { proofsText } from "../features/proofs/report.ts";
+import { coverageText } from "../features/specification/report.ts";
+import { wholeText } from "../features/whole-program/report.ts";
+import { withheldText } from "../features/withheld-patches/report.ts";
+import type { Question } from "../core/brief/brief.ts";
+import { shortSha, unreachable, type Sha } from "../core/kernel.ts";
+import { awaitedChildDoubts, gatheredDoubts } from "../core/pull-request/doubts.ts";
+import { needsPerson } from "../core/pull-request/gate.ts";
+import { verdictOf } from "../core/pull-request/record.ts";
+import { flagMeanings } from "../core/pull-request/report.ts";
+import { finalNumberOf, isFinalMerged } from "../core/pull-request/state.ts";
+import { currentDeliveryOf } from "../core/run/delivery.ts";
+import { branchStartOf, draftBranch, runBranch, type RunId } from "../core/run/names.ts";
+import { allQuestions, questionOf } from "../core/run/question.ts";
+import type { Run } from "../core/run/state.ts";
+import { draftsOf, questionText, remedyOf } from "../core/report/blocked.ts";
+import {
+  blockingBudget,
+  doubledBudgetText,
+  interruptedCost,
+  usageText,
+} from "../core/report/budget.ts";
+import { whyInapplicable } from "../core/report/command-replies.ts";
+import { draftText, pushedText, undeliveredText } from "../core/report/delivery.ts";
+import { doubtsText } from "../core/report/doubts.ts";
+import { fullEvidence } from "../core/report/full-evidence.ts";
+import { headlineOf, statusLine, waitsBelow } from "../core/report/headline.ts";
+import { exact, fenced, flat, prose, visible } from "../core/report/markdown.ts";
+import { inTerminal } from "../core/report/medium.ts";
+import { capitalize, many } from "../core/report/numbers.ts";
+import { evidenceName, reviewNotesText } from "../core/report/review-notes.ts";
+import { unitWait } from "../core/report/waits.ts";
 
 export interface LocalRunPlace {
   /** The user's checkout, and the bare repository that was worked on. */

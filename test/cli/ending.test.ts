@@ -1,11 +1,11 @@
 // What a person at the terminal reads when a run on their own machine has ended.
 import { describe, expect, it } from "vitest";
-import * as facts from "../../run/facts.ts";
-import * as story from "../story.ts";
-import { gateCheck } from "../../../../src/core/pull-request/report.ts";
-import { unitPull } from "../../../../src/core/report/pull-request.ts";
-import { endingText, evidenceDocument } from "../../../../src/core/report/terminal/ending.ts";
-import type { Event } from "../../../../src/core/run/event.ts";
+import * as facts from "../core/run/facts.ts";
+import * as story from "../core/report/story.ts";
+import { gateCheck } from "../../src/core/pull-request/report.ts";
+import { unitPull } from "../../src/core/report/pull-request.ts";
+import { endingText, evidenceDocument } from "../../src/cli/ending.ts";
+import type { Event } from "../../src/core/run/event.ts";
 
 const at = story.start;
 const place = {
