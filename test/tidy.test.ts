@@ -99,6 +99,7 @@ describe("imports", () => {
         if (file !== null) return [];
         const layer = layerOf(source.file);
         if (layer.kind === "pure") {
+          if (from.startsWith("node:")) return [];
           const fine = corePackages.some((name) => from === name || from.startsWith(`${name}/`));
           return fine ? [] : [` imports ${from}; pure code has only ${corePackages.join(", ")}`];
         }
@@ -108,6 +109,21 @@ describe("imports", () => {
         return [` imports ${from}, which only src/adapters/${owner} uses: ask it through a port`];
       }),
     );
+    expect(wrong).toEqual([]);
+  });
+
+  it("take from Node's modules only what does no I/O, if the code is pure", () => {
+    const allowed = ["node:crypto hash", "node:crypto createHash", "node:path posix"];
+    const pure = shipped.filter(({ file }) => layerOf(file).kind === "pure");
+    const wrong = complaints(pure, ({ lines, imports }) => {
+      const named = [...lines.join("\n").matchAll(/^import \{([^}]*)\} from "(node:.+)";$/gm)];
+      if (named.length < imports.filter(({ from }) => from.startsWith("node:")).length)
+        return [" imports a whole module of Node: name what it needs"];
+      return named
+        .flatMap(([, names = "", from]) => names.split(",").map((one) => `${from} ${one.trim()}`))
+        .filter((one) => !allowed.includes(one))
+        .map((one) => ` imports ${one}; pure code has only ${allowed.join(", ")}`);
+    });
     expect(wrong).toEqual([]);
   });
 
@@ -236,7 +252,12 @@ describe("core and engine", () => {
     setTimeout: "a wait is data: dueActionsIn() says when to ask again",
     setInterval: "a wait is data: dueActionsIn() says when to ask again",
     setImmediate: "a wait is data: dueActionsIn() says when to ask again",
+    crypto: "chance is made from the run's seed",
     fetch: "ask the world through a port",
+    WebSocket: "ask the world through a port",
+    require: "import it",
+    globalThis: "pass it in as a value",
+    navigator: "pass the setting in as a value",
     process: "pass the setting in as a value",
     console: "return what should be said, or log through the port",
   };
@@ -248,9 +269,10 @@ describe("core and engine", () => {
       return nodes.flatMap((node) => {
         const at = () => `:${lineAt(text, node.start)}`;
         if (node.type === "MemberExpression") {
-          return text.slice(node.start, node.end) === "Math.random"
-            ? [`${at()} uses Math.random: chance is made from the run's seed`]
-            : [];
+          const member = text.slice(node.start, node.end);
+          if (member === "Math.random")
+            return [`${at()} uses Math.random: chance is made from the run's seed`];
+          if (localTime.test(member)) return [`${at()} uses the machine's time zone: use UTC`];
         }
         const instead = machineGlobal(node);
         return instead === null ? [] : [`${at()} ${instead}`];
@@ -259,12 +281,15 @@ describe("core and engine", () => {
     expect(wrong).toEqual([]);
   });
 
-  /** A call or `new` of a banned global, or a member of one. */
+  const localTime = /\.(?:[gs]et(?:FullYear|Month|Date|Day|Hours|Minutes)|toLocale[DT]\w+)$/;
+
+  /** A call or `new` of a banned global, or a member of one. `Date` may compute with an instant. */
   function machineGlobal(node: Node) {
-    if (node.type !== "CallExpression" && node.type !== "NewExpression") return null;
-    let { callee } = node;
-    while (isNode(callee) && callee.type === "MemberExpression") callee = callee["object"];
-    const name = isNode(callee) && callee.type === "Identifier" ? String(callee["name"]) : "";
+    if (!["CallExpression", "NewExpression", "MemberExpression"].includes(node.type)) return null;
+    const used = node["callee"] ?? node["object"];
+    const name = isNode(used) && used.type === "Identifier" ? String(used["name"]) : "";
+    const hasInstant = node.type === "NewExpression" && nodesBelow(node["arguments"]).length > 0;
+    if (name === "Date" && hasInstant) return null;
     return Object.hasOwn(banned, name) ? `uses ${name}: ${banned[name] ?? ""}` : null;
   }
 });

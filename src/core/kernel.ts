@@ -1,6 +1,5 @@
 // Basics shared by all modules: results, brands, instants, assertions, memoizing and digests.
-import { sha256 } from "@noble/hashes/sha2.js";
-import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import { hash } from "node:crypto";
 
 declare const brand: unique symbol;
 
@@ -80,7 +79,7 @@ export function memoizeByText<Value extends object | string | boolean | null>(
 }
 
 /** SHA-256 (FIPS 180-4) of the text's UTF-8 bytes. @returns 64 lowercase hex digits. */
-export const digest = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)));
+export const digest = (text: string): string => hash("sha256", text);
 
 /** What the work returns, or the fallback if it throws. */
 export function orElse<T, U>(work: () => T, fallback: U): T | U {

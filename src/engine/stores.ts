@@ -25,23 +25,8 @@ export interface DayStore {
 
 const dayMs = 86_400_000;
 
-/**
- * The UTC day of an instant from 1970 on, such as `2026-11-24`: years that begin in March have
- * their leap day last, and months of 153/5 days (H. Hinnant, chrono-compatible date algorithms).
- */
-export function dayOf(instant: Instant): string {
-  const days = Math.floor(instant / dayMs) + 719_468;
-  const era = Math.floor(days / 146_097);
-  const ofEra = days - era * 146_097;
-  const leaps = Math.floor(ofEra / 1460) - Math.floor(ofEra / 36_524) + Math.floor(ofEra / 146_096);
-  const year = Math.floor((ofEra - leaps) / 365);
-  const ofYear = ofEra - (365 * year + Math.floor(year / 4) - Math.floor(year / 100));
-  const fromMarch = Math.floor((5 * ofYear + 2) / 153);
-  const day = ofYear - Math.floor((153 * fromMarch + 2) / 5) + 1;
-  const month = fromMarch < 10 ? fromMarch + 3 : fromMarch - 9;
-  const two = (n: number): string => String(n).padStart(2, "0");
-  return `${era * 400 + year + (month <= 2 ? 1 : 0)}-${two(month)}-${two(day)}`;
-}
+/** The UTC day of an instant, such as `2026-11-24`. */
+export const dayOf = (instant: Instant): string => new Date(instant).toISOString().slice(0, 10);
 
 /** Milliseconds until the next UTC day begins: 1 to 86,400,000. */
 export const untilTomorrowMs = (instant: Instant): number => dayMs - (instant % dayMs);

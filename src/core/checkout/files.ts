@@ -1,6 +1,5 @@
 // The files that a checkout of a tree has. Tests see these; edits and commits use the stored ones.
-import { sha1 } from "@noble/hashes/legacy.js";
-import { bytesToHex } from "@noble/hashes/utils.js";
+import { createHash } from "node:crypto";
 import { listFirst } from "../text/clip.ts";
 import { decodeAs, encode, toBytes, withoutMark } from "../text/encoding.ts";
 import { bytesOf, storedContent } from "../text/file-content.ts";
@@ -122,13 +121,7 @@ function hasUnsupportedEncoding(attributes: Attributes): boolean {
 }
 
 const blobId = (bytes: Uint8Array): string =>
-  bytesToHex(
-    sha1
-      .create()
-      .update(toBytes(`blob ${bytes.length}\0`))
-      .update(bytes)
-      .digest(),
-  );
+  createHash("sha1").update(`blob ${bytes.length}\0`).update(bytes).digest("hex");
 
 /** `text=auto` skips files with CR or NUL, or over one control character in 128. */
 function isNormalizedText(bytes: Uint8Array): boolean {

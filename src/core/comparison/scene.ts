@@ -3,7 +3,6 @@
 import { z } from "zod";
 import { rowMark, type Harness } from "../../languages/scripts.ts";
 import { withFiles } from "../../languages/supervisor.ts";
-import { toBase64 } from "../text/encoding.ts";
 import { jsonIn } from "../text/json.ts";
 import { isScene, sceneMark } from "./harness.ts";
 import { statementsOf } from "./pasteable-calls.ts";
@@ -79,8 +78,9 @@ export function shotsIn({ output, file }: { output: string; file?: Uint8Array })
     .slice(0, shotsMax)
     .flatMap((line) => shotShape.safeParse(jsonIn(line.slice(shotMark.length))).data ?? [])
     .map(({ bytes, ...shot }) => {
-      const jpeg = file.subarray(end, (end += bytes));
-      const base64 = jpeg.length === bytes && bytes <= pictureBytesMax ? toBase64(jpeg) : "";
+      const jpeg = Buffer.from(file.subarray(end, (end += bytes)));
+      const base64 =
+        jpeg.length === bytes && bytes <= pictureBytesMax ? jpeg.toString("base64") : "";
       return base64.startsWith("/9j/") && (count += 1) <= picturesMax
         ? { ...shot, base64 }
         : { flaw: "it did not arrive as a JPEG file", ...shot, base64: "" };

@@ -1,7 +1,6 @@
 // Applies edits to a tree, exactly: old text is found once or the edit fails, never guessed. Also
 // tells which files the edits move.
 import { assert, no, ok, type Result } from "../kernel.ts";
-import { fromBase64 } from "../text/encoding.ts";
 import { findUnfitCharacter, readContent, type FileContent } from "../text/file-content.ts";
 import { escapeInvisible } from "../text/sanitize.ts";
 import { openPrompts } from "../text/templates.ts";
@@ -95,7 +94,7 @@ function applyEdit(tree: Tree, edit: Edit, base: Tree): Result<Entry | null, str
 /** Bytes that are valid UTF-8 were put as bytes because they are too many to read as text. */
 function readPut(content: Extract<Edit, { kind: "put" }>["content"]): FileContent {
   if (typeof content === "string") return { content };
-  const bytes = fromBase64(content.base64);
+  const bytes = new Uint8Array(Buffer.from(content.base64, "base64"));
   const file = readContent(bytes);
   return file.encoding ? file : { content: bytes };
 }

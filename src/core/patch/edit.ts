@@ -1,8 +1,6 @@
 // One edit of one file, and splices of a text. An answer is a list of edits, applied in order.
-import { sha256 } from "@noble/hashes/sha2.js";
-import { bytesToHex } from "@noble/hashes/utils.js";
+import { hash } from "node:crypto";
 import type { Span } from "../../languages/syntax.ts";
-import { toBase64 } from "../text/encoding.ts";
 import { bytesOf, storedContent } from "../text/file-content.ts";
 import type { Entry, Mode, Path } from "../tree.ts";
 
@@ -30,11 +28,12 @@ interface Put {
 export const editCharsMax = 2_000_000;
 
 export const hashContent = (entry: Entry | undefined): string | null =>
-  entry ? bytesToHex(sha256(bytesOf(entry))) : null;
+  entry ? hash("sha256", bytesOf(entry)) : null;
 
 export function putEntry(path: Path, old: Entry | undefined, now: Entry): Edit {
   const stored = storedContent(now);
-  const content = typeof stored === "string" ? stored : { base64: toBase64(stored) };
+  const content =
+    typeof stored === "string" ? stored : { base64: Buffer.from(stored).toString("base64") };
   return { kind: "put", path, mode: now.mode, content, over: hashContent(old) };
 }
 

@@ -1,7 +1,6 @@
 // A question as it is put to an agent: its task, quoted material and the form of the answer; and
 // how question and conversation are kept within the model's window.
-import { sha256 } from "@noble/hashes/sha2.js";
-import { utf8ToBytes } from "@noble/hashes/utils.js";
+import { hash } from "node:crypto";
 import { requestForm } from "../context/requests.ts";
 import { sharesOf } from "../context/view.ts";
 import { openPrompts } from "../text/templates.ts";
@@ -66,7 +65,7 @@ const nonceLength = 12;
  * run's seed; the same again in every replay.
  */
 export function nonceOf(seed: string, key: string): string {
-  const bytes = sha256(utf8ToBytes(`nonce\u0000${seed}\u0000${key}`));
+  const bytes = hash("sha256", `nonce\u0000${seed}\u0000${key}`, "buffer");
   const toCharacter = (byte: number) => nonceAlphabet.charAt(byte % nonceAlphabet.length);
   return Array.from(bytes.subarray(0, nonceLength), toCharacter).join("");
 }

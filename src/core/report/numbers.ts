@@ -3,8 +3,6 @@ import type { Winner } from "../election/outcome.ts";
 import type { Instant } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
 
-const dayMs = 86_400_000;
-
 /** `$0.12`, or four digits below a cent. @param microUsd millionths of a dollar. */
 export function dollars(microUsd: number): string {
   const usd = microUsd / 1e6;
@@ -22,12 +20,8 @@ export function duration(ms: number): string {
 }
 
 /** `12:03:05 UTC`, the time of day. */
-export function utcTimeText(instant: Instant): string {
-  const seconds = Math.floor((((instant % dayMs) + dayMs) % dayMs) / 1000);
-  const two = (n: number): string => String(n).padStart(2, "0");
-  const [h, m, s] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
-  return `${two(h)}:${two(m)}:${two(s)} UTC`;
-}
+export const utcTimeText = (instant: Instant): string =>
+  new Date(instant).toUTCString().slice(-12).replace("GMT", "UTC");
 
 /** `3–1`: the votes for the winner and against it. Nobody votes on conformance tests. */
 export function scoreText({ votes, runnerUp, examined }: Winner): string {

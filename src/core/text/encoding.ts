@@ -1,19 +1,10 @@
 // Turns bytes into text and back, in the encodings that editors and shells save files in.
-import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { orElse } from "../kernel.ts";
-
-/** Pure web standards that the core's type library lacks. */
-declare const TextDecoder: new (
-  encoding: string,
-  options?: { fatal?: boolean; ignoreBOM: boolean },
-) => { decode(bytes: Uint8Array): string };
-declare const btoa: (binary: string) => string;
-declare const atob: (base64: string) => string;
 
 type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "windows-1252";
 
 export const toBytes = (content: string | Uint8Array): Uint8Array =>
-  typeof content === "string" ? utf8ToBytes(content) : content;
+  typeof content === "string" ? new TextEncoder().encode(content) : content;
 
 const strictUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
@@ -50,19 +41,13 @@ export function decodeAs(encoding: Encoding, bytes: Uint8Array): string {
 /** A character that Windows-1252 lacks is written in UTF-8, so that nothing is lost. */
 export function encode(text: string, encoding: Encoding): Uint8Array {
   if (encoding === "utf-8") return toBytes(text);
-  if (encoding === "windows-1252") {
-    return fromBinary(
-      text.replace(/[^\0-\xff]/gu, (char) => {
-        const at = windowsCharacters.indexOf(char);
-        return String.fromCharCode(...(at < 0 ? toBytes(char) : [128 + at]));
-      }),
-    );
-  }
-  const view = new DataView(new ArrayBuffer(text.length * 2));
-  for (let at = 0; at < text.length; at += 1) {
-    view.setUint16(at * 2, text.charCodeAt(at), encoding === "utf-16le");
-  }
-  return new Uint8Array(view.buffer);
+  if (encoding === "utf-16le") return new Uint8Array(Buffer.from(text, "utf16le"));
+  if (encoding === "utf-16be") return new Uint8Array(Buffer.from(text, "utf16le").swap16());
+  const binary = text.replace(/[^\0-\xff]/gu, (char) => {
+    const at = windowsCharacters.indexOf(char);
+    return String.fromCharCode(...(at < 0 ? toBytes(char) : [128 + at]));
+  });
+  return new Uint8Array(Buffer.from(binary, "latin1"));
 }
 
 /** Without a byte order mark. */
@@ -71,17 +56,3 @@ export const withoutMark = (text: string): string => text.replace(/^\uFEFF/u, ""
 /** The text without a byte order mark and with LF line endings, for reading only. */
 export const decodeText = (content: string | Uint8Array): string =>
   withoutMark(decode(toBytes(content)).text).replace(/\r\n?/gu, "\n");
-
-export function toBase64(bytes: Uint8Array): string {
-  let binary = "";
-  for (let at = 0; at < bytes.length; at += 8192) {
-    binary += String.fromCharCode(...bytes.subarray(at, at + 8192));
-  }
-  return btoa(binary);
-}
-
-export const fromBase64 = (text: string): Uint8Array => fromBinary(atob(text));
-
-/** @param binary has one character for each byte. */
-const fromBinary = (binary: string): Uint8Array =>
-  new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at));

@@ -1,8 +1,6 @@
 // Digests of files and fingerprints of trees, the same for content held as text or as bytes.
-import { sha256 } from "@noble/hashes/sha2.js";
-import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
+import { hash, randomBytes } from "node:crypto";
 import { memoizeWeakly } from "../../core/kernel.ts";
-import { toBytes } from "../../core/text/encoding.ts";
 import { bytesOf } from "../../core/text/file-content.ts";
 import { layersOf, type Entry, type Path, type Tree } from "../../core/tree.ts";
 
@@ -13,7 +11,7 @@ export function digestOf(entry: Entry): string {
   const { mode, content } = entry;
   // Commits share the bytes of a large file even where they do not share its entry.
   const key = typeof content === "string" ? entry : content;
-  const digest = digests.get(key) ?? bytesToHex(sha256(bytesOf(entry)));
+  const digest = digests.get(key) ?? hash("sha256", bytesOf(entry));
   digests.set(key, digest);
   return `${mode} ${digest}`;
 }
@@ -29,8 +27,8 @@ function openFingerprints(key: string): (tree: Tree) => string {
   function add(sum: Int32Array, path: string, entry: Entry, sign: 1 | -1): void {
     let known = ofFiles.get(entry);
     if (known?.path !== path) {
-      const hash = sha256(toBytes(`${key}\0${path}\0${digestOf(entry)}`));
-      ofFiles.set(entry, (known = { path, words: new Int32Array(hash.buffer, 0, sum.length) }));
+      const bytes = new Uint8Array(hash("sha256", `${key}\0${path}\0${digestOf(entry)}`, "buffer"));
+      ofFiles.set(entry, (known = { path, words: new Int32Array(bytes.buffer, 0, sum.length) }));
     }
     for (let i = 0; i < sum.length; i += 1) sum[i] = (sum[i] ?? 0) + sign * (known.words[i] ?? 0);
   }
@@ -49,7 +47,7 @@ function openFingerprints(key: string): (tree: Tree) => string {
       if (old) add(sum, path, old, -1);
       if (entry) add(sum, path, entry, 1);
     }
-    return bytesToHex(new Uint8Array(sum.buffer));
+    return Buffer.from(sum.buffer).toString("hex");
   });
 }
 
@@ -57,12 +55,12 @@ function openFingerprints(key: string): (tree: Tree) => string {
 export const publicFingerprint = openFingerprints("");
 
 /** Nobody can make two trees agree in it, since its key never leaves this process. */
-export const secretFingerprint = openFingerprints(bytesToHex(randomBytes(16)));
+export const secretFingerprint = openFingerprints(randomBytes(16).toString("hex"));
 
 /** A digest of a tree: equal digests mean the same files, modes and bytes. */
 export const treeDigest = memoizeWeakly((tree: Tree): string => {
   const lines = [...tree].map(([path, entry]) => `${path}\0${digestOf(entry)}\0`);
-  return bytesToHex(sha256(new TextEncoder().encode(lines.sort().join(""))));
+  return hash("sha256", lines.sort().join(""));
 });
 
 export function digestAt(tree: Tree, path: Path): string | null {

@@ -51,16 +51,8 @@ async function tryOutInOneJob(
 const program = packageFile("src/adapters/github/takeover/try-out-program.ts");
 const extension = extname(program);
 const codeFolder = extension === ".ts" ? "src" : "dist/src";
-/** All that core may import. */
-export const corePackages = [
-  "zod",
-  "yaml",
-  "smol-toml",
-  "@noble/hashes",
-  "@actions/expressions",
-  "re2js",
-  "semver",
-];
+/** The packages that pure code may import, and those that they need. */
+export const corePackages = ["zod", "yaml", "smol-toml", "@actions/expressions", "re2js", "semver"];
 
 /** The runs, and as much of Quorum as folds them. */
 async function treeWith(runs: string): Promise<Tree> {

@@ -3,21 +3,6 @@ import { orElse } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { visibleBlocks } from "../../../core/text/sanitize.ts";
 
-interface Address {
-  readonly href: string;
-  readonly origin: string;
-  readonly protocol: string;
-  readonly username: string;
-  readonly password: string;
-  readonly host: string;
-  readonly hostname: string;
-  readonly pathname: string;
-  readonly hash: string;
-}
-
-/** A pure web standard that the core's type library lacks. */
-declare const URL: { parse(text: string, base?: string): Address | null };
-
 /** Where the issue is. */
 export interface IssueSite {
   /** Scheme and host of the website, such as `https://github.com`. */
@@ -128,7 +113,7 @@ export function referenceTo(target: string, site: IssueSite): Reference | null {
   return found ?? { kind: "elsewhere", name, target, because };
 }
 
-function pageAt(address: Address, site: IssueSite, named: { name: string; target: string }) {
+function pageAt(address: URL, site: IssueSite, named: { name: string; target: string }) {
   const [owner, repo, ...rest] = address.pathname.split("/").slice(1).map(decodePercent);
   const host = address.host.replace(/^www\./u, "");
   const ownHost = URL.parse(site.origin)?.host;
@@ -209,14 +194,14 @@ const uploadHosts = [
   "github-production-user-asset-6210df.s3.amazonaws.com",
 ];
 
-const isOnWebsite = ({ origin }: Address, site: IssueSite): boolean =>
+const isOnWebsite = ({ origin }: URL, site: IssueSite): boolean =>
   origin === site.origin || origin === "https://github.com";
 
-const isOnUploadHost = ({ origin }: Address, site: IssueSite): boolean =>
+const isOnUploadHost = ({ origin }: URL, site: IssueSite): boolean =>
   uploadHosts.some((host) => origin === `https://${host}`) ||
   origin === site.origin.replace("://", "://media.");
 
-function isAttachment(address: Address, site: IssueSite): boolean {
+function isAttachment(address: URL, site: IssueSite): boolean {
   if (address.username !== "" || address.password !== "") return false;
   const { pathname } = address;
   return isOnWebsite(address, site)
