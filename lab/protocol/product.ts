@@ -1,5 +1,6 @@
 // The real fold, gate and actions on a simulated GitHub, moved one step of the model at a time.
 import { assert, type Sha } from "../../src/core/kernel.ts";
+import { branchOf } from "../../src/core/pull-request/record.ts";
 import type { Action, DueAction } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
@@ -13,7 +14,6 @@ import { openConversations } from "../../src/engine/loop/conversations.ts";
 import { LoadedRun } from "../../src/engine/loop/loaded-run.ts";
 import { openWakes } from "../../src/engine/loop/wakes.ts";
 import type { Ports, Repository } from "../../src/engine/ports.ts";
-import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import { keyOfCheck } from "../../src/features/red-ci/model/diagnosis.ts";
 import { hub, standsAt, type Hub } from "../simulate/hub.ts";
 import { memoryJournal } from "../simulate/journal.ts";

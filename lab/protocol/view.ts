@@ -1,6 +1,6 @@
 // The state of the real run and of its GitHub, under the names and numbers of the model.
 import type { Sha } from "../../src/core/kernel.ts";
-import { verdictOf } from "../../src/core/pull-request/record.ts";
+import { branchOf, verdictOf } from "../../src/core/pull-request/record.ts";
 import { keyOf, type Action } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { dueActionsIn, type RunPlace } from "../../src/core/run/next.ts";
@@ -8,7 +8,6 @@ import type { Run } from "../../src/core/run/state.ts";
 import type { UnitState } from "../../src/core/run/unit/state.ts";
 import { textAt } from "../../src/core/tree.ts";
 import type { LoadedRun } from "../../src/engine/loop/loaded-run.ts";
-import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import { ancestry, standsAt, type Hub } from "../simulate/hub.ts";
 import { fileOf } from "./scene.ts";
 import type { State } from "./trail.ts";

@@ -1,13 +1,13 @@
 // What happens to a simulated world from outside: webhooks, CI, people, crashes, sweeps.
 import type { Sha } from "../../src/core/kernel.ts";
+import { branchOf } from "../../src/core/pull-request/record.ts";
 import type { CommandEvent, Event } from "../../src/core/run/event.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
 import { questionOf } from "../../src/core/run/question.ts";
 import { isOver, type Run } from "../../src/core/run/state.ts";
+import { hasManualCommits } from "../../src/core/run/unit/state.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
-import { branchOf } from "../../src/features/child-runs/run/parent.ts";
-import { hasManualCommits } from "../../src/features/manual-commits/run.ts";
 import { passesCi } from "./craft.ts";
 import { undelivered } from "./delivery.ts";
 import { hasEditors } from "./editors.ts";

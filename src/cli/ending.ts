@@ -42,6 +42,8 @@ import { inTerminal } from "../core/report/medium.ts";
 import { capitalize, many } from "../core/report/numbers.ts";
 import { evidenceName, reviewNotesText } from "../core/report/review-notes.ts";
 import { unitWait } from "../core/report/waits.ts";
+import { branchOf } from "../../pull-request/record.ts";
+import { projectNames } from "../../run/state.ts";
 
 export interface LocalRunPlace {
   /** The user's checkout, and the bare repository that was worked on. */

@@ -19,9 +19,8 @@ import type { CommandEvent } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
 import { ownQuestions, parseAddressedAnswer } from "../core/run/question.ts";
 import type { BudgetAmount } from "../core/run/spend.ts";
-import { budgetOf, isOver, type Run } from "../core/run/state.ts";
+import { budgetOf, isOver, liveChildren, projectNames, type Run } from "../core/run/state.ts";
 import { areChildrenIdle } from "../features/child-runs/report.ts";
-import { liveChildren } from "../features/child-runs/run/commands.ts";
 import type { OpenQuestion } from "../features/child-runs/run/event.ts";
 import { namesDecision } from "../core/decisions/model.ts";
 import { readOverruling } from "../core/decisions/run/overrule.ts";
@@ -32,11 +31,7 @@ import {
   rejectedPackageName,
 } from "../features/new-packages/run.ts";
 import { projectText } from "../features/new-project/report.ts";
-import {
-  approvesProject,
-  awaitsProjectApproval,
-  projectNames,
-} from "../features/new-project/run.ts";
+import { approvesProject, awaitsProjectApproval } from "../features/new-project/run.ts";
 import type { Package } from "../languages/packages.ts";
 import type { openLocalEngine } from "./local-engine.ts";
 import { replyProblem, type openReviews } from "./terminal-questions.ts";

@@ -4,7 +4,7 @@ import { hintsIn, hooksIn, readText, shellWord } from "./manifests.ts";
 import type { FoundCommand } from "./tooling.ts";
 
 /** Shell commands, which get the changed files as `"$@"`. Journals store them. */
-export interface StyleCommands {
+interface StyleCommands {
   /** Rewrites the files. */
   readonly format?: string;
   /** Prints complaints. */
@@ -94,3 +94,12 @@ const callsIn = (scripts: readonly FoundCommand[]): readonly FoundCommand[] =>
       .split(/[;&|()`]/u)
       .map((one) => ({ command: one.replace(launcher, "").trim(), source })),
   );
+
+export interface StyleTool extends StyleCommands {
+  readonly name: string;
+  readonly source: string;
+  /** As in `StyleRow`; null for all files. */
+  readonly extensions: string | null;
+  /** It runs in this folder, on the files there. Absent for the top. */
+  readonly folder?: string;
+}

@@ -1,5 +1,6 @@
 // The supported languages. To add one, write its folder and list it here.
 import { assert } from "../core/kernel.ts";
+import type { Path } from "../core/tree.ts";
 import { c } from "./c/language.ts";
 import { go } from "./go/language.ts";
 import { java } from "./java/language.ts";
@@ -69,3 +70,6 @@ export function supportAt(path: string): LanguageSupport | null {
   const language = languageOf(path);
   return language && supportOf(language);
 }
+
+export const packagingOf = (path: Path) =>
+  supportedLanguages.find(({ packaging }) => packaging?.manifests.test(path))?.packaging;

@@ -2,9 +2,9 @@
 import type { Hub } from "../../lab/simulate/hub.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import type { Sha } from "../../src/core/kernel.ts";
+import { branchOf } from "../../src/core/pull-request/record.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import { fold } from "../core/run/facts.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 

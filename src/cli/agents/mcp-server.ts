@@ -2,8 +2,8 @@
 import { setTimeout } from "node:timers/promises";
 import { McpServer, type CallToolResult, type ServerContext } from "@modelcontextprotocol/server";
 import { z } from "zod";
+import { candidatesMax, candidatesMin } from "../../core/command/candidates.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import { candidatesMax, candidatesMin } from "../../features/vote/model/result.ts";
 import { ownManifest } from "../container/engine.ts";
 import { Refusal } from "../verb.ts";
 import type { Job, Jobs } from "./jobs.ts";

@@ -3,18 +3,13 @@ import { resolve } from "node:path";
 import { shortSha } from "../../core/kernel.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { holdVote } from "../../features/vote/engine/vote.ts";
-import {
-  candidatesMax,
-  candidatesMin,
-  undecided,
-  withUnread,
-  type VoteResult,
-} from "../../features/vote/model/result.ts";
+import { undecided, withUnread, type VoteResult } from "../../features/vote/model/result.ts";
 import { voteText } from "../../features/vote/report/terminal.ts";
 import { readCandidates, writeOffer } from "../checkout/candidates.ts";
 import { dayAfterOldCommit } from "../checkout/change.ts";
 import { openCheckout } from "../checkout/checkout.ts";
 import { machineClock } from "../../adapters/clock.ts";
+import { candidatesMax, candidatesMin } from "../../core/command/candidates.ts";
 import {
   modelKindOf,
   printJson,

@@ -1,8 +1,6 @@
 // A brief is what agents propose for an issue: requirements and the units that fulfil them, or a
 // reason why no work starts.
 import type { Contract } from "../../features/contracts/model/contract.ts";
-import type { DesignNote } from "../../features/modules/model/interface.ts";
-import type { UnassignedSections } from "../../features/specification/model/section.ts";
 import type { Package } from "../../languages/packages.ts";
 import type { ProjectName } from "../../languages/tooling.ts";
 
@@ -223,3 +221,25 @@ export const emptyLists = {
   tests: [],
   outdated: [],
 } as const;
+
+/** What one run of a measure came to. */
+export interface MeasureReading {
+  /** `R2`. */
+  readonly requirement: string;
+  /** Null where no number was read; `because` says why. */
+  readonly value: number | null;
+  readonly because: string;
+}
+
+/** A decision that all units share. Only an elected brief adds or replaces one. */
+export interface DesignNote {
+  /** In lower case. A later note on the same topic replaces this one. */
+  readonly topic: string;
+  readonly says: string;
+}
+
+/** Sections that a brief gives to no unit. */
+export interface UnassignedSections {
+  readonly sections: readonly string[];
+  readonly because: string;
+}

@@ -1,6 +1,5 @@
 // Briefs, units and requirements as agents read them.
 import { contractText } from "../../features/contracts/model/parse-and-write.ts";
-import { designText } from "../../features/modules/model/interface.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
@@ -10,6 +9,7 @@ import {
   measureLine,
   pathsOf,
   type Brief,
+  type DesignNote,
   type Requirement,
   type Unit,
 } from "./brief.ts";
@@ -113,3 +113,6 @@ export function briefText(brief: Brief): string {
     }
   }
 }
+
+export const designText = (notes: readonly DesignNote[] = []): string =>
+  notes.map(({ topic, says }) => `${topic} => ${says}`).join("\n");

@@ -240,3 +240,7 @@ export const awaitsStart = ({ unapproved, excused, rerun, reword, unread }: CiRe
 /** Whether the wait is for CI itself, to which `limits.ciMinutes` applies. */
 export const awaitsCi = (reading: CiReading): boolean =>
   reading.ci === "pending" && reading.confirmAt === undefined && !awaitsStart(reading);
+
+/** The logs of failed checks as agents read them; empty where none was read. */
+export const ciLogsOf = (failed: Checks): string =>
+  failed.flatMap(({ name, log }) => (log ? [`Job ${name}:\n${log}`] : [])).join("\n\n");

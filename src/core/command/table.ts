@@ -3,12 +3,12 @@
 import { contractMistakeClause, readWrittenContract } from "../../features/contracts/run/edits.ts";
 import { isAnswerLine, mayHoldAnswers } from "../open-points/model.ts";
 import type { PlanEdit } from "../plan-edits/model.ts";
-import { candidatesMax, candidatesMin } from "../../features/vote/model/result.ts";
 import { tokensMax, usdMax } from "../config/settings.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { prose } from "../report/markdown.ts";
 import type { CommandEvent, CommandOrigin } from "../run/event.ts";
 import type { BudgetAmount } from "../run/spend.ts";
+import { candidatesMax, candidatesMin } from "./candidates.ts";
 
 /** What somebody may do in a repository, ascending. */
 export type AccessLevel = "none" | "read" | "triage" | "write" | "admin";

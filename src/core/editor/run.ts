@@ -3,6 +3,7 @@ import type { Winner } from "../election/outcome.ts";
 import { digest, type Sha } from "../kernel.ts";
 import { linesOf } from "../patch/diff.ts";
 import type { Edit } from "../patch/edit.ts";
+import { offersFinishedParts } from "../pull-request/offer.ts";
 import { pushedAmendments } from "../pull-request/record.ts";
 import {
   finalDescriptionOf,
@@ -20,7 +21,6 @@ import type { Run } from "../run/state.ts";
 import { withUnit } from "../run/unit/plan.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { usesSandbox } from "../run/unit/terms.ts";
-import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import type { Description } from "./model/description.ts";
 import { commitLinesMax, type PlannedCommit } from "./model/series.ts";
 

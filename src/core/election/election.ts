@@ -1,9 +1,8 @@
 // The record of one election (samples and observations), the tasks that it can wait for, and the
 // findings that ballots judge. Its outcome is a pure function of the record, whatever the order of
 // arrival.
-import type { MeasureReading } from "../../features/measurements/model.ts";
 import type { SectionReadings } from "../../features/specification/model/section.ts";
-import type { Brief, Question } from "../brief/brief.ts";
+import type { Brief, MeasureReading, Question } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { Generation } from "../patch/generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";

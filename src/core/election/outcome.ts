@@ -1,9 +1,8 @@
 // What an election has come to, as the journal records it. Fields are stored, so they are never
 // renamed.
-import type { Round } from "../../features/whole-program/model/conformance-round.ts";
-import type { Brief } from "../brief/brief.ts";
+import type { Brief, Unit } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
-import type { BlockedElection, Mark, Patch } from "./election.ts";
+import type { BlockedElection, Mark, Patch, Suite, Survey } from "./election.ts";
 import type {
   ChangedRow,
   Claim,
@@ -153,3 +152,28 @@ export const unsettledFlag = "unsettled";
 
 export const hasLostVote = ({ flags }: Winner): boolean =>
   [regressionFlag, unmetFlag, unsettledFlag].some((id) => flags.includes(id));
+
+/** A failing case with the ballots' reason. */
+export interface JudgedCase {
+  readonly batch: number;
+  readonly name: string;
+  readonly error: string;
+  readonly why: string;
+}
+
+export interface Round {
+  readonly kind: "round";
+  /** By batch; null where no author wrote usable tests. `cases` are those that pass. */
+  readonly suites: readonly (Suite | null)[];
+  /** By measured requirement; empty where no author wrote a usable script. */
+  readonly scripts: readonly string[];
+  /** The code is wrong. */
+  readonly upheld: readonly JudgedCase[];
+  /** The test was wrong, and was corrected or removed. */
+  readonly rejected: readonly JudgedCase[];
+  readonly survey: Survey;
+  /** Planned in the first round by the agent who reads the program's structure. */
+  readonly refactorings: readonly Unit[];
+  /** Why a batch could not be finished. */
+  readonly stuck: readonly string[];
+}

@@ -3,8 +3,7 @@ import { writeEdits } from "../patch/format.ts";
 import { lineBullet, meaningOf } from "../report/doubts.ts";
 import { code, fenced, fitLines, folded } from "../report/markdown.ts";
 import { heldBackResults, isTestedEnough } from "../run/delivery.ts";
-import type { Run } from "../run/state.ts";
-import { liveChildren } from "../../features/child-runs/run/commands.ts";
+import { liveChildren, type Run } from "../run/state.ts";
 import { ciWithSecretsOf, heldPushOf, heldPushOfUnit, type HeldPush } from "./run.ts";
 
 /** Those of the run's units, and of its draft. */

@@ -3,7 +3,6 @@ import { paragraphs, prose, sentence } from "../report/markdown.ts";
 import { blockedUnits } from "../run/next.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
-import { startAnywayText } from "../../features/blockers/report.ts";
 import { fixablePulls } from "../review-comments/run/rounds.ts";
 import { messageCharsMax, type MessageWords, type Wish } from "./model/message.ts";
 import type { Message, ReplyCause } from "./run/state.ts";
@@ -132,3 +131,6 @@ export const resultTexts = {
   retried: "The run goes on.",
   chosen: (text: string): string => `Understood as the answer: ${sentence(text, 600)}`,
 };
+
+export const startAnywayText = ({ started: { mode } }: Run): string =>
+  `To start without waiting, comment \`/quorum run ${mode === "auto" ? "auto " : ""}anyway\`.`;

@@ -2,9 +2,8 @@
 import { no, ok, type Result } from "../kernel.ts";
 import { flat, sentence } from "../report/markdown.ts";
 import type { EventOf } from "../run/event.ts";
-import type { Run } from "../run/state.ts";
+import { projectNames, type Run } from "../run/state.ts";
 import { namesDecision, optionLetter } from "../decisions/model.ts";
-import { projectNames } from "../../features/new-project/run.ts";
 import { splitOffNames, type OpenPoint, type PlanAnswer } from "./model.ts";
 import { openPointsIn, readReply } from "./run.ts";
 

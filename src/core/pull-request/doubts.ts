@@ -1,12 +1,12 @@
 // What only a person can accept of a change: red flags and weak evidence, and which gate asks.
-import { childFlags } from "../../features/child-runs/run/parent.ts";
 import { linesToAccept, outdatedMeasurements } from "../../features/measurements/run.ts";
 import { advisoryFlags } from "../../features/new-packages/run.ts";
-import { hasProvers, isProofUnit } from "../../features/proofs/run.ts";
+import { isProofUnit } from "../../features/proofs/run.ts";
 import { isChild } from "../brief/brief.ts";
 import { hasLostVote } from "../election/outcome.ts";
 import { holdsRunBranch, reasonsOf, type Doubts } from "../red-flags/doubts.ts";
 import { isProse } from "../red-flags/test-and-protected-paths.ts";
+import { hasProvers } from "../run/started.ts";
 import type { Run } from "../run/state.ts";
 import { electedPhaseOf, winnerOf, type UnitState } from "../run/unit/state.ts";
 import {
@@ -36,6 +36,12 @@ const outsideFlags = (state: UnitState | undefined): readonly string[] => [
   ...childFlags(state),
   ...advisoryFlags(state),
 ];
+
+/**
+ * A red flag if the child's run branch has commits that nobody elected, so a person must approve.
+ */
+const childFlags = (state: UnitState | undefined): readonly string[] =>
+  state?.child?.view?.touched === true ? ["somebody else pushed to the child run's branch"] : [];
 
 /** Whether a later gate asks about the unit's doubts. If one of them cannot wait, none does. */
 export function defersDoubts(run: Run, i: number): boolean {

@@ -1,17 +1,16 @@
 // What happens next to a pull request? Each has the same life: its commit is prepared, it is
 // opened, and then it is polled and gated until it is merged. A unit's is rebuilt when its target
 // moves, and Quorum merges it. The final one has its target merged in, and people merge it.
-import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { hasUncheckedContract } from "../../features/contracts/run/record.ts";
 import { awaitsEditor, describeAction } from "../editor/run.ts";
 import { isCiRunning, settledAt, updateAt } from "../final-pull-request/run/updates-from-base.ts";
 import { heldPushOfUnit } from "../held-pushes/run.ts";
 import { isBranchUnmeasured, measuredBarsOf } from "../../features/measurements/run.ts";
-import { hasProvers } from "../../features/proofs/run.ts";
 import { awaitsRound, unmetRounds } from "../review-comments/run/remarks.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Action, TimedAction } from "../run/action.ts";
 import { nextPollAt } from "../run/poll-and-status-intervals.ts";
+import { hasProvers } from "../run/started.ts";
 import { hasMergedWork, isOver, type Run } from "../run/state.ts";
 import { withUnit } from "../run/unit/plan.ts";
 import type { UnitState } from "../run/unit/state.ts";
@@ -20,6 +19,7 @@ import { deferralOf, recheckAt } from "./deferred-merge.ts";
 import { gatheredDoubts } from "./doubts.ts";
 import { conclusionOf, digestOfAsks, evaluateGate, standingOf } from "./gate.ts";
 import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
+import { offersFinishedParts } from "./offer.ts";
 import { watchedPull } from "./ready-for-review.ts";
 import { digestOfChanges, finalStandingOf, pullRequestOf, verdictOf } from "./record.ts";
 import {

@@ -1,5 +1,4 @@
 // How a run comes to look after its final pull request, and which one it watches.
-import { hasUngatedWork } from "../../features/proofs/run.ts";
 import type { Instant } from "../kernel.ts";
 import { runBranch } from "../run/names.ts";
 import { withBranchHead, type Run } from "../run/state.ts";
@@ -44,6 +43,19 @@ export function markFinalReady(run: Run): Run {
   };
   return withFinal({ ...run, phase, branch }, { ready, polled: { at: 0, since: run.at } });
 }
+
+/** A unit that a person merged before the gate had passed it. Amendments have no gate. */
+export const hasUngatedUnit = (run: Run): boolean =>
+  run.units
+    .slice(0, plannedUnitCount(run))
+    .some(
+      ({ phase, skipped, gatePosted }) =>
+        phase.kind === "merged" && !skipped && gatePosted !== `${phase.head}:success`,
+    );
+
+/** People have changed the run branch, so the units' evidence says nothing about its head. */
+export const hasUngatedWork = (run: Run): boolean =>
+  run.branch.foreign.length > 0 || hasUngatedUnit(run);
 
 /** The pull request whose merge ends the run; null if there is none, or another poll reads it. */
 export function watchedPull(run: Run): number | null {

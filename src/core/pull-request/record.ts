@@ -1,19 +1,11 @@
 // Every pull request of a run as one record, which is all that the gate, the poll and the check run
 // know of it.
 import { hasUnreadFailure } from "../ci/ci-passed-or-failed.ts";
-import { calledOffReasons, offersFinishedParts } from "../../features/backlog/run/offer.ts";
-import { branchOf } from "../../features/child-runs/run/parent.ts";
+import { calledOffReasons } from "../../features/backlog/run/offer.ts";
 import { conventionalTitleOf, creditsOf } from "../conventions/run.ts";
 import { ciDeadlineOf, isCiLate } from "../final-pull-request/run/updates-from-base.ts";
 import { linesToAccept, measuredBarsOf } from "../../features/measurements/run.ts";
 import { hasPendingDemand, hasUnreadMessage, lateDemandsOf } from "../messages/run/state.ts";
-import {
-  hasProvers,
-  hasUngatedUnit,
-  hasUngatedWork,
-  lacksProverReport,
-  onlyProves,
-} from "../../features/proofs/run.ts";
 import {
   awaitsRound,
   hasReceipts,
@@ -22,19 +14,23 @@ import {
   openRounds,
   unmetRounds,
 } from "../review-comments/run/remarks.ts";
-import { digest, shortSha, type Sha } from "../kernel.ts";
+import { assert, digest, shortSha, type Sha } from "../kernel.ts";
 import { reasonsOf } from "../red-flags/doubts.ts";
-import { runBranch } from "../run/names.ts";
+import { runBranch, unitBranch } from "../run/names.ts";
+import { hasProvers } from "../run/started.ts";
 import type { Run } from "../run/state.ts";
 import { electedPhaseOf } from "../run/unit/state.ts";
-import { ciRouteOf, demandsCi, usesSandbox } from "../run/unit/terms.ts";
+import { ciRouteOf, demandsCi, onlyProves, usesSandbox } from "../run/unit/terms.ts";
 import { withoutShellSyntax } from "../text/sanitize.ts";
 import { approvalReasons, defersDoubts, finalDoubtsOf } from "./doubts.ts";
 import { evaluateGate, standingOf, type GateVerdict, type Standing } from "./gate.ts";
+import { offersFinishedParts } from "./offer.ts";
+import { hasUngatedUnit, hasUngatedWork } from "./ready-for-review.ts";
 import {
   baseReadingOf,
   finalCiOf,
   isAmendment,
+  isSingle,
   plannedUnitCount,
   type PullPlace,
   type PullRequest,
@@ -85,6 +81,17 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
   };
 }
 
+/** The branch that a unit's pull request comes from: its own, its child run's, or the run's. */
+export function branchOf(run: Run, i: number): string {
+  const planned = run.plan.units[i];
+  assert(planned !== undefined, `unit ${i} is not in the plan`);
+  if (isSingle(run)) return runBranch(run.started);
+  const work = run.units[i]?.child?.run ?? null;
+  return work === null
+    ? unitBranch(run.started, planned)
+    : runBranch({ ...run.started, run: work });
+}
+
 function unmetField(run: Run, pull: number | null) {
   const authors = unmetRounds(run, pull).flatMap(({ remarks }) => remarks.map(({ by }) => by));
   return authors[0] !== undefined && { unmetFor: [...new Set(authors)] };
@@ -110,6 +117,7 @@ function finalPullRequestOf(run: Run): PullRequest {
   const fault = problem?.head === branch.head ? problem.because : strayProblemOf(run);
   const isAbandoned =
     ready !== undefined && run.phase.kind === "stopped" && !isGathering(run, number ?? 0);
+  const lacksReport = hasProvers(started) && hasUngatedWork(run);
   const isLate = (ready !== undefined || offersFinishedParts(run)) && isCiLate(run);
   return {
     number,
@@ -128,7 +136,7 @@ function finalPullRequestOf(run: Run): PullRequest {
     ),
     // Where the sandbox has not judged this head, the gate says why instead.
     sandbox: { ...sandboxTermsOf(run), ...(isSandboxSilent(run) && { checks: null }) },
-    isVerified: ready ? ready.verified.head === branch.head : !lacksProverReport(run),
+    isVerified: ready ? ready.verified.head === branch.head : !lacksReport,
     ...(doubt !== null && { doubt }),
     provers: ["the prover"],
     // Even CI that is not demanded counts once it has failed.

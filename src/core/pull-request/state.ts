@@ -1,9 +1,9 @@
 // The record of any pull request, and what a run stores about its final one, which goes into the
 // base branch. A unit's state has the same facts about the unit's pull request.
 import type { Description } from "../editor/model/description.ts";
-import type { ManualCommit } from "../../features/manual-commits/model.ts";
 import type { CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
+import type { ManualCommit } from "../patch/manual-commit.ts";
 
 /** The index of a unit, or the final pull request. */
 export type PullPlace = number | "final";

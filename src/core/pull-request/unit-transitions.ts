@@ -1,12 +1,10 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
 import { handleRedChildCi } from "../../features/child-runs/run/parallel-parts.ts";
 import { noteCommits } from "../editor/run.ts";
-import { blockUntilBranchRead, hasManualCommits } from "../../features/manual-commits/run.ts";
 import { linesToAccept } from "../../features/measurements/run.ts";
-import { ciLogsOf } from "../../features/red-ci/model/failure-logs.ts";
 import { openRounds } from "../review-comments/run/remarks.ts";
 import { isChild } from "../brief/brief.ts";
-import { awaitsCi, awaitsStart, readingOf } from "../ci/ci-passed-or-failed.ts";
+import { awaitsCi, awaitsStart, ciLogsOf, readingOf } from "../ci/ci-passed-or-failed.ts";
 import { shortSha } from "../kernel.ts";
 import type { EventOf } from "../run/event.ts";
 import { withSilentCi } from "../run/poll-and-status-intervals.ts";
@@ -20,7 +18,9 @@ import {
 } from "../run/unit/plan.ts";
 import {
   blockedPhase,
+  blockUntilBranchRead,
   electedPhaseOf,
+  hasManualCommits,
   winnerOf,
   type TransitionContext,
   type UnitState,

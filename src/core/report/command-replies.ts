@@ -1,13 +1,11 @@
 // Replies to commands that do not apply to the run's current state.
-import { startAnywayText } from "../../features/blockers/report.ts";
-import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
 import { withUnderstood } from "../decisions/report/understood.ts";
 import { readOverruling } from "../decisions/run/overrule.ts";
 import { awaitedPushNames, pushApprovalProblem } from "../held-pushes/report.ts";
 import { isPushName } from "../held-pushes/run.ts";
 import { awaitsWaiver } from "../../features/measurements/run.ts";
-import { messageProblem } from "../messages/report.ts";
+import { messageProblem, startAnywayText } from "../messages/report.ts";
 import { approvalProblem, unnamedPackages } from "../../features/new-packages/report.ts";
 import { rejectedPackageName } from "../../features/new-packages/run.ts";
 import { projectAsk } from "../../features/new-project/report.ts";
@@ -26,7 +24,7 @@ import type { RunOrder } from "../run/approve-stop-retry.ts";
 import type { CommandEvent, EventOf } from "../run/event.ts";
 import { shortName } from "../run/names.ts";
 import { allQuestions, parseAddressedAnswer, routeAnswer } from "../run/question.ts";
-import { isOver, type Run } from "../run/state.ts";
+import { isOver, liveChildren, type Run } from "../run/state.ts";
 import { hasStoodInRedCi } from "../run/unit/state.ts";
 import { noSuchOptionText, questionMarkdown } from "./blocked.ts";
 import { raiseProblem } from "./budget.ts";

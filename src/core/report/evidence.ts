@@ -2,14 +2,19 @@
 import { withoutOwnTests } from "../../features/backlog/run/own-tests.ts";
 import { savingsOf } from "../../features/cost-estimate/report.ts";
 import { warningConcerns } from "../../features/formatting/model.ts";
-import { onlyProves } from "../../features/proofs/run.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import { pathsOf } from "../brief/brief.ts";
 import type { Winner } from "../election/outcome.ts";
 import { recipeLines } from "../recipe/recipe.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf, type TestEvidence } from "../run/unit/state.ts";
-import { ciRunsTheRest, proofIn, unrunSuitesOf, usesSandbox } from "../run/unit/terms.ts";
+import {
+  ciRunsTheRest,
+  onlyProves,
+  proofIn,
+  unrunSuitesOf,
+  usesSandbox,
+} from "../run/unit/terms.ts";
 import type { TestCommand } from "../verify/test-command-order.ts";
 import {
   resultText,

@@ -2,7 +2,6 @@
 import { backlogPlan } from "../../features/backlog/report.ts";
 import { contractHint, contractItems } from "../../features/contracts/report.ts";
 import { budgetNotes, budgetOffer, estimateSentence } from "../../features/cost-estimate/report.ts";
-import { projectNames } from "../../features/new-project/run.ts";
 import { exampleReply, pointMarkdown, unansweredPoints } from "../open-points/report.ts";
 import { editHint, planningNotes } from "../plan-edits/report.ts";
 import { specSummary } from "../../features/specification/report.ts";
@@ -10,7 +9,7 @@ import { formatPackage } from "../../languages/packages.ts";
 import { codePathsOf, isChild, type Unit } from "../brief/brief.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { followsPlan } from "../run/early-solutions.ts";
-import type { Run } from "../run/state.ts";
+import { projectNames, type Run } from "../run/state.ts";
 import { briefMarkdown, decisionList } from "./brief.ts";
 import { asksOf } from "./headline.ts";
 import { code, fitLines, folded, neutral, sentence } from "./markdown.ts";

@@ -3,7 +3,6 @@ import { isFundable } from "../../features/child-runs/run/budget.ts";
 import { partsAhead } from "../../features/child-runs/run/parallel-parts.ts";
 import { heldPushAsk } from "../held-pushes/report.ts";
 import { heldPushOfUnit } from "../held-pushes/run.ts";
-import { hasManualCommits } from "../../features/manual-commits/run.ts";
 import { packagesAsk } from "../../features/new-packages/report.ts";
 import {
   isUnprepared,
@@ -28,7 +27,12 @@ import { questionOf } from "../run/question.ts";
 import { budgetOf, type Run } from "../run/state.ts";
 import { countBrief, countElection } from "../run/unit/count.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
-import { electedPhaseOf, type UnitPhase, type UnitState } from "../run/unit/state.ts";
+import {
+  electedPhaseOf,
+  hasManualCommits,
+  type UnitPhase,
+  type UnitState,
+} from "../run/unit/state.ts";
 import { chooseAsk, ciBlockOf, readableCause, remedyOf } from "./blocked.ts";
 import { budgetAsk, budgetText } from "./budget.ts";
 import { code } from "./markdown.ts";

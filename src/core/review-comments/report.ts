@@ -7,9 +7,9 @@ import { readableCause } from "../report/blocked.ts";
 import { code, mentionOf, neutral, plainIn, prose, sentence } from "../report/markdown.ts";
 import { many } from "../report/numbers.ts";
 import { isOver, type Run } from "../run/state.ts";
-import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { answersText } from "../decisions/report/understood.ts";
 import { decisionsOnPull } from "../decisions/run/listed.ts";
+import { offersFinishedParts } from "../pull-request/offer.ts";
 import { answersNotedIn, wordingIn, type Remark } from "./prompts.ts";
 import {
   isUnmet,

@@ -1,11 +1,10 @@
 // How a run begins: its frozen rules, and the refusal of one that nothing could verify.
-import { hasProvers } from "../../features/proofs/run.ts";
 import { issueRefusal } from "../brief/issue.ts";
 import { emptyElection } from "../election/election.ts";
 import type { StopRule } from "../election/tally-and-margins.ts";
 import { runBranch } from "./names.ts";
 import type { Spend } from "./spend.ts";
-import type { Started } from "./started.ts";
+import { hasProvers, type Started } from "./started.ts";
 import type { Run } from "./state.ts";
 import { ciNotAllowed, hasCiOnUnits, whereToSet } from "./test-commands.ts";
 import { startsWithSandbox } from "./unit/terms.ts";

@@ -4,7 +4,6 @@
 // It is tried only once there is a unit, so that every try has the same rules and the base's tests.
 // Journals record one as the event `drafted`, and a run keeps them in `drafts`.
 import { isModular } from "../../features/modules/run.ts";
-import { hasProvers } from "../../features/proofs/run.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
 import { asksQuestion } from "../brief/issue.ts";
 import type { Seat, Task } from "../election/election.ts";
@@ -12,7 +11,7 @@ import { isAmendment } from "../pull-request/state.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
 import { earlySolversOf } from "./number-of-solvers.ts";
-import { isPartOfPlan } from "./started.ts";
+import { hasProvers, isPartOfPlan } from "./started.ts";
 import { isGated, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
 import { testWriters, usesSandbox } from "./unit/terms.ts";

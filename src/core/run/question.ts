@@ -1,10 +1,9 @@
 // The question that a run has for a person, and what their answer does.
-import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { applyContractAnswer, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
 import { answerTo, highestIdNumber } from "../brief/brief.ts";
 import type { EventOf } from "./event.ts";
-import type { Run } from "./state.ts";
+import { liveChildren, type Run } from "./state.ts";
 import { applyChosenOption } from "./unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
 

@@ -3,8 +3,6 @@
 // is made again from the journal. It does not hold the run's state, which would have to be migrated
 // with every change of `evolve`.
 import { listedNumbers } from "../../features/backlog/model.ts";
-import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
-import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { costOfReadyRun, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
 import { isCiRunning } from "../final-pull-request/run/updates-from-base.ts";
 import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
@@ -13,8 +11,9 @@ import { deferralOf, recheckAt } from "../pull-request/deferred-merge.ts";
 import { conclusionOf } from "../pull-request/gate.ts";
 import { completingPull } from "../pull-request/merge-order-and-drafts.ts";
 import { awaitsPoll } from "../pull-request/next.ts";
+import { offersFinishedParts } from "../pull-request/offer.ts";
 import { watchedPull } from "../pull-request/ready-for-review.ts";
-import { verdictOf } from "../pull-request/record.ts";
+import { branchOf, verdictOf } from "../pull-request/record.ts";
 import { finalCiOf, hasBecomeReady } from "../pull-request/state.ts";
 import { jsonIn } from "../text/json.ts";
 import { actions, type DueAction } from "./action.ts";

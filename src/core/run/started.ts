@@ -237,3 +237,6 @@ export interface ModelTerm {
   /** What its votes weigh beside the best one's: above 0, at most 1, a multiple of 1/1024. */
   readonly weight: number;
 }
+
+export const hasProvers = ({ config }: Started): boolean =>
+  Object.keys(config.provers ?? {}).length > 0;

@@ -2,7 +2,6 @@
 import type { LateChanges } from "../../features/backlog/run/event.ts";
 import type { CheckResult } from "../../features/check/model.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
-import type { MeasureReading } from "../../features/measurements/model.ts";
 import type { Message } from "../messages/run/state.ts";
 import type { Planning } from "../plan-edits/model.ts";
 import type { Rerun } from "../../features/red-ci/model/failure-logs.ts";
@@ -11,8 +10,7 @@ import type { Risk } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
 import type { Specification } from "../../features/specification/model/section.ts";
 import type { HeldVote } from "../../features/vote/model/result.ts";
-import type { Round } from "../../features/whole-program/model/conformance-round.ts";
-import type { NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
+import type { MeasureReading, NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
 import type { UnitsByRequirement } from "../brief/unit-graph.ts";
 import type { Check, Rewording } from "../ci/ci-passed-or-failed.ts";
 import type { Election } from "../election/election.ts";
@@ -34,6 +32,7 @@ import type {
 import type { Started } from "./started.ts";
 import type { UnitState } from "./unit/state.ts";
 import type { Diagnosis } from "../../features/red-ci/model/diagnosis.ts";
+import type { Round } from "../election/outcome.ts";
 
 /**
  * What a run waits for.
@@ -410,4 +409,17 @@ export interface Format1 {
   readonly progress: ReadonlyMap<number, OldUnitProgress>;
   /** Units whose budget is used up: their samples do not count until a retry. */
   readonly halted: readonly number[];
+}
+
+/** The child runs in progress, each with the index of its part. */
+export const liveChildren = (run: Run) =>
+  run.active.flatMap((i) => {
+    const state = run.units[i];
+    return state?.phase.kind === "child" && state.child ? [[i, state.child] as const] : [];
+  });
+
+/** The starter and its packages; none unless the run starts a project. */
+export function projectNames({ plan }: Run): readonly string[] {
+  const { starter, packages = [] } = plan.units[0] ?? {};
+  return starter ? [...new Set([starter.id, ...packages.map(({ name }) => name)])] : [];
 }

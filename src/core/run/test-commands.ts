@@ -1,10 +1,9 @@
 // The commands that test a run's changes, whether configured or detected.
-import { hasProvers } from "../../features/proofs/run.ts";
 import { withJunitFiles } from "../test-output/junit.ts";
 import { setupWith } from "../verify/test-command-order.ts";
 import type { Event, EventOf } from "./event.ts";
 import { actualSpend } from "./spend.ts";
-import type { Started } from "./started.ts";
+import { hasProvers, type Started } from "./started.ts";
 import { testTermsOf, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
 

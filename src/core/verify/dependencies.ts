@@ -1,8 +1,7 @@
 // The installs, toolchains and compiler caches of a job: the repository's, or those of one
 // project's folder.
-import { packagingOf } from "../../features/new-packages/model.ts";
 import { foldersUpFrom, inFolder, isInFolder, pathIn, subtree } from "../../languages/manifests.ts";
-import { languageOf, supportAt, supportedLanguages } from "../../languages/table.ts";
+import { languageOf, packagingOf, supportAt, supportedLanguages } from "../../languages/table.ts";
 import type { BuildCache, ToolCache } from "../../languages/testing.ts";
 import {
   offlineVariables,

@@ -1,6 +1,6 @@
 // One run of a candidate test command on the base: whether it can verify changes, and why not.
 import type { Search } from "../../features/application/model.ts";
-import type { StyleTool } from "../../features/formatting/model.ts";
+import type { StyleTool } from "../../languages/style.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import type { Recipe } from "../recipe/recipe.ts";

@@ -1,10 +1,10 @@
 // Closes the pull requests of a run whose issue was closed, and deletes those branches of a merged
 // run that GitHub does not delete itself.
+import { branchOf } from "../../core/pull-request/record.ts";
 import { finalNumberOf, isSingle } from "../../core/pull-request/state.ts";
 import { openPullsOf } from "../../core/run/cleanup.ts";
 import { draftBranch, runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
 import type { MergedBranch, Repository } from "../ports.ts";
 import type { Performer, Runs } from "./context.ts";

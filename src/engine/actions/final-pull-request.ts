@@ -33,13 +33,13 @@ import { explainUndoneChange } from "../../features/manual-commits/engine.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import { starterIn } from "../../features/new-project/run.ts";
 import { judgeWithProofs } from "../../features/proofs/engine.ts";
-import { hasProvers } from "../../features/proofs/run.ts";
 import {
   fileStepOf,
   findMissingUnits,
   type UnitStep,
 } from "../../core/final-pull-request/model.ts";
 import { updateMessage } from "../../core/final-pull-request/report.ts";
+import { hasProvers } from "../../core/run/started.ts";
 
 /** How often an inconclusive verification is repeated before it counts as the result. */
 const repeatsMax = 2;

@@ -1,11 +1,11 @@
 // Turns changes that others made to branches and pull requests into events.
 import { assert, shortSha, type Instant, type Sha } from "../../core/kernel.ts";
+import { branchOf } from "../../core/pull-request/record.ts";
 import { keyOf, type Action } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
-import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { OutsideError, passingError, type PullState } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { GitHubContext, TreeContext } from "./context.ts";

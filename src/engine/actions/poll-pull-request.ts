@@ -4,7 +4,7 @@ import { definedFields, type Sha } from "../../core/kernel.ts";
 import { approversOf } from "../../core/pull-request/approve-button.ts";
 import { deferralOf } from "../../core/pull-request/deferred-merge.ts";
 import { isDraftGated } from "../../core/pull-request/next.ts";
-import { pullRequestOf } from "../../core/pull-request/record.ts";
+import { branchOf, pullRequestOf } from "../../core/pull-request/record.ts";
 import {
   baseReadingOf,
   isFinalOffered,
@@ -16,7 +16,6 @@ import {
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import { runsWorkflows } from "../../core/run/unit/terms.ts";
-import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { heldPushOfUnit } from "../../core/held-pushes/run.ts";
 import { pollFindings } from "../../features/inspections/engine/findings.ts";
 import { shareNumber } from "../../features/inspections/model.ts";

@@ -5,14 +5,13 @@ import {
   isDraft,
   isDraftTarget,
 } from "../../core/pull-request/merge-order-and-drafts.ts";
-import { pullRequestOf, verdictOf } from "../../core/pull-request/record.ts";
+import { branchOf, pullRequestOf, verdictOf } from "../../core/pull-request/record.ts";
 import { isSingle, type PullPlace } from "../../core/pull-request/state.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { isOwnBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
-import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { commitByRules } from "../tree/conventions.ts";
 import { commitsOfPush } from "../editor/actions.ts";
 import { withMissingWork } from "./final-pull-request.ts";

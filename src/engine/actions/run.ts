@@ -1,6 +1,7 @@
 // The actions on the run as a whole: its branch, its final pull request and its status comment.
 import { ok, type Sha } from "../../core/kernel.ts";
 import { isDraftGated, needsEarlyGate } from "../../core/pull-request/next.ts";
+import { offersFinishedParts } from "../../core/pull-request/offer.ts";
 import { finalStandingOf } from "../../core/pull-request/record.ts";
 import {
   finalNumberOf,
@@ -15,7 +16,6 @@ import type { ActionOf } from "../../core/run/action.ts";
 import { statusMarker } from "../../core/run/names.ts";
 import { hasAgentsAtWork, progressOf } from "../../core/run/poll-and-status-intervals.ts";
 import type { Tree } from "../../core/tree.ts";
-import { offersFinishedParts } from "../../features/backlog/run/offer.ts";
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
 import { publishVote } from "../../features/vote/engine/pull-requests.ts";
 import { liveStatusOf, workInProgress } from "../loop/live-status.ts";

@@ -1,11 +1,12 @@
 // Ends what a run of format 1 left open, so that a new brief can take over. Every part of it can be
 // repeated after a crash.
+import { branchOf } from "../../core/pull-request/record.ts";
 import { finalNumberOf } from "../../core/pull-request/state.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { childView } from "../../features/child-runs/report.ts";
-import { branchOf, childRunId } from "../../features/child-runs/run/parent.ts";
+import { childRunId } from "../../features/child-runs/run/parent.ts";
 import type { PullState, Repository } from "../ports.ts";
 import type { ActionContext, Performer, Runs } from "./context.ts";
 import { adoptMerge } from "./outside-changes.ts";

@@ -1,5 +1,5 @@
 // The actions that run tests and `measures` commands. They throw OutsideError without a sandbox.
-import { isChild, pathsOf } from "../../core/brief/brief.ts";
+import { isChild, pathsOf, type MeasureReading } from "../../core/brief/brief.ts";
 import { asksQuestion } from "../../core/brief/issue.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { amendedMergeOf, isAmendment } from "../../core/pull-request/state.ts";
@@ -23,7 +23,7 @@ import { findBrokenConvention, verifyFinalTree } from "./final-pull-request.ts";
 import { explainStale } from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import type { ManualChange } from "../../features/manual-commits/model.ts";
-import { readMeasure, type MeasureReading } from "../../features/measurements/model.ts";
+import { readMeasure } from "../../features/measurements/model.ts";
 import {
   branchMeasures,
   measuresOf,

@@ -5,8 +5,7 @@ import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/
 import { retriesMax } from "../../core/run/failed-action-retries.ts";
 import { statusRefreshOf } from "../../core/run/next.ts";
 import { statusRefreshAt } from "../../core/run/poll-and-status-intervals.ts";
-import type { Retry } from "../../core/run/state.ts";
-import { liveChildren } from "../../features/child-runs/run/commands.ts";
+import { liveChildren, type Retry } from "../../core/run/state.ts";
 import { redact } from "../secrets.ts";
 import type { FindLoaded, LoadedRun } from "./loaded-run.ts";
 

@@ -1,6 +1,7 @@
 // Verifies a change: runs the tests on the base and on the change, and compares results by name.
 import { many } from "../../core/report/numbers.ts";
 import type { EventOf } from "../../core/run/event.ts";
+import { hasProvers } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { endsWithTestName, type TestReport } from "../../core/test-output/reader.ts";
@@ -39,7 +40,6 @@ import {
 } from "../../core/verify/forged-reports.ts";
 import { exitCodeRunner } from "../../core/verify/test-report.ts";
 import { namesWith } from "../../core/verify/usable-test-command.ts";
-import { hasProvers } from "../../features/proofs/run.ts";
 import {
   firstCitingTests,
   requirementsCitedIn,

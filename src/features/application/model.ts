@@ -1,6 +1,5 @@
 // Applications: what is known of how one starts, and the pictures of a change.
 import { z } from "zod";
-import type { LeftOutPicture } from "../../core/comparison/scene.ts";
 import { portOf, type Recipe } from "../../core/recipe/recipe.ts";
 import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { applicationShape, type Application } from "./settings.ts";
@@ -40,26 +39,4 @@ export function withApplication(project: SandboxProject, application: Applicatio
     hasScenes: true,
   };
   return { ...project, recipe };
-}
-
-export interface PictureAddress {
-  /** Of the file itself. Relative to the description where that is a file too. */
-  readonly image: string;
-  /** Where a person who cannot see it in the description can open it. */
-  readonly page: string;
-}
-
-/** What a description shows of a change. Journals store it. */
-export interface Pictures {
-  readonly pairs: readonly {
-    readonly says: string;
-    /** Absent for a page that is new. */
-    readonly before?: PictureAddress;
-    readonly after: PictureAddress;
-    readonly isPhone: boolean;
-  }[];
-  /** Pictures that the agents meant to show. Without `says`, all those of a scene are meant. */
-  readonly leftOut?: readonly LeftOutPicture[];
-  /** Why there are none, if a step of Quorum's own has failed. */
-  readonly because?: string;
 }

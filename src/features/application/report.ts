@@ -1,11 +1,11 @@
 // What people read and see of an application: the pictures, and what agents could not see.
 import { isScene } from "../../core/comparison/harness.ts";
+import type { PictureAddress, Pictures } from "../../core/editor/model/description.ts";
 import { winnersIn } from "../../core/report/evidence.ts";
 import { onGitHub, sentenceIn, type Medium } from "../../core/report/medium.ts";
 import type { Run } from "../../core/run/state.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { latestDescriptionOf } from "../../core/editor/run.ts";
-import type { PictureAddress, Pictures } from "./model.ts";
 import { showsPictures } from "./run.ts";
 
 /** The scenes that take the pictures of unit `i`, or of the whole run. The latest comes first. */

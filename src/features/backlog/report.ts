@@ -1,5 +1,6 @@
 // What people read about a backlog: its list in the plan and in the status, and what the final pull
 // request closes. Each stays short with a hundred issues.
+import { offersFinishedParts } from "../../core/pull-request/offer.ts";
 import {
   finalNumberOf,
   hasBecomeReady,
@@ -13,7 +14,7 @@ import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import type { Feature } from "../feature.ts";
 import { partName, type LeftOut } from "./model.ts";
-import { calledOffReasons, offersFinishedParts } from "./run/offer.ts";
+import { calledOffReasons } from "./run/offer.ts";
 import { listedPart, partsAtWork } from "./run/parts.ts";
 
 /** Escapes a clause of ours, in which the numbers of issues stay links. */

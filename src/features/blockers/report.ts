@@ -1,4 +1,5 @@
 // What a waiting run says of its blockers, and how a person can start it without them.
+import { startAnywayText } from "../../core/messages/report.ts";
 import { neutral } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { partName } from "../backlog/model.ts";
@@ -7,9 +8,6 @@ import { endsByItself, type Blocker } from "./model.ts";
 /** Whether the wait will not end unless a person acts. */
 export const isWaitStuck = ({ started: { wait } }: Run): boolean =>
   !!wait && (wait.refusal !== undefined || !wait.blockers.every(endsByItself));
-
-export const startAnywayText = ({ started: { mode } }: Run): string =>
-  `To start without waiting, comment \`/quorum run ${mode === "auto" ? "auto " : ""}anyway\`.`;
 
 /** Not escaped. */
 export function waitHeadline({ started: { wait, base } }: Run): string {

@@ -10,10 +10,9 @@ import {
   type RunForecast,
   type SpendSum,
 } from "../../core/run/spend.ts";
-import { budgetOf, isOver, type Run } from "../../core/run/state.ts";
+import { budgetOf, isOver, projectNames, type Run } from "../../core/run/state.ts";
 import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { budgetMeasures } from "../child-runs/run/budget.ts";
-import { projectNames } from "../new-project/run.ts";
 import { backlogForecastOf, firstEstimateOf, publicCostsOf } from "./run/forecast.ts";
 
 const tokensText = (n: number): string => `${n.toLocaleString("en-US")} tokens`;

@@ -17,7 +17,7 @@ import {
   subtree,
   type Section,
 } from "../../languages/manifests.ts";
-import { usedTools, type StyleCommands } from "../../languages/style.ts";
+import { usedTools, type StyleTool } from "../../languages/style.ts";
 import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import type { ToolCache } from "../../languages/testing.ts";
 
@@ -152,15 +152,6 @@ async function runTools(
 }
 
 // Finds a repository's formatters and linters, and which of them run in the sandbox.
-
-export interface StyleTool extends StyleCommands {
-  readonly name: string;
-  readonly source: string;
-  /** As in `StyleRow`; null for all files. */
-  readonly extensions: string | null;
-  /** It runs in this folder, on the files there. Absent for the top. */
-  readonly folder?: string;
-}
 
 export const formattersOf = (tools: readonly StyleTool[]): readonly StyleTool[] =>
   tools.flatMap(({ lint: _lint, ...tool }) => (tool.format ? tool : []));

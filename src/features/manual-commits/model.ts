@@ -1,14 +1,7 @@
 // Manual commits: what people pushed to a unit's branch, as the journal records it.
 import type { Instant, Sha } from "../../core/kernel.ts";
+import type { ManualCommit } from "../../core/patch/manual-commit.ts";
 import type { FlaggedLine } from "../../core/red-flags/flag.ts";
-
-/** A commit that Quorum did not make. Both texts come from outside. */
-export interface ManualCommit {
-  readonly sha: Sha;
-  /** A login, or the name in the commit where GitHub knows no account for it. */
-  readonly by: string;
-  readonly subject: string;
-}
 
 /** A branch that people changed. The unit's change is the difference from `base` to `head`. */
 export interface ManualChange {

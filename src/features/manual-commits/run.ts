@@ -1,26 +1,12 @@
 // The transitions of a unit after people pushed to its branch; no election replaces their changes.
-import {
-  blockedPhase,
-  electedPhase,
-  type TransitionContext,
-  type UnitState,
-} from "../../core/run/unit/state.ts";
-import type { ManualCommit, ManualCommitsRead } from "./model.ts";
-
-/** Whether the unit's work, or that of its child run, includes changes by people. */
-export const hasManualCommits = ({ manual, child }: UnitState): boolean =>
-  manual !== undefined || child?.view?.manual !== undefined;
+import type { ManualCommit } from "../../core/patch/manual-commit.ts";
+import { electedPhase, type TransitionContext, type UnitState } from "../../core/run/unit/state.ts";
+import type { ManualCommitsRead } from "./model.ts";
 
 /** The commits by people in a unit, those of its child run included. */
 export function manualCommits({ manual, child }: UnitState): readonly ManualCommit[] {
   const all = [...(child?.view?.manual ?? []), ...(manual?.commits ?? [])];
   return [...new Map(all.map((one) => [one.sha, one])).values()];
-}
-
-/** Blocks the unit; after a retry, its branch is read before anything else is done. */
-export function blockUntilBranchRead(state: UnitState, cause: string): UnitState {
-  const won = state.phase.kind === "elected" ? state.phase.won : null;
-  return { ...state, takeover: { won }, phase: blockedPhase(cause) };
 }
 
 /** A blocked unit's branch is not watched, so a retry reads it before any model is called. */

@@ -1,15 +1,6 @@
 // Reads the number that a measuring command printed, and holds it against its bar.
-import type { Measure } from "../../core/brief/brief.ts";
+import type { Measure, MeasureReading } from "../../core/brief/brief.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
-
-/** What one run of a measure came to. */
-export interface MeasureReading {
-  /** `R2`. */
-  readonly requirement: string;
-  /** Null where no number was read; `because` says why. */
-  readonly value: number | null;
-  readonly because: string;
-}
 
 const lineMax = 500;
 

@@ -1,5 +1,10 @@
 // What a requirement needs beyond tests: measurements, or acceptance by a person.
-import { measureLine, type Measure, type Requirement } from "../../core/brief/brief.ts";
+import {
+  measureLine,
+  type Measure,
+  type MeasureReading,
+  type Requirement,
+} from "../../core/brief/brief.ts";
 import { isWrongGuess } from "../../core/election/departures.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import type { Sha } from "../../core/kernel.ts";
@@ -18,7 +23,7 @@ import {
   unverifiedLines,
   verifiesWhole,
 } from "../whole-program/run/closing-units.ts";
-import { isNoWorse, reachesBar, readingText, type MeasureReading } from "./model.ts";
+import { isNoWorse, reachesBar, readingText } from "./model.ts";
 
 /** A number that is to be measured by a command of the repository's settings. */
 export interface PlannedMeasurement {

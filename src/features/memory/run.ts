@@ -1,13 +1,13 @@
 // The memory of a backlog is derived from its parent's state, which has each issue's text and what
 // its child run decided and overruled. So no journal holds it a second time.
 import { issueText } from "../../core/brief/issue.ts";
-import type { Overruling } from "../../core/election/examination.ts";
 import { memoizeWeakly, type Sha } from "../../core/kernel.ts";
 import type { IssueSnapshot } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { ListedDecision } from "../../core/decisions/model.ts";
+import { overrulingsIn, standingPoints } from "../../core/decisions/run/listed.ts";
 import { demandText } from "../../core/messages/prompts.ts";
 import { standingDemandsOf } from "../../core/messages/run/state.ts";
 import type { EarlierIssue, Point } from "./model.ts";
@@ -31,37 +31,11 @@ function settledIn(run: Run) {
   ];
 }
 
-/** What the merged work of a run and its child runs has done to earlier points. */
-const overrulingsIn = ({ units }: Run): readonly Overruling[] =>
-  units
-    .filter(({ phase, skipped }) => phase.kind === "merged" && !skipped)
-    .flatMap((state) => winnerOf(state)?.examined?.overruled ?? state.child?.view?.overruled ?? []);
-
 /** What a finished child run hands to its parent, besides its decisions. */
 export function memoryOfChild(run: Run) {
   const settled = run.started.parent?.isBacklog ? settledIn(run) : [];
   const overruled = overrulingsIn(run);
   return { ...(settled[0] && { settled }), ...(overruled[0] && { overruled }) };
-}
-
-/** For each unit of a backlog, the decisions and settled points that still stand. */
-export function standingPoints(run: Run) {
-  const later = Map.groupBy(overrulingsIn(run), ({ id }) => id);
-  const stands = ({ id }: Pick<Point, "id">) => !later.get(id)?.some(({ quote }) => quote !== "");
-  return run.plan.units.map(({ issue = 0 }, i) => {
-    const { phase, skipped, child } = run.units[i] ?? {};
-    const { decisions = [], settled = [] } =
-      (phase?.kind === "merged" && !skipped && child?.view) || {};
-    const idOf = (n: number): string => `${issue}.${n + 1}`;
-    const current = decisions.map((one, n): ListedDecision & Pick<Point, "id"> => {
-      const { result, stillHolds } = later.get(idOf(n))?.at(-1) ?? {};
-      const point = { ...one, id: idOf(n), issue };
-      if (!result || !one.call) return point;
-      return { ...point, call: { ...one.call, result }, ...(!stillHolds && { isOutdated: true }) };
-    });
-    const own = settled.map((one, n) => ({ ...one, id: idOf(decisions.length + n), call: null }));
-    return { decisions: current.filter(stands), settled: own.filter(stands) };
-  });
 }
 
 export const withAnswer = (

@@ -1,19 +1,19 @@
 // The interfaces and design notes that bind a unit's agents, and how a revision of either enters
 // the plan and reaches other parts.
-import { codePathsOf, ownsPath, type Plan, type Unit } from "../../core/brief/brief.ts";
+import {
+  codePathsOf,
+  ownsPath,
+  type DesignNote,
+  type Plan,
+  type Unit,
+} from "../../core/brief/brief.ts";
+import { designText } from "../../core/brief/text.ts";
 import { ancestorsOf } from "../../core/brief/unit-graph.ts";
 import { openingTokens } from "../../core/context/view.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { ChildView, ParentRun } from "../child-runs/run/event.ts";
-import {
-  designText,
-  interfaceText,
-  mergeDesign,
-  modulesIn,
-  type DesignNote,
-  type Module,
-} from "./model/interface.ts";
+import { interfaceText, mergeDesign, modulesIn, type Module } from "./model/interface.ts";
 
 /** Whether the run, or its parent, has a plan of modules. */
 export const isModular = ({ plan, started }: Run): boolean =>

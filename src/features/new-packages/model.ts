@@ -5,10 +5,7 @@ import { parsePath, textAt, type Mode, type Path, type Tree } from "../../core/t
 import type { BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 import { inFolder, isInFolder, pathIn, readText, subtree } from "../../languages/manifests.ts";
 import type { Addition, Advisory, AdvisoryQuery, Package } from "../../languages/packages.ts";
-import { supportedLanguages } from "../../languages/table.ts";
-
-export const packagingOf = (path: Path) =>
-  supportedLanguages.find(({ packaging }) => packaging?.manifests.test(path))?.packaging;
+import { packagingOf, supportedLanguages } from "../../languages/table.ts";
 
 /** The manifests of supported package managers, those nearest to the top first. */
 export const manifestsIn = (tree: Tree): readonly Path[] =>

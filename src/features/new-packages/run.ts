@@ -1,12 +1,12 @@
 // A unit with new packages waits for their approval, then until no other unit is changing the
 // lockfiles, then for its files.
 import type { EventOf } from "../../core/run/event.ts";
-import type { Run } from "../../core/run/state.ts";
+import { liveChildren, type Run } from "../../core/run/state.ts";
 import { rebriefOrBlock } from "../../core/run/unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "../../core/run/unit/plan.ts";
 import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
-import { forwardByName, liveChildren } from "../child-runs/run/commands.ts";
+import { forwardByName } from "../child-runs/run/commands.ts";
 import type { AdvisoryCheck, FilesPrepared, PreparedFile } from "./model.ts";
 
 /** The login of whoever approved the package; undefined if nobody has. */

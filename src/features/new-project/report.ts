@@ -1,11 +1,11 @@
 // What people read about a new project. All names are parsed, so they are safe in commands.
 import { fenced, flat, folded } from "../../core/report/markdown.ts";
-import type { Run } from "../../core/run/state.ts";
+import { projectNames, type Run } from "../../core/run/state.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import type { Feature } from "../feature.ts";
 import { pointLines } from "../../core/open-points/report.ts";
 import { starterOf } from "./model.ts";
-import { projectNames, starterIn } from "./run.ts";
+import { starterIn } from "./run.ts";
 
 export const noCodeText =
   "the repository has no code; a plan can propose a new project for your approval";

@@ -1,5 +1,5 @@
 // A run that starts a new project, and the one approval that it needs.
-import type { Run } from "../../core/run/state.ts";
+import { projectNames, type Run } from "../../core/run/state.ts";
 
 /** Whether the run's next brief may choose a starter. */
 export const mayStartProject = (run: Run): boolean =>
@@ -7,12 +7,6 @@ export const mayStartProject = (run: Run): boolean =>
   run.ciOnly === undefined &&
   run.merged === 0 &&
   !run.started.backlog;
-
-/** The starter and its packages; none unless the run starts a project. */
-export function projectNames({ plan }: Run): readonly string[] {
-  const { starter, packages = [] } = plan.units[0] ?? {};
-  return starter ? [...new Set([starter.id, ...packages.map(({ name }) => name)])] : [];
-}
 
 export const awaitsProjectApproval = (run: Run): boolean =>
   run.phase.kind === "approval" && projectNames(run).length > 0;

@@ -5,7 +5,9 @@ import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isProse } from "../../core/red-flags/test-and-protected-paths.ts";
 import { many } from "../../core/report/numbers.ts";
+import { hasProvers } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
+import { onlyProves } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { parseStoredPath, type Tree } from "../../core/tree.ts";
@@ -37,7 +39,7 @@ import {
   type ProofRefusal,
   type ProverResult,
 } from "./model/verdict.ts";
-import { hasProvers, isProofUnit, onlyProves, provedBy } from "./run.ts";
+import { isProofUnit, provedBy } from "./run.ts";
 
 const prompts = openPrompts("src/features/proofs/engine.yaml");
 

@@ -1,19 +1,12 @@
 // What provers mean for a run: which units only write proofs, and what has been proved.
 import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
 import type { ElectionRules } from "../../core/election/decide.ts";
-import { plannedUnitCount } from "../../core/pull-request/state.ts";
-import type { Started } from "../../core/run/started.ts";
+import { hasProvers, type Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { holdsProofs } from "./model/prover.ts";
 import { proversOf } from "./model/provers.ts";
 import { goalRefs, type ProverResult } from "./model/verdict.ts";
-
-export const hasProvers = ({ config }: Started): boolean =>
-  Object.keys(config.provers ?? {}).length > 0;
-
-/** No test command works, so only proofs and documentation can be changed. */
-export const onlyProves = (run: Run): boolean => run.proverLines !== undefined;
 
 /** Whether a unit is planned to change nothing but provers' files. */
 export function isProofUnit(started: Started, unit: Unit): boolean {
@@ -47,19 +40,3 @@ export const provedBy = ({ units }: Run): readonly string[] =>
     .filter(({ phase }) => phase.kind === "merged")
     .flatMap(proverResultsOf)
     .flatMap(({ proved }) => proved.map(({ name }) => name));
-
-/** A unit that a person merged before the gate had passed it. Amendments have no gate. */
-export const hasUngatedUnit = (run: Run): boolean =>
-  run.units
-    .slice(0, plannedUnitCount(run))
-    .some(
-      ({ phase, skipped, gatePosted }) =>
-        phase.kind === "merged" && !skipped && gatePosted !== `${phase.head}:success`,
-    );
-
-/** People have changed the run branch, so the units' evidence says nothing about its head. */
-export const hasUngatedWork = (run: Run): boolean =>
-  run.branch.foreign.length > 0 || hasUngatedUnit(run);
-
-export const lacksProverReport = (run: Run): boolean =>
-  hasProvers(run.started) && hasUngatedWork(run);

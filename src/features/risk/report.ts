@@ -5,8 +5,7 @@ import { isNewCodeRow, withNewCodeMarked } from "../../core/report/behaviour-cha
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
-import { winnerOf } from "../../core/run/unit/state.ts";
-import { hasManualCommits } from "../manual-commits/run.ts";
+import { hasManualCommits, winnerOf } from "../../core/run/unit/state.ts";
 import {
   addedLinesOf,
   aucMin,

@@ -1,8 +1,8 @@
 // What verifying the whole program showed, for pull requests and the terminal.
+import type { JudgedCase } from "../../core/election/outcome.ts";
 import { fenced, fitLines, flat, folded, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { JudgedCase } from "./model/conformance-round.ts";
 import { leftoverText } from "./model/dead-code-and-exports.ts";
 import { measurementsOf, runsScripts, unverifiedLines } from "./run/closing-units.ts";
 

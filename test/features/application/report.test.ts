@@ -1,11 +1,11 @@
 // What a pull request says and shows of an application.
 import { expect, it } from "vitest";
+import type { Pictures } from "../../../src/core/editor/model/description.ts";
 import { onGitHub } from "../../../src/core/report/medium.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { withUnit } from "../../../src/core/run/unit/plan.ts";
 import { winnerOf } from "../../../src/core/run/unit/state.ts";
-import type { Pictures } from "../../../src/features/application/model.ts";
 import { pageSentences, pictureBlocks } from "../../../src/features/application/report.ts";
 import { goals } from "../../injection/goals.ts";
 import { livingMarkdown } from "../../injection/published.ts";

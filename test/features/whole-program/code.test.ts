@@ -1,9 +1,9 @@
 // What is read from a finished program without a model: interface, leftovers, README examples.
 import { expect, it } from "vitest";
+import { isStated } from "../../../src/core/conventions/model/documentation.ts";
 import {
   examplesIn,
   interfaceText,
-  isStated,
   leftoversIn,
   leftoverText,
   withoutSource,

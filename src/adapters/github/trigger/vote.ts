@@ -1,6 +1,7 @@
 // Starts the vote of `/quorum vote`. It is a run of its issue that changes nothing, so it neither
 // waits for another run there nor holds one up.
 import { activeSystems } from "../../../core/ci/what-counts-as-ci.ts";
+import { candidatesMax, candidatesMin } from "../../../core/command/candidates.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { checkCommands } from "../../../core/report/command-replies.ts";
 import { code } from "../../../core/report/markdown.ts";
@@ -9,7 +10,6 @@ import type { VotedPull } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
-import { candidatesMax, candidatesMin } from "../../../features/vote/model/result.ts";
 import { NotFound } from "../api/errors.ts";
 import { readPullNow, type PullNow } from "../repository/pull-record.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";

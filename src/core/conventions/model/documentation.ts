@@ -26,7 +26,6 @@ import {
 } from "../../../languages/scripts.ts";
 import type { SymbolSpan } from "../../../languages/syntax.ts";
 import { supportAt, supportedLanguages } from "../../../languages/table.ts";
-import { isStated } from "../../../features/whole-program/model/dead-code-and-exports.ts";
 import { askForReadme } from "../prompts.ts";
 import { expectedEntryFor, type EntryNaming, type ExpectedEntry } from "./changelog.ts";
 import type { Conventions } from "./titles-and-scopes.ts";
@@ -341,4 +340,18 @@ function agreesWithStated(result: string, expected: string): boolean {
     return (text.includes("{") ? pairs.toSorted() : pairs).join();
   };
   return tokens(result) === tokens(expected);
+}
+
+/** Equal but for layout and quotes. An error may be stated without its message. */
+export function isStated(result: string, expected: string): boolean {
+  const plain = (text: string): string =>
+    text.replace(
+      /(["'])((?:\\.|(?!\1)[^\\])*)\1(\s*:)?|\s/gu,
+      (_, quote?: string, inner?: string, colon?: string) => {
+        const value = (inner ?? "").replace(/\\(["'])/gu, "$1");
+        return colon ? `${value}:` : quote ? `"${value}"` : "";
+      },
+    );
+  const [got, said] = [plain(result), plain(expected)];
+  return got === said || (said.startsWith("throws") && got.startsWith(said));
 }

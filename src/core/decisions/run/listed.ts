@@ -1,10 +1,9 @@
 // The decisions that a pull request lists. People answer by number, so a decision keeps its place.
-import { decisionsMax, type Decision } from "../../election/examination.ts";
+import { decisionsMax, type Decision, type Overruling } from "../../election/examination.ts";
 import { isSingle } from "../../pull-request/state.ts";
 import type { Run } from "../../run/state.ts";
 import { activeRevisionOf, isFollowUp } from "../../run/unit/revision.ts";
 import { winnerOf, type UnitState } from "../../run/unit/state.ts";
-import { standingPoints } from "../../../features/memory/run.ts";
 import type { OpenPoint } from "../../open-points/model.ts";
 import { keepsPointNumbers, numberedTopics, openPointsIn } from "../../open-points/run.ts";
 import { answersNotedIn } from "../../review-comments/prompts.ts";
@@ -203,4 +202,31 @@ function afterPlanPoints(
   });
   const others = decisions.filter(({ says }) => points.every((one) => one.says !== says));
   return [...points, ...others.slice(0, Math.max(ownMin, max - points.length))];
+}
+
+/** What the merged work of a run and its child runs has done to earlier points. */
+export const overrulingsIn = ({ units }: Run): readonly Overruling[] =>
+  units
+    .filter(({ phase, skipped }) => phase.kind === "merged" && !skipped)
+    .flatMap((state) => winnerOf(state)?.examined?.overruled ?? state.child?.view?.overruled ?? []);
+
+/** For each unit of a backlog, the decisions and settled points that still stand. */
+export function standingPoints(run: Run) {
+  const later = Map.groupBy(overrulingsIn(run), ({ id }) => id);
+  const stands = ({ id }: { readonly id: string }) =>
+    !later.get(id)?.some(({ quote }) => quote !== "");
+  return run.plan.units.map(({ issue = 0 }, i) => {
+    const { phase, skipped, child } = run.units[i] ?? {};
+    const { decisions = [], settled = [] } =
+      (phase?.kind === "merged" && !skipped && child?.view) || {};
+    const idOf = (n: number): string => `${issue}.${n + 1}`;
+    const current = decisions.map((one, n): ListedDecision & { readonly id: string } => {
+      const { result, stillHolds } = later.get(idOf(n))?.at(-1) ?? {};
+      const point = { ...one, id: idOf(n), issue };
+      if (!result || !one.call) return point;
+      return { ...point, call: { ...one.call, result }, ...(!stillHolds && { isOutdated: true }) };
+    });
+    const own = settled.map((one, n) => ({ ...one, id: idOf(decisions.length + n), call: null }));
+    return { decisions: current.filter(stands), settled: own.filter(stands) };
+  });
 }

@@ -1,8 +1,8 @@
 // The editor's description, which cites numbered facts. Quorum checks it by those numbers.
 import { callsHelper, explainsItself } from "../../comparison/pasteable-calls.ts";
+import type { LeftOutPicture } from "../../comparison/scene.ts";
 import type { Sha } from "../../kernel.ts";
 import { clipText } from "../../text/clip.ts";
-import type { Pictures } from "../../../features/application/model.ts";
 
 /** A call's results as Quorum has seen them. New code has none from before. */
 interface Results {
@@ -157,4 +157,26 @@ function joinLines(lines: readonly (string | ResultRow)[]): Text["parts"] {
     else if (line.trim() !== "") parts.push(line);
   }
   return parts.map((part) => (typeof part === "string" ? part.trimEnd() : part));
+}
+
+export interface PictureAddress {
+  /** Of the file itself. Relative to the description where that is a file too. */
+  readonly image: string;
+  /** Where a person who cannot see it in the description can open it. */
+  readonly page: string;
+}
+
+/** What a description shows of a change. Journals store it. */
+export interface Pictures {
+  readonly pairs: readonly {
+    readonly says: string;
+    /** Absent for a page that is new. */
+    readonly before?: PictureAddress;
+    readonly after: PictureAddress;
+    readonly isPhone: boolean;
+  }[];
+  /** Pictures that the agents meant to show. Without `says`, all those of a scene are meant. */
+  readonly leftOut?: readonly LeftOutPicture[];
+  /** Why there are none, if a step of Quorum's own has failed. */
+  readonly because?: string;
 }

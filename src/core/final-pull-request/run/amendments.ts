@@ -1,6 +1,6 @@
 // Amendments: units whose commit goes straight onto the branch of the final pull request.
 import { codePathsOf, emptyLists, highestIdNumber, type Unit } from "../../brief/brief.ts";
-import type { Check } from "../../ci/ci-passed-or-failed.ts";
+import { ciLogsOf, type Check } from "../../ci/ci-passed-or-failed.ts";
 import { shortSha, type Sha } from "../../kernel.ts";
 import {
   finalNumberOf,
@@ -21,9 +21,7 @@ import {
   withUnit,
   withUnitPlan,
 } from "../../run/unit/plan.ts";
-import { winnerOf } from "../../run/unit/state.ts";
-import type { Inspection } from "../../../features/inspections/model.ts";
-import { ciLogsOf } from "../../../features/red-ci/model/failure-logs.ts";
+import { winnerOf, type UnitState } from "../../run/unit/state.ts";
 
 /** Why the final pull request has to change. */
 export interface AmendmentRequest {
@@ -46,7 +44,7 @@ export interface AmendmentRequest {
   /** The files in which that merge lacks the pull request's change. */
   readonly conflicts?: readonly string[];
   /** Its attempts are its own, and do not count against those of failures. */
-  readonly inspection?: Inspection;
+  readonly inspection?: NonNullable<UnitState["inspection"]>;
 }
 
 const inspectionAttempts = 2;

@@ -1,6 +1,7 @@
 // Moves a request from one state to the next: starts the attempt that answers it, and notes what
 // came of that. `RemarkRound` describes the states.
 import { isChild } from "../../brief/brief.ts";
+import { ciLogsOf } from "../../ci/ci-passed-or-failed.ts";
 import type { Winner } from "../../election/outcome.ts";
 import { pathsChanged } from "../../election/revision.ts";
 import { definedFields, type Instant } from "../../kernel.ts";
@@ -15,16 +16,14 @@ import type { Event, EventOf } from "../../run/event.ts";
 import { isOver, type Run } from "../../run/state.ts";
 import { noSpend, restartUnit, retryUnit } from "../../run/unit/attempts.ts";
 import { markStatusStale, skipUnit, withUnit, withUnitPlan } from "../../run/unit/plan.ts";
-import type { UnitState } from "../../run/unit/state.ts";
+import { hasManualCommits, type UnitState } from "../../run/unit/state.ts";
 import {
   mayAmend,
   requestForAnswers,
   startAmendment,
   withdrawAmendments,
 } from "../../final-pull-request/run/amendments.ts";
-import { hasManualCommits } from "../../../features/manual-commits/run.ts";
 import { hasUnreadMessage } from "../../messages/run/state.ts";
-import { ciLogsOf } from "../../../features/red-ci/model/failure-logs.ts";
 import type { Remark } from "../prompts.ts";
 import {
   askedIn,

@@ -1,5 +1,4 @@
 // One round of verifying a whole program, as format 2 decided it.
-import type { Round } from "../../../features/whole-program/model/conformance-round.ts";
 import {
   blockElection,
   observationOf,
@@ -7,6 +6,7 @@ import {
   type Election,
   type Suite,
 } from "../../election/election.ts";
+import type { Round } from "../../election/outcome.ts";
 import { isRefused, judgeFindings, type Finding } from "./findings.ts";
 import { awaitTasks, collectAnswers, type OpenElection } from "./samples.ts";
 

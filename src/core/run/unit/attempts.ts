@@ -1,11 +1,7 @@
 // The transitions of a unit until it is verified.
 import { repairChild, retryChild } from "../../../features/child-runs/run/parallel-parts.ts";
 import { withCheckedContracts } from "../../../features/contracts/run/record.ts";
-import {
-  blockUntilBranchRead,
-  hasManualCommits,
-  requestBranchRead,
-} from "../../../features/manual-commits/run.ts";
+import { requestBranchRead } from "../../../features/manual-commits/run.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
 import { emptyElection, withoutBallots } from "../../election/election.ts";
 import type { Count, UnitOutcome, Winner } from "../../election/outcome.ts";
@@ -14,7 +10,9 @@ import type { EventOf } from "../event.ts";
 import type { BudgetLimit, SpendSum } from "../spend.ts";
 import {
   blockedPhase,
+  blockUntilBranchRead,
   electedPhase,
+  hasManualCommits,
   hasStoodInRedCi,
   winnerOf,
   type TransitionContext,

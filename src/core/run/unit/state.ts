@@ -5,10 +5,9 @@ import type { ContractRecord } from "../../../features/contracts/model/event.ts"
 import type { Description } from "../../editor/model/description.ts";
 import type { Series } from "../../editor/model/series.ts";
 import type { ManualChange } from "../../../features/manual-commits/model.ts";
-import type { MeasureReading } from "../../../features/measurements/model.ts";
 import type { FilesPrepared } from "../../../features/new-packages/model.ts";
 import type { ProverResult } from "../../../features/proofs/model/verdict.ts";
-import type { Question, Unit } from "../../brief/brief.ts";
+import type { MeasureReading, Question, Unit } from "../../brief/brief.ts";
 import type { Deferral } from "../../ci/branch-rules.ts";
 import type { Election, QuestionRow } from "../../election/election.ts";
 import type { Winner } from "../../election/outcome.ts";
@@ -277,3 +276,13 @@ export function electionPhaseOf(state: UnitState | undefined) {
 /** Whether agents found nothing to change after red CI, which is still red. A retry asks again. */
 export const hasStoodInRedCi = ({ phase }: UnitState): boolean =>
   phase.kind === "elected" && !!phase.push?.isRepeated && phase.status?.excused !== undefined;
+
+/** Whether the unit's work, or that of its child run, includes changes by people. */
+export const hasManualCommits = ({ manual, child }: UnitState): boolean =>
+  manual !== undefined || child?.view?.manual !== undefined;
+
+/** Blocks the unit; after a retry, its branch is read before anything else is done. */
+export function blockUntilBranchRead(state: UnitState, cause: string): UnitState {
+  const won = state.phase.kind === "elected" ? state.phase.won : null;
+  return { ...state, takeover: { won }, phase: blockedPhase(cause) };
+}

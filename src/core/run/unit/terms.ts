@@ -115,3 +115,6 @@ export function ciRuns(run: Run, tests?: { readonly isInWorkflows: boolean }): b
   if (starts && tests?.isInWorkflows) return true;
   return otherCi?.some((name) => isKnownSystem(name) && !run.ci.silent.includes(name)) ?? false;
 }
+
+/** No test command works, so only proofs and documentation can be changed. */
+export const onlyProves = (run: Run): boolean => run.proverLines !== undefined;

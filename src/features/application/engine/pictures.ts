@@ -9,6 +9,7 @@ import {
   type LeftOutPicture,
   type PicturePair,
 } from "../../../core/comparison/scene.ts";
+import type { Pictures } from "../../../core/editor/model/description.ts";
 import { mergedBaseOf } from "../../../core/pull-request/state.ts";
 import type { ActionOf } from "../../../core/run/action.ts";
 import type { Tree } from "../../../core/tree.ts";
@@ -19,7 +20,6 @@ import { redact } from "../../../engine/secrets.ts";
 import { allEnded } from "../../../engine/verification/sandbox.ts";
 import { scopeOf } from "../../../core/editor/run.ts";
 import { endOf } from "../../setup-agent/prompts.ts";
-import type { Pictures } from "../model.ts";
 import { picturedScenesIn } from "../report.ts";
 import { showsPictures } from "../run.ts";
 

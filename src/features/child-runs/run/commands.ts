@@ -1,17 +1,10 @@
 // Commands on a run's issue that concern its descendants. They wait in the run's state until a poll
 // has delivered them, so a crash loses none, and their keys keep them from applying twice.
 import type { EventOf } from "../../../core/run/event.ts";
-import type { Run } from "../../../core/run/state.ts";
+import { liveChildren, type Run } from "../../../core/run/state.ts";
 import { withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import type { ChildRun } from "./event.ts";
 import { markChildResuming } from "./parallel-parts.ts";
-
-/** The child runs in progress, each with the index of its part. */
-export const liveChildren = (run: Run): readonly (readonly [number, ChildRun])[] =>
-  run.active.flatMap((i) => {
-    const state = run.units[i];
-    return state?.phase.kind === "child" && state.child ? [[i, state.child] as const] : [];
-  });
 
 function forwardCommand(
   run: Run,

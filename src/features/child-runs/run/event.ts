@@ -1,15 +1,14 @@
 // What a run and its child runs know of each other: facts in the journals of both.
-import type { Question, Requirement } from "../../../core/brief/brief.ts";
+import type { DesignNote, Question, Requirement } from "../../../core/brief/brief.ts";
 import type { IssueWords } from "../../../core/brief/issue.ts";
 import type { Decision, Overruling, Surprise } from "../../../core/election/examination.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
+import type { ManualCommit } from "../../../core/patch/manual-commit.ts";
 import type { Doubts } from "../../../core/red-flags/doubts.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { BudgetLimit, InterruptedCalls, SpendSum } from "../../../core/run/spend.ts";
 import type { Package } from "../../../languages/packages.ts";
 import type { PartResult } from "../../backlog/run/event.ts";
-import type { ManualCommit } from "../../manual-commits/model.ts";
-import type { DesignNote } from "../../modules/model/interface.ts";
 import type { Coverage, Specification } from "../../specification/model/section.ts";
 
 /** What a child run was given by the run that started it, frozen like all of its inputs. */

@@ -3,11 +3,10 @@
 import { isChild } from "../../../core/brief/brief.ts";
 import { issueText } from "../../../core/brief/issue.ts";
 import { assert, digest, unreachable, type Instant } from "../../../core/kernel.ts";
-import { isSingle } from "../../../core/pull-request/state.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
 import { liftBudgetBlock } from "../../../core/run/commands.ts";
 import type { Event } from "../../../core/run/event.ts";
-import { runBranch, runId, unitBranch, type RunId } from "../../../core/run/names.ts";
+import { runId, type RunId } from "../../../core/run/names.ts";
 import { addInterrupted, type SpendSum } from "../../../core/run/spend.ts";
 import { topBranchOf, type IssueSnapshot, type Started } from "../../../core/run/started.ts";
 import { budgetOf, type Run } from "../../../core/run/state.ts";
@@ -166,28 +165,11 @@ export function childOrders(run: Run): TimedAction[] {
   });
 }
 
-/**
- * A red flag if the child's run branch has commits that nobody elected, so a person must approve.
- */
-export const childFlags = (state: UnitState | undefined): readonly string[] =>
-  state?.child?.view?.touched === true ? ["somebody else pushed to the child run's branch"] : [];
-
 /** The issues of all child runs, those of their own children included. */
 export const childIssues = (run: Run): readonly number[] =>
   run.units.flatMap(({ child: one, isMissing }) =>
     one === null || isMissing ? [] : [one.issue, ...(one.view?.issues ?? [])],
   );
-
-/** The branch that a unit's pull request comes from: its own, its child run's, or the run's. */
-export function branchOf(run: Run, i: number): string {
-  const planned = run.plan.units[i];
-  assert(planned !== undefined, `unit ${i} is not in the plan`);
-  if (isSingle(run)) return runBranch(run.started);
-  const work = run.units[i]?.child?.run ?? null;
-  return work === null
-    ? unitBranch(run.started, planned)
-    : runBranch({ ...run.started, run: work });
-}
 
 /** The id is derived from unit and attempt, so starting a child twice starts the same run. */
 export function childRunId(run: Run, unit: number, attempt: number): RunId {

@@ -1,5 +1,6 @@
 // What a brief fixes for all units of a large program: each module's exported declarations, and the
 // design notes.
+import type { DesignNote } from "../../../core/brief/brief.ts";
 import type { Field } from "../../../core/brief/fields.ts";
 import { parsedAt, type Syntax } from "../../../core/patch/syntax-port.ts";
 import { codeOnly } from "../../../core/red-flags/changed-code.ts";
@@ -98,13 +99,6 @@ export function missingExports(declared: string | undefined, tree: Tree, syntax:
   });
 }
 
-/** A decision that all units share. Only an elected brief adds or replaces one. */
-export interface DesignNote {
-  /** In lower case. A later note on the same topic replaces this one. */
-  readonly topic: string;
-  readonly says: string;
-}
-
 /**
  * Reads the values of `design:` lines, and joins those on one topic. Without `topic =>`, the first
  * words are the topic.
@@ -132,6 +126,3 @@ export const mergeDesign = (
 ): readonly DesignNote[] => [
   ...new Map([...earlier, ...later].map((note) => [note.topic, note])).values(),
 ];
-
-export const designText = (notes: readonly DesignNote[] = []): string =>
-  notes.map(({ topic, says }) => `${topic} => ${says}`).join("\n");

@@ -3,6 +3,7 @@
 import { isChild, type Unit } from "../../../core/brief/brief.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import type { Instant } from "../../../core/kernel.ts";
+import type { ManualCommit } from "../../../core/patch/manual-commit.ts";
 import {
   amendedMergeOf,
   baseReadingOf,
@@ -14,7 +15,6 @@ import { evolve } from "../../../core/run/evolve.ts";
 import type { StoredEvent } from "../../../core/run/format1/event.ts";
 import { actualSpend } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
-import type { ManualCommit } from "../../manual-commits/model.ts";
 import { parseDiff, touchesUnit, type Diff } from "./matching-lines.ts";
 
 /** Why a winner that was pushed had to change before the merge. */

@@ -1,5 +1,5 @@
 // Finds the part of a workflow job's log that tells why it failed, and describes re-runs of jobs.
-import type { Checks, WorkflowAttempt } from "../../../core/ci/ci-passed-or-failed.ts";
+import type { WorkflowAttempt } from "../../../core/ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 
@@ -76,10 +76,6 @@ function excerptOf(lines: readonly string[]): string {
     .join("\n")
     .trim();
 }
-
-/** The logs of failed checks as agents read them; empty where none was read. */
-export const ciLogsOf = (failed: Checks): string =>
-  failed.flatMap(({ name, log }) => (log ? [`Job ${name}:\n${log}`] : [])).join("\n\n");
 
 // What the journal and the run keep of failed jobs that are run again.
 

@@ -1,16 +1,15 @@
 // How a brief divides the sections among its units, and what it may not leave out.
-import { isChild, type Brief, type Requirement, type Unit } from "../../../core/brief/brief.ts";
+import {
+  isChild,
+  type Brief,
+  type Requirement,
+  type UnassignedSections,
+  type Unit,
+} from "../../../core/brief/brief.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import { refsIn } from "./outline.ts";
-import {
-  charsIn,
-  isNormative,
-  sectionsFor,
-  sectionsNamed,
-  type SpecSection,
-  type UnassignedSections,
-} from "./section.ts";
+import { charsIn, isNormative, sectionsFor, sectionsNamed, type SpecSection } from "./section.ts";
 
 const prompts = openPrompts("src/features/specification/model/brief.yaml");
 

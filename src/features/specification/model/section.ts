@@ -1,4 +1,5 @@
 // A run's specification: sections whose text is frozen in the journal, like that of the issue.
+import type { UnassignedSections } from "../../../core/brief/brief.ts";
 import type { Config } from "../../../core/config/settings.ts";
 import { openingTokens, sharesOf } from "../../../core/context/view.ts";
 import type { Instant } from "../../../core/kernel.ts";
@@ -33,12 +34,6 @@ export interface SpecRequirement {
   readonly quote: string;
   /** It stands for the section's examples. */
   readonly examples?: true;
-}
-
-/** Sections that a brief gives to no unit. */
-export interface UnassignedSections {
-  readonly sections: readonly string[];
-  readonly because: string;
 }
 
 export interface Specification {

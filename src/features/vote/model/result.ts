@@ -3,8 +3,6 @@ import type { ProbeFailure } from "../../../core/comparison/given-probe.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import type { CheckDecision, Fix } from "../../check/model.ts";
 
-export const [candidatesMin, candidatesMax] = [2, 10];
-
 export interface RankedCandidate {
   /** As it was given. */
   readonly name: string;

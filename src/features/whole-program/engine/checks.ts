@@ -1,7 +1,8 @@
 // What is run on the whole program: conformance tests, measurements and the README's examples; and
 // what the solutions of a unit with a duty are shown and have to fulfil.
-import type { Duty } from "../../../core/brief/brief.ts";
+import type { Duty, MeasureReading } from "../../../core/brief/brief.ts";
 import { harnessFor } from "../../../core/comparison/harness.ts";
+import { isStated } from "../../../core/conventions/model/documentation.ts";
 import type { Observation, ObservationTask, Patch } from "../../../core/election/election.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
@@ -27,7 +28,7 @@ import { noSandboxError } from "../../../engine/verification/sandbox.ts";
 import { readText } from "../../../languages/manifests.ts";
 import { timedOutText } from "../../../languages/scripts.ts";
 import { isRearrangement } from "../../layout/run.ts";
-import { reachesBar, type MeasureReading } from "../../measurements/model.ts";
+import { reachesBar } from "../../measurements/model.ts";
 import { starterOf } from "../../new-project/model.ts";
 import { publicImport } from "../../new-project/prompts.ts";
 import {
@@ -35,7 +36,6 @@ import {
   declarationsText,
   examplesIn,
   isRemovable,
-  isStated,
   leftoversIn,
   leftoverText,
   publicSymbols,

@@ -1,6 +1,5 @@
 // One round of verifying the whole program. Each batch of the specification advances by itself:
 // its tests are written and run, ballots judge the failures, and wrong cases are corrected.
-import type { Unit } from "../../../core/brief/brief.ts";
 import { judgeFindings } from "./case-ballot.ts";
 import {
   awaitTasks,
@@ -12,34 +11,9 @@ import {
   type OpenElection,
   type Patch,
   type Suite,
-  type Survey,
 } from "../../../core/election/election.ts";
+import type { Round } from "../../../core/election/outcome.ts";
 import { collectAnswers } from "../../../core/election/samples.ts";
-
-/** A failing case with the ballots' reason. */
-export interface JudgedCase {
-  readonly batch: number;
-  readonly name: string;
-  readonly error: string;
-  readonly why: string;
-}
-
-export interface Round {
-  readonly kind: "round";
-  /** By batch; null where no author wrote usable tests. `cases` are those that pass. */
-  readonly suites: readonly (Suite | null)[];
-  /** By measured requirement; empty where no author wrote a usable script. */
-  readonly scripts: readonly string[];
-  /** The code is wrong. */
-  readonly upheld: readonly JudgedCase[];
-  /** The test was wrong, and was corrected or removed. */
-  readonly rejected: readonly JudgedCase[];
-  readonly survey: Survey;
-  /** Planned in the first round by the agent who reads the program's structure. */
-  readonly refactorings: readonly Unit[];
-  /** Why a batch could not be finished. */
-  readonly stuck: readonly string[];
-}
 
 interface RoundTerms {
   readonly batches: number;

@@ -204,17 +204,3 @@ export function examplesIn(markdown: string) {
       return { text, setup: text.replace(stated, ""), calls };
     });
 }
-
-/** Equal but for layout and quotes. An error may be stated without its message. */
-export function isStated(result: string, expected: string): boolean {
-  const plain = (text: string): string =>
-    text.replace(
-      /(["'])((?:\\.|(?!\1)[^\\])*)\1(\s*:)?|\s/gu,
-      (_, quote?: string, inner?: string, colon?: string) => {
-        const value = (inner ?? "").replace(/\\(["'])/gu, "$1");
-        return colon ? `${value}:` : quote ? `"${value}"` : "";
-      },
-    );
-  const [got, said] = [plain(result), plain(expected)];
-  return got === said || (said.startsWith("throws") && got.startsWith(said));
-}

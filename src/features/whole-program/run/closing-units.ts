@@ -12,6 +12,7 @@ import {
 } from "../../../core/brief/brief.ts";
 import { ownUnitFilesMax } from "../../../core/config/settings.ts";
 import type { Leftover, Patch } from "../../../core/election/election.ts";
+import type { JudgedCase, Round } from "../../../core/election/outcome.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -25,7 +26,7 @@ import {
   specLimits,
   type SpecSection,
 } from "../../specification/model/section.ts";
-import { authorOf, type JudgedCase, type Round } from "../model/conformance-round.ts";
+import { authorOf } from "../model/conformance-round.ts";
 import { isReadme, isRemovable, leftoverText, readmePath } from "../model/dead-code-and-exports.ts";
 import { refactoringLimits } from "../prompts.ts";
 

@@ -1,7 +1,7 @@
 // What a finished round does to the plan. The conformance unit waits for the units that it adds,
 // runs again, and is elected only when none of its tests fails.
 import type { Unit } from "../../../core/brief/brief.ts";
-import type { Winner } from "../../../core/election/outcome.ts";
+import type { Round, Winner } from "../../../core/election/outcome.ts";
 import { digest } from "../../../core/kernel.ts";
 import type { Run } from "../../../core/run/state.ts";
 import {
@@ -12,7 +12,6 @@ import {
 } from "../../../core/run/unit/plan.ts";
 import { blockedPhase, electedPhase, type UnitPhase } from "../../../core/run/unit/state.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
-import type { Round } from "../model/conformance-round.ts";
 import { followUpUnits } from "./closing-units.ts";
 
 /** Rounds of added units before a person is asked. Each answer or retry allows one more. */
