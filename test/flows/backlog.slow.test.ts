@@ -5,7 +5,7 @@ import { onGitHub } from "../../src/core/report/medium.ts";
 import { testedSentences } from "../../src/core/report/evidence.ts";
 import { proofIn } from "../../src/core/run/unit/terms.ts";
 import { neededText } from "../../src/features/backlog/model.ts";
-import { backlogFeature, backlogPlan } from "../../src/features/backlog/report.ts";
+import { backlogPlan, deliveredBlocks } from "../../src/features/backlog/report.ts";
 import { backlogForecastOf } from "../../src/features/cost-estimate/run/forecast.ts";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
@@ -95,7 +95,7 @@ it("follows only a maintainer's edits and comments, and no part that is added la
   });
   expect(closedBy(body)).toEqual([1, 3]);
   expect(s.run(b.parent).lateChanges).toEqual({ added: [`#${added}`], edited: [2] });
-  expectIn(body, backlogFeature.pullRequestLines?.(s.run(b.parent)));
+  expectIn(body, deliveredBlocks(s.run(b.parent)));
 });
 
 it("goes on without a part that is closed during its work, or has got its own run", async () => {

@@ -8,7 +8,7 @@ import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { gateName } from "../../src/core/run/names.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
-import { proofsFeature } from "../../src/features/proofs/report.ts";
+import { proofsMarkdown } from "../../src/features/proofs/report.ts";
 import { opened } from "../adapters/sandbox/opened.ts";
 import * as example from "../features/proofs/example.ts";
 import { phrases } from "../pins/phrases.ts";
@@ -87,7 +87,7 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
     expect(pull.gate).toBe("success");
     expect(pull.summary).toMatch(/✅ .*: Coq [\d.]+/u);
     expect(pull.body).toContain(statement);
-    expect(pull.body).toContain(proofsFeature.pullRequestLines?.(s.run(issue), 0).at(-1));
+    expect(pull.body).toContain(proofsMarkdown(s.run(issue), 0).at(-1));
     expect(pull.body).not.toMatch(new RegExp(`${phrases.testsPassed}|${phrases.onlyRead}`, "iu"));
     const roles = prompts.map(({ about }) => about.task.role);
     expect([...new Set(roles)].sort()).toEqual(["approval", "brief", "code", "examine"]);

@@ -19,13 +19,13 @@ import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import { withCiHistory, type Run } from "../../src/core/run/state.ts";
-import { backlogFeature, backlogPlan } from "../../src/features/backlog/report.ts";
+import { backlogPlan, deliveredBlocks } from "../../src/features/backlog/report.ts";
 import type { Blocker } from "../../src/features/blockers/model.ts";
 import { childIssue } from "../../src/features/child-runs/report.ts";
 import { documentationLines } from "../../src/core/conventions/report.ts";
 import { linesToAccept } from "../../src/features/measurements/run.ts";
 import { heldReply } from "../../src/core/messages/report.ts";
-import { advisoryList, newPackagesFeature } from "../../src/features/new-packages/report.ts";
+import { advisoryList, packageList } from "../../src/features/new-packages/report.ts";
 import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import { noModelText } from "../../src/features/risk/report.ts";
@@ -97,7 +97,7 @@ function backlog() {
   return [
     ...backlogPlan(startedAs(first, { backlog: list })),
     ...planningNotes(plus(begun({}), { kind: "backlogReplaced", at: 0, backlog: list })),
-    ...(backlogFeature.pullRequestLines?.({ ...recorded("backlog"), lateChanges }) ?? []),
+    ...deliveredBlocks({ ...recorded("backlog"), lateChanges }),
   ];
 }
 
@@ -186,7 +186,7 @@ function evidence() {
     ...findingsMarkdown(failing),
     ...testedSentences(failing, undefined, onGitHub),
     ...advisoryList(checked(...advisories), 0),
-    ...(newPackagesFeature.pullRequestLines?.(clean) ?? []),
+    ...packageList(clean),
     ...documentationLines(plus(opened(planOf(unit("u1"))), elect(0, 1, { docs }))),
     ...linesToAccept(
       withFinal(startedAs(disputed, { config: { ...config, merge } }), { isOfOnlyUnit: false }),

@@ -15,7 +15,7 @@ const runningCode = [
 const runs = [
   /^src\/core\/(run|election|ci|pull-request|command)\//,
   /^src\/engine\/(engine\.ts|actions\/|journal\/|loop\/)/,
-  /^src\/features\/(table\.ts|[^/]+\/run(\.ts|\/))/,
+  /^src\/features\/(tables\/|[^/]+\/run(\.ts|\/))/,
   /^src\/features\/proofs\/(engine|model\/coq)/,
   /^src\/adapters\/(github|postgres|dashboard)\//,
 ];

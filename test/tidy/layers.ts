@@ -24,6 +24,9 @@ const featureParts: Readonly<Record<string, string | null>> = {
   report: "report",
 };
 
+/** The files of `features/tables/` that list the parts of a text. */
+const textTables = /^(?:description|evidence|headline|plan|replies|status)\.ts$/;
+
 /** Folders of core that have the parts of a feature. Their actions are in `engine/`. */
 const foldersWithParts = [
   "conventions",
@@ -90,7 +93,8 @@ export function layerOf(file: string): Layer {
     case "engine":
       return { kind: "engine" };
     case "features":
-      return third === "" ? pure("report") : featureLayer(third.replace(/\.ts$/, ""));
+      if (second === "tables" && textTables.test(third)) return pure("report");
+      return featureLayer(third.replace(/\.ts$/, ""));
     case "languages":
       return pure(first);
     case "core":

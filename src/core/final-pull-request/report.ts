@@ -32,7 +32,6 @@ import { approvalRequest } from "../report/workflow-token-notes.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { creditsOf } from "../conventions/run.ts";
-import type { Feature } from "../../features/feature.ts";
 import { finalExcuseAsks } from "../../features/red-ci/report.ts";
 import { unmetAsk } from "../review-comments/report.ts";
 import { unmetRounds } from "../review-comments/run/remarks.ts";
@@ -184,7 +183,7 @@ function isDropped({ branch: { heads } }: Run, commit: Sha): boolean {
 const droppedNote = " (**removed by a force-push**; the text above may still describe it)";
 
 /** A list of the amendments that were pushed; none without. */
-function amendmentList(run: Run): readonly string[] {
+export function amendmentList(run: Run): readonly string[] {
   const nameOf = (commit: Sha) => shortSha(commit) + (isDropped(run, commit) ? droppedNote : "");
   const lines = pushedAmendments(run).map(
     ({ unit, commit }) => `- ${nameOf(commit)}: ${amendmentText(run, unit)}`,
@@ -216,5 +215,3 @@ export function finalEventLine(event: FinalPullEvent, run: Run): string | null {
       return `${pull} reopened`;
   }
 }
-
-export const finalPullRequestFeature: Feature = { pullRequestLines: amendmentList };

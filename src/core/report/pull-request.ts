@@ -10,10 +10,8 @@ import { missingWorkNote } from "../final-pull-request/report.ts";
 import { branchMeasures } from "../../features/measurements/run.ts";
 import { droppedList } from "../plan-edits/report.ts";
 import { omitsPartOfIssue } from "../plan-edits/run/rejections-and-edits.ts";
-import { coverageTotals } from "../../features/specification/report.ts";
+import { partsAboveReviewNotes, partsBelowReviewNotes } from "../../features/tables/description.ts";
 import { openingOf } from "../summary/report.ts";
-import { features } from "../../features/table.ts";
-import { wholeMarkdown } from "../../features/whole-program/report.ts";
 import type { Unit } from "../brief/brief.ts";
 import { assert } from "../kernel.ts";
 import { awaitedChildDoubts, defersDoubts, gatheredDoubts } from "../pull-request/doubts.ts";
@@ -29,6 +27,7 @@ import { doubtsMarkdown } from "./doubts.ts";
 import { code, fenced, fitBlocks, fitLines, folded, neutral, plainIn } from "./markdown.ts";
 import { onGitHub } from "./medium.ts";
 import { many } from "./numbers.ts";
+import { paragraphsOf } from "./parts.ts";
 import { evidenceName, reviewNotes } from "./review-notes.ts";
 import { staysOpenText } from "./run-conditions.ts";
 import { inputsDigest } from "./status-comment.ts";
@@ -60,21 +59,19 @@ const bodyBytesMax = 59_000;
 /** @param i the unit; absent for the final pull request. */
 function describe(run: Run, opening: string, i?: number): string {
   const scope = isSingle(run) ? undefined : i;
-  const isConformance = i === undefined || run.plan.units[i]?.duty?.kind === "conformance";
   const flags = flagBlocks(run, i);
   const above = [
     opening,
     ...missingWorkNote(run),
     // They come early, because a description that is too long loses its later parts.
     ...doubtsMarkdown(i === undefined ? gatheredDoubts(run) : awaitedChildDoubts(run, i)),
-    ...(scope === undefined ? coverageTotals(run) : []),
-    ...features.flatMap((feature) => feature.pullRequestLines?.(run, i) ?? []),
+    ...paragraphsOf(partsAboveReviewNotes, run, i),
     flags.needed,
     documentationFaults(run, i).join("\n"),
   ];
   const below = [
     ...measuredBlocks(run, i),
-    ...(isConformance ? wholeMarkdown(run) : []),
+    ...paragraphsOf(partsBelowReviewNotes, run, i),
     flags.noted,
     // A description tells what follows from the answers.
     ...(descriptionOf(run, scope) ? droppedList(run) : decisionList(run, true)),

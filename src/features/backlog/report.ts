@@ -12,7 +12,6 @@ import { code, fitLines, folded, neutral, prose } from "../../core/report/markdo
 import { dollars, many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
-import type { Feature } from "../feature.ts";
 import { partName, type LeftOut } from "./model.ts";
 import { calledOffReasons } from "./run/offer.ts";
 import { listedPart, partsAtWork } from "./run/parts.ts";
@@ -153,7 +152,8 @@ export function issueSummaries(run: Run, countMax = rowsUnfoldedMax): readonly s
 }
 
 /** Each row closes an issue, so titles give way before any row does. */
-function deliveredBlocks(run: Run): readonly string[] {
+export function deliveredBlocks(run: Run, unit?: number): readonly string[] {
+  if (unit !== undefined) return [];
   const merged = partsOf(run).filter(({ state }) => isMerged(state));
   const hasRoom = merged.map(({ name }) => name).join().length < 8000;
   const { edited = [], calledOff = [] } = run.lateChanges ?? {};
@@ -196,7 +196,3 @@ function innerChanges(run: Run): readonly string[] {
   const list = fitLines(rows, 4000).join("\n");
   return rows[0] ? [folded("What issues changed of earlier work", list)] : [];
 }
-
-export const backlogFeature: Feature = {
-  pullRequestLines: (run, unit) => (unit === undefined ? deliveredBlocks(run) : []),
-};

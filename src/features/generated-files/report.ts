@@ -2,10 +2,9 @@
 import { code, fitLines, flat } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
-import type { Feature } from "../feature.ts";
 
 /** Of one unit, or of all; no block if no generator changed anything. */
-const generatedFiles = (run: Run, unit?: number): readonly string[] =>
+export const generatedFiles = (run: Run, unit?: number): readonly string[] =>
   listFiles(run, unit, "**Generated files**", code);
 
 export const generatedText = (run: Run): readonly string[] =>
@@ -40,5 +39,3 @@ function listFiles(
   const shown = fitLines(lines, 3000);
   return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
 }
-
-export const generatedFilesFeature: Feature = { pullRequestLines: generatedFiles };

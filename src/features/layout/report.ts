@@ -3,7 +3,6 @@ import { onGitHub, sentenceIn, type Medium } from "../../core/report/medium.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
-import type { Feature } from "../feature.ts";
 
 /** @param isOwn the text is for the rearrangement's own pull request. */
 export function rearrangementLines(
@@ -23,6 +22,6 @@ export function rearrangementLines(
   return [`${step} No result changes in ${many(won.unchanged, "compared call")}${reach}.`];
 }
 
-export const layoutFeature: Feature = {
-  pullRequestLines: (run, i) => (i ? [] : rearrangementLines(run, onGitHub, i === 0)),
-};
+/** For its own pull request, which is the first, and for the final one. */
+export const rearrangementNote = (run: Run, unit?: number): readonly string[] =>
+  unit ? [] : rearrangementLines(run, onGitHub, unit === 0);

@@ -3,7 +3,6 @@ import { shortSha } from "../../core/kernel.ts";
 import { baseReadingOf } from "../../core/pull-request/state.ts";
 import { fitLines, neutral } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Feature } from "../feature.ts";
 import { manualCommits } from "./run.ts";
 
 const title =
@@ -27,5 +26,3 @@ export function manualCommitList(run: Run, only?: number): readonly string[] {
   const shown = fitLines(lines, 1200);
   return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
 }
-
-export const manualCommitsFeature: Feature = { pullRequestLines: manualCommitList };

@@ -2,7 +2,6 @@
 import { code, fitLines, neutral } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
-import type { Feature } from "../feature.ts";
 import type { AdvisoryCheck } from "./model.ts";
 import { advisoryChecks, approvablePackages, approverOf, awaitedPackages } from "./run.ts";
 
@@ -38,7 +37,7 @@ export const unnamedPackages = (run: Run): string | null =>
     : `needs the package's name. ${packagesAsk(awaitedPackages(run))}`;
 
 /** The packages of one unit, or of all, with who approved them; no block if there are none. */
-function packageList(run: Run, unit?: number): readonly string[] {
+export function packageList(run: Run, unit?: number): readonly string[] {
   const lines = run.plan.units
     .flatMap(({ packages = [] }, i) =>
       i === (unit ?? i) && !run.units[i]?.omission ? packages.map((one) => ({ one, i })) : [],
@@ -67,5 +66,3 @@ export const advisoryList = (run: Run, unit: number): readonly string[] =>
   advisoryChecks(run.units[unit]).some(({ found }) => found.length > 0)
     ? packageList(run, unit)
     : [];
-
-export const newPackagesFeature: Feature = { pullRequestLines: packageList };

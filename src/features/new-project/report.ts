@@ -2,7 +2,6 @@
 import { fenced, flat, folded } from "../../core/report/markdown.ts";
 import { projectNames, type Run } from "../../core/run/state.ts";
 import { formatPackage } from "../../languages/packages.ts";
-import type { Feature } from "../feature.ts";
 import { pointLines } from "../../core/open-points/report.ts";
 import { starterOf } from "./model.ts";
 import { starterIn } from "./run.ts";
@@ -58,12 +57,8 @@ export function workflowOf(run: Run): string | null {
   ].join("\n");
 }
 
-export function workflowOffer(run: Run): readonly string[] {
+export function workflowOffer(run: Run, unit?: number): readonly string[] {
   const text = workflowOf(run);
-  if (text === null) return [];
+  if (text === null || unit !== undefined) return [];
   return [folded(`To add CI, commit this file as ${workflowPath}`, fenced(text, 1000, "yaml"))];
 }
-
-export const newProjectFeature: Feature = {
-  pullRequestLines: (run, unit) => (unit === undefined ? workflowOffer(run) : []),
-};

@@ -3,7 +3,6 @@ import { hasBecomeReady, isSingle } from "../../core/pull-request/state.ts";
 import { code, fenced, fitLines, flat, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Feature } from "../feature.ts";
 import type { ProvedTheorem, ProverResult } from "./model/verdict.ts";
 import { proverResultsOf } from "./run.ts";
 
@@ -56,8 +55,8 @@ const leadText = ({ tool, proved }: ProverResult, quote: Quote): string =>
     : `the proofs of ${many(proved.length, "theorem")}:`);
 
 /** The section of a pull request, for unit `i` or for all merged units; nothing without provers. */
-function proofsMarkdown(run: Run, i?: number): readonly string[] {
-  const results = resultsOf(run, i);
+export function proofsMarkdown(run: Run, i?: number): readonly string[] {
+  const results = resultsOf(run, isSingle(run) && hasBecomeReady(run) ? undefined : i);
   const parts = results.flatMap((result) => [
     leadText(result, neutral),
     ...fitLines(
@@ -86,8 +85,3 @@ export function proofsText(run: Run): readonly string[] {
   ]);
   return lines.length === 0 ? [] : [[...lines, scopeCaveat].join("\n")];
 }
-
-export const proofsFeature: Feature = {
-  pullRequestLines: (run, unit) =>
-    proofsMarkdown(run, isSingle(run) && hasBecomeReady(run) ? undefined : unit),
-};

@@ -1,4 +1,5 @@
 // The specification as people follow it: section, requirement, unit, test and pull request.
+import { isSingle } from "../../core/pull-request/state.ts";
 import { fitLines, folded, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -41,9 +42,9 @@ export function coverageMarkdown(run: Run, charsMax: number): readonly string[] 
   ];
 }
 
-/** The line for a pull request; none without a specification. */
-export function coverageTotals(run: Run): readonly string[] {
-  const rows = run.spec ? coverageRows(run) : [];
+/** The line for the pull request that has the whole work; none without a specification. */
+export function coverageTotals(run: Run, unit?: number): readonly string[] {
+  const rows = run.spec && (unit === undefined || isSingle(run)) ? coverageRows(run) : [];
   return rows.length > 0 ? [`**Specification:** ${totalsText(rows)}`] : [];
 }
 

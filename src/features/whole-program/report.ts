@@ -9,8 +9,8 @@ import { measurementsOf, runsScripts, unverifiedLines } from "./run/closing-unit
 const heading = "The whole program";
 
 /** Paragraphs of about 7,000 characters at most; none before the first round has ended. */
-export function wholeMarkdown(run: Run): readonly string[] {
-  if (!run.whole) return [];
+export function wholeMarkdown(run: Run, i?: number): readonly string[] {
+  if (!run.whole || (i !== undefined && run.plan.units[i]?.duty?.kind !== "conformance")) return [];
   const scripts = run.whole.last.scripts.join("\n\n").trim();
   return [
     `### ${heading}`,

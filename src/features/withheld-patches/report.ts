@@ -2,7 +2,6 @@
 import { fenced, fitLines, visible } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
-import type { Feature } from "../feature.ts";
 import { diffsByFile, withheldCharsMax } from "./model.ts";
 
 const title = "A change for you to make.";
@@ -24,11 +23,9 @@ export function withheldText(run: Run): readonly string[] {
   return diffs.length === 0 ? [] : [`${title} ${advice}\n${visible(diffs.join("\n"))}`];
 }
 
-function withheldBlocks(run: Run, unit?: number): readonly string[] {
+export function withheldBlocks(run: Run, unit?: number): readonly string[] {
   const blocks = withheldIn(run, unit).map((diff) => fenced(diff, 2 * withheldCharsMax, "diff"));
   const more = (left: number) => `The patches of ${left} more files do not fit here.`;
   const shown = fitLines(blocks, 2 * withheldCharsMax, more);
   return blocks.length === 0 ? [] : [`**${title}** ${advice}`, ...shown];
 }
-
-export const withheldPatchesFeature: Feature = { pullRequestLines: withheldBlocks };
