@@ -1,13 +1,14 @@
 // Records golden journals: `npm run golden -- NAME` plays a story of test/golden/stories.ts and
 // writes its events and what they mean; `npm run golden -- --pins` pins every meaning anew.
 import { existsSync, writeFileSync } from "node:fs";
-import { allNames, eventsOf, journalOf, meaningOf, pinOf, runOf } from "../test/golden/golden.ts";
+import { runAfter } from "../src/engine/journal/edge.ts";
+import { allNames, journalOf, meaningOf, pinOf, storedEventsOf } from "../test/golden/golden.ts";
 import { stories } from "../test/golden/stories.ts";
 
 const known = Object.keys(stories).join(", ");
 
 function pinMeaning(name: string): void {
-  const meaning = meaningOf(runOf(eventsOf(name)));
+  const meaning = meaningOf(runAfter(storedEventsOf(name)));
   writeFileSync(pinOf(name), `${JSON.stringify(meaning, null, 1)}\n`);
 }
 

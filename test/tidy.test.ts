@@ -93,6 +93,26 @@ describe("imports", () => {
     expect(wrong).toEqual([]);
   });
 
+  it("let only the journal's edge import the migrations, and fold stored events", () => {
+    const edge = "src/engine/journal/edge.ts";
+    // The others fold events that they have just made.
+    const folders = [
+      edge,
+      "src/engine/engine.ts",
+      "src/engine/requests/messages.ts",
+      "src/adapters/dashboard/fold.ts",
+    ];
+    const wrong = complaints(shipped, ({ file: from, imports }) =>
+      imports.flatMap(({ file }) => {
+        const isWrong = file?.startsWith("src/migrations/")
+          ? from !== edge && !from.startsWith("src/migrations/")
+          : file === "src/core/run/evolve.ts" && from.startsWith("src/") && !folders.includes(from);
+        return isWrong ? ` imports ${file}` : [];
+      }),
+    );
+    expect(wrong).toEqual([]);
+  });
+
   it("take from packages only what the layer may use", () => {
     const wrong = complaints(shipped, (source) =>
       source.imports.flatMap(({ from, file }) => {

@@ -2,7 +2,7 @@
 import { postsGate } from "../core/pull-request/next.ts";
 import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
-import { evolve, mustRaiseFormat } from "../core/run/evolve.ts";
+import { evolve } from "../core/run/evolve.ts";
 import { journalKey } from "../core/run/failed-action-retries.ts";
 import type { RunId } from "../core/run/names.ts";
 import { allDueActions } from "../core/run/next.ts";
@@ -12,13 +12,14 @@ import {
   type GitHubNews,
   type RunSnapshot,
 } from "../core/run/snapshot.ts";
-import { journalFormat, type Started } from "../core/run/started.ts";
+import type { Started } from "../core/run/started.ts";
 import { isOver, type Run } from "../core/run/state.ts";
 import { reopensRun } from "../core/decisions/run/overrule.ts";
 import { openPerformer } from "./actions/perform.ts";
 import type { Agents } from "./agents/agents.ts";
 import type { Engine, WakeScope } from "./interface.ts";
-import { NotLoaded, openFolds } from "./journal/fold.ts";
+import { raiseFormat } from "./journal/edge.ts";
+import { NotLoaded, openFolds, type FoldedRun } from "./journal/fold.ts";
 import { notRecordedError, openRecovery } from "./journal/recovery.ts";
 import type { Log, Watcher } from "./log.ts";
 import { openConversations } from "./loop/conversations.ts";
@@ -33,6 +34,7 @@ import {
   awaitsStop,
   concernsParent,
   markDirty,
+  mustRaiseFormat,
   LoadedRun,
   requestChildPoll,
   requestChildPolls,
@@ -43,7 +45,7 @@ import { monotonicClock } from "./loop/monotonic-clock.ts";
 import { trackRunning } from "./loop/shutdown.ts";
 import { openSampleSlots } from "./loop/slots.ts";
 import { openWakes } from "./loop/wakes.ts";
-import type { Ports, Version } from "./ports.ts";
+import type { Ports } from "./ports.ts";
 import { memoryDays } from "./stores.ts";
 
 export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watcher): Engine {
@@ -81,13 +83,10 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   function drain(loaded: LoadedRun): boolean {
     loaded.draining = false;
     if (runs.get(loaded.run.started.run) !== loaded) return false;
-    const events = loaded.noted;
+    const { noted } = loaded;
     loaded.noted = [];
-    if (mustRaiseFormat(loaded.run)) {
-      const at = events[0]?.at ?? clock.now();
-      events.unshift({ kind: "formatRaised", at, format: journalFormat });
-    }
-    if (events.length > 0 && !append(loaded, events)) return false;
+    const events = noted.length > 0 || mustRaiseFormat(loaded) ? append(loaded, noted) : [];
+    if (events === null) return false;
     haltOnBug(loaded, () => {
       applyAll(events, (event) => apply(loaded, event));
       if (events.length > 0) snapshots?.save(loaded.version, takeSnapshot(loaded.run));
@@ -142,8 +141,9 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       const event = failureEvent(loaded.run, null, error, clock.now(), log);
       try {
         if (!loaded.run.retries.has(journalKey)) {
-          if (!append(loaded, [event])) return;
-          apply(loaded, event);
+          const events = append(loaded, [event]);
+          if (events === null) return;
+          for (const one of events) apply(loaded, one);
           abortWork(loaded);
           snapshots?.save(loaded.version, takeSnapshot(loaded.run));
         }
@@ -154,20 +154,24 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     }
   }
 
-  function append(loaded: LoadedRun, events: readonly Event[]): boolean {
+  function append(loaded: LoadedRun, events: readonly Event[]): readonly Event[] | null {
     const id = loaded.run.started.run;
+    // Older releases stop reading at this event, so it precedes all others.
+    const outdated = loaded.run.format1 ? undefined : loaded.outdated;
+    const raise = outdated ? [raiseFormat(events[0]?.at ?? clock.now())] : [];
     try {
-      const version = ports.journal.append(id, loaded.version, events);
+      const version = ports.journal.append(id, loaded.version, [...raise, ...events]);
       if (version.ok) {
         loaded.version = version.value;
-        return true;
+        if (outdated) loaded.outdated = undefined;
+        return [...raise, ...events];
       }
       log.warn({ run: id }, "another process owns this run now; it is left alone");
       unload(loaded);
     } catch (error) {
       recovery.pause(error);
     }
-    return false;
+    return null;
   }
 
   function unloadAll(): void {
@@ -186,7 +190,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (stopping || runs.get(loaded.run.started.run) !== loaded) return;
     const resumed = loaded.conversations.resumeSolvers(loaded.run, clock.now());
     loaded.noted.push(...resumed);
-    if (mustRaiseFormat(loaded.run) || resumed.length > 0) return void drain(loaded);
+    if (mustRaiseFormat(loaded) || resumed.length > 0) return void drain(loaded);
     const { ready, soonest } = takeDueActions(loaded, clock.now());
     for (const { action, key } of ready) {
       if (!loaded.inFlight.has(laneOf(action, key))) launch(loaded, action, key);
@@ -258,11 +262,12 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   };
   const perform = openPerformer(ports, agents, spending, { start, read, tell, loaded: find });
 
-  function foldOpen(id: RunId): { run: Run; version: Version } | null {
-    const { run, version, unreadable: because } = folds.take(id);
+  function foldOpen(id: RunId): (FoldedRun & { run: Run }) | null {
+    const folded = folds.take(id);
+    const { run, unreadable: because } = folded;
     ports.journal.folded?.(id);
     if (because) log.error({ run: id, because }, "a run cannot be read; left alone");
-    return run === null || because !== null ? null : { run, version };
+    return run === null || because !== null ? null : { ...folded, run };
   }
 
   /** Loads the run from the journal if needed; the outcomes of its earlier actions are unknown. */
@@ -274,6 +279,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (!folded) return null;
     clock.notBefore(folded.run.at);
     const loaded = new LoadedRun(folded.run, folded.version, conversationsOf(id));
+    loaded.outdated = folded.outdated;
     const resumedAt = slept ? slept.resumedAt : clock.now();
     const isAdopted = adopted.delete(id);
     if (isAdopted) requestChildPolls(loaded);

@@ -117,7 +117,7 @@ describe("an open run whose models are no longer configured", () => {
     expect(one.github.comments.map(({ body }) => body).join()).toContain(
       `\`big\`, \`small\` are no longer configured, so the run goes on with ${named}.`,
     );
-    expect(pastOf(one.journal.read(one.started.run))).toEqual([]);
+    expect(pastOf(one.run())).toEqual([]);
     expect(one.violations()).toEqual([]);
   });
 });

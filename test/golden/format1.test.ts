@@ -7,10 +7,10 @@ import { storedLine } from "../../src/core/report/terminal/replay.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { fold, maintainer, plus, startedWith } from "../core/run/facts.ts";
 import type { Stage } from "../engine/stage.ts";
-import { eventsOf, names } from "./golden.ts";
+import { storedEventsOf, names } from "./golden.ts";
 import { takenUp } from "./taken-up.ts";
 
-const old = (name: string): readonly Event[] => eventsOf(`format1/${name}`);
+const old = (name: string): readonly Event[] => storedEventsOf(`format1/${name}`);
 const [done, half] = [old("done"), old("half-done")];
 
 describe("a journal of format 1", () => {

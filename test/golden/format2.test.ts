@@ -5,10 +5,10 @@ import type { Event } from "../../src/core/run/event.ts";
 import { dueActionsIn } from "../../src/core/run/next.ts";
 import { electionPhaseOf, winnerOf } from "../../src/core/run/unit/state.ts";
 import { answered, code, fold, stateOf, tests } from "../core/run/facts.ts";
-import { eventsOf } from "./golden.ts";
+import { storedEventsOf } from "./golden.ts";
 import { takenUp } from "./taken-up.ts";
 
-const raised: Event = { kind: "formatRaised", at: 0, format: 3 };
+const raised: Event = { kind: "formatRaised", at: 0, format: 4 };
 
 const solutionsIn = (events: readonly Event[]): readonly string[] =>
   events.flatMap((one) =>
@@ -16,7 +16,7 @@ const solutionsIn = (events: readonly Event[]): readonly string[] =>
   );
 
 describe.each(["plain", "judges-by-issue"])("the run %s", (name) => {
-  const events = eventsOf(name);
+  const events = storedEventsOf(name);
   const beforePush = events.slice(
     0,
     events.findIndex(({ kind }) => kind === "pushed"),
@@ -37,7 +37,7 @@ describe.each(["plain", "judges-by-issue"])("the run %s", (name) => {
 });
 
 describe("under rules that have changed since", () => {
-  const events = eventsOf("without-judges-by-issue");
+  const events = storedEventsOf("without-judges-by-issue");
 
   it("a winner stays", () => {
     const won = winnerOf(stateOf(fold(events), 0));
@@ -57,7 +57,7 @@ describe("under rules that have changed since", () => {
   });
 
   it("an open election hands its repair to the examiner too", () => {
-    const repaired = eventsOf("repaired");
+    const repaired = storedEventsOf("repaired");
     const at = repaired.findIndex((one) => one.kind === "answered" && one.sample.role === "repair");
     const versions = [{ key: "regression" }, { key: "right" }];
     expect(dueActionsIn(fold(repaired.slice(0, at + 1), raised), 0)).toMatchObject([
@@ -70,7 +70,7 @@ it.each([
   ["without-puts-faults-first", ["review", "repair"]],
   ["with-puts-faults-first", ["review", "repair", "review", "amend"]],
 ])("keeps later judgments of an open election only under the same rules: %s", (name, kept) => {
-  const events = eventsOf(name);
+  const events = storedEventsOf(name);
   const ref = { unit: 0, attempt: 1 };
   const ballot = answered(ref, "review", 0, { kind: "review", marks: [] });
   const run = fold(

@@ -5,14 +5,15 @@ import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, it } from "vitest";
 import type { Event } from "../../src/core/run/event.ts";
-import { allNames, eventsOf, meaningOf, names, pinOf, runOf } from "./golden.ts";
+import { runAfter } from "../../src/engine/journal/edge.ts";
+import { allNames, meaningOf, names, pinOf, storedEventsOf } from "./golden.ts";
 import { stories } from "./stories.ts";
 
 const pinned = (name: string): unknown => JSON.parse(readFileSync(pinOf(name), "utf8"));
 
 describe("a recorded journal", () => {
   it.each(allNames())("means what it meant: %s", (name) => {
-    expect(meaningOf(runOf(eventsOf(name)))).toEqual(pinned(name));
+    expect(meaningOf(runAfter(storedEventsOf(name)))).toEqual(pinned(name));
   });
 
   it("is there for every story", () => {
@@ -117,14 +118,14 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
 /** Whether the run would be another one, or unreadable, with the other events. */
 function differs(events: readonly Event[], others: readonly Event[]): boolean {
   try {
-    return !isDeepStrictEqual(runOf(events), runOf(others));
+    return !isDeepStrictEqual(runAfter(events), runAfter(others));
   } catch {
     return true;
   }
 }
 
 describe("the recorded journals", () => {
-  const journals = names().map(eventsOf);
+  const journals = names().map(storedEventsOf);
 
   it.each(Object.keys(kinds))("have an event %s that changes its run", (kind) => {
     const matters = journals.some((events) => {
@@ -140,6 +141,6 @@ describe("the recorded journals", () => {
       const answer = { ...event.sample.answer, key: "x" };
       return { ...event, sample: { ...event.sample, answer } };
     };
-    expect(meaningOf(runOf(eventsOf("plain").map(other)))).not.toEqual(pinned("plain"));
+    expect(meaningOf(runAfter(storedEventsOf("plain").map(other)))).not.toEqual(pinned("plain"));
   });
 });

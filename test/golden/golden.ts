@@ -6,10 +6,9 @@ import { digest } from "../../src/core/kernel.ts";
 import { finalNumberOf, isFinalMerged } from "../../src/core/pull-request/state.ts";
 import { headlineOf } from "../../src/core/report/headline.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import type { RunId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { winnerOf, type UnitState } from "../../src/core/run/unit/state.ts";
-import { foldJournal } from "../../src/engine/journal/fold.ts";
+import { todaysEvents } from "../../src/engine/journal/edge.ts";
 
 export const folder = import.meta.dirname;
 
@@ -28,18 +27,16 @@ export const allNames = (): readonly string[] => [
   ...names("format1").map((name) => `format1/${name}`),
 ];
 
-/** The events of a journal, one on each line. */
-export const eventsOf = (name: string): readonly Event[] =>
+/** The events of a journal as they are stored, one on each line. */
+export const storedEventsOf = (name: string): readonly Event[] =>
   readFileSync(journalOf(name), "utf8")
     .split("\n")
     .flatMap((line): Event[] => (line === "" ? [] : [JSON.parse(line)]));
 
-/** The run as the engine reads it from a store. */
-export function runOf(events: readonly Event[]): Run {
-  const { run, unreadable } = foldJournal({ read: () => [events] }, "golden" as RunId);
-  if (run === null || unreadable !== null) throw new Error(unreadable ?? "the journal is empty");
-  return run;
-}
+/** The same as today's events, which `evolve` can fold. */
+export const eventsOf = (name: string): readonly Event[] => [
+  ...todaysEvents([storedEventsOf(name)]),
+];
 
 const questionOf = ({ phase }: Run | UnitState) =>
   phase.kind === "blocked" && phase.question

@@ -16,7 +16,7 @@ async function readingOf(name: string) {
     const run = evolve(runs.at(-1) ?? null, event);
     runs.push(run);
     // The line of a restart says what an open election waits for, by the rules of today.
-    return { event, time: "", line: event.kind === "resumed" ? null : storedLine(event, run) };
+    return { time: "", line: event.kind === "resumed" ? null : storedLine(event, run) };
   });
   const run = runs.reduce((_, last) => last);
   const archive = { heads: async () => [], events: async () => events };
@@ -26,7 +26,7 @@ async function readingOf(name: string) {
     status: statusLine(run),
     // The stop rule is that of the elections to come.
     state: digest(JSON.stringify({ ...run, rule: null })),
-    audit: digest(JSON.stringify([...auditFiles(run, steps)])),
+    audit: digest(JSON.stringify([...auditFiles(run, steps, events)])),
     elections: [...polls.values()].map(({ id, result }) => `${id}: ${result?.words}`),
   };
 }

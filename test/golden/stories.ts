@@ -34,7 +34,7 @@ import { probes, regression } from "../flows/checking.ts";
 import { commands } from "./commands.ts";
 import { contracts } from "./contracts.ts";
 import { followed, inspected, waived } from "./followed.ts";
-import { eventsOf } from "./golden.ts";
+import { storedEventsOf } from "./golden.ts";
 import { mended } from "./mended.ts";
 import { followedUp, overruled, searchedDeeply } from "./overruled.ts";
 import { proofs } from "./proofs.ts";
@@ -254,7 +254,7 @@ export const stories: Readonly<Record<string, Story>> = {
   "new-brief": () =>
     played({ troubles: { "Unit u1": "too hard" }, config: voting({ replan: true }) }),
   async upgraded() {
-    const one = await takenUp([eventsOf("format1/half-done")]);
+    const one = await takenUp([storedEventsOf("format1/half-done")]);
     await one.play();
     return one;
   },
@@ -330,7 +330,7 @@ export const stories: Readonly<Record<string, Story>> = {
   "accepts-guesses": () =>
     played({ config: { vote: defaultConfig.vote }, terms: { acceptsGuesses: true } }),
   async "format-raised"() {
-    const events = eventsOf("judges-by-issue");
+    const events = storedEventsOf("judges-by-issue");
     const one = await takenUp([
       events.slice(
         0,

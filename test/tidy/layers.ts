@@ -8,6 +8,7 @@ const levels: readonly (readonly string[])[] = [
   ["verify", "ci", "election", "prompts", "comparison"],
   ["run"],
   ["report", "command"],
+  ["migrations"],
 ];
 
 const levelOf = (name: string): number => levels.findIndex((names) => names.includes(name));
@@ -96,6 +97,7 @@ export function layerOf(file: string): Layer {
       if (second === "tables" && textTables.test(third)) return pure("report");
       return featureLayer(third.replace(/\.ts$/, ""));
     case "languages":
+    case "migrations":
       return pure(first);
     case "core":
       if (foldersWithParts.includes(second)) return featureLayer(third.replace(/\.ts$/, ""));

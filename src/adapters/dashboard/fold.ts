@@ -6,14 +6,14 @@ import { emptyElection, recordElectionEntry, type Election } from "../../core/el
 import type { Instant } from "../../core/kernel.ts";
 import { electedText } from "../../core/report/numbers.ts";
 import { lostVoteText } from "../../core/report/terminal/live.ts";
-import type { ElectionResult } from "../../core/run/event.ts";
-import { evolve, outcomeIn } from "../../core/run/evolve.ts";
-import type { StoredEvent } from "../../core/run/format1/event.ts";
+import type { ElectionResult, Event } from "../../core/run/event.ts";
+import { outcomeIn } from "../../core/run/evolve.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { actualSpend, type Spend } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
 import { electionPhaseOf } from "../../core/run/unit/state.ts";
 import type { Archive, JournalHead } from "../../engine/journal/archive.ts";
+import { JournalFold, type FoldStep } from "../../engine/journal/edge.ts";
 import { OutsideError, type Version } from "../../engine/ports.ts";
 import { dayOf } from "../../engine/stores.ts";
 
@@ -33,6 +33,7 @@ export interface FoldedRun {
   /** Null if not even the first event can be read. */
   run: Run | null;
   version: Version;
+  readonly journal: JournalFold;
   /** The event after `version` cannot be read. */
   isDamaged: boolean;
   /** When the run last began to wait for a person, or did something else that people see. */
@@ -51,6 +52,7 @@ const noModelCalls = { samples: 0, spoiled: 0, failures: 0, answeredAt: 0, faile
 const emptyFold = (): FoldedRun => ({
   run: null,
   version: 0,
+  journal: new JournalFold(),
   isDamaged: false,
   revisedAt: 0,
   days: new Map(),
@@ -85,7 +87,8 @@ async function foldNewEvents(
     for (const event of events) {
       if (performance.now() - since > timeSliceMs)
         since = await setImmediate().then(() => performance.now());
-      applyEvent(folded, event, focus);
+      for (const step of folded.journal.add(event)) noteStep(folded, step, focus);
+      [folded.run, folded.version] = [folded.journal.run, folded.journal.version];
     }
   } catch (error) {
     // One record that is no JSON must not take the pages of all other runs with it.
@@ -95,11 +98,7 @@ async function foldNewEvents(
   return folded;
 }
 
-function applyEvent(folded: FoldedRun, event: StoredEvent, focus: string): void {
-  const before = folded.run;
-  const after = evolve(before, event);
-  folded.run = after;
-  folded.version += 1;
+function noteStep(folded: FoldedRun, { before, event, run: after }: FoldStep, focus: string): void {
   if (after.revision !== before?.revision) folded.revisedAt = event.at;
   if (before === null) return;
   const isPaid = after.spend.calls !== before.spend.calls;
@@ -114,7 +113,7 @@ function applyEvent(folded: FoldedRun, event: StoredEvent, focus: string): void 
   noteModel(folded.models, event, after);
 }
 
-function noteModel(models: FoldedRun["models"], event: StoredEvent, { started }: Run): void {
+function noteModel(models: FoldedRun["models"], event: Event, { started }: Run): void {
   if (event.kind !== "answered" && event.kind !== "faltered") return;
   const name = started.models[(event.kind === "answered" ? event.sample : event).model ?? -1]?.name;
   if (name === undefined) return;
@@ -166,7 +165,7 @@ export function isPollOpen(run: Run, { unit, attempt, of }: Poll): boolean {
 
 interface Step {
   readonly before: Run;
-  readonly event: StoredEvent;
+  readonly event: Event;
   readonly after: Run;
   /** What the event adds to the run's usage. */
   readonly used: Usage | null;

@@ -98,7 +98,16 @@ const snapshots = `
 /** Changes no table. Its number keeps out the versions that cannot read journals of format 3. */
 const journalFormat3 = "comment on table quorum.event is 'Journals of formats 1 to 3'";
 
-export const migrations: readonly string[] = [first, conversations, snapshots, journalFormat3];
+/** The same for format 4. */
+const journalFormat4 = "comment on table quorum.event is 'Journals of formats 1 to 4'";
+
+export const migrations: readonly string[] = [
+  first,
+  conversations,
+  snapshots,
+  journalFormat3,
+  journalFormat4,
+];
 
 /** Commands that do not migrate, such as `quorum audit`, use only what so many have created. */
 export const guestMigrations = 1;

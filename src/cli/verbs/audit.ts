@@ -6,6 +6,7 @@ import { digest } from "../../core/kernel.ts";
 import { auditFiles, type AuditStep } from "../../core/report/audit.ts";
 import { capitalize } from "../../core/report/numbers.ts";
 import { storedLine } from "../../core/report/terminal/replay.ts";
+import { parseRecord } from "../../engine/journal/archive.ts";
 import type { StoredRun } from "../../engine/journal/chain.ts";
 import {
   chainLines,
@@ -56,7 +57,7 @@ export const verb: Verb = {
 function evidenceFiles(stored: StoredRun, hash: string | null): ReadonlyMap<string, string> {
   const [id, steps]: [StoredRun["run"], AuditStep[]] = [stored.run, []];
   const { verdict, run, unreadable } = examineStoredRun(stored, (event, after) => {
-    steps.push({ event, time: isoTime(event.at), line: storedLine(event, after) });
+    steps.push({ time: isoTime(event.at), line: storedLine(event, after) });
   });
   const refusal = (words: string) => new Refusal(`${words} Nothing was written.`);
   if (verdict.kind === "changed") throw refusal(changedJournalText(id, verdict));
@@ -73,7 +74,15 @@ function evidenceFiles(stored: StoredRun, hash: string | null): ReadonlyMap<stri
           records: verdict.hashes,
         };
   const chain = { run: id, lastHash: lastHashOf(verdict), ...details };
-  const files = new Map(run === null ? [] : auditFiles(run, steps));
+  const files = new Map(
+    run === null
+      ? []
+      : auditFiles(
+          run,
+          steps,
+          stored.records.flatMap(({ body }) => parseRecord(body)),
+        ),
+  );
   const report = files.get("report.md") ?? `# Run ${id}\n`;
   return files
     .set("report.md", `${report}\n## Hash chain\n\n${chainLines(id, verdict).join("\n\n")}\n`)

@@ -1,6 +1,5 @@
 // The evidence of one run as files: a report for people, and the journal and units for programs.
 import { finalNumberOf } from "../pull-request/state.ts";
-import type { StoredEvent } from "../run/format1/event.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { usageText } from "./budget.ts";
@@ -9,15 +8,21 @@ import { headlineOf, statusLine } from "./headline.ts";
 import { neutral } from "./markdown.ts";
 import { statusReply } from "./status-comment.ts";
 
-/** An event, its time in ISO 8601, and what `quorum replay` prints for it. */
+/** An event's time in ISO 8601, and what `quorum replay` prints for it. */
 export interface AuditStep {
-  readonly event: StoredEvent;
   readonly time: string;
   readonly line: string | null;
 }
 
-/** By file name. No name comes from an issue or a model. */
-export function auditFiles(run: Run, steps: readonly AuditStep[]): ReadonlyMap<string, string> {
+/**
+ * By file name. No name comes from an issue or a model.
+ * @param stored the events as the journal holds them.
+ */
+export function auditFiles(
+  run: Run,
+  steps: readonly AuditStep[],
+  stored: readonly object[],
+): ReadonlyMap<string, string> {
   const diffs = run.units.flatMap((state, i) => {
     const diff = winnerOf(state)?.diff;
     return diff ? [[diffName(i), `${diff.trimEnd()}\n`] as const] : [];
@@ -25,7 +30,7 @@ export function auditFiles(run: Run, steps: readonly AuditStep[]): ReadonlyMap<s
   return new Map([
     ["report.md", reportMarkdown(run, steps)],
     ["summary.json", `${JSON.stringify(summaryOf(run), null, 2)}\n`],
-    ["events.jsonl", steps.map(({ event }) => `${JSON.stringify(event)}\n`).join("")],
+    ["events.jsonl", stored.map((event) => `${JSON.stringify(event)}\n`).join("")],
     ...diffs,
   ]);
 }

@@ -1,5 +1,6 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
-// Kinds and fields are stored, so they are never renamed. In them, `line` is the run branch.
+// Kinds and fields are stored, so a new name needs a conversion in src/migrations/.
+// In them, `line` is the run branch.
 import type { Search } from "../../features/application/model.ts";
 import type { BacklogEvent } from "../../features/backlog/run/event.ts";
 import type { BlockerReading } from "../../features/blockers/model.ts";
@@ -148,7 +149,7 @@ type Fact =
   /** A run of format 1 has closed its unmerged work, and is of format 2 from here on. */
   | { readonly kind: "upgraded" }
   /** All later events are of this format. Releases that do not know it stop reading here. */
-  | { readonly kind: "formatRaised"; readonly format: 3 }
+  | { readonly kind: "formatRaised"; readonly format: number }
   /** None of the run's models is configured any more, so it goes on with these. */
   | { readonly kind: "modelsReplaced"; readonly names: readonly string[] }
   /** Money set aside before the calls that may spend it, in millionths of a dollar. */

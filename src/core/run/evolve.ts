@@ -85,8 +85,7 @@ import {
   recordSample,
   resumeSolvers,
 } from "./samples.ts";
-import { journalFormat } from "./started.ts";
-import { isOver, withBranchHead, withForeignHead, withMeasurement, type Run } from "./state.ts";
+import { withBranchHead, withForeignHead, withMeasurement, type Run } from "./state.ts";
 import { clearMetLimit, recordBaseTest, recordBaseTrial } from "./test-commands.ts";
 import { recordVerification } from "./unit/attempts.ts";
 import { markStatusStale, startReadyUnits, withUnit, withUnitAndStatus } from "./unit/plan.ts";
@@ -107,14 +106,7 @@ export function outcomeIn(before: Run, event: StoredEvent): EventOf<"decided"> |
   return mayImply ? impliedOutcome(before, event, routeEvent(before, event)) : null;
 }
 
-/** Whether `formatRaised` has to be recorded before the run may do or record anything else. */
-export const mustRaiseFormat = (run: Run): boolean =>
-  run.started.format < journalFormat && !run.format1 && !isOver(run);
-
 function applyEvent(run: Run | null, event: Event): Run {
-  if ("format" in event && event.format > journalFormat) {
-    throw new Error(`a newer version wrote it, in format ${event.format}`);
-  }
   if (run === null) {
     assert(event.kind === "started", `a run begins with started, not ${event.kind}`);
     if (event.repairs) return beginRepair(beginRun(event), event.repairs);

@@ -126,11 +126,11 @@ export interface VotedPull {
 }
 
 /** The format in which journals are written. */
-export const journalFormat = 3;
+export const journalFormat = 4;
 
 export interface Started extends Rules {
   readonly kind: "started";
-  /** The format of the run's journal. In the state, `formatRaised` changes it. */
+  /** The format in which the journal begins. In the state, it is today's. */
   readonly format: 2 | typeof journalFormat;
   readonly at: Instant;
   readonly run: RunId;

@@ -1,12 +1,12 @@
 // The state of a run as its journal tells it, and how far the journal could be read.
 import { blockRun } from "../../core/run/approve-stop-retry.ts";
-import { evolve } from "../../core/run/evolve.ts";
-import type { StoredEvent } from "../../core/run/format1/event.ts";
+import type { Event } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError, type Journal, type Version } from "../ports.ts";
+import { JournalFold } from "./edge.ts";
 
-interface FoldedRun {
+export interface FoldedRun {
   /** Null for a run that the journal does not know, or whose first event cannot be read. */
   readonly run: Run | null;
   readonly version: Version;
@@ -15,10 +15,12 @@ interface FoldedRun {
    * state, blocked with this message, and nothing is performed or appended for it.
    */
   readonly unreadable: string | null;
+  /** Present if the journal is of an older format: the fold that has to read `formatRaised`. */
+  readonly outdated?: JournalFold;
 }
 
-/** Sees each event with the run after it. */
-export type EventVisitor = (event: StoredEvent, run: Run) => void;
+/** Sees each of today's events with the run after it. */
+export type EventVisitor = (event: Event, run: Run) => void;
 
 /** Throws OutsideError when the store as a whole cannot be read now. */
 export function foldJournal(
@@ -26,19 +28,18 @@ export function foldJournal(
   id: RunId,
   visit?: EventVisitor,
 ): FoldedRun {
-  let run: Run | null = null;
-  let version = 0;
+  const fold = new JournalFold();
   try {
     for (const chunk of journal.read(id)) {
-      for (const event of chunk) {
-        run = evolve(run, event);
-        visit?.(event, run);
-        version += 1;
+      for (const stored of chunk) {
+        for (const { event, run } of fold.add(stored)) visit?.(event, run);
       }
     }
-    return { run, version, unreadable: null };
+    const { run, version, isOutdated } = fold;
+    return { run, version, unreadable: null, ...(isOutdated && { outdated: fold }) };
   } catch (error) {
     if (error instanceof OutsideError && !error.lasting) throw error;
+    const { run, version } = fold;
     const because = error instanceof Error ? error.message : String(error);
     const why = because.replace(/^A bug in Quorum: /, "").slice(0, 300);
     const unreadable =

@@ -1,5 +1,6 @@
 // Statistics of the newest finished runs; each journal is read once.
 import type { RunId } from "../../core/run/names.ts";
+import { JournalFold } from "../../engine/journal/edge.ts";
 import { OutsideError, type Journal } from "../../engine/ports.ts";
 import { pastOf, type PastRuns } from "./run/past-runs.ts";
 
@@ -28,10 +29,20 @@ export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): ()
   };
 }
 
-/** One run that cannot be read must not keep all later ones from starting. */
-function readPast(journal: Pick<Journal, "read">, id: RunId): PastRuns {
+/**
+ * The statistics of one run. An imported one has none: a repository could forge it to change the
+ * votes of all others. One that cannot be read must not keep all later ones from starting.
+ */
+export function readPast(journal: Pick<Journal, "read">, id: RunId): PastRuns {
   try {
-    return pastOf(journal.read(id));
+    const fold = new JournalFold();
+    for (const chunk of journal.read(id)) {
+      for (const stored of chunk) {
+        fold.add(stored);
+        if (fold.run?.started.imported ?? fold.run?.started.check) return [];
+      }
+    }
+    return fold.run ? pastOf(fold.run) : [];
   } catch (error) {
     if (error instanceof OutsideError && !error.lasting) throw error;
     return [];

@@ -5,6 +5,7 @@ import type { DiffRow } from "../../core/patch/diff.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { RepositoryRef } from "../../core/run/names.ts";
+import { stepsIn } from "../../engine/journal/edge.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { ChangedFile } from "../risk/model.ts";
 import { outcomesOf, subjectsOf, type Outcomes, type UnitOutcome } from "./run/counts.ts";
@@ -95,7 +96,7 @@ async function readRecord(read: RunReader): Promise<readonly RunRecord[] | null>
     const events = await read();
     // The check of a pull request has no unit, and its cost is no unit's.
     if (events[0]?.kind === "started" && events[0].check) return [];
-    const record = runRecordOf(events);
+    const record = runRecordOf(stepsIn(events));
     return record && [record];
   } catch (error) {
     const isStore = error instanceof OutsideError && !(error.cause instanceof SyntaxError);

@@ -57,7 +57,7 @@ it("adds up over a run, and is shown in the status comment and the audit", async
   const { calls } = one.run().spend;
   const [all, cached] = [1000, 600].map((each) => (each * calls).toLocaleString("en-US"));
   const line = `${all} input tokens (${cached} cached)`;
-  const audit = auditFiles(one.run(), []);
+  const audit = auditFiles(one.run(), [], []);
   expect(one.github.comments.map(({ body }) => body).join()).toContain(line);
   expect(audit.get("report.md")).toContain(line);
   expect(audit.get("summary.json")).toContain(`"cachedInputTokens": ${600 * calls}`);

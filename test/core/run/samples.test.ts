@@ -6,6 +6,7 @@ import type { Event, EventOf } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { dueActionsIn } from "../../../src/core/run/next.ts";
 import { journalFormat } from "../../../src/core/run/started.ts";
+import { runAfter } from "../../../src/engine/journal/edge.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { winnerOf } from "../../../src/core/run/unit/state.ts";
 import { elect, maintainer, opened, planOf, startedWith, stateOf, unit } from "./facts.ts";
@@ -52,11 +53,11 @@ it("is not decided in a run that has failed", () => {
 });
 
 it.each([
-  [null, startedWith()],
-  [begun, { kind: "formatRaised", at: 0 }],
-])("is not read from a journal of a later format: %#", (run, event) => {
+  [[], startedWith()],
+  [[startedWith()], { kind: "formatRaised", at: 0 }],
+])("is not read from a journal of a later format: %#", (earlier, event) => {
   const later: Event = JSON.parse(JSON.stringify({ ...event, format: journalFormat + 1 }));
-  expect(() => evolve(run, later)).toThrow("a newer version wrote it, in format 4");
+  expect(() => runAfter([...earlier, later])).toThrow("a newer version wrote it, in format 5");
 });
 
 it("keeps the loss of access as the cause, when a request that was under way is refused", () => {

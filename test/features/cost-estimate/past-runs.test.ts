@@ -1,15 +1,16 @@
 // What ended runs teach: the weights of models, and what a unit takes.
 import { describe, expect, it } from "vitest";
+import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
+import { readPast } from "../../../src/features/cost-estimate/engine.ts";
 import { firstEstimateOf } from "../../../src/features/cost-estimate/run/forecast.ts";
-import {
-  modelTerms,
-  pastOf,
-  unitCostsOf,
-} from "../../../src/features/cost-estimate/run/past-runs.ts";
+import { modelTerms, unitCostsOf } from "../../../src/features/cost-estimate/run/past-runs.ts";
 import { compared } from "../../core/run/answers.ts";
 import * as facts from "../../core/run/facts.ts";
 import { eventsOf } from "../../golden/golden.ts";
+
+const pastOf = (chunks: readonly (readonly Event[])[]) =>
+  readPast({ read: () => chunks }, facts.startedWith().run);
 
 const { called, commit, planOf, unit } = facts;
 const names = ["big", "small"];

@@ -1,8 +1,11 @@
 // What recorded journals tell of their units.
 import { expect, it } from "vitest";
 import type { Event } from "../../../src/core/run/event.ts";
+import { stepsIn } from "../../../src/engine/journal/edge.ts";
 import { runRecordOf } from "../../../src/features/outcomes/run/unit-record.ts";
 import { eventsOf } from "../../golden/golden.ts";
+
+const recordOf = (events: readonly Event[]) => runRecordOf(stepsIn(events));
 
 it.each([
   ["plain", "u2", { correction: null, asked: false, vote: { lead: 2, disagreed: [] } }],
@@ -16,15 +19,15 @@ it.each([
   ["chosen-for-unit", "u2", { asked: false }],
   ["approved-by-button", "u1", { stoppedBy: ["large"] }],
 ])("%s, %s: %j", (story, id, expected) => {
-  expect(runRecordOf(eventsOf(story))?.units.find((one) => one.id === id)).toMatchObject(expected);
+  expect(recordOf(eventsOf(story))?.units.find((one) => one.id === id)).toMatchObject(expected);
 });
 
 it("knows the child run whose work was merged", () => {
-  expect(runRecordOf(eventsOf("child-run"))?.parts).toHaveLength(1);
+  expect(recordOf(eventsOf("child-run"))?.parts).toHaveLength(1);
 });
 
 it("counts no amendment as a unit", () => {
-  expect(runRecordOf(eventsOf("followed"))?.units).toHaveLength(1);
+  expect(recordOf(eventsOf("followed"))?.units).toHaveLength(1);
 });
 
 it("keeps the draft of a unit that a flag blocked, and what the spoiled samples cost", () => {
@@ -38,7 +41,7 @@ it("keeps the draft of a unit that a flag blocked, and what the spoiled samples 
     const isFailed = event.kind === "answered" && event.sample.answer.kind === "spoiled";
     return isFailed ? { ...event, sample: { ...event.sample, answer } } : event;
   });
-  const record = runRecordOf(events);
+  const record = recordOf(events);
   expect(record?.units).toMatchObject([{ asked: true, vote: null, stoppedBy: ["stub"] }]);
   expect(record?.units[0]?.diff.get("a.js")).toHaveLength(1);
   expect(record?.spoiled).toMatchObject([{ flag: "stub", samples: 4 }]);

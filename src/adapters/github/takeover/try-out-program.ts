@@ -5,7 +5,8 @@ import { statusReply } from "../../../core/report/status-comment.ts";
 import { explainRun } from "../../../core/report/why.ts";
 import { allDueActions } from "../../../core/run/next.ts";
 import { causeOf } from "../../../engine/log.ts";
-import { foldAll, type RunEvents } from "./validate-runs.ts";
+import { runAfter } from "../../../engine/journal/edge.ts";
+import type { RunEvents } from "./validate-runs.ts";
 
 /** For all runs together, since the App folds them again on its only thread. */
 const cpuSecondsMax = 10;
@@ -15,7 +16,7 @@ const folded: unknown[] = [];
 
 function verdictOn(line: string): string {
   try {
-    const run = foldAll(JSON.parse(line) as RunEvents);
+    const run = runAfter(JSON.parse(line) as RunEvents);
     statusReply(run);
     explainRun(run, run.at);
     folded.push(run, allDueActions(run));

@@ -6,11 +6,11 @@ import { projectShape, tokensMax, usdMax, type Config } from "../../../core/conf
 import { no, ok, parseSha, type Instant, type Result } from "../../../core/kernel.ts";
 import { recipeShape } from "../../../core/recipe/recipe.ts";
 import type { Event } from "../../../core/run/event.ts";
-import { evolve } from "../../../core/run/evolve.ts";
 import { issueOf, parseRunId, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
 import { journalFormat, type Pace, type Started } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
+import { raiseFormat, runAfter } from "../../../engine/journal/edge.ts";
 import { searchShape } from "../../../features/application/model.ts";
 import { conventionsShape } from "../../../core/conventions/model/titles-and-scopes.ts";
 import { materialShape } from "../../../features/linked-material/model/material.ts";
@@ -59,7 +59,7 @@ const eventShape = z.object({
 
 const startedShape = z.object({
   kind: z.literal("started"),
-  format: z.literal([2, journalFormat]),
+  format: z.literal([2, 3, journalFormat]),
   issue: z.object({ number: z.number(), title: z.string(), body: z.string() }),
   base: z.object({ branch: z.string(), head: z.string().refine((text) => parseSha(text)) }),
   check: z.object({ head: z.string().refine((text) => parseSha(text)) }).optional(),
@@ -165,20 +165,16 @@ const exceedsBudget = (event: Event): boolean =>
     .max(["runTokens", "unitTokens"].includes(event.limit) ? tokensMax : usdMax)
     .safeParse(event.amount).success;
 
-/** Throws if the events are no run's. */
-export function foldAll([started, ...rest]: RunEvents): Run {
-  return rest.reduce((run, event) => evolve(run, event), evolve(null, started));
-}
-
-/** Ends an open run that the App must not continue. Throws like `foldAll`. */
+/** Ends an open run that the App must not continue. Throws if the events are no run's. */
 export function endUnlessPermitted(events: RunEvents, { pushUnverified, now: at }: ImportTerms) {
   const [started, ...rest] = events;
-  const run = foldAll(events);
+  const run = runAfter(events);
   if (isOver(run)) return { events, isOver: true };
   const cause = findObstacle(run, pushUnverified);
   if (cause === null) return { events: [{ ...started, pushUnverified }, ...rest], isOver: false };
   const because = `the App took this repository over from the workflow, and ${cause}`;
-  return { events: [...events, { kind: "failed", at, because } as const], isOver: false };
+  const raise = started.format < journalFormat ? [raiseFormat(at)] : [];
+  return { events: [...events, ...raise, { kind: "failed", at, because } as const], isOver: false };
 }
 
 function findObstacle(run: Run, pushUnverified: boolean): string | null {

@@ -4,6 +4,7 @@
 // it imports is shared with today's runs, so a change there can also change what they mean.
 import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import type { Event, EventOf } from "../event.ts";
+import { journalFormat } from "../started.ts";
 import type { Run } from "../state.ts";
 import { haltUnit, startRebrief } from "../unit/attempts.ts";
 import { unitContext } from "../unit/terms.ts";
@@ -116,7 +117,7 @@ function upgradeToFormat3(run: Run): Run {
       (judgesByIssue && putsFaultsFirst) || run.plan.units[i]?.duty?.kind === "conformance";
     return hasSameRules ? state : { ...state, phase: withoutLaterJudgments(state.phase) };
   });
-  return { ...run, started: { ...started, format: 3 }, units };
+  return { ...run, started: { ...started, format: journalFormat }, units };
 }
 
 /**

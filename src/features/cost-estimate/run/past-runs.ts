@@ -1,8 +1,6 @@
 // Statistics of finished runs: how often each model was right, and what a unit costs.
 import { weightsOf, type LabelledVotes } from "../../../core/election/odds.ts";
 import { hasBecomeReady } from "../../../core/pull-request/state.ts";
-import type { Event } from "../../../core/run/event.ts";
-import { evolve } from "../../../core/run/evolve.ts";
 import { actualSpend, type UnitCost } from "../../../core/run/spend.ts";
 import type { ModelTerm } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
@@ -23,22 +21,9 @@ export type PastRuns = readonly RunStatistics[];
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-/**
- * The statistics of one run. An imported one has none: a repository could forge it to change the
- * votes of all others.
- * @param chunks its events in order.
- */
-export function pastOf(chunks: Iterable<readonly Event[]>): PastRuns {
-  let run: Run | null = null;
-  for (const events of chunks) {
-    if (events[0]?.kind === "started" && (events[0].imported || events[0].check)) return [];
-    for (const event of events) run = evolve(run, event);
-  }
-  // Votes of a run whose models were replaced belong to neither the old ones nor the new.
-  return run === null || run.formerModels
-    ? []
-    : [{ models: votesOf(run), unitCost: unitCostOf(run) }];
-}
+/** Votes of a run whose models were replaced belong to neither the old ones nor the new. */
+export const pastOf = (run: Run): PastRuns =>
+  run.formerModels ? [] : [{ models: votesOf(run), unitCost: unitCostOf(run) }];
 
 /**
  * What a run spent after its brief, per unit of the usual size: retries and later splits are

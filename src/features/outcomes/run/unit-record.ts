@@ -11,8 +11,7 @@ import {
   isAmendment,
   isFinalMerged,
 } from "../../../core/pull-request/state.ts";
-import { evolve } from "../../../core/run/evolve.ts";
-import type { StoredEvent } from "../../../core/run/format1/event.ts";
+import type { Event } from "../../../core/run/event.ts";
 import { actualSpend } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { parseDiff, touchesUnit, type Diff } from "./matching-lines.ts";
@@ -64,14 +63,13 @@ const emptyTrail = (): Trail => ({
   isUpdate: false,
 });
 
-/** Null without events. Throws for a journal that cannot be folded. */
-export function runRecordOf(events: readonly StoredEvent[]) {
+/** Null without events. @param steps each event with the run after it. */
+export function runRecordOf(steps: Iterable<{ readonly event: Event; readonly run: Run }>) {
   const trails = new Map<string, Trail>();
   let [run, mergedAt, asked]: [Run | null, Instant | null, boolean] = [null, null, false];
-  for (const event of events) {
-    const before: Run | null = run;
-    run = evolve(before, event);
-    if (before) extendTrail(trails, before, event, run);
+  for (const { event, run: after } of steps) {
+    if (run) extendTrail(trails, run, event, after);
+    run = after;
     if (isFinalMerged(run)) mergedAt ??= event.at;
     asked ||= run.phase.kind === "blocked" && run.phase.question !== null;
   }
@@ -100,12 +98,7 @@ export function runRecordOf(events: readonly StoredEvent[]) {
   };
 }
 
-function extendTrail(
-  trails: Map<string, Trail>,
-  before: Run,
-  event: StoredEvent,
-  after: Run,
-): void {
+function extendTrail(trails: Map<string, Trail>, before: Run, event: Event, after: Run): void {
   const i = "unit" in event ? (event.unit ?? -1) : -1;
   const [id, was, state] = [after.plan.units[i]?.id, before.units[i]?.phase, after.units[i]];
   if (id === undefined || state === undefined) return;

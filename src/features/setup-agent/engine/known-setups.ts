@@ -2,9 +2,10 @@
 // it used, so the newest runs of a repository carry it on.
 import type { RunId } from "../../../core/run/names.ts";
 import { isPartOfPlan } from "../../../core/run/started.ts";
+import { todaysEvents } from "../../../engine/journal/edge.ts";
 import { NotLoaded, retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
-import { OutsideError, type Journal, type KnownSetups } from "../../../engine/ports.ts";
+import type { Journal, KnownSetups } from "../../../engine/ports.ts";
 import { parseSetup, type Setup } from "../model.ts";
 
 /** The runs of a repository that are read. Older ones cost time, and seldom know more. */
@@ -47,20 +48,18 @@ export function openSetups(journal: Pick<Journal, "all" | "read">, own?: KnownSe
 /** Null for a run that used none; undefined while its base is not tested. */
 function readSetup(journal: Pick<Journal, "read">, run: RunId): Setup | null | undefined {
   try {
-    for (const events of journal.read(run)) {
-      for (const event of events) {
-        // Anybody with write access can have written it. Its child runs inherit the mark.
-        if (event.kind === "started" && event.imported) return null;
-        if (event.kind === "started" && (isPartOfPlan(event) || event.inheritedTest))
-          return parseSetup(event.inheritedSetup);
-        if (event.kind === "rehearsed") return parseSetup(event.setup);
-        if (event.kind === "checked") return null;
-      }
+    for (const event of todaysEvents(journal.read(run))) {
+      // Anybody with write access can have written it. Its child runs inherit the mark.
+      if (event.kind === "started" && event.imported) return null;
+      if (event.kind === "started" && (isPartOfPlan(event) || event.inheritedTest))
+        return parseSetup(event.inheritedSetup);
+      if (event.kind === "rehearsed") return parseSetup(event.setup);
+      if (event.kind === "checked") return null;
     }
     return undefined;
   } catch (error) {
     // A damaged journal must not keep other runs from starting.
-    if (error instanceof OutsideError && !(error instanceof NotLoaded)) return undefined;
-    throw error;
+    if (error instanceof NotLoaded) throw error;
+    return undefined;
   }
 }

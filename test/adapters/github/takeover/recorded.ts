@@ -3,10 +3,10 @@ import type {
   ImportTerms,
   RunEvents,
 } from "../../../../src/adapters/github/takeover/validate-runs.ts";
-import { eventsOf } from "../../../golden/golden.ts";
+import { storedEventsOf } from "../../../golden/golden.ts";
 
 export function recorded(name: string) {
-  const [started, ...rest] = eventsOf(name);
+  const [started, ...rest] = storedEventsOf(name);
   if (started?.kind !== "started" || !started.repository) throw new Error(`no run in ${name}`);
   const { repository, pace } = started;
   const events: RunEvents = [started, ...rest];

@@ -2,12 +2,12 @@
 import { expect, it } from "vitest";
 import {
   endUnlessPermitted,
-  foldAll,
   vetRun,
 } from "../../../../src/adapters/github/takeover/validate-runs.ts";
 import { treeUsesAction } from "../../../../src/adapters/github/trigger/workflow-filters.ts";
 import { renderWorkflow } from "../../../../src/cli/init/workflow.ts";
 import { replacementsFor } from "../../../../src/core/run/models.ts";
+import { runAfter } from "../../../../src/engine/journal/edge.ts";
 import { treeOf } from "../../../core/patch/trees.ts";
 import { names } from "../../../golden/golden.ts";
 import { recorded } from "./recorded.ts";
@@ -18,7 +18,7 @@ it.each(names().filter((name) => recorded(name).started.format === 2))(
     const { started, events, terms } = recorded(name);
     const vetted = vetRun(started.run, events, terms);
     if (!vetted.ok) throw new Error(vetted.error);
-    const [before, after] = [foldAll(events), foldAll(vetted.value)];
+    const [before, after] = [runAfter(events), runAfter(vetted.value)];
     expect(after.started.config).toMatchObject(started.config);
     expect({ ...after, started }).toEqual({ ...before, started });
   },
@@ -44,7 +44,7 @@ it("gives an open run the operator's word on unverified pushes", () => {
 
 it("draws from no model that the App lacks", () => {
   const { started } = recorded("approved");
-  const run = foldAll([{ ...started, sandboxed: false, models: [{ name: "dear", weight: 1 }] }]);
+  const run = runAfter([{ ...started, sandboxed: false, models: [{ name: "dear", weight: 1 }] }]);
   expect(replacementsFor(run, ["cheap"])).toEqual(["cheap"]);
 });
 
@@ -88,7 +88,7 @@ it("checks the beginning after a wait like the first one", () => {
   const vet = (next: typeof again) =>
     vetRun(started.run, [started, { kind: "unblocked", at: 0, started: next }], terms);
   const vetted = vet(again);
-  expect(vetted.ok && foldAll(vetted.value)).toMatchObject({
+  expect(vetted.ok && runAfter(vetted.value)).toMatchObject({
     phase: { kind: "briefing" },
     started: { imported: true, repository: terms.repository },
   });

@@ -1,0 +1,34 @@
+// One event of journal format 3 in today's shape. Events of formats 1 and 2 pass through here too.
+//
+// Whatever differs between a stored event and today's goes here: a default for an absent field, a
+// retired field that is dropped, a new name of a field, a value or a kind.
+import type { Event, EventOf } from "../core/run/event.ts";
+import { journalFormat, type Started } from "../core/run/started.ts";
+
+/**
+ * The events whose stored shape is not today's, by their stored kind. To change one, describe what
+ * is stored here, and add its row to `conversions`.
+ */
+interface Stored {
+  readonly started: StoredStart;
+  readonly unblocked: Omit<EventOf<"unblocked">, "started"> & { readonly started: StoredStart };
+}
+
+type StoredStart = Omit<Started, "format"> & { readonly format: number };
+
+const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event } = {
+  started: startOf,
+  unblocked: (stored) => ({ ...stored, started: startOf(stored.started) }),
+};
+
+function startOf(stored: StoredStart): Started {
+  return { ...stored, format: stored.format === 2 ? 2 : journalFormat };
+}
+
+type Format3Event = Stored[keyof Stored] | Exclude<Event, { readonly kind: keyof Stored }>;
+
+/** Depends on nothing but the event, and leaves that untouched. */
+export function fromFormat3(stored: Format3Event): Event {
+  if (!Object.hasOwn(conversions, stored.kind)) return stored as Event;
+  return (conversions[stored.kind as keyof Stored] as (stored: Format3Event) => Event)(stored);
+}
