@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { listedDecisions } from "../../src/core/decisions/run/listed.ts";
 import { digest } from "../../src/core/kernel.ts";
 import { finalNumberOf, isFinalMerged } from "../../src/core/pull-request/state.ts";
-import { headlineOf } from "../../src/core/report/headline.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { winnerOf, type UnitState } from "../../src/core/run/unit/state.ts";
@@ -50,9 +49,11 @@ const decisionsOf = (run: Run, unit?: number) =>
 
 function unitMeaning(run: Run, state: UnitState, i: number) {
   const [{ phase, pull, skipped, child }, won] = [state, winnerOf(state)];
+  // When a unit begins is a matter of today's rules, until something is paid for it.
+  const isUnbegun = phase.kind === "voting" && state.spend.tokens === 0;
   return {
     unit: `${run.plan.units[i]?.id} ${run.plan.units[i]?.title}`,
-    stands: phase.kind,
+    stands: isUnbegun ? "waiting" : phase.kind,
     skipped,
     pull: pull ?? undefined,
     commit: phase.kind === "merged" ? phase.commit : undefined,
@@ -67,7 +68,7 @@ function unitMeaning(run: Run, state: UnitState, i: number) {
 export function meaningOf(run: Run): unknown {
   const { spent, tokens, calls, children } = run.spend;
   const meaning = {
-    stands: `${run.phase.kind}: ${headlineOf(run).state}`,
+    stands: run.phase.kind,
     question: questionOf(run),
     requirements: run.requirements.map(({ says }) => says),
     units: run.units.map((state, i) => unitMeaning(run, state, i)),
