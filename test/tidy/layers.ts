@@ -21,12 +21,20 @@ const featureParts: Readonly<Record<string, string | null>> = {
   settings: null,
   model: null,
   prompts: null,
+  events: "run",
   run: "run",
   report: "report",
 };
 
 /** The files of `features/tables/` that list the parts of a text. */
 const textTables = /^(?:description|evidence|headline|plan|replies|status)\.ts$/;
+
+/** The part of a feature that each file in `features/tables` counts as. */
+const tableParts: Readonly<Record<string, string>> = {
+  "actions.ts": "run",
+  "events.ts": "run",
+  "performers.ts": "engine",
+};
 
 /** Folders of core that have the parts of a feature. Their actions are in `engine/`. */
 const foldersWithParts = [
@@ -95,6 +103,7 @@ export function layerOf(file: string): Layer {
       return { kind: "engine" };
     case "features":
       if (second === "tables" && textTables.test(third)) return pure("report");
+      if (second === "tables") return featureLayer(tableParts[third] ?? "");
       return featureLayer(third.replace(/\.ts$/, ""));
     case "languages":
     case "migrations":

@@ -482,3 +482,10 @@ export const blockElection = (
 /** Of patches with one key, the first. */
 export const distinctPatches = <P extends Patch>(patches: readonly P[]): readonly P[] =>
   patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);
+
+/** One attempt at a unit, which has one election. */
+export interface UnitAttempt {
+  /** Index into the plan's units. */
+  readonly unit: number;
+  readonly attempt: number;
+}

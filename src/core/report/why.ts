@@ -3,7 +3,7 @@ import { blockersMarkdown } from "../../features/blockers/report.ts";
 import { catchesLine } from "../../features/contracts/report.ts";
 import type { Instant } from "../kernel.ts";
 import { flagLine } from "../pull-request/report.ts";
-import type { ActionKind } from "../run/action.ts";
+import { actions } from "../run/action.ts";
 import { dueActionsIn, type RunPlace } from "../run/next.ts";
 import type { Run } from "../run/state.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
@@ -95,10 +95,10 @@ function heldActionLines(run: Run, place: RunPlace, now: Instant): string[] {
             : "retrying now";
       const because = newCause(run, retry.because);
       lines.push(
-        `${actionNames[action.kind]} failed ${many(retry.times, "time")}${because}; ${again}.`,
+        `${actions[action.kind].name} failed ${many(retry.times, "time")}${because}; ${again}.`,
       );
     } else if (due > now && due < Infinity && action.kind !== "publish") {
-      lines.push(`${actionNames[action.kind]} is due at ${utcTimeText(due)}.`);
+      lines.push(`${actions[action.kind].name} is due at ${utcTimeText(due)}.`);
     }
   }
   return lines.slice(0, 5);
@@ -107,59 +107,3 @@ function heldActionLines(run: Run, place: RunPlace, now: Instant): string[] {
 /** `: cause`, or nothing if the headline already gives that cause. */
 const newCause = (run: Run, cause: string): string =>
   headlineOf(run).doing.includes(cause) ? "" : `: ${neutral(cause, 400).replace(/\.$/, "")}`;
-
-/** What an action does, as the subject of a sentence. */
-export const actionNames: Readonly<Record<ActionKind, string>> = {
-  sample: "An agent's work",
-  prepareFiles: "Adding the approved packages",
-  verify: "Verification in the sandbox",
-  edit: "Ordering the change into commits",
-  describe: "Writing the description",
-  measure: "Measuring in the sandbox",
-  measureBranch: "Measuring the run branch in the sandbox",
-  observe: "Running scripts and tests in the sandbox",
-  decide: "Recording the outcome of the election",
-  loadSpec: "Loading the specification",
-  learnRisk: "Reading the history",
-  findApplication: "Finding out how the application starts",
-  testBase: "Running the tests on the base",
-  openBranch: "Creating the run branch",
-  takeOver: "Reading the manual commits",
-  push: "Pushing the commit",
-  rerunJobs: "Re-running the failed jobs",
-  readChecks: "Reading who can cure a check",
-  answerFinding: "Replying to a review bot",
-  rewordPull: "Correcting the title or description",
-  mergeBase: "Merging the fixed base branch",
-  readRemarks: "Reading the review comments",
-  acknowledgeRemarks: "Acknowledging a review",
-  answerRemark: "Replying to a review comment",
-  readMessage: "Reading a comment",
-  answerMessage: "Replying to a comment",
-  pushFinal: "Pushing the commit",
-  open: "Opening the pull request",
-  pollPull: "The next CI status check",
-  postGate: "Posting the gate's check",
-  gateFinal: "Posting the gate's check",
-  merge: "Merging the pull request",
-  dequeue: "Removing the pull request from the merge queue",
-  openFinal: "Opening the final pull request",
-  pollFinal: "The next status check of the pull request",
-  verifyFinal: "Verifying the pull request in the sandbox",
-  reopenFinal: "Reopening the pull request",
-  checkPull: "Checking the pull request",
-  pushResult: "Pushing the draft",
-  proposeResult: "Opening the draft's pull request",
-  withdrawResult: "Closing the draft",
-  closePulls: "Closing the pull requests",
-  deleteBranches: "Deleting the merged branches",
-  findNeeds: "Checking whether the issue builds on unfinished ones",
-  openChild: "Opening the issue of a child run",
-  startChild: "Starting a child run",
-  pollChild: "The next status check of the child run",
-  tellChild: "Forwarding a command to the child run",
-  compareBacklog: "Reading the parts of the issue again",
-  closeChild: "Closing a pull request of a child run",
-  upgrade: "Closing unmerged work from before the update",
-  publish: "Updating the status comment",
-};

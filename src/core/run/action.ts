@@ -1,91 +1,30 @@
-// The actions of a run: their arguments, and a table of how each is identified and scheduled.
+// The actions of a run, as a table of how each is named, identified and scheduled.
 // Performing an action twice is harmless.
+import { featureActions } from "../../features/tables/actions.ts";
 import type { ReplyCause } from "../messages/run/state.ts";
-import { todayKey, type ObservationTask, type Seat, type Task } from "../election/election.ts";
+import {
+  todayKey,
+  type ObservationTask,
+  type Seat,
+  type Task,
+  type UnitAttempt,
+} from "../election/election.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { conclusionOf, Pass } from "../pull-request/gate.ts";
 import type { BaseMerge } from "../pull-request/state.ts";
 import type { ElectionRef, ElectionResult, Event } from "./event.ts";
-import type { UnreadChecks } from "../ci/ci-passed-or-failed.ts";
 
-type Attempt = { unit: number; attempt: number };
-
-/** `unit` is an index into the plan; `onto` is the commit that the change is built on. */
-interface Arguments {
-  sample: ElectionRef & { onto: Sha; task: Task };
-  observe: Attempt & { onto: Sha; observing: ObservationTask };
-  decide: ElectionResult;
-  loadSpec: unknown;
-  learnRisk: unknown;
-  testBase: unknown;
-  findApplication: unknown;
-  checkPull: unknown;
-  prepareFiles: Attempt & { onto: Sha };
-  verify: Attempt & { onto: Sha };
-  edit: Attempt & { onto: Sha };
-  measure: Attempt & { onto: Sha };
-  measureBranch: { head: Sha };
-  push: Attempt & { onto: Sha };
-  open: { unit: number; head: Sha };
-  pollPull: { unit: number; head: Sha };
-  postGate: { unit: number; head: Sha; conclusion: GateConclusion };
-  merge: { unit: number; pass: Pass };
-  dequeue: { unit: number; pull: number };
-  rerunJobs: { head: Sha; id: number; attempt: number };
-  readChecks: UnreadChecks;
-  rewordPull: { nth: number };
-  mergeBase: { head: Sha; base: Sha };
-  readRemarks: { pull: number };
-  acknowledgeRemarks: { pull: number };
-  answerRemark: { round: number; nth: number };
-  answerFinding: { unit: number; nth: number };
-  readMessage: { nth: number };
-  answerMessage: { nth: number; cause: ReplyCause };
-  takeOver: Attempt & { onto: Sha };
-  openBranch: { at: Sha };
-  openFinal: { draft: boolean; head: Sha };
-  pollFinal: { pull: number };
-  verifyFinal: { head: Sha; merge: BaseMerge };
-  /** Without a unit, it is the merge alone. */
-  pushFinal: { head: Sha; merge: BaseMerge | null; unit: number | null };
-  gateFinal: { pull: number; head: Sha; gate: string };
-  reopenFinal: { head: Sha };
-  /** `contents`: the key of what the draft is to hold. */
-  pushResult: { contents: string };
-  proposeResult: unknown;
-  withdrawResult: unknown;
-  closePulls: unknown;
-  deleteBranches: unknown;
-  publish: { revision: number };
-  findNeeds: Attempt;
-  /** `unit` is null for the final pull request. `work` is a digest of what it holds. */
-  describe: { unit: number | null; work: string };
-  openChild: Attempt;
-  startChild: Attempt;
-  pollChild: Attempt;
-  tellChild: Attempt & { order: "stopped" | "retried" | "failed" };
-  closeChild: Attempt & { pull: number };
-  compareBacklog: unknown;
-  upgrade: unknown;
-}
-
-export type ActionKind = keyof Arguments;
+export type ActionKind = keyof ActionTable;
+type ArgumentsOf<K extends ActionKind> = ActionTable[K]["key"] extends (action: infer A) => string
+  ? A
+  : never;
 export type ActionOf<K extends ActionKind> = {
-  [P in K]: { readonly kind: P } & Readonly<Arguments[P]>;
+  [P in K]: { readonly kind: P } & Readonly<ArgumentsOf<P>>;
 }[K];
 export type Action = ActionOf<ActionKind>;
 
-/** Those that may call a model. */
 export type AgentAction = ActionOf<
-  | "sample"
-  | "testBase"
-  | "findApplication"
-  | "checkPull"
-  | "readMessage"
-  | "readChecks"
-  | "findNeeds"
-  | "edit"
-  | "describe"
+  { [K in ActionKind]: ActionTable[K] extends { callsModel: true } ? K : never }[ActionKind]
 >;
 export type GateConclusion = ReturnType<typeof conclusionOf> | "cancelled";
 
@@ -101,7 +40,12 @@ export interface DueAction {
 
 /** How one kind of action is identified, scheduled and performed. */
 interface ActionRow<K extends ActionKind> {
-  /** Identifies the action within its run. Journals store keys, so they must not change. */
+  /** What the action does, as the subject of a sentence for people. */
+  readonly name: string;
+  /**
+   * Identifies the action within its run. Journals store keys, so they must not change. The type of
+   * this function's parameter declares the action's arguments.
+   */
   readonly key: (action: ActionOf<K>) => string;
   /** Actions of one lane never run at the same time. Defaults to the key. */
   readonly lane?: (action: ActionOf<K>) => string;
@@ -116,109 +60,86 @@ interface ActionRow<K extends ActionKind> {
   readonly flush?: true;
   /** Child runs may have to be loaded first. The action is then repeated at once. */
   readonly readsChildRuns?: true;
+  readonly callsModel?: true;
   /** The events that performing it may return. Errors and costs are recorded separately. */
   readonly events: readonly Event["kind"][];
 }
 
+/** In keys, `unit` is an index into the plan, and `onto` the commit that a change is built on. */
 const table = {
   /** One agent answers one question about the tree of `onto`. */
   sample: {
-    key: (a) => sampleKey(a, a.task),
+    name: "An agent's work",
+    key: (a: ElectionRef & { onto: Sha; task: Task }) => sampleKey(a, a.task),
     access: "compute",
+    callsModel: true,
     events: ["answered", "drafted"],
   },
   /** Runs scripts and tests on one version of a unit's code. */
   observe: {
-    key: (a) => observeKey(a, a.observing.version?.key ?? todayKey),
+    name: "Running scripts and tests in the sandbox",
+    key: (a: UnitAttempt & { onto: Sha; observing: ObservationTask }) =>
+      observeKey(a, a.observing.version?.key ?? todayKey),
     access: "compute",
     events: ["observed"],
   },
   /** Records what the current rules make of an election that waits for nothing more. */
   decide: {
-    key: (a) => `decide/${a.unit ?? "run"}/${a.attempt}/${a.of}`,
+    name: "Recording the outcome of the election",
+    key: (a: ElectionResult) => `decide/${a.unit ?? "run"}/${a.attempt}/${a.of}`,
     access: "read",
     events: ["decided"],
   },
-  /** Cuts the documents that the issue points to into sections, or refuses them. */
-  loadSpec: {
-    key: () => "loadSpec",
-    access: "read",
-    events: ["specLoaded", "failed"],
-  },
-  /** Mines the history of the base branch, beside the run's work. */
-  learnRisk: { key: () => "learnRisk", access: "read", events: ["riskLearned"] },
   /** Finds the test command, and checks that it names its tests on the base. */
   testBase: {
+    name: "Running the tests on the base",
     key: () => "rehearse",
     access: "compute",
+    callsModel: true,
     events: ["rehearsed"],
-  },
-  /** Finds out how the application starts, and checks that a page loads. */
-  findApplication: {
-    key: () => "findApplication",
-    access: "compute",
-    events: ["applicationSought"],
-  },
-  /** Compares the head of a pull request with its merge base. */
-  checkPull: {
-    key: () => "checkPull",
-    access: "compute",
-    events: ["rehearsed", "checked"],
-  },
-  /** Writes the files that a unit gets from Quorum: manifests with its approved packages. */
-  prepareFiles: {
-    key: (a) => `prepareFiles/${a.unit}/${a.attempt}/${a.onto}`,
-    lane: () => "prepareFiles",
-    access: "compute",
-    flush: true,
-    events: ["filesPrepared"],
   },
   /** Verifies the elected code and tests in the sandbox. */
   verify: {
-    key: (a) => `verify/${a.unit}/${a.attempt}/${a.onto}`,
+    name: "Verification in the sandbox",
+    key: (a: UnitAttempt & { onto: Sha }) => `verify/${a.unit}/${a.attempt}/${a.onto}`,
     access: "compute",
     events: ["verified", "pushed", "merged", "displaced", "lineMoved"],
   },
   /** Orders a large, verified patch into commits, and tests each. */
   edit: {
-    key: (a) => `edit/${a.unit}/${a.attempt}/${a.onto}`,
+    name: "Ordering the change into commits",
+    key: (a: UnitAttempt & { onto: Sha }) => `edit/${a.unit}/${a.attempt}/${a.onto}`,
     access: "compute",
+    callsModel: true,
     events: ["edited", "pushed"],
   },
-  /** Has the editor write the description of a pull request. */
+  /** Describes a unit's pull request, or the final one. `work` is a digest of what it holds. */
   describe: {
-    key: (a) => `describe/${a.unit ?? "final"}/${a.work}`,
+    name: "Writing the description",
+    key: (a: { unit: number | null; work: string }) => `describe/${a.unit ?? "final"}/${a.work}`,
     access: "compute",
+    callsModel: true,
     events: ["described"],
-  },
-  /** Runs the `measures` commands of the requirements that a unit completes. */
-  measure: {
-    key: (a) => `measure/${a.unit}/${a.attempt}/${a.onto}`,
-    access: "compute",
-    events: ["measured"],
-  },
-  /** Runs them for all requirements on the finished run branch. */
-  measureBranch: {
-    key: (a) => `measureLine/${a.head}`,
-    access: "compute",
-    events: ["lineMeasured", "lineMoved"],
   },
   /** Commits the elected change. One at a time: a second would be rebuilt after the first. */
   push: {
-    key: (a) => `push/${a.unit}/${a.attempt}/${a.onto}`,
+    name: "Pushing the commit",
+    key: (a: UnitAttempt & { onto: Sha }) => `push/${a.unit}/${a.attempt}/${a.onto}`,
     lane: () => "push",
     access: "write",
     events: ["pushed", "merged", "displaced", "lineMoved"],
   },
   /** Opens the unit's pull request, or updates its description. */
   open: {
-    key: (a) => `open/${a.unit}`,
+    name: "Opening the pull request",
+    key: (a: { unit: number; head: Sha }) => `open/${a.unit}`,
     access: "write",
     events: ["opened", "displaced", "lineMoved"],
   },
   /** Reads the state, reviews and CI of the unit's pull request. */
   pollPull: {
-    key: (a) => `look/${a.unit}/${a.head}`,
+    name: "The next CI status check",
+    key: (a: { unit: number; head: Sha }) => `look/${a.unit}/${a.head}`,
     access: "poll",
     events: [
       "looked",
@@ -233,105 +154,81 @@ const table = {
   },
   /** Posts the gate's verdict as a check run. */
   postGate: {
-    key: (a) => `postGate/${a.unit}/${a.head}/${a.conclusion}`,
+    name: "Posting the gate's check",
+    key: (a: { unit: number; head: Sha; conclusion: GateConclusion }) =>
+      `postGate/${a.unit}/${a.head}/${a.conclusion}`,
     access: "write",
     events: ["gatePosted"],
   },
   /** One at a time: a second merge would go onto a head that it was not verified on. */
   merge: {
-    key: (a) => `merge/${a.unit}/${a.pass.head}`,
+    name: "Merging the pull request",
+    key: (a: { unit: number; pass: Pass }) => `merge/${a.unit}/${a.pass.head}`,
     lane: () => "merge",
     access: "write",
     events: ["merged", "mergeDeferred", "mergeResumed", "pushed", "displaced", "lineMoved"],
   },
   /** Removes the unit's pull request from the merge queue. */
   dequeue: {
-    key: (a) => `dequeue/${a.unit}`,
+    name: "Removing the pull request from the merge queue",
+    key: (a: { unit: number; pull: number }) => `dequeue/${a.unit}`,
     access: "write",
     events: ["mergeResumed"],
   },
-  /** Runs the failed jobs of one attempt of a workflow run again. */
-  rerunJobs: {
-    key: (a) => `rerunJobs/run${a.id}/${a.attempt}`,
-    access: "write",
-    events: ["jobsRerun"],
-  },
-  /** Asks who can cure the checks that fail or wait. */
-  readChecks: {
-    key: (a) => `readChecks/pull${a.pull}`,
-    access: "compute",
-    events: ["checksRead"],
-  },
-  /** Replies to a review bot's finding. */
-  answerFinding: {
-    key: (a) => `answerFinding/u${a.unit}/${a.nth}`,
-    access: "write",
-    events: ["findingAnswered"],
-  },
-  /** Corrects the title or the description for a check. */
-  rewordPull: {
-    key: (a) => `rewordPull/n${a.nth}`,
-    access: "write",
-    events: ["pullReworded"],
-  },
-  /** Merges a base branch on which a check was fixed into the run branch. */
-  mergeBase: {
-    key: () => "merge/base",
-    lane: () => "merge",
-    access: "write",
-    events: ["lineMoved"],
-  },
   /** Reads the reviews of a pull request, once their authors have paused. */
   readRemarks: {
-    key: (a) => `readRemarks/pull${a.pull}`,
+    name: "Reading the review comments",
+    key: (a: { pull: number }) => `readRemarks/pull${a.pull}`,
     access: "read",
     events: ["remarksRead"],
   },
   /** Tells reviewers that their remarks have arrived. */
   acknowledgeRemarks: {
-    key: (a) => `acknowledgeRemarks/pull${a.pull}`,
+    name: "Acknowledging a review",
+    key: (a: { pull: number }) => `acknowledgeRemarks/pull${a.pull}`,
     access: "write",
     events: ["remarksAcknowledged"],
   },
   /** Tells a reviewer what came of one remark. */
   answerRemark: {
-    key: (a) => `answerRemark/round${a.round}`,
+    name: "Replying to a review comment",
+    key: (a: { round: number; nth: number }) => `answerRemark/round${a.round}`,
     access: "write",
     events: ["remarkAnswered"],
   },
   /** Works out what a person's own words ask for. */
   readMessage: {
-    key: (a) => `readMessage/message${a.nth}`,
+    name: "Reading a comment",
+    key: (a: { nth: number }) => `readMessage/message${a.nth}`,
     access: "compute",
+    callsModel: true,
     events: ["messageRead", "chosen", "rejected", "stopped", "retried"],
   },
   /** Tells that person what Quorum understood. */
   answerMessage: {
-    key: (a) => `answerMessage/message${a.nth}`,
+    name: "Replying to a comment",
+    key: (a: { nth: number; cause: ReplyCause }) => `answerMessage/message${a.nth}`,
     access: "write",
     events: ["messageAnswered"],
   },
-  /** Reads the manual commits on the unit's branch. */
-  takeOver: {
-    key: (a) => `takeOver/${a.unit}/${a.attempt}/${a.onto}`,
-    access: "read",
-    events: ["takenOver", "merged", "lineMoved"],
-  },
   /** Creates the run branch, or reads the head of the base branch if units go there. */
   openBranch: {
-    key: () => "openLine",
+    name: "Creating the run branch",
+    key: (_: { at: Sha }) => "openLine",
     access: "write",
     events: ["lineOpened"],
   },
   /** Opens the final pull request, or describes it anew, with its gate. */
   openFinal: {
-    key: (a) => `openFinal/${a.draft ? "draft" : "ready"}`,
+    name: "Opening the final pull request",
+    key: (a: { draft: boolean; head: Sha }) => `openFinal/${a.draft ? "draft" : "ready"}`,
     access: "write",
     events: ["finalOpened", "lineMoved"],
   },
   /** Reads the final pull request; not during a push, whose commit it would take for a person's. */
   pollFinal: {
-    key: () => "pollFinal",
+    name: "The next status check of the pull request",
+    key: (_: { pull: number }) => "pollFinal",
     lane: () => "final",
     access: "poll",
     events: [
@@ -347,39 +244,45 @@ const table = {
   },
   /** Verifies the final pull request, merged with a commit of its base. */
   verifyFinal: {
-    key: (a) => `verifyFinal/${a.head}/${a.merge.base}`,
+    name: "Verifying the pull request in the sandbox",
+    key: (a: { head: Sha; merge: BaseMerge }) => `verifyFinal/${a.head}/${a.merge.base}`,
     access: "compute",
     events: ["finalVerified"],
   },
-  /** Commits an update or an amendment to the final pull request. */
+  /** Commits an amendment to the final pull request or, without a unit, the merge alone. */
   pushFinal: {
-    key: () => "pushFinal",
+    name: "Pushing the commit",
+    key: (_: { head: Sha; merge: BaseMerge | null; unit: number | null }) => "pushFinal",
     lane: () => "final",
     access: "write",
     events: ["finalPushed", "updateRefused", "displaced", "lineMoved", "finalLooked"],
   },
   /** Posts the gate on the final pull request, and describes its amendments. */
   gateFinal: {
-    key: () => "gateFinal",
+    name: "Posting the gate's check",
+    key: (_: { pull: number; head: Sha; gate: string }) => "gateFinal",
     lane: () => "final",
     access: "write",
     events: ["finalGated"],
   },
   /** Reopens the final pull request after a retry. */
   reopenFinal: {
-    key: () => "reopenFinal",
+    name: "Reopening the pull request",
+    key: (_: { head: Sha }) => "reopenFinal",
     access: "write",
     events: ["finalReopened"],
   },
   /** Commits the best result of a run that has halted to the draft's branch. */
   pushResult: {
-    key: (a) => `deliver/push.${a.contents}`,
+    name: "Pushing the draft",
+    key: (a: { contents: string }) => `deliver/push.${a.contents}`,
     lane: () => "draft",
     access: "write",
     events: ["resultPushed", "resultWithdrawn"],
   },
   /** Fails the gate on the draft, and opens its pull request or updates the description. */
   proposeResult: {
+    name: "Opening the draft's pull request",
     key: () => "deliver/open",
     lane: () => "draft",
     access: "write",
@@ -387,6 +290,7 @@ const table = {
   },
   /** Closes a draft whose work has gone on in other pull requests. */
   withdrawResult: {
+    name: "Closing the draft",
     key: () => "deliver/close",
     lane: () => "draft",
     access: "write",
@@ -394,83 +298,35 @@ const table = {
   },
   /** Closes the pull requests of a run whose issue was closed. */
   closePulls: {
+    name: "Closing the pull requests",
     key: () => "closePulls",
     access: "write",
     events: ["pullsClosed"],
   },
   /** Deletes the branches of a merged run. */
   deleteBranches: {
+    name: "Deleting the merged branches",
     key: () => "deleteBranches",
     access: "write",
     events: ["branchesDeleted"],
   },
   /** Creates or updates the status comment, or a pull request's check run and comment. */
   publish: {
-    key: () => "publish",
+    name: "Updating the status comment",
+    key: (_: { revision: number }) => "publish",
     access: "write",
     events: ["published"],
   },
-  /** Asks whether an issue of a backlog builds on those that it is about to overtake. */
-  findNeeds: {
-    key: (a) => `findNeeds/${a.unit}/${a.attempt}`,
-    access: "compute",
-    events: ["needsFound"],
-  },
-  /** Opens the sub-issue of a child run. */
-  openChild: {
-    key: (a) => `openChild/${a.unit}/${a.attempt}`,
-    access: "write",
-    readsChildRuns: true,
-    events: ["childNamed", "partOmitted", "lineMoved"],
-  },
-  /** Starts the child run from the run branch. */
-  startChild: {
-    key: (a) => `startChild/${a.unit}/${a.attempt}`,
-    lane: (a) => `child/${a.unit}`,
-    access: "read",
-    flush: true,
-    readsChildRuns: true,
-    events: ["childStarted"],
-  },
-  /** Passes on raised budgets and commands, and reads the child run's state. */
-  pollChild: {
-    key: (a) => `lookChild/${a.unit}/${a.attempt}`,
-    access: "poll",
-    flush: true,
-    readsChildRuns: true,
-    events: ["childSeen", "partOmitted"],
-  },
-  /** Stops, resumes or ends the child run. An order sent during `startChild` would be lost. */
-  tellChild: {
-    key: (a) => `tellChild/${a.unit}/${a.attempt}/${a.order}`,
-    lane: (a) => `child/${a.unit}`,
-    access: "read",
-    flush: true,
-    readsChildRuns: true,
-    events: ["childTold"],
-  },
-  /** Closes the pull request of an abandoned child run, with the reason. */
-  closeChild: {
-    key: (a) => `closeChild/${a.unit}/${a.attempt}`,
-    access: "write",
-    readsChildRuns: true,
-    events: ["childClosed"],
-  },
-  /** Looks for parts that were added or edited while a backlog was worked through. */
-  compareBacklog: {
-    key: () => "compareBacklog",
-    access: "read",
-    readsChildRuns: true,
-    events: ["backlogCompared"],
-  },
   /** Closes the unmerged work of a run whose journal has format 1. */
   upgrade: {
+    name: "Closing unmerged work from before the update",
     key: () => "upgrade",
     access: "write",
     readsChildRuns: true,
     events: ["upgraded", "childSeen", "merged", "lineMoved"],
   },
-} as const satisfies { [K in ActionKind]: ActionRow<K> };
+  ...featureActions,
+} as const;
 
 /** The rows as literal types, against which the engine's functions are checked. */
 export type ActionTable = typeof table;

@@ -1,35 +1,18 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
 // Kinds and fields are stored, so a new name needs a conversion in src/migrations/.
 // In them, `line` is the run branch.
-import type { Search } from "../../features/application/model.ts";
-import type { BacklogEvent } from "../../features/backlog/run/event.ts";
-import type { BlockerReading } from "../../features/blockers/model.ts";
-import type { CheckResult } from "../../features/check/model.ts";
-import type { ChildEvent } from "../../features/child-runs/run/event.ts";
-import type { ContractEdit, ContractsChecked } from "../../features/contracts/model/event.ts";
+import type { FeatureCommand, FeatureEvent, FeatureFields } from "../../features/tables/events.ts";
 import type { DecisionAnswer } from "../decisions/model.ts";
 import type { Description } from "../editor/model/description.ts";
 import type { Series } from "../editor/model/series.ts";
-import type { UnseenImages } from "../../features/linked-material/model/material.ts";
-import type { ManualCommitsRead } from "../../features/manual-commits/model.ts";
 import type { MessageWords } from "../messages/model/message.ts";
 import type { MessageEvent } from "../messages/run/state.ts";
-import type { FilesPrepared } from "../../features/new-packages/model.ts";
 import type { PlanAnswer } from "../open-points/model.ts";
 import type { IssueEdited, PlanEdit } from "../plan-edits/model.ts";
-import type { ProverResult } from "../../features/proofs/model/verdict.ts";
-import type { JobsRerun } from "../../features/red-ci/model/failure-logs.ts";
-import type { InspectionEvent } from "../../features/inspections/model.ts";
-import type { CheckEvent } from "../../features/red-ci/model/diagnosis.ts";
 import type { RemarkEvent } from "../review-comments/run/remarks.ts";
-import type { RiskLearned } from "../../features/risk/model.ts";
-import type { Setup } from "../../features/setup-agent/model.ts";
-import type { SpecLoaded } from "../../features/specification/model/section.ts";
-import type { HeldVote } from "../../features/vote/model/result.ts";
-import type { MeasureReading } from "../brief/brief.ts";
 import type { Deferral } from "../ci/branch-rules.ts";
 import type { Check, CiReading } from "../ci/ci-passed-or-failed.ts";
-import type { DrawnSample, Observation, Solution } from "../election/election.ts";
+import type { DrawnSample, Observation, Solution, UnitAttempt } from "../election/election.ts";
 import type { BriefOutcome, Count, UnitOutcome } from "../election/outcome.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
@@ -70,7 +53,7 @@ type Command =
   /** `replans`: a new brief is made at once; without it, the run stops. */
   | { readonly kind: "rejected"; readonly because: string; readonly replans?: true }
   | PlanEdit
-  | ContractEdit
+  | FeatureCommand
   /** `because`: a cause other than a command, such as a closed issue. */
   | { readonly kind: "stopped"; readonly because?: string; readonly closesPulls?: true }
   | { readonly kind: "retried" }
@@ -113,8 +96,6 @@ export interface ElectionRef {
   readonly attempt: number;
 }
 
-type UnitAttempt = ElectionRef & { readonly unit: number };
-
 /** An election and how it ended. A unit elects a brief after its code has failed. */
 export type ElectionResult = ElectionRef &
   (
@@ -140,7 +121,9 @@ export interface EarlySolution {
 /** The command that is being tried on the base, with the environment that it runs in. */
 export type BaseTrial = Pick<BaseTestFindings, "test" | "recipe">;
 
-export type Event = { readonly at: Instant } & Fact;
+export type Event = CoreEvent | FeatureEvent;
+
+export type CoreEvent = { readonly at: Instant } & Fact;
 
 type Fact =
   | Started
@@ -169,32 +152,26 @@ type Fact =
   /** Model calls have lost noticeable time to this cause. */
   | { readonly kind: "callWaited"; readonly cause: CallWait }
   /** A sample is done, after all its look-ups and tries. */
-  | (ElectionRef & {
-      readonly kind: "answered";
-      readonly sample: DrawnSample;
-      /** Present if its agent did not get all of the issue's images. */
-      readonly unseenImages?: UnseenImages;
-    })
+  | (ElectionRef &
+      FeatureFields["answered"] & { readonly kind: "answered"; readonly sample: DrawnSample })
   /** An election has ended. Whoever reads the journal takes this outcome, and counts nothing. */
   | (ElectionResult & { readonly kind: "decided" })
   | (EarlySolution & { readonly kind: "drafted"; readonly n: number; readonly isLeftOut?: true })
   /** The base's tests take long, so agents begin. Null: they must wait for a setup agent. */
   | { readonly kind: "baseTrying"; readonly trial: BaseTrial | null }
   /** The test command was run on the base; `because` says why it cannot judge anything. */
-  | {
+  | (FeatureFields["rehearsed"] & {
       readonly kind: "rehearsed";
       readonly because: string | null;
       readonly tests: number;
       readonly findings?: BaseTestFindings;
-      /** The result of a setup agent that applies, paid for by this run or an earlier one. */
-      readonly setup?: Setup;
       /** In place of `findings`, where only provers verify: lines for people. */
       readonly provers?: readonly string[];
       /** The base has no code, so `because` applies only if the brief starts no project. */
       readonly withoutCode?: true;
       /** No change can be verified, but the issue reads like a question, so it gets its brief. */
       readonly mayAnswer?: true;
-    }
+    })
   | CommandEvent
   | SandboxEvent
   /** The base branch has another name now. */
@@ -301,18 +278,8 @@ type Fact =
       readonly followsProgress?: true;
       readonly isBug?: true;
     }
-  | ChildEvent
-  | BacklogEvent
-  | { readonly kind: "blockersRead"; readonly at: Instant; readonly found: BlockerReading }
-  | { readonly kind: "unblocked"; readonly at: Instant; readonly started: Started }
   | FinalPullEvent
-  | SpecLoaded
-  | RiskLearned
   | IssueEdited
-  | ManualCommitsRead
-  | JobsRerun
-  | CheckEvent
-  | InspectionEvent
   /** Of the pull requests in `seen`, those in `closed` are closed, and the others were merged. */
   | {
       readonly kind: "pullsClosed";
@@ -324,9 +291,6 @@ type Fact =
   | MessageEvent
   | DeferralEvent
   | DeliveryEvent
-  | FilesPrepared
-  /** A check or a vote has ended; without a result if that is no longer wanted. */
-  | { readonly kind: "checked"; readonly result: CheckResult | null; readonly vote?: HeldVote }
   | {
       readonly kind: "failed";
       readonly because: string;
@@ -338,34 +302,30 @@ type Fact =
 
 export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K }>;
 
-/** What was run in the sandbox for a unit: observations, verifications and measurements. */
+/** What was run in the sandbox for a unit: observations and verifications. */
 type SandboxEvent =
   /** The whole test suite was started once more. */
   | { readonly kind: "tested" }
   /** Tests were stopped at this time limit, and are run again. */
   | { readonly kind: "timeLimitMet"; readonly limitMs: number }
   /** A unit's elected code and tests were verified on a tree. */
-  | (UnitAttempt & {
-      readonly kind: "verified";
-      /** The commit that the tree was built on. */
-      readonly onto: Sha;
-      readonly verdict: "passed" | "failed" | "inconclusive";
-      readonly because: string;
-      readonly tests: number;
-      /** With `passed`: names of the unit's own new tests, and how often each passed. */
-      readonly own?: { readonly names: readonly string[]; readonly runs: number };
-      /** The first tests that are set aside: they fail on the base too, or pass when repeated. */
-      readonly red?: readonly string[];
-      /** With `passed`, where the whole suite is too long to run. */
-      readonly part?: PartRun;
-      /** With `failed`: only the whole suite shows the failure, so its authors never saw it. */
-      readonly missed?: true;
-      /** With `passed`, where contracts bind the unit. */
-      readonly contracts?: ContractsChecked;
-      /** What each prover of the settings reported on this tree. */
-      readonly provers?: readonly ProverResult[];
-    })
-  | { readonly kind: "applicationSought"; readonly search: Search }
+  | (UnitAttempt &
+      FeatureFields["verified"] & {
+        readonly kind: "verified";
+        /** The commit that the tree was built on. */
+        readonly onto: Sha;
+        readonly verdict: "passed" | "failed" | "inconclusive";
+        readonly because: string;
+        readonly tests: number;
+        /** With `passed`: names of the unit's own new tests, and how often each passed. */
+        readonly own?: { readonly names: readonly string[]; readonly runs: number };
+        /** The first tests that are set aside: they fail on the base too, or pass when repeated. */
+        readonly red?: readonly string[];
+        /** With `passed`, where the whole suite is too long to run. */
+        readonly part?: PartRun;
+        /** With `failed`: only the whole suite shows the failure, so its authors never saw it. */
+        readonly missed?: true;
+      })
   /** The editor has ordered the unit's patch into commits, or it stays one. */
   | (UnitAttempt & { readonly kind: "edited"; readonly series: Series })
   /** The editor has described the pull request of a unit, or the final one. */
@@ -374,17 +334,6 @@ type SandboxEvent =
       readonly unit: number | null;
       readonly description: Description;
     }
-  /** The settings' commands were run for the numbers that the unit must show, on its tree. */
-  | (UnitAttempt & {
-      readonly kind: "measured";
-      /** The commit that the tree was built on. */
-      readonly onto: Sha;
-      /** Digest of the tree that was measured; absent where it could not be built. */
-      readonly tree?: string;
-      readonly found: readonly MeasureReading[];
-    })
-  /** The same on the finished run branch, before it is proposed to the base branch. */
-  | { readonly kind: "lineMeasured"; readonly head: Sha; readonly found: readonly MeasureReading[] }
   /** Scripts and tests were run on one version of a unit's code, or on today's. */
   | (UnitAttempt & { readonly kind: "observed"; readonly observation: Observation });
 

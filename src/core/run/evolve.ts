@@ -7,11 +7,8 @@ import {
   applyBacklogEvent,
   isBacklogEvent,
 } from "../../features/backlog/run/transitions.ts";
-import {
-  applyBlockerEvent,
-  isBlockerEvent,
-  type BlockerEvent,
-} from "../../features/blockers/run.ts";
+import type { BlockerEvent } from "../../features/blockers/events.ts";
+import { applyBlockerEvent, isBlockerEvent } from "../../features/blockers/run.ts";
 import { recordResult } from "../../features/check/run.ts";
 import type { ChildEvent } from "../../features/child-runs/run/event.ts";
 import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";

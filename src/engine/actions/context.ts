@@ -56,3 +56,10 @@ export interface ActionContext extends TreeContext {
 
 /** The other runs of the engine. */
 export type Runs = Pick<Engine, "start" | "read" | "tell"> & { readonly loaded: FindLoaded };
+
+/** What takes the place of an action that a run can do without, when a bug recurs. */
+export type LeaveOut<K extends ActionKind> = (
+  action: ActionOf<K>,
+  context: ActionContext,
+  because: string,
+) => Awaited<ActionOutcome<K>> | ActionOutcome<K>;

@@ -1,28 +1,16 @@
 // The actions that a run can do without, and what takes their place when a bug recurs.
 import { no } from "../../core/kernel.ts";
 import { plainStatusComment } from "../../core/report/status-comment.ts";
-import type { ActionKind, ActionOf } from "../../core/run/action.ts";
+import type { ActionKind } from "../../core/run/action.ts";
 import { statusMarker } from "../../core/run/names.ts";
 import { progressOf } from "../../core/run/poll-and-status-intervals.ts";
+import { optionalFeatureSteps } from "../../features/tables/performers.ts";
 import { textWithoutEditor } from "../editor/describe.ts";
 import { recordReading } from "../requests/messages.ts";
 import { receiptsDue } from "../../core/review-comments/run/remarks.ts";
-import { unavailableRisk } from "../../features/risk/model.ts";
-import type { ActionContext, ActionOutcome } from "./context.ts";
-
-type LeaveOut<K extends ActionKind> = (
-  action: ActionOf<K>,
-  context: ActionContext,
-  because: string,
-) => Awaited<ActionOutcome<K>> | ActionOutcome<K>;
+import type { LeaveOut } from "./context.ts";
 
 export const optionalSteps: { readonly [K in ActionKind]?: LeaveOut<K> } = {
-  learnRisk: (_, { now }) => [{ kind: "riskLearned", at: now(), risk: unavailableRisk }],
-
-  findApplication: (_, { now }, because) => [
-    { kind: "applicationSought", at: now(), search: { inputs: "", because, isPassing: true } },
-  ],
-
   edit: ({ unit, attempt, onto }, { now }, because) => {
     const series = { onto, digest: "", commits: [], because, isBug: true } as const;
     return [{ kind: "edited", at: now(), unit, attempt, series }];
@@ -32,8 +20,6 @@ export const optionalSteps: { readonly [K in ActionKind]?: LeaveOut<K> } = {
     const description = { ...textWithoutEditor(run, unit), work, bug: because };
     return [{ kind: "described", at: now(), unit, description }];
   },
-
-  findNeeds: ({ unit }, { now }) => [{ kind: "needsFound", at: now(), unit, needs: [] }],
 
   readMessage: ({ nth }, context, because) => recordReading(nth, no(because), context),
 
@@ -51,4 +37,6 @@ export const optionalSteps: { readonly [K in ActionKind]?: LeaveOut<K> } = {
     const comment = await github.comment(issue.number, statusMarker(id), text);
     return [{ kind: "published", at: now(), revision, comment, progress: progressOf(run) }];
   },
+
+  ...optionalFeatureSteps,
 };

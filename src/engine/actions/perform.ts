@@ -1,31 +1,15 @@
-// Performs an action as its row in core/run/action.ts says. The loop records the returned events.
+// Performs an action as its row in `actions` says. The loop records the returned events.
 import { assert, type Instant } from "../../core/kernel.ts";
 import { actions, type Action, type ActionKind, type ActionOf } from "../../core/run/action.ts";
-import { findApplication } from "../../features/application/engine/search.ts";
-import { compareBacklog, findNeeds, pollFinalWithBacklog } from "../../features/backlog/engine.ts";
-import { checkPull } from "../../features/check/engine/pull-request.ts";
-import {
-  closeChild,
-  openChild,
-  pollChild,
-  startChild,
-  tellChild,
-} from "../../features/child-runs/engine.ts";
+import { pollFinalWithBacklog } from "../../features/backlog/engine.ts";
+import { featurePerformers } from "../../features/tables/performers.ts";
 import { editUnit } from "../editor/actions.ts";
 import { describePull } from "../editor/describe.ts";
 import { pushFinal, verifyFinal } from "./final-pull-request.ts";
 import { openImages } from "../../features/linked-material/engine.ts";
-import { readManualCommits } from "../../features/manual-commits/engine.ts";
 import { answerMessage, readMessage } from "../requests/messages.ts";
-import { prepareFiles } from "../../features/new-packages/engine.ts";
-import { answerFinding } from "../../features/inspections/engine/findings.ts";
-import { readChecks } from "../../features/red-ci/engine/reader.ts";
-import { mergeBase, rerunJobs, rewordPull } from "../../features/red-ci/engine/remedies.ts";
 import { acknowledgeRemarks, answerRemark, readRemarks } from "../requests/review-comments.ts";
-import { learnRisk } from "../../features/risk/engine.ts";
 import { openSetups } from "../../features/setup-agent/engine/known-setups.ts";
-import { loadSpec } from "../../features/specification/engine.ts";
-import { voteOnPulls } from "../../features/vote/engine/pull-requests.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/reserve-and-charge.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
@@ -45,41 +29,27 @@ import { pollPullRequest } from "./poll-pull-request.ts";
 import { dequeueUnit, mergeUnit, openUnitPull, pushUnit } from "./pull-request.ts";
 import { openBranch, openFinal, publishStatus, reopenFinal } from "./run.ts";
 import { upgradeRun } from "./upgrade.ts";
-import { measureBranch, measureUnit, testBase, verifyUnit } from "./verification.ts";
+import { testBase, verifyUnit } from "./verification.ts";
 
 const performers: { [K in ActionKind]: Performer<K> } = {
   sample: drawSample,
   observe: observeVersion,
   decide: recordOutcome,
-  loadSpec,
-  learnRisk,
   testBase,
-  findApplication,
-  checkPull: (action, context) =>
-    (context.run.started.check?.pulls ? voteOnPulls : checkPull)(action, context),
-  prepareFiles,
   verify: verifyUnit,
   edit: editUnit,
   describe: describePull,
-  measure: measureUnit,
-  measureBranch,
   push: pushUnit,
   open: openUnitPull,
   pollPull: (action, context) => pollPullRequest(action, context),
   postGate,
   merge: mergeUnit,
   dequeue: dequeueUnit,
-  rerunJobs,
-  readChecks,
-  rewordPull,
-  mergeBase,
-  answerFinding,
   readRemarks,
   acknowledgeRemarks,
   answerRemark,
   readMessage,
   answerMessage,
-  takeOver: readManualCommits,
   openBranch,
   openFinal,
   pollFinal: pollFinalWithBacklog,
@@ -93,14 +63,8 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   closePulls,
   deleteBranches,
   publish: publishStatus,
-  openChild,
-  startChild,
-  pollChild,
-  tellChild,
-  closeChild,
-  compareBacklog,
-  findNeeds,
   upgrade: upgradeRun,
+  ...featurePerformers,
 };
 
 const passingActions: readonly ActionKind[] = ["postGate", "gateFinal", "merge"];

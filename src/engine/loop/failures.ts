@@ -1,7 +1,6 @@
 // What becomes of an error in an action. An outside error is retried. A bug gets a second try, in
 // which a step that the run can do without is left out. Any other step then halts the run.
 import type { Instant } from "../../core/kernel.ts";
-import { actionNames } from "../../core/report/why.ts";
 import { actions, keyOf, type Action } from "../../core/run/action.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import { journalKey } from "../../core/run/failed-action-retries.ts";
@@ -25,7 +24,7 @@ export const ifBugRecurs =
   (error: unknown): T => {
     const isBug = !(error instanceof OutsideError || error instanceof Aborted);
     if (!isBug || !hasMetBug(run, action)) throw error;
-    return leaveOut(bugText(step ?? actionNames[action.kind], error));
+    return leaveOut(bugText(step ?? actions[action.kind].name, error));
   };
 
 /**
@@ -50,7 +49,7 @@ export function failureEvent(
     kind: "faltered",
     at,
     key,
-    because: bugText(action ? actionNames[action.kind] : "Reading the run's journal", error),
+    because: bugText(action ? actions[action.kind].name : "Reading the run's journal", error),
     // The bug may have come after the request.
     outcome: action && actions[action.kind].access === "write" ? "unknown" : "none",
     retryAfterMs: null,

@@ -1,10 +1,9 @@
 // A run that waits for its blockers, and begins afresh when their code has landed.
 import { beginRun } from "../../core/run/begin.ts";
-import type { Event, EventOf } from "../../core/run/event.ts";
+import type { Event } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
-
-export type BlockerEvent = EventOf<"blockersRead" | "unblocked">;
+import type { BlockerEvent } from "./events.ts";
 
 export const isBlockerEvent = (event: Event): event is BlockerEvent =>
   event.kind === "blockersRead" || event.kind === "unblocked";

@@ -1,6 +1,6 @@
 // An inspection is an amendment that nobody has demanded. Its corrector may find nothing to change,
 // and it neither holds the gate nor halts the run.
-import type { Instant, Sha } from "../../core/kernel.ts";
+import type { Sha } from "../../core/kernel.ts";
 import type { Remark } from "../../core/review-comments/prompts.ts";
 
 export type Inspection = (FindingsInspection | MergeInspection) & {
@@ -27,16 +27,6 @@ export interface MergeInspection {
   /** The diff of what the base branch has changed near the patch. */
   readonly related: string;
 }
-
-export type InspectionEvent = { readonly at: Instant } & (
-  | {
-      readonly kind: "findingsRead";
-      /** The id of the newest review by a bot. */
-      readonly review: number;
-      readonly findings: readonly Remark[];
-    }
-  | { readonly kind: "findingAnswered"; readonly unit: number; readonly nth: number }
-);
 
 const numbered = /^(.*\/)?[A-Za-z]?(\d+)[_.-][^/]*(?:\/[^/]+)?$/u;
 

@@ -1,5 +1,5 @@
 // Manual commits: what people pushed to a unit's branch, as the journal records it.
-import type { Instant, Sha } from "../../core/kernel.ts";
+import type { Sha } from "../../core/kernel.ts";
 import type { ManualCommit } from "../../core/patch/manual-commit.ts";
 import type { FlaggedLine } from "../../core/red-flags/flag.ts";
 
@@ -16,16 +16,4 @@ export interface ManualChange {
   readonly flagged?: readonly FlaggedLine[];
   /** A changed path that trees leave out, so that a rebuild would lose it. */
   readonly unreadable: string | null;
-}
-
-/** After a retry, the unit continues from where its branch stands. */
-export interface ManualCommitsRead {
-  readonly kind: "takenOver";
-  readonly at: Instant;
-  readonly unit: number;
-  readonly attempt: number;
-  /** Null: somebody deleted the branch. */
-  readonly head: Sha | null;
-  /** Null: the branch holds only Quorum's own change. */
-  readonly manual: ManualChange | null;
 }

@@ -1,7 +1,7 @@
 // The transitions of a unit after people pushed to its branch; no election replaces their changes.
 import type { ManualCommit } from "../../core/patch/manual-commit.ts";
 import { electedPhase, type TransitionContext, type UnitState } from "../../core/run/unit/state.ts";
-import type { ManualCommitsRead } from "./model.ts";
+import type { ManualCommitsRead } from "./events.ts";
 
 /** The commits by people in a unit, those of its child run included. */
 export function manualCommits({ manual, child }: UnitState): readonly ManualCommit[] {

@@ -49,12 +49,6 @@ export type Risk = RiskModel | NoModel;
 
 export const unavailableRisk: Risk = { kind: "none", cause: "unavailable" };
 
-export interface RiskLearned {
-  readonly kind: "riskLearned";
-  readonly at: Instant;
-  readonly risk: Risk;
-}
-
 export interface MinedHistory {
   /** Newest first. */
   readonly changes: readonly PastChange[];

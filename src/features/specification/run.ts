@@ -10,6 +10,7 @@ import type { Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
+import type { SpecLoaded } from "./events.ts";
 import { dueSections, type SpecScope } from "./model/brief.ts";
 import { sectionsIn } from "./model/cut-into-sections.ts";
 import { pointersIn, type SpecPointer } from "./model/find-documents.ts";
@@ -25,7 +26,6 @@ import {
   specLimits,
   type Coverage,
   type Specification,
-  type SpecLoaded,
   type SpecRequirement,
   type SpecSection,
   type SpecWork,

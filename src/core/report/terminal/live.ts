@@ -20,7 +20,7 @@ import { isFinalPullEvent } from "../../pull-request/final-transitions.ts";
 import { isSingle } from "../../pull-request/state.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isEarlySolutionAction } from "../../run/early-solutions.ts";
-import type { ElectionRef, Event, EventOf } from "../../run/event.ts";
+import type { CoreEvent, ElectionRef, Event, EventOf } from "../../run/event.ts";
 import { actualSpend } from "../../run/spend.ts";
 import type { Run } from "../../run/state.ts";
 import { resultText } from "../../verify/usable-test-command.ts";
@@ -86,8 +86,10 @@ const ofUnit =
   (event: E, run: Run): string =>
     `${unitIdOf(run, event.unit)} ${words(event)}`;
 
-/** Null for the kinds of which there is nothing to tell. */
-const messages: { readonly [K in WordedKind]: Message<K> } = {
+type Messages = { readonly [K in WordedKind]: Message<K> };
+
+/** Null for the kinds of which there is nothing to tell. An event of a feature needs no row. */
+const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"]> = {
   started: ({ run, issue, base }) =>
     `run ${run}: “${issue.title}” on ${base.branch} at ${shortSha(base.head)}`,
   answered: answeredLine,
@@ -166,28 +168,15 @@ const messages: { readonly [K in WordedKind]: Message<K> } = {
   messageAnswered: null,
   published: null,
   mergeResumed: null,
-  jobsRerun: null,
-  checksRead: null,
-  findingsRead: null,
-  findingAnswered: null,
-  pullReworded: null,
   pullsClosed: null,
   resultPushed: null,
   resultWithdrawn: null,
   branchesDeleted: null,
   applicationSought: ({ search: { because } }) =>
     because ? `agents do not see the page: ${because}` : "the application starts",
-  riskLearned: null,
   described: null,
-  checked: null,
   formatRaised: null,
   solversResumed: null,
-  backlogReplaced: null,
-  backlogCompared: null,
-  needsFound: null,
-  blockersRead: null,
-  unblocked: null,
-  budgetReturned: null,
 };
 
 function preparedText({ because, files }: EventOf<"filesPrepared">): string {

@@ -1,5 +1,6 @@
 // What the journals of a backlog and of its child runs record beyond those of other runs.
 import type { Unit } from "../../../core/brief/brief.ts";
+import type { UnitAttempt } from "../../../core/election/election.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { BaseTestFindings } from "../../../core/verify/usable-test-command.ts";
 import type { PreparedFile } from "../../new-packages/model.ts";
@@ -54,3 +55,22 @@ export interface PartResult {
   readonly findings?: BaseTestFindings;
   readonly ciOnly?: string;
 }
+
+export const backlogActionRows = {
+  /** Asks whether an issue of a backlog builds on those that it is about to overtake. */
+  findNeeds: {
+    name: "Checking whether the issue builds on unfinished ones",
+    key: (a: UnitAttempt) => `findNeeds/${a.unit}/${a.attempt}`,
+    access: "compute",
+    callsModel: true,
+    events: ["needsFound"],
+  },
+  /** Looks for parts that were added or edited while a backlog was worked through. */
+  compareBacklog: {
+    name: "Reading the parts of the issue again",
+    key: () => "compareBacklog",
+    access: "read",
+    readsChildRuns: true,
+    events: ["backlogCompared"],
+  },
+} as const;

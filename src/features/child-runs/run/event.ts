@@ -1,6 +1,7 @@
 // What a run and its child runs know of each other: facts in the journals of both.
 import type { DesignNote, Question, Requirement } from "../../../core/brief/brief.ts";
 import type { IssueWords } from "../../../core/brief/issue.ts";
+import type { UnitAttempt } from "../../../core/election/election.ts";
 import type { Decision, Overruling, Surprise } from "../../../core/election/examination.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ManualCommit } from "../../../core/patch/manual-commit.ts";
@@ -255,3 +256,52 @@ export type ChildEvent = {
   /** The pull request of a failed attempt was closed. The unit may be at a later attempt by now. */
   | { readonly kind: "childClosed"; readonly pull: number }
 );
+
+export const childRunActionRows = {
+  /** Opens the sub-issue of a child run. */
+  openChild: {
+    name: "Opening the issue of a child run",
+    key: (a: UnitAttempt) => `openChild/${a.unit}/${a.attempt}`,
+    access: "write",
+    readsChildRuns: true,
+    events: ["childNamed", "partOmitted", "lineMoved"],
+  },
+  /** Starts the child run from the run branch. */
+  startChild: {
+    name: "Starting a child run",
+    key: (a: UnitAttempt) => `startChild/${a.unit}/${a.attempt}`,
+    lane: (a: UnitAttempt) => `child/${a.unit}`,
+    access: "read",
+    flush: true,
+    readsChildRuns: true,
+    events: ["childStarted"],
+  },
+  /** Passes on raised budgets and commands, and reads the child run's state. */
+  pollChild: {
+    name: "The next status check of the child run",
+    key: (a: UnitAttempt) => `lookChild/${a.unit}/${a.attempt}`,
+    access: "poll",
+    flush: true,
+    readsChildRuns: true,
+    events: ["childSeen", "partOmitted"],
+  },
+  /** Stops, resumes or ends the child run. An order sent during `startChild` would be lost. */
+  tellChild: {
+    name: "Forwarding a command to the child run",
+    key: (a: UnitAttempt & { order: "stopped" | "retried" | "failed" }) =>
+      `tellChild/${a.unit}/${a.attempt}/${a.order}`,
+    lane: (a: UnitAttempt) => `child/${a.unit}`,
+    access: "read",
+    flush: true,
+    readsChildRuns: true,
+    events: ["childTold"],
+  },
+  /** Closes the pull request of an abandoned child run, with the reason. */
+  closeChild: {
+    name: "Closing a pull request of a child run",
+    key: (a: UnitAttempt & { pull: number }) => `closeChild/${a.unit}/${a.attempt}`,
+    access: "write",
+    readsChildRuns: true,
+    events: ["childClosed"],
+  },
+} as const;

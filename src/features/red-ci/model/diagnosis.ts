@@ -1,6 +1,6 @@
 // Who can cure a check that fails or waits. An agent says that, and fixed rules act on it.
 import type { Check, UnreadChecks } from "../../../core/ci/ci-passed-or-failed.ts";
-import { digest, type Instant, type Sha } from "../../../core/kernel.ts";
+import { digest, type Sha } from "../../../core/kernel.ts";
 
 /** `wording` is the title or description. `other check`: it only reports that another failed. */
 export const cures = [
@@ -50,12 +50,3 @@ export const unreadCure = (hasFailed: boolean): Cure => (hasFailed ? "code" : "t
 /** commitlint has printed a message with Quorum's trailer, so no agent is needed. */
 export const refusesOwnCommit = ({ log = "" }: Check): boolean =>
   /^⧗ +(?:--- )?input/mu.test(log) && /^Quorum-Run: /mu.test(log) && /^✖ +found [1-9]/mu.test(log);
-
-export type CheckEvent = { readonly at: Instant } & (
-  | (Pick<UnreadChecks, "pull" | "head"> & {
-      readonly kind: "checksRead";
-      readonly diagnoses: readonly Diagnosis[];
-    })
-  /** The change of a title or description with this index in `Run.rewordings` was made. */
-  | { readonly kind: "pullReworded"; readonly nth: number }
-);

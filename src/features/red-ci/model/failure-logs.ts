@@ -1,6 +1,6 @@
 // Finds the part of a workflow job's log that tells why it failed, and describes re-runs of jobs.
 import type { WorkflowAttempt } from "../../../core/ci/ci-passed-or-failed.ts";
-import type { Instant, Sha } from "../../../core/kernel.ts";
+import type { Sha } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 
 const excerptMax = 6000;
@@ -77,14 +77,7 @@ function excerptOf(lines: readonly string[]): string {
     .trim();
 }
 
-// What the journal and the run keep of failed jobs that are run again.
-
-/** The failed jobs of a workflow run were started again, unless GitHub refused that. */
-export interface JobsRerun extends WorkflowAttempt {
-  readonly kind: "jobsRerun";
-  readonly at: Instant;
-  readonly refused?: true;
-}
+// What the run keeps of failed jobs that are run again.
 
 export interface Rerun extends WorkflowAttempt {
   readonly head: Sha;

@@ -2,7 +2,6 @@
 import type { UnassignedSections } from "../../../core/brief/brief.ts";
 import type { Config } from "../../../core/config/settings.ts";
 import { openingTokens, sharesOf } from "../../../core/context/view.ts";
-import type { Instant } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 
 export interface SpecSection {
@@ -47,13 +46,6 @@ export interface Specification {
     readonly ids: readonly string[];
     readonly tries: number;
   }[];
-}
-
-export interface SpecLoaded {
-  readonly kind: "specLoaded";
-  readonly at: Instant;
-  /** Null where the documents that the issue mentions do not exist. */
-  readonly spec: Specification | null;
 }
 
 /** Characters in a section, in a batch, and in the sections of one unit (40% of a prompt). */
