@@ -1,7 +1,6 @@
 // The summary that a local run prints when it ends, and the approvals that its units wait for.
 import { pictureBlocks } from "../features/application/report.ts";
 import { partsText } from "../features/child-runs/report.ts";
-import { branchOf } from "../features/child-runs/run/parent.ts";
 import { contractsText } from "../features/contracts/report.ts";
 import { overruleHint } from "../core/decisions/report.ts";
 import { generatedText } from "../features/generated-files/report.ts";
@@ -9,7 +8,7 @@ import { rearrangementLines } from "../features/layout/report.ts";
 import { packageNamesOf } from "../features/new-packages/report.ts";
 import { awaitedPackages } from "../features/new-packages/run.ts";
 import { projectText, workflowOf, workflowPath } from "../features/new-project/report.ts";
-import { awaitsProjectApproval, projectNames } from "../features/new-project/run.ts";
+import { awaitsProjectApproval } from "../features/new-project/run.ts";
 import { proofsText } from "../features/proofs/report.ts";
 import { coverageText } from "../features/specification/report.ts";
 import { wholeText } from "../features/whole-program/report.ts";
@@ -18,13 +17,13 @@ import type { Question } from "../core/brief/brief.ts";
 import { shortSha, unreachable, type Sha } from "../core/kernel.ts";
 import { awaitedChildDoubts, gatheredDoubts } from "../core/pull-request/doubts.ts";
 import { needsPerson } from "../core/pull-request/gate.ts";
-import { verdictOf } from "../core/pull-request/record.ts";
+import { branchOf, verdictOf } from "../core/pull-request/record.ts";
 import { flagMeanings } from "../core/pull-request/report.ts";
 import { finalNumberOf, isFinalMerged } from "../core/pull-request/state.ts";
 import { currentDeliveryOf } from "../core/run/delivery.ts";
 import { branchStartOf, draftBranch, runBranch, type RunId } from "../core/run/names.ts";
 import { allQuestions, questionOf } from "../core/run/question.ts";
-import type { Run } from "../core/run/state.ts";
+import { projectNames, type Run } from "../core/run/state.ts";
 import { draftsOf, questionText, remedyOf } from "../core/report/blocked.ts";
 import {
   blockingBudget,
@@ -42,8 +41,6 @@ import { inTerminal } from "../core/report/medium.ts";
 import { capitalize, many } from "../core/report/numbers.ts";
 import { evidenceName, reviewNotesText } from "../core/report/review-notes.ts";
 import { unitWait } from "../core/report/waits.ts";
-import { branchOf } from "../../pull-request/record.ts";
-import { projectNames } from "../../run/state.ts";
 
 export interface LocalRunPlace {
   /** The user's checkout, and the bare repository that was worked on. */
