@@ -105,14 +105,14 @@ async function prepareAndRunJob(
 
 async function makeEngineOpener(
   { own: { pushUnverified }, log, watch, pace }: Job,
-  { names: models, seed, withoutRules, ...chosen }: JobModel,
+  { names: models, seed, ...chosen }: JobModel,
   sandbox: Sandbox | null,
 ): Promise<JobParts["open"]> {
   const agents = openAgents(await openSyntax(), machineTimeSlices(), models);
   return ({ guarded, ...given }) => {
     const { model, close } = chosen.open(given.days);
     const ports = { ...given, clock, sandbox, model: guarded(model) };
-    const frame = { ports, agents, log, watch, pace, models, seed, pushUnverified, withoutRules };
+    const frame = { ports, agents, log, watch, pace, models, seed, pushUnverified };
     return { ...openRuns({ ...frame, hasSetupAgent: !model.isBook }), close };
   };
 }

@@ -40,16 +40,6 @@ export async function heldBackFailures(
   return new Map((await Promise.all(runs)).filter(([, failed]) => failed.length > 0));
 }
 
-const newerThanFormat1 = "a cell that is a number and not text is still printed";
-
-/** Without the test that came after the sample's book of format 1, whose answers all fail it. */
-export function failuresOfFormat1(failures: Failures): Failures {
-  const known = [...failures].map(
-    ([source, names]) => [source, names.filter((name) => name !== newerThanFormat1)] as const,
-  );
-  return new Map(known.filter(([, names]) => names.length > 0));
-}
-
 /**
  * The merged units that answer for failures: the last of those that name the file, or of all where
  * none does. While one of them is not merged, the work is unfinished and not wrong.

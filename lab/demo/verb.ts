@@ -14,7 +14,6 @@ import { asInvoked } from "../../src/cli/terminal.ts";
 import { Misuse, Refusal, textOf, type Verb } from "../../src/cli/verb.ts";
 import { requireGit } from "../../src/cli/versions.ts";
 import { packageFile } from "../../src/core/package-files.ts";
-import { exceptionsOfBook } from "../../src/core/run/rules.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { workAsAction } from "./action-demo.ts";
@@ -23,7 +22,7 @@ import { conclusion, resultBranch, type Measured } from "./conclusion.ts";
 import { featureLine } from "./feature-story.ts";
 import { readFolder } from "./folder.ts";
 import { workOnForge, type ForgeResult } from "./forge-host.ts";
-import { failuresOfFormat1, heldBackFailures, wrongUnits } from "./heldback.ts";
+import { heldBackFailures, wrongUnits } from "./heldback.ts";
 import { openPlain } from "./no-sandbox.ts";
 import { playSeeds } from "./seeds.ts";
 import { contentWritesIn } from "./writes.ts";
@@ -140,9 +139,7 @@ type Played = Pick<ForgeResult, "run" | "forge" | "repository" | "writes" | "clo
 function play(terms: Play): Promise<Played> {
   const { folder, story, chosen, opened, seed, stop, say, book, isNarrated } = terms;
   const library = join(folder, "library");
-  // Format 1 cannot call a test outdated; its books were written before the sample had one.
-  const filter = (path: string) => chosen.format !== 1 || !path.endsWith("spelling.test.js");
-  cpSync(join(sample, "library"), library, { recursive: true, filter });
+  cpSync(join(sample, "library"), library, { recursive: true });
   const issue = splitIssue(readFileSync(join(story, "issue.md"), "utf8"));
   const work = { folder, issue, sandbox: opened.sandbox, stop, say, overrules: chosen.bundled };
   if (book !== null) return workAsAction({ ...work, library, book, env: { QUORUM_SEED: seed } });
@@ -157,7 +154,6 @@ function play(terms: Play): Promise<Played> {
     },
     model: chosen.model,
     models: chosen.models,
-    withoutRules: exceptionsOfBook(chosen.format),
     seed: `demo-${seed}`,
     test: null,
     spacingMs,
@@ -201,7 +197,7 @@ async function conclude(result: Played, terms: Play, seconds: () => number): Pro
 }
 
 /** The held-back tests and the library's own, on the run's result; none before a unit is done. */
-async function judge(run: Run, { folder, story, chosen, opened: { sandbox } }: Play, git: string) {
+async function judge(run: Run, { folder, story, opened: { sandbox } }: Play, git: string) {
   if (run.merged === 0) return { wrong: [], testsPassed: false };
   const into = join(folder, "line");
   const branch = resultBranch(run);
@@ -212,7 +208,7 @@ async function judge(run: Run, { folder, story, chosen, opened: { sandbox } }: P
     sandbox.run({ tree, command: "npm test", limitMs: 60_000 }),
   ]);
   return {
-    wrong: wrongUnits(run, chosen.format === 1 ? failuresOfFormat1(failures) : failures),
+    wrong: wrongUnits(run, failures),
     testsPassed: tests.kind === "finished" && tests.code === 0,
   };
 }

@@ -2,7 +2,6 @@
 import type { Config } from "../../src/core/config/settings.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { runBranch, runId } from "../../src/core/run/names.ts";
-import type { Rule } from "../../src/core/run/rules.ts";
 import { journalFormat, type IssueSnapshot } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
@@ -28,8 +27,6 @@ export interface Setting {
   readonly models?: readonly string[];
   readonly desk: Agents;
   readonly seed: string;
-  /** The current rules that the run does not get, as with an answer book. */
-  readonly withoutRules?: readonly Rule[];
   /** What runs the tests: always as CI, and before votes count where `checked`. */
   readonly tests: Sandbox;
   readonly checked: boolean;
@@ -75,8 +72,8 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
     sandbox: checked ? (setting.sandbox?.(sandbox) ?? sandbox) : null,
     repository: () => repository,
   };
-  const { seed, withoutRules } = setting;
-  const parts = { ports, agents: desk, log: silent, pace, models, seed, withoutRules };
+  const { seed } = setting;
+  const parts = { ports, agents: desk, log: silent, pace, models, seed };
   const { engine, runs } = openRuns(parts);
   function wake(): void {
     engine.wake();

@@ -5,9 +5,7 @@ import { machineClock } from "../adapters/clock.ts";
 import { openModel } from "../adapters/models/model.ts";
 import { claudeKeyRemedy } from "../adapters/models/routes.ts";
 import { dayLimits, parseModelSettings, type ModelSettings } from "../adapters/models/settings.ts";
-import { openSyntax } from "../adapters/syntax/open.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import { exceptionsOfBook, type Rule } from "../core/run/rules.ts";
 import { DayLedger } from "../engine/budget/daily-limits.ts";
 import type { Log } from "../engine/log.ts";
 import type { Model } from "../engine/ports.ts";
@@ -20,7 +18,6 @@ export interface JobModel {
   readonly names: readonly string[];
   /** Fixed for a book; null draws one for each run. */
   readonly seed: string | null;
-  readonly withoutRules?: readonly Rule[];
   /** `close` returns what was reserved and not spent. */
   readonly open: (days: DayStore) => { readonly model: Model; readonly close: () => void };
 }
@@ -74,11 +71,6 @@ async function readBookModel(
 ): Promise<Result<JobModel, readonly string[]>> {
   const book = await readBook(file);
   if (!book.ok) return no(book.error.map((mistake) => `The answer book: ${mistake}`));
-  const model = openBook({ book: book.value, seed, syntax: await openSyntax() });
-  return ok({
-    names: ["book"],
-    seed,
-    withoutRules: exceptionsOfBook(book.value.format),
-    open: () => ({ model, close: () => undefined }),
-  });
+  const model = openBook({ book: book.value, seed });
+  return ok({ names: ["book"], seed, open: () => ({ model, close: () => undefined }) });
 }

@@ -3,7 +3,6 @@ import { machineClock, machineTimeSlices } from "../adapters/clock.ts";
 import type { SqliteJournal } from "../adapters/sqlite/journal.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import type { BudgetAmount } from "../core/run/spend.ts";
-import type { Rule } from "../core/run/rules.ts";
 import type { Pace, Started } from "../core/run/started.ts";
 import type { Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
@@ -28,7 +27,6 @@ export interface LocalSettings {
   readonly costs?: CostHistory;
   readonly setups?: Ports["setups"];
   readonly hasSetupAgent?: boolean;
-  readonly withoutRules?: readonly Rule[] | undefined;
   /** The test command in place of the repository's own; null = as configured there. */
   readonly test: string | null;
   /** A limit in place of the repository's own. */
@@ -60,12 +58,12 @@ export async function openLocalEngine(
   const journal = withFailureReports(own, broken);
 
   const { syntax, turns, indexes } = work.reading ?? (await openReading());
-  const { model, sandbox, setups, models, seed, hasSetupAgent = false, withoutRules } = work;
+  const { model, sandbox, setups, models, seed, hasSetupAgent = false } = work;
   const ports = { clock: machineClock, journal, model, sandbox, setups, repository };
   const agents = openAgents(syntax, turns, models, indexes);
   const log = quietAfterFailure(terminalLog("error"), () => failed);
   const frame = { ports, agents, log, pace: localPace, models, seed, watch, hasSetupAgent };
-  const { engine, runs } = openRuns({ ...frame, withoutRules, costs: work.costs?.read() ?? [] });
+  const { engine, runs } = openRuns({ ...frame, costs: work.costs?.read() ?? [] });
   return { engine, runs: withOverrides(runs, work) };
 }
 

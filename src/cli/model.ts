@@ -1,12 +1,10 @@
 // Which model answers: the bundled answer book, a book of the user's own, or a model server.
-import type { Book } from "../adapters/answer-book/book.ts";
 import { openBook } from "../adapters/answer-book/model.ts";
 import { readBook } from "../adapters/answer-book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
 import { openModel } from "../adapters/models/model.ts";
 import { selfCheck } from "../adapters/models/self-check.ts";
 import { parseModelSettings } from "../adapters/models/settings.ts";
-import { openSyntax } from "../adapters/syntax/open.ts";
 import type { Config } from "../core/config/settings.ts";
 import { ok } from "../core/kernel.ts";
 import { packageFile } from "../core/package-files.ts";
@@ -24,8 +22,6 @@ export interface ChosenModel {
   readonly small?: readonly string[];
   /** A bundled book on its own issue: the only answers that may run without a sandbox. */
   readonly bundled: boolean;
-  /** The format of the answer book; absent for a model server. */
-  readonly format?: Book["format"];
   close(): void;
 }
 
@@ -75,8 +71,8 @@ async function openBookModel(file: string, seed: string, bundled: boolean): Prom
     throw new Refusal(`The answer book ${file} cannot be used:\n${read.error.join("\n")}`);
   const name = bundled ? "of the sample" : file;
   const summary = `the answer book ${name} (no language model), seed ${seed}`;
-  const model = openBook({ book: read.value, seed, syntax: await openSyntax() });
-  return { model, models: ["book"], summary, bundled, format: read.value.format, close() {} };
+  const model = openBook({ book: read.value, seed });
+  return { model, models: ["book"], summary, bundled, close() {} };
 }
 
 async function openServerModel(

@@ -142,29 +142,21 @@ export function errorsWhere(
   return found;
 }
 
-// What a language's syntax trees mean for vote keys, imports, indents and test names.
+// What a language's syntax trees mean for vote keys, imports and test names.
 
 export interface SyntaxRules {
   /** True for what a reader of the program cannot observe: comments, commas, semicolons. */
   dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boolean;
-  /** Node types of literals, whose text counts as it stands and whose lines must not be shifted. */
+  /** Node types of literals, whose text counts as it stands. */
   readonly verbatim: ReadonlySet<string>;
   /** True for other nodes whose white space or comments a program can observe. */
   readonly isExact?: (node: SyntaxNode, text: string) => boolean;
-  /** What kind of import a top-level statement is, or null. */
-  importKind(node: SyntaxNode, text: string): string | null;
-  /** The imports of a file where they are not simply statements of its top level. */
-  readonly imports?: (root: SyntaxNode, text: string) => readonly ImportNode[];
-  /** Where hashbang, directives and header comment end; 0 when there are none. */
-  headEnd(root: SyntaxNode, text: string): number;
-  /** What must precede a statement for it to be parsed as code. */
-  readonly prologue?: string;
+  /** Whether a top-level statement is an import. */
+  isImport(node: SyntaxNode, text: string): boolean;
   /** Node types of comments. */
   readonly comments: ReadonlySet<string>;
   /** What a comment up to the end of its line begins with. */
   readonly lineComment: "//" | "#";
-  /** Empty lines between two symbols of a file. */
-  readonly blankLines: 1 | 2;
   /**
    * Node types whose children are keyed one by one in a file with syntax errors. Without it, such a
    * file is keyed by its exact text.
@@ -184,12 +176,6 @@ export interface SyntaxRules {
 /** The names of tests, with that of their suite before each. */
 export const inSuite = (suite: string, names: readonly string[]): readonly string[] =>
   names.map((name) => `${suite} > ${name}`);
-
-/** One import: the node that is removed with it, and the statement after which others go. */
-export interface ImportNode {
-  readonly node: SyntaxNode;
-  readonly statement: SyntaxNode;
-}
 
 interface Frames {
   readonly top: readonly string[];

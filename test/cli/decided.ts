@@ -62,7 +62,7 @@ const briefs = [
 
 export const decidedBook = (unitCount: number): string =>
   JSON.stringify({
-    book: 2,
+    book: 3,
     odds: { truncated: 0, overlong: 0, misformatted: 0, refusing: 0 },
     choice: { other: 0, none: 0 },
     brief: only(["kind: change", ...briefs.slice(0, unitCount)].join("\n")),

@@ -55,98 +55,68 @@ export const installed: Readonly<Record<string, string>> = {
 export const issue =
   "# Round halves away from zero\n\nround(2.5) should be 3 and round(-2.5) should be -3.\n";
 
-const requirement = {
-  id: "R1",
-  ears: "The `round` function shall round halves away from zero.",
-  quote: "round(2.5) should be 3",
-  priority: "must",
-  acceptance: "`round(-2.5)` is -3.",
-};
-const unit = {
-  id: "u1",
-  title: "Round halves away from zero",
-  requirements: ["R1"],
-  needs: [],
-  steps: [
-    {
-      kind: "test",
-      target: { kind: "file", path: "test/halves.test.js" },
-      task: "Test halves above and below zero.",
-      accepts: ["R1.A1"],
-      signatureMayChange: false,
-    },
-    {
-      kind: "code",
-      target: { kind: "symbol", path: "src/round.js", symbol: "round", ordinal: 0 },
-      task: "Round halves away from zero.",
-      signatureMayChange: false,
-    },
-  ],
-};
+const entry = (...texts: readonly string[]) => ({ right: texts.map((text) => ({ text })) });
+const newFile = (path: string, text: string): string => `@@ ${path} new\n\`\`\`\n${text}\`\`\`\n`;
+const returning = (value: string): string =>
+  `@@ src/round.js\n<<<<<<< old\n  return Math.round(x);\n` +
+  `=======\n  return ${value};\n>>>>>>> new\n`;
+
 const tests =
   'import assert from "node:assert/strict";\nimport { test } from "node:test";\n' +
   'import { round } from "../src/round.js";\n\n' +
   'test("[R1.A1] halves are rounded away from zero", () => {\n' +
   "  assert.equal(round(-2.5), -3);\n});\n";
-const body = (value: string): string => `export function round(x) {\n  return ${value};\n}\n`;
+const requirement =
+  "must: The `round` function shall round halves away from zero. `round(-2.5)` is -3.\n" +
+  "quote: round(2.5) should be 3\n";
+const planned =
+  "kind: change\nunit: Round halves away from zero\ndoes: Round halves away from zero.\n" +
+  "files: src/round.js#round\ntests: test/halves.test.js\n";
 
-/** A book of format 1 whose code returns these expressions. @param wrong what all agents write. */
+const unitOf = (code: object) => ({
+  unit: "Round halves away from zero",
+  code,
+  tests: entry(newFile("test/halves.test.js", tests)),
+});
+
+/** A book whose code returns these expressions. @param wrong what all agents write. */
 export function book(codes: readonly string[], wrong?: string): string {
-  const sure = { odds: { wrong: 0 } };
   const mistaken = wrong && {
     odds: { right: 0, wrong: 81 },
-    wrong: [{ why: "wrong", text: body(wrong) }],
+    wrong: [{ why: "wrong", text: returning(wrong) }],
   };
-  return JSON.stringify({
-    book: 1,
-    requirements: { ...sure, right: [{ json: { requirements: [requirement] } }] },
-    plan: { ...sure, right: [{ json: { units: [unit] } }] },
-    steps: [
-      { place: "test/halves.test.js", ...sure, right: [{ text: tests }] },
-      {
-        place: "src/round.js#round",
-        ...(mistaken || sure),
-        right: codes.map((code) => ({ text: body(code) })),
-      },
-    ],
-  });
+  const code = { ...entry(...codes.map(returning)), ...mistaken };
+  return JSON.stringify({ book: 3, brief: entry(planned + requirement), units: [unitOf(code)] });
 }
 
 /** The right answers, to a plan whose only node is a part that is called `Rounding`. */
 export function partedBook(): string {
-  const { plan, ...rest } = JSON.parse(book([rightCode]));
-  const part = { part: "Round halves away from zero, the test first." };
-  const { id, requirements, needs } = unit;
-  const units = [{ id, title: "Rounding", requirements, needs, ...part }];
+  const part = "kind: change\npart: Rounding\ndoes: Round halves away from zero, the test first.\n";
   return JSON.stringify({
-    ...rest,
-    plan: { ...plan, right: [{ json: { units } }] },
-    parts: [{ part: "Rounding", ...plan }],
+    book: 3,
+    brief: entry(part + requirement),
+    parts: [{ part: "Rounding", ...entry(`${planned}covers: R1\n`) }],
+    units: [unitOf(entry(returning(rightCode)))],
   });
 }
 
 /** A book of two units, so that the gate merges them. @param code what `round` returns. */
 export function twoUnits(code: string): string {
-  const written = JSON.parse(book([code]));
-  const steps = [
-    { kind: "test", target: { kind: "file", path: "test/index.test.js" }, task: "Test it." },
-    { kind: "code", target: { kind: "file", path: "src/index.js" }, task: "Export round." },
-  ];
-  const texts = [
-    tests.replace("round.js", "index.js").replace("halves are", "from the index, halves are"),
-    'export { round } from "./round.js";\n',
-  ];
-  written.plan.right[0].json.units.push({
-    ...unit,
-    id: "u2",
-    title: "Export",
-    needs: ["u1"],
-    steps,
+  const second =
+    "unit: Export\ndoes: Export round.\nfiles: src/index.js\ntests: test/index.test.js\nafter: 1\n";
+  const indexTests = tests
+    .replace("round.js", "index.js")
+    .replace("halves are", "from the index, halves are");
+  const exported = {
+    unit: "Export",
+    code: entry(newFile("src/index.js", 'export { round } from "./round.js";\n')),
+    tests: entry(newFile("test/index.test.js", indexTests)),
+  };
+  return JSON.stringify({
+    book: 3,
+    brief: entry(planned + requirement + second + requirement),
+    units: [unitOf(entry(returning(code))), exported],
   });
-  for (const [i, { target }] of steps.entries()) {
-    written.steps.push({ place: target.path, odds: { wrong: 0 }, right: [{ text: texts[i] }] });
-  }
-  return JSON.stringify(written);
 }
 
 export const rightCode = "Math.sign(x) * Math.round(Math.abs(x))";

@@ -55,7 +55,7 @@ async function deliver({ brief, code, wrong, tests, files, testAuthors, scripts 
     wrong: [{ why: "erred", text: wrong }],
   };
   const book = {
-    book: 2,
+    book: 3,
     odds: { right: 1, ...none },
     choice: { right: 1, other: 0, none: 0 },
     brief: entry(`kind: change\nunit: ${unit}\n${brief}\nmust: It is done.\nquote: Please do it`),

@@ -14,7 +14,7 @@ const unitOf = (name: string): string =>
   `unit: Export ${name}\ndoes: Exports it.\npackage: ${name} in package.json\n` +
   `files: ${name}.js\ntests: test/${name}.test.js\nmust: It is exported.\nquote: Export ${name}\n`;
 const book = {
-  book: 2,
+  book: 3,
   odds: { wrong: 0, truncated: 0, overlong: 0, misformatted: 0, refusing: 0 },
   choice: { other: 0, none: 0 },
   brief: only(`kind: change\n${names.map(unitOf).join("")}`),

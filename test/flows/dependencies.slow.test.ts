@@ -27,7 +27,7 @@ it.runIf(isolates)(
       sandbox,
       speed: 10,
       agents: openAgents(syntax, machineTimeSlices(), ["book"]),
-      model: openBook({ book: answers.value, seed: 1, syntax }),
+      model: openBook({ book: answers.value, seed: 1 }),
       files: {
         ...registry.files,
         ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",

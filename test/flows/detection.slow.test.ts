@@ -41,7 +41,7 @@ it.runIf(isolates)("detects the test command, verifies with it and reports both"
     files,
     speed: 10,
     agents: openAgents(syntax, machineTimeSlices(), ["book"]),
-    model: openBook({ book: answers.value, seed: 1, syntax }),
+    model: openBook({ book: answers.value, seed: 1 }),
   });
   const issue = await s.labelled("quorum:auto", text);
   await done(s, issue);

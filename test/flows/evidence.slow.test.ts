@@ -54,7 +54,7 @@ async function solved(
   const syntax = await openSyntax();
   const answers = parseBook(book([rightCode], wrong));
   assert(answers.ok, "the book parses");
-  const model = openBook({ book: answers.value, seed: 1, syntax });
+  const model = openBook({ book: answers.value, seed: 1 });
   const prompts: string[] = [];
   const s = await stage({
     sandbox,

@@ -41,7 +41,7 @@ async function started(
   onTestFinished(() => sandbox.end());
   const [syntax, book] = [await openSyntax(), parseBook(example.book(...units))];
   assert(book.ok, JSON.stringify(book));
-  const model = openBook({ book: book.value, seed: 1, syntax });
+  const model = openBook({ book: book.value, seed: 1 });
   const prompts: Prompt[] = [];
   const s = await stage({
     sandbox,

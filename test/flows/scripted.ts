@@ -32,7 +32,7 @@ export interface Script {
   readonly later?: string;
 }
 
-/** The text of an answer book that runs on today's rules. */
+/** The text of an answer book. */
 export function bookOf(script: Script): string {
   const entry = (text: string) => ({ odds: { wrong: 0 }, right: [{ text }] });
   const brief =
@@ -59,7 +59,7 @@ export async function scripted(script: Script, scene: Scene) {
   const book = parseBook(bookOf(script));
   assert(book.ok, JSON.stringify(book));
   const syntax = await openSyntax();
-  const answers = openBook({ book: book.value, seed: 1, syntax });
+  const answers = openBook({ book: book.value, seed: 1 });
   const prompts: Prompt[] = [];
   const model: Model = {
     ...answers,

@@ -52,7 +52,7 @@ it.runIf(isolates && !lacks("postgresql"))(
     const syntax = await openSyntax();
     const written = parseBook(book([rightCode]));
     assert(written.ok, "the answer book is valid");
-    const answers = openBook({ book: written.value, seed: 1, syntax });
+    const answers = openBook({ book: written.value, seed: 1 });
     const asked: Prompt[] = [];
     const model: Model = {
       ...answers,

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { memoryJournal } from "../../lab/simulate/journal.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
-import { bookExceptions, currentRules } from "../../src/core/run/rules.ts";
+import { currentRules } from "../../src/core/run/rules.ts";
 import { openRuns } from "../../src/service/runs.ts";
 
 const notAsked = (): never => {
@@ -38,9 +38,7 @@ it("gives a run all current rules, with or without a setup agent", () => {
   expect(terms).not.toHaveProperty("hasSetupAgent");
 });
 
-it("leaves out the rules that are named, and one that needs a sandbox", () => {
+it("leaves out a rule that needs a sandbox", () => {
   const lacking = (terms: object) => Object.keys(currentRules).filter((rule) => !(rule in terms));
-  const withBook = openRuns({ ...sandboxed, withoutRules: bookExceptions }).runs;
-  expect(lacking(withBook.terms(defaultConfig))).toEqual(bookExceptions.toSorted());
   expect(lacking(runs.terms(defaultConfig))).toEqual(["reviewsStructure"]);
 });

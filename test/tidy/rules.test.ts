@@ -24,13 +24,3 @@ it("lists each flow that names a rule or takes one away", () => {
 it("finds no flow that writes a run's first event itself", () => {
   expect(flowsWith(/kind: "started",|\bstartedWith\b|engine\/stage\.ts/u)).toEqual([]);
 });
-
-it("finds no flow that gives the command line an older book, which takes rules away", () => {
-  // The answer book's tests have a `bookOf` too, which reads any format.
-  const usesNewBook = flowsWith(/\bbookOf\b[^}]*\} from "[./]+\/scripted\.ts"/u);
-  expect(flowsWith(/"--answers"/u).filter((file) => !usesNewBook.includes(file))).toEqual([]);
-});
-
-it("finds no flow that lets a book's format choose its rules", () => {
-  expect(flowsWith(/\bplay\b[^}]*\} from "[^"]*\/answer-book\/stage\.ts"/u)).toEqual([]);
-});

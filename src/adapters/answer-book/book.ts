@@ -1,10 +1,8 @@
 // An answer book ready to be drawn from: right and wrong answers to each question, and their odds.
 import { hash } from "node:crypto";
 import type { Unit } from "../../core/brief/brief.ts";
-import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Prompt } from "../../core/prompts/prompt.ts";
 import type { WrittenDecision } from "./format.ts";
-import type { ImportLine, SymbolTarget } from "./format1-symbols.ts";
 
 export interface BookAnswer {
   readonly text: string;
@@ -14,8 +12,6 @@ export interface BookAnswer {
   readonly why?: string;
   /** The examiner takes this wrong one for right, so that it is left to the voters. */
   readonly overlooked?: boolean;
-  /** Format 1: what goes with the text of a symbol. */
-  readonly imports?: readonly ImportLine[];
 }
 
 /** Replies that are no usable answer. */
@@ -32,17 +28,11 @@ export interface BookEntry {
   readonly retry: Sides;
   readonly right: readonly BookAnswer[];
   readonly wrong: readonly BookAnswer[];
-  /** Format 1: the texts are those of this symbol or file, and not edits. */
-  readonly target?: SymbolTarget;
 }
 
 export interface UnitEntry {
   /** What the briefs call the unit. */
   readonly titles: readonly string[];
-  /** Format 1: tells apart units of one title. */
-  readonly does?: string;
-  /** Format 1: a place that the unit writes and that has no entry. */
-  readonly missing?: string;
   /** Replaces the unit after it failed. */
   readonly brief: BookEntry | null;
   /** A patch is one answer of each entry, applied in order. */
@@ -58,8 +48,6 @@ export interface UnitEntry {
 }
 
 export interface Book {
-  /** The format that it was written in. */
-  readonly format: 1 | 2 | 3;
   readonly odds: Odds;
   /** Shares of ballots that are right, that err on one item, and that accept nothing. */
   readonly choice: Readonly<Record<"right" | "other" | "none", number>>;
@@ -72,11 +60,8 @@ export interface Book {
 }
 
 /** The entry for a unit of a run. Ids are no help: the run assigns them. */
-export function entryFor({ units }: Book, { title, does }: Unit): UnitEntry | undefined {
-  const same = units.filter((one) => one.does === does);
-  const named = (one: UnitEntry): boolean => one.titles.includes(title);
-  return same.find(named) ?? same[0] ?? units.find(named);
-}
+export const entryFor = ({ units }: Book, { title }: Unit): UnitEntry | undefined =>
+  units.find((one) => one.titles.includes(title));
 
 /** The share of replies that are answers, 0 to 1. */
 export const usableShare = (odds: Odds): number =>
@@ -136,6 +121,5 @@ export const ballotSide = ({ book, chance }: BookQuestion) =>
 export interface BookQuestion {
   readonly book: Book;
   readonly prompt: Prompt;
-  readonly syntax: Syntax;
   readonly chance: Chance;
 }

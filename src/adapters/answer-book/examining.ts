@@ -12,14 +12,14 @@ import {
   type BookQuestion,
   type UnitEntry,
 } from "./book.ts";
-import { editsBetween, isRightPatch, treeAfter, withAnswer } from "./patches.ts";
+import { editsBetween, isRightPatch, treeAfter } from "./patches.ts";
 
 /** What the agent wrote: formatters and generators add their edits after that. */
 const writtenEdits = (patch: Patch | undefined) => patch?.edits.slice(0, patch.written) ?? [];
 
-function isRight({ prompt, syntax }: BookQuestion, entries: readonly BookEntry[], patch?: Patch) {
+function isRight({ prompt }: BookQuestion, entries: readonly BookEntry[], patch?: Patch) {
   const { tree } = prompt.about;
-  return isRightPatch(entries, tree, treeAfter(tree, writtenEdits(patch)), syntax);
+  return isRightPatch(entries, tree, treeAfter(tree, writtenEdits(patch)));
 }
 
 /** The book's words for what is wrong with a patch. */
@@ -50,7 +50,7 @@ function correctionOf(
   taken: Solution,
   entry: UnitEntry,
 ): Result<string, string> {
-  const { prompt, syntax, chance } = asking;
+  const { prompt, chance } = asking;
   const [{ tree }, { suite }] = [prompt.about, taken];
   const keepsCode = isRight(asking, entry.code, taken);
   const { task } = prompt.about;
@@ -62,9 +62,9 @@ function correctionOf(
   const redone = [...(keepsCode ? [] : entry.code), ...(keepsTests ? [] : entry.amend)];
   let after = treeAfter(tree, keepsCode ? writtenEdits(taken) : []) ?? tree;
   for (const [i, one] of redone.entries()) {
-    const next = withAnswer(after, one, pickAnswer(one, true, chance, i), syntax);
-    if (!next.ok) return no(`has an answer that does not fit: ${next.error}`);
-    after = next.value;
+    const next = treeAfter(after, pickAnswer(one, true, chance, i).text);
+    if (next === null) return no("has an answer that does not fit: its edits do not apply");
+    after = next;
   }
   const before = treeAfter(tree, combineEdits(taken.edits, suite?.edits ?? []));
   return ok(editsBetween(before ?? tree, after));

@@ -1,9 +1,9 @@
 // The answer book's file format: what is written by hand, checked key by key, nothing resolved yet.
 import { z } from "zod";
 
-export const share = z.number().min(0).max(1_000_000);
-export const line = z.string().min(1).max(1000);
-export const text = z.string().min(1).max(200_000);
+const share = z.number().min(0).max(1_000_000);
+const line = z.string().min(1).max(1000);
+const text = z.string().min(1).max(200_000);
 
 const odds = z.strictObject({
   right: share.default(72),
@@ -16,7 +16,7 @@ const odds = z.strictObject({
 });
 
 /** What an entry changes in the book's odds. */
-export const ownOdds = z.strictObject({
+const ownOdds = z.strictObject({
   right: share.exactOptional(),
   wrong: share.exactOptional(),
   looking: share.exactOptional(),
@@ -26,22 +26,13 @@ export const ownOdds = z.strictObject({
   refusing: share.exactOptional(),
 });
 
-/** The keys at the top of a book of any format. */
-export const head = {
-  about: line.optional(),
-  odds: odds.prefault({}),
-  choice: z
-    .strictObject({ right: share.default(96), other: share.default(2), none: share.default(2) })
-    .prefault({}),
-};
-
 const change = z.strictObject({
   from: text,
   to: z.string().max(200_000),
   all: z.boolean().default(false),
 });
 
-export const answer = z.strictObject({
+const answer = z.strictObject({
   text: text.optional(),
   /** The entry's first right answer with these replacements, in order. */
   change: z.array(change).min(1).max(50).optional(),
@@ -81,8 +72,12 @@ const unit = z.strictObject({
 });
 
 export const format = z.strictObject({
-  book: z.literal([2, 3]),
-  ...head,
+  book: z.literal(3),
+  about: line.optional(),
+  odds: odds.prefault({}),
+  choice: z
+    .strictObject({ right: share.default(96), other: share.default(2), none: share.default(2) })
+    .prefault({}),
   brief: entry.optional(),
   parts: z
     .array(entry.extend({ part: line }))
@@ -97,11 +92,10 @@ export type WrittenEntry = z.output<typeof entry>;
 export type WrittenDecision = z.output<typeof decision>;
 export type WrittenAnswer = z.output<typeof answer>;
 
-/** Every key of all formats, for "did you mean". */
+/** Every key, for "did you mean". */
 export const knownKeys: readonly string[] = [
   "book about odds choice brief parts part units unit aliases code tests amend scripts results",
   "right wrong retry text change weight why from to all other none",
   "decisions says call or quote overruled commits overlooked description",
   "looking truncated overlong misformatted refusing",
-  "requirements plan replans steps probes place imports add remove json visible",
 ].flatMap((keys) => keys.split(" "));

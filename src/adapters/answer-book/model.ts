@@ -1,5 +1,4 @@
 // The answer book as a Model: no language model, but prepared answers that are drawn by seed.
-import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Draw, Prompt, Sample } from "../../core/prompts/prompt.ts";
 import type { Model } from "../../engine/ports.ts";
 import { chanceOf, detours, drawWeighted, type Book, type Chance } from "./book.ts";
@@ -9,8 +8,6 @@ interface BookOptions {
   readonly book: Book;
   /** `QUORUM_SEED`: the same seed gives the same answers, whatever the order of the questions. */
   readonly seed: string | number;
-  /** Finds the symbols that a book of format 1 replaces. */
-  readonly syntax: Syntax;
 }
 
 /**
@@ -23,11 +20,11 @@ export const openBook = (options: BookOptions): Model => ({
   costMax: () => 0,
 });
 
-function drawSample({ book, seed, syntax }: BookOptions, prompt: Prompt, draw: Draw): Sample {
+function drawSample({ book, seed }: BookOptions, prompt: Prompt, draw: Draw): Sample {
   const { task, unit, part } = prompt.about;
   const turn = prompt.turns?.length ?? 0;
   const chance = chanceOf([seed, task.role, part ?? "", unit?.id ?? "", turn, draw.seed]);
-  const reply = replyTo({ book, prompt, syntax, chance });
+  const reply = replyTo({ book, prompt, chance });
   if (!reply.ok) return missingEntrySample(prompt, reply.error);
   const { text } = reply.value;
   const odds = { ...reply.value.odds, ...(turn > 0 ? { looking: 0 } : {}) };

@@ -4,10 +4,10 @@ import type { z } from "zod";
 import { inFileOrder, messageOf, offsetOf, yamlMessage } from "../../core/config/parse.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { nearestWord } from "../../core/text/nearest.ts";
+import { seeUpgradeStep } from "../../core/text/upgrade-step.ts";
 import { readLimited } from "../read-limited.ts";
 import type { Book } from "./book.ts";
 import { format, knownKeys } from "./format.ts";
-import { format1, migrateFormat1 } from "./format1.ts";
 import { resolveBook, type BookProblem, type ReportProblem } from "./resolve.ts";
 
 const charactersMax = 4_000_000;
@@ -50,13 +50,18 @@ export function parseBook(text: string): Result<Book, readonly string[]> {
   }
   const describe = (problems: readonly BookProblem[]): readonly string[] =>
     inFileOrder(problems, document).map((p) => problemText(p, document, lines));
-  const written = (document.get("book") === 1 ? format1 : format).safeParse(value);
+  const version = document.get("book");
+  if (version === 1 || version === 2) {
+    const message = `format ${version} was removed; ${seeUpgradeStep(`book: ${version}`)}`;
+    return no(describe([{ at: ["book"], message }]));
+  }
+  const written = format.safeParse(value);
   if (!written.success) return no(describe(written.error.issues.flatMap(problemsOf)));
   const { data } = written;
   const problems: BookProblem[] = [];
   const report: ReportProblem = (at, message) => void problems.push({ at, message });
   if (Object.values(data.choice).every((n) => n === 0)) report(["choice"], "all shares are 0");
-  const book = data.book === 1 ? migrateFormat1(data, report) : resolveBook(data, report);
+  const book = resolveBook(data, report);
   return problems.length === 0 ? ok(book) : no(describe(problems));
 }
 
@@ -75,15 +80,14 @@ function problemText(problem: BookProblem, document: Document, lines: LineCounte
   return `line ${line}, ${locationText(problem.at, document)}: ${problem.message}`;
 }
 
-/** `units[3] (Round).code.wrong[1]`: the keys, with the unit or place that an entry is for. */
+/** `units[3] (Round).code.wrong[1]`: the keys, with the unit that an entry is for. */
 function locationText(at: BookProblem["at"], document: Document): string {
   if (at.length === 0) return "the book";
   let name = "";
   at.forEach((key, depth) => {
     name += typeof key === "number" ? `[${key}]` : `${depth > 0 ? "." : ""}${key}`;
-    if (depth !== 1 || (at[0] !== "steps" && at[0] !== "units")) return;
-    const place: unknown = document.getIn([at[0], key, at[0] === "steps" ? "place" : "unit"]);
-    if (typeof place === "string") name += ` (${place})`;
+    const title = depth === 1 && at[0] === "units" && document.getIn(["units", key, "unit"]);
+    if (typeof title === "string") name += ` (${title})`;
   });
   return name;
 }

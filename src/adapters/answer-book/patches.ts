@@ -1,56 +1,23 @@
 // Code and tests from the book: what its answers make of a tree, and whether a tree is a right one.
-import { no, ok, type Result } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import { editsForText } from "../../core/patch/between.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits, writeEdits } from "../../core/patch/format.ts";
-import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
-import type { BookAnswer, BookEntry } from "./book.ts";
-import { withSymbol } from "./format1-symbols.ts";
-
-/** The tree with one answer of an entry. Fails with a sentence where it does not fit. */
-export function withAnswer(
-  tree: Tree,
-  { target }: BookEntry,
-  { text, imports = [] }: BookAnswer,
-  syntax: Syntax,
-): Result<Tree, string> {
-  if (!target) {
-    const after = treeAfter(tree, text);
-    return after ? ok(after) : no("its edits do not apply");
-  }
-  const content = withSymbol(tree, target, text.replace(/\n$/u, ""), imports, syntax);
-  if (!content.ok) return content;
-  const entry = { mode: "100644", content: content.value } as const;
-  return ok(withChanges(tree, [{ path: target.path, entry }]));
-}
+import type { BookEntry } from "./book.ts";
 
 /** Whether right answers, one of each entry, turn `before` into `after`. */
 export function isRightPatch(
   [entry, ...rest]: readonly BookEntry[],
   before: Tree,
   after: Tree | null,
-  syntax: Syntax,
 ): boolean {
   if (after === null) return false;
   if (!entry) return differingPaths(before, after).length === 0;
-  return likelyAnswers(entry, after).some((answer) => {
-    const next = withAnswer(before, entry, answer, syntax);
-    return next.ok && isRightPatch(rest, next.value, after, syntax);
+  return entry.right.some(({ text }) => {
+    const next = treeAfter(before, text);
+    return next !== null && isRightPatch(rest, next, after);
   });
-}
-
-/**
- * The right answers whose text is in the tree, which spares trying every combination. If none is,
- * it may have been overwritten later, so the first one is tried.
- */
-function likelyAnswers({ target, right }: BookEntry, after: Tree): readonly BookAnswer[] {
-  if (!target) return right;
-  const bare = (text: string): string => text.replace(/\s+/gu, "");
-  const file = bare(textAt(after, target.path) ?? "");
-  const found = right.filter(({ text }) => file.includes(bare(text)));
-  return found.length > 0 ? found : right.slice(0, 1);
 }
 
 // The edits that turn one tree into another, about as short as an agent would write them.

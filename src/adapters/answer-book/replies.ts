@@ -16,7 +16,7 @@ import {
   type UnitEntry,
 } from "./book.ts";
 import { examinerReply, revisionReply, voterReply } from "./examining.ts";
-import { editsBetween, isRightPatch, treeAfter, withAnswer } from "./patches.ts";
+import { isRightPatch, treeAfter } from "./patches.ts";
 
 /** A well-formed reply with the odds that it arrives intact, or the rest of "The answer book …". */
 type Reply = Result<{ readonly text: string; readonly odds: Odds }, string>;
@@ -44,7 +44,6 @@ export function replyTo(asking: BookQuestion): Reply {
   // The unit of an early solution is the issue, of which no brief has said what it does.
   const entry = unit && (entryFor(book, unit) ?? (unit.does ? undefined : firstEntryOf(asking)));
   if (!unit || !entry) return no(`has no entry for the unit "${unit?.title}"`);
-  if (entry.missing) return no(`has no entry for ${entry.missing}`);
   switch (task.role) {
     case "tests":
       return patchReply(asking, entry.tests);
@@ -109,37 +108,18 @@ function descriptionReply({ book, prompt }: BookQuestion): Reply {
   return reply(`<overview>\n${text}\n</overview>`, book.odds);
 }
 
-function patchReply(
-  { prompt, syntax, chance }: BookQuestion,
-  entries: readonly BookEntry[],
-): Reply {
+function patchReply({ prompt, chance }: BookQuestion, entries: readonly BookEntry[]): Reply {
   const { tree, unit } = prompt.about;
   const [odds] = entries.map((one) => one.odds).toSorted((a, b) => usableShare(a) - usableShare(b));
   if (!odds) return no(`has no entry for the tests of "${unit?.title}"`);
   const tried = triedIn(prompt);
-  if (tried !== undefined && isRightPatch(entries, tree, treeAfter(tree, tried), syntax)) {
+  if (tried !== undefined && isRightPatch(entries, tree, treeAfter(tree, tried))) {
     return reply(tried, odds, "as it is");
   }
-  const mode = tried === undefined ? "" : "anew";
-  const picked = entries.map(
-    (entry, i) => [entry, pickAnswer(entry, tried !== undefined, chance, i)] as const,
-  );
+  const isRetry = tried !== undefined;
   // Edits go out as they are written, so that a book can misquote a file.
-  if (entries.every(({ target }) => !target)) {
-    return reply(
-      picked.map(([, { text }], i) => (i > 0 ? `\n${text}` : text)).join(""),
-      odds,
-      mode,
-    );
-  }
-  let after = tree;
-  for (const [entry, answer] of picked) {
-    const next = withAnswer(after, entry, answer, syntax);
-    if (!next.ok) return no(`has an answer that does not fit: ${next.error}`);
-    after = next.value;
-  }
-  const edits = editsBetween(tree, after);
-  return reply(edits, odds, edits === "" ? "as it is" : mode);
+  const texts = entries.map((entry, i) => pickAnswer(entry, isRetry, chance, i).text);
+  return reply(texts.join("\n"), odds, isRetry ? "anew" : "");
 }
 
 // The book's ballots: they judge by what it calls right, never by position or count, and may err.

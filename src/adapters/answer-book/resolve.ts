@@ -1,5 +1,4 @@
 // From what is written in an answer book to what can be drawn: changes applied, odds filled in.
-import { jsonIn } from "../../core/text/json.ts";
 import type { Book, BookAnswer, BookEntry, Odds, UnitEntry } from "./book.ts";
 import type { WrittenAnswer, WrittenBook, WrittenEntry } from "./format.ts";
 
@@ -11,14 +10,11 @@ export interface BookProblem {
 
 export type ReportProblem = (at: BookProblem["at"], message: string) => void;
 
-/** Format 1 gives requirements and plans as `json`. */
-type EitherAnswer = WrittenAnswer & { readonly json?: unknown };
-
 /** Resolves the book. The result is of no use if any mistake was reported. */
 export function resolveBook(written: WrittenBook, report: ReportProblem): Book {
-  const { book: format, odds, choice, description } = written;
+  const { odds, choice, description } = written;
   const entry = (one: WrittenEntry, ...at: BookProblem["at"]): BookEntry =>
-    entryOf(one, one.wrong.length > 0 ? odds : { ...odds, wrong: 0 }, at, report, "text");
+    entryOf(one, one.wrong.length > 0 ? odds : { ...odds, wrong: 0 }, at, report);
   const seen = new Set<string>();
   const units = written.units.map((one, i): UnitEntry => {
     const titles = [one.unit, ...one.aliases];
@@ -41,28 +37,27 @@ export function resolveBook(written: WrittenBook, report: ReportProblem): Book {
   });
   const brief = written.brief ? entry(written.brief, "brief") : null;
   const parts = new Map(written.parts.map((one, i) => [one.part, entry(one, "parts", i)]));
-  return { format, odds, choice, brief, parts, units, description };
+  return { odds, choice, brief, parts, units, description };
 }
 
 /** Applies an entry's changes and checks what the format alone cannot. */
-export function entryOf(
+function entryOf(
   entry: WrittenEntry,
   standard: Odds,
   at: BookProblem["at"],
   report: ReportProblem,
-  kind: "text" | "json",
 ): BookEntry {
   const odds = { ...standard, ...entry.odds };
   const retry = entry.retry ?? odds;
-  const base = entry.right[0] ? wholeText(entry.right[0], kind) : null;
+  const base = entry.right[0] ? wholeText(entry.right[0]) : null;
   if (base === null) {
-    const said = `must have "${kind}": the other answers may be changes to it`;
+    const said = 'must have "text": the other answers may be changes to it';
     report([...at, "right", 0], `the first right answer ${said}`);
     return { odds, retry, right: [], wrong: [] };
   }
   const side = (name: "right" | "wrong"): readonly BookAnswer[] =>
     entry[name].map((answer, i) => ({
-      text: textOf(answer, base, kind, [...at, name, i], report),
+      text: textOf(answer, base, [...at, name, i], report),
       weight: answer.weight,
       ...("why" in answer && typeof answer.why === "string" && { why: answer.why }),
       ...("overlooked" in answer && answer.overlooked === true && { overlooked: true }),
@@ -88,27 +83,21 @@ function checkOdds(
   }
 }
 
-/** The text of an answer that is written in full; null when it is a change or of the other kind. */
-function wholeText(answer: EitherAnswer, kind: "text" | "json"): string | null {
-  if (answer.change) return null;
-  if (kind === "json") return answer.json ? JSON.stringify(answer.json, null, 2) : null;
-  return answer.text ?? null;
-}
+/** The text of an answer that is written in full; null when it is a change. */
+const wholeText = ({ change, text }: WrittenAnswer): string | null =>
+  change ? null : (text ?? null);
 
 function textOf(
-  answer: EitherAnswer,
+  answer: WrittenAnswer,
   base: string,
-  kind: "text" | "json",
   at: BookProblem["at"],
   report: ReportProblem,
 ): string {
-  const ways = [answer.text, answer.json, answer.change].filter((way) => way !== undefined);
-  const whole = wholeText(answer, kind);
-  if (ways.length !== 1 || (whole === null && !answer.change)) {
-    report(at, `needs exactly one of "${kind}" and "change"`);
+  if ((answer.text === undefined) === (answer.change === undefined)) {
+    report(at, 'needs exactly one of "text" and "change"');
     return base;
   }
-  if (whole !== null) return whole;
+  if (answer.text !== undefined) return answer.text;
   let text = base;
   answer.change?.forEach(({ from, to, all }, i) => {
     const times = text.split(from).length - 1;
@@ -123,14 +112,10 @@ function textOf(
     text = text.replaceAll(from, () => to);
   });
   if (text === base) report(at, "is the same as the first right answer");
-  else if (kind === "json" && jsonIn(text) === undefined) {
-    report(at, "is no longer JSON after its changes");
-    return base;
-  }
   return text;
 }
 
 const quoteStart = (text: string): string => JSON.stringify(text.slice(0, 60));
 
-export const totalWeight = (answers: readonly BookAnswer[]): number =>
+const totalWeight = (answers: readonly BookAnswer[]): number =>
   answers.reduce((n, a) => n + a.weight, 0);

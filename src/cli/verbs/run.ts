@@ -7,7 +7,6 @@ import { namesIn, parseBudget } from "../../core/command/table.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { visible } from "../../core/report/markdown.ts";
 import { diffHint, endingText, interruptedText } from "../ending.ts";
-import { exceptionsOfBook } from "../../core/run/rules.ts";
 import type { BudgetAmount } from "../../core/run/spend.ts";
 import type { FollowUp } from "../../core/run/started.ts";
 import { openCheckout, type Checkout } from "../checkout/checkout.ts";
@@ -291,9 +290,8 @@ async function workOnIssue({ checkout, series, folder, options, chosen, ...rest 
       if (text) console.log(`\n${text}\n`);
     },
     setups: openLocalSetups(checkout),
-    hasSetupAgent: chosen.format === undefined,
-    withoutRules: exceptionsOfBook(chosen.format),
-    ...(chosen.format === undefined ? { costs: openCostHistory(process.env, say) } : {}),
+    hasSetupAgent: !chosen.model.isBook,
+    ...(chosen.model.isBook ? {} : { costs: openCostHistory(process.env, say) }),
   };
   const { run, question, reviews, children, close } = await workLocally(local, host);
   await close();

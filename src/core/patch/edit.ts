@@ -38,12 +38,12 @@ export function putEntry(path: Path, old: Entry | undefined, now: Entry): Edit {
 }
 
 /** Replaces a stretch of a text. */
-export interface Splice extends Span {
+interface Splice extends Span {
   readonly text: string;
 }
 
 /** The text with the given line ending. */
-export const withEnding = (text: string, ending: "\n" | "\r\n"): string =>
+const withEnding = (text: string, ending: "\n" | "\r\n"): string =>
   ending === "\n" ? text : text.replace(/\r?\n/g, ending);
 
 /** The text with every splice made; they must not overlap, those at one place keep their order. */

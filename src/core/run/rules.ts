@@ -38,12 +38,6 @@ export const currentRules = {
 export type Rules = Partial<typeof currentRules>;
 export type Rule = keyof Rules;
 
-/** Answer books of formats 1 and 2 were written for runs without these. */
-export const bookExceptions: readonly Rule[] = ["solvesIndependently", "reviewsStructure"];
-
-/** @param format absent where a model answers. */
-export const exceptionsOfBook = (format = 3): readonly Rule[] => (format < 3 ? bookExceptions : []);
-
 export function rulesWithout(exceptions: readonly Rule[]): Rules {
   const rules: { -readonly [R in Rule]?: true } = { ...currentRules };
   for (const rule of exceptions) delete rules[rule];

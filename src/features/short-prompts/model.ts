@@ -88,5 +88,5 @@ function usedBy(text: string, others: readonly Declaration[]): readonly string[]
 
 const importsIn = ({ root, text, language }: ParsedText) =>
   root.children
-    .filter((node) => rulesOf(language).importKind(node, text) !== null)
+    .filter((node) => rulesOf(language).isImport(node, text))
     .map(({ start, end }) => ({ end, text: text.slice(start, end) }));

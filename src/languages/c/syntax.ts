@@ -16,7 +16,6 @@ import {
   childAt,
   laterBranch,
   matchesSelector,
-  partsOf,
   statement,
   textOf,
   withText,
@@ -38,38 +37,6 @@ function dropped(node: SyntaxNode, parent: SyntaxNode | null): boolean {
   return node.type === ";" && parent !== null && memberLists.has(parent.type);
 }
 
-/** The definition that guards a header against being read twice; null where there is none. */
-function guardOf(root: SyntaxNode, text: string): SyntaxNode | null {
-  const [only, ...more] = partsOf(root);
-  const name = only?.type === "preproc_ifdef" ? childAt(only, "name") : undefined;
-  const guard = only?.children.find((child) => child.type === "preproc_def");
-  const defined = guard && childAt(guard, "name");
-  if (!guard || !name || !defined || more.length > 0) return null;
-  return textOf(name, text) === textOf(defined, text) ? guard : null;
-}
-
-/** Includes of the file itself, and of what follows the guard of a header. */
-function imports(root: SyntaxNode, text: string) {
-  const inside = guardOf(root, text) === null ? [] : (partsOf(root)[0]?.children ?? []);
-  return [...root.children, ...inside].map((node) => ({ node, statement: node }));
-}
-
-/** Behind the comment that opens the file, its guard and `#pragma once`. */
-function headEnd(root: SyntaxNode, text: string): number {
-  const guard = guardOf(root, text);
-  if (guard) return guard.end;
-  let end = 0;
-  for (const [n, node] of root.children.entries()) {
-    const next = root.children[n + 1];
-    const apart = next === undefined || /\n\s*\n/.test(text.slice(node.end, next.start));
-    const written = textOf(node, text);
-    const once = /^#\s*pragma\s+once\b/.test(written);
-    if (!once && !(node.type === "comment" && (apart || next?.type === "comment"))) break;
-    if (once || apart) end = node.start + written.trimEnd().length;
-  }
-  return end;
-}
-
 /** Macros cause syntax errors in valid files, so each declaration is keyed by itself. */
 const containers = new RegExp(
   "^(?:translation_unit|preproc_(?:if|el)\\w*|namespace_definition|linkage_specification|" +
@@ -79,12 +46,9 @@ const containers = new RegExp(
 export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["string_literal", "raw_string_literal", "char_literal", "preproc_arg"]),
-  importKind: ({ type }) => (type === "preproc_include" ? "include" : null),
-  imports,
-  headEnd,
+  isImport: ({ type }) => type === "preproc_include",
   comments: new Set(["comment"]),
   lineComment: "//",
-  blankLines: 1,
   containers,
   unclosed: findUnclosed,
   frames: {

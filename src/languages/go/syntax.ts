@@ -84,12 +84,9 @@ export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["interpreted_string_literal", "raw_string_literal", "rune_literal"]),
   isExact,
-  importKind: ({ type }) => (type === "import_declaration" ? "import" : null),
-  imports: importPlaces,
-  headEnd,
+  isImport: ({ type }) => type === "import_declaration",
   comments: new Set(["comment"]),
   lineComment: "//",
-  blankLines: 1,
   frames: { top: ["§ {}", "§", "§ = 0", "§ int"], member: ["§ {}", "type I interface { § }"] },
   testNames,
 };

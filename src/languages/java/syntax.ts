@@ -37,29 +37,12 @@ function dropped(node: SyntaxNode, parent: SyntaxNode | null): boolean {
   return node.type === "," && parent !== null && commaLists.has(parent.type);
 }
 
-function importKind(node: SyntaxNode): string | null {
-  if (node.type !== "import_declaration") return null;
-  return node.children.some((child) => child.type === "static") ? "static" : "import";
-}
-
-/** Behind the package declaration, or the comment that opens the file. */
-function headEnd(root: SyntaxNode, text: string): number {
-  const named = root.children.find((child) => child.type === "package_declaration");
-  if (named) return named.end;
-  const [first, next] = root.children;
-  if (!first || !comments.has(first.type)) return 0;
-  const apart = next === undefined || /\n\s*\n/.test(text.slice(first.end, next.start));
-  return apart ? first.end : 0;
-}
-
 export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["string_literal", "character_literal"]),
-  importKind,
-  headEnd,
+  isImport: ({ type }) => type === "import_declaration",
   comments,
   lineComment: "//",
-  blankLines: 1,
   frames: {
     top: ["§ {}", "§;", "§"],
     member: ["class C { § {} }", "interface C { §; }", "class C { §; }", "enum C { § }"],

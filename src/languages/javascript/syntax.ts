@@ -52,41 +52,25 @@ function isDropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): b
   return false;
 }
 
-function importKind(node: SyntaxNode, text: string): string | null {
-  if (node.type === "import_statement") return "import";
-  if (node.type !== "lexical_declaration" && node.type !== "variable_declaration") return null;
+function isImport(node: SyntaxNode, text: string): boolean {
+  if (node.type === "import_statement") return true;
+  if (node.type !== "lexical_declaration" && node.type !== "variable_declaration") return false;
   const each = node.children.filter((child) => child.type === "variable_declarator");
   const required = each.every((declarator) => {
     const value = childAt(declarator, "value");
     const written = textOf(value, text);
     return /^require\s*\(\s*(?:"[^"\n]*"|'[^'\n]*')\s*\)(?:\.[\w$]+)?$/.test(written);
   });
-  return required && each.length > 0 ? "require" : null;
-}
-
-/** Where the hashbang, the directives and the comments that open the file end. */
-function headEnd(root: SyntaxNode, text: string): number {
-  let end = 0;
-  for (const [n, node] of root.children.entries()) {
-    const next = root.children[n + 1];
-    const directive = node.type === "expression_statement" && node.children[0]?.type === "string";
-    const apart = next === undefined || /\n\s*\n/.test(text.slice(node.end, next.start));
-    const header = node.type === "comment" && (apart || next?.type === "comment");
-    if (node.type !== "hash_bang_line" && !directive && !header) break;
-    if (!header || apart) ({ end } = node);
-  }
-  return end;
+  return required && each.length > 0;
 }
 
 export const rules: SyntaxRules = {
   dropped: isDropped,
   verbatim: new Set(["template_string", "string", "regex"]),
   isExact: ({ type }) => type === "jsx_element" || type === "template_literal_type",
-  importKind,
-  headEnd,
+  isImport,
   comments,
   lineComment: "//",
-  blankLines: 1,
   frames: {
     top: ["§ {}", "§", "§ = 0", "§ 0"],
     member: ["class C { § {} }", "class C { § }", "class C { § = 0 }"],

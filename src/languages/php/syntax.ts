@@ -54,14 +54,6 @@ function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boo
   return parent.children.at(-2) === node && parent.children.at(-3)?.named === true;
 }
 
-/** After the opening tag, `declare` and `namespace`. */
-function headEnd({ children }: SyntaxNode): number {
-  const first = (type: string) => children.find((child) => child.type === type);
-  return (
-    (first("namespace_definition") ?? first("declare_statement") ?? first("php_tag"))?.end ?? 0
-  );
-}
-
 /** PHPUnit's tests, as `CartTest > testAdds`: public methods named or marked as tests. */
 function testNames({ symbols, text }: SyntaxTree): readonly string[] {
   return symbols.flatMap(({ name, kind, start, signature }) => {
@@ -83,12 +75,9 @@ export const rules: SyntaxRules = {
     "text_interpolation",
   ]),
   isExact,
-  importKind: ({ type }) => (type === "namespace_use_declaration" ? "use" : null),
-  headEnd,
-  prologue: "<?php ",
+  isImport: ({ type }) => type === "namespace_use_declaration",
   comments: new Set(["comment"]),
   lineComment: "//",
-  blankLines: 1,
   frames: {
     top: ["<?php § {}", "<?php §;"],
     member: ["<?php class C { § {} }", "<?php class C { §; }", "<?php class C { § }"],

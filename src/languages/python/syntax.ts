@@ -52,36 +52,12 @@ function isDropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): b
   return node.type === ";";
 }
 
-function importKind(node: SyntaxNode): string | null {
-  if (node.type === "future_import_statement") return "future";
-  return node.type === "import_statement" || node.type === "import_from_statement"
-    ? "import"
-    : null;
-}
-
-/** Where the hashbang, the opening comments, the docstring and the `__future__` imports end. */
-function headEnd(root: SyntaxNode, text: string): number {
-  let end = 0;
-  for (const [n, node] of root.children.entries()) {
-    const next = root.children[n + 1];
-    const apart = next === undefined || /\n\s*\n/.test(text.slice(node.end, next.start));
-    const comment = node.type === "comment" && (n === 0 || apart || next?.type === "comment");
-    const only = node.type === "expression_statement" ? partsOf(node)[0] : undefined;
-    const docstring = only?.type === "string";
-    if (!comment && !docstring && node.type !== "future_import_statement") break;
-    ({ end } = node);
-  }
-  return end;
-}
-
 export const rules: SyntaxRules = {
   dropped: isDropped,
   verbatim: new Set(["string"]),
-  importKind,
-  headEnd,
+  isImport: ({ type }) => /^(?:future_import|import|import_from)_statement$/u.test(type),
   comments: new Set(["comment"]),
   lineComment: "#",
-  blankLines: 2,
   frames: {
     // A comment in front of the body ends where its line does.
     top: ["§\n pass", "§ = 0", "§"],

@@ -49,37 +49,22 @@ function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boo
   return (node.type === ";" || node.type === "\n") && parent?.type !== "block_parameters";
 }
 
-function importKind(node: SyntaxNode, text: string): string | null {
+function isImport(node: SyntaxNode, text: string): boolean {
   const method = node.type === "call" ? childAt(node, "method") : undefined;
   const written = textOf(method, text);
-  if (!/^require(?:_relative)?$/.test(written) || childAt(node, "receiver")) return null;
+  if (!/^require(?:_relative)?$/.test(written) || childAt(node, "receiver")) return false;
   const argument = childAt(node, "arguments");
   const only = argument ? onlyPart(argument) : null;
-  return only?.type === "string" ? written : null;
-}
-
-/** Behind the hashbang and the comments that open the file. */
-function headEnd(root: SyntaxNode, text: string): number {
-  let end = 0;
-  for (const [n, node] of root.children.entries()) {
-    const next = root.children[n + 1];
-    const apart = next === undefined || /\n\s*\n/.test(text.slice(node.end, next.start));
-    if (node.type !== "comment") break;
-    const own = dropped(node, root, text) ? apart || next?.type === "comment" : true;
-    if (own && (apart || next?.type !== "comment" || n === 0)) ({ end } = node);
-  }
-  return end;
+  return only?.type === "string";
 }
 
 export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["string", "heredoc_body", "regex", "subshell", "string_array"]),
   isExact: ({ type }) => type === "delimited_symbol" || type === "symbol_array",
-  importKind,
-  headEnd,
+  isImport,
   comments: new Set(["comment"]),
   lineComment: "#",
-  blankLines: 1,
   frames: { top: ["§\nend", "§ 0", "§"], member: ["class C\n§\nend\nend", "class C\n§ 0\nend"] },
   testNames: ({ root, text }) => testNames(root, text),
 };

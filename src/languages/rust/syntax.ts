@@ -74,31 +74,12 @@ function dropped(node: SyntaxNode, parent: SyntaxNode | null, text: string): boo
   return node.type === "," && parent !== null && commaLists.has(parent.type);
 }
 
-const importKind = (node: SyntaxNode): string | null =>
-  node.type === "use_declaration" || node.type === "extern_crate_declaration" ? "use" : null;
-
-/** Behind the comments and attributes of the whole file. */
-function headEnd(root: SyntaxNode, text: string): number {
-  let end = 0;
-  for (const [n, node] of root.children.entries()) {
-    const next = root.children[n + 1];
-    const written = textOf(node, text);
-    const apart = next === undefined || /\n\s*\n/.test(text.slice(node.end, next.start));
-    const header = comments.has(node.type) && (written.startsWith("//!") || apart);
-    if (!header && node.type !== "inner_attribute_item" && node.type !== "shebang") break;
-    end = node.start + written.trimEnd().length;
-  }
-  return end;
-}
-
 export const rules: SyntaxRules = {
   dropped,
   verbatim: new Set(["string_literal", "raw_string_literal", "char_literal"]),
-  importKind,
-  headEnd,
+  isImport: ({ type }) => type === "use_declaration" || type === "extern_crate_declaration",
   comments,
   lineComment: "//",
-  blankLines: 1,
   frames: {
     top: ["§ {}", "§;", "§ = 0;", "§"],
     member: [

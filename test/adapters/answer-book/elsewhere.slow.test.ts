@@ -1,16 +1,12 @@
 // Whole runs with real tests on other repositories than the sample.
 import { beforeAll, describe, expect, it } from "vitest";
 import { treeOf } from "../sandbox/job.ts";
-import { bookOf, documented, play, read, textIn } from "./stage.ts";
+import { bookOf, documented, play, textIn } from "./stage.ts";
 
 const head = 'import assert from "node:assert/strict";\nimport { test } from "node:test";\n';
 const manifest = { "package.json": '{ "type": "module" }' };
 
-it.each([
-  [1, read("test/adapters/answer-book/small.yaml")],
-  [2, documented.replace("book: 3", "book: 2")],
-  [3, documented],
-])("the documented book of format %i solves its issue", async (_, yaml) => {
+it("the documented book solves its issue", async () => {
   const tree = treeOf({
     ...manifest,
     "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n",
@@ -18,7 +14,7 @@ it.each([
 test("whole numbers stay", () => assert.equal(round(2), 2));\n`,
   });
   const issue = { title: "Round halves alike", body: "`round(-2.5)` should be -3, but is -2." };
-  const { run, line } = await play(bookOf(yaml), { tree, issue });
+  const { run, line } = await play(bookOf(documented), { tree, issue });
   expect(run.phase).toEqual({ kind: "done" });
   expect(textIn(line, "src/round.js")).toContain(") * Math.round(Math.abs(");
 });
@@ -44,7 +40,7 @@ describe("a run on an awkward repository", () => {
   ] as const;
   const only = (...lines: string[]) => ({ right: [{ text: lines.join("\n") }] });
   const book = bookOf({
-    book: 2,
+    book: 3,
     brief: only(
       "unit: Add Persian\ndoes: Add the word, and correct the notebook and the terms.",
       `files: ${changes.map(([path]) => path).join()}\ntests: test/words.test.js`,

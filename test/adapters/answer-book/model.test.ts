@@ -12,13 +12,11 @@ import { readClaims } from "../../../src/core/prompts/examine.ts";
 import { splitOverview } from "../../../src/core/prompts/overview.ts";
 import { describeTask, editTask, type Prompt } from "../../../src/core/prompts/prompt.ts";
 import { readReply } from "../../../src/core/prompts/tools.ts";
-import { bookExceptions, exceptionsOfBook } from "../../../src/core/run/rules.ts";
 import { withContract } from "../../../src/features/contracts/model/brief.ts";
 import { readDescription } from "../../../src/core/editor/model/description.ts";
 import { numberedText, numberLines } from "../../../src/core/editor/model/numbered-patch.ts";
 import { describerQuestion, readCommits } from "../../../src/core/editor/prompts.ts";
 import { treeOf } from "../sandbox/job.ts";
-import { syntax } from "./prompts.ts";
 import { bookOf, documented, textIn } from "./stage.ts";
 
 function value<T>(result: Result<T, string>): T {
@@ -43,7 +41,7 @@ const code: RoleTask = { role: "code" };
 const seeds = Array.from({ length: 400 }, (_, i) => i);
 
 function asker(task: RoleTask, more = {}, asked: Partial<Prompt> = {}, seed = 1) {
-  const model = openBook({ book: bookOf({ ...written, ...more }), seed, syntax });
+  const model = openBook({ book: bookOf({ ...written, ...more }), seed });
   const unit = task.role !== "approval" && brief.kind === "change" ? brief.units[0] : null;
   const about = { task: { ...task, round: 0, n: 0 }, unit: unit ?? null, part: null, tree };
   const prompt = { about, system: "s", user: "u", outputTokensMax: 500, ...asked };
@@ -124,13 +122,6 @@ describe("replies", () => {
     const text = expect.stringContaining('no entry for the unit "Round halves away from zero"');
     expect(await asker(code, { units: [] })(0)).toMatchObject({ kind: "refused", text });
   });
-});
-
-it.each([
-  [2, bookExceptions],
-  [3, []],
-])("a book of format %i goes without the rules %j", (book, rules) => {
-  expect(exceptionsOfBook(bookOf({ ...written, book }).format)).toEqual(rules);
 });
 
 describe("an early solution", () => {

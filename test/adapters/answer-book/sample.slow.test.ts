@@ -6,7 +6,6 @@ import { openBook } from "../../../src/adapters/answer-book/model.ts";
 import { differingPaths, treeAfter } from "../../../src/adapters/answer-book/patches.ts";
 import { listedDecisions } from "../../../src/core/decisions/run/listed.ts";
 import { top } from "../../tidy/source.ts";
-import { syntax } from "./prompts.ts";
 import { bookOf, command, plain, play, read, sample, textIn, unchecked } from "./stage.ts";
 
 const book = bookOf(read("sample/answers.yaml"));
@@ -134,8 +133,7 @@ describe("a run on the sample", () => {
 });
 
 it("every unit recovers with a new brief after all its solvers fail", async () => {
-  const knowing = (units: typeof book.units) =>
-    openBook({ book: { ...book, units }, seed: 1, syntax });
+  const knowing = (units: typeof book.units) => openBook({ book: { ...book, units }, seed: 1 });
   const rebriefed = new Set<string | undefined>();
   const { run } = await play(book, {
     ...sample,

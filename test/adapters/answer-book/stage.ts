@@ -10,11 +10,9 @@ import { parseBook } from "../../../src/adapters/answer-book/parse.ts";
 import { splitIssue } from "../../../src/cli/issue-file.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import { exceptionsOfBook } from "../../../src/core/run/rules.ts";
 import { parsePath, textAt, type Tree } from "../../../src/core/tree.ts";
 import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
 import { top } from "../../tidy/source.ts";
-import { syntax } from "./prompts.ts";
 import { wholeRun } from "./whole-run.ts";
 
 export const read = (path: string): string => readFileSync(join(top, path), "utf8");
@@ -54,7 +52,7 @@ export async function play(
   book: Book,
   setting: Pick<Setting, "tree" | "issue"> & Partial<Setting>,
 ) {
-  const inner = openBook({ book, seed: 1, syntax });
+  const inner = openBook({ book, seed: 1 });
   const prompts: Prompt[] = [];
   const model: Setting["model"] = {
     ...inner,
@@ -67,7 +65,6 @@ export async function play(
     config,
     model,
     seed: "1",
-    withoutRules: exceptionsOfBook(book.format),
     tests: plain,
     checked: true,
     ...setting,

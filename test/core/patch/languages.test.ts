@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { voteKey } from "../../../src/core/patch/vote-key.ts";
 import { rulesOf, type Language } from "../../../src/languages/table.ts";
-import { flagsOf, keyOf, proposed, syntax, type Asked } from "../red-flags/reading.ts";
+import { flagsOf, keyOf, syntax, type Asked } from "../red-flags/reading.ts";
 import { treeOf } from "./trees.ts";
 
 interface Case {
@@ -15,8 +15,7 @@ interface Case {
   readonly signature: string;
   /** With something else beside it. */
   readonly more: string;
-  readonly imports: readonly [added: string, removed: string];
-  /** The whole file after the answer and its imports. */
+  /** The whole file with the answer and other imports. */
   readonly after: string;
 }
 
@@ -32,7 +31,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
       answer: 'def f(self, x):\n    y = """\ns"""\n    return y + x',
       signature: "def f(self, y):\n    return y",
       more: "def f(self, x):\n    return 1\n\nz = 2",
-      imports: ["from c import d", "import a"],
       after:
         'import b\nfrom c import d\n\n\nclass A:\n    def f(self, x):\n        y = """\ns"""\n' +
         "        return y + x\n\n    y = 1\n",
@@ -49,7 +47,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
       answer: "// F does.\nfunc F(x int) int {\n\ty := x\n\treturn y + 1\n}",
       signature: "func F(x int64) int {\n\treturn 1\n}",
       more: "func F(x int) int {\n\treturn 1\n}\n\nvar z = 2",
-      imports: ['import "c"', 'import "a"'],
       after:
         'package p\n\nimport (\n\t"b"\n)\nimport "c"\n\n// F does.\nfunc F(x int) int {\n' +
         "\ty := x\n" +
@@ -67,7 +64,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
       answer: "/// Does.\npub fn f(&self, x: u8) -> u8 {\n    let y = x;\n    y + 1\n}",
       signature: "fn f(&self, x: u8) -> u8 {\n    x\n}",
       more: "pub fn f(&self, x: u8) -> u8 {\n    1\n}\n\nfn g() {}",
-      imports: ["use d;", "use a::b;"],
       after:
         "use c;\nuse d;\n\nimpl S {\n    /// Does.\n    pub fn f(&self, x: u8) -> u8 {\n" +
         "        let y = x;\n" +
@@ -85,7 +81,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
       answer: "int f(int x) {\n    int y = x;\n    return y + 1;\n}",
       signature: "long f(int x) {\n    return x;\n}",
       more: "int f(int x) {\n    return 1;\n}\n\nint z = 2;",
-      imports: ["import a.C;", "import a.B;"],
       after:
         "package p;\n\nimport a.C;\n\nclass A {\n    int f(int x) {\n        int y = x;\n" +
         "        return y + 1;\n" +
@@ -103,7 +98,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
       answer: "static int f(int x)\n{\n\tint y = x;\n\treturn y + 1;\n}",
       signature: "static int f(long x)\n{\n\treturn x;\n}",
       more: "static int f(int x)\n{\n\treturn 1;\n}\n\nint z = 2;",
-      imports: ["#include <c.h>", "#include <a.h>"],
       after:
         '#include "b.h"\n#include <c.h>\n\nstatic int f(int x)\n{\n\tint y = x;\n' +
         "\treturn y + 1;\n}\n\nint y = 1;\n",
@@ -120,7 +114,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
       answer: "int f(int x) const {\n  auto y = x;\n  return y + 1;\n}",
       signature: "int f(int x) {\n  return x;\n}",
       more: "int f(int x) const {\n  return 1;\n}\nint z = 2;",
-      imports: ["#include <b>", "#include <a>"],
       after:
         "#ifndef A_H\n#define A_H\n#include <b>\n\nnamespace n {\nclass A {\n public:\n" +
         "  int f(int x) const {\n" +
@@ -138,7 +131,6 @@ const cases: readonly (readonly [language: Language, one: Case])[] = [
       answer: "# Does.\ndef f(x)\n  y = <<~T\n    a\n  T\n  y + x\nend",
       signature: "def f(x, y)\n  x\nend",
       more: "def f(x)\n  1\nend\n\nZ = 2",
-      imports: ['require "c"', 'require "a"'],
       after:
         'require "b"\nrequire "c"\n\nclass A\n  # Does.\n  def f(x)\n    y = <<~T\n    a\n' +
         "  T\n    y + x\n" +
@@ -156,15 +148,8 @@ describe.each(cases)("%s", (language, one) => {
   });
   const classOf = (text: string): string => keyOf(asked(text));
 
-  it("puts an answer and its imports into the file, raising no flag", () => {
-    const [added, removed] = one.imports;
-    const answer = asked(one.answer, {
-      imports: [
-        { op: "add", statement: added },
-        { op: "remove", statement: removed },
-      ],
-    });
-    expect(proposed(answer).changes[0]?.entry?.content).toBe(one.after);
+  it("raises no flag for a right answer with other imports", () => {
+    const answer = asked(one.after, { place: one.path });
     expect(flagsOf(answer)).toEqual([]);
     expect(keyOf(answer)).toMatch(/^k1:v6:/);
   });
@@ -175,9 +160,8 @@ describe.each(cases)("%s", (language, one) => {
     expect(classOf(one.signature)).not.toBe(classOf(one.answer));
     const parsed = syntax.parse(language, one.text);
     const symbol = parsed?.symbols.find((s) => s.name === one.symbol);
-    expect(classOf(one.text.slice(symbol?.start, symbol?.end))).toBe(
-      voteKey(treeOf({}), [], syntax),
-    );
+    const lineStart = one.text.lastIndexOf("\n", symbol?.start) + 1;
+    expect(classOf(one.text.slice(lineStart, symbol?.end))).toBe(voteKey(treeOf({}), [], syntax));
   });
 
   it("flags a signature that breaks callers in other files", () => {

@@ -1,5 +1,4 @@
-// Small trees and targets for the tests of patches.
-import type { SymbolTarget } from "../../../src/adapters/answer-book/format1-symbols.ts";
+// Small trees for the tests of patches.
 import {
   parseStoredPath,
   type Change,
@@ -32,12 +31,3 @@ export const changesOf = (
     const mode = before?.get(path)?.mode ?? "100644";
     return { path, entry: content === null ? null : { mode, content } };
   });
-
-/** `src/a.ts#f`, `src/a.ts#C.m#1`, `src/a.ts+g` for an addition, or a file. */
-export function targetAt(place: string): SymbolTarget {
-  const [file = "", added] = place.split("+");
-  if (added !== undefined) return { kind: "addition", path: pathAt(file), symbol: added };
-  const [path = "", symbol, ordinal = "0"] = place.split(/(?<!#)#(?!#)/);
-  if (symbol === undefined) return { kind: "file", path: pathAt(path) };
-  return { kind: "symbol", path: pathAt(path), symbol, ordinal: Number(ordinal) };
-}

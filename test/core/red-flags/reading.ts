@@ -1,19 +1,21 @@
 // Changes of small trees, written as the new text of one symbol or file.
-import { withSymbol, type ImportLine } from "../../../src/adapters/answer-book/format1-symbols.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { parsedAt } from "../../../src/core/patch/syntax-port.ts";
 import { voteKey } from "../../../src/core/patch/vote-key.ts";
 import type { ProposedChange } from "../../../src/core/red-flags/flag.ts";
 import { flagChange } from "../../../src/core/red-flags/raise.ts";
-import type { Entry } from "../../../src/core/tree.ts";
-import { changesOf, targetAt, treeOf } from "../patch/trees.ts";
+import { textAt, type Entry, type Tree } from "../../../src/core/tree.ts";
+import { changesOf, pathAt, treeOf } from "../patch/trees.ts";
 
 export const syntax = await openSyntax();
 
 export interface Asked extends Partial<Omit<ProposedChange, "before" | "changes" | "syntax">> {
   readonly files?: Readonly<Record<string, string | Entry>>;
+  /** A file, a symbol such as `src/a.ts#C.m`, or `src/a.ts+g` for a new one. */
   readonly place: string;
   readonly text: string;
-  readonly imports?: readonly ImportLine[];
+  /** Lines that are put at the top of the file. */
+  readonly imports?: readonly string[];
   /** Other files of the same change; null deletes one. */
   readonly also?: Readonly<Record<string, string | null>>;
 }
@@ -28,6 +30,19 @@ const usual = {
   switches: {},
 } as const;
 
+/** The file's new content. A symbol's text is indented like the one that it replaces. */
+function contentAfter(before: Tree, file: string, place: string, text: string): string {
+  const [old, bare] = [textAt(before, pathAt(file)) ?? "", text.replace(/\n+$/u, "")];
+  if (place === file) return bare === "" || /[^\n]$/u.test(old) ? bare : `${bare}\n`;
+  if (place[file.length] === "+") return `${old}\n${bare}\n`;
+  const symbols = parsedAt(before, pathAt(file), syntax)?.symbols;
+  const span = symbols?.find(({ name }) => name === place.slice(file.length + 1));
+  if (!span) throw new Error(`There is no symbol ${place}.`);
+  const head = old.slice(0, span.start);
+  const margin = /^\s/u.test(bare) ? "" : (/(?<=\n)[ \t]*$/u.exec(head)?.[0] ?? "");
+  return head + bare.trim().replaceAll("\n", `\n${margin}`) + old.slice(span.end);
+}
+
 export function proposed({
   files = {},
   place,
@@ -36,11 +51,10 @@ export function proposed({
   also,
   ...more
 }: Asked): ProposedChange {
-  const [before, target] = [treeOf(files), targetAt(place)];
-  const written = withSymbol(before, target, text, imports, syntax);
-  if (!written.ok) throw new Error(written.error);
-  const changes = changesOf({ [target.path]: written.value, ...also }, before);
-  return { ...usual, before, changes, ...more };
+  const before = treeOf(files);
+  const [file = ""] = place.split(/[#+]/u);
+  const content = [...imports, contentAfter(before, file, place, text)].join("\n");
+  return { ...usual, before, changes: changesOf({ [file]: content, ...also }, before), ...more };
 }
 
 /** The ids of all flags raised. */

@@ -48,7 +48,7 @@ const quiet: readonly (readonly [what: string, asked: Asked])[] = [
   [
     "an import",
     body("return b(a);", {
-      imports: [{ op: "add", statement: 'import b from "./b.js";' }],
+      imports: ['import b from "./b.js";'],
       also: { "src/b.js": "export default 1;\n" },
     }),
   ],

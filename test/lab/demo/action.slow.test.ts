@@ -9,8 +9,6 @@ import { git } from "../../../lab/forge/git.ts";
 import { permissions } from "../../../src/adapters/github/app-manifest.ts";
 import { secretNames, workflowPath } from "../../../src/cli/init/workflow.ts";
 import { chooseModel } from "../../../src/cli/model.ts";
-import { currentRules, exceptionsOfBook } from "../../../src/core/run/rules.ts";
-import type { Run } from "../../../src/core/run/state.ts";
 import { keys } from "../../keys.ts";
 import { until } from "../../until.ts";
 import { actionStage, openGround } from "./action-stage.ts";
@@ -39,19 +37,12 @@ async function stateOf(forge: Forge) {
   };
 }
 
-/** The book is of format 2, whose runs go without two rules and with all others. */
-function expectRulesOfFormat2(run: Run | null): void {
-  const lacking = Object.keys(currentRules).filter((rule) => !(rule in (run?.started ?? {})));
-  expect(lacking.toSorted()).toEqual(["reviewsStructure", "solvesIndependently"]);
-}
-
 async function withApp() {
   const ground = await openGround();
   const chosen = await chooseModel({ answers: ground.book }, "1", null, ground.stop);
   const { forge, run, close } = await workOnForge({
     ...ground,
     ...chosen,
-    withoutRules: exceptionsOfBook(chosen.format),
     name: "plaintable",
     fill: async ({ admin }, name) => void (await admin.pushDirectory(name, library, "The library")),
     issue,
@@ -61,7 +52,6 @@ async function withApp() {
     say: () => {},
   });
   onTestFinished(close);
-  expectRulesOfFormat2(run);
   const isGreen = async () => (await stateOf(forge)).threads.at(-1)?.gates.at(-1) === "success";
   await until("the App's final gate", isGreen);
   await forge.admin.mergePull(repository, maintainer, run.final.number ?? 0);
@@ -84,7 +74,6 @@ describe("the Action", () => {
       "issues.closed success",
     ]);
     expect(run?.phase.kind).toBe("done");
-    expectRulesOfFormat2(run);
     const [mine, theirs] = [await stateOf(stage.forge), await stateOf(app)];
     expect(mine.threads.map(({ state }) => state).join(" ")).toBe("closed merged merged merged");
     // The Action's run asks for approval of its brief, for approval of CI, and for a review. The

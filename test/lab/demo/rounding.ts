@@ -65,7 +65,7 @@ const brief = units.flatMap(({ name, call, result, after }) => [
 const only = (text: string) => ({ right: [{ text }] });
 
 export const book = JSON.stringify({
-  book: 2,
+  book: 3,
   about: issue.title,
   odds: { right: 1, wrong: 0, truncated: 0, overlong: 0, misformatted: 0, refusing: 0 },
   choice: { right: 1, other: 0, none: 0 },

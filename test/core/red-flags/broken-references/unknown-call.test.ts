@@ -19,7 +19,7 @@ examples("unknown-call", {
     body("return g(a);", {
       files: { "src/a.js": f, "src/b.js": "function g(b) {\n  return b;\n}\n" },
     }),
-    body("return g(a);", { imports: [{ op: "add", statement: 'import { g } from "./g.js";' }] }),
+    body("return g(a);", { imports: ['import { g } from "./g.js";'] }),
     code("function f(g) { return g(1); }"),
     body("return g(a) + 1;", { files: { "src/a.js": "function f(a) {\n  return g(a);\n}\n" } }),
     test("test('a', () => { expect(f(1)).toBe(1); });"),

@@ -38,7 +38,7 @@ examples("unresolved-import", {
     js('const pad = await import("left-pad-pro");'),
     body("return b(a);", {
       files: { "src/a.js": "function f(a) {\n  return a;\n}\n", ...manifest },
-      imports: [{ op: "add", statement: 'import b from "bee";' }],
+      imports: ['import b from "bee";'],
     }),
     py("import reqests"),
     py("from reqests.adapters import A"),
