@@ -23,6 +23,7 @@ const featureParts: Readonly<Record<string, string | null>> = {
   prompts: null,
   events: "run",
   run: "run",
+  gate: "run",
   report: "report",
 };
 

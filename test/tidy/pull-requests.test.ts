@@ -26,6 +26,10 @@ it("polls CI in one place", () => {
   ]);
 });
 
+it("asks the gate in one place, which adds the conditions of features", () => {
+  expect(placesOf(/(?<!function )\bevaluateGate\(/gu)).toEqual(["src/core/pull-request/record.ts"]);
+});
+
 it("words and posts a verdict in one place", () => {
   const gate = "src/engine/actions/gate.ts";
   expect(placesOf(/(?<!function )\bgateCheck\(/gu)).toEqual([gate]);

@@ -11,7 +11,7 @@ import { markStatusStale } from "../run/unit/plan.ts";
 import { electedPhaseOf, type UnitState } from "../run/unit/state.ts";
 import { usesSandbox } from "../run/unit/terms.ts";
 import { forwardByName } from "../../features/child-runs/run/commands.ts";
-import { advisoryFlags } from "../../features/new-packages/run.ts";
+import { featureFlags } from "../pull-request/doubts.ts";
 
 export interface HeldPush {
   /** What `/quorum approve` calls it. Any other code has another name. */
@@ -40,7 +40,7 @@ export function heldPushOf(
   unit: UnitState | undefined,
 ): HeldPush | null {
   if (ciWithSecretsOf(started).length === 0) return null;
-  const flags = [...patch.flags, ...advisoryFlags(unit)].filter(isRiskyToRun);
+  const flags = [...patch.flags, ...featureFlags(unit)].filter(isRiskyToRun);
   if (flags.length === 0) return null;
   const edits = [...patch.code, ...patch.tests];
   const name = `push_${digest(JSON.stringify(edits)).slice(0, 10)}`;

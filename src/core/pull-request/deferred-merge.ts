@@ -5,8 +5,7 @@ import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { withUnitAndStatus } from "../run/unit/plan.ts";
 import type { UnitState } from "../run/unit/state.ts";
-import { evaluateGate } from "./gate.ts";
-import { pullRequestOf } from "./record.ts";
+import { pullRequestOf, verdictOf } from "./record.ts";
 
 export function recordDeferral(run: Run, event: DeferralEvent): Run {
   return withUnitAndStatus(run, event.unit, (state) => {
@@ -40,7 +39,7 @@ export function mustDequeue(run: Run, i: number, state: UnitState): boolean {
   const isHalted = run.phase.kind === "stopped" || run.phase.kind === "failed";
   if (!state.deferred?.queued) return isHalted && mayBeQueued(run, i);
   if (isHalted) return true;
-  const verdict = evaluateGate({ ...pullRequestOf(run, i), isBehind: false });
+  const verdict = verdictOf(run, i, { ...pullRequestOf(run, i), isBehind: false });
   return !deferralOf(state) || verdict.kind !== "open";
 }
 

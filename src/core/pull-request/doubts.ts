@@ -1,7 +1,7 @@
 // What only a person can accept of a change: red flags and weak evidence, and which gate asks.
 import { linesToAccept, outdatedMeasurements } from "../../features/measurements/run.ts";
-import { advisoryFlags } from "../../features/new-packages/run.ts";
 import { isProofUnit } from "../../features/proofs/run.ts";
+import { gateRules } from "../../features/tables/gate.ts";
 import { isChild } from "../brief/brief.ts";
 import { hasLostVote } from "../election/outcome.ts";
 import { holdsRunBranch, reasonsOf, type Doubts } from "../red-flags/doubts.ts";
@@ -16,7 +16,13 @@ import {
   unrunSuitesOf,
   usesSandbox,
 } from "../run/unit/terms.ts";
-import { isAmendment, isSingle } from "./state.ts";
+import { isAmendment, isSingle, type PullRequest } from "./state.ts";
+
+/** What the unit's own gate asks a person to approve, and to confirm. */
+export const askedOfPeople = (run: Run, i: number): Pick<PullRequest, "flags" | "toAccept"> =>
+  defersDoubts(run, i)
+    ? { flags: [], toAccept: [] }
+    : { flags: approvalReasons(run, i), toAccept: linesToAccept(run, i) };
 
 /** Why a person has to approve the unit itself. */
 export function approvalReasons(run: Run, i: number): readonly string[] {
@@ -34,8 +40,11 @@ export function approvalReasons(run: Run, i: number): readonly string[] {
 const outsideFlags = (state: UnitState | undefined): readonly string[] => [
   ...(state?.manual?.flags ?? []),
   ...childFlags(state),
-  ...advisoryFlags(state),
+  ...featureFlags(state),
 ];
+
+export const featureFlags = (state: UnitState | undefined): readonly string[] =>
+  state ? gateRules.flatMap(({ unitFlags }) => unitFlags?.(state) ?? []) : [];
 
 /**
  * A red flag if the child's run branch has commits that nobody elected, so a person must approve.
@@ -79,6 +88,10 @@ export function doubtsOfUnit(
   return [{ issue, unit: run.plan.units[i]?.id ?? "", pull: state.pull, flags, lines, notes }];
 }
 
+/** The doubts about a unit that has just merged. What to accept is known only before its merge. */
+export const doubtsAfterMerge = (before: Run, merged: Run, i: number): readonly Doubts[] =>
+  doubtsOfUnit(merged, i, linesToAccept(before, i));
+
 /** What the unit's child run has gathered. */
 const childDoubts = ({ units, plan }: Run, i: number): readonly Doubts[] =>
   (units[i]?.child?.view?.doubts ?? []).map((one) => ({
@@ -108,6 +121,12 @@ export const finalDoubtsOf = (run: Run): readonly Doubts[] =>
   isSingle(run) && run.final.ready?.first === run.branch.head
     ? doubtsOfUnit(run, 0)
     : gatheredDoubts(run);
+
+/** Why a person has to approve the final pull request. */
+export const finalApprovalReasons = (run: Run): readonly string[] => [
+  ...reasonsOf(finalDoubtsOf(run)),
+  ...gateRules.flatMap(({ finalFlags }) => finalFlags?.(run) ?? []),
+];
 
 // Where the sandbox's evidence is too weak to merge on, a person must approve.
 

@@ -8,25 +8,25 @@ export type Pass = Brand<
   "Pass"
 >;
 
-/** What each condition demands, in words for people. */
+/** What the conditions of every run demand. Features add theirs in features/tables/gate.ts. */
 export const conditionNames = {
   problem: "no known failure",
   work: "all work is done",
   current: "built on the target's head",
   verified: "verified in the sandbox",
-  proofs: "the prover's report",
   ci: "CI on the exact head",
   reviews: "no changes requested",
   requests: "every request is met",
   approval: "a person's approval",
-  measures: "measured numbers",
   acceptance: "acceptance by a person",
   evidence: "evidence",
 } as const;
 
 /** One line of the gate's report. */
 export interface GateCondition {
-  readonly kind: keyof typeof conditionNames;
+  readonly kind: keyof typeof conditionNames | FeatureCondition["kind"];
+  /** What it demands, in words for people. */
+  readonly name: string;
   /**
    * `waits`: for Quorum or CI. `asks`: only a person can help. `unknown`: the evidence may never
    * come, so an approval can take its place.
@@ -36,14 +36,22 @@ export interface GateCondition {
   readonly detail: string;
 }
 
+/** A condition that a feature adds. Its kind decides its place in the report, and who can help. */
+export type FeatureCondition = { readonly name: string; readonly detail: string } & (
+  /** Evidence that no approval replaces, not even in a stopped run. */
+  | { readonly kind: "required"; readonly state: "holds" | "waits" | "fails" }
+  /** A result that a person may accept: it `asks` only while `approvedBy` is empty. */
+  | { readonly kind: "waivable"; readonly state: "holds" | "waits" | "asks" }
+);
+
 /** No verdict is neutral, because GitHub merges on a neutral check. */
 export type GateVerdict = { readonly conditions: readonly GateCondition[] } & (
   { readonly kind: "open"; readonly pass: Pass | null } | { readonly kind: "shut" | "waiting" }
 );
 
 /** Every condition must hold on the exact head; one that fails shuts the gate for this head. */
-export function evaluateGate(pull: PullRequest): GateVerdict {
-  const conditions = conditionsOf(pull)
+export function evaluateGate(pull: PullRequest, added: readonly FeatureCondition[]): GateVerdict {
+  const conditions = conditionsOf(pull, added)
     .map((one) => (pull.isAbandoned ? abandon(one) : one))
     .map((one) => acceptUnknown(one, pull));
   const has = (state: GateCondition["state"]) => conditions.some((one) => one.state === state);
@@ -56,20 +64,20 @@ export function evaluateGate(pull: PullRequest): GateVerdict {
   return { kind: "open", pass: { ...merge, pull: number, head, target } as Pass, conditions };
 }
 
-function conditionsOf(pull: PullRequest): readonly GateCondition[] {
+function conditionsOf(pull: PullRequest, added: readonly FeatureCondition[]): readonly GateCondition[] {
   const { problem, awaits, sandbox, needsCi, doubt, unmetFor = [] } = pull;
   return [
     problem !== undefined && condition("problem", "fails", problem),
     awaits !== null && condition("work", "waits", awaits),
     (pull.merge !== null || pull.head === null) && currentCondition(pull),
     sandbox.isUsed && sandbox.checks !== null && verifiedCondition(pull),
-    sandbox.hasProvers && proofsCondition(pull),
+    ...added.filter(({ kind }) => kind === "required"),
     needsCi && ciCondition(pull),
     reviewsCondition(pull),
     unmetFor.length > 0 &&
       condition("requests", "asks", `what ${unmetFor.join(", ")} asked for is not done`),
     (pull.flags.length > 0 || pull.approvalsMin > 0) && approvalCondition(pull),
-    pull.measures.length > 0 && measuresCondition(pull),
+    ...added.filter(({ kind }) => kind === "waivable"),
     pull.toAccept.length > 0 && acceptanceCondition(pull),
     doubt !== undefined && condition("evidence", "unknown", doubt),
     !sandbox.isUsed &&
@@ -79,18 +87,18 @@ function conditionsOf(pull: PullRequest): readonly GateCondition[] {
 }
 
 const condition = (
-  kind: GateCondition["kind"],
+  kind: keyof typeof conditionNames,
   state: GateCondition["state"],
   detail: string,
-): GateCondition => ({ kind, state, detail });
+): GateCondition => ({ kind, name: conditionNames[kind], state, detail });
 
 /**
- * A stopped run checks nothing more, and must not lock people out. No approval replaces a prover,
- * without whose report nothing may merge.
+ * A stopped run checks nothing more, and must not lock people out. So an approval can replace what
+ * is missing, unless that is required, as a prover's report is.
  */
 function abandon(one: GateCondition): GateCondition {
   if (one.state !== "waits" && !(one.kind === "ci" && needsPerson(one))) return one;
-  const state = one.kind === "proofs" ? "asks" : "unknown";
+  const state = one.kind === "required" ? "asks" : "unknown";
   return { ...one, state, detail: `${one.detail}, and the run is stopped` };
 }
 
@@ -100,7 +108,7 @@ function acceptUnknown(one: GateCondition, pull: PullRequest): GateCondition {
   // GitHub's times are whole seconds.
   const isInformed = one.kind === "evidence" || approvedAt + 1000 > givenUpAt;
   return one.state === "unknown" && approvedBy.length > 0 && isInformed
-    ? condition(one.kind, "holds", `${approvedBy.join(", ")} approved without it (${one.detail})`)
+    ? { ...one, state: "holds", detail: `${approvedBy.join(", ")} approved without it (${one.detail})` }
     : one;
 }
 
@@ -115,13 +123,6 @@ const verifiedCondition = ({ isVerified, sandbox }: PullRequest): GateCondition 
   isVerified
     ? condition("verified", "holds", `${sandbox.checks ?? ""} passed on this exact tree`)
     : condition("verified", "waits", "not yet on this tree");
-
-function proofsCondition({ sandbox, isVerified, provers }: PullRequest): GateCondition {
-  if (!sandbox.isUsed) return condition("proofs", "fails", "no sandbox runs the prover");
-  return isVerified && provers.length > 0
-    ? condition("proofs", "holds", `${provers.join(", ")} accepted this exact tree`)
-    : condition("proofs", "waits", "none yet on this tree");
-}
 
 function ciCondition({ ci, isCiLate, isBehind, restsOnUnits }: PullRequest): GateCondition {
   if (restsOnUnits && (ci === null || ci.ci === "pending"))
@@ -151,19 +152,6 @@ function approvalCondition({ flags, approvalsMin, approvedBy }: PullRequest): Ga
     : condition("approval", "asks", `${needed} needed: ${why}`);
 }
 
-/** A missed threshold holds the unit until a person approves it. */
-function measuresCondition({ measures, approvedBy }: PullRequest): GateCondition {
-  const describe = (some: PullRequest["measures"]): string =>
-    some.map(({ bar, reading }) => `${bar}: ${reading}`).join("; ");
-  const open = measures.filter(({ holds }) => holds === null);
-  if (open.length > 0) return condition("measures", "waits", describe(open));
-  const missed = measures.filter(({ holds }) => holds === false);
-  if (missed.length === 0) return condition("measures", "holds", describe(measures));
-  return approvedBy.length > 0
-    ? condition("measures", "holds", `${approvedBy.join(", ")} waived ${describe(missed)}`)
-    : condition("measures", "asks", `a threshold is missed: ${describe(missed)}`);
-}
-
 function acceptanceCondition({ toAccept, approvedBy }: PullRequest): GateCondition {
   const lines = toAccept.join("; ");
   return approvedBy.length > 0
@@ -175,6 +163,10 @@ function acceptanceCondition({ toAccept, approvedBy }: PullRequest): GateConditi
 
 export const needsPerson = ({ state }: GateCondition): boolean =>
   state === "asks" || state === "unknown";
+
+/** Nobody is asked to accept a unit that is behind its target, because its rebuild may differ. */
+export const followsRebuild = ({ kind }: GateCondition): boolean =>
+  kind === "waivable" || kind === "acceptance";
 
 /** Requests are settled in reviews, and CI starts with a button of its own. */
 export const needsApproval = (one: GateCondition): boolean =>

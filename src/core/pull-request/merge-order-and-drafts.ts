@@ -6,7 +6,7 @@ import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { isParked } from "../run/unit/solve-ahead-of-review.ts";
 import { deferralOf } from "./deferred-merge.ts";
-import { conclusionOf, evaluateGate } from "./gate.ts";
+import { conclusionOf, followsRebuild, type GateVerdict } from "./gate.ts";
 import { pullRequestOf, verdictOf } from "./record.ts";
 import type { PullRequest } from "./state.ts";
 
@@ -44,17 +44,19 @@ function mergeOrderOf(run: Run): { next: number | null; checking: number | null 
     if (state?.phase.kind !== "elected" || !state.phase.push) continue;
     const pull = pullRequestOf(run, j);
     const current = !pull.isBehind;
-    // A stale unit is measured and accepted after it is rebuilt, so neither holds it back here.
-    const later = current ? {} : { measures: [], toAccept: [] };
     const ci = withoutWaitForPeople(pull);
-    const verdict = evaluateGate({ ...pull, ci, isBehind: false, isVerified: true, ...later });
-    const isOpen = verdict.kind === "open";
+    const verdict = verdictOf(run, j, { ...pull, ci, isBehind: false, isVerified: true });
+    const isOpen = current ? verdict.kind === "open" : awaitsOnlyRebuild(pull, verdict);
     if ((isOpen && current) || deferralOf(state)?.queued) return { next: j, checking };
     if (isOpen) stale ??= j;
     else if (current && conclusionOf(verdict) === "pending") checking ??= j;
   }
   return { next: checking === null ? stale : null, checking };
 }
+
+/** A stale unit is measured and accepted after it is rebuilt, so neither holds it back. */
+const awaitsOnlyRebuild = ({ number }: PullRequest, { conditions }: GateVerdict): boolean =>
+  number !== null && conditions.every((one) => one.state === "holds" || followsRebuild(one));
 
 /**
  * A current unit whose CI awaits approval or a fix keeps others back like one whose CI runs, and a

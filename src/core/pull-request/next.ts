@@ -17,7 +17,7 @@ import type { UnitState } from "../run/unit/state.ts";
 import { ciRouteOf, usesSandbox } from "../run/unit/terms.ts";
 import { deferralOf, recheckAt } from "./deferred-merge.ts";
 import { gatheredDoubts } from "./doubts.ts";
-import { conclusionOf, digestOfAsks, evaluateGate, standingOf } from "./gate.ts";
+import { conclusionOf, digestOfAsks, standingOf } from "./gate.ts";
 import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
 import { offersFinishedParts } from "./offer.ts";
 import { watchedPull } from "./ready-for-review.ts";
@@ -176,7 +176,7 @@ function gateActions(run: Run, place: PullPlace): TimedAction[] {
   const pull = pullRequestOf(run, place);
   const { number, head, postedGate } = pull;
   if (number === null || head === null) return [];
-  const verdict = evaluateGate(pull);
+  const verdict = verdictOf(run, place, pull);
   if (place !== "final") {
     const conclusion = conclusionOf(verdict);
     const isShown = conclusion !== "pending" || postedGate === `${head}:unknown`;

@@ -1,10 +1,9 @@
 // Every pull request of a run as one record, which is all that the gate, the poll and the check run
 // know of it.
 import { hasUnreadFailure } from "../ci/ci-passed-or-failed.ts";
-import { calledOffReasons } from "../../features/backlog/run/offer.ts";
 import { conventionalTitleOf, creditsOf } from "../conventions/run.ts";
 import { ciDeadlineOf, isCiLate } from "../final-pull-request/run/updates-from-base.ts";
-import { linesToAccept, measuredBarsOf } from "../../features/measurements/run.ts";
+import { gateRules } from "../../features/tables/gate.ts";
 import { hasPendingDemand, hasUnreadMessage, lateDemandsOf } from "../messages/run/state.ts";
 import {
   awaitsRound,
@@ -15,14 +14,13 @@ import {
   unmetRounds,
 } from "../review-comments/run/remarks.ts";
 import { assert, digest, shortSha, type Sha } from "../kernel.ts";
-import { reasonsOf } from "../red-flags/doubts.ts";
 import { runBranch, unitBranch } from "../run/names.ts";
 import { hasProvers } from "../run/started.ts";
 import type { Run } from "../run/state.ts";
 import { electedPhaseOf } from "../run/unit/state.ts";
 import { ciRouteOf, demandsCi, onlyProves, usesSandbox } from "../run/unit/terms.ts";
 import { withoutShellSyntax } from "../text/sanitize.ts";
-import { approvalReasons, defersDoubts, finalDoubtsOf } from "./doubts.ts";
+import { askedOfPeople, finalApprovalReasons } from "./doubts.ts";
 import { evaluateGate, standingOf, type GateVerdict, type Standing } from "./gate.ts";
 import { offersFinishedParts } from "./offer.ts";
 import { hasUngatedUnit, hasUngatedWork } from "./ready-for-review.ts";
@@ -36,8 +34,11 @@ import {
   type PullRequest,
 } from "./state.ts";
 
-export const verdictOf = (run: Run, place: PullPlace): GateVerdict =>
-  evaluateGate(pullRequestOf(run, place));
+/** @param pull its record, in which a caller may assume what has yet to happen. */
+export function verdictOf(run: Run, place: PullPlace, pull = pullRequestOf(run, place)): GateVerdict {
+  const added = gateRules.flatMap(({ condition }) => condition?.(run, place, pull) ?? []);
+  return evaluateGate(pull, added);
+}
 
 export const pullRequestOf = (run: Run, place: PullPlace): PullRequest =>
   place === "final" ? finalPullRequestOf(run) : unitPullRequestOf(run, place);
@@ -51,7 +52,6 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
   const { head = null, onto = null } = phase?.push ?? {};
   const status = phase?.status?.head === head ? phase.status : null;
   const number = state?.pull ?? null;
-  const isDeferred = defersDoubts(run, i);
   const unread = hasUnreadMessage(run) ? "a comment to be read" : null;
   const entersBase = run.branch.name === base.branch && !parent;
   const doubt = entersBase ? silentCiDoubt(run, status?.silent) : null;
@@ -66,7 +66,6 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
     ...unmetField(run, number),
     sandbox: sandboxTermsOf(run),
     isVerified: onto !== null && phase?.verifiedOnto === onto,
-    provers: (phase?.proof?.provers ?? []).map(({ tool }) => tool),
     // Even CI that is not demanded counts while its failure is read, or its cause is corrected.
     needsCi: demandsCi(run) || hasUnreadFailure(status) || status?.reword !== undefined,
     ci: status,
@@ -74,9 +73,7 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
     changesRequestedBy: status?.changesRequestedBy ?? [],
     ...(doubt !== null && { doubt }),
     approvalsMin: entersBase ? (config.merge.approvals ?? 0) : 0,
-    flags: isDeferred ? [] : approvalReasons(run, i),
-    measures: measuredBarsOf(run, i, onto),
-    toAccept: isDeferred ? [] : linesToAccept(run, i),
+    ...askedOfPeople(run, i),
     postedGate: state?.gatePosted ?? null,
   };
 }
@@ -138,7 +135,6 @@ function finalPullRequestOf(run: Run): PullRequest {
     sandbox: { ...sandboxTermsOf(run), ...(isSandboxSilent(run) && { checks: null }) },
     isVerified: ready ? ready.verified.head === branch.head : !lacksReport,
     ...(doubt !== null && { doubt }),
-    provers: ["the prover"],
     // Even CI that is not demanded counts once it has failed.
     needsCi: started.ciRoute !== "none" || !!started.otherCi || (ci !== null && ci.ci !== "green"),
     restsOnUnits: restsOnUnits(run),
@@ -149,8 +145,7 @@ function finalPullRequestOf(run: Run): PullRequest {
     changesRequestedBy: (ready ?? run.final.ci)?.changesRequestedBy ?? [],
     // A child run's pull request is approved at its parent's gate.
     approvalsMin: started.parent ? 0 : (started.config.merge.approvals ?? 0),
-    flags: started.parent ? [] : [...reasonsOf(finalDoubtsOf(run)), ...calledOffReasons(run)],
-    measures: [],
+    flags: started.parent ? [] : finalApprovalReasons(run),
     toAccept: [],
     postedGate: ready ? ready.gate : draftGate,
   };
@@ -216,8 +211,8 @@ function keepsFirstGate(run: Run): boolean {
   if (lateDemandsOf(run).length > 0 || hasReceipts(run, number)) return false;
   if (run.lateChanges?.isAfterReady || unmetRounds(run, number)[0]) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
-  const doubts = [...finalDoubtsOf(run), ...calledOffReasons(run)];
-  const needsApproval = !!run.started.config.merge.approvals || doubts.length > 0;
+  const needsApproval =
+    !!run.started.config.merge.approvals || finalApprovalReasons(run).length > 0;
   return !ready.changesRequestedBy && !(needsApproval && ready.base);
 }
 
@@ -242,7 +237,7 @@ export const finalStandingOf = (run: Run): Standing => standingOf(verdictOf(run,
 
 function sandboxTermsOf(run: Run): PullRequest["sandbox"] {
   const checks = onlyProves(run) ? null : checksOf(run);
-  return { isUsed: usesSandbox(run), checks, hasProvers: hasProvers(run.started) };
+  return { isUsed: usesSandbox(run), checks };
 }
 
 function checksOf({ findings }: Run): string {

@@ -14,14 +14,7 @@ import type { GateConclusion } from "../run/action.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { awaitedChildDoubts, defersDoubts, doubtsOfUnit, finalDoubtsOf } from "./doubts.ts";
-import {
-  conclusionOf,
-  conditionNames,
-  evaluateGate,
-  needsApproval,
-  type GateCondition,
-  type GateVerdict,
-} from "./gate.ts";
+import { conclusionOf, needsApproval, type GateCondition, type GateVerdict } from "./gate.ts";
 import { pullRequestOf, verdictOf } from "./record.ts";
 import type { PullPlace, PullRequest } from "./state.ts";
 
@@ -85,11 +78,11 @@ function haltWords({ phase, units }: Run, i: number): CheckText | null {
 
 function verdictWords(run: Run, place: PullPlace): CheckText {
   const pull = pullRequestOf(run, place);
-  const verdict = evaluateGate(pull);
+  const verdict = verdictOf(run, place, pull);
   const lines = verdict.conditions.map((one) => {
     const detail = one.detail && `: ${neutral(one.detail, one.kind === "problem" ? 2000 : 500)}`;
     const fix = fixOf(one, pull, run);
-    return `- ${marks[one.state]} ${conditionNames[one.kind]}${detail}${fix ? `. ${fix}` : ""}`;
+    return `- ${marks[one.state]} ${one.name}${detail}${fix ? `. ${fix}` : ""}`;
   });
   const won = place === "final" ? null : winnerOf(run.units[place]);
   const summary = [
@@ -146,11 +139,11 @@ function titleOf({ kind, conditions }: GateVerdict, won: Winner | null): string 
   return `Passed: ${conditions.length} conditions met${votes}`;
 }
 
-function awaitedText({ kind, state, detail }: GateCondition): string {
+function awaitedText({ kind, name, state, detail }: GateCondition): string {
   if (state === "unknown") return "not fully verified, so it needs an approval";
   if (kind === "reviews") return state === "asks" ? "a review requests changes" : "the reviews";
   if (kind === "requests") return "a requested change is not made";
-  return kind === "work" ? detail : kind === "verified" ? "the sandbox" : conditionNames[kind];
+  return kind === "work" ? detail : kind === "verified" ? "the sandbox" : name;
 }
 
 /** What a person can do about a condition; null if nothing. */
@@ -166,8 +159,8 @@ function fixOf({ kind, state }: GateCondition, { number, ci }: PullRequest, run:
   if (kind === "reviews") return `Dismiss the review, or approve.${withoutJobHint(run)}`;
   const [unmet] = unmetRounds(run, number);
   if (kind === "requests" && unmet) return unmetAsk(run, unmet);
-  if (kind === "proofs") return "Comment `/quorum retry`.";
-  return `Approve the pull request${kind === "measures" ? " to accept the result" : ""}.`;
+  if (kind === "required") return "Comment `/quorum retry`.";
+  return `Approve the pull request${kind === "waivable" ? " to accept the result" : ""}.`;
 }
 
 function unknownAsk(kind: GateCondition["kind"], { phase }: Run): string {

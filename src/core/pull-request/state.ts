@@ -8,16 +8,6 @@ import type { ManualCommit } from "../patch/manual-commit.ts";
 /** The index of a unit, or the final pull request. */
 export type PullPlace = number | "final";
 
-/** How a number stands on the tree that a unit was built into. */
-export interface MeasuredBar {
-  /** `R2 p99_ms <= 200`. */
-  readonly bar: string;
-  /** Null before it was measured on that tree. */
-  readonly holds: boolean | null;
-  /** The number, or why there is none. */
-  readonly reading: string;
-}
-
 /** All that is known of a pull request's present head. `pullRequestOf` makes it from the run. */
 export interface PullRequest extends Reviews {
   readonly number: number | null;
@@ -39,16 +29,12 @@ export interface PullRequest extends Reviews {
   /** When Quorum ceased to expect checks, because the run was stopped or CI was late. */
   readonly givenUpAt?: Instant;
   /** `checks`: what has to pass there, in words; null where only provers verify. */
-  readonly sandbox: {
-    readonly isUsed: boolean;
+  readonly sandbox: {    readonly isUsed: boolean;
     readonly checks: string | null;
-    readonly hasProvers: boolean;
   };
   readonly isVerified: boolean;
   /** Why Quorum cannot vouch for it, even so. */
   readonly doubt?: string;
-  /** Those that have accepted it. */
-  readonly provers: readonly string[];
   readonly needsCi: boolean;
   /** It holds only units that have just passed this gate, so that their CI and reviews count. */
   readonly restsOnUnits?: boolean;
@@ -59,9 +45,7 @@ export interface PullRequest extends Reviews {
   readonly approvalsMin: number;
   /** Red flags and weak evidence, which ask for a person's approving review. */
   readonly flags: readonly string[];
-  /** Numbers that the requirements which it completes must reach. */
-  readonly measures: readonly MeasuredBar[];
-  /** What only a person can confirm of those requirements; a line each. */
+  /** What only a person can confirm of the requirements that it completes; a line each. */
   readonly toAccept: readonly string[];
   /** The gate that was posted last, as `head:conclusion` or, if it is final, `head:standing`. */
   readonly postedGate: string | null;

@@ -1,7 +1,6 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
 import { handleRedChildCi } from "../../features/child-runs/run/parallel-parts.ts";
 import { noteCommits } from "../editor/run.ts";
-import { linesToAccept } from "../../features/measurements/run.ts";
 import { openRounds } from "../review-comments/run/remarks.ts";
 import { isChild } from "../brief/brief.ts";
 import { awaitsCi, awaitsStart, ciLogsOf, readingOf } from "../ci/ci-passed-or-failed.ts";
@@ -26,7 +25,7 @@ import {
   type UnitState,
 } from "../run/unit/state.ts";
 import { gathersDoubts } from "../run/unit/terms.ts";
-import { defersDoubts, doubtsOfUnit } from "./doubts.ts";
+import { defersDoubts, doubtsAfterMerge } from "./doubts.ts";
 import { completesRun } from "./merge-order-and-drafts.ts";
 import { pullRequestOf } from "./record.ts";
 import { isSingle, withFinal } from "./state.ts";
@@ -204,7 +203,7 @@ function finishUnit(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" |
   const { head, approvedBy } = pullRequestOf(run, i);
   const isAccepted = !defersDoubts(run, i) && head === merge.head && approvedBy.length > 0;
   const [doubts] =
-    gathersDoubts(run) && !isAccepted ? doubtsOfUnit(merged, i, linesToAccept(run, i)) : [];
+    gathersDoubts(run) && !isAccepted ? doubtsAfterMerge(run, merged, i) : [];
   const after = doubts ? withUnit(merged, i, (s) => ({ ...s, doubts })) : merged;
   return releaseDependents(after, i, run.branch.head ?? merge.commit);
 }

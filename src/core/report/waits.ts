@@ -18,7 +18,7 @@ import type { Deferral } from "../ci/branch-rules.ts";
 import type { Election, OpenElection, Role, Seat } from "../election/election.ts";
 import { shortSha, unreachable } from "../kernel.ts";
 import { deferralOf } from "../pull-request/deferred-merge.ts";
-import { conditionNames, needsPerson, type GateCondition } from "../pull-request/gate.ts";
+import { followsRebuild, needsPerson, type GateCondition } from "../pull-request/gate.ts";
 import { nextToMerge, unitHoldingPushes } from "../pull-request/merge-order-and-drafts.ts";
 import { verdictOf } from "../pull-request/record.ts";
 import { redFlags } from "../red-flags/table.ts";
@@ -248,9 +248,7 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
   if (!open && deferred) return deferralWait(run, `#${state.pull ?? ""}`, deferred);
   if (!open) return wait("units", `is waiting for its turn to merge${first}`);
   if (phase.push.onto !== run.branch.head && open.kind === "current") {
-    // Acceptance and measurements are asked for only after the unit is rebased.
-    const later = (c: GateCondition): boolean => c.kind === "acceptance" || c.kind === "measures";
-    const waiting = verdict.conditions.filter((c) => c.state !== "holds" && !later(c));
+    const waiting = verdict.conditions.filter((c) => c.state !== "holds" && !followsRebuild(c));
     const others = waiting.find((c) => c !== open);
     if (others && !(others.kind === "ci" && phase.status?.unapproved))
       return conditionWait(run, state, phase.push.head, others);
@@ -322,7 +320,7 @@ function conditionWait(
     const meaning = flag ? `. ${flag.explain.replace(/\.$/u, "")}` : "";
     return wait("person", `is waiting because ${open.detail}${meaning}`, ask);
   }
-  if (open.kind === "measures" && needsPerson(open)) {
+  if (open.kind === "waivable" && needsPerson(open)) {
     const ask = `Approve ${pull} to accept the result, or comment \`/quorum stop\`.`;
     return wait("person", `needs approval: ${open.detail}`, ask);
   }
@@ -338,7 +336,7 @@ function conditionWait(
   if (open.kind === "requests" && unmet)
     return wait("person", `is waiting because ${open.detail}`, unmetAsk(run, unmet));
   if (open.kind === "work") return wait("agents", `is waiting for ${open.detail}`);
-  const name = conditionNames[open.kind];
+  const { name } = open;
   if (open.state === "waits")
     return wait("GitHub", `is waiting for the status of ${pull}: ${name}`);
   return wait("person", `cannot be merged: ${name}: ${open.detail}`, "Comment `/quorum why`.");

@@ -8,7 +8,7 @@ import {
 import { isWrongGuess } from "../../core/election/departures.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { isAfterReady, isSingle, type MeasuredBar } from "../../core/pull-request/state.ts";
+import { isAfterReady, isSingle } from "../../core/pull-request/state.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
 import { withMeasurement, type Run } from "../../core/run/state.ts";
@@ -112,6 +112,16 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
 function contradictsBrief({ departs, departures = [] }: Winner, { started }: Run): boolean {
   if (!started.acceptsGuesses) return departs;
   return departures.some((one) => !isWrongGuess(one, started.issue));
+}
+
+/** How a number stands on the tree that a unit was built into. */
+export interface MeasuredBar {
+  /** `R2 p99_ms <= 200`. */
+  readonly bar: string;
+  /** Null before it was measured on that tree. */
+  readonly holds: boolean | null;
+  /** The number, or why there is none. */
+  readonly reading: string;
 }
 
 /** The numbers of unit `i` as measured on the commit that it is built onto. */

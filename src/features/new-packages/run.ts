@@ -116,5 +116,5 @@ export const advisoryChecks = (state: UnitState | undefined): readonly AdvisoryC
   state?.prepared?.advisories ?? [];
 
 /** A known advisory makes the gate wait for a person. One that could not be checked does not. */
-export const advisoryFlags = (state: UnitState | undefined): readonly string[] =>
+export const advisoryFlags = (state: UnitState): readonly string[] =>
   advisoryChecks(state).some(({ found }) => found.length > 0) ? ["advisory"] : [];

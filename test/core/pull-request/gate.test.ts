@@ -3,14 +3,17 @@ import { describe, expect, it } from "vitest";
 import { sha } from "../../../src/core/kernel.ts";
 import { conclusionOf, evaluateGate, standingOf } from "../../../src/core/pull-request/gate.ts";
 import type { PullRequest } from "../../../src/core/pull-request/state.ts";
+import { judgeBars } from "../../../src/features/measurements/gate.ts";
+import type { MeasuredBar } from "../../../src/features/measurements/run.ts";
+import { judgeProofs } from "../../../src/features/proofs/gate.ts";
 import { passingPull } from "./passing.ts";
 
 const [head, onto] = [sha("a".repeat(40)), sha("b".repeat(40))];
 const green = { head, at: 0, ci: "green", because: "test succeeded" } as const;
 const pending = { ...green, ci: "pending" } as const;
 const unstarted = { ...pending, unapproved: [{ name: "CI", url: null }] };
-const sandbox = { isUsed: true, checks: "named tests", hasProvers: false };
-const proving = { sandbox: { isUsed: true, checks: null, hasProvers: true } };
+const sandbox = { isUsed: true, checks: "named tests" };
+const proving = { sandbox: { isUsed: true, checks: null }, provers: [] };
 const measured = (holds: boolean | null) => ({
   measures: [{ bar: "m <= 1", holds, reading: "2" }],
 });
@@ -21,56 +24,68 @@ const approvedAt = (at: number) => ({ approvedBy: ["ann"], approvedAt: at });
 const unit = passingPull(12, head, { target: "main", onto, title: "Unit u1" });
 const final = { ...unit, merge: null };
 
-const unmet = (pull: PullRequest): string =>
-  evaluateGate(pull)
+/** A pull request with what the features know of it. */
+interface Judged extends PullRequest {
+  readonly provers?: readonly string[];
+  readonly measures?: readonly MeasuredBar[];
+}
+
+const judge = ({ provers, measures, ...pull }: Judged) =>
+  evaluateGate(pull, [
+    ...(provers ? [judgeProofs(provers, pull)] : []),
+    ...(measures ? [judgeBars(measures, pull)] : []),
+  ]);
+
+const unmet = (pull: Judged): string =>
+  judge(pull)
     .conditions.flatMap(({ kind, state }) => (state === "holds" ? [] : `${kind} ${state}`))
     .join(", ");
 
 it("passes exactly this head onto exactly this target, where Quorum merges", () => {
   const pass = { pull: 12, head, target: "main", onto, title: "Unit u1" };
-  expect(evaluateGate(unit)).toMatchObject({ kind: "open", pass });
-  expect(evaluateGate(final)).toMatchObject({ kind: "open", pass: null });
+  expect(judge(unit)).toMatchObject({ kind: "open", pass });
+  expect(judge(final)).toMatchObject({ kind: "open", pass: null });
 });
 
-it.each<[string, Partial<PullRequest>]>([
+it.each<[string, Partial<Judged>]>([
   ["nothing is pushed", { head: null }],
   ["there is no pull request", { number: null }],
   ["the target has moved", { isBehind: true }],
   ["nobody is to start CI on a head that will be rebuilt", { isBehind: true, ci: unstarted }],
 ])("keeps a unit waiting when %s", (_, change) => {
-  expect(conclusionOf(evaluateGate({ ...unit, ...change }))).toBe("pending");
+  expect(conclusionOf(judge({ ...unit, ...change }))).toBe("pending");
 });
 
 describe.each([
   ["a unit", unit],
   ["the final pull request", final],
 ])("the gate of %s", (_, pull) => {
-  it.each<[string, string, Partial<PullRequest>]>([
+  it.each<[string, string, Partial<Judged>]>([
     ["work waits", "pending", { awaits: "a requested change" }],
     ["work waits, approval asks", "pending", { awaits: "a requested change", flags: ["secret"] }],
     ["evidence unknown", "action_required", { doubt: "somebody else pushed" }],
     ["verified waits, evidence unknown", "pending", { doubt: "a push", isVerified: false }],
     ["ci fails", "failure", { restsOnUnits: true, ci: { ...green, ci: "red" } }],
     ["verified waits", "pending", { isVerified: false }],
-    ["proofs waits", "pending", proving],
-    ["proofs waits", "pending", { ...proving, provers: ["Coq"], isVerified: false }],
+    ["required waits", "pending", proving],
+    ["required waits", "pending", { ...proving, provers: ["Coq"], isVerified: false }],
     ["ci waits, reviews waits", "pending", { ci: null }],
     ["ci waits", "pending", { ci: pending }],
-    ["measures waits", "pending", { ...measured(null), approvedBy: ["ann"] }],
+    ["waivable waits", "pending", { ...measured(null), approvedBy: ["ann"] }],
     ["ci asks", "action_required", { ci: unstarted }],
     ["reviews asks", "action_required", { changesRequestedBy: ["ann"], approvedBy: ["bob"] }],
     ["approval asks", "action_required", { flags: ["secret"] }],
     ["approval asks", "action_required", { approvalsMin: 2, approvedBy: ["ann"] }],
-    ["measures asks", "action_required", measured(false)],
+    ["waivable asks", "action_required", measured(false)],
     ["acceptance asks", "action_required", { toAccept: ["R1.A1 (proof)"] }],
     ["ci unknown", "action_required", late],
     ["ci unknown", "action_required", { ...late, ...approvedAt(4000) }],
     ["problem fails", "failure", { problem: "it conflicts with main" }],
     ["verified waits, ci fails", "failure", { isVerified: false, ci: { ...green, ci: "red" } }],
-    ["proofs fails", "failure", { sandbox: { ...proving.sandbox, isUsed: false } }],
+    ["required fails", "failure", { ...proving, sandbox: { ...proving.sandbox, isUsed: false } }],
     ["evidence fails", "failure", { sandbox: { ...sandbox, isUsed: false }, needsCi: false }],
   ])("finds that %s, and concludes %s", (conditions, conclusion, change) => {
-    const verdict = evaluateGate({ ...pull, ...change });
+    const verdict = judge({ ...pull, ...change });
     expect([unmet({ ...pull, ...change }), conclusionOf(verdict)]).toEqual([
       conditions,
       conclusion,
@@ -78,7 +93,7 @@ describe.each([
     expect(verdict).not.toHaveProperty("pass");
   });
 
-  it.each<[string, Partial<PullRequest>]>([
+  it.each<[string, Partial<Judged>]>([
     ["an approval covers a flag", { flags: ["secret"], approvedBy: ["ann"] }],
     ["an approval waives a threshold", { ...measured(false), approvedBy: ["ann"] }],
     ["an approval accepts what a person sees", { toAccept: ["R1.A1"], approvedBy: ["ann"] }],
@@ -89,11 +104,11 @@ describe.each([
     ["its units have passed", { restsOnUnits: true, ci: null }],
     ["the prover has accepted it", { ...proving, provers: ["Coq"] }],
   ])("opens when %s", (_name, change) => {
-    expect(evaluateGate({ ...pull, ...change }).kind).toBe("open");
+    expect(judge({ ...pull, ...change }).kind).toBe("open");
   });
 });
 
-it.each<[string, Partial<PullRequest>]>([
+it.each<[string, Partial<Judged>]>([
   ["passed", {}],
   ["unreviewed", { isVerified: false, ci: unstarted }],
   ["unreviewed", { ci: pending, ...approvedAt(4000) }],
@@ -106,6 +121,6 @@ it.each<[string, Partial<PullRequest>]>([
   ["failed", { problem: "it conflicts with main" }],
 ])("a stopped run's pull request is %s", (standing, change) => {
   expect(
-    standingOf(evaluateGate({ ...final, isAbandoned: true, givenUpAt: 5000, ...change })),
+    standingOf(judge({ ...final, isAbandoned: true, givenUpAt: 5000, ...change })),
   ).toBe(standing);
 });

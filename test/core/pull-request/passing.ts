@@ -17,22 +17,20 @@ export const passingPull = (
   merge,
   isBehind: false,
   awaits: null,
-  sandbox: { isUsed: true, checks: "named tests", hasProvers: false },
+  sandbox: { isUsed: true, checks: "named tests" },
   isVerified: true,
-  provers: [],
   needsCi: true,
   ci: { head, at: 0, ci: "green", because: "test succeeded" },
   approvedBy: [],
   changesRequestedBy: [],
   approvalsMin: 0,
   flags: [],
-  measures: [],
   toAccept: [],
   postedGate: null,
 });
 
 export function passFor(number: number, head: Sha, merge: Terms): Pass {
-  const verdict = evaluateGate(passingPull(number, head, merge));
+  const verdict = evaluateGate(passingPull(number, head, merge), []);
   assert(verdict.kind === "open" && verdict.pass !== null, "the gate is open");
   return verdict.pass;
 }

@@ -112,7 +112,7 @@ describe("a measure", () => {
     const verdict = gateAt(reading(200));
     expect(verdict.kind).toBe("open");
     expect(verdict.conditions.at(-1)).toMatchObject({
-      kind: "measures",
+      name: "measured numbers",
       detail: "R1 p99_ms <= 200: measured 200",
     });
   });
@@ -126,7 +126,7 @@ describe("a measure", () => {
   ])("holds the gate with a sentence when it does not", (event, detail) => {
     const verdict = gateAt(event);
     expect(verdict.kind).toBe("waiting");
-    expect(verdict.conditions).toContainEqual({ kind: "measures", state: "asks", detail });
+    expect(verdict.conditions).toContainEqual({ kind: "waivable", name: "measured numbers", state: "asks", detail });
     expect(gateAt(event, ["ann"]).kind).toBe("open");
   });
 
@@ -183,6 +183,7 @@ describe("an inspection", () => {
     expect(linesToAccept(under(accepted("inspection")), 0)).toEqual([]);
     expect(verdictOf(run, 1).conditions).toContainEqual({
       kind: "acceptance",
+      name: "acceptance by a person",
       state: "asks",
       detail: expect.stringContaining("R1 (read, not run) R1 holds."),
     });
