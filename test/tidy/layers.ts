@@ -34,6 +34,7 @@ const textTables = /^(?:description|evidence|headline|plan|replies|status)\.ts$/
 const tableParts: Readonly<Record<string, string>> = {
   "actions.ts": "run",
   "events.ts": "run",
+  "gate.ts": "run",
   "performers.ts": "engine",
 };
 

@@ -1,14 +1,4 @@
 // What is wrong with a proposed change before anything is run, in sentences for its author.
-import {
-  entryMistakes,
-  moduleMistakes,
-  type ModuleBounds,
-} from "../../features/modules/model/brief.ts";
-import {
-  isSpecRequirement,
-  sectionMistakes,
-  type SpecScope,
-} from "../../features/specification/model/brief.ts";
 import type { Package } from "../../languages/packages.ts";
 import { parseStoredPath } from "../tree.ts";
 import {
@@ -23,16 +13,29 @@ import {
 } from "./brief.ts";
 import { isQuoted } from "./issue.ts";
 
+export type ChangeBrief = Extract<Brief, { readonly kind: "change" }>;
+
+/** What a feature demands of a brief: the rule for its author, and the check of that rule. */
+export interface BriefDemand {
+  readonly rule: string;
+  mistakes(brief: ChangeBrief): readonly string[];
+}
+
 /** What a brief has to keep to. Its form must tell every limit by which it can be refused. */
 export interface BriefBounds {
   /** The issue as the agents see it. */
   readonly issue: string;
-  /** If the repository is a web application, agents could use it. */
-  readonly maySeePages?: boolean;
+  /** How a unit says that it changes a page; empty or absent where agents can see none. */
+  readonly pageRule?: string;
   /** Requirements that are settled; empty where the brief states its own. */
   readonly given: readonly Requirement[];
   /** Absent without a specification. */
-  readonly spec?: SpecScope;
+  readonly spec?: BriefDemand & {
+    /** Whether the requirement comes from it, and so needs no quote of the issue. */
+    states(one: Requirement): boolean;
+    /** Links the units that have sections to the requirement that stands for them. */
+    link(brief: ChangeBrief, given: readonly Requirement[]): Brief;
+  };
   readonly unitsMax: number;
   /** The language in which texts for people are written. */
   readonly language?: string | undefined;
@@ -60,9 +63,10 @@ export interface BriefBounds {
     readonly manifests: readonly string[];
     mistake(wanted: Package): string | null;
   };
-  readonly modules?: ModuleBounds;
-  /** Its authors are told how to write a contract. */
-  readonly contracts?: boolean;
+  /** Absent unless the work may be large enough for modules. */
+  readonly modules?: BriefDemand;
+  /** How to write a contract; empty or absent where none is offered. */
+  readonly contractRule?: string;
   /** A sandbox can run the generator of a unit. */
   readonly runsCommands?: boolean;
   mayWrite(path: string): boolean;
@@ -84,12 +88,9 @@ export function briefMistakes(brief: Brief, bounds: BriefBounds): readonly strin
     ...(bounds.splits && units.length < 2 ? ["There must be at least two units."] : []),
     ...(musts.length + given.length === 0 ? ["There is no line `must:`."] : []),
     ...musts
-      .filter((one) => !(bounds.spec && isSpecRequirement(one)) && !isQuoted(one.quote, issue))
-      .filter(({ quote }) => !bounds.spec?.all.some(({ text }) => isQuoted(quote, text)))
+      .filter((one) => !isQuoted(one.quote, issue) && !bounds.spec?.states(one))
       .map(({ says }) => `The \`quote:\` for "${says}" is missing, or not copied from the issue.`),
-    ...sectionMistakes(brief, bounds.spec),
-    ...(bounds.modules ? moduleMistakes(units, bounds.modules, bounds.linesMax) : []),
-    ...(bounds.modules ? entryMistakes(brief, bounds.modules) : []),
+    ...[bounds.spec, bounds.modules].flatMap((demand) => demand?.mistakes(brief) ?? []),
     ...uncovered.map(({ id }) => `No unit covers ${id}.`),
     ...units.flatMap((unit, i) =>
       unitMistakes(unit, units.slice(0, i), bounds).map((one) => `Unit ${i + 1}: ${one}.`),

@@ -8,12 +8,6 @@ import {
   readModules,
   withProseRestored,
 } from "../../features/modules/model/interface.ts";
-import {
-  unassignedIn,
-  withSections,
-  type SpecScope,
-} from "../../features/specification/model/brief.ts";
-import { refsIn } from "../../features/specification/model/outline.ts";
 import { parsePackage, type Package } from "../../languages/packages.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { clipText } from "../text/clip.ts";
@@ -25,8 +19,10 @@ import {
   type Brief,
   type Measure,
   type Requirement,
+  type UnassignedSections,
   type Unit,
 } from "./brief.ts";
+import type { BriefBounds } from "./checks-before-ballot.ts";
 import { firstLine, readFields, stripFence, type Field } from "./fields.ts";
 import { claimOf, pathsOverlap } from "./unit-graph.ts";
 
@@ -41,14 +37,20 @@ const keys = [
   ["generate", "mechanical", "page"],
 ].flat();
 
-/** @param given requirements that are not the brief's to change; empty where it states its own. */
+/**
+ * @param given requirements that are not the brief's to change; empty where it states its own.
+ * @param spec without one, no unit has sections.
+ */
 export function readBrief(
   text: string,
   given: readonly Requirement[],
-  scope?: SpecScope,
+  spec?: BriefBounds["spec"],
 ): Result<Brief, string> {
-  const brief = briefIn(text, given);
-  return brief.ok ? ok(withSections(brief.value, given, scope)) : brief;
+  const read = briefIn(text, given);
+  if (!read.ok || read.value.kind !== "change") return read;
+  if (spec) return ok(spec.link(read.value, given));
+  const { unassigned: _, ...brief } = read.value;
+  return ok({ ...brief, units: brief.units.map(({ sections: _unused, ...unit }) => unit) });
 }
 
 /** The shell command with which a brief shows that the issue holds; empty where there is none. */
@@ -189,6 +191,23 @@ function commandWorkOf(fields: readonly Field[]): Pick<Unit, "generate" | "mecha
     ...(mechanical > 0 && { mechanical }),
   };
 }
+
+/** The ids and ranges in a list such as `§2.3 (Names), 4 – 6`. */
+export const refsIn = (text: string): readonly string[] =>
+  text
+    .replace(/\([^()]*\)|§/gu, "")
+    .replace(/(?<=\w) ?(?:[-–]|\.\.| to ) ?(?=\w)/gu, "-")
+    .match(/\b(?:[dx]?\d+|[A-Z]\b)(?:\.\w+)*(?:-(?:[dx]?\d+|[A-Z]\b)(?:\.\w+)*)?/gu) ?? [];
+
+/** Reads the values of `unassigned:` lines. */
+const unassignedIn = (values: readonly string[]): readonly UnassignedSections[] =>
+  values
+    .flatMap((value) => value.split(/\n(?=.*=>)/u))
+    .map((value) => {
+      const [ids = "", ...reason] = value.split(/=>|->|→/u);
+      return { sections: refsIn(ids), because: clipText(reason.join(" ").trim(), 300) };
+    })
+    .filter(({ sections }) => sections.length > 0);
 
 const pointsMax = 12;
 

@@ -1,9 +1,5 @@
 // The question for a brief, and the ballot on briefs. A ballot names every brief that would do, so
 // that equally good ones cannot tie.
-import { applicationTexts } from "../../features/application/prompts.ts";
-import { contractRule } from "../../features/contracts/prompts.ts";
-import { approvalRule, modulesRule } from "../../features/modules/prompts.ts";
-import { sectionsRule } from "../../features/specification/model/brief.ts";
 import { packageForm } from "../../languages/packages.ts";
 import { letterOf, type Brief } from "../brief/brief.ts";
 import { commandCharsMax, packagesMax, type BriefBounds } from "../brief/checks-before-ballot.ts";
@@ -30,7 +26,7 @@ function packagesRule(manifests: readonly string[], parts: boolean): string {
 function unitsRule(bounds: BriefBounds): string {
   const { unitsMax, linesMax, modules, splits } = bounds;
   if (unitsMax === 1) return prompts("oneUnit");
-  if (modules) return modulesRule(bounds, modules) + (splits ? `\n${prompts("severalUnits")}` : "");
+  if (modules) return modules.rule + (splits ? `\n${prompts("severalUnits")}` : "");
   if (splits) return prompts("severalUnits");
   if (bounds.hasEarlySolutions) return prompts("unitsBesideEarlySolutions", { linesMax });
   if (bounds.awaitsApproval && !bounds.isFollowed) return prompts("unitsToApprove", { linesMax });
@@ -65,13 +61,13 @@ export function askBrief(
     "",
     prompts("keysRule") +
       (bounds.runsCommands ? ` ${prompts("generateRule", { commandCharsMax })}` : ""),
-    ...(bounds.maySeePages ? [applicationTexts.pageRule] : []),
+    ...(bounds.pageRule ? [bounds.pageRule] : []),
     prompts("openRule"),
     ...(bounds.awaitsApproval ? [prompts("readerRule")] : []),
     bounds.isFollowed ? prompts("choicesForAuthors") : prompts("choicesBetweenUnits"),
     packages ? packagesRule(packages.manifests, parts) : prompts("noPackages"),
     ...(settled ? [prompts("settledRule")] : own),
-    ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),
+    ...(bounds.spec ? [bounds.spec.rule] : []),
     unitsRule(bounds),
     ...(unitsMax > 1
       ? [prompts("unitsLimit", { unitsMax, andParts: parts ? " and parts" : "" })]
@@ -81,7 +77,7 @@ export function askBrief(
     ...(parts && !bounds.modules ? [prompts("partsRule")] : []),
     prompts("questionRule"),
     ...(bounds.language ? [prompts("languageRule", { language: bounds.language })] : []),
-    ...(bounds.contracts && !settled ? [contractRule] : []),
+    ...(bounds.contractRule ? [bounds.contractRule] : []),
   ];
   return { task: prompts("briefTask"), sections, form: form.join("\n") };
 }
@@ -108,7 +104,7 @@ export const askApproval = (
     ? prompts("replyTask")
     : [
         prompts("approvalTask"),
-        ...(briefs.some(hasInterfaces) ? [approvalRule] : []),
+        ...(briefs.some(hasInterfaces) ? [prompts("interfacesRule")] : []),
         ...(briefs.some(rearranges) ? [prompts("rearrangementRule")] : []),
         ...(briefs.some(hasContracts) ? [prompts("contractsRule")] : []),
       ].join(" "),

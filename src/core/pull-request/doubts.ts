@@ -25,7 +25,7 @@ export const askedOfPeople = (run: Run, i: number): Pick<PullRequest, "flags" | 
     : { flags: approvalReasons(run, i), toAccept: linesToAccept(run, i) };
 
 /** Why a person has to approve the unit itself. */
-export function approvalReasons(run: Run, i: number): readonly string[] {
+function approvalReasons(run: Run, i: number): readonly string[] {
   const state = run.units[i];
   const phase = electedPhaseOf(state);
   return [

@@ -37,12 +37,13 @@ export interface GateCondition {
 }
 
 /** A condition that a feature adds. Its kind decides its place in the report, and who can help. */
-export type FeatureCondition = { readonly name: string; readonly detail: string } & (
+export type FeatureCondition = { readonly name: string; readonly detail: string } &
   /** Evidence that no approval replaces, not even in a stopped run. */
-  | { readonly kind: "required"; readonly state: "holds" | "waits" | "fails" }
-  /** A result that a person may accept: it `asks` only while `approvedBy` is empty. */
-  | { readonly kind: "waivable"; readonly state: "holds" | "waits" | "asks" }
-);
+  (
+    | { readonly kind: "required"; readonly state: "holds" | "waits" | "fails" }
+    /** A result that a person may accept: it `asks` only while `approvedBy` is empty. */
+    | { readonly kind: "waivable"; readonly state: "holds" | "waits" | "asks" }
+  );
 
 /** No verdict is neutral, because GitHub merges on a neutral check. */
 export type GateVerdict = { readonly conditions: readonly GateCondition[] } & (
@@ -64,7 +65,10 @@ export function evaluateGate(pull: PullRequest, added: readonly FeatureCondition
   return { kind: "open", pass: { ...merge, pull: number, head, target } as Pass, conditions };
 }
 
-function conditionsOf(pull: PullRequest, added: readonly FeatureCondition[]): readonly GateCondition[] {
+function conditionsOf(
+  pull: PullRequest,
+  added: readonly FeatureCondition[],
+): readonly GateCondition[] {
   const { problem, awaits, sandbox, needsCi, doubt, unmetFor = [] } = pull;
   return [
     problem !== undefined && condition("problem", "fails", problem),
@@ -108,7 +112,11 @@ function acceptUnknown(one: GateCondition, pull: PullRequest): GateCondition {
   // GitHub's times are whole seconds.
   const isInformed = one.kind === "evidence" || approvedAt + 1000 > givenUpAt;
   return one.state === "unknown" && approvedBy.length > 0 && isInformed
-    ? { ...one, state: "holds", detail: `${approvedBy.join(", ")} approved without it (${one.detail})` }
+    ? {
+        ...one,
+        state: "holds",
+        detail: `${approvedBy.join(", ")} approved without it (${one.detail})`,
+      }
     : one;
 }
 

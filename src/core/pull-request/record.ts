@@ -35,7 +35,11 @@ import {
 } from "./state.ts";
 
 /** @param pull its record, in which a caller may assume what has yet to happen. */
-export function verdictOf(run: Run, place: PullPlace, pull = pullRequestOf(run, place)): GateVerdict {
+export function verdictOf(
+  run: Run,
+  place: PullPlace,
+  pull = pullRequestOf(run, place),
+): GateVerdict {
   const added = gateRules.flatMap(({ condition }) => condition?.(run, place, pull) ?? []);
   return evaluateGate(pull, added);
 }

@@ -29,9 +29,7 @@ export interface PullRequest extends Reviews {
   /** When Quorum ceased to expect checks, because the run was stopped or CI was late. */
   readonly givenUpAt?: Instant;
   /** `checks`: what has to pass there, in words; null where only provers verify. */
-  readonly sandbox: {    readonly isUsed: boolean;
-    readonly checks: string | null;
-  };
+  readonly sandbox: { readonly isUsed: boolean; readonly checks: string | null };
   readonly isVerified: boolean;
   /** Why Quorum cannot vouch for it, even so. */
   readonly doubt?: string;

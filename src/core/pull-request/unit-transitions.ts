@@ -202,8 +202,7 @@ function finishUnit(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" |
   // A unit that had to wait for its review may have been merged by hand without one.
   const { head, approvedBy } = pullRequestOf(run, i);
   const isAccepted = !defersDoubts(run, i) && head === merge.head && approvedBy.length > 0;
-  const [doubts] =
-    gathersDoubts(run) && !isAccepted ? doubtsAfterMerge(run, merged, i) : [];
+  const [doubts] = gathersDoubts(run) && !isAccepted ? doubtsAfterMerge(run, merged, i) : [];
   const after = doubts ? withUnit(merged, i, (s) => ({ ...s, doubts })) : merged;
   return releaseDependents(after, i, run.branch.head ?? merge.commit);
 }

@@ -1,6 +1,5 @@
 // What a red flag is: a reason why a sample does not count, or why a winner needs a second look.
 // Also finds the line that raised a flag.
-import type { Prover } from "../../features/proofs/model/prover.ts";
 import type { Moves } from "../patch/apply.ts";
 import { compareLines, linesOf, replacedLine } from "../patch/diff.ts";
 import type { ParsedText, Syntax } from "../patch/syntax-port.ts";
@@ -38,9 +37,14 @@ export interface ProposedChange {
   readonly isRegenerated?: boolean;
   /** Files that a generator changes, and that are left as they are. */
   readonly stale?: readonly string[];
-  readonly provers?: readonly Prover[];
+  readonly provers?: readonly ProofRules[];
   readonly switches: Switches;
 }
+
+/** Each finds what would make a prover accept anything but a proof of the frozen statement. */
+export type ProofRules = Readonly<
+  Record<"newEscape" | "frozenChange", (before: Tree, after: Tree, path: Path) => string | null>
+>;
 
 /** One changed file as the rules see it. */
 export interface FileReading extends ProposedChange {

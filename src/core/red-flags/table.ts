@@ -1,10 +1,9 @@
 // The table of red flags, cheap ones first: the one place that says what spoils a sample.
-import { findFrozenChange, findNewEscape } from "../../features/proofs/model/verdict.ts";
 import { apiBroken, unknownCall, unresolvedImport } from "./broken-references.ts";
 import { expectation, loosenedLimit } from "./changed-expectations.ts";
 import { callCounter, oracle, specialCase, testDetected, worldReplaced } from "./cheating.ts";
 import { earlyExit, testExit } from "./exits.ts";
-import { answerFlags, type FileReading, type RedFlag } from "./flag.ts";
+import { answerFlags, type FileReading, type ProofRules, type RedFlag } from "./flag.ts";
 import { capability, invisible, mixedScript, namedSecret, secrets } from "./security.ts";
 import {
   breakpoint,
@@ -36,11 +35,10 @@ import {
   unparsedFile,
 } from "./whole-files.ts";
 
-/** For changes that would make a prover accept anything but a proof of the frozen statement. */
 const byAnyProver =
-  (rule: typeof findFrozenChange) =>
+  (rule: keyof ProofRules) =>
   ({ provers = [], before, after, path }: FileReading): string | null =>
-    provers.flatMap((prover) => rule(prover, before, after, path) ?? [])[0] ?? null;
+    provers.flatMap((prover) => prover[rule](before, after, path) ?? [])[0] ?? null;
 
 const proofEscape: RedFlag = {
   id: "proof-escape",
@@ -48,7 +46,7 @@ const proofEscape: RedFlag = {
   rule: "a prover's file gains a forbidden word such as `Admitted`, or a proof an unlisted axiom",
   explain: "The change assumes what it should prove.",
   fix: "Prove it instead.",
-  raised: byAnyProver(findNewEscape),
+  raised: byAnyProver("newEscape"),
 };
 
 const proofFrozen: RedFlag = {
@@ -57,7 +55,7 @@ const proofFrozen: RedFlag = {
   rule: "a prover's statements, definitions, notations or settings change",
   explain: "The change alters what is to be proved. Only a commit to the base branch can do that.",
   fix: "Change only proofs.",
-  raised: byAnyProver(findFrozenChange),
+  raised: byAnyProver("frozenChange"),
 };
 
 export const redFlags: readonly RedFlag[] = [

@@ -50,12 +50,16 @@ import {
 } from "../../features/new-packages/model.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
 import { withWishes } from "../../core/plan-edits/run/what-approval-covers.ts";
+import { applicationTexts } from "../../features/application/prompts.ts";
+import { contractRule } from "../../features/contracts/prompts.ts";
+import { modulesDemand } from "../../features/modules/prompts.ts";
 import {
   briefProofSection,
   proofMistakes,
   refsWithTheorems,
   withProofs,
 } from "../../features/proofs/engine.ts";
+import { specDemand } from "../../features/specification/model/brief.ts";
 import { outlineSections, specScopeOf } from "../../features/specification/run.ts";
 import { wholeNote } from "../../features/whole-program/prompts.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
@@ -99,8 +103,14 @@ export async function briefAssignment(
   task: TaskOf<"brief">,
   context: AgentContext,
 ): Promise<AgentAssignment> {
-  const { tree, sandbox, unit, read } = context;
-  const bounds = { ...boundsOf(context), ...moduleBounds(context) };
+  const { run, index, tree, sandbox, unit, read } = context;
+  const scope = specScopeOf(run, index === null ? null : (run.plan.units[index] ?? null));
+  const [own, modules] = [boundsOf(context), moduleBounds(context)];
+  const bounds = {
+    ...own,
+    ...(scope && { spec: specDemand(scope) }),
+    ...(modules && { modules: modulesDemand(own, modules) }),
+  };
   const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : bounds.issue;
   const { text, paths } = await read(tree, (sources) =>
     repositoryOverview(sources, words, overviewChars(context, 10_000), {
@@ -123,7 +133,11 @@ export async function briefAssignment(
     task,
     memory: { latest },
     asked: withWishes(
-      askBrief(sections, { ...bounds, contracts }, harness?.setupExample ?? null),
+      askBrief(
+        sections,
+        { ...bounds, ...(contracts && { contractRule }) },
+        harness?.setupExample ?? null,
+      ),
       wishesOf(context),
     ),
     effort: 5 / 6,
@@ -132,7 +146,7 @@ export async function briefAssignment(
       const parsed = readBrief(body, bounds.given, bounds.spec);
       if (!parsed.ok) return refuseMalformed(parsed.error);
       const again = "Send the corrected brief, whole.";
-      const proposed = completeBrief(parsed.value, bounds, context.run);
+      const proposed = withModules(completeBrief(parsed.value, bounds, run), modules, bounds.issue);
       const problem = [
         ...briefMistakes(proposed, bounds),
         ...proofMistakes(proposed, context),
@@ -167,8 +181,7 @@ function completeBrief(written: Brief, bounds: BriefBounds, run: Run): Brief {
   const isWhole = !bounds.isFollowed && (run.phase.kind === "briefing" || run.units.length === 1);
   const plain = isWhole ? withoutDesign(written) : written;
   const tested = withRunnableTests(withTestUnits(plain, bounds.isTest), run);
-  const proved = withProofs(tested, run);
-  return withModules(proved, bounds.modules, bounds.issue);
+  return withProofs(tested, run);
 }
 
 /** No agent is asked for tests that nothing can run. */
@@ -263,7 +276,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
   return {
     rearrangeRule: mayRearrange ? rearrangeRule(tree) : "",
     issue: issueWithMaterial(run),
-    maySeePages: maySeePages(run),
+    pageRule: maySeePages(run) ? applicationTexts.pageRule : "",
     language: config.language,
     splits: Boolean(run.planning?.split),
     hasEarlySolutions: index === null && writesEarlySolutions(run),
@@ -272,7 +285,6 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     isFollowed: followsPlan(run) || !testWriters(config).withTests,
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
     unitsMax: index === null ? unitsMax : free,
-    ...specScopeOf(run, index === null ? null : (run.plan.units[index] ?? null)),
     filesMax: config.limits.filesPerUnitMax,
     isDocumentation: (path) => conventions !== undefined && isDocumentation(conventions, path),
     linesMax: unitLinesMax(config),

@@ -48,6 +48,7 @@ import { allowancesOf } from "../../features/modules/engine.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
 import { isModular } from "../../features/modules/run.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
+import { proofRulesOf } from "../../features/proofs/model/verdict.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { isReadme } from "../../features/whole-program/model/dead-code-and-exports.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
@@ -538,7 +539,7 @@ function proposedIn(
       `${planned}\n${unitSpecText(run, unit)}`,
     outdated: unit.outdated,
     folder: run.started.project?.path,
-    provers: proversOf(run.started.config),
+    provers: proversOf(run.started.config).map(proofRulesOf),
     switches,
     planned: plannedPaths(
       context,

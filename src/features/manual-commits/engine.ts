@@ -28,6 +28,7 @@ import { OutsideError } from "../../engine/ports.ts";
 import { digestOf } from "../../engine/tree/digest.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { proversOf } from "../proofs/model/provers.ts";
+import { proofRulesOf } from "../proofs/model/verdict.ts";
 import { unitSpecText } from "../specification/run.ts";
 import type { ManualChange } from "./model.ts";
 
@@ -104,7 +105,7 @@ export function flagManual(syntax: Syntax): Agents["flag"] {
       planned: pathsOf(unit),
       patchLinesMax: unitLinesMax(run.started.config),
       folder: run.started.project?.path,
-      provers: proversOf(run.started.config),
+      provers: proversOf(run.started.config).map(proofRulesOf),
       switches: switchesOf(run.started.config),
     };
     const tests = changes.filter(({ path }) => isTestPath(path, tree));

@@ -13,7 +13,10 @@ const describe = (bars: readonly MeasuredBar[]): string =>
   bars.map(({ bar, reading }) => `${bar}: ${reading}`).join("; ");
 
 /** A missed threshold holds the unit until a person approves it. */
-export function judgeBars(bars: readonly MeasuredBar[], { approvedBy }: PullRequest): FeatureCondition {
+export function judgeBars(
+  bars: readonly MeasuredBar[],
+  { approvedBy }: PullRequest,
+): FeatureCondition {
   const one = { kind: "waivable", name: "measured numbers" } as const;
   const open = bars.filter(({ holds }) => holds === null);
   if (open.length > 0) return { ...one, state: "waits", detail: describe(open) };

@@ -1,7 +1,6 @@
 // What differs for the agents of a plan of modules: their bounds, red flags and tries.
 import { isSlip } from "../../core/comparison/script-output.ts";
 import { codePathsOf, ownsPath, type Unit } from "../../core/brief/brief.ts";
-import type { BriefBounds } from "../../core/brief/checks-before-ballot.ts";
 import { isDocument } from "../../core/context/documents.ts";
 import type { Cell, Patch } from "../../core/election/election.ts";
 import { parsedAt } from "../../core/patch/syntax-port.ts";
@@ -14,6 +13,7 @@ import { languagesIn } from "../../core/verify/test-command-order.ts";
 import type { AgentAssignment, AgentContext, UnitContext } from "../../engine/agents/assignment.ts";
 import { supportAt } from "../../languages/table.ts";
 import { verifiesWhole } from "../whole-program/run/closing-units.ts";
+import type { ModuleBounds } from "./model/brief.ts";
 import { modulesIn } from "./model/interface.ts";
 import { codeRule, objectionIn, testsRule } from "./prompts.ts";
 import { isCreated, isModular, providedBy } from "./run.ts";
@@ -21,13 +21,13 @@ import { isCreated, isModular, providedBy } from "./run.ts";
 /** An issue with more prose than this may describe a whole program. */
 const longIssueChars = 4000;
 
-/** Empty for an ordinary issue. */
-export function moduleBounds({ run, tree, unit }: AgentContext): Pick<BriefBounds, "modules"> {
+/** Undefined for an ordinary issue. */
+export function moduleBounds({ run, tree, unit }: AgentContext): ModuleBounds | undefined {
   const continues = isModular(run) && (unit !== null || run.started.parent !== undefined);
   const prose = blocksOf(run.started.issue.body).filter(({ kind }) => kind === "prose");
   const isLong = prose.reduce((sum, { text }) => sum + text.length, 0) > longIssueChars;
-  if (!isModular(run) && !run.spec && !isLong && languagesIn(tree).length > 0) return {};
-  const modules = {
+  if (!isModular(run) && !run.spec && !isLong && languagesIn(tree).length > 0) return undefined;
+  return {
     promised: modulesIn(providedBy(run, unit)),
     continues,
     needsEntry: unit === null && run.merged === 0 && verifiesWhole(run),
@@ -35,7 +35,6 @@ export function moduleBounds({ run, tree, unit }: AgentContext): Pick<BriefBound
     isNew: (path: string) =>
       isCreated(run, path) || ![...tree.keys()].some((p) => ownsPath([path], p)),
   };
-  return { modules };
 }
 
 /** Whether the unit can still get a new brief, so that its authors may object to this one. */

@@ -1,12 +1,20 @@
 // What agents are told in addition where the work is divided into modules.
-import type { BriefBounds } from "../../core/brief/checks-before-ballot.ts";
+import type { BriefBounds, BriefDemand } from "../../core/brief/checks-before-ballot.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import type { ModuleBounds } from "./model/brief.ts";
+import { entryMistakes, moduleMistakes, type ModuleBounds } from "./model/brief.ts";
 
 const prompts = openPrompts("src/features/modules/prompts.yaml");
 
+export const modulesDemand = (bounds: BriefBounds, modules: ModuleBounds): BriefDemand => ({
+  rule: modulesRule(bounds, modules),
+  mistakes: (plan) => [
+    ...moduleMistakes(plan.units, modules, bounds.linesMax),
+    ...entryMistakes(plan, modules),
+  ],
+});
+
 /** How a brief divides large work. */
-export function modulesRule(bounds: BriefBounds, modules: ModuleBounds): string {
+function modulesRule(bounds: BriefBounds, modules: ModuleBounds): string {
   const { linesMax, unitsMax, parts } = bounds;
   return [
     prompts("divide", { linesMax }),
@@ -24,8 +32,6 @@ export function modulesRule(bounds: BriefBounds, modules: ModuleBounds): string 
     }),
   ].join("\n");
 }
-
-export const approvalRule = prompts("approvalRule");
 
 /** @param mayObject whether the unit can still get a new brief. */
 export const codeRule = (mayObject: boolean): string =>

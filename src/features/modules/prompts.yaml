@@ -77,15 +77,6 @@ parts: >-
 replyLimit: >-
   - A reply is cut off at {{tokensMax}} tokens: keep it under {{charsMax}} characters.
 
-# The ballot on briefs.
-
-approvalRule: >-
-  These briefs fix interfaces between modules whose authors cannot talk to each other. It is a fault
-  if the interfaces or design notes cannot express what is asked or contradict each other, if a unit
-  needs code of one that it is not after (directly or through others), if several units would each
-  have to write the same table or helper, or if no unit does a demanded job. Another division into
-  modules is no fault, nor is a detail that authors can read in the issue or its specification.
-
 # The authors of code and tests.
 
 codeRule: >-

@@ -117,18 +117,15 @@ export const specSection = (run: Run, unit: Unit): Section => [
 ];
 
 /** @param unit the one that the brief replaces, if any. */
-export function specScopeOf(
-  { spec, started }: Run,
-  unit: Unit | null,
-): { readonly spec?: SpecScope } {
-  if (!spec?.sections.length || (unit && !unit.sections)) return {};
+export function specScopeOf({ spec, started }: Run, unit: Unit | null): SpecScope | undefined {
+  if (!spec?.sections.length || (unit && !unit.sections)) return undefined;
   const unitCharsMax = specLimits(started.config).unit;
-  return { spec: { all: spec.sections, inherited: unit?.sections ?? null, unitCharsMax } };
+  return { all: spec.sections, inherited: unit?.sections ?? null, unitCharsMax };
 }
 
 /** For authors and ballots of briefs: the outline, and the text as well if it is short. */
 export function outlineSections(run: Run, unit: Unit | null): readonly Section[] {
-  const { spec: scope } = specScopeOf(run, unit);
+  const scope = specScopeOf(run, unit);
   if (!scope) return [];
   const [due, charsMax] = [dueSections(scope), scope.unitCharsMax / 2];
   return [

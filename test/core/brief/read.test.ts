@@ -6,6 +6,7 @@ import { briefMistakes } from "../../../src/core/brief/checks-before-ballot.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { dependencyOrderOf } from "../../../src/core/brief/unit-graph.ts";
 import { askBrief } from "../../../src/core/prompts/brief.ts";
+import { modulesDemand } from "../../../src/features/modules/prompts.ts";
 import { requirement } from "../run/answers.ts";
 import { bounds } from "./bounds.ts";
 
@@ -140,7 +141,10 @@ describe("the mistakes of a brief", () => {
     { splits: true },
     {
       splits: true,
-      modules: { promised: [], continues: false, tokensMax: 8000, isNew: () => true },
+      modules: modulesDemand(
+        { ...bounds, unitsMax: 7 },
+        { promised: [], continues: false, tokensMax: 8000, isNew: () => true },
+      ),
     },
   ])("name only limits that the form has told, with %j", (more) => {
     const packages = { manifests: ["package.json"], mistake: () => null };

@@ -120,7 +120,7 @@ it.each<[string, Partial<Judged>]>([
   ["unreviewed", { ...proving, isVerified: false }],
   ["failed", { problem: "it conflicts with main" }],
 ])("a stopped run's pull request is %s", (standing, change) => {
-  expect(
-    standingOf(judge({ ...final, isAbandoned: true, givenUpAt: 5000, ...change })),
-  ).toBe(standing);
+  expect(standingOf(judge({ ...final, isAbandoned: true, givenUpAt: 5000, ...change }))).toBe(
+    standing,
+  );
 });

@@ -126,7 +126,12 @@ describe("a measure", () => {
   ])("holds the gate with a sentence when it does not", (event, detail) => {
     const verdict = gateAt(event);
     expect(verdict.kind).toBe("waiting");
-    expect(verdict.conditions).toContainEqual({ kind: "waivable", name: "measured numbers", state: "asks", detail });
+    expect(verdict.conditions).toContainEqual({
+      kind: "waivable",
+      name: "measured numbers",
+      state: "asks",
+      detail,
+    });
     expect(gateAt(event, ["ann"]).kind).toBe("open");
   });
 

@@ -1,13 +1,9 @@
 // Readings, outlines, the sections of a brief, and citations in test names.
 import { describe, expect, it } from "vitest";
-import { readBrief } from "../../../src/core/brief/read.ts";
+import { readBrief, refsIn } from "../../../src/core/brief/read.ts";
 import { readingAssignment } from "../../../src/features/specification/engine.ts";
-import { sectionMistakes } from "../../../src/features/specification/model/brief.ts";
-import {
-  lookUpSections,
-  outlineText,
-  refsIn,
-} from "../../../src/features/specification/model/outline.ts";
+import { specDemand } from "../../../src/features/specification/model/brief.ts";
+import { lookUpSections, outlineText } from "../../../src/features/specification/model/outline.ts";
 import {
   requirementsCitedIn,
   sectionsNamed,
@@ -73,9 +69,10 @@ it("ids are read as agents write them", () => {
 
 describe("a brief", () => {
   function mistakes(lines: string, inherited: readonly string[] | null = null): string {
-    const scope = { all, inherited, unitCharsMax: 50 };
-    const brief = readBrief(`unit: A\n${lines}`, [], scope);
-    return brief.ok ? sectionMistakes(brief.value, scope).join() : brief.error;
+    const spec = specDemand({ all, inherited, unitCharsMax: 50 });
+    const brief = readBrief(`unit: A\n${lines}`, [], spec);
+    if (!brief.ok) return brief.error;
+    return brief.value.kind === "change" ? spec.mistakes(brief.value).join() : brief.value.kind;
   }
 
   it.each([

@@ -1,5 +1,6 @@
 // The verdict on a change: from a prover's reports on the base and on the change, from the text of
 // its files, and from the theorems that the unit has to prove.
+import type { ProofRules } from "../../../core/red-flags/flag.ts";
 import { parseStoredPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
 import {
   holdsProofs,
@@ -147,6 +148,12 @@ export function findNewEscape(
   }
   return null;
 }
+
+/** The same two checks for the red flags. */
+export const proofRulesOf = (prover: Prover): ProofRules => ({
+  newEscape: (...change) => findNewEscape(prover, ...change),
+  frozenChange: (...change) => findFrozenChange(prover, ...change),
+});
 
 /** The theorems that a unit has to prove: those that its `files` name as `path#theorem`. */
 export const goalRefs = (provers: readonly Prover[], refs: readonly string[]): readonly string[] =>

@@ -1,14 +1,9 @@
 // How a brief divides the sections among its units, and what it may not leave out.
-import {
-  isChild,
-  type Brief,
-  type Requirement,
-  type UnassignedSections,
-  type Unit,
-} from "../../../core/brief/brief.ts";
+import { isChild, type Brief, type Requirement, type Unit } from "../../../core/brief/brief.ts";
+import type { BriefBounds, ChangeBrief } from "../../../core/brief/checks-before-ballot.ts";
+import { isQuoted } from "../../../core/brief/issue.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
-import { refsIn } from "./outline.ts";
 import { charsIn, isNormative, sectionsFor, sectionsNamed, type SpecSection } from "./section.ts";
 
 const prompts = openPrompts("src/features/specification/model/brief.yaml");
@@ -26,40 +21,15 @@ export interface SpecScope {
 export const dueSections = ({ all, inherited }: SpecScope): readonly SpecSection[] =>
   inherited ? sectionsFor(all, inherited) : all;
 
-/** What the form of a brief says about sections. */
-export function sectionsRule({ inherited, unitCharsMax }: SpecScope): string {
-  const coverage = inherited ? prompts("coverageOfUnit") : prompts("coverageOfRun");
-  return prompts("sectionsRule", { unitCharsMax, coverage });
-}
-
-/** Reads the values of `unassigned:` lines. */
-export const unassignedIn = (values: readonly string[]): readonly UnassignedSections[] =>
-  values
-    .flatMap((value) => value.split(/\n(?=.*=>)/u))
-    .map((value) => {
-      const [ids = "", ...reason] = value.split(/=>|->|→/u);
-      return { sections: refsIn(ids), because: clipText(reason.join(" ").trim(), 300) };
-    })
-    .filter(({ sections }) => sections.length > 0);
-
 /** Briefs in journals hold this sentence as the requirement's name, so it must not change. */
 const followsSpecText =
   "The code follows the specification: each unit, the sections that it names.";
 
 /** One requirement stands for those of all sections, which keeps briefs and their ballots short. */
-export const isSpecRequirement = ({ says }: Requirement): boolean => says === followsSpecText;
+const isSpecRequirement = ({ says }: Requirement): boolean => says === followsSpecText;
 
-/** Links the units that have sections to that requirement. Without a scope, none has sections. */
-export function withSections(
-  brief: Brief,
-  given: readonly Requirement[],
-  scope?: SpecScope,
-): Brief {
-  if (brief.kind !== "change") return brief;
-  if (!scope) {
-    const { unassigned: _, ...rest } = brief;
-    return { ...rest, units: brief.units.map(({ sections: _unused, ...unit }) => unit) };
-  }
+/** Links the units that have sections to that requirement. */
+function withSections(brief: ChangeBrief, given: readonly Requirement[], scope: SpecScope): Brief {
   const plain = { kind: "must", quote: "", example: null, read: false, measure: null } as const;
   const fresh = { ...plain, id: `R${brief.requirements.length + 1}`, says: followsSpecText };
   const shared = given.length > 0 ? given.find(isSpecRequirement) : fresh;
@@ -73,9 +43,20 @@ export function withSections(
   return { ...brief, units, requirements: [...brief.requirements, ...(adds ? [fresh] : [])] };
 }
 
+/** What a specification demands of a brief. */
+export function specDemand(scope: SpecScope): NonNullable<BriefBounds["spec"]> {
+  const { all, inherited, unitCharsMax } = scope;
+  const coverage = inherited ? prompts("coverageOfUnit") : prompts("coverageOfRun");
+  return {
+    rule: prompts("sectionsRule", { unitCharsMax, coverage }),
+    mistakes: (brief) => sectionMistakes(brief, scope),
+    link: (brief, given) => withSections(brief, given, scope),
+    states: (one) => isSpecRequirement(one) || all.some(({ text }) => isQuoted(one.quote, text)),
+  };
+}
+
 /** Sentences for the brief's author. */
-export function sectionMistakes(brief: Brief, scope?: SpecScope): readonly string[] {
-  if (!scope || brief.kind !== "change") return [];
+function sectionMistakes(brief: ChangeBrief, scope: SpecScope): readonly string[] {
   const { all, inherited, unitCharsMax } = scope;
   const unassigned = inherited ? [] : (brief.unassigned ?? []);
   const named = brief.units.flatMap(({ sections = [] }) => sections);

@@ -1,5 +1,6 @@
 // The outline of a specification, folded to fit, look-ups of its sections, and names for its
 // topics.
+import { refsIn } from "../../../core/brief/read.ts";
 import { sharesOfTexts } from "../../../core/context/view.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import {
@@ -68,13 +69,6 @@ function lineOf(ref: string, group: readonly SpecSection[], width: number): stri
   const head = `${ref} ${first?.title} (${facts.join(", ")})`;
   return width === 0 ? head : clipText(`${head} ${first?.reading?.summary ?? ""}`, width);
 }
-
-/** The ids and ranges in a list such as `§2.3 (Names), 4 – 6`. */
-export const refsIn = (text: string): readonly string[] =>
-  text
-    .replace(/\([^()]*\)|§/gu, "")
-    .replace(/(?<=\w) ?(?:[-–]|\.\.| to ) ?(?=\w)/gu, "-")
-    .match(/\b(?:[dx]?\d+|[A-Z]\b)(?:\.\w+)*(?:-(?:[dx]?\d+|[A-Z]\b)(?:\.\w+)*)?/gu) ?? [];
 
 export const isSectionRequest = (request: string): boolean => /^READ (?:\S+ ?)?§/u.test(request);
 
