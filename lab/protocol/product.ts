@@ -15,6 +15,7 @@ import { LoadedRun } from "../../src/engine/loop/loaded-run.ts";
 import { openWakes } from "../../src/engine/loop/wakes.ts";
 import type { Ports, Repository } from "../../src/engine/ports.ts";
 import { keyOfCheck } from "../../src/features/red-ci/model/diagnosis.ts";
+import { withRedCi } from "../../src/features/red-ci/run.ts";
 import { hub, standsAt, type Hub } from "../simulate/hub.ts";
 import { memoryJournal } from "../simulate/journal.ts";
 import { simulatedRepository } from "../simulate/repository.ts";
@@ -238,7 +239,7 @@ function withChecksRead(run: Run, { ci }: Hub): Run {
     const of = keyOfCheck(head, failedTest);
     return { of, head, check: failedTest.name, cure: "code", step: "" } as const;
   });
-  return { ...run, ci: { ...run.ci, diagnoses } };
+  return withRedCi(run, { diagnoses });
 }
 
 const silent = { debug() {}, info() {}, warn() {}, error() {} };

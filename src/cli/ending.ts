@@ -286,7 +286,10 @@ function whatNext(run: Run, place: LocalRunPlace): string {
       : run.withoutCode
         ? "found no program to start"
         : "began while the tests ran";
-    const paid = spend.calls === run.setupSpend?.calls ? "paid only for the setup agent" : found;
+    const paid =
+      spend.calls === run.features.setupAgent?.spend?.calls
+        ? "paid only for the setup agent"
+        : found;
     const calls = spend.calls === 0 ? "made no model calls" : paid;
     return `Quorum ${calls} and ${kept}. Fix the cause, ${again}`;
   }

@@ -23,6 +23,7 @@ import { draftsOf, questionText } from "../core/report/blocked.ts";
 import { findingLines } from "../core/report/evidence.ts";
 import { retiredNote } from "../core/report/headline.ts";
 import { setupCostText } from "../core/report/numbers.ts";
+import { specOf } from "../features/specification/state.ts";
 import {
   changesFile,
   draftFile,
@@ -186,8 +187,9 @@ function makeEventPrinter(work: LocalWork, host: LocalHost, onIdle: (run: Run) =
     if (event.kind === "resumed" && isWhole) said.add(estimateLines(run)[0] ?? "");
     const found = event.kind === "rehearsed" && isWhole ? event.findings : undefined;
     const hasProverLines = event.kind === "rehearsed" && event.provers !== undefined;
-    if (event.kind === "rehearsed" && run.setupSpend) {
-      work.say(`setup agent: ${setupCostText(run.setupSpend)}`);
+    const setupSpend = run.features.setupAgent?.spend;
+    if (event.kind === "rehearsed" && setupSpend) {
+      work.say(`setup agent: ${setupCostText(setupSpend)}`);
     }
     if ((found || hasProverLines) && work.hasShownFindings) return;
     const lines = found
@@ -236,7 +238,7 @@ export function writeResults(run: Run, place: LocalRunPlace): void {
   for (const { id, diff } of draftsOf(run)) {
     writeFileSync(draftFile(folder, id), diff.endsWith("\n") ? diff : `${diff}\n`);
   }
-  if (run.spec) writeFileSync(coverageFile(folder), coverageDocument(run));
+  if (specOf(run)) writeFileSync(coverageFile(folder), coverageDocument(run));
   const changes = allChangesText(run);
   if (changes !== "") writeFileSync(changesFile(folder), changes);
   const workflow = workflowOf(run);

@@ -71,7 +71,7 @@ it.runIf(isolates)("holds a new package with a known advisory until a review", a
     { package: "left in app/package.json", versions: ["1.0.0"], found },
     { package: "right in app/package.json", versions: ["1.0.0"], found: [] },
   ]);
-  expect(run.approvedPackages).toMatchObject([{ by: "ann" }, { by: "ann" }]);
+  expect(run.features.newPackages?.approved).toMatchObject([{ by: "ann" }, { by: "ann" }]);
   expectIn(pull.body, advisoryList(run, 0));
   expect(pull.conclusion).toBe("action_required");
   const approval = verdictOf(run, 0).conditions.find(({ kind }) => kind === "approval");

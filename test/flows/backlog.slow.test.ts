@@ -94,7 +94,10 @@ it("follows only a maintainer's edits and comments, and no part that is added la
     comments: [{ by: "ann", body: "Mind the spelling." }],
   });
   expect(closedBy(body)).toEqual([1, 3]);
-  expect(s.run(b.parent).lateChanges).toEqual({ added: [`#${added}`], edited: [2] });
+  expect(s.run(b.parent).features.backlog?.lateChanges).toEqual({
+    added: [`#${added}`],
+    edited: [2],
+  });
   expectIn(body, deliveredBlocks(s.run(b.parent)));
 });
 

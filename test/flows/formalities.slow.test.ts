@@ -1,6 +1,7 @@
 // Checks that fail or wait for something other than the code, which stays as it is.
 import { afterEach, expect, it } from "vitest";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
+import { redCiOf } from "../../src/features/red-ci/run.ts";
 import { expectIn, isReady, shown } from "./held.ts";
 import { failure, mendingStage, oneUnit } from "./mending.ts";
 import { name, tearDown, twoUnits } from "./stage.ts";
@@ -76,8 +77,8 @@ it.each([
   const s = await checkedBy(namesIssue, { plan });
   await s.begin();
   expect((await s.ready())?.title).toMatch(/^fix\(#1\): /u);
-  const { run, status } = await shown(s, 1, ({ ci: { rewordings } }) =>
-    rewordings.some(({ pull, title, doneAt }) => pull === 2 && title && doneAt),
+  const { run, status } = await shown(s, 1, (now) =>
+    redCiOf(now).rewordings.some(({ pull, title, doneAt }) => pull === 2 && title && doneAt),
   );
   expectIn(status, ciNotes(run));
 });
@@ -90,7 +91,7 @@ it("names the issue as the history does, also one that has only a title", async 
   await s.admin.createIssue(name, "ann", { title: "Do it right", body: null });
   await s.admin.labelIssue(name, "ann", 1, "quorum:auto");
   await s.ready();
-  expect(s.run(1).ci.rewordings).toEqual([]);
+  expect(redCiOf(s.run(1)).rewordings).toEqual([]);
 });
 
 it("adds a section, and leaves the checklist to a person", async () => {
@@ -119,7 +120,7 @@ it("invents no ticket, keeps a person's title, and goes on once the check passes
   await s.says("must look like");
   await s.admin.editPull(name, "ann", 2, { title: "fix(#1): SHOP-4" });
   await s.ready();
-  expect(s.run(1).ci.rewordings).toEqual([]);
+  expect(redCiOf(s.run(1)).rewordings).toEqual([]);
 });
 
 it("asks for a re-run where the corrected title starts no workflow", async () => {
@@ -138,7 +139,7 @@ it("stops correcting for a check that is never content", async () => {
   });
   await s.begin();
   await s.asksFor("Add it.");
-  expect(s.run(1).ci.rewordings).toHaveLength(3);
+  expect(redCiOf(s.run(1)).rewordings).toHaveLength(3);
 });
 
 it("asks for a second try where the agent says so, and pays no corrector", async () => {

@@ -92,7 +92,7 @@ describe("attachments", () => {
     );
     for (const prompt of s.prompts) expect(imagesOf(prompt)).toEqual([shot.toString("base64")]);
     expect(status).toMatch(/assets.*build\.log[^]*“quinces”/u);
-    expect([unread, run.unseenImages]).toEqual([[], undefined]);
+    expect([unread, run.features.linkedMaterial?.unseenImages]).toEqual([[], undefined]);
     expect(JSON.stringify(s.events)).not.toContain(shot.toString("base64"));
     expect(JSON.stringify(s.events)).not.toContain(token);
   });
@@ -112,7 +112,10 @@ describe("attachments", () => {
   it("are named where the model takes no images", async () => {
     const s = await app({}, planner(undefined, { isBlind: true }));
     const { status, run } = await s.plan(await s.admin.attach(name, "shot.png", shot));
-    expect(run.unseenImages).toEqual({ models: [expect.any(String)], lost: [] });
+    expect(run.features.linkedMaterial?.unseenImages).toEqual({
+      models: [expect.any(String)],
+      lost: [],
+    });
     expect(status).toMatch(/\n- .*assets/u);
     expect(materialNotes(run)).toHaveLength(1);
   });

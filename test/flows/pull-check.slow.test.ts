@@ -255,6 +255,6 @@ it.each([false, true])(
       if (await s.admin.mergeGroup(name, 2)) await s.admin.advanceQueue(name, 2);
       return s.run(1).phase.kind === "done";
     });
-    expect(s.run(2).checked?.verdict).toBe("passed");
+    expect(s.run(2).features.check?.result?.verdict).toBe("passed");
   },
 );

@@ -7,6 +7,7 @@ import { isAmendment } from "../../src/core/pull-request/state.ts";
 import { neutral } from "../../src/core/report/markdown.ts";
 import { openPrompts } from "../../src/core/text/templates.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
+import { redCiOf } from "../../src/features/red-ci/run.ts";
 import { phrases } from "../pins/phrases.ts";
 import { expectLeast } from "./least.ts";
 import { failure, mendingStage, oneUnit } from "./mending.ts";
@@ -194,7 +195,7 @@ it("re-runs a failed job, and shows it as flaky when the same commit passes", as
   await s.begin();
   await s.finished();
   expect(await noted(s)).toEqual([expect.stringContaining(" test ")]);
-  expect(s.run(1).ci.reruns).toMatchObject([{ checks: ["test"], state: "passed" }]);
+  expect(redCiOf(s.run(1)).reruns).toMatchObject([{ checks: ["test"], state: "passed" }]);
   expectLeast(s.forge, "rerun");
   expect(s.run(1).units[0]?.attempt).toBe(1);
 });

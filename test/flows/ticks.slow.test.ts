@@ -6,6 +6,7 @@ import { changesNothing } from "../../src/core/decisions/model.ts";
 import { tickHint } from "../../src/core/decisions/run/boxes.ts";
 import { ciNotes } from "../../src/features/red-ci/report.ts";
 import { replyMarker } from "../../src/core/review-comments/report.ts";
+import { redCiOf } from "../../src/features/red-ci/run.ts";
 import { phrases } from "../pins/phrases.ts";
 import { states } from "./status.ts";
 import { correctionsIn, decidingMind, toggle } from "./deciding.ts";
@@ -225,5 +226,7 @@ it.each([
   expect(await body()).toMatch(annsChoice);
   expect((await body()).match(/.*Long\./gu)).toEqual(["   - **2b:** Long."]);
   expect(await body()).not.toContain(tickHint);
-  expect(s.run(1).ci.rewordings).toMatchObject([{ dropsBoxes: true, doneAt: expect.any(Number) }]);
+  expect(redCiOf(s.run(1)).rewordings).toMatchObject([
+    { dropsBoxes: true, doneAt: expect.any(Number) },
+  ]);
 });

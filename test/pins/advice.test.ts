@@ -12,11 +12,12 @@ import {
   unstartedNote,
 } from "../../src/core/report/workflow-token-notes.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import { withCiHistory, type Run } from "../../src/core/run/state.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import { blockedPhase } from "../../src/core/run/unit/state.ts";
 import { pullsSetting } from "../../src/core/run/workflow-token.ts";
 import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
+import { withRedCi } from "../../src/features/red-ci/run.ts";
 import { commit, fold, opened, planOf, plus, readyUnit, startedWith } from "../core/run/facts.ts";
 import { firstAskOf } from "../flows/status.ts";
 import { eventsOf } from "../golden/golden.ts";
@@ -60,7 +61,7 @@ it("keeps the advice to people", async () => {
     "CI is red on every attempt": blockOf({}),
     "no fix for red CI": blockOf({ problem, amendments: { from: 0, attempts: 1 } }),
     "CI was interrupted": excuseAsk(proposed, { kind: "interrupted", of: "" }, 2),
-    "a corrected description": ciNotes(withCiHistory(proposed, { rewordings })),
+    "a corrected description": ciNotes(withRedCi(proposed, { rewordings })),
     "CI waits for approval": approvalAsk(byToken, 2, [{ name: "CI", url: null }]),
     "a workflow that does not start": unstartedNote(byToken),
     "no pull request may be opened": settingAsk(byToken, pullsSetting),

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { gateCheck, unjudgedGates } from "../../src/core/pull-request/report.ts";
 import { fullEvidence } from "../../src/core/report/full-evidence.ts";
-import { withCiHistory } from "../../src/core/run/state.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
+import { withRedCi } from "../../src/features/red-ci/run.ts";
 import {
   commit,
   elect,
@@ -38,7 +38,7 @@ it("keeps the texts about CI and gates", async () => {
   const texts = titled({
     "another attempt": ciNotes(red),
     "the evidence of the second": fullEvidence(plus(red, elect(0, 2)), 0),
-    "a flaky job": ciNotes(withCiHistory(green, { reruns: [rerun] })),
+    "a flaky job": ciNotes(withRedCi(green, { reruns: [rerun] })),
     "a broken base": excuseAsk(green, { kind: "base", of: "" }, 100),
     "requested changes": gateCheck(opposed, 0).summary,
     "missing approvals": gateCheck(unapproved, 0).summary,

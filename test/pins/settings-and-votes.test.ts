@@ -7,6 +7,7 @@ import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert, ok } from "../../src/core/kernel.ts";
 import { headlineSentence } from "../../src/core/report/headline.ts";
 import { settingsInEffect, settingsReport } from "../../src/core/report/settings.ts";
+import { withFeatureState } from "../../src/core/run/state.ts";
 import { undecided } from "../../src/features/vote/model/result.ts";
 import { voteComment } from "../../src/features/vote/report/comment.ts";
 import { base, fold, maintainer, plus, startedWith } from "../core/run/facts.ts";
@@ -33,7 +34,7 @@ it("keeps the texts of a vote", async () => {
   const result = { ...undecided(""), verdict: "elected", winner: "#2", because: null } as const;
   const texts = titled({
     status: headlineSentence(run, 1200),
-    elected: voteComment({ ...run, voted: { result } }, null),
+    elected: voteComment(withFeatureState(run, "vote", { result }), null),
     stopped: voteComment(plus(run, { kind: "stopped", at: 0, by: maintainer }), null),
   });
   await expect(texts).toMatchFileSnapshot("votes.txt");

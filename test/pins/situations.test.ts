@@ -18,7 +18,7 @@ import { unitTable } from "../../src/core/report/unit-table.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { Started } from "../../src/core/run/started.ts";
-import { withCiHistory, type Run } from "../../src/core/run/state.ts";
+import { type Run, withFeatureState } from "../../src/core/run/state.ts";
 import { backlogPlan, deliveredBlocks } from "../../src/features/backlog/report.ts";
 import type { Blocker } from "../../src/features/blockers/model.ts";
 import { childIssue } from "../../src/features/child-runs/report.ts";
@@ -28,6 +28,7 @@ import { heldReply } from "../../src/core/messages/report.ts";
 import { advisoryList, packageList } from "../../src/features/new-packages/report.ts";
 import { planningNotes } from "../../src/core/plan-edits/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
+import { withRedCi } from "../../src/features/red-ci/run.ts";
 import { noModelText } from "../../src/features/risk/report.ts";
 import {
   elect,
@@ -97,7 +98,7 @@ function backlog() {
   return [
     ...backlogPlan(startedAs(first, { backlog: list })),
     ...planningNotes(plus(begun({}), { kind: "backlogReplaced", at: 0, backlog: list })),
-    ...deliveredBlocks({ ...recorded("backlog"), lateChanges }),
+    ...deliveredBlocks(withFeatureState(recorded("backlog"), "backlog", { lateChanges })),
   ];
 }
 
@@ -158,7 +159,7 @@ function checks() {
     confirmGreen(ciSummary(readCi(passed, [])), null, 0, 1).because,
     ciSummary(readCi(passed, [], ["workflow CI"])),
     ...steps.map((one) => excuseAsk(single(), { kind: "formality", of: "", steps: one }, 2)),
-    ...ciNotes(withCiHistory(single(), { rewordings })),
+    ...ciNotes(withRedCi(single(), { rewordings })),
   ];
 }
 

@@ -22,6 +22,7 @@ const featureParts: Readonly<Record<string, string | null>> = {
   model: null,
   prompts: null,
   events: "run",
+  state: "run",
   run: "run",
   gate: "run",
   report: "report",
@@ -36,6 +37,8 @@ const tableParts: Readonly<Record<string, string>> = {
   "events.ts": "run",
   "gate.ts": "run",
   "performers.ts": "engine",
+  "started.ts": "run",
+  "state.ts": "run",
 };
 
 /** Folders of core that have the parts of a feature. Their actions are in `engine/`. */

@@ -141,7 +141,7 @@ function proposalStep(run: Run, head: Sha): Action | undefined {
   if (carriesCi && finalCiOf(run)?.ci !== "green") return draft();
   if (isFinalOffered(run) && !isDraftGated(run)) return draft();
   if (isBranchUnmeasured(run, head)) return { kind: "measureBranch", head };
-  if (started.backlog && !run.lateChanges) return { kind: "compareBacklog" };
+  if (started.backlog && !run.features.backlog?.lateChanges) return { kind: "compareBacklog" };
   return { kind: "openFinal", draft: false, head };
 }
 

@@ -103,7 +103,9 @@ function mergeCommitOf(run: Run, i: number) {
   const planned = run.plan.units[i]?.title ?? "";
   const { pastesTitles = true } = run.started.conventions ?? {};
   const title = pastesTitles ? withoutShellSyntax(planned) : planned;
-  const reworded = run.ci.rewordings.findLast((one) => one.pull === state?.pull && one.title);
+  const reworded = run.features.redCi?.rewordings.findLast(
+    (one) => one.pull === state?.pull && one.title,
+  );
   return {
     title: reworded?.title ?? conventionalTitleOf(run, title, i) ?? title,
     // GitHub's message for a squash keeps the trailers of a person's commits.
@@ -213,7 +215,7 @@ function keepsFirstGate(run: Run): boolean {
   const { number, ready } = run.final;
   if (ready?.gate !== null || ready.first !== run.branch.head) return false;
   if (lateDemandsOf(run).length > 0 || hasReceipts(run, number)) return false;
-  if (run.lateChanges?.isAfterReady || unmetRounds(run, number)[0]) return false;
+  if (run.features.backlog?.lateChanges.isAfterReady || unmetRounds(run, number)[0]) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
   const needsApproval =
     !!run.started.config.merge.approvals || finalApprovalReasons(run).length > 0;
@@ -225,7 +227,7 @@ function keepsFirstGate(run: Run): boolean {
  * unmet requests and their changes to the backlog. Empty while there is none of these.
  */
 export function digestOfChanges(run: Run): string {
-  const { added = [], edited = [], calledOff = [] } = run.lateChanges ?? {};
+  const { added = [], edited = [], calledOff = [] } = run.features.backlog?.lateChanges ?? {};
   const all = [
     run.branch.foreign.length > 0 ? (baseReadingOf(run)?.commits ?? []).map(({ sha }) => sha) : [],
     unmetRounds(run, run.final.number).flatMap(({ remarks }) => remarks.map(({ key }) => key)),
@@ -233,7 +235,8 @@ export function digestOfChanges(run: Run): string {
     edited,
     calledOff,
   ];
-  const wasChanged = run.lateChanges?.isAfterReady || all.some((one) => one.length > 0);
+  const wasChanged =
+    run.features.backlog?.lateChanges.isAfterReady || all.some((one) => one.length > 0);
   return wasChanged ? digest(JSON.stringify(all)).slice(0, 8) : "";
 }
 

@@ -114,7 +114,7 @@ function unitNotes(run: Run, i: number): readonly string[] {
 }
 
 function finalNotes(run: Run): readonly string[] {
-  const waiver = run.branch.measured?.passedBy;
+  const waiver = run.features.measurements?.passedBy;
   return [
     ...doubtsMarkdown(finalDoubtsOf(run)),
     ...(waiver ? [`${neutral(waiver, 40)} waived a threshold that this commit misses.`] : []),

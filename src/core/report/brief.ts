@@ -232,7 +232,7 @@ function untestedResult(run: Run, r: Requirement, states: readonly UnitState[]):
     return { result: merged ? acceptedText : "awaiting review", shown: merged };
   }
   const bar = `${measure.metric} ${measure.op} ${measure.value}`;
-  const onBranch = run.branch.measured?.found.find((one) => one.requirement === r.id);
+  const onBranch = run.features.measurements?.found.find((one) => one.requirement === r.id);
   const reading =
     onBranch ?? states.flatMap(readingsOf).findLast((one) => one.requirement === r.id);
   if (!reading) return { result: `${bar}: not measured yet`, shown: false };
@@ -240,7 +240,7 @@ function untestedResult(run: Run, r: Requirement, states: readonly UnitState[]):
   const holds = value !== null && reachesBar(value, measure);
   const words = `${bar}: ${readingText(reading)}${onBranch ? " on the run branch" : ""}`;
   if (holds) return { result: words, shown: true };
-  const passedBy = run.branch.measured?.passedBy ?? null;
+  const passedBy = run.features.measurements?.passedBy ?? null;
   if (passedBy !== null) return { result: `${words}, ${passedBy} accepted it`, shown: true };
   const missed = !merged || missedOnBranch(run).some((line) => line.startsWith(`${r.id} `));
   return { result: `${words}, ${missed ? "missed" : acceptedText}`, shown: !missed };

@@ -134,8 +134,9 @@ function closingText(run: Run): string {
 
 function doneText(run: Run): string {
   if (run.started.check?.pulls)
-    return `the vote has ended: ${run.voted?.result.verdict ?? "cancelled"}`;
-  if (run.started.check) return `the check has ended: ${run.checked?.verdict ?? "cancelled"}`;
+    return `the vote has ended: ${run.features.vote?.result.verdict ?? "cancelled"}`;
+  if (run.started.check)
+    return `the check has ended: ${run.features.check?.result?.verdict ?? "cancelled"}`;
   if (run.noChange?.kind === "answer") return "the issue is answered; it asks for no change";
   if (run.noChange) return "the code already does what the issue asks, so nothing was changed";
   const pull = finalNumberOf(run);

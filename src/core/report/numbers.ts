@@ -1,7 +1,7 @@
 // Formats money, durations, times of day and votes.
 import type { Winner } from "../election/outcome.ts";
 import type { Instant } from "../kernel.ts";
-import type { Run } from "../run/state.ts";
+import type { CallsSpend } from "../run/spend.ts";
 
 /** `$0.12`, or four digits below a cent. @param microUsd millionths of a dollar. */
 export function dollars(microUsd: number): string {
@@ -39,11 +39,7 @@ export const many = (n: number, noun: string): string => `${n} ${noun}${n === 1 
 export const capitalize = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
 
 /** What a setup agent took. */
-export const setupCostText = ({
-  microUsd,
-  tokens,
-  calls,
-}: NonNullable<Run["setupSpend"]>): string =>
+export const setupCostText = ({ microUsd, tokens, calls }: CallsSpend): string =>
   `${dollars(microUsd)} for ${tokens} tokens in ${many(calls, "call")}`;
 
 /** The first of the lines, and how many others there are. */

@@ -203,7 +203,9 @@ function detailsMarkdown(run: Run): string {
     `- spent: ${dollars(spend.spent)} for ${spend.tokens} tokens` +
       interruptedCost(run.spend) +
       childSpend(run),
-    ...(run.setupSpend ? [`- of that for the setup agent: ${setupCostText(run.setupSpend)}`] : []),
+    ...(run.features.setupAgent?.spend
+      ? [`- of that for the setup agent: ${setupCostText(run.features.setupAgent.spend)}`]
+      : []),
     `- target branch: ${neutral(branch.name, 120)}${branch.head ? ` at ${branch.head}` : ""}`,
     `- base: ${neutral(started.base.branch, 120)} at ${started.base.head}`,
     `- inputs digest: ${inputsDigest(run)}`,

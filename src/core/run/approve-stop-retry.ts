@@ -1,7 +1,7 @@
 // Approving, rejecting, stopping, retrying and blocking a run.
 import { forwardRetry } from "../../features/child-runs/run/commands.ts";
 import { approvePushes, isPushName } from "../held-pushes/run.ts";
-import { missedOnBranch, waiveThresholds } from "../../features/measurements/run.ts";
+import { forgetMissedThresholds, waiveThresholds } from "../../features/measurements/run.ts";
 import { approvePackages, rejectPackage } from "../../features/new-packages/run.ts";
 import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { applyPlanAnswers } from "../open-points/run.ts";
@@ -13,7 +13,7 @@ import { forgetFinalCi, pollFinalNow, retryFinal } from "../pull-request/ready-f
 import { withReadyFinal } from "../pull-request/state.ts";
 import type { Event, EventOf } from "./event.ts";
 import type { BudgetLimit } from "./spend.ts";
-import { withMeasurement, type Phase, type Run } from "./state.ts";
+import type { Phase, Run } from "./state.ts";
 import { resumeUnit } from "./unit/attempts.ts";
 import { finishUnitsPhase, markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
 
@@ -69,7 +69,7 @@ function resumeAfterRetry(before: Run, at: Instant): Run {
   const { phase } = run;
   const resumed: Phase =
     phase.kind === "blocked" || phase.kind === "stopped" ? phase.resume : phase;
-  const unread = forgetFinalCi(missedOnBranch(run).length > 0 ? withMeasurement(run, null) : run);
+  const unread = forgetFinalCi(forgetMissedThresholds(run));
   const retries = unsettledWrites(run, at);
   let after = markStatusStale({ ...unread, retries, modelsDown: [], phase: resumed });
   for (const i of run.active) {

@@ -33,7 +33,6 @@ export function beginRun(started: Started): Run {
     phase: { kind: started.check ? "checking" : "briefing" },
     requirements: started.parent?.requirements ?? [],
     briefing: { attempt: 1, election: emptyElection, notes: [] },
-    ...(started.parent?.spec && { spec: started.parent.spec }),
     decisions: [],
     noChange: null,
     plan: { units: [] },
@@ -50,11 +49,10 @@ export function beginRun(started: Started): Run {
       heads: [],
       lost: false,
       foreign: [],
-      measured: null,
     },
     baseTests: startsWithSandbox(started) && !started.check ? "due" : "passed",
     final: { isOfOnlyUnit: false, stage: "draft", ci: null },
-    ci: { failed: [], silent: [], reruns: [], rewordings: [] },
+    ci: { failed: [], silent: [] },
     spend: noSpend,
     retries: new Map(),
     modelsDown: [],
@@ -62,6 +60,7 @@ export function beginRun(started: Started): Run {
     resumedAt: null,
     revision: 1,
     published: null,
+    features: {},
     at: started.at,
   };
   // A blocker may bring the tests or the CI that the run lacks today.

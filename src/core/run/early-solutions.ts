@@ -4,6 +4,7 @@
 // It is tried only once there is a unit, so that every try has the same rules and the base's tests.
 // Journals record one as the event `drafted`, and a run keeps them in `drafts`.
 import { isModular } from "../../features/modules/run.ts";
+import { specOf } from "../../features/specification/state.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
 import { asksQuestion } from "../brief/issue.ts";
 import type { Seat, Task } from "../election/election.ts";
@@ -25,7 +26,7 @@ export function followsPlan(run: Run): boolean {
   if (!solvesIndependently || config.shortPrompts) return true;
   if (isGated(run) && !gathersDoubts) return true;
   const isLarge =
-    isPartOfPlan(run.started) || run.spec !== undefined || run.withoutCode !== undefined;
+    isPartOfPlan(run.started) || specOf(run) !== undefined || run.withoutCode !== undefined;
   return isLarge || hasProvers(run.started);
 }
 

@@ -3,6 +3,7 @@ import { withWorkToRepair } from "../../features/backlog/run/repair.ts";
 import { forecastOf } from "../../features/cost-estimate/run/forecast.ts";
 import { addDesign, withRevisions } from "../../features/modules/run.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
+import { withUnassignedSections } from "../../features/specification/state.ts";
 import { divideUnit } from "../plan-edits/model.ts";
 import { markBriefReplaced, withPlanning } from "../plan-edits/run/what-approval-covers.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
@@ -45,12 +46,14 @@ export function endBriefing(run: Run, result: BriefOutcome): Run {
   }
   switch (brief.kind) {
     case "change": {
-      const spec = run.spec && { ...run.spec, unassigned: brief.unassigned ?? [] };
       const cause =
         mayStartProject(run) && !brief.units[0]?.starter ? run.withoutCode : run.answersOnly;
       const tested = cause === undefined ? after : fallBackToCi(after, cause);
       if (tested.phase.kind === "failed") return tested;
-      return adoptBrief({ ...tested, ...(spec && { spec }) }, brief);
+      return adoptBrief(
+        withUnassignedSections(tested, () => brief.unassigned ?? []),
+        brief,
+      );
     }
     case "answer":
     case "holds":

@@ -13,11 +13,17 @@ import { recordResult } from "../../features/check/run.ts";
 import type { ChildEvent } from "../../features/child-runs/run/event.ts";
 import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";
 import { withChildContracts } from "../../features/contracts/run/edits.ts";
+import { recordRisk } from "../../features/risk/run.ts";
+import { recordSetup } from "../../features/setup-agent/run.ts";
 import { beginFollowUp } from "../decisions/run/follow-up.ts";
 import { recordDescription, recordSeries } from "../editor/run.ts";
 import { skipBlockedRefactorings } from "../../features/layout/run.ts";
 import { adoptManualCommits } from "../../features/manual-commits/run.ts";
-import { missedOnBranch, recordMeasurements } from "../../features/measurements/run.ts";
+import {
+  missedOnBranch,
+  recordMeasurements,
+  withBranchReadings,
+} from "../../features/measurements/run.ts";
 import type { MessageEvent } from "../messages/run/state.ts";
 import { applyMessageEvent, isMessageEvent, queueDemands } from "../messages/run/transitions.ts";
 import { recordPreparedFiles } from "../../features/new-packages/run.ts";
@@ -82,7 +88,7 @@ import {
   recordSample,
   resumeSolvers,
 } from "./samples.ts";
-import { withBranchHead, withForeignHead, withMeasurement, type Run } from "./state.ts";
+import { withBranchHead, withForeignHead, type Run } from "./state.ts";
 import { clearMetLimit, recordBaseTest, recordBaseTrial } from "./test-commands.ts";
 import { recordVerification } from "./unit/attempts.ts";
 import { markStatusStale, startReadyUnits, withUnit, withUnitAndStatus } from "./unit/plan.ts";
@@ -173,9 +179,9 @@ const transitions: { readonly [K in OwnKind]: Transition<K> } = {
   issueEdited: applyIssueEdit,
   specLoaded: recordLoadedSpec,
   applicationSought: recordSearch,
-  riskLearned: (run, { risk }) => ({ ...run, risk }),
+  riskLearned: recordRisk,
   baseTrying: recordBaseTrial,
-  rehearsed: recordBaseTest,
+  rehearsed: (run, event) => recordBaseTest(recordSetup(run, event), event),
   tested: (run) => ({ ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } }),
   timeLimitMet: (run, { limitMs }) => markStatusStale({ ...run, metLimitMs: limitMs }),
   decided: applyOutcome,
@@ -292,8 +298,8 @@ const withoutPulls = (run: Run): Run =>
  * ignored, so that a waiver stays valid.
  */
 function recordBranchMeasurement(run: Run, { head, found }: EventOf<"lineMeasured">): Run {
-  if (head !== run.branch.head || head === run.branch.measured?.head) return run;
-  const after = markStatusStale(withMeasurement(run, { head, found, passedBy: null }));
+  if (head !== run.branch.head || head === run.features.measurements?.head) return run;
+  const after = markStatusStale(withBranchReadings(run, head, found));
   const missed = missedOnBranch(after);
   if (missed.length === 0 || run.phase.kind !== "closing") return after;
   const place = `the run branch at ${shortSha(head)}`;

@@ -4,6 +4,7 @@ import { briefOfBacklog } from "../../features/backlog/run/parts.ts";
 import { briefToRepair } from "../../features/backlog/run/repair.ts";
 import { checkActions } from "../../features/check/run.ts";
 import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
+import { specOf } from "../../features/specification/state.ts";
 import { briefToFollowUp } from "../decisions/run/follow-up.ts";
 import { hasUnreadMessage } from "../messages/run/state.ts";
 import { messageActions } from "../messages/run/transitions.ts";
@@ -107,7 +108,7 @@ function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
   const outcome = elected ?? countBrief(run, election);
   if (outcome.kind !== "open") return [[{ kind: "decide", ...ref, of: "brief", outcome }, 0]];
   if (!mayAsk) return [];
-  if (run.spec?.unread?.length) return readingActions(run);
+  if (specOf(run)?.unread?.length) return readingActions(run);
   return briefActions(run, election, { ...ref, onto: run.branch.head ?? run.started.base.head });
 }
 

@@ -1,7 +1,7 @@
 // Model calls, finished samples and the outcomes of elections as they enter the run.
 import { breachesOf } from "../../features/contracts/model/breaches.ts";
 import { withBreaches } from "../../features/contracts/run/record.ts";
-import type { UnseenImages } from "../../features/linked-material/model/material.ts";
+import { withUnseenImages } from "../../features/linked-material/run.ts";
 import { recordBatchReading } from "../../features/specification/run.ts";
 import { concludeRound } from "../../features/whole-program/run/rounds.ts";
 import { recordElectionEntry, type DrawnSample, type Observation } from "../election/election.ts";
@@ -70,21 +70,6 @@ export function recordSample(before: Run, event: EventOf<"answered">): Run {
   const isOfBrief = (role === "brief" && !isReview) || role === "approval";
   const noted = withUnit(run, unit, (state) => withBreaches(state, breachesOf(answer)));
   return enterElection(noted, unit, isOfBrief ? "briefing" : "voting", sample);
-}
-
-/** People are told once of each model that got no images, and of each image that is gone. */
-export function withUnseenImages(run: Run, more: UnseenImages | undefined): Run {
-  if (more === undefined) return run;
-  const known = run.unseenImages ?? { models: [], lost: [] };
-  const models = [...new Set([...known.models, ...more.models])];
-  const lost = [...new Set([...known.lost, ...more.lost])];
-  const inScenes = [...new Set([...(known.inScenes ?? []), ...(more.inScenes ?? [])])];
-  const noted = {
-    ...run,
-    unseenImages: { models, lost, ...(inScenes.length > 0 && { inScenes }) },
-  };
-  const isNews = models.length > known.models.length || lost.length > known.lost.length;
-  return isNews ? markStatusStale(noted) : inScenes.length > 0 ? noted : run;
 }
 
 /** An observation enters the election of its unit's attempt. */

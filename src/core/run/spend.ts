@@ -122,6 +122,17 @@ export function actualSpend(spend: Spend): Spend {
   };
 }
 
+/** What some model calls took, and how many they were. */
+export interface CallsSpend extends SpendSum {
+  readonly calls: number;
+}
+
+/** What the run's own finished calls have taken. */
+export function ownSpendOf(spend: Spend): CallsSpend {
+  const { spent: microUsd, tokens, calls } = actualSpend(spend);
+  return { microUsd, tokens, calls };
+}
+
 /** The usual amount, and the one that nine of ten runs stay within. */
 export interface Forecast {
   readonly median: number;

@@ -1,15 +1,9 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
-import type { Backlog } from "../../features/backlog/model.ts";
-import type { BlockerWait } from "../../features/blockers/model.ts";
-import type { WrittenProbe } from "../../features/check/model.ts";
-import type { ParentRun } from "../../features/child-runs/run/event.ts";
+import type { FeatureTerms } from "../../features/tables/started.ts";
 import type { Conventions } from "../conventions/model/titles-and-scopes.ts";
 import type { DecisionAnswer, ListedDecision } from "../decisions/model.ts";
-import type { Material } from "../../features/linked-material/model/material.ts";
 import type { EarlierIssue } from "../../features/memory/model.ts";
 import type { CarriedRound } from "../review-comments/run/remarks.ts";
-import type { Risk } from "../../features/risk/model.ts";
-import type { Setup } from "../../features/setup-agent/model.ts";
 import type { Requirement, Unit } from "../brief/brief.ts";
 import type { IssueWords } from "../brief/issue.ts";
 import type { RunRules } from "../ci/branch-rules.ts";
@@ -52,21 +46,6 @@ export interface Pace {
   readonly publishMs: number;
   /** How long the base's tests run before agents begin beside them. Absent: the usual time. */
   readonly trialMs?: number;
-}
-
-/** The commit of a pull request that a run checks. */
-export interface CheckedPull {
-  readonly head: Sha;
-  /** Null if it comes from a fork. */
-  readonly branch: string | null;
-  /** A command asked for the check, so later commits are checked too. */
-  readonly isCommanded?: true;
-  /** Why the commit may not be checked. The run only says so. */
-  readonly refusal?: string;
-  /** The probes that found something in an earlier commit. */
-  readonly probes?: readonly WrittenProbe[];
-  /** Present in a vote, whose `issue` is an issue, and whose `head` and `branch` are its base. */
-  readonly pulls?: readonly VotedPull[];
 }
 
 /** A checked pull request whose findings a run corrects. Its code is the run's base. */
@@ -117,18 +96,10 @@ export interface FollowUp {
   readonly unit: Unit;
 }
 
-export interface VotedPull {
-  readonly number: number;
-  readonly head: Sha;
-  /** The merge base. */
-  readonly base: Sha;
-  readonly isFork: boolean;
-}
-
 /** The format in which journals are written. */
 export const journalFormat = 4;
 
-export interface Started extends Rules {
+export interface Started extends Rules, FeatureTerms {
   readonly kind: "started";
   /** The format in which the journal begins. In the state, it is today's. */
   readonly format: 2 | typeof journalFormat;
@@ -137,19 +108,11 @@ export interface Started extends Rules {
   /** Null for a run that publishes nothing: it only votes. */
   readonly repository: RepositoryRef | null;
   readonly issue: IssueSnapshot;
-  /** Present if the run changes nothing, and checks the pull request that `issue` describes. */
-  readonly check?: CheckedPull;
   /** Present if `/quorum fix` made the issue from the findings of a check. */
   readonly corrects?: CorrectedPull;
   /** Present if the run only carries out answers to the decisions of merged work. */
   readonly followsUp?: FollowUp;
   readonly repairs?: Repair;
-  /** Present if the run works through the parts of its issue. */
-  readonly backlog?: Backlog;
-  /** Present until the issues that block this one are done. All else is read again then. */
-  readonly wait?: BlockerWait;
-  /** What the issue and those above it refer to. Absent for nothing. */
-  readonly material?: Material;
   readonly by: Actor;
   readonly base: { readonly branch: string; readonly head: Sha };
   /** Absent in local runs, and in those from before a base could be chosen. */
@@ -186,8 +149,6 @@ export interface Started extends Rules {
   readonly sandboxed: boolean;
   /** No test command is configured, and the run looks for one. */
   readonly detectsTests?: true;
-  /** Where detection falls short, a setup agent tries. Absent with an answer book. */
-  readonly hasSetupAgent?: true;
   /** Where `config.test` comes from, if not from the settings file. */
   readonly testSource?: string;
   /**
@@ -199,8 +160,6 @@ export interface Started extends Rules {
   readonly conventions?: Conventions;
   /** Sentences about settings and instruction files that do not take effect; absent for none. */
   readonly notes?: readonly string[];
-  /** `due`: the run mines the history. Absent in runs of earlier versions. */
-  readonly risk?: Risk | "due";
   /** Number of strata, models × prompt variants. */
   readonly strata: number;
   /** The models drawn from, at least one. */
@@ -215,13 +174,9 @@ export interface Started extends Rules {
   readonly pace: Pace;
   /** The run looks after its final pull request until that is merged. */
   readonly follows?: true;
-  /** The run whose part of a plan this one works; absent for a run that a person started. */
-  readonly parent?: ParentRun;
   /** The test command of the parent run, which a child uses too. */
   readonly inheritedTest?: BaseTestFindings["test"];
   readonly inheritedRecipe?: Recipe;
-  /** Carried on for later runs, which read only the newest journals. */
-  readonly inheritedSetup?: Setup;
 }
 
 /** Whether agents wrote the run's issue as a part of their plan. One of a backlog is a person's. */

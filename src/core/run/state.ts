@@ -1,18 +1,11 @@
 // The state of a run: what the fold of its journal says, each phase carrying only its own data.
-import type { LateChanges } from "../../features/backlog/run/event.ts";
-import type { CheckResult } from "../../features/check/model.ts";
-import type { UnseenImages } from "../../features/linked-material/model/material.ts";
+import type { FeatureStates } from "../../features/tables/state.ts";
 import type { Message } from "../messages/run/state.ts";
 import type { Planning } from "../plan-edits/model.ts";
-import type { Rerun } from "../../features/red-ci/model/failure-logs.ts";
 import type { Remarks } from "../review-comments/run/remarks.ts";
-import type { Risk } from "../../features/risk/model.ts";
-import type { Setup } from "../../features/setup-agent/model.ts";
-import type { Specification } from "../../features/specification/model/section.ts";
-import type { HeldVote } from "../../features/vote/model/result.ts";
-import type { MeasureReading, NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
+import type { NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
 import type { UnitsByRequirement } from "../brief/unit-graph.ts";
-import type { Check, Rewording } from "../ci/ci-passed-or-failed.ts";
+import type { Check } from "../ci/ci-passed-or-failed.ts";
 import type { Election } from "../election/election.ts";
 import type { StopRule } from "../election/tally-and-margins.ts";
 import type { Instant, Sha } from "../kernel.ts";
@@ -24,15 +17,13 @@ import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.
 import type {
   BudgetAmount,
   BudgetLimit,
+  CallsSpend,
   RunForecast,
   SolverSpend,
   Spend,
-  SpendSum,
 } from "./spend.ts";
 import type { Started } from "./started.ts";
 import type { UnitState } from "./unit/state.ts";
-import type { Diagnosis } from "../../features/red-ci/model/diagnosis.ts";
-import type { Round } from "../election/outcome.ts";
 
 /**
  * What a run waits for.
@@ -132,25 +123,12 @@ export interface Run {
   readonly rule: StopRule;
   readonly phase: Phase;
   readonly requirements: readonly Requirement[];
-  /** Absent unless the issue points to documents as its specification. */
-  readonly spec?: Specification;
-  /** The documents that the issue points to were looked for. */
-  readonly specLoaded?: true;
-  /** Absent while agents got every image of the issue that was read. */
-  readonly unseenImages?: UnseenImages;
-  /** What the run mined from the history; read it with `riskOf`. */
-  readonly risk?: Risk;
   readonly briefing: Briefing;
   /** The newest early solution of each solver, by its number. */
   readonly drafts?: Readonly<Record<number, EarlySolution>>;
   /** For early solutions. */
   readonly solverSpend?: SolverSpend;
   readonly planning?: Planning;
-  /** Present once a backlog was read again for its final pull request. */
-  readonly lateChanges?: LateChanges & {
-    readonly isAfterReady?: true;
-    readonly calledOffAt?: Instant;
-  };
   /** Since when the latest brief could be approved. */
   readonly briefAt?: Instant;
   /**
@@ -159,8 +137,6 @@ export interface Run {
    */
   readonly unreadEdit?: "late" | "held" | "unreadable" | "frozen" | null;
   readonly decisions: readonly Decision[];
-  /** By their `packageText`; absent before the first approval. */
-  readonly approvedPackages?: readonly { readonly text: string; readonly by: string }[];
   /** Why a run that is done changed nothing. */
   readonly noChange: NoChange | null;
   readonly plan: Plan;
@@ -181,10 +157,7 @@ export interface Run {
   /** Stands in for `findings` while agents work beside the tests on the base. */
   readonly baseTrial?: BaseTrial;
   /** What those agents had taken when they had to wait for a setup agent. */
-  readonly spendBeforeSetup?: SpendSum & { readonly calls: number };
-  /** The result of a setup agent that applies, and what this run paid for it, if anything. */
-  readonly setup?: Setup;
-  readonly setupSpend?: SpendSum & { readonly calls: number };
+  readonly spendBeforeSetup?: CallsSpend;
   /** What the provers said of the base, in a run without tests. */
   readonly proverLines?: readonly string[];
   /** Why no test command was detected, in a run that continues with CI alone. */
@@ -198,20 +171,9 @@ export interface Run {
   readonly remarks?: Remarks;
   /** What people said in their own words, oldest first; absent before the first. */
   readonly messages?: readonly Message[];
-  /** The verification of the whole program; absent before its first round has ended. */
-  readonly whole?: {
-    readonly last: Round;
-    readonly roundsLeft: number;
-    /** The failing cases of all rounds. */
-    readonly upheld: Round["upheld"];
-    readonly rejected: Round["rejected"];
-  };
   readonly final: FinalPull;
   readonly delivery?: Delivery;
   readonly branchesDeleted?: true;
-  /** What the check of a pull request found; null if it was cancelled. */
-  readonly checked?: CheckResult | null;
-  readonly voted?: HeldVote;
   readonly spend: Spend;
   /** Limits that were raised, oldest first; absent before the first. */
   readonly raises?: readonly BudgetAmount[];
@@ -241,9 +203,17 @@ export interface Run {
   } | null;
   /** The open questions that people were notified of, and how many there were in all. */
   readonly asked?: { readonly open: readonly string[]; readonly count: number };
+  readonly features: FeatureStates;
   /** The latest instant that an event told; a machine's clock may have been set back since. */
   readonly at: Instant;
 }
+
+/** The run with the new state of one feature. Undefined forgets that state. */
+export const withFeatureState = <Name extends keyof FeatureStates>(
+  run: Run,
+  feature: Name,
+  state: FeatureStates[Name],
+): Run => ({ ...run, features: { ...run.features, [feature]: state } });
 
 export const isOver = ({ phase }: Run): boolean => ["done", "failed"].includes(phase.kind);
 
@@ -292,11 +262,6 @@ interface CiHistory {
   readonly hasSetAside?: true;
   /** The names of flagged code that a person has allowed to reach CI. */
   readonly approvedPushes?: readonly string[];
-  readonly reruns: readonly Rerun[];
-  /** The titles and descriptions that were corrected for checks. */
-  readonly rewordings: readonly Rewording[];
-  /** What agents have said of checks, oldest first. */
-  readonly diagnoses?: readonly (Diagnosis & { readonly head: Sha })[];
 }
 
 export const withCiHistory = (run: Run, change: Partial<CiHistory>): Run => ({
@@ -316,14 +281,6 @@ export interface Retry extends Pick<
   readonly lasting: boolean;
 }
 
-/** What the `measures` commands gave on the finished run branch. */
-interface BranchMeasurement {
-  readonly head: Sha;
-  readonly found: readonly MeasureReading[];
-  /** Who waived the missed thresholds; null if nobody did. */
-  readonly passedBy: string | null;
-}
-
 // The run branch: units are merged into it, and the run remembers the heads that it has had.
 
 const headsMax = 64;
@@ -341,8 +298,6 @@ interface RunBranch {
   readonly lost: boolean;
   /** Heads that somebody else moved it to, other than by merging a unit; at most 64. */
   readonly foreign: readonly Sha[];
-  /** The newest measurement of the finished branch; null before. */
-  readonly measured: BranchMeasurement | null;
 }
 
 /** The run branch with a new head, which was read or made. */
@@ -357,11 +312,6 @@ export const withBranchHead = (branch: RunBranch, head: Sha): RunBranch => ({
 export const withForeignHead = (branch: RunBranch, head: Sha): RunBranch => ({
   ...withBranchHead(branch, head),
   foreign: [head, ...branch.foreign].slice(0, headsMax),
-});
-
-export const withMeasurement = (run: Run, measured: BranchMeasurement | null): Run => ({
-  ...run,
-  branch: { ...run.branch, measured },
 });
 
 /** The run branch after a merge of ours, and after whatever somebody else has put on top of it. */

@@ -2,8 +2,8 @@
 import { withJunitFiles } from "../test-output/junit.ts";
 import { setupWith } from "../verify/test-command-order.ts";
 import type { Event, EventOf } from "./event.ts";
-import { actualSpend } from "./spend.ts";
 import { hasProvers, type Started } from "./started.ts";
+import { ownSpendOf } from "./spend.ts";
 import { testTermsOf, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
 
@@ -40,33 +40,17 @@ export const ciNotAllowed =
 export const whereToSet = ({ workflowToken }: Started): string =>
   workflowToken ? ". For the Action, set it under `env:` in the workflow file" : "";
 
-function spendSoFar({ spend }: Run) {
-  const { spent: microUsd, tokens, calls } = actualSpend(spend);
-  return { microUsd, tokens, calls };
-}
-
 /** Agents begin beside the base's tests, unless they have had to wait for a setup agent before. */
 export function recordBaseTrial(before: Run, { trial }: EventOf<"baseTrying">): Run {
   if (before.baseTests !== "due" || before.spendBeforeSetup) return before;
   const { baseTrial: _ended, ...run } = before;
-  return trial ? { ...run, baseTrial: trial } : { ...run, spendBeforeSetup: spendSoFar(run) };
-}
-
-/** What a setup agent took; null where none was called. */
-function setupSpendOf(run: Run): Run["setupSpend"] | null {
-  const [all, others] = [spendSoFar(run), run.spendBeforeSetup];
-  const calls = all.calls - (others?.calls ?? 0);
-  if (run.baseTrial || calls <= 0) return null;
-  const microUsd = all.microUsd - (others?.microUsd ?? 0);
-  return { microUsd, tokens: all.tokens - (others?.tokens ?? 0), calls };
+  return trial ? { ...run, baseTrial: trial } : { ...run, spendBeforeSetup: ownSpendOf(run.spend) };
 }
 
 /** The run after its tests were tried on the base. */
 export function recordBaseTest(before: Run, event: EventOf<"rehearsed">): Run {
-  const { findings, provers, setup } = event;
-  const { baseTrial: _ended, ...tried } = before;
-  const setupSpend = setupSpendOf(before);
-  const run = setup ? { ...tried, setup, ...(setupSpend && { setupSpend }) } : tried;
+  const { findings, provers } = event;
+  const { baseTrial: _ended, ...run } = before;
   if (provers) return markStatusStale({ ...run, baseTests: "passed", proverLines: provers });
   if (event.because === null)
     return markStatusStale({ ...run, baseTests: "passed", ...(findings && { findings }) });

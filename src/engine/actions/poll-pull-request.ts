@@ -66,7 +66,8 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
     return [...(await blockedEvents(place, shown, context)), ...seen];
   const pressed = unit ? approversOf(unit, shown.head) : [];
   // An approval from before an issue was called off says nothing about that.
-  const isOutdated = (shown.approvedAt ?? Infinity) + 1000 <= (run.lateChanges?.calledOffAt ?? 0);
+  const isOutdated =
+    (shown.approvedAt ?? Infinity) + 1000 <= (run.features.backlog?.lateChanges.calledOffAt ?? 0);
   const approvers = place === "final" && isOutdated ? [] : [...shown.approvedBy, ...pressed];
   const found = { ...shown, number, approvedBy: [...new Set(approvers)] };
   const changes = await (action.kind === "pollPull"

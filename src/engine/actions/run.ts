@@ -63,7 +63,7 @@ export const openFinal: Performer<"openFinal"> = async (action, context) => {
   const isOffer = draft && (offersFinishedParts(run) || isFinalOffered(run));
   const isEarly = draft && !isOffer;
   // Only the head that was verified and measured may be proposed.
-  const elsewhere = isEarly && !run.branch.measured ? null : await detectBranchMove(context);
+  const elsewhere = isEarly && !run.features.measurements ? null : await detectBranchMove(context);
   if (elsewhere !== null) return [elsewhere];
   const wanted = await pullDraft(context, "final", isEarly);
   // The gate comes first: the last unit has the same head, and its passed gate must not count.

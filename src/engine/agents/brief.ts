@@ -61,6 +61,7 @@ import {
 } from "../../features/proofs/engine.ts";
 import { specDemand } from "../../features/specification/model/brief.ts";
 import { outlineSections, specScopeOf } from "../../features/specification/run.ts";
+import { specOf } from "../../features/specification/state.ts";
 import { wholeNote } from "../../features/whole-program/prompts.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
@@ -301,7 +302,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     mayWrite: (path) =>
       resolvePath(tree, path) !== null &&
       !isOffLimits(path, [path], tree) &&
-      !run.spec?.paths.includes(path) &&
+      !specOf(run)?.paths.includes(path) &&
       !belongsToOthers(run, path),
   };
 }

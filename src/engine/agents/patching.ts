@@ -50,6 +50,7 @@ import { isModular } from "../../features/modules/run.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
 import { proofRulesOf } from "../../features/proofs/model/verdict.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
+import { specOf } from "../../features/specification/state.ts";
 import { isReadme } from "../../features/whole-program/model/dead-code-and-exports.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { changesBetween } from "../tree/merge.ts";
@@ -104,14 +105,15 @@ function flagOfPath(context: UnitContext, role: Writes, path: Path): string | nu
   const { tree, run } = context;
   // A README that is the specification gets its examples appended, which `tryDuty` checks.
   const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
-  if (run.spec?.paths.includes(path) && !isAppended) return "protected";
+  if (specOf(run)?.paths.includes(path) && !isAppended) return "protected";
   if (
     isOffLimits(path, plannedPaths(context, [path]), tree) ||
     belongsToOthers(run, path, context.index)
   )
     return "protected";
   // Conformance tests and their helpers are merged last, and their paths must stay free.
-  const waiting = context.unit.duty?.kind === "conformance" ? [] : (run.whole?.last.suites ?? []);
+  const waiting =
+    context.unit.duty?.kind === "conformance" ? [] : (run.features.wholeProgram?.last.suites ?? []);
   if (waiting.some((suite) => suite?.edits.some((edit) => edit.path === path))) return "protected";
   return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
 }
@@ -518,10 +520,10 @@ function proposedIn(
   const { tree, syntax, unit, run } = context;
   const { role } = change;
   // Code must not special-case conformance tests either, which are not merged yet.
-  const suites = role === "code" ? (run.whole?.last.suites ?? []) : [];
+  const suites = role === "code" ? (run.features.wholeProgram?.last.suites ?? []) : [];
   const pending = suites.flatMap((one) => one?.edits ?? []).filter(({ path }) => !tree.has(path));
   // Tests may import the files that the unit has yet to create.
-  const paths = run.spec || verifiesWhole(run) ? unit.files : (unit.creates ?? []);
+  const paths = specOf(run) || verifiesWhole(run) ? unit.files : (unit.creates ?? []);
   const switches = {
     ...(change.isCut && { large: "person" as const }),
     // A parser can be wrong, so it has the last word only where no compiler or test can run.

@@ -13,6 +13,7 @@ import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf, usesSandbox } from "../../core/run/unit/terms.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
+import { specOf } from "../../features/specification/state.ts";
 import type { ActionContext, TreeContext } from "../actions/context.ts";
 import type { UnitContext } from "../agents/assignment.ts";
 import type { CheckedAnswer } from "../agents/conversation.ts";
@@ -58,7 +59,7 @@ function documentationContextOf({
   const words = title.toLowerCase().match(/[a-z\d]+/gu) ?? [];
   const slug = [...words.slice(0, 4), digest(`${id}/${unit.id}`).slice(0, 6)].join("-");
   const isInternal = ["refactor", "test"].includes(changeTypeOf(describeChange(run, index)));
-  const isKept = (path: string) => run.spec?.paths.some((one) => one === path) === true;
+  const isKept = (path: string) => specOf(run)?.paths.some((one) => one === path) === true;
   const namesReadme = (one: Unit) => codePathsOf(one).some(isReadme);
   const isLeftToOthers = run.plan.units.slice(index + 1).some(namesReadme);
   const said = [unit.does, issue.body, ...requirementsOf(run, index).map(({ says }) => says)];

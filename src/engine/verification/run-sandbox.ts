@@ -149,7 +149,7 @@ export function openRunSandboxes(
     const { limits } = run.started.config;
     const test = run.findings?.test;
     // Conformance tests can take many times as long as the suite that the run began with.
-    const testMs = suiteLimitMs(limits, test, Boolean(run.whole));
+    const testMs = suiteLimitMs(limits, test, Boolean(run.features.wholeProgram));
     const commandMs = commandLimitMs(limits);
     const shared = async (tree: Tree) => ({
       tree,

@@ -76,7 +76,7 @@ export function pageSentences(run: Run, i: number | undefined, medium: Medium): 
     ({ examined }) => examined?.usedPage ?? examined?.pictured ?? examined?.probes.some(isScene),
   );
   if (!wasUsed) return changesPage ? ["No agent saw the page while checking this change."] : [];
-  const [blind] = run.unseenImages?.inScenes ?? [];
+  const [blind] = run.features.linkedMaterial?.unseenImages.inScenes ?? [];
   const owesPictures = changesPage && showsPictures(run) && !picturedSceneIn(run, i);
   return [
     "Used in Chromium, on demo data that the base branch wrote.",

@@ -202,7 +202,11 @@ export async function compareBacklog(
       calledOff.push({ part: part.issue.number, because });
   }
   const changes = { added, edited, ...(calledOff[0] && { calledOff }) };
-  const { isAfterReady: _when, calledOffAt: _at, ...before } = run.lateChanges ?? {};
+  const {
+    isAfterReady: _when,
+    calledOffAt: _at,
+    ...before
+  } = run.features.backlog?.lateChanges ?? {};
   return JSON.stringify(changes) === JSON.stringify(before)
     ? []
     : [{ kind: "backlogCompared", at: now(), ...changes }];

@@ -48,7 +48,7 @@ const allLeftOut = (run: Run): readonly LeftOut[] => [
     const closed = omission?.isClosed && ({ standing: "closed" } as const);
     return omission ? [{ part: issue, because: omission.because, ...closed }] : [];
   }),
-  ...(run.lateChanges?.added ?? []).map((part) => ({
+  ...(run.features.backlog?.lateChanges.added ?? []).map((part) => ({
     part,
     because: "it was added or reopened after the approval, so it needs a run of its own",
   })),
@@ -60,7 +60,7 @@ function leftOutBlocks(run: Run): readonly string[] {
     const name = /^#\d+$/u.test(partName(part)) ? partName(part) : neutral(partName(part), 100);
     return `- ${name}: ${withIssueLinks(because)}.`;
   });
-  const edited = (run.lateChanges?.edited ?? []).map(partName).join(", ");
+  const edited = (run.features.backlog?.lateChanges.edited ?? []).map(partName).join(", ");
   const note = `**Note:** The work does not include the later edits of ${edited}.`;
   const unwanted = calledOffReasons(run).map(
     (reason) =>
@@ -137,7 +137,7 @@ export function backlogStatus(run: Run): readonly string[] {
 /** Whether a part stays open, so that the parent has to as well. */
 export const leavesPartsOpen = (run: Run): boolean =>
   unfinishedParts(run).length > 0 ||
-  !!run.lateChanges?.edited[0] ||
+  !!run.features.backlog?.lateChanges.edited[0] ||
   allLeftOut(run).some(({ standing }) => standing !== "closed");
 
 const unfinishedParts = (run: Run) =>
@@ -156,7 +156,7 @@ export function deliveredBlocks(run: Run, unit?: number): readonly string[] {
   if (unit !== undefined) return [];
   const merged = partsOf(run).filter(({ state }) => isMerged(state));
   const hasRoom = merged.map(({ name }) => name).join().length < 8000;
-  const { edited = [], calledOff = [] } = run.lateChanges ?? {};
+  const { edited = [], calledOff = [] } = run.features.backlog?.lateChanges ?? {};
   const closed = merged.filter(
     ({ issue, state }) =>
       !state.isMissing && !edited.includes(issue) && !calledOff.some(({ part }) => part === issue),

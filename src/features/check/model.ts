@@ -1,6 +1,7 @@
 // The result of checking a change. It is plain data, which `quorum check --json` prints.
 import type { UnreachedLines } from "../../core/comparison/coverage.ts";
 import type { ProbeFailure } from "../../core/comparison/given-probe.ts";
+import type { Sha } from "../../core/kernel.ts";
 
 /** A call whose result differs between the base and the change, twice on each side. */
 export interface CheckFinding {
@@ -153,4 +154,33 @@ export const emptyResult: CheckResult = {
 export function modelOfConversation(name: string, models: number): number {
   const nth = /vote (\d+)$/u.exec(name)?.[1];
   return nth === undefined || models < 2 ? 0 : 1 + (Number(nth) % (models - 1));
+}
+
+/** Present once the check of a pull request has ended. */
+export interface CheckState {
+  /** Null if the check was cancelled. */
+  readonly result: CheckResult | null;
+}
+
+/** The commit of a pull request that a run checks. */
+export interface CheckedPull {
+  readonly head: Sha;
+  /** Null if it comes from a fork. */
+  readonly branch: string | null;
+  /** A command asked for the check, so later commits are checked too. */
+  readonly isCommanded?: true;
+  /** Why the commit may not be checked. The run only says so. */
+  readonly refusal?: string;
+  /** The probes that found something in an earlier commit. */
+  readonly probes?: readonly WrittenProbe[];
+  /** Present in a vote, whose `issue` is an issue, and whose `head` and `branch` are its base. */
+  readonly pulls?: readonly VotedPull[];
+}
+
+export interface VotedPull {
+  readonly number: number;
+  readonly head: Sha;
+  /** The merge base. */
+  readonly base: Sha;
+  readonly isFork: boolean;
 }

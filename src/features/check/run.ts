@@ -3,18 +3,14 @@
 import type { TimedAction } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { publishAt } from "../../core/run/poll-and-status-intervals.ts";
-import type { Run } from "../../core/run/state.ts";
+import { withFeatureState, type Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 
 /** There is no result for a commit that was replaced, or whose pull request was closed. */
 export function recordResult(run: Run, { result, vote }: EventOf<"checked">): Run {
   if (run.phase.kind === "done") return run;
-  const done: Run = {
-    ...run,
-    phase: { kind: "done" },
-    checked: result,
-    ...(vote && { voted: vote }),
-  };
+  const ended = withFeatureState({ ...run, phase: { kind: "done" } }, "check", { result });
+  const done = vote ? withFeatureState(ended, "vote", vote) : ended;
   // A check that is stopped or blocked has its conclusion already.
   return result === null && !vote && run.phase.kind !== "checking" ? done : markStatusStale(done);
 }

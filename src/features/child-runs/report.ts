@@ -28,6 +28,7 @@ import { hasManualCommits } from "../../core/run/unit/state.ts";
 import { awaitedPackages } from "../new-packages/run.ts";
 import { coverageOf } from "../specification/run.ts";
 import { limitationsIn } from "../../core/summary/report.ts";
+import { specOf } from "../specification/state.ts";
 import { withheldIn } from "../withheld-patches/report.ts";
 import { isFundable, shortfallOf } from "./run/budget.ts";
 import type { ChildView, DroppedPull, PartRow } from "./run/event.ts";
@@ -151,7 +152,7 @@ export function childView(run: Run): ChildView {
     units,
     pull: (isFinalProposed(run) && finalNumberOf(run)) || null,
     head: only?.kind === "merged" ? only.head : branch.head,
-    ...(run.spec && state === "done" && { coverage: coverageOf(run) }),
+    ...(specOf(run) && state === "done" && { coverage: coverageOf(run) }),
     ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run) }),
     ...(decisions.length > 0 && { decisions }),
     ...(surprises.length > 0 && { surprises }),

@@ -24,6 +24,7 @@ import type { AgentAssignment, UnitContext } from "../../engine/agents/assignmen
 import { readNames } from "../../engine/agents/solving/outdated-tests.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
+import { specOf } from "../specification/state.ts";
 import {
   findStaleGenerated,
   generatorsIn,
@@ -63,7 +64,7 @@ function generatorContextOf(
     generators,
     planned: pathsOf(unit),
     isProtected: (path, { isImprovised }) =>
-      run.spec?.paths.includes(path) === true ||
+      specOf(run)?.paths.includes(path) === true ||
       (isImprovised && belongsToOthers(run, path, index)),
     execute: async (job) => requireRan(await sandbox.generate(job)),
   };

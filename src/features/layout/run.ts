@@ -26,7 +26,7 @@ export function countRefactoring(
 }
 
 /** No vote can excuse a change of behaviour. The tests in its patch are verified with it. */
-function acceptRefactoring(won: Winner, { whole }: Run): UnitOutcome {
+function acceptRefactoring(won: Winner, { features: { wholeProgram: whole } }: Run): UnitOutcome {
   const [changed] = won.changed;
   if (changed)
     return blockElection(`it changes the result of ${clipText(changed.input, 200)}`, won.diff);

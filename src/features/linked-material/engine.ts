@@ -352,11 +352,12 @@ export function openImages(ports: Pick<Ports, "repository">): LoadImages {
     return await entry.base64;
   };
 
-  return async ({ started: { material, repository }, unseenImages }) => {
+  return async ({ started: { material, repository }, features }) => {
     const [images, lost]: [Image[], string[]] = [[], []];
     for (const [i, image] of (material?.images ?? []).entries()) {
       const { sha256, mediaType } = image;
-      if (repository === null || unseenImages?.lost.includes(sha256)) continue;
+      if (repository === null || features.linkedMaterial?.unseenImages.lost.includes(sha256))
+        continue;
       const base64 = await remember(`${repository.id} ${sha256}`, () =>
         readAgain(image, ports.repository(repository).sources),
       );

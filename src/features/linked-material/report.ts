@@ -4,9 +4,9 @@ import type { Run } from "../../core/run/state.ts";
 import type { UnreadReference } from "./model/material.ts";
 
 /** A child run works from the same material, so it tells only what went missing since. */
-function accountOf({ started: { material, parent }, unseenImages }: Run) {
+function accountOf({ started: { material, parent }, features }: Run) {
   const { texts = [], images = [], unread = [], moreUnread = 0 } = material ?? {};
-  const { models = [], lost = [] } = unseenImages ?? {};
+  const { models = [], lost = [] } = features.linkedMaterial?.unseenImages ?? {};
   const refused = `the server of ${models.join(" and of ")} refused the request with the images`;
   const unseen = images.flatMap(({ name, sha256 }): UnreadReference | [] => {
     if (lost.includes(sha256)) return { name, because: "it was deleted or changed during the run" };

@@ -1,5 +1,6 @@
 // Reads the number that a measuring command printed, and holds it against its bar.
 import type { Measure, MeasureReading } from "../../core/brief/brief.ts";
+import type { Sha } from "../../core/kernel.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 
 const lineMax = 500;
@@ -54,3 +55,11 @@ export const reachesBar = (value: number | null, { op, value: bar }: Measure): b
 /** `measured 12`, or why nothing was. */
 export const readingText = ({ value, because }: Omit<MeasureReading, "requirement">): string =>
   value === null ? because : `measured ${value}`;
+
+/** What the `measures` commands gave last on the finished run branch. */
+export interface BranchMeasurement {
+  readonly head: Sha;
+  readonly found: readonly MeasureReading[];
+  /** Who waived the missed thresholds; null if nobody did. */
+  readonly passedBy: string | null;
+}

@@ -11,7 +11,7 @@ import type { Sha } from "../../core/kernel.ts";
 import { isAfterReady, isSingle } from "../../core/pull-request/state.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
-import { withMeasurement, type Run } from "../../core/run/state.ts";
+import { withFeatureState, type Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { gathersDoubts, usesSandbox } from "../../core/run/unit/terms.ts";
@@ -165,17 +165,24 @@ export function branchMeasures(run: Run): readonly PlannedMeasurement[] {
   return served.flatMap((r) => plannedMeasurementOf(run, r) ?? []);
 }
 
+export const withBranchReadings = (run: Run, head: Sha, found: readonly MeasureReading[]): Run =>
+  withFeatureState(run, "measurements", { head, found, passedBy: null });
+
+/** A retry measures the run branch again if it misses a threshold. */
+export const forgetMissedThresholds = (run: Run): Run =>
+  missedOnBranch(run).length > 0 ? withFeatureState(run, "measurements", undefined) : run;
+
 /** Whether the run branch is still to be measured at this head. */
 export const isBranchUnmeasured = (run: Run, head: Sha): boolean =>
-  run.branch.measured?.head !== head && branchMeasures(run).length > 0;
+  run.features.measurements?.head !== head && branchMeasures(run).length > 0;
 
 /**
  * Describes each threshold that the run branch misses. A miss that was waived for a unit counts
  * only if it became worse; none counts after a waiver for the branch.
  */
 export function missedOnBranch(run: Run): readonly string[] {
-  const seen = run.branch.measured;
-  if (seen === null || seen.passedBy !== null) return [];
+  const seen = run.features.measurements;
+  if (!seen || seen.passedBy !== null) return [];
   return branchMeasures(run).flatMap(({ requirement, measure }) => {
     const found = seen.found.find((one) => one.requirement === requirement);
     const now = found ?? { requirement, value: null, because: "it was not measured" };
@@ -208,8 +215,8 @@ export const awaitsWaiver = (run: Run): boolean =>
 
 /** A person waives the missed thresholds, and the run continues. */
 export function waiveThresholds(run: Run, by: string): Run {
-  const [{ phase }, seen] = [run, run.branch.measured];
-  if (!awaitsWaiver(run) || phase.kind !== "blocked" || seen === null) return run;
-  const waived = withMeasurement(run, { ...seen, passedBy: by });
+  const [{ phase }, seen] = [run, run.features.measurements];
+  if (!awaitsWaiver(run) || phase.kind !== "blocked" || !seen) return run;
+  const waived = withFeatureState(run, "measurements", { ...seen, passedBy: by });
   return markStatusStale({ ...waived, phase: phase.resume, retries: new Map() });
 }

@@ -120,3 +120,14 @@ export interface FilesPrepared {
   /** Why they could not be made; null on success. */
   readonly because: string | null;
 }
+
+/** A person's approval of a package. */
+export interface PackageApproval {
+  /** As `formatPackage` writes it. */
+  readonly text: string;
+  readonly by: string;
+}
+
+export interface NewPackagesState {
+  readonly approved: readonly PackageApproval[];
+}

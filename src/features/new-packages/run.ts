@@ -1,17 +1,17 @@
 // A unit with new packages waits for their approval, then until no other unit is changing the
 // lockfiles, then for its files.
 import type { EventOf } from "../../core/run/event.ts";
-import { liveChildren, type Run } from "../../core/run/state.ts";
+import { liveChildren, type Run, withFeatureState } from "../../core/run/state.ts";
 import { rebriefOrBlock } from "../../core/run/unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "../../core/run/unit/plan.ts";
 import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
 import { forwardByName } from "../child-runs/run/commands.ts";
-import type { AdvisoryCheck, FilesPrepared, PreparedFile } from "./model.ts";
+import type { AdvisoryCheck, FilesPrepared, PreparedFile, PackageApproval } from "./model.ts";
 
 /** The login of whoever approved the package; undefined if nobody has. */
 export const approverOf = (run: Run, one: Package): string | undefined =>
-  run.approvedPackages?.find(({ text }) => text === formatPackage(one))?.by;
+  approvedPackagesOf(run).find(({ text }) => text === formatPackage(one))?.by;
 
 export const unapprovedPackages = (run: Run, i: number): readonly Package[] =>
   (run.plan.units[i]?.packages ?? []).filter((one) => approverOf(run, one) === undefined);
@@ -75,14 +75,19 @@ export function recordPreparedFiles(run: Run, event: FilesPrepared): Run {
   return findings && after !== run ? { ...after, findings } : after;
 }
 
+export const approvedPackagesOf = ({ features }: Run): readonly PackageApproval[] =>
+  features.newPackages?.approved ?? [];
+
+export const withApprovedPackages = (run: Run, more: readonly PackageApproval[]): Run =>
+  withFeatureState(run, "newPackages", { approved: [...approvedPackagesOf(run), ...more] });
+
 /** Approves the named packages as the plan has them now. */
 export function approvePackages(run: Run, event: EventOf<"approved">): Run {
   const { by, packages = [] } = event;
   const named = approvablePackages(run).filter(({ name }) => packages.includes(name));
   if (named.length === 0) return run;
   const more = named.map((one) => ({ text: formatPackage(one), by: by.login }));
-  const approvedPackages = [...(run.approvedPackages ?? []), ...more];
-  return forwardByName(markStatusStale({ ...run, approvedPackages }), packages, event);
+  return forwardByName(markStatusStale(withApprovedPackages(run, more)), packages, event);
 }
 
 /** The awaited package that a rejection starts with. */

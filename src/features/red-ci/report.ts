@@ -20,6 +20,7 @@ import { excuseOf } from "../../core/final-pull-request/run/updates-from-base.ts
 import { knownIssueOf } from "../../core/messages/run/state.ts";
 import { withReferences } from "../../core/review-comments/report.ts";
 import type { Diagnosis } from "./model/diagnosis.ts";
+import { redCiOf } from "./run.ts";
 
 /** Empty where CI has never failed. */
 export function ciNotes(run: Run): readonly string[] {
@@ -29,14 +30,14 @@ export function ciNotes(run: Run): readonly string[] {
     const lead = isAmendment(run, i) ? "is a new attempt" : "needed another attempt";
     return causes.map((one) => `- ${id} ${lead}: ${sentence(readableCause(one), 300)}`);
   });
-  const flaky = run.ci.reruns
-    .filter(({ state }) => state === "passed")
+  const flaky = redCiOf(run)
+    .reruns.filter(({ state }) => state === "passed")
     .map(({ checks, head }) => {
       const names = neutral([...new Set(checks)].join(", "), 200);
       return `- Flaky: ${names} failed on ${shortSha(head)} and passed when it was run again.`;
     });
-  const reworded = run.ci.rewordings
-    .filter(({ doneAt }) => doneAt !== undefined)
+  const reworded = redCiOf(run)
+    .rewordings.filter(({ doneAt }) => doneAt !== undefined)
     .map((one) => `- Quorum corrected the ${rewordedParts(one)} of #${one.pull} for a check.`);
   const lines = [...new Set([...attempts, ...reworded, ...flaky])];
   if (lines.length === 0) return [];

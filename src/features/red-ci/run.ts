@@ -7,28 +7,36 @@ import { finalCiOf, hasBecomeReady, withFinal } from "../../core/pull-request/st
 import type { TimedAction } from "../../core/run/action.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
-import { withCiHistory, type Run } from "../../core/run/state.ts";
+import { withFeatureState, type Run } from "../../core/run/state.ts";
 import { markStatusStale, withUnit } from "../../core/run/unit/plan.ts";
 import { electedPhaseOf } from "../../core/run/unit/state.ts";
 import { keyOfCheck, refusesOwnCommit, type Diagnosis } from "./model/diagnosis.ts";
 import type { Rerun } from "./model/failure-logs.ts";
+import type { RedCiState } from "./model/state.ts";
+
+const noRemedies: RedCiState = { reruns: [], rewordings: [], diagnoses: [] };
+
+export const redCiOf = ({ features }: Run): RedCiState => features.redCi ?? noRemedies;
+
+export const withRedCi = (run: Run, change: Partial<RedCiState>): Run =>
+  withFeatureState(run, "redCi", { ...redCiOf(run), ...change });
 
 const rerunsByDefault = 1;
 
 /** Whether a workflow run that failed so many times is run again. A refusal ends all re-runs. */
-export const hasRerunsLeft = ({ started, ci }: Run, failures: number): boolean =>
-  failures <= (started.config.checks.reruns ?? rerunsByDefault) &&
-  !ci.reruns.some(({ state }) => state === "refused");
+export const hasRerunsLeft = (run: Run, failures: number): boolean =>
+  failures <= (run.started.config.checks.reruns ?? rerunsByDefault) &&
+  !redCiOf(run).reruns.some(({ state }) => state === "refused");
 
 /** Notes what a poll's reading of CI asks Quorum to do. */
 export function withCiRemedies(run: Run, event: Event): Run {
   const found = event.kind === "finalLooked" ? event.found : undefined;
   const reading = "ci" in event ? event : found?.ci && { ...found.ci, head: found.head };
   if (!reading) return run;
-  const [{ reword }, { rewordings }] = [reading, run.ci];
+  const [{ reword }, { rewordings }] = [reading, redCiOf(run)];
   const isNew =
     reword && !rewordings.some(({ of, pull }) => of === reword.of && pull === reword.pull);
-  const noted = isNew ? withCiHistory(run, { rewordings: [...rewordings, reword] }) : run;
+  const noted = isNew ? withRedCi(run, { rewordings: [...rewordings, reword] }) : run;
   return found && !found.startsReruns ? noted : withReruns(noted, reading);
 }
 
@@ -36,7 +44,7 @@ export function withCiRemedies(run: Run, event: Event): Run {
 export function recordDiagnoses(run: Run, event: EventOf<"checksRead">): Run {
   const { at, pull, head } = event;
   const added = event.diagnoses.map((one) => ({ ...one, head }));
-  const noted = withCiHistory(run, { diagnoses: [...(run.ci.diagnoses ?? []), ...added] });
+  const noted = withRedCi(run, { diagnoses: [...redCiOf(run).diagnoses, ...added] });
   const polled = run.active.reduce(
     (after, i) =>
       withUnit(after, i, (state) => {
@@ -56,8 +64,8 @@ export function recordDiagnoses(run: Run, event: EventOf<"checksRead">): Run {
 const readingsMax = 4;
 
 /** Absent if an agent has yet to read the check. */
-export function diagnosisOf({ ci }: Run, head: Sha, check: Check): Diagnosis | undefined {
-  const [of, all = []] = [keyOfCheck(head, check), ci.diagnoses];
+export function diagnosisOf(run: Run, head: Sha, check: Check): Diagnosis | undefined {
+  const [of, all] = [keyOfCheck(head, check), redCiOf(run).diagnoses];
   if (refusesOwnCommit(check)) return { of, check: check.name, cure: "commit message", step: "" };
   const earlier = all.filter((one) => one.check === check.name && one.head === head);
   const isLast = check.job === undefined && earlier.length >= readingsMax;
@@ -68,7 +76,9 @@ function readingActions(run: Run): TimedAction[] {
   const readings = [...run.active.map((i) => electedPhaseOf(run.units[i])?.status), finalCiOf(run)];
   return readings.flatMap((one): TimedAction[] => {
     const { unread } = one ?? {};
-    const isRead = unread?.checks.every(({ of }) => run.ci.diagnoses?.some((it) => it.of === of));
+    const isRead = unread?.checks.every(({ of }) =>
+      redCiOf(run).diagnoses.some((it) => it.of === of),
+    );
     // A poll that began before the last reading has replaced its call for another poll.
     const isSettled = isRead && one?.confirmAt !== undefined;
     return unread && !isSettled ? [[{ kind: "readChecks", ...unread }, 0]] : [];
@@ -76,39 +86,39 @@ function readingActions(run: Run): TimedAction[] {
 }
 
 export function recordRewording(run: Run, { nth, at }: EventOf<"pullReworded">): Run {
-  const { rewordings } = run.ci;
+  const { rewordings } = redCiOf(run);
   const made = rewordings[nth];
   if (!made) return run;
   return markStatusStale(
-    withCiHistory(run, { rewordings: rewordings.with(nth, { ...made, doneAt: at }) }),
+    withRedCi(run, { rewordings: rewordings.with(nth, { ...made, doneAt: at }) }),
   );
 }
 
 /** Notes the re-runs that a reading of CI asks for, and those that it shows to have passed. */
 function withReruns(run: Run, { head, ci, rerun }: CiReading & { readonly head: Sha }): Run {
-  const known = run.ci.reruns;
+  const known = redCiOf(run).reruns;
   const hasPassed = (one: Rerun) => ci === "green" && one.head === head && one.state === "started";
   if (known.some(hasPassed)) {
     const reruns = known.map((one): Rerun => (hasPassed(one) ? { ...one, state: "passed" } : one));
-    return markStatusStale(withCiHistory(run, { reruns }));
+    return markStatusStale(withRedCi(run, { reruns }));
   }
   const asked = (rerun?.attempts ?? [])
     .filter(({ id, attempt }) => !known.some((one) => one.id === id && one.attempt === attempt))
     .map((one): Rerun => ({ ...one, head, checks: rerun?.checks ?? [], state: "due" }));
-  return asked.length === 0 ? run : withCiHistory(run, { reruns: [...known, ...asked] });
+  return asked.length === 0 ? run : withRedCi(run, { reruns: [...known, ...asked] });
 }
 
 export function recordRerun(run: Run, { id, attempt, refused }: EventOf<"jobsRerun">): Run {
   const state = refused ? "refused" : "started";
-  const reruns = run.ci.reruns.map((one): Rerun =>
+  const reruns = redCiOf(run).reruns.map((one): Rerun =>
     one.id === id && one.attempt === attempt ? { ...one, state } : one,
   );
-  return withCiHistory(run, { reruns });
+  return withRedCi(run, { reruns });
 }
 
 export function remedyActions(run: Run): TimedAction[] {
   if (["stopped", "done", "failed"].includes(run.phase.kind)) return [];
-  const { reruns, rewordings } = run.ci;
+  const { reruns, rewordings } = redCiOf(run);
   const actions = reruns
     .filter(({ state }) => state === "due")
     .map(({ head, id, attempt }): TimedAction => [{ kind: "rerunJobs", head, id, attempt }, 0]);

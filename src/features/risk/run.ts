@@ -1,10 +1,14 @@
 // When a run reads its repository's history. Nothing waits for it, and only reports use it.
 import type { TimedAction } from "../../core/run/action.ts";
-import type { Run } from "../../core/run/state.ts";
+import type { EventOf } from "../../core/run/event.ts";
+import { withFeatureState, type Run } from "../../core/run/state.ts";
 import type { Risk } from "./model.ts";
 
 /** `due` until the history has been read; undefined in runs of earlier versions. */
-export const riskOf = (run: Run): Risk | "due" | undefined => run.risk ?? run.started.risk;
+export const riskOf = (run: Run): Risk | "due" | undefined => run.features.risk ?? run.started.risk;
+
+export const recordRisk = (run: Run, { risk }: EventOf<"riskLearned">): Run =>
+  withFeatureState(run, "risk", risk);
 
 const working: readonly Run["phase"]["kind"][] = ["briefing", "approval", "units", "closing"];
 

@@ -138,3 +138,10 @@ export function isImprovement(after: Results, before: Results): boolean {
     passedShareOf(after.counts) > passedShareOf(before.counts)
   );
 }
+
+/** The result of a setup agent that applies to a run. */
+export interface SetupAgentState {
+  readonly setup: Setup;
+  /** Absent if an earlier run paid for it. */
+  readonly spend?: Readonly<Record<"microUsd" | "tokens" | "calls", number>>;
+}

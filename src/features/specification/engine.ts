@@ -11,6 +11,7 @@ import { specificationIn } from "./model/find-documents.ts";
 import { specLimits, type SectionReadings } from "./model/section.ts";
 import { askReading, readReadings } from "./prompts.ts";
 import { pointersOf } from "./run.ts";
+import { specOf } from "./state.ts";
 
 export const loadSpec: Performer<"loadSpec"> = async (_, { run, trees, now }) => {
   const { base, config } = run.started;
@@ -23,7 +24,7 @@ export const loadSpec: Performer<"loadSpec"> = async (_, { run, trees, now }) =>
 
 /** Reads one batch of sections. A second reply repeats only those that were wrong or missing. */
 export function readingAssignment(task: TaskOf<"reading">, { run }: AgentContext): AgentAssignment {
-  const sections = (run.spec?.sections ?? []).filter(({ id }) => task.ids.includes(id));
+  const sections = (specOf(run)?.sections ?? []).filter(({ id }) => task.ids.includes(id));
   const read = { sections: [] as SectionReadings };
   return {
     task,

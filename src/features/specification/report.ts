@@ -6,16 +6,19 @@ import type { Run } from "../../core/run/state.ts";
 import { listFirst } from "../../core/text/clip.ts";
 import { isNormative, requirementsIn } from "./model/section.ts";
 import { coverageRows, type CoverageRow } from "./run.ts";
+import { specOf } from "./state.ts";
 
 /** Null unless sections are still to be read. */
-export function readingProgress({ spec }: Run): string | null {
+export function readingProgress(run: Run): string | null {
+  const spec = specOf(run);
   if (!spec?.unread?.length) return null;
   const read = spec.sections.filter(({ reading }) => reading).length;
   return `reading the specification: ${read} of ${many(spec.sections.length, "section")}`;
 }
 
 /** For the approval of a brief: what was read, and what the brief leaves out. */
-export function specSummary({ spec }: Run): readonly string[] {
+export function specSummary(run: Run): readonly string[] {
+  const spec = specOf(run);
   if (!spec?.sections.length) return [];
   const { paths, sections, unassigned = [] } = spec;
   const head =
@@ -29,7 +32,7 @@ export function specSummary({ spec }: Run): readonly string[] {
 
 /** The totals and the folded table, in about `charsMax` characters, if there are rows. */
 export function coverageMarkdown(run: Run, charsMax: number): readonly string[] {
-  const rows = run.spec ? coverageRows(run) : [];
+  const rows = specOf(run) ? coverageRows(run) : [];
   if (rows.length === 0) return [];
   const lines = fitLines(
     rows.map((row) => lineOf(row, false)),
@@ -44,14 +47,14 @@ export function coverageMarkdown(run: Run, charsMax: number): readonly string[] 
 
 /** The line for the pull request that has the whole work; none without a specification. */
 export function coverageTotals(run: Run, unit?: number): readonly string[] {
-  const rows = run.spec && (unit === undefined || isSingle(run)) ? coverageRows(run) : [];
+  const rows = specOf(run) && (unit === undefined || isSingle(run)) ? coverageRows(run) : [];
   return rows.length > 0 ? [`**Specification:** ${totalsText(rows)}`] : [];
 }
 
 /** The whole table with quotes, and the sections in which no requirement was found. */
 export function coverageDocument(run: Run): string {
   const rows = coverageRows(run);
-  const informative = (run.spec?.sections ?? []).filter((one) => !isNormative(one));
+  const informative = (specOf(run)?.sections ?? []).filter((one) => !isNormative(one));
   return [
     `# Coverage of the specification\n\n${totalsText(rows)}\n`,
     ...tableHead,
@@ -70,7 +73,7 @@ export const coverageFile = (folder: string): string => `${folder}/coverage.md`;
 
 /** For the end of a local run. */
 export const coverageText = (run: Run, folder: string): readonly string[] =>
-  run.spec
+  specOf(run)
     ? [`Specification: ${totalsText(coverageRows(run))}\nTable: ${coverageFile(folder)}`]
     : [];
 

@@ -6,7 +6,7 @@ import { failuresMax } from "../../core/election/samples.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { TimedAction } from "../../core/run/action.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
-import type { Run } from "../../core/run/state.ts";
+import { withFeatureState, type Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -31,6 +31,7 @@ import {
   type SpecWork,
 } from "./model/section.ts";
 import { citationRule, wholeReading } from "./prompts.ts";
+import { specOf } from "./state.ts";
 
 export const pointersOf = ({
   started: { issue, repository },
@@ -49,7 +50,7 @@ export const pointersOf = ({
  */
 export const mustLoadSpec = (run: Run): boolean =>
   run.phase.kind === "briefing" &&
-  !run.specLoaded &&
+  run.features.specification === undefined &&
   !isPartOfPlan(run.started) &&
   !run.started.backlog &&
   !run.started.followsUp &&
@@ -58,20 +59,20 @@ export const mustLoadSpec = (run: Run): boolean =>
   pointersOf(run).length > 0;
 
 export function recordLoadedSpec(run: Run, { spec }: SpecLoaded): Run {
-  if (run.specLoaded) return run;
-  if (spec === null) return { ...run, specLoaded: true };
+  if (run.features.specification !== undefined) return run;
+  if (spec === null) return withFeatureState(run, "specification", null);
   const batches = batchesOf(spec.sections, specLimits(run.started.config).batch);
   const unread = batches.map((all, batch) => ({ batch, ids: all.map(({ id }) => id), tries: 0 }));
-  return markStatusStale({ ...run, specLoaded: true, spec: { ...spec, unread } });
+  return markStatusStale(withFeatureState(run, "specification", { ...spec, unread }));
 }
 
 const batchesInFlightMax = 16;
 
 /** The samples that the brief waits for. A batch's number is their round. */
-export const readingActions = ({ spec, started }: Run): TimedAction[] =>
-  (spec?.unread ?? []).slice(0, batchesInFlightMax).map(({ batch, ids, tries }) => {
+export const readingActions = (run: Run): TimedAction[] =>
+  (specOf(run)?.unread ?? []).slice(0, batchesInFlightMax).map(({ batch, ids, tries }) => {
     const task = { role: "reading", round: batch, n: tries, ids } as const;
-    return [{ kind: "sample", unit: null, attempt: 1, onto: started.base.head, task }, 0];
+    return [{ kind: "sample", unit: null, attempt: 1, onto: run.started.base.head, task }, 0];
   });
 
 /**
@@ -79,7 +80,7 @@ export const readingActions = ({ spec, started }: Run): TimedAction[] =>
  * one requirement.
  */
 export function recordBatchReading(run: Run, { round, n, answer }: DrawnSample): Run {
-  const { spec } = run;
+  const spec = specOf(run);
   const batch = spec?.unread?.find((one) => one.batch === round && one.tries === n);
   if (!spec?.unread || !batch) return run;
   const readings = answer.kind === "reading" ? answer.sections : [];
@@ -93,19 +94,21 @@ export function recordBatchReading(run: Run, { round, n, answer }: DrawnSample):
   const ids = isLast ? [] : batch.ids.filter((id) => !read.has(id));
   const again = ids.length > 0 ? [{ ...batch, ids, tries: n + 1 }] : [];
   const unread = spec.unread.flatMap((one) => (one === batch ? again : [one]));
-  return markStatusStale({ ...run, spec: { ...spec, sections, unread } });
+  return markStatusStale(withFeatureState(run, "specification", { ...spec, sections, unread }));
 }
 
 /** What the child run of a part gets: its sections, read already. */
-export const specOfPart = (spec: Specification, refs?: readonly string[]): Specification => ({
-  paths: spec.paths,
-  sections: sectionsFor(spec.sections, refs),
-});
+export function specOfPart(run: Run, unit: number): { readonly spec?: Specification } {
+  const spec = specOf(run);
+  if (!spec) return {};
+  const sections = sectionsFor(spec.sections, run.plan.units[unit]?.sections);
+  return { spec: { paths: spec.paths, sections } };
+}
 
 // What agents are shown of a run's specification, and what its test authors owe it.
 
-const sectionsOf = ({ spec }: Run, unit: Unit | null): readonly SpecSection[] =>
-  spec && unit?.sections ? sectionsFor(spec.sections, unit.sections) : [];
+const sectionsOf = (run: Run, unit: Unit | null): readonly SpecSection[] =>
+  unit?.sections ? sectionsFor(specOf(run)?.sections ?? [], unit.sections) : [];
 
 /** The verbatim text of a unit's sections; empty if it has none. */
 export const unitSpecText = (run: Run, unit: Unit | null): string =>
@@ -117,9 +120,10 @@ export const specSection = (run: Run, unit: Unit): Section => [
 ];
 
 /** @param unit the one that the brief replaces, if any. */
-export function specScopeOf({ spec, started }: Run, unit: Unit | null): SpecScope | undefined {
+export function specScopeOf(run: Run, unit: Unit | null): SpecScope | undefined {
+  const spec = specOf(run);
   if (!spec?.sections.length || (unit && !unit.sections)) return undefined;
-  const unitCharsMax = specLimits(started.config).unit;
+  const unitCharsMax = specLimits(run.started.config).unit;
   return { all: spec.sections, inherited: unit?.sections ?? null, unitCharsMax };
 }
 
@@ -138,7 +142,8 @@ export function outlineSections(run: Run, unit: Unit | null): readonly Section[]
 }
 
 /** What can be looked up. A child run holds only its own sections, so it cuts the others anew. */
-export function allSections({ spec, started }: Run, tree: Tree): readonly SpecSection[] {
+export function allSections(run: Run, tree: Tree): readonly SpecSection[] {
+  const [spec, { started }] = [specOf(run), run];
   if (!spec || !isPartOfPlan(started)) return spec?.sections ?? [];
   const own = new Map(spec.sections.map((one) => [one.id, one]));
   const all = sectionsIn(tree, spec.paths, specLimits(started.config).section);
@@ -172,7 +177,7 @@ export function missingCitationText(run: Run, unit: Unit, { diff }: Patch): stri
   const others = run.plan.units.flatMap(({ id, sections = [] }) =>
     id === unit.id ? [] : sections,
   );
-  const shared = new Set(sectionsFor(run.spec?.sections ?? [], others));
+  const shared = new Set(sectionsFor(specOf(run)?.sections ?? [], others));
   const left = own
     .flatMap((one) => (shared.has(one) ? [] : requirementsIn(one)))
     .flatMap((one) => (one.examples && !isCited(one) ? [one.id] : []));
@@ -195,7 +200,7 @@ export function coverageOf(run: Run): Coverage {
   });
   return {
     work: parts.flatMap(({ work }) => work),
-    unassigned: [run.spec, ...parts].flatMap((one) => one?.unassigned ?? []),
+    unassigned: [specOf(run), ...parts].flatMap((one) => one?.unassigned ?? []),
   };
 }
 
@@ -210,7 +215,7 @@ export interface CoverageRow {
 
 /** A row for each requirement: first those without a unit, then those without a test. */
 export function coverageRows(run: Run): readonly CoverageRow[] {
-  const all = run.spec?.sections ?? [];
+  const all = specOf(run)?.sections ?? [];
   const { work, unassigned } = coverageOf(run);
   const assigned = Map.groupBy(
     work.flatMap((by) => sectionsFor(all, by.sections).map(({ id }) => ({ id, by }))),

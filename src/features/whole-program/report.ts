@@ -10,8 +10,9 @@ const heading = "The whole program";
 
 /** Paragraphs of about 7,000 characters at most; none before the first round has ended. */
 export function wholeMarkdown(run: Run, i?: number): readonly string[] {
-  if (!run.whole || (i !== undefined && run.plan.units[i]?.duty?.kind !== "conformance")) return [];
-  const scripts = run.whole.last.scripts.join("\n\n").trim();
+  const whole = run.features.wholeProgram;
+  if (!whole || (i !== undefined && run.plan.units[i]?.duty?.kind !== "conformance")) return [];
+  const scripts = whole.last.scripts.join("\n\n").trim();
   return [
     `### ${heading}`,
     ...resultParagraphs(run, (title) => `**${title}**`, neutral),
@@ -21,20 +22,22 @@ export function wholeMarkdown(run: Run, i?: number): readonly string[] {
 
 /** The same results as plain text. */
 export const wholeText = (run: Run): readonly string[] =>
-  run.whole ? [heading, ...resultParagraphs(run, (title) => `${title}:`, flat)] : [];
+  run.features.wholeProgram
+    ? [heading, ...resultParagraphs(run, (title) => `${title}:`, flat)]
+    : [];
 
 function resultParagraphs(
   run: Run,
   titled: (title: string) => string,
   safe: typeof flat,
 ): readonly string[] {
-  if (!run.whole) return [];
+  if (!run.features.wholeProgram) return [];
   const list = (title: string, items: readonly string[]): readonly string[] => {
     const lines = items.map((one) => `- ${safe(one, 200)}`);
     const shown = fitLines(lines, 900);
     return items.length === 0 ? [] : [[titled(`${title} (${items.length})`), ...shown].join("\n")];
   };
-  const { last, upheld, rejected } = run.whole;
+  const { last, upheld, rejected } = run.features.wholeProgram;
   const passed = new Set(last.suites.flatMap((suite) => suite?.cases ?? []));
   const isIn = (all: readonly JudgedCase[], one: JudgedCase) =>
     all.some(({ name }) => name === one.name);

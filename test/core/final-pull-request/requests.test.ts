@@ -6,7 +6,7 @@ import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { heldReply } from "../../../src/core/messages/report.ts";
 import { isHeld, messageActions } from "../../../src/core/messages/run/transitions.ts";
-import { remedyActions } from "../../../src/features/red-ci/run.ts";
+import { redCiOf, remedyActions } from "../../../src/features/red-ci/run.ts";
 import { readNotes } from "../../../src/core/review-comments/prompts.ts";
 import { remarkReply, requestedWording } from "../../../src/core/review-comments/report.ts";
 import { eventsOf } from "../../golden/golden.ts";
@@ -34,7 +34,7 @@ it("a poll starts a re-run, unless it is from an older journal", () => {
   const rerun = { checks: ["test"], attempts: [{ id: 7, attempt: 1 }] };
   const ci = { ci: "pending", because: "test failed", failed: [], rerun } as const;
   const old = evolve(ready, { ...poll, found: { ...poll.found, ci } });
-  expect(old.ci.reruns).toEqual([]);
+  expect(redCiOf(old).reruns).toEqual([]);
   const resumed = evolve(old, { ...poll, found: { ...poll.found, ci, startsReruns: true } });
   expect(remedyActions(resumed)).toMatchObject([[{ kind: "rerunJobs", id: 7 }, 0]]);
 });

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { Pictures } from "../../../src/core/editor/model/description.ts";
 import { onGitHub } from "../../../src/core/report/medium.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
-import type { Run } from "../../../src/core/run/state.ts";
+import { withFeatureState, type Run } from "../../../src/core/run/state.ts";
 import { withUnit } from "../../../src/core/run/unit/plan.ts";
 import { winnerOf } from "../../../src/core/run/unit/state.ts";
 import { pageSentences, pictureBlocks } from "../../../src/features/application/report.ts";
@@ -62,7 +62,13 @@ it.each<[object, Pictures | undefined, readonly string[]]>([
 it("blames no model for unseen screenshots if only the issue's images were refused", async () => {
   const run = await examinedWith({ pictured: "scene" });
   const said = (inScenes: readonly string[]) =>
-    pageSentences({ ...run, unseenImages: { models: ["a"], lost: [], inScenes } }, 0, onGitHub);
+    pageSentences(
+      withFeatureState(run, "linkedMaterial", {
+        unseenImages: { models: ["a"], lost: [], inScenes },
+      }),
+      0,
+      onGitHub,
+    );
   expect([said([]), said(["b"])[1]]).toEqual([[used], expect.stringContaining("`b` refused")]);
 });
 

@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { readInstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
+import { withFeatureState } from "../../../src/core/run/state.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { UnitContext } from "../../../src/engine/agents/assignment.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
@@ -283,8 +284,9 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     const [planned] = place.run.plan.units;
     assert(planned !== undefined, "the plan has a unit");
     const plan = { ...place.run.plan, units: [{ ...planned, generate: "cp limit.txt SPEC.md" }] };
-    const spec = { paths: ["SPEC.md"] } as unknown as NonNullable<typeof place.run.spec>;
-    const context = { ...place, run: { ...place.run, plan, spec }, unit: plan.units[0], index: 0 };
+    const spec = { paths: [pathAt("SPEC.md")], sections: [] };
+    const run = withFeatureState({ ...place.run, plan }, "specification", spec);
+    const context = { ...place, run, unit: plan.units[0], index: 0 };
     const made = await regenerateEdits(context as unknown as UnitContext, patchOf(raise).edits);
     expect(made).toMatchObject({
       value: { edits: [{ path: "limit.txt" }], generation: { stale: ["SPEC.md"] } },

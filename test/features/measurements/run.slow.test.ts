@@ -31,7 +31,7 @@ describe("a requirement with a number", () => {
     expect(jobs.map((job) => job.command)).toEqual(["bench"]);
     const paths = [...(jobs[0]?.tree.keys() ?? [])];
     expect(paths.toSorted()).toEqual(["test/u1.txt", "test/u2.txt", "u1/s1.txt", "u2/s1.txt"]);
-    expect(one.run().branch.measured?.found).toEqual(found[0]?.slice(1));
+    expect(one.run().features.measurements?.found).toEqual(found[0]?.slice(1));
     expect(one.run().phase.kind).toBe("done");
     expect(one.violations()).toEqual([]);
   });
@@ -69,7 +69,7 @@ describe("a number that a later unit changes", () => {
   it("is measured again on the finished run branch", async () => {
     const one = stage(play("p99_ms: 24\n"));
     await one.play();
-    expect(one.run().branch.measured?.found).toEqual([
+    expect(one.run().features.measurements?.found).toEqual([
       { requirement: "R1", value: 24, because: "" },
     ]);
     expect(one.run().phase.kind).toBe("done");
@@ -87,7 +87,7 @@ describe("a number that a later unit changes", () => {
     expect(one.github.comments[0]?.body).toContain("measured 312 (12 when u1 was merged)");
     await told(one, "approved");
     expect(one.run().phase.kind).toBe("done");
-    expect(one.run().branch.measured?.passedBy).toBe("maintainer");
+    expect(one.run().features.measurements?.passedBy).toBe("maintainer");
   });
 
   it("is measured where a person pushed to the run branch meanwhile", async () => {
@@ -104,7 +104,7 @@ describe("a number that a later unit changes", () => {
     await told(one, "retried");
     expect(one.run()).toMatchObject({
       phase: { kind: "done" },
-      branch: { measured: { head: fixed } },
+      features: { measurements: { head: fixed } },
     });
   });
 
@@ -131,7 +131,7 @@ describe("a number that a later unit changes", () => {
     await one.play();
     expect(one.run()).toMatchObject({
       phase: { kind: "done" },
-      branch: { measured: { head: pushed } },
+      features: { measurements: { head: pushed } },
     });
   });
 
@@ -147,7 +147,7 @@ describe("a number that a later unit changes", () => {
         expect(one.deaths()).toBe(1);
         expect(one.violations()).toEqual([]);
         expect(one.summary()).toEqual(whole.summary());
-        expect(one.run().branch.measured).toEqual(whole.run().branch.measured);
+        expect(one.run().features.measurements).toEqual(whole.run().features.measurements);
       }
     },
   );

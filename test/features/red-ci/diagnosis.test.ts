@@ -1,11 +1,10 @@
 // What an agent says of a check, and what Quorum may make of that.
 import { expect, it } from "vitest";
 import type { Check } from "../../../src/core/ci/ci-passed-or-failed.ts";
-import { withCiHistory } from "../../../src/core/run/state.ts";
 import { keyOfCheck, type Diagnosis } from "../../../src/features/red-ci/model/diagnosis.ts";
 import { parseDiagnoses } from "../../../src/features/red-ci/prompts.ts";
 import { excuseAsk, wordingFor } from "../../../src/features/red-ci/report.ts";
-import { diagnosisOf } from "../../../src/features/red-ci/run.ts";
+import { diagnosisOf, withRedCi } from "../../../src/features/red-ci/run.ts";
 import { base, fold, line, startedWith } from "../../core/run/facts.ts";
 
 const run = fold(startedWith());
@@ -91,7 +90,7 @@ it.each([
 it("has new words of a check read, but not for ever", () => {
   const saying = (n: number): Check => ({ ...check, summary: `${n} tasks` });
   const after = (count: number) =>
-    withCiHistory(run, {
+    withRedCi(run, {
       diagnoses: Array.from({ length: count }, (_, n) => ({
         of: keyOfCheck(base, saying(n)),
         check: "lint",

@@ -64,9 +64,9 @@ it("gives up on a history after a minute", async () => {
   const hanging = reading(() => new Promise(() => {}));
   const one = stage({ ...hanging, terms: { risk: "due", mode: "plan" } });
   await one.play(minute - 1000);
-  expect(one.run().risk).toBeUndefined();
+  expect(one.run().features.risk).toBeUndefined();
   await one.play(2000);
-  expect(one.run().risk).toEqual({ kind: "none", cause: "limit" });
+  expect(one.run().features.risk).toEqual({ kind: "none", cause: "limit" });
 });
 
 it("mines a branch once a day, and not again after a restart of the run", async () => {
@@ -79,10 +79,10 @@ it("mines a branch once a day, and not again after a restart of the run", async 
       .engine()
       .start({ ...one.started, run, issue: { ...one.started.issue, number: issue } });
     await one.play(minute);
-    return one.engine().read(run)?.risk;
+    return one.engine().read(run)?.features.risk;
   };
   await one.play(minute);
-  expect([await another(8), times]).toEqual([one.run().risk, 1]);
+  expect([await another(8), times]).toEqual([one.run().features.risk, 1]);
   one.time.at(one.time.now() + 24 * 60 * minute, () => {});
   await one.play(24 * 60 * minute);
   await another(9);

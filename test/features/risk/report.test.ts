@@ -39,7 +39,7 @@ const adding = (count: number, file = "a.js"): Partial<Winner> => ({
 });
 
 it("gives the percentile, what became of similar changes, and how good the model was", () => {
-  expect(riskLine({ ...withWinner(adding(24)), risk: model })).toBe(
+  expect(riskLine({ ...withWinner(adding(24)), features: { risk: model } })).toBe(
     "**Review risk:** 75th percentile. It adds 24 lines of code, more than 75% of the past " +
       "changes in this repository. Of the 100 that added 20 lines, 20% needed a fix within " +
       "180 days. Of the newest 200 changes up to 2023-05-01, 38 needed a fix. Size ranked " +
@@ -48,7 +48,9 @@ it("gives the percentile, what became of similar changes, and how good the model
 });
 
 it("gives no percentile to a change that adds no code", () => {
-  expect(riskLine({ ...withWinner(adding(90, "a.md")), risk: model })).toContain("no percentile");
+  expect(riskLine({ ...withWinner(adding(90, "a.md")), features: { risk: model } })).toContain(
+    "no percentile",
+  );
 });
 
 it.each<[NoModel, string]>([
@@ -60,7 +62,7 @@ it.each<[NoModel, string]>([
   [{ kind: "none", cause: "limit" }, "the limits on commits, bytes and time"],
   [{ kind: "none", cause: "unavailable" }, "could not be read"],
 ])("says why there is no model: %j", (risk, words) => {
-  const line = riskLine({ ...withWinner(adding(24)), risk });
+  const line = riskLine({ ...withWinner(adding(24)), features: { risk } });
   expect(line).toMatch(/^\*\*Review risk:\*\* no model, because /);
   expect(line).toContain(words);
 });
@@ -73,7 +75,7 @@ it("lists the units of the final pull request by risk", () => {
     return { ...state, phase: { ...phase, won: { ...phase.won, ...adding(i === 0 ? 2 : 30) } } };
   });
   const rows = (shown: Run) => fullEvidence(shown).match(/^\| u\d .*/gm);
-  expect(rows({ ...done, units, risk: model })).toEqual([
+  expect(rows({ ...done, units, features: { risk: model } })).toEqual([
     expect.stringMatching(/^\| u2 .* #13 \| 75th percentile \|$/),
     expect.stringMatching(/^\| u1 .* 25th percentile \|$/),
   ]);

@@ -107,7 +107,11 @@ describe("a run whose tests detection cannot run", () => {
     one.die();
     await one.play();
     expect(prompts.map(({ turns = [] }) => turns.length)).toEqual([0, 1]);
-    expect(one.run().setupSpend).toEqual({ microUsd: 20_000, tokens: 220, calls: 2 });
+    expect(one.run().features.setupAgent?.spend).toEqual({
+      microUsd: 20_000,
+      tokens: 220,
+      calls: 2,
+    });
   });
 
   it("ends the agent at half of the budget, and lets it try again with a higher one", async () => {
@@ -165,7 +169,7 @@ describe("a repository pays once", () => {
     const { one, prompts, jobs } = await played();
     const before = jobs.length;
     const second = await again(one, 8, { "src/b.js": "export const b = 2;\n" });
-    expect([prompts.length, second.setupSpend]).toEqual([2, undefined]);
+    expect([prompts.length, second.features.setupAgent?.spend]).toEqual([2, undefined]);
     expect(second.findings?.recipe).toEqual(one.run().findings?.recipe);
     const onBase = jobs.slice(before).filter(({ tree }) => tree.size === 4);
     expect(onBase.map(({ command }) => command)).toEqual(["node --test --test-reporter=tap"]);
@@ -232,7 +236,7 @@ describe("a repository pays once", () => {
       };
       return openSetups(journal).of(1).read();
     };
-    expect(await read(events)).toEqual([one.run().setup]);
+    expect(await read(events)).toEqual([one.run().features.setupAgent?.setup]);
     const forged = JSON.stringify(events).replaceAll('"MODE"', '"LD_PRELOAD"');
     expect(await read(JSON.parse(forged))).toEqual([]);
     const imported = events.map((event) =>

@@ -30,7 +30,7 @@ it("a requirement with an invented quote gives way to one for the whole section"
 
 it("a reader keeps the sections of its first reply through a restart", async () => {
   const task = { role: "reading", ids: ["1", "2"] };
-  const run = { ...opened(planOf(unit("u1"))), spec: { sections: all } };
+  const run = { ...opened(planOf(unit("u1"))), features: { specification: { sections: all } } };
   const open = () => readingAssignment(task as never, { run } as never);
   const reply = (id: string) => ({ body: `section: §${id}\nmust: A\nquote: two digits` }) as never;
   const [first, resumed] = [open(), open()];

@@ -1,5 +1,6 @@
 // What the README unit may write, and which requirements it settles.
 import { expect, it } from "vitest";
+import { withFeatureState } from "../../../src/core/run/state.ts";
 import { isAboutReadme } from "../../../src/features/whole-program/run/closing-units.ts";
 import { requirement } from "../../core/run/facts.ts";
 import { ask, coding, fenced, swap, workplace } from "../../engine/agents/workplace.ts";
@@ -9,7 +10,7 @@ it.each(["README.md", "readme.md"])("only appends to the specification %s", asyn
     files: { [path]: "Halves round up.\n" },
     unit: { duty: { kind: "readme" }, files: ["README.md"], tests: [] },
   });
-  const run = { ...place.run, spec: { paths: [path], sections: [] } };
+  const run = withFeatureState(place.run, "specification", { paths: [path], sections: [] });
   const rewritten = await ask({ ...place, run }, coding, swap("down", "up", path));
   expect(rewritten.answer.kind).toBe("spoiled");
   expect(rewritten.told[0]).toContain("is the specification");

@@ -108,7 +108,7 @@ it("tries a clean-up once, and keeps what remains for the report", () => {
   const leftovers = [{ kind: "unused", refs: ["a.ts#f"] }] as const;
   const run = played(started(), { leftovers });
   expect(run.units.map(({ phase }) => phase.kind)).toEqual(["elected", "merged"]);
-  expect(run.whole?.last.survey.leftovers).toEqual(leftovers);
+  expect(run.features.wholeProgram?.last.survey.leftovers).toEqual(leftovers);
 });
 
 it.each(["survey", "suites"] as const)("blocks when an observation lacks its %s", (lacks) => {

@@ -8,6 +8,7 @@ import type { Agents } from "../../../src/engine/agents/agents.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { emptyResult } from "../../../src/features/check/model.ts";
 import { checkTitle } from "../../../src/features/check/report/result.ts";
+import { redCiOf } from "../../../src/features/red-ci/run.ts";
 import { planOf } from "../../core/run/facts.ts";
 import { agentsOfParts, childPart, inner } from "../../features/child-runs/parted.ts";
 import { phrases } from "../../pins/phrases.ts";
@@ -193,7 +194,7 @@ const edited: Story = {
     await admin.disturbCi(name, () => ({ conclusion: "failure", output: "no title" }));
     const issue = await labelled(s, people);
     const isRead = (check: string) => () =>
-      s.run(issue).ci.diagnoses?.some((one) => one.check === check) === true;
+      redCiOf(s.run(issue)).diagnoses.some((one) => one.check === check) === true;
     await people.until("the job is read", isRead("job"));
     const { pull, branch: head } = s.run(issue).units[0] ?? {};
     const place = { path: "a", start_line: 1, end_line: 1, annotation_level: "failure" };

@@ -29,7 +29,8 @@ export async function fixFindings(
   key: string,
 ): Promise<Result<string, string>> {
   const check = await readLastCheck(context, place, number);
-  const text = check?.checked ? describeFix(check.checked, nth) : null;
+  const result = check?.features.check?.result;
+  const text = result ? describeFix(result, nth) : null;
   if (!check || text === null) return no(noFindingText(nth));
   const pull = await readPullNow(context.api(place.repository), number);
   if (pull.state === "closed") return no("This pull request is closed, so nothing was done.");

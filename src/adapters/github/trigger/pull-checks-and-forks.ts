@@ -15,15 +15,11 @@ import {
   runId,
   type RunId,
 } from "../../../core/run/names.ts";
-import {
-  journalFormat,
-  type Actor,
-  type CheckedPull,
-  type Started,
-} from "../../../core/run/started.ts";
+import { journalFormat, type Actor, type Started } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
+import type { CheckedPull } from "../../../features/check/model.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import { atLeast } from "../api/user-access.ts";
 import type { OwnChecks } from "../repository/ci-and-own-checks.ts";
@@ -117,7 +113,8 @@ export function makePullChecks(
         throw new OutsideError(`GitHub still shows an older #${number}.`, { outcome: "none" });
       }
       const last = await readLastCheck(context, place, number);
-      const isCurrent = last && last.checked !== null && isOfHead(last.started.run, pull);
+      const isCurrent =
+        last && last.features.check?.result !== null && isOfHead(last.started.run, pull);
       if (isCurrent && pull.state === "open") return;
       // A check that was stopped stays so, or the next commit would inherit its command.
       if (last?.phase.kind !== "stopped" || pull.state !== "open") await endCheck(context, last);
@@ -274,7 +271,7 @@ async function startCheck(
     const last = await readLastCheck(context, place, number);
     await endCheck(context, last);
     // If the last check ended without a result, the probes that it inherited are passed on.
-    const probes = last?.checked?.probes ?? last?.started.check?.probes ?? [];
+    const probes = last?.features.check?.result?.probes ?? last?.started.check?.probes ?? [];
     return {
       run: runId(place.repository, number, nameOfHead(pull) + runSuffixOf(cause)),
       check: { head, branch, ...mandate, ...(probes.length > 0 && { probes }) },

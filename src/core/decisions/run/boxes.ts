@@ -7,8 +7,8 @@ import { optionLetter, type ListedDecision } from "../model.ts";
 
 /** Whether a tick on the pull request of this unit, or on the final one, would be carried out. */
 export function showsBoxes(run: Run, unit?: number): boolean {
-  const { started, ci } = run;
-  if (ci.rewordings.some(({ dropsBoxes }) => dropsBoxes)) return false;
+  const { started, features } = run;
+  if (features.redCi?.rewordings.some(({ dropsBoxes }) => dropsBoxes)) return false;
   const isGathered = unit !== undefined && !isSingle(run) && started.config.merge.into !== "base";
   return started.hearsTicks === true && !started.parent && !isGathered;
 }

@@ -1,5 +1,6 @@
 // How a brief changes before its approval: by commands that edit the plan, by a rejection, or by an
 // edit of the issue. Afterwards actions, branches and pull requests refer to units by their places.
+import { withUnassignedSections } from "../../../features/specification/state.ts";
 import { isChild, ownsPath, pathsOf, type Unit } from "../../brief/brief.ts";
 import { isSameIssue, issueRefusal } from "../../brief/issue.ts";
 import { briefText } from "../../brief/text.ts";
@@ -92,15 +93,15 @@ function withoutDropped(run: Run, gone: readonly Unit[], by: string): Run {
   }));
   const requirements = run.requirements.filter(({ id }) => !gone.some((u) => u === ownerOf(id)));
   const sections = records.flatMap((one) => one.sections);
-  const unassigned = [...(run.spec?.unassigned ?? []), { sections, because: `dropped by ${by}` }];
+  const reason = { sections, because: `dropped by ${by}` };
+  const noted = sections.length > 0 ? withUnassignedSections(run, (all) => [...all, reason]) : run;
   const writes = (units: readonly Unit[], path: string) => ownsPath(units.flatMap(pathsOf), path);
   const isNew = (path: string): boolean => gone.some(({ creates = [] }) => ownsPath(creates, path));
   const entry = run.plan.entry?.filter((path) => !isNew(path) || writes(left, path));
   return {
-    ...withPlanning(run, { dropped: [...(run.planning?.dropped ?? []), ...records] }),
+    ...withPlanning(noted, { dropped: [...(run.planning?.dropped ?? []), ...records] }),
     requirements,
     plan: { ...run.plan, ...(entry && { entry }) },
-    ...(run.spec && sections.length > 0 && { spec: { ...run.spec, unassigned } }),
   };
 }
 

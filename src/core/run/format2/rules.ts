@@ -122,7 +122,7 @@ const roundOf = (run: Run, election: Election) =>
     ballots: panelOf(run.started.config.vote.ballots),
     reviewsStructure: run.started.reviewsStructure === true,
     hasLead: hasLeadAuthor(run),
-    last: run.whole?.last,
+    last: run.features.wholeProgram?.last,
   });
 
 /** No ballot can excuse a change of behaviour. The tests in its patch are verified with it. */

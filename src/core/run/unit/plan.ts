@@ -1,4 +1,5 @@
 // Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
+import { forgetLateChanges } from "../../../features/backlog/run/late-changes.ts";
 import { addDesign, withPartRevisions } from "../../../features/modules/run.ts";
 import { closingUnits } from "../../../features/whole-program/run/closing-units.ts";
 import type { Plan } from "../../brief/brief.ts";
@@ -116,9 +117,8 @@ export function finishUnitsPhase(run: Run): Run {
   if (isSingle(run) || hasBecomeReady(run)) return markStatusStale(markFinalReady(run));
   const done = run.started.config.merge.into === "base";
   // A backlog is compared again, because it may have changed since it was offered.
-  const { lateChanges: _ofTheOffer, ...bare } = run;
   return markStatusStale({
-    ...(isFinalOffered(run) ? bare : run),
+    ...(isFinalOffered(run) ? forgetLateChanges(run) : run),
     phase: { kind: done ? "done" : "closing" },
   });
 }

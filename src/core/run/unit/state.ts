@@ -1,11 +1,7 @@
 // The state of one unit; each phase carries only its own data.
-import type { Omission } from "../../../features/backlog/run/event.ts";
-import type { ChildRun, DroppedPull } from "../../../features/child-runs/run/event.ts";
-import type { ContractRecord } from "../../../features/contracts/model/event.ts";
+import type { FeatureUnitState } from "../../../features/tables/state.ts";
 import type { Description } from "../../editor/model/description.ts";
 import type { Series } from "../../editor/model/series.ts";
-import type { ManualChange } from "../../../features/manual-commits/model.ts";
-import type { FilesPrepared } from "../../../features/new-packages/model.ts";
 import type { ProverResult } from "../../../features/proofs/model/verdict.ts";
 import type { MeasureReading, Question, Unit } from "../../brief/brief.ts";
 import type { Deferral } from "../../ci/branch-rules.ts";
@@ -16,12 +12,10 @@ import type { Edit } from "../../patch/edit.ts";
 import type { Reviews, TimedCi } from "../../pull-request/state.ts";
 import type { Doubts } from "../../red-flags/doubts.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";
-import type { RunId } from "../names.ts";
 import type { BestResult } from "../result-evidence.ts";
 import type { BudgetLimit, SolverSpend, SpendSum } from "../spend.ts";
-import type { Inspection } from "../../../features/inspections/model.ts";
 
-export interface UnitState {
+export interface UnitState extends FeatureUnitState {
   readonly attempt: number;
   /** Attempts allowed before a person is asked; grows with each retry. */
   readonly attemptsMax: number;
@@ -46,14 +40,10 @@ export interface UnitState {
   };
   /** A winner has failed a test that its tries had not run. */
   readonly missed?: true;
-  /** Absent until a contract has refused an answer, or held for a winner. */
-  readonly contracts?: ContractRecord;
   /** What the logs said when CI was red last; goes into the prompts. */
   readonly ciLog?: string;
   /** Of an amendment that resolves a conflict: the files in which it has to redo the change. */
   readonly conflicts?: readonly string[];
-  /** Of an amendment that nobody has demanded. */
-  readonly inspection?: Inspection;
   /** Head of the unit's branch as we left it; kept over attempts. */
   readonly branch: Sha | null;
   /** Of the commits on its branch, if that began with a series. */
@@ -70,22 +60,14 @@ export interface UnitState {
     /** No push has been seen: if the branch has not moved, the unit continues as it is. */
     readonly ifMoved?: true;
   };
-  /** The files that Quorum prepared for it last. */
-  readonly prepared?: FilesPrepared;
   /** Those who pressed Approve on the gate of this head. */
   readonly approval?: { readonly head: Sha; readonly by: readonly string[] };
   /** What it was merged with, and the final gate has to ask about. */
   readonly doubts?: Doubts;
-  /** What people changed on the branch. */
-  readonly manual?: ManualChange;
   /** Why it ended without a change. Its phase is then `merged`, without a winner. */
   readonly skipped?: string;
   /** The pull request that is being described has lost its work. No event sets this. */
   readonly isMissing?: true;
-  /** An issue of a backlog that is skipped, or will be as soon as its child run has ended. */
-  readonly omission?: Omission;
-  /** An issue of a backlog that builds on none of the unfinished ones before it. */
-  readonly mayOvertake?: true;
   readonly pull: number | null;
   /** The attempt that the pull request's body is evidence of; 0 before there is one. */
   readonly describedAttempt: number;
@@ -103,12 +85,6 @@ export interface UnitState {
   readonly rebriefed: boolean;
   /** Inconclusive verifications in a row, and when the last one came. */
   readonly inconclusive: { readonly times: number; readonly at: Instant } | null;
-  /** The child run of this attempt; null before its issue is there, and for units. */
-  readonly child: ChildRun | null;
-  /** The child run whose finished work the next one corrects, and why. */
-  readonly repairs?: { readonly run: RunId; readonly cause: string };
-  /** Pull requests of earlier child runs that are still to be closed. */
-  readonly dropped: readonly DroppedPull[];
 }
 
 /** The code on which a unit's election runs while a unit that it needs waits for a review. */

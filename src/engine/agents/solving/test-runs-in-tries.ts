@@ -51,7 +51,11 @@ import type { Workplace } from "../agents.ts";
 export const checksSectionOf = (run: Run): Section =>
   checksSection(
     testTermsOf(run)?.test,
-    suiteLimitMs(run.started.config.limits, testTermsOf(run)?.test, Boolean(run.whole)),
+    suiteLimitMs(
+      run.started.config.limits,
+      testTermsOf(run)?.test,
+      Boolean(run.features.wholeProgram),
+    ),
     run.started.config.setup,
     run.findings?.lines,
   );
@@ -216,7 +220,9 @@ async function slowCasesToOmit(trying: Trying, required: readonly Path[]) {
     base.has(one),
   );
   const needsAll =
-    run.whole || run.findings?.test.byExitCode || run.units.some((one) => one.missed);
+    run.features.wholeProgram ||
+    run.findings?.test.byExitCode ||
+    run.units.some((one) => one.missed);
   if (editsExisting || needsAll) return [];
   if (!suiteFilesIn(base).some((path) => supportAt(path)?.testing.cases)) return [];
   return slowCases(base, requireRan(await whole(base, 1)).output, outdated);

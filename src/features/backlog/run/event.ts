@@ -3,7 +3,7 @@ import type { Unit } from "../../../core/brief/brief.ts";
 import type { UnitAttempt } from "../../../core/election/election.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { BaseTestFindings } from "../../../core/verify/usable-test-command.ts";
-import type { PreparedFile } from "../../new-packages/model.ts";
+import type { PackageApproval, PreparedFile } from "../../new-packages/model.ts";
 import type { Backlog } from "../model.ts";
 
 /** Why a part ends without a change. */
@@ -24,6 +24,21 @@ export interface LateChanges {
   readonly calledOff?: readonly { readonly part: number; readonly because: string }[];
 }
 
+/** Present once a backlog was read again for its final pull request. */
+export interface BacklogState {
+  readonly lateChanges: LateChanges & {
+    readonly isAfterReady?: true;
+    readonly calledOffAt?: Instant;
+  };
+}
+
+export interface BacklogUnitState {
+  /** An issue of a backlog that is skipped, or will be as soon as its child run has ended. */
+  readonly omission?: Omission;
+  /** An issue of a backlog that builds on none of the unfinished ones before it. */
+  readonly mayOvertake?: true;
+}
+
 export type BacklogEvent = { readonly at: Instant } & (
   | { readonly kind: "backlogReplaced"; readonly backlog: Backlog }
   | ({ readonly kind: "backlogCompared" } & LateChanges)
@@ -41,7 +56,7 @@ export interface PartResult {
   readonly unit: Required<Pick<Unit, "files" | "tests" | "outdated" | "packages">>;
   readonly starter?: NonNullable<Unit["starter"]>;
   readonly prepared: readonly PreparedFile[];
-  readonly approvedPackages: readonly { readonly text: string; readonly by: string }[];
+  readonly approvedPackages: readonly PackageApproval[];
   /** The size of the suite in its last verification, and the tests that failed before it too. */
   readonly proof?: { readonly tests: number; readonly red?: readonly string[] };
   readonly summary?: string;

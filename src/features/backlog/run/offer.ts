@@ -8,7 +8,7 @@ export const isEveryPartHalted = (run: Run): boolean =>
   run.active.length > 0 && partsAtWork(run).every((i) => isStarved(run, run.units[i]));
 
 /** Each of these asks for an approving review. */
-export const calledOffReasons = ({ lateChanges }: Run): readonly string[] =>
-  (lateChanges?.calledOff ?? []).map(
+export const calledOffReasons = ({ features }: Run): readonly string[] =>
+  (features.backlog?.lateChanges.calledOff ?? []).map(
     ({ part, because }) => `#${part} was built into this pull request, but ${because}`,
   );

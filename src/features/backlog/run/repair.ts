@@ -6,17 +6,11 @@ import type { Repair } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { askedIn } from "../../../core/review-comments/run/remarks.ts";
+import { approvedPackagesOf, withApprovedPackages } from "../../new-packages/run.ts";
 
 /** Null where some of the work is no agent's patch: a new project's files, or a further run's. */
 export function repairOf(finished: Run, cause: string): Repair | null {
-  const {
-    plan,
-    units,
-    requirements,
-    decisions: settled,
-    approvedPackages = [],
-    remarks,
-  } = finished;
+  const { plan, units, requirements, decisions: settled, remarks } = finished;
   const winners = units.flatMap((state) => winnerOf(state) ?? []);
   const [first, last] = [plan.units[0], winners.at(-1)];
   if (!first || !last || winners.length < units.filter(({ skipped }) => !skipped).length)
@@ -40,6 +34,7 @@ export function repairOf(finished: Run, cause: string): Repair | null {
       : [],
   );
   const won = winners.reduce(joinWinners);
+  const approvedPackages = approvedPackagesOf(finished);
   return { cause, unit, requirements, won, rounds, settled, approvedPackages };
 }
 
@@ -66,7 +61,7 @@ const joinWinners = (a: Winner, b: Winner): Winner => ({
 export function beginRepair(run: Run, { settled, approvedPackages, ...repair }: Repair): Run {
   const rounds = repair.rounds.map((one) => ({ ...one, state: "settled" as const }));
   const remarks = rounds[0] && { remarks: { seen: [], gathering: [], rounds } };
-  return { ...run, decisions: settled, approvedPackages, ...remarks };
+  return { ...withApprovedPackages(run, approvedPackages), decisions: settled, ...remarks };
 }
 
 /** Null for any other run. */

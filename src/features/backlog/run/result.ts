@@ -8,14 +8,15 @@ import { winnerOf } from "../../../core/run/unit/state.ts";
 import { proofIn } from "../../../core/run/unit/terms.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { PreparedFile } from "../../new-packages/model.ts";
-import { preparedFiles } from "../../new-packages/run.ts";
+import { approvedPackagesOf, preparedFiles, withApprovedPackages } from "../../new-packages/run.ts";
 import type { PartResult } from "./event.ts";
 import { findOwnTests } from "./own-tests.ts";
 import { hasWorkingTests } from "./parts.ts";
 
 /** @param child a run that is done. */
 export function resultOfPart(child: Run, base: Sha, baseBranch: Tree): PartResult {
-  const { plan, units, findings, ciOnly, approvedPackages = [] } = child;
+  const { plan, units, findings, ciOnly } = child;
+  const approvedPackages = approvedPackagesOf(child);
   const winners = units.flatMap((state) => winnerOf(state) ?? []);
   const written = (kind: "code" | "tests") =>
     winners.flatMap((won) => won[kind].map(({ path }) => path));
@@ -71,10 +72,9 @@ export function adoptResult(
   // The suite grows with each issue, and its time limit has to follow.
   const known = (hasWorkingTests(run) && run.findings) || findings;
   return {
-    ...run,
+    ...withApprovedPackages(run, result.approvedPackages),
     plan: { ...run.plan, units: run.plan.units.with(i, { ...planned, ...result.unit }) },
     units: run.units.with(i, { ...state, prepared: { kind: "filesPrepared", ...made } }),
-    approvedPackages: [...(run.approvedPackages ?? []), ...result.approvedPackages],
     ...(findings && known && { findings: { ...known, test: findings.test } }),
     ...(cause && { ciOnly: cause }),
   };

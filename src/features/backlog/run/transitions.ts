@@ -12,7 +12,7 @@ import {
 } from "../../../core/pull-request/state.ts";
 import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
 import type { Event } from "../../../core/run/event.ts";
-import { backToBriefing, type Run } from "../../../core/run/state.ts";
+import { backToBriefing, withFeatureState, type Run } from "../../../core/run/state.ts";
 import {
   markStatusStale,
   releaseDependents,
@@ -28,6 +28,7 @@ import {
   markBriefReplaced,
   withPlanning,
 } from "../../../core/plan-edits/run/what-approval-covers.ts";
+import { withoutSpec } from "../../specification/state.ts";
 import { neededText, withoutParts, type Backlog } from "../model.ts";
 import type { BacklogEvent, LateChanges, Omission } from "./event.ts";
 import { listedPart, nextPart, overtakenParts, partsAtWork } from "./parts.ts";
@@ -53,18 +54,20 @@ export function applyBacklogEvent(run: Run, event: BacklogEvent): Run {
 }
 
 function recordLateChanges(run: Run, event: LateChanges & { readonly at: Instant }): Run {
-  const [{ added, edited, calledOff, at }, before] = [event, run.lateChanges];
+  const [{ added, edited, calledOff, at }, before] = [event, run.features.backlog?.lateChanges];
   const isMore = (calledOff?.length ?? 0) > (before?.calledOff?.length ?? 0);
   const calledOffAt = isMore ? at : (before?.calledOffAt ?? 0);
   const lateChanges = { added, edited, ...(calledOff && { calledOff, calledOffAt }) };
   const isNews = before ?? added[0] ?? edited[0] ?? calledOff;
-  if (!isNews || (!hasBecomeReady(run) && !isFinalOffered(run))) return { ...run, lateChanges };
+  if (!isNews || (!hasBecomeReady(run) && !isFinalOffered(run)))
+    return withFeatureState(run, "backlog", { lateChanges });
   // An offer is described again when it is opened again.
   const after = withReadyFinal(
     withFinal(run, { draftGate: undefined }),
     isMore ? { approvedBy: [] } : {},
   );
-  return markStatusStale({ ...after, lateChanges: { ...lateChanges, isAfterReady: true } });
+  const late = { ...lateChanges, isAfterReady: true } as const;
+  return markStatusStale(withFeatureState(after, "backlog", { lateChanges: late }));
 }
 
 /** Whether an approval of one list covers the other. An outsider may have undone an edit. */
@@ -81,7 +84,7 @@ export function isSameBacklog(a: Backlog, b: Backlog): boolean {
 }
 
 function replaceBacklog(before: Run, backlog: Backlog): Run {
-  const { spec: _ofTheParent, ...run } = before;
+  const run = withoutSpec(before);
   const { kind } = "resume" in run.phase ? run.phase.resume : run.phase;
   if (kind !== "approval" && kind !== "briefing") return before;
   const listed = { ...run, started: { ...run.started, backlog } };

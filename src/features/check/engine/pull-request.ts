@@ -90,7 +90,7 @@ export async function withMeansOfRun(
     agent: context.ports.model.isBook ? null : agent,
   });
   // Only the newest runs are searched for a recipe, so a check carries the last one on.
-  const [known] = loaded.run.setup ? [] : ((await setup?.known.read()) ?? []);
+  const [known] = loaded.run.features.setupAgent?.setup ? [] : ((await setup?.known.read()) ?? []);
   signal.throwIfAborted();
   return [...(known ? [setupEvent(known, context)] : []), { kind: "checked", at: now(), ...ended }];
 }
@@ -134,8 +134,10 @@ export async function publishCheck({ run, github, ports }: ActionContext): Promi
   const [newest, earlier] = ports.journal.ofIssue(repository.id, issue.number);
   // A stranger can ask for a break in the description, and remove those words afterwards.
   const isExcused =
-    check.branch === null && run.checked?.findings.some(({ kind }) => kind === "asked");
-  const hasFinding = isExcused || (!!run.checked && hasOpenFinding(run.checked));
+    check.branch === null &&
+    run.features.check?.result?.findings.some(({ kind }) => kind === "asked");
+  const hasFinding =
+    isExcused || (!!run.features.check?.result && hasOpenFinding(run.features.check.result));
   if (newest?.run !== id || (!hasFinding && !earlier)) return 0;
   const body = `**Quorum:** ${shown.title} · ${head}\n\n${shown.summary}`;
   return await github.comment(issue.number, marker, body, { onlyRewrites: !hasFinding });
@@ -161,7 +163,7 @@ const fixHint =
   "finding. If a change is intended, say so in the description and comment `/quorum check`.";
 
 function describeCheck(run: Run): ShownCheck {
-  const { phase, checked, started } = run;
+  const [{ phase, started }, checked] = [run, run.features.check?.result];
   if (checked) {
     const next = hasOpenFinding(checked)
       ? [fixHint]

@@ -305,3 +305,13 @@ export const childRunActionRows = {
     events: ["childClosed"],
   },
 } as const;
+
+/** What a unit remembers of the child runs that work it. */
+export interface ChildUnitState {
+  /** The child run of this attempt; null before its issue is there, and for units. */
+  readonly child: ChildRun | null;
+  /** The child run whose finished work the next one corrects, and why. */
+  readonly repairs?: { readonly run: RunId; readonly cause: string };
+  /** Pull requests of earlier child runs that are still to be closed. */
+  readonly dropped: readonly DroppedPull[];
+}

@@ -241,10 +241,10 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),
     sandboxed: usesSandbox(run) || (!!backlog && run.withoutCode !== undefined),
-    ...(run.risk && { risk: run.risk }),
+    ...(run.features.risk && { risk: run.features.risk }),
     ...(findings && { inheritedTest: findings.test }),
     ...(findings?.recipe && { inheritedRecipe: findings.recipe }),
-    ...(run.setup && { inheritedSetup: run.setup }),
+    ...(run.features.setupAgent && { inheritedSetup: run.features.setupAgent.setup }),
   };
 }
 
@@ -263,7 +263,7 @@ function parentOf(run: Run, unit: number): ParentRun {
     ...(started.backlog ? { isBacklog: true, taken: [] } : partScopeOf(run, unit)),
     ...interfacesFor(run, unit),
     ...(design.length > 0 && { design }),
-    ...(run.spec && { spec: specOfPart(run.spec, plan.units[unit]?.sections) }),
+    ...specOfPart(run, unit),
     top: topOf(run),
   };
 }

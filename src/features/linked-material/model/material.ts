@@ -201,3 +201,8 @@ function readWebp(view: DataView, bytes: Uint8Array): Header | null {
       return null;
   }
 }
+
+/** Absent while agents got every image of the issue that was read. */
+export interface LinkedMaterialState {
+  readonly unseenImages: UnseenImages;
+}

@@ -20,7 +20,7 @@ import type { GitHubContext } from "../../../engine/actions/context.ts";
 import { keyOfCheck, unreadCure, type Cure } from "../model/diagnosis.ts";
 import { readJobLog } from "../model/failure-logs.ts";
 import { rewordedParts, stepOf, wordingFor } from "../report.ts";
-import { diagnosisOf, hasRerunsLeft } from "../run.ts";
+import { diagnosisOf, hasRerunsLeft, redCiOf } from "../run.ts";
 
 export type PolledCi = CiReading & { readonly failed: Checks };
 
@@ -213,7 +213,7 @@ async function triageFormalities(
   const { run, github, now } = context;
   const { pull } = red;
   const { lookMs } = run.started.pace;
-  const earlier = run.ci.rewordings.filter((one) => one.pull === pull);
+  const earlier = redCiOf(run).rewordings.filter((one) => one.pull === pull);
   const failures = digest(JSON.stringify([red.head, of, failed.map(({ summary }) => summary)]));
   const made = earlier.find((one) => one.of === failures);
   const correcting = (reword: Rewording): PolledCi => ({

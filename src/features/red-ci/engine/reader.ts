@@ -13,6 +13,7 @@ import { withPage } from "../../pull-page/prompts.ts";
 import type { PullPage } from "../../pull-page/model.ts";
 import { unreadCure, type ChecksToRead, type Diagnosis } from "../model/diagnosis.ts";
 import { checksQuestion, parseDiagnoses } from "../prompts.ts";
+import { redCiOf } from "../run.ts";
 
 /** Without a usable answer, each check is treated as if nobody had been asked. */
 export const readChecks: Performer<"readChecks"> = async (action, context) => {
@@ -48,8 +49,8 @@ export function checksTaskFor(
   const edits = run.units
     .flatMap((state) => state.pushedWon ?? winnerOf(state) ?? [])
     .flatMap(({ code, tests }) => [...code, ...tests]);
-  const earlier = (run.ci.diagnoses ?? [])
-    .filter(({ check }) => checks.some(({ name }) => name === check))
+  const earlier = redCiOf(run)
+    .diagnoses.filter(({ check }) => checks.some(({ name }) => name === check))
     .slice(-6)
     .map(({ check, cure, step }) => `${check}: ${cure}: ${step}`);
   const question = checksQuestion(

@@ -9,6 +9,7 @@ import { changesBetween } from "../../../engine/tree/merge.ts";
 import { commitByRules } from "../../../engine/tree/conventions.ts";
 import { findBrokenConvention } from "../../../engine/actions/final-pull-request.ts";
 import { updateMessage } from "../../../core/final-pull-request/report.ts";
+import { redCiOf } from "../run.ts";
 
 export async function rerunJobs(
   { head, id, attempt }: ActionOf<"rerunJobs">,
@@ -24,7 +25,7 @@ export const rewordPull: Performer<"rewordPull", GitHubContext> = async (
   { nth },
   { run, github, now },
 ) => {
-  const rewording = run.ci.rewordings[nth];
+  const rewording = redCiOf(run).rewordings[nth];
   if (rewording) await github.wording?.change(rewording.pull, rewording);
   return [{ kind: "pullReworded", at: now(), nth }];
 };

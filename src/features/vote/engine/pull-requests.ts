@@ -4,7 +4,7 @@ import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { isRiskyToRun } from "../../../core/red-flags/doubts.ts";
 import { spentText } from "../../../core/report/terminal/live.ts";
 import { runBranch, statusMarker } from "../../../core/run/names.ts";
-import type { Started, VotedPull } from "../../../core/run/started.ts";
+import type { Started } from "../../../core/run/started.ts";
 import type { ActionContext, Performer } from "../../../engine/actions/context.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact, redactedJson } from "../../../engine/secrets.ts";
@@ -12,6 +12,7 @@ import { changesBetween } from "../../../engine/tree/merge.ts";
 import { baseProject } from "../../../engine/verification/sandbox.ts";
 import { withMeansOfRun } from "../../check/engine/pull-request.ts";
 import { ciWithSecretsOf } from "../../../core/held-pushes/run.ts";
+import type { VotedPull } from "../../check/model.ts";
 import { quotableText } from "../../linked-material/model/material.ts";
 import type { HeldVote, VoteResult } from "../model/result.ts";
 import { pullName, voteComment } from "../report/comment.ts";
@@ -71,7 +72,8 @@ export async function publishVote(context: ActionContext): Promise<number> {
   const { run, github } = context;
   const { issue, imported, run: id } = run.started;
   // Anybody with write access can have written an imported result.
-  const branch = run.voted && !imported ? await pushOffer(run.voted, context) : null;
+  const branch =
+    run.features.vote && !imported ? await pushOffer(run.features.vote, context) : null;
   const body = `${voteComment(run, branch)}\n\n<sub>${spentText(run)}</sub>`;
   return await github.comment(issue.number, statusMarker(id), body);
 }

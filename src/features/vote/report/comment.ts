@@ -92,7 +92,7 @@ const againHint = "Comment `/quorum vote` to hold it again.";
 
 /** @param branch that of the offer, if it was pushed. */
 export function voteComment(run: Run, branch: string | null): string {
-  const { phase, voted, started } = run;
+  const [{ phase, started }, voted] = [run, run.features.vote];
   const pulls = (started.check?.pulls ?? [])
     .map((one) => `${nameMarkdown(pullName(one))} at ${neutral(shortSha(one.head))}`)
     .join(", ");

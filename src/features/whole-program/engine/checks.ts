@@ -31,6 +31,7 @@ import { isRearrangement } from "../../layout/run.ts";
 import { reachesBar } from "../../measurements/model.ts";
 import { starterOf } from "../../new-project/model.ts";
 import { publicImport } from "../../new-project/prompts.ts";
+import { specOf } from "../../specification/state.ts";
 import {
   declarationOf,
   declarationsText,
@@ -155,7 +156,7 @@ export async function observeBranch(
     (unit, i) =>
       dutyOf(run, unit)?.kind === "readme" &&
       run.units[i]?.phase.kind === "merged" &&
-      (!unit.duty || run.whole),
+      (!unit.duty || run.features.wholeProgram),
   );
   const readme = hasReadme ? await readmeProblems(place) : [];
   return { ...observation, survey: { readings, readme, leftovers: await leftoversAt(place) } };
@@ -175,7 +176,7 @@ export async function dutySections(context: UnitContext): Promise<readonly Secti
     return [
       ["the package's manifest", clipText(manifest ?? "", 2000)],
       ["the README's path in this repository", path === readmePath ? "" : path],
-      ["what must stay", run.spec?.paths.includes(path) ? onlyAppendRule(path) : ""],
+      ["what must stay", specOf(run)?.paths.includes(path) ? onlyAppendRule(path) : ""],
       [
         "how examples are checked",
         setup ? prompts("readmeRules", { importPath: publicImport(run.plan, setup) }) : "",
@@ -188,8 +189,8 @@ export async function dutySections(context: UnitContext): Promise<readonly Secti
     const measured = measurementsOf(run).find(({ id }) => id === duty.requirement);
     return [["the script that measures it", measured?.script ?? ""]];
   }
-  if (duty?.kind !== "fix" || !run.whole) return [];
-  const { upheld, suites } = run.whole.last;
+  if (duty?.kind !== "fix" || !run.features.wholeProgram) return [];
+  const { upheld, suites } = run.features.wholeProgram.last;
   const cases = upheld
     .filter(({ name }) => duty.cases.includes(name))
     .map(
@@ -276,7 +277,7 @@ async function findUnmetDuty(duty: Duty, patch: Patch, context: UnitContext): Pr
     const { run, tree, base = tree } = context;
     const { path } = readmeIn(tree);
     if (edits.some((edit) => edit.path !== path)) return `Change only ${path}.`;
-    const kept = run.spec?.paths.includes(path) ? readmeIn(base).text.trimEnd() : "";
+    const kept = specOf(run)?.paths.includes(path) ? readmeIn(base).text.trimEnd() : "";
     if (!readmeIn(after.tree).text.startsWith(kept)) return onlyAppendRule(path);
     return (await readmeProblems(after)).join("\n");
   }
@@ -304,18 +305,20 @@ async function findConformanceFailures(
   context: UnitContext,
 ): Promise<string> {
   const { run, unit } = context;
-  if (duty.kind === "readme" || !run.whole) return "";
+  if (duty.kind === "readme" || !run.features.wholeProgram) return "";
   // What the units before this one have fixed must stay fixed, although the round saw it fail.
   const fixers = run.plan.units.filter(({ id }) => unit.needs.includes(id));
   const own = [duty, ...fixers.map((one) => one.duty)].flatMap((one) =>
     one?.kind === "fix" ? one.cases : [],
   );
   // A file in which nothing passes may hang, so only the unit that fixes it runs it.
-  const working = run.whole.last.suites.flatMap((one) => (one?.cases.length ? [one] : []));
+  const working = run.features.wholeProgram.last.suites.flatMap((one) =>
+    one?.cases.length ? [one] : [],
+  );
   const suites = [...new Set([...working, ...suitesWith(run, own)])];
   const after = await runSuites(context, suites, edits);
   const due = new Set([...own, ...suites.flatMap(({ cases }) => cases)].map(withoutRepeatNumber));
-  for (const { name } of run.whole.last.upheld)
+  for (const { name } of run.features.wholeProgram.last.upheld)
     if (!own.includes(name)) due.delete(withoutRepeatNumber(name));
   const failures = after.failed.filter(
     ({ name }) => after.broken !== null || due.has(withoutRepeatNumber(name)),

@@ -36,6 +36,7 @@ import { supportAt } from "../../../languages/table.ts";
 import { designSection } from "../../modules/run.ts";
 import { outlineText } from "../../specification/model/outline.ts";
 import { requirementsIn, sectionsText } from "../../specification/model/section.ts";
+import { specOf } from "../../specification/state.ts";
 import { isRefused, readCaseBallot } from "../model/case-ballot.ts";
 import { interfaceText, sourcePaths, withoutSource } from "../model/dead-code-and-exports.ts";
 import {
@@ -76,7 +77,7 @@ export async function conformanceAssignment(
   const batch = testBatches(run)[task.round] ?? [];
   const sections: Section[] = [
     ...general,
-    ["all sections, to look up as in READ §2.1", outlineText(run.spec?.sections ?? [], 6000)],
+    ["all sections, to look up as in READ §2.1", outlineText(specOf(run)?.sections ?? [], 6000)],
     ["specification", sectionsText(batch)],
   ];
   if (task.role === "review") return ballotAssignment(task, sections, context);
@@ -87,7 +88,7 @@ export async function conformanceAssignment(
 
 /** The documents of the specification and the author's own file. */
 const visibleFiles = (tree: Tree, { run }: UnitContext, own?: string): Tree =>
-  new Map([...tree].filter(([path]) => path === own || run.spec?.paths.includes(path)));
+  new Map([...tree].filter(([path]) => path === own || specOf(run)?.paths.includes(path)));
 
 /** A new path beside an existing test file, and the lines by which that one loads its framework. */
 function placeOf(batch: number, context: UnitContext) {
@@ -152,7 +153,7 @@ function askTests(batch: number, leads: boolean, context: UnitContext): AgentAss
   const files = leads ? leadTask(testBatches(run).length) : "Create only the file named below.";
   const first = hasLeadAuthor(run) ? fileOf({ edits: leadTests(run).own }, tree) : "";
   return {
-    task: `${writeTask(group, run.spec !== undefined)} ${files}`,
+    task: `${writeTask(group, specOf(run) !== undefined)} ${files}`,
     form: editForm,
     sections: [
       ["test command", shownTestCommand(run)],

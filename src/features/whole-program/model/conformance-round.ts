@@ -134,3 +134,12 @@ function surveyOf(election: Election, { measures, last, reviewsStructure }: Roun
   );
   return { kind: "surveyed", scripts, survey, refactorings } as const;
 }
+
+/** The verification of the whole program; absent before its first round has ended. */
+export interface WholeProgramState {
+  readonly last: Round;
+  readonly roundsLeft: number;
+  /** The failing cases of all rounds. */
+  readonly upheld: Round["upheld"];
+  readonly rejected: Round["rejected"];
+}

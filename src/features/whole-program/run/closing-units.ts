@@ -27,6 +27,7 @@ import {
   type SpecSection,
 } from "../../specification/model/section.ts";
 import { authorOf } from "../model/conformance-round.ts";
+import { specOf } from "../../specification/state.ts";
 import { isReadme, isRemovable, leftoverText, readmePath } from "../model/dead-code-and-exports.ts";
 import { refactoringLimits } from "../prompts.ts";
 
@@ -34,7 +35,7 @@ import { refactoringLimits } from "../prompts.ts";
 export const verifiesWhole = (run: Run): boolean =>
   !run.started.parent &&
   !run.started.backlog &&
-  (run.withoutCode ? !run.ciOnly : !!run.spec && !!run.findings);
+  (run.withoutCode ? !run.ciOnly : !!specOf(run) && !!run.findings);
 
 /** The files that users import; all planned source files where the brief names none. */
 export function entryOf({ plan }: Run): readonly string[] {
@@ -54,7 +55,8 @@ export function dutyOf(run: Run, unit: Unit | null | undefined): Duty | undefine
 }
 
 /** The sections of each test author; one empty batch where the issue is all there is. */
-export function testBatches({ spec, started }: Run): readonly (readonly SpecSection[])[] {
+export function testBatches(run: Run): readonly (readonly SpecSection[])[] {
+  const [spec, { started }] = [specOf(run), run];
   const all = spec?.sections ?? [];
   const left = new Set(sectionsNamed(all, spec?.unassigned?.flatMap((one) => one.sections) ?? []));
   const tested = all.filter((one) => isNormative(one) && !left.has(one));
@@ -72,7 +74,7 @@ export const hasLeadAuthor = (run: Run): boolean =>
 /** Its topic and number. The number is last, since Go skips files that end in a platform's name. */
 export function batchName(run: Run, batch: number): string {
   const sections = run.started.reviewsStructure ? (testBatches(run)[batch] ?? []) : [];
-  return [...topicOf(sections, run.spec?.sections ?? []), batch + 1].join("_");
+  return [...topicOf(sections, specOf(run)?.sections ?? []), batch + 1].join("_");
 }
 
 /** Requirements with a threshold that no command of the settings measures. */
@@ -90,16 +92,17 @@ export const isAboutReadme = ({ read, says }: Requirement): boolean =>
 /** What the last round measured for each of those requirements. */
 export const measurementsOf = (run: Run) =>
   scriptedRequirements(run).map(({ id, measure }, n) => {
-    const { value = null, because = "not measured yet" } = run.whole?.last.survey.readings[n] ?? {};
+    const { value = null, because = "not measured yet" } =
+      run.features.wholeProgram?.last.survey.readings[n] ?? {};
     const text = `${measureLine(measure)}: ${readingText({ value, because })}`;
-    const script = run.whole?.last.scripts[n] ?? "";
+    const script = run.features.wholeProgram?.last.scripts[n] ?? "";
     return { id, measure, script, text, holds: reachesBar(value, measure) };
   });
 
 /** What the last round left open besides failing tests. A person has to accept each line. */
 export function unverifiedLines(run: Run): readonly string[] {
-  if (!run.whole) return [];
-  const { suites, survey } = run.whole.last;
+  if (!run.features.wholeProgram) return [];
+  const { suites, survey } = run.features.wholeProgram.last;
   const untested = testBatches(run).flatMap((batch, n) =>
     suites[n] ? [] : batch.map(({ id }) => id),
   );
@@ -258,7 +261,7 @@ function cleanupUnit(run: Run, all: readonly Leftover[]): UnitDraft {
 // The conformance tests.
 
 /** The first batch's own test file, and the helpers that its author wrote for all batches. */
-export function leadTests({ plan, units, whole }: Run) {
+export function leadTests({ plan, units, features: { wholeProgram: whole } }: Run) {
   const phase = units[plan.units.findIndex(({ duty }) => duty?.kind === "conformance")]?.phase;
   const written = phase?.kind === "voting" ? authorOf(phase.election, 0).answers[0] : undefined;
   const { edits = [] } = whole?.last.suites[0] ?? written ?? {};
@@ -277,7 +280,7 @@ export function withHelpers(run: Run, suites: readonly Patch[]): readonly Edit[]
 }
 
 /** The conformance test files that hold any of these failing cases. */
-export const suitesWith = ({ whole }: Run, cases: readonly string[]) =>
+export const suitesWith = ({ features: { wholeProgram: whole } }: Run, cases: readonly string[]) =>
   (whole?.last.suites ?? []).flatMap((suite, n) =>
     suite && whole?.last.upheld.some(({ batch, name }) => batch === n && cases.includes(name))
       ? [suite]

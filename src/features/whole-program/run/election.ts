@@ -45,7 +45,7 @@ const roundOf = (run: Run, election: Election) =>
     ballots: panelOf(run.started.config.vote.ballots),
     reviewsStructure: run.started.reviewsStructure === true,
     hasLead: hasLeadAuthor(run),
-    last: run.whole?.last,
+    last: run.features.wholeProgram?.last,
   });
 
 /** Before a fix is tried again, its cases are run: other units may have made them pass. */

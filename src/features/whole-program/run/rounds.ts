@@ -3,7 +3,7 @@
 import type { Unit } from "../../../core/brief/brief.ts";
 import type { Round, Winner } from "../../../core/election/outcome.ts";
 import { digest } from "../../../core/kernel.ts";
-import type { Run } from "../../../core/run/state.ts";
+import { withFeatureState, type Run } from "../../../core/run/state.ts";
 import {
   markStatusStale,
   startReadyUnits,
@@ -18,14 +18,15 @@ import { followUpUnits } from "./closing-units.ts";
 const roundsMax = 3;
 
 export function concludeRound(before: Run, i: number, last: Round): Run {
-  const { roundsLeft = roundsMax, upheld = [], rejected = [] } = before.whole ?? {};
+  const { roundsLeft = roundsMax, upheld = [], rejected = [] } = before.features.wholeProgram ?? {};
   const whole = {
     last,
     roundsLeft,
     upheld: [...new Map([...upheld, ...last.upheld].map((one) => [one.name, one])).values()],
     rejected: [...rejected, ...last.rejected],
   };
-  const leaving = (left: number): Run => ({ ...before, whole: { ...whole, roundsLeft: left } });
+  const leaving = (left: number): Run =>
+    withFeatureState(before, "wholeProgram", { ...whole, roundsLeft: left });
   const run = leaving(roundsLeft);
   const added = roundsLeft > 0 ? followUpUnits(run, last) : [];
   if (added.length > 0) return waitForUnits(leaving(roundsLeft - 1), i, added);

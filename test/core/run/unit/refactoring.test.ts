@@ -9,7 +9,7 @@ it.each([
   ["fix", "blocked", "waiting"],
 ] as const)("a %s that has used up its budget is %s, and the next unit %s", (kind, own, next) => {
   const plan = planOf({ ...unit("u1"), duty: { kind, cases: [] } }, unit("u2", ["u1"]));
-  const run = { ...opened(plan), whole: {} } as Run;
+  const run = { ...opened(plan), features: { wholeProgram: {} } } as Run;
   const failure = { because: "no budget", outcome: "none", retryAfterMs: null } as const;
   const event = { kind: "faltered", at: 1, key: "sample/0", unit: 0, lasting: true } as const;
   const after = evolve(run, { ...event, ...failure });

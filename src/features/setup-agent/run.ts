@@ -1,0 +1,20 @@
+// What a run remembers of its setup agent.
+import type { EventOf } from "../../core/run/event.ts";
+import { ownSpendOf, type CallsSpend } from "../../core/run/spend.ts";
+import { withFeatureState, type Run } from "../../core/run/state.ts";
+
+/** @param run as it was while the tests on the base were still due. */
+export function recordSetup(run: Run, { setup }: EventOf<"rehearsed">): Run {
+  if (!setup) return run;
+  const spend = setupSpendOf(run);
+  return withFeatureState(run, "setupAgent", { setup, ...(spend && { spend }) });
+}
+
+/** What a setup agent took; null where none was called. */
+function setupSpendOf(run: Run): CallsSpend | null {
+  const [all, others] = [ownSpendOf(run.spend), run.spendBeforeSetup];
+  const calls = all.calls - (others?.calls ?? 0);
+  if (run.baseTrial || calls <= 0) return null;
+  const microUsd = all.microUsd - (others?.microUsd ?? 0);
+  return { microUsd, tokens: all.tokens - (others?.tokens ?? 0), calls };
+}
