@@ -52,7 +52,7 @@ export function undelivered(run: Run, events: readonly Event[], hub: Hub): reado
   const isRetrying = [...run.retries].some(
     ([key, { lasting, isBug }]) => !lasting || (isBug && isDeliveryKey(key)),
   );
-  if (!started.keepsResults || !isHalted || !isTold || isRetrying || run.final.ready) return [];
+  if (!isHalted || !isTold || isRetrying || run.final.ready) return [];
   // The work on an issue that was closed is not wanted.
   if (phase.kind === "stopped" && events.findLast((one) => one.kind === "stopped")?.closesPulls)
     return [];

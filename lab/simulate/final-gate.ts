@@ -110,7 +110,7 @@ function winnersAt(github: Hub, head: Sha, { units, final }: Run, from: number) 
 
 function faultsOfText(github: Hub, head: Sha, text: string, { run, events }: Journalled) {
   const isLimited = winnersAt(github, head, run, 0).some(({ limitations }) => limitations);
-  const wrong = run.started.hasEditor && misdescribed(text, github, head, events);
+  const wrong = misdescribed(text, github, head, events);
   return [
     ...(isLimited && !text.includes(limitation) ? ["hides a limit in its pull request"] : []),
     ...(wrong ? [`offers work ${wrong}`] : []),

@@ -3,13 +3,7 @@ import { currentRules, type Rule } from "../../src/core/run/rules.ts";
 import type { Started } from "../../src/core/run/started.ts";
 
 /** The rules that each release brought, oldest first. */
-const releases: readonly (readonly Rule[])[] = [
-  ["worksAhead", "acceptsGuesses", "reviewsStructure"],
-  ["solvesIndependently", "keepsResults"],
-  ["gathersDoubts"],
-  ["hasEditor"],
-  ["keepsRequests"],
-];
+const releases: readonly (readonly Rule[])[] = [["reviewsStructure"], ["solvesIndependently"]];
 
 const oldWorldEvery = 13;
 

@@ -356,7 +356,7 @@ export const finalReviewName = "all";
 function finalReviewOf(run: Run): readonly AwaitedReview[] {
   const { started, branch } = run;
   const pull = finalNumberOf(run);
-  const doubts = started.gathersDoubts ? gatheredDoubts(run) : [];
+  const doubts = gatheredDoubts(run);
   if (!doubts[0] || !pull || isFinalMerged(run) || branch.head === null) return [];
   const name = doubts.length === 1 ? doubts[0].unit : finalReviewName;
   const range = `${shortSha(started.base.head)}..${shortSha(branch.head)}`;

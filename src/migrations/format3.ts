@@ -14,7 +14,18 @@ interface Stored {
   readonly unblocked: Omit<EventOf<"unblocked">, "started"> & { readonly started: StoredStart };
 }
 
-type StoredStart = Omit<Started, "format"> & { readonly format: number };
+/** Each release switched its new rules on in a run's first event. Every run has them now. */
+type Switch =
+  | "worksAhead"
+  | "acceptsGuesses"
+  | "keepsResults"
+  | "gathersDoubts"
+  | "hasEditor"
+  | "keepsRequests";
+
+type StoredStart = Omit<Started, "format"> & { readonly [S in Switch]?: true } & {
+  readonly format: number;
+};
 
 const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event } = {
   started: startOf,
@@ -22,7 +33,20 @@ const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event 
 };
 
 function startOf(stored: StoredStart): Started {
-  return { ...stored, format: stored.format === 2 ? 2 : journalFormat };
+  const {
+    gathersDoubts,
+    hasEditor,
+    worksAhead: _ahead,
+    acceptsGuesses: _guesses,
+    ...most
+  } = stored;
+  const { keepsResults: _results, keepsRequests: _requests, ...rest } = most;
+  return {
+    ...rest,
+    format: stored.format === 2 ? 2 : journalFormat,
+    ...(!hasEditor && { numbersByRank: true }),
+    ...(!gathersDoubts && { reviewsEachUnit: true }),
+  };
 }
 
 type Format3Event = Stored[keyof Stored] | Exclude<Event, { readonly kind: keyof Stored }>;

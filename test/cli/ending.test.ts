@@ -19,6 +19,13 @@ const place = {
 const told = (events: readonly Event[], where = place): string =>
   endingText(story.told(events), where);
 
+/** Red flags that the settings name hold the unit's own gate. */
+const redFlags = { suppression: "person", large: "person" } as const;
+const plannedWithFlags = story.planned.with(0, {
+  ...story.started,
+  config: { ...story.started.config, redFlags },
+});
+
 describe("the end of a run at the terminal", () => {
   it("is how to take over what was merged", () => {
     expect(told(story.finished)).toMatchInlineSnapshot(`
@@ -80,7 +87,7 @@ describe("the end of a run at the terminal", () => {
   it("names a flagged line, as the gate and the pull request do", () => {
     const flagged = [{ id: "suppression", path: "src/a.py", line: 12, text: "f()  # noqa @ann" }];
     const elected = story.judged(0, undefined, { flags: ["suppression"], flagged });
-    const run = story.told([...story.planned, ...elected, ...story.proposed, story.green]);
+    const run = story.told([...plannedWithFlags, ...elected, ...story.proposed, story.green]);
     expect(endingText(run, place)).toContain("  - src/a.py:12: f()  # noqa @ann\n");
     const inert = "  - `src/a.py:12`: <code>f()  &#x23; noqa &#x40;ann</code>";
     expect(unitPull(run, 0).body).toContain(inert);
@@ -89,17 +96,24 @@ describe("the end of a run at the terminal", () => {
 
   it("with a unit that only a person may pass names the branch to look at", () => {
     const elected = story.judged(0, undefined, { flags: ["large"] });
-    expect(told([...story.planned, ...elected, ...story.proposed, story.green]))
+    const solvedAhead = facts.elect(1).map((one) => ({ ...one, at }));
+    expect(told([...plannedWithFlags, ...elected, ...story.proposed, story.green, ...solvedAhead]))
       .toMatchInlineSnapshot(`
-        "Quorum: needs a person · 0 of 2 units merged · $0.04 of $20.00 · 13 s
+        "Quorum: needs a person · 0 of 2 units merged · $0.04 of $20.00 · 18 s
         1 model call · 1,800 input tokens · 0 full test runs
 
-        Export \`keyOf(cell)\`.
+        - Export \`keyOf(cell)\`.
+        - Compare cells with \`keyOf\`.
+
+        What changes for callers:
+          - \`f()\` gives \`right\`; before, it gave \`today\`.
 
         Tests:
           - Evidence: CI only. Nothing was run in a sandbox.
 
         Full evidence: /tmp/q/evidence.md
+
+        u2 “Join tables by key” has a winner, and is waiting for u1 to be merged.
 
         u1 “Add keyOf”: an approving review is needed: large
         - \`large\`: The change turned out larger than a unit is planned to be.

@@ -24,8 +24,7 @@ async function held(play: Play = {}) {
   const given: { unit: number | null; role: string; paths: string[] }[] = [];
   const one = stage({
     plan: chain,
-    config: { vote: defaultConfig.vote },
-    terms: { worksAhead: true },
+    config: { vote: defaultConfig.vote, redFlags: { large: "person" } },
     agents: (usual) => ({
       ...usual,
       sample(action, place, call) {

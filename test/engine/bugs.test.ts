@@ -76,7 +76,7 @@ describe("a bug in a step that the run can do without", () => {
   const large = { plan: planOf({ ...unit("u1"), files }) };
 
   it.each<[ActionKind, Play, RegExp]>([
-    ["describe", { agents: withEditor, terms: { hasEditor: true } }, /may be incomplete.*planted/u],
+    ["describe", { agents: withEditor }, /may be incomplete.*planted/u],
     ["edit", { ...large, agents: enlarged }, /not split into commits.*planted/u],
   ])("leaves out %s, and the pull request says so", async (kind, play, note) => {
     const { one } = withBug(kind, play);

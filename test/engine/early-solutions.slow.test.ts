@@ -371,7 +371,7 @@ describe("an early solution", () => {
 
 it("binds the solvers of an approved plan only to the answers", async () => {
   const brief = `${oneUnit}open: What NaN gives.\nlikely: NaN stays NaN.\nor: NaN throws.\n`;
-  const terms = { mode: "plan", gathersDoubts: true } as const;
+  const terms = { mode: "plan" } as const;
   const { one, of } = playing({ terms, brief: () => brief });
   await one.play(minute);
   expect(textOf(of("brief")[0])).toContain("\nlikely: ");
@@ -481,7 +481,7 @@ describe("the tests on the base", () => {
   });
 
   it("do not delay a plan that a person must approve, and go on while it waits", async () => {
-    const terms = { mode: "plan", gathersDoubts: true } as const;
+    const terms = { mode: "plan" } as const;
     const { one, of } = playing({ terms, baseTests: { ms: 3 * minute } });
     await one.play(2 * minute);
     expect(one.run()).toMatchObject({ baseTests: "due", phase: { kind: "approval" } });

@@ -10,11 +10,11 @@ it("a unit over a written limit waits for its review, while independent units me
   const one = stage({
     plan: planOf(unit("u1"), unit("u2"), unit("u3", ["u1"]), unit("u4", ["u2"])),
     troubles: { "Unit u1": "too large" },
-    config: { vote: defaultConfig.vote },
+    config: { vote: defaultConfig.vote, redFlags: { large: "person" } },
   });
   await one.play(3_600_000);
   const { units } = one.run();
-  expect(units.map(({ phase }) => phase.kind)).toEqual(["elected", "merged", "waiting", "merged"]);
+  expect(units.map(({ phase }) => phase.kind)).toEqual(["elected", "merged", "elected", "merged"]);
   expect(units[0]).toMatchObject({
     attempt: 1,
     rebriefed: false,

@@ -6,7 +6,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { minute, stage, type Play, type Stage } from "./stage.ts";
 
-const terms = { follows: true, keepsRequests: true } as const;
+const terms = { follows: true } as const;
 
 function tell(one: Stage, event: object): void {
   void one.engine().tell(one.started.run, { at: one.time.now(), ...event } as Event);

@@ -148,18 +148,14 @@ it("keeps its plan after a comment on a stranger's part, not after an undone edi
   expect(await s.command("ann", parent, "/quorum approve")).toBe("Done");
 });
 
-it.each([true, false])("finds parts at the approval only in a new run: %s", async (isNew) => {
-  const { s, parent, ...b } = await backlog({
-    ...realTime,
-    withoutRules: isNew ? [] : ["gathersDoubts"],
-  });
+it("finds parts at the approval", async () => {
+  const { s, parent, ...b } = await backlog(realTime);
   await b.label("quorum");
   await shown(s, parent, inPhase("approval"));
   await b.attach();
   const reply = await s.command("ann", parent, "/quorum approve");
-  if (isNew) expectRefused(s, reply);
-  else expect(reply).toBe("Done");
-  expect("backlog" in s.run(parent).started).toBe(isNew);
+  expectRefused(s, reply);
+  expect("backlog" in s.run(parent).started).toBe(true);
 });
 
 it("plans no part whose completed blocker has not landed", async () => {

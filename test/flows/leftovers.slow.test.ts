@@ -29,14 +29,6 @@ async function labelled(scene: Scene) {
 
 const child = planOf(...inner.units.slice(0, 1));
 
-it("does not announce the pull request of a run that an earlier release started", async () => {
-  const { s, issue } = await labelled({ plan: oneUnit });
-  const { asked: _, ...run } = s.run(issue);
-  const { worksAhead: __, ...started } = run.started;
-  expect(noticesOf(run, "")?.comments).toHaveLength(1);
-  expect(noticesOf({ ...run, started }, "")?.comments).toEqual([]);
-});
-
 describe("closing the issue", () => {
   it.each(["stopped", "failed"])("keeps a pull request with a person's commit: %s", async (end) => {
     const { s, admin, issue, after, open, phase } = await labelled({ plan: oneUnit });

@@ -31,7 +31,7 @@ export async function answered(): Promise<Stage> {
   const topic = "Which word is meant.";
   const readings = [{ topic, options: ["It says right.", "It says correct."] }];
   const units = diamond.units.slice(0, 1).map((unit) => ({ ...unit, open: [topic], readings }));
-  const one = stage({ plan: { units }, terms: { mode: "plan", gathersDoubts: true } });
+  const one = stage({ plan: { units }, terms: { mode: "plan" } });
   const chosen = { kind: "chosen", unit: null, text: "1b" } as const;
   for (const [command, answer] of [
     [chosen, "It says correct."],

@@ -277,7 +277,7 @@ export const stories: Readonly<Record<string, Story>> = {
     const flagged = [{ id: "suppression", path: "u1/s1.txt", line: 1, text: "# noqa" }];
     const one = stage({
       troubles: { "Unit u1": "too large" },
-      config: { vote: { ...defaultConfig.vote, replan: true } },
+      config: { vote: { ...defaultConfig.vote, replan: true }, redFlags: { large: "person" } },
       agents: (usual) => ({
         ...usual,
         async sample(...given) {
@@ -293,8 +293,7 @@ export const stories: Readonly<Record<string, Story>> = {
     const one = stage({
       plan: planOf(unit("u1"), unit("u2", ["u1"]), unit("u3", ["u2"])),
       troubles: { "Unit u1": "too large" },
-      config: { vote: defaultConfig.vote },
-      terms: { worksAhead: true },
+      config: { vote: defaultConfig.vote, redFlags: { large: "person" } },
     });
     await until(one, (run) => run.units[2]?.phase.kind === "elected");
     return one;
@@ -305,7 +304,7 @@ export const stories: Readonly<Record<string, Story>> = {
       inner: planOf(unit("u1")),
       agents: flagging("api-broken"),
       config: { vote: defaultConfig.vote },
-      terms: { gathersDoubts: true, hasCiAfterMerge: true },
+      terms: { hasCiAfterMerge: true },
     }),
   drafted: () =>
     played({
@@ -327,8 +326,7 @@ export const stories: Readonly<Record<string, Story>> = {
     });
     return one.play(minute - 1000).then(() => one);
   },
-  "accepts-guesses": () =>
-    played({ config: { vote: defaultConfig.vote }, terms: { acceptsGuesses: true } }),
+  "accepts-guesses": () => played({ config: { vote: defaultConfig.vote } }),
   async "format-raised"() {
     const events = storedEventsOf("judges-by-issue");
     const one = await takenUp([

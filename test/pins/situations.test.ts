@@ -70,7 +70,7 @@ const standingOf = (run: Run): readonly string[] => [
   ...asksOf(run).map(({ ask }) => ask),
 ];
 const noticeOf = ({ asked: _asked, ...run }: Run): string | undefined =>
-  noticesOf(startedAs(run, { notifies: true, worksAhead: true }), "LINK")?.comments[0]?.body;
+  noticesOf(startedAs(run, { notifies: true }), "LINK")?.comments[0]?.body;
 const sent = { at: 0, by: maintainer };
 
 function blockers() {

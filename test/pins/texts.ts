@@ -10,6 +10,7 @@ import { explainRun } from "../../src/core/report/why.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { described } from "../core/run/facts.ts";
 
 type Text = readonly [title: string, text: string];
 
@@ -46,7 +47,8 @@ function textsOf(run: Run, { at }: Event): readonly Text[] {
   ];
 }
 
+/** Where the journal has no text of the editor, that has given none. */
 export function textsAfterEachEvent(events: readonly Event[]): readonly (readonly Text[])[] {
   let run: Run | null = null;
-  return events.map((event) => textsOf((run = evolve(run, event)), event));
+  return events.map((event) => textsOf(described((run = evolve(run, event))), event));
 }

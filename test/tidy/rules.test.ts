@@ -4,7 +4,7 @@ import { currentRules } from "../../src/core/run/rules.ts";
 import { sources } from "./source.ts";
 
 /** The flows with a test whose point is an old rule. */
-const oldRuleFlows = ["test/flows/backlog.slow.test.ts", "test/flows/leftovers.slow.test.ts"];
+const oldRuleFlows = [] as readonly string[];
 const oldRuleFlowsMax = 8;
 
 /** These only pass on what a test asks for, or test how they do. */

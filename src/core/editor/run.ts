@@ -144,7 +144,7 @@ export function describeAction(run: Run, place: PullPlace): Action | undefined {
         isInterrupted ||
         (phase.kind === "closing" && isOwnBranch(branch.name))
       : !isAmendment(run, place) && (isSingle(run) || !isOwnBranch(branch.name));
-  if (!started.hasEditor || !isRead || isPartOfPlan(started)) return undefined;
+  if (!isRead || isPartOfPlan(started)) return undefined;
   const unit = place === "final" ? null : place;
   const i = scopeOf(run, unit);
   const work = digestOfWork(run, i);

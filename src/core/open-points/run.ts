@@ -13,7 +13,7 @@ export const numberedTopics = ({ plan, planning }: Run): readonly string[] =>
 
 /** Whether a person was asked about the points by numbers, which the pull request then keeps. */
 export const keepsPointNumbers = ({ started }: Run): boolean =>
-  started.hasEditor === true &&
+  !started.numbersByRank &&
   started.mode === "plan" &&
   !(started.parent ?? started.backlog ?? started.followsUp);
 

@@ -299,7 +299,7 @@ function slowPollAt(run: Run, { at, since }: { at: Instant; since: Instant }): I
 /** A review may lift a unit's block: it asks for something else, or waives what has failed. */
 export function pollOfBlocked(run: Run, unit: number, state: UnitState): TimedAction[] {
   const { phase, pull, branch: head } = state;
-  if (phase.kind !== "blocked" || !run.started.keepsRequests) return [];
+  if (phase.kind !== "blocked") return [];
   if (pull === null || head === null || watchedPull(run) === pull) return [];
   const from = phase.polled ? slowPollAt(run, phase.polled) : 0;
   return [[{ kind: "pollPull", unit, head }, unmetRounds(run, pull)[0] ? from : Infinity]];

@@ -84,7 +84,7 @@ function applyPoll(
     );
     const cause = `CI was red on ${shortSha(event.head)}: ${tails.join(" · ")}`;
     const replaceable = isChild(context.unit) && !hasManualCommits(state);
-    const isRepaired = context.keepsRequests && context.unit.issue !== undefined;
+    const isRepaired = context.unit.issue !== undefined;
     if (replaceable && !isRepaired) return handleRedChildCi(state, cause);
     const { ciLog: _earlier, ...rest } = state;
     const ciLog = ciLogsOf(event.failed);
@@ -101,7 +101,7 @@ function applyPoll(
   const since = isRerun || (phase.status && awaitsStart(phase.status)) ? at : phase.status?.since;
   if (awaitsCi(event) && at - (since ?? phase.push.at) > context.ciMs) {
     const cause = `CI did not report on ${shortSha(head)} in time: ${because}`;
-    return { ...state, phase: blockKeepingWinner(state, cause, context) };
+    return { ...state, phase: blockKeepingWinner(state, cause) };
   }
   const status = { at, head, ...readingOf(event), changesRequestedBy, approvedBy };
   return { ...state, phase: { ...polled, status: { ...status, ...(since && { since }) } } };
@@ -137,7 +137,7 @@ export function markUnitMerged(
 /** The status comment changes only if the CI result or the unit's phase did. */
 export function recordPullPoll(run: Run, event: EventOf<"looked">): Run {
   const phase = run.units[event.unit]?.phase;
-  if (phase?.kind === "blocked" && run.started.keepsRequests) {
+  if (phase?.kind === "blocked") {
     const polled = { at: event.at, since: phase.polled?.since ?? event.at };
     return withUnit(run, event.unit, (state) => ({ ...state, phase: { ...phase, polled } }));
   }
@@ -175,7 +175,7 @@ export function recordPostedGate(
 export function recordUnitMerge(run: Run, event: Omit<EventOf<"merged">, "kind" | "at">): Run {
   if (run.units[event.unit]?.phase.kind !== "elected") {
     // The merge has overtaken a request, so the unit is as it was before that.
-    const phase = run.started.keepsRequests && openRounds(run, event.unit)[0]?.before.phase;
+    const phase = openRounds(run, event.unit)[0]?.before.phase;
     return phase
       ? recordUnitMerge(
           withUnit(run, event.unit, (state) => ({ ...state, phase })),

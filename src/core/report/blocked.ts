@@ -67,9 +67,9 @@ export function questionText({ text, options, setup }: Question): string {
 }
 
 /** Whether a pull request has the unit's best result: the run's draft, or the unit's own. */
-function isDelivered({ started, delivery: draft, units }: Run, i: number): boolean {
+function isDelivered({ delivery: draft, units }: Run, i: number): boolean {
   if (draft?.standing === "open" && draft.parts.some(({ unit }) => unit === i)) return true;
-  return started.keepsResults === true && typeof units[i]?.pull === "number";
+  return typeof units[i]?.pull === "number";
 }
 
 /** An answer that is on no branch. */
@@ -132,7 +132,7 @@ export function remedyOf(run: Run, i: number): string | null {
   const evidence = state.best?.evidence ?? (state.phase.draft === null ? null : "unknown");
   const remedy = evidence && remedies[evidence];
   // A unit with a pull request, or one that changes the final one, gets no draft.
-  const hasNoDraft = run.started.keepsResults && (state.pull !== null || isAmendment(run, i));
+  const hasNoDraft = state.pull !== null || isAmendment(run, i);
   return hasNoDraft && evidence !== "elected" ? null : remedy;
 }
 

@@ -123,8 +123,7 @@ function needsOf(run: Run): readonly Need[] {
       const { state } = headlineOf(run);
       if (heldPull) return [{ key: next, words: approvalNotice, pull: heldPull }];
       if (state === "needs a person") return [{ key: next, words: said }];
-      // The pull request of an older run may have been ready for weeks.
-      if (state !== "ready for review" || !run.started.worksAhead) return [];
+      if (state !== "ready for review") return [];
       const [pull, voided] = [finalNumberOf(run), voidedApprovalNotice(run)];
       return [
         { key: "ready", words: `Pull request #${pull ?? ""} is ready for your review.` },

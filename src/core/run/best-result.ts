@@ -132,7 +132,7 @@ export function keepBestResult(
   const stays =
     unpausedPhaseOf(before).kind === unpausedPhaseOf(after).kind &&
     before.attempt === after.attempt;
-  if (!context.keepsResults || stays) return after;
+  if (stays) return after;
   const { best: _merged, ...rest } = after;
   if (after.phase.kind === "merged") return rest;
   const best = bestResultOf(before, context, count);

@@ -51,8 +51,7 @@ const hasUnitResult = (run: Run): boolean =>
 
 /** Whether a person is shown what the run has so far, though some units may still work. */
 const showsResults = (run: Run): boolean =>
-  run.started.keepsResults === true &&
-  (isHalted(run) || run.active.some((i) => run.units[i]?.phase.kind === "blocked"));
+  isHalted(run) || run.active.some((i) => run.units[i]?.phase.kind === "blocked");
 
 /** The results that the operator's rule or a red flag keeps off every branch. */
 export const heldBackResults = (run: Run): Deliverable["results"] =>
@@ -123,8 +122,8 @@ function isReplaced(run: Run, { merged, parts }: Delivery): boolean {
  * have opened it already.
  */
 function dueDeliveryAction(run: Run): Action | null {
-  const { delivery: draft, phase, started } = run;
-  if (!started.keepsResults || draft?.standing === "left") return null;
+  const { delivery: draft, phase } = run;
+  if (draft?.standing === "left") return null;
   if (run.retries.has(journalKey)) return null;
   if (phase.kind === "stopped" && phase.closing) return null;
   if (draft?.standing === "pushed") return { kind: "proposeResult" };

@@ -18,13 +18,12 @@ import { markStatusStale } from "./unit/plan.ts";
 import { testWriters, usesSandbox } from "./unit/terms.ts";
 
 /**
- * Whether authors are held to the words of any plan: they divide a large program, or a person
- * approved them all in an older run. Short prompts have nothing else.
+ * Whether authors are held to the words of any plan: they divide a large program. Short prompts
+ * have nothing else.
  */
 export function followsPlan(run: Run): boolean {
-  const { solvesIndependently, gathersDoubts, config } = run.started;
+  const { solvesIndependently, config } = run.started;
   if (!solvesIndependently || config.shortPrompts) return true;
-  if (isGated(run) && !gathersDoubts) return true;
   const isLarge =
     isPartOfPlan(run.started) || specOf(run) !== undefined || run.withoutCode !== undefined;
   return isLarge || hasProvers(run.started);

@@ -126,6 +126,16 @@ export interface Started extends Rules, FeatureTerms {
   readonly notifies?: true;
   /** Edits of a pull request's description reach Quorum, so its decisions have boxes to tick. */
   readonly hearsTicks?: true;
+  /**
+   * Its decisions are numbered by rank alone: not after the plan's points, nor issue by issue.
+   * Only a migration sets this, because people answer by the numbers that they have seen.
+   */
+  readonly numbersByRank?: true;
+  /**
+   * A unit's doubts hold its own gate, and not the final one. Only a migration sets this, because
+   * the journal has the reviews of these units, and the work that was done while they waited.
+   */
+  readonly reviewsEachUnit?: true;
   /** The key of the `/quorum run anyway` with which the work began. No blocker holds it up. */
   readonly confirmation?: string;
   readonly ciRoute: CiRoute;

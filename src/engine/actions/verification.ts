@@ -74,8 +74,7 @@ export const testBase: Performer<"testBase"> = async (action, context) => {
   );
   const hasCi = mayUseCiAlone(run.started);
   // Where CI may verify alone, it can still run the tests.
-  const goesOn = run.started.keepsResults && !hasCi;
-  const result = goesOn ? await orWeakerEvidence(searched, settings, sandbox.trials) : searched;
+  const result = hasCi ? searched : await orWeakerEvidence(searched, settings, sandbox.trials);
   const event = {
     kind: "rehearsed",
     at: now(),

@@ -148,7 +148,7 @@ export function openPatching(
     const withheld = draft.withheld();
     const checked = await attempt({ ...patch, ...(withheld && { withheld }) }, tests, isPostponed);
     const hasFailed = checked.answer.kind === "spoiled" && checked.answer.flag === "check";
-    return hasFailed ? withLastTry(context, checked, patch, tests) : checked;
+    return hasFailed ? withLastTry(checked, patch, tests) : checked;
   };
   const latest = { tried: null as Answer | null, toolUses: 0 };
   return {
@@ -189,14 +189,9 @@ export function openPatching(
  * A spoiled answer may still be the best that the run gets, so its edits are kept.
  * @param patch no red flag may have spoiled it, nor `tests`, because both may be pushed.
  */
-function withLastTry(
-  { run }: UnitContext,
-  checked: CheckedAnswer,
-  patch: Patch,
-  tests?: Patch,
-): CheckedAnswer {
+function withLastTry(checked: CheckedAnswer, patch: Patch, tests?: Patch): CheckedAnswer {
   const { answer } = checked;
-  if (answer.kind !== "spoiled" || !run.started.keepsResults) return checked;
+  if (answer.kind !== "spoiled") return checked;
   const flags = [...new Set([...patch.flags, ...(tests?.flags ?? [])])];
   const lastTry = { code: patch.edits, tests: tests?.edits ?? [], flags, fault: answer.cause };
   return { ...checked, answer: { ...answer, lastTry } };
@@ -257,7 +252,7 @@ async function tryEdits(
   }
   const testing = { ...context, beside: patch.edits, generated: regeneratedIn(patch.generation) };
   const suite = await patchOf(testing, "tests", written);
-  if ("answer" in suite) return patch.edits.length > 0 ? withLastTry(context, suite, patch) : suite;
+  if ("answer" in suite) return patch.edits.length > 0 ? withLastTry(suite, patch) : suite;
   const isPostponed = postpones(patch);
   const style = await findStyle(own, suite, isPostponed);
   const ofTests = { context: testing, role: "tests", patch: suite } as const;

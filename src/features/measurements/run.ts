@@ -109,8 +109,7 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
   ];
 }
 
-function contradictsBrief({ departs, departures = [] }: Winner, { started }: Run): boolean {
-  if (!started.acceptsGuesses) return departs;
+function contradictsBrief({ departures = [] }: Winner, { started }: Run): boolean {
   return departures.some((one) => !isWrongGuess(one, started.issue));
 }
 

@@ -31,7 +31,7 @@ const readings = [
 function approved(decisions: readonly Decision[], more: Partial<Run> = {}): Run {
   const open = readings.map(({ topic }) => topic);
   const run = propose(opened(planOf({ ...unit("u1"), open, readings })), 0, { decisions });
-  return { ...run, started: { ...run.started, mode: "plan", hasEditor: true }, ...more };
+  return { ...run, started: { ...run.started, mode: "plan" }, ...more };
 }
 
 const listOf = (run: Run) => unitPull(run, 0).body.match(/^(?:\d\. | {3}- ).*/gmu);
@@ -83,7 +83,7 @@ it("shows an answer from before the approval, which can still be overruled", () 
 
 it("keeps the numbers of a run that an earlier release began", () => {
   const run = approved([even]);
-  const { hasEditor: _new, ...started } = run.started;
+  const started = { ...run.started, numbersByRank: true } as const;
   expect(answerTo({ ...run, started }, "1b")).toBe("They go up.");
 });
 

@@ -182,14 +182,11 @@ it("names the commit of the latest text, even if that commit never got a gate", 
 
 it("publishes the text of a correction after a later request has changed nothing", async () => {
   const changed = whole.replace("It is new.", "It has changed.");
-  // An unmet request would have the description published anyway.
-  const { keepsRequests: _kept, ...terms } = currentRules;
-  const { body } = await requestTwice(requestTexts.question, changed, terms);
+  const { body } = await requestTwice(requestTexts.question, changed);
   expect(body).toMatch(/^It has changed\./u);
 });
 
 it("passes no gate before that, if the pull request is not ready yet", async () => {
-  const { keepsRequests: _kept, ...terms } = currentRules;
   const steps: string[] = [];
   const waiting = new Map([
     ["opened", requestTexts.easy],
@@ -197,7 +194,7 @@ it("passes no gate before that, if the pull request is not ready yet", async () 
   ]);
   const one = describing([whole], {
     ...obliging,
-    terms,
+    terms: currentRules,
     watch(event) {
       const { kind } = event;
       if (["pushed", "described", "opened"].includes(kind)) steps.push(kind);

@@ -89,7 +89,7 @@ export const describing = (answers: readonly string[], play: Play = {}) => {
       return answer.kind === "code" ? { ...answer, limitations: [limit] } : answer;
     },
   });
-  const terms = { hasEditor: true, follows: true, ...play.terms } as const;
+  const terms = { follows: true, ...play.terms } as const;
   return editing(answers, { agents, ...play, terms }, "describe");
 };
 

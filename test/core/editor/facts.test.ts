@@ -22,7 +22,7 @@ function withFindings(found: Partial<Winner["examined"]>, changed: Winner["chang
 }
 
 function described(run: Run, answer: string): Run {
-  const action = describeAction({ ...run, started: { ...run.started, hasEditor: true } }, 0);
+  const action = describeAction(run, 0);
   assert(action?.kind === "describe", "a description is due");
   const description = { ...readDescription(answer, factsIn(run)).text, work: action.work };
   return recordDescription(run, { kind: "described", at: 0, unit: 0, description });

@@ -10,6 +10,7 @@ import { redCiOf, remedyActions } from "../../../src/features/red-ci/run.ts";
 import { readNotes } from "../../../src/core/review-comments/prompts.ts";
 import { remarkReply, requestedWording } from "../../../src/core/review-comments/report.ts";
 import { eventsOf } from "../../golden/golden.ts";
+import { described } from "../run/facts.ts";
 
 const events = eventsOf("followed");
 
@@ -63,7 +64,7 @@ it("the gate passes again when the requested change is pushed and green", () => 
     .reduce<Run | null>(evolve, null);
   assert(run);
   expect(run.remarks?.rounds).toMatchObject([{ holdsGate: true, outcome: { kind: "pushed" } }]);
-  expect(gateDue(run)).toMatch(/:passed$/u);
+  expect(gateDue(described(run))).toMatch(/:passed$/u);
 });
 
 it("words wait while the budget is used up, and the reply says how to raise it", () => {

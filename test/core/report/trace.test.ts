@@ -17,10 +17,14 @@ const plan = facts.planOf(
   { ...facts.unit("u2", ["u1"]), requirements: [] },
 );
 
+/** No later gate asks about a unit, so its own does. */
+const merge = { into: "base" } as const;
+
 /** The brief and the first unit are elected; then come the events. */
 function told(events: readonly Event[], config: object = { measures: { p99_ms: "bench" } }): Run {
-  const settings = { sandboxed: true, config: { test: "npm test", ...config } };
-  return facts.plus(facts.opened(plan, settings, requirements), facts.elect(0), events);
+  const settings = { sandboxed: true, config: { test: "npm test", merge, ...config } };
+  const run = facts.opened(plan, settings, requirements);
+  return facts.described(facts.plus(run, facts.elect(0), events));
 }
 
 const passed = (names: readonly string[]): Event =>

@@ -4,6 +4,7 @@ import { verdictOf } from "../../../src/core/pull-request/record.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
+  described,
   answered,
   briefed,
   briefOf,
@@ -36,7 +37,8 @@ const two = planOf(unit("u1"), unit("u2", ["u1"]));
 const [a, b] = [commit("a"), commit("b")];
 const by = { at: 0, by: maintainer };
 const replan = { vote: { replan: true } };
-const keys = (run: Run) => allDueActions(run).flatMap(({ key }) => (key === "publish" ? [] : key));
+const keys = (run: Run) =>
+  allDueActions(described(run)).flatMap(({ key }) => (key === "publish" ? [] : key));
 
 describe("the brief of a run", () => {
   it.each(["answer", "holds"] as const)("ends it without a branch: %s", (kind) => {

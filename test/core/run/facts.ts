@@ -127,6 +127,14 @@ export function fold(...events: readonly Told[]): Run {
 export const plus = (run: Run, ...events: readonly Told[]): Run =>
   events.flat().reduce(evolveAndDecide, run);
 
+/** The run after the editor has ended without a text, wherever a description was due. */
+export const described = (run: Run): Run =>
+  allDueActions(run).reduce((after, { action }) => {
+    if (action.kind !== "describe") return after;
+    const description = { work: action.work, parts: [], told: [] };
+    return evolve(after, { kind: "described", at: 0, unit: action.unit, description });
+  }, run);
+
 /** A run whose brief is elected, with its branch open. With one unit, it is `single`. */
 export function opened(plan: Plan, settings: Settings = {}, asked?: readonly Requirement[]): Run {
   const started = startedWith(settings);

@@ -8,6 +8,7 @@ import { retryAt } from "../../../src/core/run/failed-action-retries.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
+  described,
   commit,
   elect,
   line,
@@ -30,7 +31,7 @@ import {
 
 const one = planOf(unit("u1"));
 const [a, b, c, d] = [commit("a"), commit("b"), commit("c"), commit("d")];
-const keys = (run: Run): string[] => allDueActions(run).map((due) => due.key);
+const keys = (run: Run): string[] => allDueActions(described(run)).map((due) => due.key);
 const dueOf = (run: Run, key: string): Instant | undefined =>
   allDueActions(run).find((due) => due.key === key)?.due;
 

@@ -4,6 +4,7 @@ import type { Instant } from "../../../src/core/kernel.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
+  described,
   briefed,
   commit,
   elect,
@@ -23,7 +24,7 @@ import {
 
 const one = planOf(unit("u1"));
 const [a, b] = [commit("a"), commit("b")];
-const keys = (run: Run): string[] => allDueActions(run).map((due) => due.key);
+const keys = (run: Run): string[] => allDueActions(described(run)).map((due) => due.key);
 const dueOf = (run: Run, key: string): Instant | undefined =>
   allDueActions(run).find((due) => due.key === key)?.due;
 
@@ -36,7 +37,7 @@ describe("the run branch", () => {
 
   it("that is gone stops the run; a retry opens it again where it stood", () => {
     const gone = plus(opened(one), elect(0), { kind: "lineMoved", at: 0, head: null });
-    expect(keys(gone)).toEqual(["publish"]);
+    expect(keys(gone)).toEqual([expect.stringMatching(/^deliver\/push/u)]);
     const again = plus(gone, { kind: "retried", at: 1, by: maintainer });
     const [action] = next(again, 1e9).filter((x) => x.kind === "openBranch");
     expect(action).toMatchObject({ at: line });

@@ -24,7 +24,6 @@ const delivering = (play: Play = {}): Stage =>
     plan: planOf(unit("u1")),
     ...play,
     config: { vote: { ...defaultConfig.vote, replan: false }, ...play.config },
-    terms: { keepsResults: true, ...play.terms },
   });
 
 async function played(play: Play): Promise<Stage> {

@@ -3,9 +3,7 @@ import { describe, expect, it } from "vitest";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { append, ask, coding, fenced, inSandbox, right, source, swap } from "./workplace.ts";
 
-const usual = (await inSandbox())();
-const started = { ...usual.run.started, keepsResults: true } as const;
-const place = { ...usual, run: { ...usual.run, started } };
+const place = (await inSandbox())();
 const failing = swap("Math.floor(x)");
 
 describe.skipIf(!isolates)("a spoiled answer", () => {

@@ -17,7 +17,7 @@ async function played(output: string, code: number, play: Play = {}, buildCode =
   const one = stage({
     plan: planOf(unit("u1")),
     base,
-    terms: { keepsResults: true, solvesIndependently: true },
+    terms: { solvesIndependently: true },
     sandbox: () => ({
       async run({ command }) {
         if (/\btest\b/u.test(command)) return ended(output, code);
@@ -74,9 +74,5 @@ describe("a run fails before its first model call", () => {
 
   it("if neither a test nor the build passes", async () => {
     expect(await played("it differs", 1, {}, 2)).toMatchObject(failed);
-  });
-
-  it("if an earlier release started it", async () => {
-    expect(await played("it differs", 1, { terms: {} })).toMatchObject(failed);
   });
 });

@@ -18,6 +18,7 @@ import {
   requirementForChild,
 } from "../../../src/features/contracts/run/record.ts";
 import {
+  described,
   answered,
   briefed,
   briefOf,
@@ -135,7 +136,7 @@ describe("a pushed unit is verified again", () => {
   const contracts = { held: [{ contract: contractKey(contracted), result }] };
   const held = verified(0, "passed", { contracts });
   const due = (run: Run) =>
-    next(run, 0).flatMap((one) => ("unit" in one && one.unit === 0 ? one.kind : []));
+    next(described(run), 0).flatMap((one) => ("unit" in one && one.unit === 0 ? one.kind : []));
 
   it("if it comes from a child run, which may not have had the contract", () => {
     const part = planOf({ ...meeting("u1", "R1", "R2"), child: true });

@@ -9,6 +9,7 @@ import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
+  described,
   briefed,
   briefOf,
   commit,
@@ -72,7 +73,7 @@ const onLine = (value: number | null, head = end): Event => ({
   found: [{ requirement: "R1", value, because: value === null ? "it printed nothing" : "" }],
 });
 const due = (run: Run): string[] =>
-  allDueActions(run).flatMap(({ key }) => (key === "publish" ? [] : [key]));
+  allDueActions(described(run)).flatMap(({ key }) => (key === "publish" ? [] : [key]));
 const approved: Event = { kind: "approved", at: 0, by: maintainer };
 const retried: Event = { kind: "retried", at: 0, by: maintainer };
 const place = `the run branch at ${end.slice(0, 12)}`;
@@ -123,7 +124,7 @@ describe("a threshold that the finished run branch misses", () => {
       kind: "blocked",
       cause: `a threshold is missed on ${place}: ${bar}`,
     });
-    expect(due(run)).toEqual([]);
+    expect(due(run)).toEqual([expect.stringMatching(/^deliver\/push/u)]);
     const [ask] = asksOf(run);
     expect(headlineOf(run).doing).toContain(bar);
     expect(ask?.ask).toContain("Comment `/quorum approve` to accept the result");

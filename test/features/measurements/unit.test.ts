@@ -10,6 +10,7 @@ import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
 import { linesToAccept, measuresOf } from "../../../src/features/measurements/run.ts";
 import {
+  described,
   briefed,
   briefOf,
   commit,
@@ -28,7 +29,6 @@ import {
   startedWith,
   unit,
   verified,
-  type Settings,
 } from "../../core/run/facts.ts";
 
 const measure = { metric: "p99_ms", op: "<=", value: 200 } as const;
@@ -147,9 +147,9 @@ describe("a measure", () => {
 
 describe("a result other than the brief's example", () => {
   const departure = { call: "f()", today: "1", result: "throws Error: at 8" };
-  const holdsGate = (more: Partial<Departure>, terms: Settings = { acceptsGuesses: true }) => {
+  const holdsGate = (more: Partial<Departure>) => {
     const run = fold(
-      startedWith({ ...sandboxed, ...terms }),
+      startedWith(sandboxed),
       { kind: "rehearsed", at: 0, because: null, tests: 3 },
       briefed(briefOf(plan, [accepted("test")])),
       lineOpened,
@@ -163,8 +163,8 @@ describe("a result other than the brief's example", () => {
     return linesToAccept({ ...run, units }, 0).length > 0;
   };
 
-  it("needs no review where the brief only guessed, except in an older run", () => {
-    expect([holdsGate({}), holdsGate({}, {})]).toEqual([false, true]);
+  it("needs no review where the brief only guessed", () => {
+    expect(holdsGate({})).toBe(false);
   });
 
   it("needs none where a call that fails today has no stated result", () => {
@@ -182,7 +182,8 @@ describe("a result other than the brief's example", () => {
 });
 
 describe("an inspection", () => {
-  const run = plus(last(accepted("inspection")), ...opened(1, third, second));
+  const intoBase = last(accepted("inspection"), { measures, merge: { into: "base" } });
+  const run = described(plus(intoBase, ...opened(1, third, second)));
 
   it("holds the unit that completes its requirement until a person approves", () => {
     expect(linesToAccept(under(accepted("inspection")), 0)).toEqual([]);

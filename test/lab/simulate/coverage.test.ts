@@ -57,10 +57,7 @@ it("gives nine in ten worlds today's rules, and the others those of a release", 
   const worlds = Array.from({ length: 200 }, (_, i) => missingRulesOf(i + 1));
   const old = worlds.filter((missing) => missing.length > 0);
   expect(old.length).toBeLessThanOrEqual(20);
-  const first = "worksAhead acceptsGuesses reviewsStructure";
-  const second = `${first} solvesIndependently keepsResults`;
-  const third = `${second} gathersDoubts`;
   expect(new Set(old.map((missing) => Object.keys(rulesWithout(missing)).join(" ")))).toEqual(
-    new Set(["", first, second, third, `${third} hasEditor`]),
+    new Set(["", "reviewsStructure"]),
   );
 });

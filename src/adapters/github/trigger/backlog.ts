@@ -36,9 +36,8 @@ export async function rereadBacklog(
   run: Run,
   issue: IssueSnapshot,
 ) {
-  const { run: id, backlog: known, config, base, parent, gathersDoubts } = run.started;
-  // An older run keeps the plan that it has.
-  if (parent || !(known ?? gathersDoubts) || !isBeforeApproval(run)) return;
+  const { run: id, backlog: known, config, base, parent } = run.started;
+  if (parent || !isBeforeApproval(run)) return;
   const [{ runs }, at] = [context, context.clock.now()];
   const dropped = known?.leftOut.filter(({ standing }) => standing === "dropped");
   const read = await readBacklog(context, { ref, head: base.head }, issue, dropped);

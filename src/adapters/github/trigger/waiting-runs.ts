@@ -108,9 +108,8 @@ export async function findLateBlockers(
 ) {
   const run = await retryUntilLoaded(() => context.runs.read(id));
   if (run?.phase.kind !== "approval" || issue.isPull) return null;
-  const { gathersDoubts, parent, confirmation, base } = run.started;
-  // The plan of an older run can be approved all the same.
-  if (!gathersDoubts || parent || confirmation) return null;
+  const { parent, confirmation, base } = run.started;
+  if (parent || confirmation) return null;
   const wait = await openBlockers(context, place.repository).findWait(issue, base.head);
   return wait && lateBlockersText(wait.blockers);
 }

@@ -54,7 +54,7 @@ function allDecisionsOf(run: Run): readonly Decision[] {
       (a, b) => a.rank - b.rank || Number(b.decision.isDisputed) - Number(a.decision.isDisputed),
     );
   // Of a backlog, those that the list has room for stand issue by issue.
-  const grouped = run.started.backlog && run.started.hasEditor ? backlogDecisionsMax : 0;
+  const grouped = run.started.backlog && !run.started.numbersByRank ? backlogDecisionsMax : 0;
   const ordered = [
     ...ranked.slice(0, grouped).toSorted((a, b) => a.unit - b.unit),
     ...ranked.slice(grouped),

@@ -47,7 +47,7 @@ export function advanceRounds(run: Run, { at }: Pick<Event, "at">): Run {
   if (!run.remarks?.rounds.some(isRoundOpen)) return run;
   const settled = run.units.reduce((after, _, unit) => settleRounds(after, unit, at), run);
   const all = (settled.remarks?.rounds ?? []).reduce((one, _, i) => startRound(one, i), settled);
-  return keepsRequests(run) ? holdDeclined(all, run, at) : all;
+  return takesWaivers(run) ? holdDeclined(all, run, at) : all;
 }
 
 /** This comes last, so that no attempt takes a request up again before its author has the reply. */
@@ -63,8 +63,8 @@ function holdDeclined(run: Run, before: Run, since: Instant): Run {
 }
 
 /** In a local run, nobody could waive a request. */
-const keepsRequests = ({ started }: Run): boolean =>
-  started.keepsRequests === true && (started.follows === true || started.parent !== undefined);
+const takesWaivers = ({ started }: Run): boolean =>
+  started.follows === true || started.parent !== undefined;
 
 /** An attempt ends with the last of its requests, unless its change may be pushed already. */
 export function endRequests(run: Run, { keys, because }: EventOf<"requestsEnded">): Run {
@@ -244,7 +244,7 @@ function settleRounds(run: Run, unit: number, at: Instant): Run {
   // The attempt found a person's commits, and asked no agent. Older journals' answers have no time.
   const isDisplaced =
     hasManualCommits(state) &&
-    (keepsRequests(run) ||
+    (takesWaivers(run) ||
       rounds.some(({ remarks }) => remarks.some(({ answers }) => answers?.[0]?.at !== undefined)));
   const outcome = isDisplaced
     ? declinedOutcome("a person's commits came first, and no agent replaces them")
@@ -272,7 +272,7 @@ function restorePushed(run: Run, unit: number, before: RoundAttempt["before"], b
   const { phase } = before;
   if (!phase || run.units[unit]?.phase.kind === "merged") return run;
   // A pull request is polled only once it describes its head, and a request can come before that.
-  const isDescribed = !keepsRequests(run) && phase.status !== null;
+  const isDescribed = !takesWaivers(run) && phase.status !== null;
   return withUnit(run, unit, ({ failed: _givenUp, ...own }) => ({
     ...own,
     phase,
@@ -286,7 +286,7 @@ function declineUnmet(run: Run, outcome: RoundOutcome): Run {
   const answered = (run.remarks?.rounds ?? []).filter(
     (one) => one.outcome === outcome && one.pull !== run.started.followsUp?.pull,
   );
-  const unmet = keepsRequests(run) ? unmetIn(answered, outcome, run.messages) : [];
+  const unmet = takesWaivers(run) ? unmetIn(answered, outcome, run.messages) : [];
   if (unmet.length === 0) return run;
   const unexplained = "the agents kept the code, and gave no reason";
   return declineRemarks(run, (one) =>

@@ -161,7 +161,7 @@ export function recordVerification(
   const { phase } = state;
   if (event.attempt !== state.attempt || phase.kind !== "elected") return state;
   const { verdict, because, onto, tests, own, red, part, provers } = event;
-  if (verdict === "inconclusive") return countInconclusive(state, event, context);
+  if (verdict === "inconclusive") return countInconclusive(state, event);
   if (verdict === "failed") {
     const known = event.missed && phase.won ? withMissedFailure(state) : state;
     return startNextAttempt(known, context, `verification on ${shortSha(onto)}: ${because}`);
@@ -184,27 +184,19 @@ const withMissedFailure = (state: UnitState): UnitState => ({
   missed: true,
 });
 
-function countInconclusive(
-  state: UnitState,
-  { at, because }: EventOf<"verified">,
-  context: TransitionContext,
-): UnitState {
+function countInconclusive(state: UnitState, { at, because }: EventOf<"verified">): UnitState {
   const times = (state.inconclusive?.times ?? 0) + 1;
   if (times < inconclusiveMax) return { ...state, inconclusive: { times, at } };
   const cause = `verification stayed inconclusive after ${times} tries: ${because}`;
   // The winner itself may be what hangs, so a second retry buys new answers.
   const isRepeated = state.phase.kind === "elected" && state.phase.isResumed;
-  const phase = isRepeated ? blockedPhase(cause) : blockKeepingWinner(state, cause, context);
+  const phase = isRepeated ? blockedPhase(cause) : blockKeepingWinner(state, cause);
   return { ...state, inconclusive: null, phase };
 }
 
 /** The phase of an elected unit that the sandbox or CI has let down. New answers would not help. */
-export function blockKeepingWinner(
-  { phase }: UnitState,
-  cause: string,
-  context: TransitionContext,
-): UnitPhase {
-  if (!context.keepsResults || phase.kind !== "elected") return blockedPhase(cause);
+export function blockKeepingWinner({ phase }: UnitState, cause: string): UnitPhase {
+  if (phase.kind !== "elected") return blockedPhase(cause);
   return { ...blockedPhase(cause), resumes: { ...phase, status: null, isResumed: true } };
 }
 

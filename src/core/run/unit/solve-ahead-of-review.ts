@@ -45,7 +45,7 @@ const needsOf = ({ plan: { units } }: Run, i: number): readonly number[] =>
  * @param unit the one that the event is about.
  */
 export function withUnitsAhead(before: Run, run: Run, unit: number | null): Run {
-  if (!run.started.worksAhead || run === before) return run;
+  if (run === before) return run;
   const after = run.merged > before.merged ? unparkUnits(before, run) : run;
   return unit === null || run.phase.kind !== "units" ? after : beginUnitsOn(after, unit);
 }

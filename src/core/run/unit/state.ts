@@ -221,9 +221,6 @@ export interface TransitionContext {
   readonly ciMs: number;
   /** Whether a unit that fails gets one new brief before a person is asked. */
   readonly rebriefs: boolean;
-  /** As in `Started`. */
-  readonly keepsResults?: boolean;
-  readonly keepsRequests?: boolean;
   /** The attempt in progress is for a change that people have asked for. */
   readonly answersRequest?: boolean;
   /** The unit's pull request is the run's only one, and people merge it. */

@@ -26,7 +26,7 @@ export function testWriters({ vote, roles, shortPrompts }: Started["config"]) {
 
 /** Whether units go into a run branch, so that a later gate can ask about their doubts. */
 export const gathersDoubts = (run: Run): boolean =>
-  run.started.gathersDoubts === true &&
+  !run.started.reviewsEachUnit &&
   run.started.config.merge.into === "line" &&
   (!isSingle(run) || run.started.parent !== undefined);
 
@@ -43,9 +43,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
     // Of the units with a duty, only a fix may need a brief: to declare existing tests outdated.
     rebriefs:
       !planUnit.starter && !run.started.followsUp && vote.replan && (!duty || duty.kind === "fix"),
-    keepsResults: run.started.keepsResults === true,
-    keepsRequests: run.started.keepsRequests === true,
-    answersRequest: run.started.keepsRequests === true && openRounds(run, i).length > 0,
+    answersRequest: openRounds(run, i).length > 0,
     single: isSingle(run) && !gathersDoubts(run),
   };
 }

@@ -110,7 +110,7 @@ export function repairChild(
   const run = context.unit.issue === undefined ? null : state.child?.run;
   if (!run) return giveUpChild(state, cause);
   const blocked = { ...giveUpChild(state, cause), repairs: { run, cause } };
-  return context.keepsRequests && state.attempt < state.attemptsMax ? retryChild(blocked) : blocked;
+  return state.attempt < state.attemptsMax ? retryChild(blocked) : blocked;
 }
 
 /** Forgets a dropped pull request once it is closed. */

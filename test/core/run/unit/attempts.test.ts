@@ -4,6 +4,7 @@ import type { Event, EventOf } from "../../../../src/core/run/event.ts";
 import { allDueActions, blockedUnits } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
 import {
+  described,
   commit,
   elect,
   failing,
@@ -26,7 +27,7 @@ import {
 } from "../facts.ts";
 
 const one = planOf(unit("u1"));
-const keys = (run: Run): string[] => allDueActions(run).map((d) => d.key);
+const keys = (run: Run): string[] => allDueActions(described(run)).map((d) => d.key);
 const cause = (run: Run): string => blockedUnits(run)[0]?.cause ?? "not blocked";
 const retried: Event = { kind: "retried", at: 1, by: maintainer };
 
