@@ -77,7 +77,6 @@ export function finalViewOf(product: Product): State {
   const numberOf = (head: string | null | undefined) =>
     head ? line.findIndex((one: Sha) => one === head) - line.indexOf(ready.first) + 1 : 0;
   const pull = pullRequestOf(run, "final");
-  const [gated, gate] = ready.gate?.split(":") ?? [];
   const due = pullRequestActions(run, "final").map(([{ kind }]) => kind);
   const tip = tipOf(github, run.branch.name);
   return Object.fromEntries([
@@ -89,8 +88,8 @@ export function finalViewOf(product: Product): State {
       approved: pull.approvedBy.length > 0,
       opposed: pull.changesRequestedBy.length > 0,
       problem: pull.problem !== undefined,
-      gated: numberOf(gated),
-      gate,
+      gated: numberOf(ready.gate?.head),
+      gate: ready.gate?.standing,
       ci: pull.ci?.ci,
       update: ready.update ? (ready.update.isVerified ? "tried" : "begun") : 0,
       mergeable: gates.get(tip) === "success" || gates.get(tip) === "neutral",

@@ -87,7 +87,6 @@ function unitOf({ run, pollAt }: LoadedRun, github: Hub, state: UnitState, i: nu
   const line = lineOf(run, github);
   const commit = (head: Sha | null | undefined) => (head ? commitNumber(github, line, i, head) : 0);
   const elected = phase.kind === "elected" ? phase : null;
-  const [gated, conclusion] = state.gatePosted?.split(":") ?? [];
   return {
     ...kept,
     attempt: state.attempt,
@@ -101,7 +100,7 @@ function unitOf({ run, pollAt }: LoadedRun, github: Hub, state: UnitState, i: nu
     described: state.describedAttempt === state.attempt,
     manual: state.manual !== undefined,
     takeover: takeover && (takeover.ifMoved ? "ifMoved" : "always"),
-    gate: gated === branch ? conclusion : 0,
+    gate: state.gatePosted?.head === branch ? state.gatePosted.conclusion : 0,
     woken: branch !== null && pollAt.has(keyOf({ kind: "pollPull", unit: i, head: branch })),
     tip: commit(standsAt(github, branchOf(run, i))),
     ...gateOf(run, i),

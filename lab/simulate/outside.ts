@@ -222,7 +222,7 @@ function helpOut(life: Life, scene: Scene, chance: Random): void {
 function approveUnits(run: Run, scene: Scene): void {
   for (const state of run.units) {
     const pull = scene.github.pulls.find(({ number }) => number === state.pull);
-    if (pull?.state !== "open" || !state.gatePosted?.endsWith(":action_required")) continue;
+    if (pull?.state !== "open" || state.gatePosted?.conclusion !== "action_required") continue;
     scene.count("person approved");
     approve(pull, scene.time.now());
   }

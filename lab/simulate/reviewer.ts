@@ -70,7 +70,9 @@ export function reviewer(
     const unreviewed = pulls.find(
       ({ number, approvedBy }) =>
         approvedBy.length === 0 &&
-        open.some((run) => isAsked(run, number) && run.final.ready?.gate?.includes(":unreviewed")),
+        open.some(
+          (run) => isAsked(run, number) && run.final.ready?.gate?.standing === "unreviewed",
+        ),
     );
     if (movesBase) {
       movesBase = false;

@@ -2,6 +2,8 @@
 //
 // Whatever differs between a stored event and today's goes here: a default for an absent field, a
 // retired field that is dropped, a new name of a field, a value or a kind.
+import { sha, type Sha } from "../core/kernel.ts";
+import type { FinalGate } from "../core/pull-request/posted-gate.ts";
 import type { Event, EventOf } from "../core/run/event.ts";
 import { journalFormat, type Started } from "../core/run/started.ts";
 
@@ -10,6 +12,12 @@ import { journalFormat, type Started } from "../core/run/started.ts";
  * is stored here, and add its row to `conversions`.
  */
 interface Stored {
+  /** `gate` is `head:standing`, or `head:standing:changes`. */
+  readonly finalGated: Omit<EventOf<"finalGated">, "gate"> & { readonly gate: string };
+  readonly finalOpened: Omit<EventOf<"finalOpened">, "gate"> & {
+    readonly gated?: Sha;
+    readonly standing?: string;
+  };
   readonly started: StoredStart;
   readonly unblocked: Omit<EventOf<"unblocked">, "started"> & { readonly started: StoredStart };
 }
@@ -28,6 +36,14 @@ type StoredStart = Omit<Started, "format"> & { readonly [S in Switch]?: true } &
 };
 
 const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event } = {
+  finalGated(stored) {
+    const [head = "", standing = "", changes] = stored.gate.split(":");
+    return { ...stored, gate: { ...gateOf(sha(head), standing), ...(changes && { changes }) } };
+  },
+  finalOpened: ({ gated, standing = "waiting", ...stored }) => ({
+    ...stored,
+    ...(gated && { gate: gateOf(gated, standing) }),
+  }),
   started: startOf,
   unblocked: (stored) => ({ ...stored, started: startOf(stored.started) }),
 };
@@ -49,7 +65,15 @@ function startOf(stored: StoredStart): Started {
   };
 }
 
-type Format3Event = Stored[keyof Stored] | Exclude<Event, { readonly kind: keyof Stored }>;
+const standings = ["failed", "waiting", "unapproved", "opposed", "unreviewed", "passed"] as const;
+
+/** A gate that said what none says today, such as `unjudged`, is posted again. */
+const gateOf = (head: Sha, said: string): FinalGate => ({
+  head,
+  standing: standings.find((one) => one === said) ?? "unknown",
+});
+
+export type Format3Event = Stored[keyof Stored] | Exclude<Event, { readonly kind: keyof Stored }>;
 
 /** Depends on nothing but the event, and leaves that untouched. */
 export function fromFormat3(stored: Format3Event): Event {

@@ -50,7 +50,7 @@ it.each<[string, string, number, Play]>([
   const run = (await flagged(id, play)).run();
   expect(run.merged).toBe(merged);
   expect(gatheredDoubts(run)).toHaveLength(merged);
-  expect(run.units[0]?.gatePosted).toMatch(merged > 0 ? /success/ : /action_required/);
+  expect(run.units[0]?.gatePosted?.conclusion).toMatch(merged > 0 ? /success/ : /action_required/);
 });
 
 it("does not ask again about a unit that waited for its review", async () => {
@@ -72,7 +72,7 @@ it("works through large issues that rewrite tests, despite crashes, and asks onc
     dies: (call) => (call % 97 === 0 ? "after" : null),
   });
   await one.play(4 * hour);
-  expect(one.run().final.ready?.gate).toMatch(/:unreviewed$/);
+  expect(one.run().final.ready?.gate?.standing).toBe("unreviewed");
   expect(gatheredDoubts(one.run())).toMatchObject(
     [one.a, one.b, one.c].map((issue) => ({
       issue,
@@ -83,7 +83,7 @@ it("works through large issues that rewrite tests, despite crashes, and asks onc
   expect(finalPull(one.run()).body).toContain(`\`u2/s1.txt:1\`: \`right\` (issue #${one.b}, in #`);
   expect(one.status()).toContain("need an approving review");
   await approve(one);
-  expect(one.run().final.ready?.gate).toMatch(/:passed$/);
+  expect(one.run().final.ready?.gate?.standing).toBe("passed");
 });
 
 it("leaves no unit's passed gate on the heads of the early draft", async () => {

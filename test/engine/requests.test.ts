@@ -63,7 +63,7 @@ it("adds nothing to the journal of a stopped run that a job takes over", async (
   const merge = { ...defaultConfig.merge, into: "base", approvals: 1 } as const;
   const one = stage({ terms, adopts: true, commitMs: 20, config: { merge } });
   await one.play(10 * minute);
-  expect(one.run().units[0]?.gatePosted).toContain("action_required");
+  expect(one.run().units[0]?.gatePosted?.conclusion).toBe("action_required");
   tell(one, { kind: "stopped", by: maintainer });
   await one.play(10 * minute);
   one.die();

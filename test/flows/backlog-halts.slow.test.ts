@@ -53,7 +53,7 @@ async function halted() {
 it("offers the finished issue, whose merge ends the run and closes only that", async () => {
   const { s, admin, parent, offer } = await halted();
   await admin.review(name, "ann", offer, "REQUEST_CHANGES", "Not yet.");
-  await s.within(30 * minute, () => s.run(parent).final.draftGate?.endsWith(":opposed") === true);
+  await s.within(30 * minute, () => s.run(parent).final.draftGate?.standing === "opposed");
   await admin.mergePull(name, "ann", offer);
   const { status } = await shown(s, parent, inPhase("done"));
   expect(status).toMatch(new RegExp(`- #1: #${offer} `, "u"));
@@ -166,13 +166,13 @@ it("completes an offer that GitHub has opened without an answer", async () => {
 it("keeps a request for changes on an offer when the run goes on", async () => {
   const { s, admin, parent, offer, ...b } = await halted();
   await admin.review(name, "ann", offer, "REQUEST_CHANGES", "Not yet.");
-  await s.within(30 * minute, () => s.run(parent).final.draftGate?.endsWith(":opposed") === true);
+  await s.within(30 * minute, () => s.run(parent).final.draftGate?.standing === "opposed");
   const from = s.events.length;
   await admin.comment(name, "ann", 1, "/quorum choose A");
   await shown(s, parent, isReady);
   expect((await b.gate())?.conclusion).toBe("action_required");
   const gates = s.events.slice(from).filter((one) => one.kind === "finalOpened");
-  expect(gates.map(({ standing }) => standing)).not.toContain("passed");
+  expect(gates.map(({ gate }) => gate?.standing)).not.toContain("passed");
 });
 
 /** CI runs only on the final pull request. */
@@ -199,7 +199,7 @@ it("gates the last head of an offer before it compares the backlog", async () =>
   await shown(s, parent, isReady);
   const { head } = s.run(parent).branch;
   const since = s.events.slice(from);
-  const gated = since.findIndex((one) => one.kind === "finalOpened" && one.gated === head);
+  const gated = since.findIndex((one) => one.kind === "finalOpened" && one.gate?.head === head);
   expect(gated).toBeGreaterThan(-1);
   expect(gated).toBeLessThan(since.findIndex(({ kind }) => kind === "backlogCompared"));
 });
@@ -270,9 +270,9 @@ it.each(["an approval", "a repair of the base"])(
     const { run, status } = await shown(s, parent, (one) => finalExcuseAsks(one).length > 0);
     expectIn(status, [finalExcuseAsks(run)[0]?.ask ?? ""]);
     expect([run.merged, (await b.gate())?.conclusion]).toEqual([2, null]);
-    expect(s.events.filter((one) => one.kind === "finalGated" && /passed/u.test(one.gate))).toEqual(
-      [],
-    );
+    expect(
+      s.events.filter((one) => one.kind === "finalGated" && one.gate.standing === "passed"),
+    ).toEqual([]);
     await (way === "an approval"
       ? admin.review(name, "ann", run.final.number ?? 0, "APPROVE")
       : admin.pushCommit(name, "ann", { branch: "main", message: "Fix CI" }, { fix: "1\n" }));

@@ -54,7 +54,7 @@ const mergedByHand = playedOnce(async () => {
   const head = await s.head(runBranch(s.run(issue).started));
   await until(
     "the whole is judged",
-    () => !!s.run(issue).final.ready?.gate?.includes(":unreviewed"),
+    () => s.run(issue).final.ready?.gate?.standing === "unreviewed",
   );
   const gate = await s.check(head ?? "", "quorum/gate");
   return { gate, pulls: await s.pulls(), requests: admin.requests() };

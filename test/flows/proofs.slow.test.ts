@@ -126,7 +126,7 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
     await s.forge.admin.pushCommit(name, "ann", commit, { [path]: changed });
     held.resolve();
     // The last unit's own gate is on the same commit.
-    await until("the whole is judged", () => !!s.run(issue).final.ready?.gate?.includes(":failed"));
+    await until("the whole is judged", () => s.run(issue).final.ready?.gate?.standing === "failed");
     expect(await gated(s)).toMatchObject({
       gate: "failure",
       summary: expect.stringContaining(phrases.statementChanged),

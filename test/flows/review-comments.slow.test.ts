@@ -395,7 +395,10 @@ it("cancels a unit's waiting gate when a person stops the run", async () => {
   await s.admin.comment(name, "ann", 1, "/quorum stop");
   await s.says(states.stopped);
   const [run, head] = [s.run(1), await s.headOf()];
-  const units = run.units.map((one) => ({ ...one, gatePosted: `${head}:pending` }));
+  const units = run.units.map((one) => ({
+    ...one,
+    gatePosted: { head: sha(head), conclusion: "pending" } as const,
+  }));
   expect(haltedGateActions({ ...run, units }, 0)).toEqual([
     [{ kind: "postGate", unit: 0, head, conclusion: "cancelled" }, 0],
   ]);

@@ -260,7 +260,7 @@ export const stories: Readonly<Record<string, Story>> = {
   },
   async measured() {
     const one = stage(measuring(() => "p99_ms: 312"));
-    await until(one, (run) => run.units[1]?.gatePosted?.endsWith("action_required") ?? false);
+    await until(one, (run) => run.units[1]?.gatePosted?.conclusion === "action_required");
     return one;
   },
   async "approved-by-button"() {

@@ -173,7 +173,7 @@ function fix(scene: Scene, { startCi }: Around, { branch, phase, final }: Run): 
 
 /** @returns whether a pull request waited for an approval, which it now has. */
 function review({ github, time }: Scene, { units }: Run): boolean {
-  const asking = units.filter(({ gatePosted }) => gatePosted?.endsWith(":action_required"));
+  const asking = units.filter(({ gatePosted }) => gatePosted?.conclusion === "action_required");
   const pull = github.pulls.find(
     ({ number, state, approvedBy }) =>
       state === "open" && approvedBy.length === 0 && asking.some((one) => one.pull === number),

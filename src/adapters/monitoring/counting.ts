@@ -41,7 +41,8 @@ export function countEvents({ add }: Meter): Watcher {
     if (event.kind === "answered") countSample(event.sample);
     if (event.kind === "verified") add("quorum_verifications_total", { verdict: event.verdict });
     if (event.kind === "gatePosted" && event.conclusion !== "pending") {
-      const isNew = run.units[event.unit]?.gatePosted !== before?.units[event.unit]?.gatePosted;
+      const [gate, earlier] = [run, before].map((one) => one?.units[event.unit]?.gatePosted);
+      const isNew = gate?.head !== earlier?.head || gate?.conclusion !== earlier?.conclusion;
       if (isNew) add("quorum_gate_decisions_total", { conclusion: event.conclusion });
     }
   };

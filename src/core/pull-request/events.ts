@@ -2,6 +2,7 @@
 // about the draft are in core/run/event.ts. All are stored, so they are never renamed.
 import type { Check, CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
+import type { FinalGate } from "./posted-gate.ts";
 import type { BaseReading, Reviews } from "./state.ts";
 
 /** An open pull request as a poll found it. */
@@ -49,6 +50,6 @@ export type FinalPullEvent = { readonly at: Instant } & (
   | { readonly kind: "finalPushed"; readonly head: Sha; readonly unit: number | null }
   /** GitHub refused the merge of `base` into `head`, because it changes a workflow file. */
   | { readonly kind: "updateRefused"; readonly head: Sha; readonly base: Sha }
-  | { readonly kind: "finalGated"; readonly gate: string; readonly described: number }
+  | { readonly kind: "finalGated"; readonly gate: FinalGate; readonly described: number }
   | { readonly kind: "finalReopened"; readonly pull: number }
 );

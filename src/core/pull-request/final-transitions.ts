@@ -64,10 +64,9 @@ export const applyFinalPullEvent = (run: Run, event: FinalPullEvent): Run =>
   isOver(run) ? run : (transitions[event.kind] as Transition<Kind>)(run, event);
 
 export function markFinalOpened(run: Run, event: EventOf<"finalOpened">): Run {
-  const { pull, draft, gated, standing = "waiting" } = event;
+  const { pull, draft, gate: draftGate } = event;
   if (isFinalMerged(run)) return run;
   const stage = event.isOffer ? "offered" : draft ? "draft" : "proposed";
-  const draftGate = gated && `${gated}:${standing}`;
   const reopened = isFinalClosed(run) && { polled: { at: 0, since: event.at } };
   const after = markStatusStale(withFinal(run, { number: pull, stage, draftGate, ...reopened }));
   return draft ? after : markFinalReady(after);

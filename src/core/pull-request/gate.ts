@@ -1,5 +1,6 @@
 // The gate: when may a pull request merge? Nothing else judges that, or creates a Pass.
 import { digest, shortSha, type Brand, type Sha } from "../kernel.ts";
+import type { Standing } from "./posted-gate.ts";
 import type { MergeTerms, PullRequest } from "./state.ts";
 
 /** Permits merging one pull request at one exact head onto one exact target head. */
@@ -185,7 +186,7 @@ export const needsApproval = (one: GateCondition): boolean =>
 const awaitsWork = (conditions: readonly GateCondition[]): boolean =>
   conditions.some(({ kind, state }) => kind === "work" && state === "waits");
 
-/** The conclusion of the gate's check run. `pending`: it waits, and asks nothing of anybody. */
+/** The conclusion of the gate's check run. */
 export function conclusionOf({ kind, conditions }: GateVerdict) {
   if (kind !== "waiting") return kind === "open" ? "success" : "failure";
   const has = (state: GateCondition["state"]) => conditions.some((one) => one.state === state);
@@ -194,15 +195,7 @@ export function conclusionOf({ kind, conditions }: GateVerdict) {
   return asks ? "action_required" : "pending";
 }
 
-/**
- * What a verdict waits for first. Journals store these words.
- * - waiting: for the sandbox, CI or more work
- * - unapproved: for a person to let CI start
- * - opposed: for a review that requests changes, or a request that is unmet
- * - unreviewed: for an approval
- */
-export type Standing = "failed" | "waiting" | "unapproved" | "opposed" | "unreviewed" | "passed";
-
+/** What a verdict waits for first. */
 export function standingOf({ kind, conditions }: GateVerdict): Standing {
   if (kind !== "waiting") return kind === "open" ? "passed" : "failed";
   const asked = conditions

@@ -20,6 +20,7 @@ import { gatheredDoubts } from "./doubts.ts";
 import { conclusionOf, digestOfAsks, standingOf } from "./gate.ts";
 import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
 import { offersFinishedParts } from "./offer.ts";
+import { conclusionOn, isSameGate } from "./posted-gate.ts";
 import { watchedPull } from "./ready-for-review.ts";
 import { digestOfChanges, finalStandingOf, pullRequestOf, verdictOf } from "./record.ts";
 import {
@@ -51,7 +52,7 @@ export function pullRequestActions(run: Run, place: PullPlace): TimedAction[] {
 function lifeActions(run: Run, place: PullPlace): TimedAction[] {
   const { first, beside } = place === "final" ? finalSteps(run) : unitSteps(run, place);
   if (first) return first;
-  const gate = gateActions(run, place);
+  const gate = place === "final" ? finalGateActions(run) : unitGateActions(run, place);
   const merge = mergeActions(run, place);
   const steps = [...beside, ...gate];
   // The gate's check comes before the merge, because a rule may require it.
@@ -149,7 +150,9 @@ function proposalStep(run: Run, head: Sha): Action | undefined {
 function showsStanding(run: Run, head: Sha): boolean {
   const standing = finalStandingOf(run);
   const alike = standing === "unapproved" && !isFinalOffered(run) ? "waiting" : standing;
-  return [standing, alike].some((one) => run.final.draftGate === `${head}:${one}`);
+  return ([standing, alike] as const).some((one) =>
+    isSameGate({ head, standing: one }, run.final.draftGate),
+  );
 }
 
 /** Each merge gives the branch a head with a unit's passed gate, which must not mislead people. */
@@ -171,29 +174,35 @@ function updateStep({ final: { ready } }: Run, head: Sha): Action | undefined {
 
 // The gate is posted whenever it says something new.
 
-function gateActions(run: Run, place: PullPlace): TimedAction[] {
-  if (place === "final" && (!run.final.ready || isOver(run) || isFinalClosed(run))) return [];
-  const pull = pullRequestOf(run, place);
-  const { number, head, postedGate } = pull;
+function unitGateActions(run: Run, unit: number): TimedAction[] {
+  const pull = pullRequestOf(run, unit);
+  const { number, head } = pull;
   if (number === null || head === null) return [];
-  const verdict = verdictOf(run, place, pull);
-  if (place !== "final") {
-    const conclusion = conclusionOf(verdict);
-    const isShown = conclusion !== "pending" || postedGate === `${head}:unknown`;
-    const posted = run.units[place]?.gateAsks;
-    // A gate asks a person before CI has ended, and its text must not stay at that.
-    const isOutdated =
-      conclusion === "action_required" && posted && posted !== digestOfAsks(verdict);
-    const isNews = isShown && (postedGate !== `${head}:${conclusion}` || isOutdated);
-    return isNews ? [[{ kind: "postGate", unit: place, head, conclusion }, 0]] : [];
-  }
-  const gate = [head, standingOf(verdict), digestOfChanges(run)].filter(Boolean).join(":");
+  const [verdict, posted] = [verdictOf(run, unit, pull), run.units[unit]?.gatePosted];
+  const conclusion = conclusionOf(verdict);
+  const shown = conclusionOn(posted, head);
+  if (conclusion === "pending" && shown !== "unknown") return [];
+  // A gate may ask a person before CI has ended, and its text must follow what it asks.
+  const asksAnew =
+    conclusion === "action_required" && !!posted?.asks && posted.asks !== digestOfAsks(verdict);
+  const isNews = conclusion !== shown || asksAnew;
+  return isNews ? [[{ kind: "postGate", unit, head, conclusion }, 0]] : [];
+}
+
+function finalGateActions(run: Run): TimedAction[] {
+  const { ready, ci } = run.final;
+  if (!ready || isOver(run) || isFinalClosed(run)) return [];
+  const pull = pullRequestOf(run, "final");
+  const { number, head } = pull;
+  if (number === null || head === null) return [];
+  const [verdict, changes] = [verdictOf(run, "final", pull), digestOfChanges(run)];
+  const gate = { head, standing: standingOf(verdict), ...(changes !== "" && { changes }) };
   // It got its first gate when it was opened. After a retry, a gate stays until CI is read again.
   const isAsked = pull.awaits !== null || pull.unmetFor !== undefined;
-  const isUnread = run.final.ci === null && postedGate?.startsWith(`${head}:`) && !isAsked;
+  const isUnread = ci === null && ready.gate?.head === head && !isAsked;
   const stays = verdict.kind !== "shut" && (pull.restsOnUnits || isUnread);
-  const isNews = gate !== postedGate && !stays && !awaitsFirstPoll(run);
-  return isNews ? [[{ kind: "gateFinal", pull: number, head, gate }, 0]] : [];
+  const isNews = !isSameGate(gate, ready.gate) && !stays && !awaitsFirstPoll(run);
+  return isNews ? [[{ kind: "gateFinal", pull: number, gate }, 0]] : [];
 }
 
 export const postsGate = ({ action }: { readonly action: Action }): boolean =>
@@ -210,11 +219,11 @@ export function forgetUnsureGates(before: Run): Run {
     .reduce((run, [action]) => {
       if (action.kind === "openFinal") return withFinal(run, { draftGate: undefined });
       if (action.kind === "gateFinal")
-        return withReadyFinal(run, { gate: `${action.head}:unknown` });
+        return withReadyFinal(run, { gate: { head: action.gate.head, standing: "unknown" } });
       if (action.kind !== "postGate") return run;
       return withUnit(run, action.unit, (state) => ({
         ...state,
-        gatePosted: `${action.head}:unknown`,
+        gatePosted: { head: action.head, conclusion: "unknown" },
       }));
     }, before);
 }
@@ -238,13 +247,14 @@ export function haltedGateActions(run: Run, unit: number): TimedAction[] {
   const state = run.units[unit];
   if (!state || state.pull === null || state.branch === null) return [];
   const { branch: head, gatePosted, phase } = state;
-  const shows = (conclusion: string): boolean => gatePosted === `${head}:${conclusion}`;
-  const isOutdated = (shows("success") || shows("unknown")) && awaitsRound(run, state.pull);
-  const isOpen = shows("action_required") || shows("failure") || shows("pending");
+  const shown = conclusionOn(gatePosted, head);
+  const isOutdated = (shown === "success" || shown === "unknown") && awaitsRound(run, state.pull);
+  const isOpen = shown === "action_required" || shown === "failure" || shown === "pending";
   if (run.phase.kind === "stopped" && (isOpen || isOutdated))
     return [[{ kind: "postGate", unit, head, conclusion: "cancelled" }, 0]];
   // A child run has passed the gate of its work itself.
-  const mayHavePassed = shows("success") || shows("unknown") || (!!state.child && !gatePosted);
+  const mayHavePassed =
+    shown === "success" || shown === "unknown" || (!!state.child && !gatePosted);
   const isAsked = awaitsRound(run, state.pull) || unmetRounds(run, state.pull).length > 0;
   if (run.phase.kind === "blocked" && mayHavePassed && isAsked)
     return [[{ kind: "postGate", unit, head, conclusion: "pending" }, 0]];
@@ -254,7 +264,7 @@ export function haltedGateActions(run: Run, unit: number): TimedAction[] {
     if (phase.kind === "voting" || isUndecided)
       return [[{ kind: "postGate", unit, head, conclusion: "pending" }, 0]];
   }
-  const isDue = run.phase.kind === "units" && phase.kind === "blocked" && !shows("failure");
+  const isDue = run.phase.kind === "units" && phase.kind === "blocked" && shown !== "failure";
   return isDue ? [[{ kind: "postGate", unit, head, conclusion: "failure" }, 0]] : [];
 }
 
@@ -322,7 +332,7 @@ function finalPollAt(run: Run): Instant {
 /** Whether the final pull request is not ready yet, but has a gate that follows its CI. */
 export const isDraftGated = (run: Run): boolean =>
   (run.phase.kind === "closing" || offersFinishedParts(run)) &&
-  run.final.draftGate?.startsWith(`${run.branch.head}:`) === true;
+  run.final.draftGate?.head === run.branch.head;
 
 /** Whether a poll of it is due soon and will find something that no webhook announces. */
 export function awaitsPoll(run: Run): boolean {

@@ -2,6 +2,7 @@
 import type { Instant } from "../kernel.ts";
 import { runBranch } from "../run/names.ts";
 import { withBranchHead, type Run } from "../run/state.ts";
+import { conclusionOn } from "./posted-gate.ts";
 import {
   finalCiOf,
   isFinalOffered,
@@ -50,7 +51,7 @@ export const hasUngatedUnit = (run: Run): boolean =>
     .slice(0, plannedUnitCount(run))
     .some(
       ({ phase, skipped, gatePosted }) =>
-        phase.kind === "merged" && !skipped && gatePosted !== `${phase.head}:success`,
+        phase.kind === "merged" && !skipped && conclusionOn(gatePosted, phase.head) !== "success",
     );
 
 /** People have changed the run branch, so the units' evidence says nothing about its head. */

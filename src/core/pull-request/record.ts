@@ -21,8 +21,9 @@ import { electedPhaseOf } from "../run/unit/state.ts";
 import { ciRouteOf, demandsCi, onlyProves, usesSandbox } from "../run/unit/terms.ts";
 import { withoutShellSyntax } from "../text/sanitize.ts";
 import { askedOfPeople, finalApprovalReasons } from "./doubts.ts";
-import { evaluateGate, standingOf, type GateVerdict, type Standing } from "./gate.ts";
+import { evaluateGate, standingOf, type GateVerdict } from "./gate.ts";
 import { offersFinishedParts } from "./offer.ts";
+import type { Standing } from "./posted-gate.ts";
 import { hasUngatedUnit, hasUngatedWork } from "./ready-for-review.ts";
 import {
   baseReadingOf,
@@ -78,7 +79,6 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
     ...(doubt !== null && { doubt }),
     approvalsMin: entersBase ? (config.merge.approvals ?? 0) : 0,
     ...askedOfPeople(run, i),
-    postedGate: state?.gatePosted ?? null,
   };
 }
 
@@ -114,7 +114,7 @@ function mergeCommitOf(run: Run, i: number) {
 }
 
 function finalPullRequestOf(run: Run): PullRequest {
-  const { number = null, ready, problem, draftGate = null } = run.final;
+  const { number = null, ready, problem } = run.final;
   const [{ started, branch }, ci] = [run, finalCiOf(run)];
   const doubt = whyUnvouched(run);
   const fault = problem?.head === branch.head ? problem.because : strayProblemOf(run);
@@ -153,7 +153,6 @@ function finalPullRequestOf(run: Run): PullRequest {
     approvalsMin: started.parent ? 0 : (started.config.merge.approvals ?? 0),
     flags: started.parent ? [] : finalApprovalReasons(run),
     toAccept: [],
-    postedGate: ready ? ready.gate : draftGate,
   };
 }
 

@@ -10,11 +10,11 @@ import { doubtsMarkdown, lineBullet, meaningOf } from "../report/doubts.ts";
 import { code, fitLines, flat, neutral } from "../report/markdown.ts";
 import { scoreText } from "../report/numbers.ts";
 import { approvalAsk, unstartedNote } from "../report/workflow-token-notes.ts";
-import type { GateConclusion } from "../run/action.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { awaitedChildDoubts, defersDoubts, doubtsOfUnit, finalDoubtsOf } from "./doubts.ts";
 import { conclusionOf, needsApproval, type GateCondition, type GateVerdict } from "./gate.ts";
+import type { GateConclusion } from "./posted-gate.ts";
 import { pullRequestOf, verdictOf } from "./record.ts";
 import type { PullPlace, PullRequest } from "./state.ts";
 

@@ -4,6 +4,7 @@ import type { Description } from "../editor/model/description.ts";
 import type { CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { ManualCommit } from "../patch/manual-commit.ts";
+import type { FinalGate } from "./posted-gate.ts";
 
 /** The index of a unit, or the final pull request. */
 export type PullPlace = number | "final";
@@ -45,8 +46,6 @@ export interface PullRequest extends Reviews {
   readonly flags: readonly string[];
   /** What only a person can confirm of the requirements that it completes; a line each. */
   readonly toAccept: readonly string[];
-  /** The gate that was posted last, as `head:conclusion` or, if it is final, `head:standing`. */
-  readonly postedGate: string | null;
 }
 
 export interface MergeTerms {
@@ -83,8 +82,8 @@ export interface FinalPull {
   readonly number?: number | undefined;
   /** A draft only runs CI for the units. A halted backlog has `offered` its finished issues. */
   readonly stage: "draft" | "offered" | "proposed" | "merged";
-  /** The draft's gate, as `head:standing`; absent where the draft is to be opened again. */
-  readonly draftGate?: string | undefined;
+  /** The draft's gate; absent where the draft is to be opened again. */
+  readonly draftGate?: FinalGate | undefined;
   /** A draft's reading has its reviews too. */
   readonly ci: (TimedCi & Partial<Reviews> & { readonly since: Instant }) | null;
   readonly ready?: ReadyFinal;
@@ -116,8 +115,8 @@ interface ReadyFinal {
   readonly voided?: { readonly by: readonly string[]; readonly head: Sha };
   /** Absent until somebody has requested changes. Unlike an approval, that outlasts a push. */
   readonly changesRequestedBy?: readonly string[];
-  /** The latest gate, as `head:conclusion`; null while the first one stands. */
-  readonly gate: string | null;
+  /** The latest gate; null while the first one stands. */
+  readonly gate: FinalGate | null;
   /** How many units the description covers. */
   readonly described: number;
   /** The id of the newest review by a bot whose findings were read. */
@@ -217,6 +216,10 @@ export const hasBecomeReady = ({ final }: WithFinal): boolean => final.ready !==
 /** How it differs from the base branch, as far as a poll has found. */
 export const baseReadingOf = ({ final }: WithFinal) => final.ready?.base ?? null;
 
+/** The gate that was posted last on it, if that is known. */
+export const finalGateOf = ({ final }: WithFinal): FinalGate | null =>
+  final.ready ? final.ready.gate : (final.draftGate ?? null);
+
 export const voidedApprovalsOf = ({ final }: WithFinal) => final.ready?.voided;
 
 export const finalDescriptionOf = ({ final }: WithFinal) => final.description;
@@ -262,8 +265,9 @@ export function withFinalDescription<R extends WithFinal & { readonly merged: nu
 ): R {
   const described = withFinal(run, { description });
   const { ready } = run.final;
-  const again = { described: 0, gate: ready?.gate?.replace(/:.*/u, ":unknown") ?? null };
-  return ready?.described === run.merged ? withReadyFinal(described, again) : described;
+  if (ready?.described !== run.merged) return described;
+  const gate = ready.gate && ({ head: ready.gate.head, standing: "unknown" } as const);
+  return withReadyFinal(described, { described: 0, gate });
 }
 
 /** Changes nothing before it has become ready. */

@@ -158,11 +158,8 @@ export function recordPostedGate(
   run: Run,
   { unit: i, head, conclusion, asks }: EventOf<"gatePosted">,
 ): Run {
-  const shown = {
-    gatePosted: `${head}:${conclusion}`,
-    ...(asks && { gateAsks: asks }),
-  };
-  const after = withUnit(run, i, (state) => ({ ...state, ...shown }));
+  const gatePosted = { head, conclusion, ...(asks && { asks }) };
+  const after = withUnit(run, i, (state) => ({ ...state, gatePosted }));
   const phase = run.units[i]?.phase;
   const passed = conclusion === "success" && phase?.kind === "elected" && phase.push?.head === head;
   if (!isSingle(run) || !passed) return after;

@@ -10,7 +10,8 @@ import {
   type UnitAttempt,
 } from "../election/election.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { conclusionOf, Pass } from "../pull-request/gate.ts";
+import type { Pass } from "../pull-request/gate.ts";
+import type { FinalGate, GateConclusion } from "../pull-request/posted-gate.ts";
 import type { BaseMerge } from "../pull-request/state.ts";
 import type { ElectionRef, ElectionResult, Event } from "./event.ts";
 
@@ -26,7 +27,6 @@ export type Action = ActionOf<ActionKind>;
 export type AgentAction = ActionOf<
   { [K in ActionKind]: ActionTable[K] extends { callsModel: true } ? K : never }[ActionKind]
 >;
-export type GateConclusion = ReturnType<typeof conclusionOf> | "cancelled";
 
 /** An action and the instant from which it is due. */
 export type TimedAction = readonly [Action, Instant];
@@ -260,7 +260,7 @@ const table = {
   /** Posts the gate on the final pull request, and describes its amendments. */
   gateFinal: {
     name: "Posting the gate's check",
-    key: (_: { pull: number; head: Sha; gate: string }) => "gateFinal",
+    key: (_: { pull: number; gate: FinalGate }) => "gateFinal",
     lane: () => "final",
     access: "write",
     events: ["finalGated"],

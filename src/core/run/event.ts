@@ -18,6 +18,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
 import type { Usage } from "../prompts/prompt.ts";
 import type { FinalPullEvent } from "../pull-request/events.ts";
+import type { FinalGate, GateConclusion } from "../pull-request/posted-gate.ts";
 import type { Reviews } from "../pull-request/state.ts";
 import type { PartRun } from "../verify/affected-tests.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
@@ -228,10 +229,8 @@ type Fact =
       readonly kind: "finalOpened";
       readonly pull: number;
       readonly draft: boolean;
-      /** The head of a draft on which the gate now waits. */
-      readonly gated?: Sha;
-      /** What that gate says; absent in older journals. */
-      readonly standing?: string;
+      /** The gate that was posted on a draft. */
+      readonly gate?: FinalGate;
       /** It is no draft on GitHub, because it holds the finished issues of a halted backlog. */
       readonly isOffer?: true;
     }
@@ -256,8 +255,8 @@ type Fact =
       readonly kind: "gatePosted";
       readonly unit: number;
       readonly head: Sha;
-      readonly conclusion: string;
-      /** The digest of what a gate asks of people; absent in older journals. */
+      readonly conclusion: GateConclusion;
+      /** As in `UnitGate`. */
       readonly asks?: string;
     }
   /** An action failed, with an outside error or a bug. */

@@ -2,6 +2,7 @@
 import { markBriefShown } from "../plan-edits/run/what-approval-covers.ts";
 import { awaitsCi, type CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant } from "../kernel.ts";
+import { conclusionOn } from "../pull-request/posted-gate.ts";
 import type { EventOf } from "./event.ts";
 import { isOver, withCiHistory, type Run } from "./state.ts";
 import type { UnitState } from "./unit/state.ts";
@@ -38,7 +39,7 @@ const progressFactor = 6;
 
 const needsPerson = ({ phase, gatePosted, deferred, child }: UnitState): boolean =>
   phase.kind === "blocked" ||
-  (phase.kind === "elected" && gatePosted === `${phase.push?.head ?? ""}:action_required`) ||
+  (phase.kind === "elected" && conclusionOn(gatePosted, phase.push?.head) === "action_required") ||
   deferred !== undefined ||
   (phase.kind === "child" && child?.view?.standing === "waiting");
 

@@ -1,63 +1,70 @@
-// Posts the check run `quorum/gate`.
+// Posts the gate's verdict on GitHub, as the check run `quorum/gate`. The rest is in
+// core/pull-request/: `gate.ts` makes the verdict, `report.ts` words it, and `next.ts` decides when
+// it is due, by comparing it with the posted gate that the events of this file record.
 import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
-import { parseSha, type Sha } from "../../core/kernel.ts";
+import type { Sha } from "../../core/kernel.ts";
 import { digestOfAsks } from "../../core/pull-request/gate.ts";
 import { isDraftTarget } from "../../core/pull-request/merge-order-and-drafts.ts";
+import {
+  conclusionOn,
+  type FinalGate,
+  type GateConclusion,
+} from "../../core/pull-request/posted-gate.ts";
 import { pullRequestOf, verdictOf } from "../../core/pull-request/record.ts";
 import { gateCheck, replacedGate } from "../../core/pull-request/report.ts";
-import { hasBecomeReady, isSingle, type PullPlace } from "../../core/pull-request/state.ts";
+import {
+  finalGateOf,
+  hasBecomeReady,
+  isSingle,
+  type PullPlace,
+} from "../../core/pull-request/state.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { sentence } from "../../core/report/markdown.ts";
-import type { ActionOf, GateConclusion } from "../../core/run/action.ts";
+import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, type RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { CheckDraft } from "../ports.ts";
 import type { ActionContext, GitHubContext, Performer } from "./context.ts";
 import { pullDraft, readPartRun } from "./pull-request.ts";
 
-export const postGate: Performer<"postGate"> = async (action, context) => {
+/** Posts the gate of a unit's pull request. */
+export const postGate: Performer<"postGate"> = async ({ unit, head, conclusion }, context) => {
   const { run, github, now } = context;
-  const { unit, head, conclusion } = action;
   const { pull, gatePosted } = run.units[unit] ?? {};
-  const asks = conclusion === "action_required" && digestOfAsks(verdictOf(run, unit));
-  const beginsToAsk = asks && gatePosted !== `${head}:${conclusion}`;
-  // The gate asks a person to review the pull request, so it must not stay a draft.
-  if (pull && beginsToAsk && isDraftTarget(run, run.branch.name))
+  const asksPerson = conclusion === "action_required";
+  const hasAskedBefore = conclusionOn(gatePosted, head) === "action_required";
+  // Nobody is asked to review a draft, so the pull request is first written as ready for review.
+  if (pull && asksPerson && !hasAskedBefore && isDraftTarget(run, run.branch.name))
     await github.describe(pull, await pullDraft(context, unit));
   await showVerdict(context, unit, head, conclusion);
-  return [{ kind: "gatePosted", at: now(), unit, head, conclusion, ...(asks && { asks }) }];
+  const asks = asksPerson && { asks: digestOfAsks(verdictOf(run, unit)) };
+  return [{ kind: "gatePosted", at: now(), unit, head, conclusion, ...asks }];
 };
 
-export const gateFinal: Performer<"gateFinal"> = async ({ pull, head, gate }, context) => {
+/** Posts the gate of the final pull request once that is ready. `openFinal` posts a draft's. */
+export const gateFinal: Performer<"gateFinal"> = async ({ pull, gate }, context) => {
   const { run, github, now } = context;
-  const [from, described] = [run.final.ready?.described ?? 0, run.merged];
-  // Even an amendment that changed nothing may have kept the editor from describing the one before.
-  const isAmended = from < described;
-  const [changes, before] = [gate, run.final.ready?.gate].map((one) => one?.split(":")[2]);
-  // Only a person can have made it a draft by now, so it is not marked ready.
-  if (isAmended || changes !== before || run.branch.foreign.length > 0)
+  // `draft: true` leaves the pull request as it is: if a person has made it a draft, it stays one.
+  if (isDescriptionOutdated(run, gate))
     await github.describe(pull, { ...(await pullDraft(context, "final")), draft: true });
-  await showVerdict(context, "final", head);
-  return [{ kind: "finalGated", at: now(), gate, described }];
+  await showVerdict(context, "final", gate.head);
+  return [{ kind: "finalGated", at: now(), gate, described: run.merged }];
 };
 
-/** Where a verdict cannot be shown, an earlier pass must not stay in its place. */
-export function holdGate(
-  action: ActionOf<"postGate" | "gateFinal">,
-  context: GitHubContext,
-  bug: string,
-): Promise<void> {
-  const [owner, name] = gateOwnerOf(context.run, "unit" in action ? action.unit : "final");
-  const summary = `${sentence(bug, 600)} \`/quorum retry\` tries again.`;
-  const verdict = { conclusion: "action_required", title: "No verdict", summary } as const;
-  return writeGate(
-    context,
-    { owner, name, head: action.head },
-    { status: "completed", ...verdict },
-  );
+/** People read the description with the gate, so it must tell of all that the gate has judged. */
+function isDescriptionOutdated(run: Run, gate: FinalGate): boolean {
+  // An amendment counts as a merged unit when it ends, whether or not it has changed any code.
+  const lacksUnits = (run.final.ready?.described ?? 0) < run.merged;
+  const lacksChangesByPeople = gate.changes !== finalGateOf(run)?.changes;
+  // The digest of changes has people's commits only after a poll has listed them.
+  const hasPushByPerson = run.branch.foreign.length > 0;
+  return lacksUnits || lacksChangesByPeople || hasPushByPerson;
 }
 
-/** Posts the gate of a pull request, and ends the one that still waits on an earlier head. */
+/**
+ * Writes the current verdict on `head`, and ends a check that still runs on an earlier commit.
+ * @param conclusion of a unit's gate, which differs from its verdict's while the unit is halted.
+ */
 export async function showVerdict(
   context: ActionContext,
   place: PullPlace,
@@ -65,39 +72,82 @@ export async function showVerdict(
   conclusion?: GateConclusion,
 ): Promise<void> {
   const { run } = context;
-  const [owner, name] = gateOwnerOf(run, place);
-  const [check, text] = [gateCheck(run, place, conclusion), await evidenceOf(context, place)];
-  await writeGate(context, { owner, name, head }, { ...check, ...(text && { text }) });
-  const [posted = "", word] = pullRequestOf(run, place).postedGate?.split(":") ?? [];
-  const earlier = word === "waiting" || word === "pending" ? parseSha(posted) : null;
-  // A workflow token's gate is completed even while it waits.
-  if (earlier && earlier !== head && !run.started.workflowToken)
-    await writeGate(context, { owner, name, head: earlier }, replacedGate);
+  const check = gateCheck(run, place, conclusion);
+  const text = await evidenceOf(context, place);
+  await writeGate(context, addressOf(run, place, head), { ...check, ...(text && { text }) });
+  const earlier = headOfRunningCheck(run, place);
+  if (earlier !== null && earlier !== head)
+    await writeGate(context, addressOf(run, place, earlier), replacedGate);
 }
 
-/** A pull request that is both a unit's and a final one has one check, under the unit's name. */
-function gateOwnerOf(run: Run, place: PullPlace): readonly [RunId, string] {
-  const { parent, run: id } = run.started;
-  if (place === "final" && parent) return [parent.run, parent.unit];
-  const unit = place === "final" && isSingle(run) ? 0 : place;
-  return [id, unit === "final" ? unit : (run.plan.units[unit]?.id ?? "")];
-}
-
+/** The long text below the verdict; null if there is none to show. */
 async function evidenceOf(context: ActionContext, place: PullPlace): Promise<string | null> {
   const { run } = context;
-  if (place === "final")
-    return pullRequestOf(run, place).awaits && !hasBecomeReady(run) && !run.started.parent
-      ? null
-      : fullEvidence(run);
+  if (place === "final") {
+    // The evidence is about the whole change. A child run's is whole while it awaits its parent.
+    const isUnfinished =
+      pullRequestOf(run, place).awaits !== null && !hasBecomeReady(run) && !run.started.parent;
+    return isUnfinished ? null : fullEvidence(run);
+  }
   if (!run.units[place]?.child) return fullEvidence(run, place);
-  // A child run with a branch of its own has written its evidence into this check.
+  // A child run of several units writes its evidence itself, into the same check (see `addressOf`).
   const child = await readPartRun(context, place);
   return child && isSingle(child) ? fullEvidence(child, 0) : null;
 }
 
+/** The commit on which the last gate was posted as in progress; null if it was completed. */
+function headOfRunningCheck(run: Run, place: PullPlace): Sha | null {
+  // With a workflow's token, `gateCheck` completes even a gate that waits.
+  if (run.started.workflowToken) return null;
+  if (place === "final") {
+    const gate = finalGateOf(run);
+    return gate?.standing === "waiting" ? gate.head : null;
+  }
+  const gate = run.units[place]?.gatePosted;
+  return gate?.conclusion === "pending" ? gate.head : null;
+}
+
+/** Replaces the gate when a bug keeps its verdict from being posted, so that no old pass stays. */
+export function holdGate(
+  action: ActionOf<"postGate" | "gateFinal">,
+  context: GitHubContext,
+  bug: string,
+): Promise<void> {
+  const address =
+    action.kind === "postGate"
+      ? addressOf(context.run, action.unit, action.head)
+      : addressOf(context.run, "final", action.gate.head);
+  return writeGate(context, address, {
+    status: "completed",
+    conclusion: "action_required",
+    title: "No verdict",
+    summary: `${sentence(bug, 600)} \`/quorum retry\` tries again.`,
+  });
+}
+
+/** Identifies one check run. A second write to the same address updates it. */
+interface GateAddress {
+  readonly owner: RunId;
+  /** The id of one of the owner's units, or a word such as `final`. */
+  readonly name: string;
+  readonly head: Sha;
+}
+
+/**
+ * A final pull request can also be a unit's: that of a child run belongs to a unit of its parent,
+ * and that of a run with one unit to that unit. It then has one check, under the unit's name.
+ */
+function addressOf(run: Run, place: PullPlace, head: Sha): GateAddress {
+  const { parent, run: owner } = run.started;
+  if (place !== "final") return { owner, name: run.plan.units[place]?.id ?? "", head };
+  if (parent) return { owner: parent.run, name: parent.unit, head };
+  return isSingle(run) ? addressOf(run, 0, head) : { owner, name: "final", head };
+}
+
+/** Creates or updates the check run. */
 export async function writeGate(
   { run, github }: GitHubContext,
-  { owner, name, head }: { readonly owner: RunId; readonly name: string; readonly head: Sha },
+  { owner, name, head }: GateAddress,
   check: Omit<CheckDraft, "head" | "name" | "externalId">,
 ): Promise<void> {
   const optional = optionalUnlessRequired(gateName, run.started.rules);

@@ -82,14 +82,14 @@ export const openFinal: Performer<"openFinal"> = async (action, context) => {
   if (isFullyDescribed(run, isEarly))
     await github.describe(made.value, { ...wanted, draft: isEarly || wanted.draft });
   if (!draft) await closeMergedUnits(action, context);
-  const gate = isGated && draft && { gated: head, standing: finalStandingOf(run) };
+  const posted = isGated && draft && { gate: { head, standing: finalStandingOf(run) } };
   return [
     {
       kind: "finalOpened",
       at: now(),
       pull: made.value,
       draft,
-      ...gate,
+      ...posted,
       ...(isOffer && { isOffer }),
     },
   ];

@@ -5,7 +5,7 @@ import { evolve } from "../../core/run/evolve.ts";
 import { isCurrent, type StoredEvent } from "../../core/run/format1/event.ts";
 import { journalFormat } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
-import { fromFormat3 } from "../../migrations/format3.ts";
+import { fromFormat3, type Format3Event } from "../../migrations/format3.ts";
 import type { Version } from "../ports.ts";
 
 /** One of today's events, with the run before and after it. */
@@ -35,7 +35,7 @@ export class JournalFold {
   add(stored: StoredEvent): readonly FoldStep[] {
     const format = formatAfter(stored, this.run === null ? null : this.format);
     const isOld = format < journalFormat && isCurrent(stored);
-    const event = isOld ? fromFormat3(stored) : (stored as Event);
+    const event = isOld ? fromFormat3(stored as Format3Event) : (stored as Event);
     const step = { before: this.run, event, run: evolve(this.run, event) };
     [this.run, this.format] = [step.run, format];
     this.version += 1;

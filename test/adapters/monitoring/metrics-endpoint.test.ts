@@ -56,7 +56,7 @@ describe("a run", () => {
     const { s, events } = await played({});
     const passed = events.find((one) => one.kind === "gatePosted");
     assert(passed !== undefined, "a gate was posted");
-    const event = { ...passed, conclusion: "action_required" };
+    const event = { ...passed, conclusion: "action_required" } as const;
     const asking = recordPostedGate(s.run(), event);
     const add = vi.fn<Meter["add"]>();
     const count = countEvents({ ...openMeter(), add });

@@ -36,7 +36,7 @@ it("waits for CI on a change to a backlog's offer, which no unit's CI has seen",
     { outcome: { kind: "pushed", head: final.ready?.first } },
   ]);
   expect(early).toEqual([]);
-  expect(final.ready?.gate).toBe(`${branch.head}:passed`);
+  expect(final.ready?.gate).toEqual({ head: branch.head, standing: "passed" });
 });
 
 it("pushes no change to a pull request that was merged while its corrector worked", async () => {

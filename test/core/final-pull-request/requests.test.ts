@@ -22,11 +22,11 @@ function runAfter(isLast: (event: Event) => boolean): Run {
 
 const gateDue = (run: Run): string | null =>
   pullRequestActions(run, "final").flatMap(([one]) =>
-    one.kind === "gateFinal" ? one.gate : [],
+    one.kind === "gateFinal" ? one.gate.standing : [],
   )[0] ?? null;
 
 const ready = runAfter((one) => one.kind === "finalLooked" && one.found !== undefined);
-const passed = runAfter((one) => one.kind === "finalGated" && one.gate.endsWith(":passed"));
+const passed = runAfter((one) => one.kind === "finalGated" && one.gate.standing === "passed");
 const sent = { at: passed.at, by: { id: 1, login: "ann" }, key: "comment:9" };
 
 it("a poll starts a re-run, unless it is from an older journal", () => {
@@ -44,7 +44,7 @@ it("`/quorum fix` takes back a passed gate, unless it is from an older journal",
   const fix = { kind: "fixRequested", ...sent, text: "Rename it." } as const;
   for (const run of [ready, passed]) {
     expect(gateDue(evolve(run, fix))).toBeNull();
-    expect(gateDue(evolve(run, { ...fix, holdsGate: true }))).toMatch(/:waiting$/u);
+    expect(gateDue(evolve(run, { ...fix, holdsGate: true }))).toBe("waiting");
   }
 });
 
@@ -64,7 +64,7 @@ it("the gate passes again when the requested change is pushed and green", () => 
     .reduce<Run | null>(evolve, null);
   assert(run);
   expect(run.remarks?.rounds).toMatchObject([{ holdsGate: true, outcome: { kind: "pushed" } }]);
-  expect(gateDue(described(run))).toMatch(/:passed$/u);
+  expect(gateDue(described(run))).toBe("passed");
 });
 
 it("words wait while the budget is used up, and the reply says how to raise it", () => {

@@ -26,7 +26,6 @@ export const passingPull = (
   approvalsMin: 0,
   flags: [],
   toAccept: [],
-  postedGate: null,
 });
 
 export function passFor(number: number, head: Sha, merge: Terms): Pass {

@@ -265,8 +265,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     at,
     pull: n,
     draft: fc.boolean(),
-    gated: head,
-    standing: fc.constant("waiting"),
+    gate: fc.record({ head, standing: fc.constant("waiting" as const) }),
     isOffer: fc.constant(undefined),
   }),
   record("published", {

@@ -93,7 +93,7 @@ describe("a run of one unit", () => {
     }
   });
 
-  it.each([{ head: b }, { conclusion: "action_required" }])(
+  it.each([{ head: b }, { conclusion: "action_required" as const }])(
     "goes on after a gate with %j",
     (other) => {
       expect(plus(ready, { ...posted, ...other }).phase.kind).toBe("units");

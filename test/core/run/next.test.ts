@@ -261,7 +261,13 @@ describe("where CI runs on no unit", () => {
     const drafted = plus(firstIn, { kind: "finalOpened", at: 0, pull: 9, draft: true });
     const closing = plus(drafted, ...green(1, c, b), merged(1, c, d));
     expect(keys(closing)).toContain("openFinal/draft");
-    const all = plus(closing, { kind: "finalOpened", at: 0, pull: 9, draft: true, gated: d });
+    const all = plus(closing, {
+      kind: "finalOpened",
+      at: 0,
+      pull: 9,
+      draft: true,
+      gate: { head: d, standing: "waiting" },
+    });
     expect(all.phase.kind).toBe("closing");
     expect(keys(all)).toContain("pollFinal");
     const look = (ci: "green" | "pending" | "red", head = d): Event => {

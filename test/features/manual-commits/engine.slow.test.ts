@@ -151,7 +151,7 @@ describe("a manual commit", () => {
     const one = await proposed({ agents: (agents) => ({ ...agents, flag }) });
     const head = pushOnto(one, branch);
     await retry(one);
-    expect(stateOf(one.run(), 0).gatePosted).toBe(`${head}:action_required`);
+    expect(stateOf(one.run(), 0).gatePosted).toMatchObject({ head, conclusion: "action_required" });
     for (const pull of one.github.pulls) pull.approvedBy = ["maintainer"];
     await one.play();
     expectKept(one);

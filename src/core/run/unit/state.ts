@@ -14,6 +14,7 @@ import type { Doubts } from "../../red-flags/doubts.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";
 import type { BestResult } from "../result-evidence.ts";
 import type { BudgetLimit, SolverSpend, SpendSum } from "../spend.ts";
+import type { UnitGate } from "../../pull-request/posted-gate.ts";
 
 export interface UnitState extends FeatureUnitState {
   readonly attempt: number;
@@ -73,9 +74,7 @@ export interface UnitState extends FeatureUnitState {
   readonly describedAttempt: number;
   /** As in the latest `opened`. */
   readonly saysFixes?: true;
-  readonly gatePosted: string | null;
-  /** As in the latest `gatePosted` that has one. */
-  readonly gateAsks?: string;
+  readonly gatePosted: UnitGate | null;
   /** GitHub deferred the merge of this head. It outlasts the attempt, as the merge queue does. */
   readonly deferred?: Deferral & { readonly head: Sha; readonly at: Instant };
   /** What its samples took since it began, or since a person asked for another try. */

@@ -1,5 +1,6 @@
 // The issues of a backlog as the units of its plan, and whose turn it is.
 import { emptyLists, type Brief, type Unit } from "../../../core/brief/brief.ts";
+import { conclusionOn } from "../../../core/pull-request/posted-gate.ts";
 import type { IssueSnapshot } from "../../../core/run/started.ts";
 import { hasMergedWork, type Run } from "../../../core/run/state.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
@@ -36,7 +37,8 @@ export const isHaltedView = (view: ChildView | null | undefined): boolean =>
 function isHalted({ phase, child, gatePosted, deferred, omission }: UnitState): boolean {
   if (phase.kind === "child") return !omission && isHaltedView(child?.view);
   if (phase.kind !== "elected") return true;
-  return gatePosted === `${phase.push?.head}:action_required` || (!!deferred && !deferred.queued);
+  const asks = conclusionOn(gatePosted, phase.push?.head) === "action_required";
+  return asks || (!!deferred && !deferred.queued);
 }
 
 /** The parts that have begun, and neither have ended nor wait for a person. */
