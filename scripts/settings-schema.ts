@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonSchema, type JsonSchema } from "../src/core/config/parse.ts";
-import { leniencyMistakes, retiredKeys } from "../src/core/config/settings.ts";
+import { leniencyMistakes } from "../src/core/config/settings.ts";
 import { severities } from "../src/core/red-flags/flag.ts";
 
 const docs = join(import.meta.dirname, "../docs");
@@ -17,9 +17,6 @@ function meanings(): ReadonlyMap<string, string> {
 }
 
 function described(node: JsonSchema, at: string, words: ReadonlyMap<string, string>): JsonSchema {
-  if (retiredKeys.includes(at)) {
-    return { ...node, deprecationMessage: "This setting no longer does anything." };
-  }
   const [, flag] = /^redFlags\.(.+)/u.exec(at) ?? [];
   const allowed = (["off", ...severities] as const).filter(
     (to) => flag && leniencyMistakes({ [flag]: to }).length === 0,

@@ -21,7 +21,7 @@ import { guideNotes } from "../core/context/agents-md-instructions.ts";
 import { allChangesText } from "../core/report/behaviour-changes.ts";
 import { draftsOf, questionText } from "../core/report/blocked.ts";
 import { findingLines } from "../core/report/evidence.ts";
-import { retiredNote } from "../core/report/headline.ts";
+import { extendsNote } from "../core/report/headline.ts";
 import { setupCostText } from "../core/report/numbers.ts";
 import { specOf } from "../features/specification/state.ts";
 import {
@@ -203,7 +203,7 @@ function makeEventPrinter(work: LocalWork, host: LocalHost, onIdle: (run: Run) =
     work.costs?.add(run);
     if (event.kind === "started" && !event.parent) {
       if (event.followsUp?.choice.understood) work.say(event.followsUp.choice.understood);
-      for (const note of [...(event.notes ?? []), ...retiredNote(run)]) work.say(`note: ${note}`);
+      for (const note of [...(event.notes ?? []), ...extendsNote(run)]) work.say(`note: ${note}`);
     }
     if (event.kind !== "resumed" && isWhole && isIdle(run)) onIdle(run);
   };

@@ -19,7 +19,7 @@ async function keptRun(prices = {}, limits = "") {
   const [repo, issue] = [join(folder, "repo"), join(folder, "issue.md")];
   mkdirSync(repo);
   // With a separate author of tests, no solver takes the replies that are meant for the brief.
-  const vote = "vote:\n  proposals: 1\n  ballots: 1\n  runoff: 2\n  testAuthors: 1\n";
+  const vote = "vote:\n  proposals: 1\n  ballots: 1\n  testAuthors: 1\n";
   const settings = { ".github/quorum.yml": `test: ${halves.nodeTest}\n${vote}${limits}` };
   halves.repository(repo, { ...halves.committed, ...settings });
   halves.write(repo, halves.installed);
@@ -88,7 +88,6 @@ it.skipIf(!isolates)(
       "approve: A",
     );
     expect(first).toMatchObject(asking);
-    expect(first.out.match(/`vote.runoff`/g)).toHaveLength(1);
     expect(await run([])).toMatchObject(asking);
     expect(await run(["--choose", "C"])).toMatchObject({
       code: 1,

@@ -106,7 +106,7 @@ it("checks settings on the pull request that changes them, and names the nearest
     conclusion: "failure",
     output: { summary: expect.stringMatching(/"budget\.runUds".*"runUsd"/u) },
   });
-  const fix = { [path]: "budget: {runUsd: 2}\nvote: {runoff: 1}\n" };
+  const fix = { [path]: "budget: {runUsd: 2}\n" };
   const right = await s.forge.admin.pushCommit(
     name,
     "ann",
@@ -116,7 +116,7 @@ it("checks settings on the pull request that changes them, and names the nearest
   await s.pass(minute);
   expect(await s.check(right, "quorum/settings")).toMatchObject({
     conclusion: "success",
-    output: { summary: expect.stringContaining("`vote.runoff`") },
+    output: { summary: expect.stringContaining("Once this is merged, new runs use") },
   });
 });
 

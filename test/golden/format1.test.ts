@@ -1,7 +1,7 @@
 // Journals of format 1 read as they did then, and unfinished runs continue. The journals in
 // format1/ were written by commit 59ebab2 and cannot be recorded again.
 import { describe, expect, it } from "vitest";
-import { headlineOf, retiredNote } from "../../src/core/report/headline.ts";
+import { headlineOf } from "../../src/core/report/headline.ts";
 import { statusComment } from "../../src/core/report/status-comment.ts";
 import { storedLine } from "../../src/core/report/terminal/replay.ts";
 import type { Event } from "../../src/core/run/event.ts";
@@ -86,10 +86,6 @@ describe("an unfinished run of format 1", () => {
       started: { config: { vote, limits: { outputTokensMax: 8000 } } },
       rule: { capVotes: vote.votesMax, samplesMax: vote.samplesMax, failuresDissent: false },
     });
-  });
-
-  it("does not report the defaults of retired settings as set", () => {
-    expect(retiredNote(fold(half, { kind: "upgraded", at: 0 }))).toEqual([]);
   });
 
   it("adopts a pull request that turns out merged", async () => {

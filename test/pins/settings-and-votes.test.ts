@@ -2,9 +2,8 @@
 import { expect, it } from "vitest";
 import { malformedConfig } from "../../src/adapters/github/trigger/refusal-texts.ts";
 import { pingReply } from "../../src/core/command/replies.ts";
-import { readSettings } from "../../src/core/config/file.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
-import { assert, ok } from "../../src/core/kernel.ts";
+import { ok } from "../../src/core/kernel.ts";
 import { headlineSentence } from "../../src/core/report/headline.ts";
 import { settingsInEffect, settingsReport } from "../../src/core/report/settings.ts";
 import { withFeatureState } from "../../src/core/run/state.ts";
@@ -15,14 +14,11 @@ import { titled } from "./titled.ts";
 
 it("keeps the texts about settings and access", async () => {
   const path = ".github/quorum.yml";
-  const content = "vote: {runoff: 1}\n";
-  const retired = readSettings(new Map([[path, { mode: "100644", content }]]));
-  assert(retired.ok, "a retired setting is no mistake");
   const config = { ...defaultConfig, budget: { ...defaultConfig.budget, runUsd: 7 } };
   const texts = titled({
     ping: [pingReply("ann", "write"), pingReply("tom", "triage")],
     config: settingsInEffect({ config, sources: [path] }).replace(/(?<=<\/summary>)[^]*/u, ""),
-    check: settingsReport([ok({ config: retired.value, sources: [path] })], [], false).summary,
+    check: settingsReport([ok({ config, sources: [path] })], [], false).summary,
     mistakes: malformedConfig({ path, mistakes: ["MISTAKE"] }),
   });
   await expect(texts).toMatchFileSnapshot("settings.txt");

@@ -12,6 +12,7 @@ import {
 import { z } from "zod";
 import { no, ok, type Result } from "../kernel.ts";
 import { nearestWord } from "../text/nearest.ts";
+import { seeUpgradeStep } from "../text/upgrade-step.ts";
 import { configSchema, leniencyMistakes, retiredKeys, type Config } from "./settings.ts";
 
 /** A larger file is refused unread. */
@@ -115,6 +116,8 @@ function explainIssue(issue: z.core.$ZodIssue): { readonly at: Keys; readonly wo
     return issue.keys.map((key) => {
       const near = nearestWord(key, known);
       const full = where ? `${where}.${key}` : key;
+      if (retiredKeys.includes(full))
+        return { at: [...at, key], words: `delete "${full}"; ${seeUpgradeStep(full)}` };
       const hint = near ? `did you mean "${near}"?` : `known: ${known.join(", ")}`;
       return { at: [...at, key], words: `unknown key "${full}"; ${hint}` };
     });
@@ -214,18 +217,17 @@ function scalarOf(text: string): number | boolean | null {
 
 export type JsonSchema = z.core.JSONSchema.JSONSchema;
 
-/** What a settings file may contain, retired keys included. */
+/** What a settings file may contain. */
 export const jsonSchema = (): JsonSchema =>
   z.toJSONSchema(configSchema, { io: "input", target: "draft-7" });
 
-/** The keys of the mapping at this path that have an effect; none where it is no fixed mapping. */
+/** The keys of the mapping at this path; none where it is no fixed mapping. */
 export function keysAt(path: readonly (string | number)[]): string[] {
   const found = path.reduce(
     (nodes, key) => nodes.flatMap((one) => schemasBelow(one, key)),
     alternativesOf(jsonSchema()),
   );
-  const keys = found.flatMap((one) => Object.keys(one.properties ?? {}));
-  return keys.filter((key) => !retiredKeys.includes([...path, key].join(".")));
+  return found.flatMap((one) => Object.keys(one.properties ?? {}));
 }
 
 function schemasBelow(node: JsonSchema, key: string | number): JsonSchema[] {

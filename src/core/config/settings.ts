@@ -49,16 +49,11 @@ const strictness: Readonly<Record<Switch, number>> = {
   spoil: 3,
 };
 
-/** Flags of earlier versions: settings may still name them, to no effect. */
-export const retiredFlags: readonly string[] = ["scope", "signature", "untraced"];
-
 const setting = z.enum(["off", ...severities]).optional();
 
 /** Accepts only known ids. Whether a severity is allowed is checked by `leniencyMistakes`. */
 const switches = z.strictObject(
-  Object.fromEntries(
-    [...redFlags.map(({ id }) => id), ...retiredFlags].map((id) => [id, setting] as const),
-  ),
+  Object.fromEntries(redFlags.map(({ id }) => [id, setting] as const)),
 );
 
 /** One sentence for each switch that would make a flag weaker than it may be. */
@@ -115,18 +110,6 @@ const requiredOfCi = requiredCheck.refine(
 
 const optional = (min: number, max: number) => z.number().int().min(min).max(max).optional();
 
-/** Settings of earlier versions: they are accepted and do nothing. */
-const retired = {
-  vote: {
-    places: optional(0, 30),
-    runoff: optional(0, 6),
-    wrongMax: z.number().min(0).max(0.5).optional(),
-    probes: optional(0, 9),
-    shadowPercent: optional(0, 100),
-  },
-  limits: { stepsPerUnitMax: optional(1, 200), planDepthMax: optional(0, 6) },
-};
-
 const vote = z
   .strictObject({
     /** Usable solutions for the examiner. With short prompts, they must behave alike. */
@@ -161,7 +144,6 @@ const vote = z
     replan: z.boolean().default(true),
     /** Whether a failed try raises the solutions needed from `unanimous` to `lead`. */
     failuresDissent: z.boolean().default(false),
-    ...retired.vote,
   })
   .transform((given) =>
     withCaps({
@@ -203,7 +185,6 @@ export function withCaps<Given extends Caps>(given: Given) {
 }
 
 const limits = z.strictObject({
-  ...retired.limits,
   unitsMax: count(1, 300, 40),
   /** Levels of child runs below a labelled one, for parts that a plan has no room for; 0 = none. */
   runDepthMax: count(0, 4, 2),
@@ -395,19 +376,12 @@ export const switchesOf = ({ limits, redFlags }: Config): Config["redFlags"] =>
 export const installSettings = (config: Partial<Config>): Config["install"] =>
   config.install ?? defaultConfig.install;
 
-/** Keys that are accepted and no longer do anything, such as `vote.runoff`. */
+/** Keys that a settings file is refused for with their upgrade step. Stored runs may hold them. */
 export const retiredKeys: readonly string[] = [
-  ...Object.keys(retired.vote).map((key) => `vote.${key}`),
-  ...Object.keys(retired.limits).map((key) => `limits.${key}`),
-  ...retiredFlags.map((id) => `redFlags.${id}`),
-];
-
-/** Those of them that are set. */
-export const retiredSettings = (config: Config): readonly string[] =>
-  retiredKeys.filter((path) => {
-    const [group = "", key = ""] = path.split(".");
-    return key in Reflect.get(config, group);
-  });
+  "vote.places vote.runoff vote.wrongMax vote.probes vote.shadowPercent",
+  "limits.stepsPerUnitMax limits.planDepthMax",
+  "redFlags.scope redFlags.signature redFlags.untraced",
+].flatMap((keys) => keys.split(" "));
 
 /** Those of the configured models that the repository selects, or all if it selects none. */
 export function selectModels(config: Config, configured: readonly string[]): readonly string[] {

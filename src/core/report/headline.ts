@@ -8,7 +8,6 @@ import { awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { withPlanForBrief } from "../plan-edits/report.ts";
 import { finalExcuseAsks } from "../../features/red-ci/report.ts";
 import { readingProgress } from "../../features/specification/report.ts";
-import { retiredSettings } from "../config/settings.ts";
 import { shortSha, unreachable } from "../kernel.ts";
 import {
   finalCiOf,
@@ -258,18 +257,11 @@ export function statusLine(run: Run, state = headlineOf(run).state): string {
 
 const noChangeLabels = { answer: "answered", holds: "holds already" } as const;
 
-/** Says which settings have no effect on the run. */
-export function retiredNote({ started }: Run): readonly string[] {
-  const keys = retiredSettings(started.config).map((key) => `\`${key}\``);
-  if (started.parent) return [];
-  const unread = started.config.extends ? [localExtends] : [];
-  if (keys.length === 0) return unread;
-  const lead = "These settings in `.github/quorum.yml` no longer do anything and can be removed";
-  return [...unread, `${lead}: ${keys.join(", ")}.`];
-}
+export const extendsNote = ({ started }: Run): readonly string[] =>
+  started.config.extends && !started.parent
+    ? ["A local run does not read the settings that `extends` names."]
+    : [];
 
 /** Says which of the repository's files have no effect on the run. */
 export const fileNotes = ({ started }: Run): readonly string[] =>
   started.parent ? [] : (started.notes ?? []).map(noteMarkdown);
-
-const localExtends = "A local run does not read the settings that `extends` names.";

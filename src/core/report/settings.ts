@@ -2,7 +2,7 @@
 // config`.
 import type { Settings } from "../config/account-presets.ts";
 import type { InvalidSettings } from "../config/file.ts";
-import { defaultConfig, retiredKeys, retiredSettings } from "../config/settings.ts";
+import { defaultConfig } from "../config/settings.ts";
 import type { Result } from "../kernel.ts";
 import { code, fenced, flat, folded, noteMarkdown } from "./markdown.ts";
 
@@ -52,11 +52,9 @@ const pathMarkdown = (path: string): string =>
 function resultMarkdown(result: ParsedSettings): string {
   if (!result.ok)
     return `${pathMarkdown(result.error.path)}:\n\n${mistakeList(result.error.mistakes)}`;
-  const { config, sources } = result.value;
+  const { sources } = result.value;
   const from = sources.map(pathMarkdown).join(" on top of ") || "the default settings";
-  const retired = retiredSettings(config).map(pathMarkdown).join(", ");
-  const note = retired && ` These no longer do anything and can be removed: ${retired}.`;
-  return `Once this is merged, new runs use ${from}.${note}`;
+  return `Once this is merged, new runs use ${from}.`;
 }
 
 const charsMax = 12_000;
@@ -84,7 +82,7 @@ export function settingsInEffect({ config, sources, notes = [] }: Settings): str
 function linesOf(group: object, prefix = ""): readonly string[] {
   return Object.entries(group).flatMap(([name, value]: [string, unknown]) => {
     const key = prefix + name;
-    if (value === undefined || retiredKeys.includes(key)) return [];
+    if (value === undefined) return [];
     const isGroup = typeof value === "object" && value !== null && !Array.isArray(value);
     return isGroup ? linesOf(value, `${key}.`) : `${key}: ${JSON.stringify(value)}`;
   });

@@ -23,7 +23,7 @@ import { briefMarkdown, decisionList, traceTable } from "./brief.ts";
 import { interruptedCost, usageText } from "./budget.ts";
 import { draftMarkdown } from "./delivery.ts";
 import { findingsMarkdown } from "./evidence.ts";
-import { asksOf, fileNotes, headlineSentence, retiredNote, statusLine } from "./headline.ts";
+import { asksOf, fileNotes, headlineSentence, extendsNote, statusLine } from "./headline.ts";
 import { folded, neutral, paragraphs, sentence } from "./markdown.ts";
 import { dollars, setupCostText } from "./numbers.ts";
 import { planComment } from "./plan.ts";
@@ -61,7 +61,7 @@ export function statusComment(run: Run, wait: string | null = null): string {
     ...manualCommitList(run),
     ...decisionList(run),
     ...workflowOffer(run),
-    ...retiredNote(run),
+    ...extendsNote(run),
     ...modelNotes(run),
     usageFold(run),
   ].join("\n\n");
@@ -121,7 +121,7 @@ function approvalComment(run: Run): string {
       ...rulesMarkdown(run),
       ...fileNotes(run),
       ...draftMarkdown(run),
-      ...retiredNote(run),
+      ...extendsNote(run),
       ...modelNotes(run),
     ],
     details: [...graphFold(run, titled), ...findingsMarkdown(run, titled), usageFold(run, titled)],

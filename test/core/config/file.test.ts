@@ -5,8 +5,7 @@ import { parseConfig } from "../../../src/core/config/parse.ts";
 import { decodeContent, treeLimits } from "../../../src/engine/tree/size-limits.ts";
 import { treeOf } from "../patch/trees.ts";
 
-const plain =
-  "version: 1\nbudget:\n  runUsd: 1.5\nvote:\n  replan: false\nredFlags: {scope: off}\n";
+const plain = "version: 1\nbudget:\n  runUsd: 1.5\nvote:\n  replan: false\nredFlags: {stub: off}\n";
 const read = (saved: string | Buffer) => {
   const file = decodeContent(Buffer.from(saved), treeLimits);
   return readSettings(treeOf({ ".github/quorum.yaml": { mode: "100644", ...file } }));

@@ -20,7 +20,7 @@ it.each([
   ["format: false\nlint: ruff check", true],
   ["checks: {required: [test, {name: build, app: ci}]}", true],
   ["measures: {p99_ms: node bench.js}\nextends: strict", true],
-  ["vote: {runoff: 2}", true],
+  ["vote: {runoff: 2}", false],
   ["tset: npm test", false],
   ["budget: {runUsd: -1}", false],
   ["merge: {into: trunk}", false],
@@ -37,11 +37,10 @@ it("offers for each red flag the severities that Quorum accepts", () => {
   expect(texts.filter((text) => validate(parse(text)) !== parseConfig(text).ok)).toEqual([]);
 });
 
-it("explains a key, and marks a retired one", () => {
+it("explains a key", () => {
   expect(JSON.parse(published)).toMatchObject({
     properties: {
       budget: { properties: { runUsd: { description: "dollars that one run may spend" } } },
-      vote: { properties: { runoff: { deprecationMessage: expect.any(String) } } },
     },
   });
 });

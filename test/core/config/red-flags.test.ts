@@ -1,7 +1,6 @@
 // Red flags in the settings: known ones only, never weaker than what they guard allows.
 import { describe, expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { retiredFlags } from "../../../src/core/config/settings.ts";
 import { redFlags } from "../../../src/core/red-flags/table.ts";
 
 const read = (text: string) => parseConfig(`redFlags:\n  ${text}\n`);
@@ -19,11 +18,6 @@ describe("red flags in the settings", () => {
       placeholder: "person",
       suppression: "warn",
     });
-  });
-
-  it.each(retiredFlags)("may still name the retired flag %s", (id) => {
-    expect(mistakes(`${id}: spoil`)).toEqual([]);
-    expect(redFlags.map((flag) => flag.id)).not.toContain(id);
   });
 
   it.each(redFlags.map(({ id }) => id))("can be spoiled by each: %s", (id) => {

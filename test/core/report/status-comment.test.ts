@@ -66,11 +66,6 @@ describe("the status comment", () => {
     `);
   });
 
-  it("names a setting that no longer does anything, once", () => {
-    const run = facts.opened(story.plan, { vote: { runoff: 2 } });
-    expect(statusComment(run).match(/no longer do anything.*`vote.runoff`/g)).toHaveLength(1);
-  });
-
   it("shows units, votes, CI, pull requests, plan, requirements, spend and inputs", () => {
     expect(story.undigested(statusComment(story.told(story.secondUnit)))).toMatchInlineSnapshot(`
       "<!-- quorum:status 42/7-k3fa -->

@@ -2,7 +2,13 @@
 // write access can have written them, so they keep no say over anything but that repository.
 import { z } from "zod";
 import { parseConfig } from "../../../core/config/parse.ts";
-import { projectShape, tokensMax, usdMax, type Config } from "../../../core/config/settings.ts";
+import {
+  retiredKeys,
+  projectShape,
+  tokensMax,
+  usdMax,
+  type Config,
+} from "../../../core/config/settings.ts";
 import { no, ok, parseSha, type Instant, type Result } from "../../../core/kernel.ts";
 import { recipeShape } from "../../../core/recipe/recipe.ts";
 import type { Event } from "../../../core/run/event.ts";
@@ -149,13 +155,18 @@ function findForeignName(
   return isTree ? null : "its parent and child runs do not form a tree";
 }
 
-/** Holds stored settings to the limits of the settings file. */
+/** Holds stored settings to the limits of the settings file, and drops retired keys. */
 function vetConfig(config: Config): Result<Config, readonly string[]> {
   const { runTokens } = config.budget;
   const required = config.checks.required.map((one) => (one.app === null ? one.name : one));
   const checks = { ...config.checks, required };
   const file = { ...config, checks, budget: { ...config.budget, runTokens: null } };
-  const read = parseConfig(JSON.stringify(file));
+  const current = (["vote", "limits", "redFlags"] as const).map((group) => {
+    const entries = Object.entries(config[group]);
+    const kept = entries.filter(([key]) => !retiredKeys.includes(`${group}.${key}`));
+    return [group, Object.fromEntries(kept)];
+  });
+  const read = parseConfig(JSON.stringify({ ...file, ...Object.fromEntries(current) }));
   return read.ok ? ok({ ...read.value, budget: { ...read.value.budget, runTokens } }) : read;
 }
 

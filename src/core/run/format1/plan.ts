@@ -62,7 +62,9 @@ const nextPart = (plan: OldPlan): number | undefined =>
 function growPlan({ started, format1 }: OldRun, elected: OldPlan): OldPlan {
   const part = format1.round === 0 ? undefined : nextPart(format1.plan);
   const plan = part === undefined ? elected : splitPart(format1.plan, part, elected);
-  const { unitsMax, runDepthMax, planDepthMax = 0 } = started.config.limits;
+  const limits: Run["started"]["config"]["limits"] & { planDepthMax?: number } =
+    started.config.limits;
+  const { unitsMax, runDepthMax, planDepthMax = 0 } = limits;
   if (started.repository === null || (started.parent?.depth ?? 0) >= runDepthMax) return plan;
   const full = part !== undefined && plan.units.length > unitsMax;
   return {

@@ -195,16 +195,7 @@ export function applyFormatUpgrade(before: Run): Run {
  */
 function withNewDefaults(config: Config): Config {
   const chosen = <T>(value: T, oldDefault: T) => (value === oldDefault ? undefined : value);
-  // Every old journal holds the retired keys, which would be reported as set.
-  const {
-    places: _p,
-    runoff: _r,
-    wrongMax: _w,
-    probes: _b,
-    shadowPercent: _s,
-    ...vote
-  } = config.vote;
-  const { stepsPerUnitMax: _steps, planDepthMax: _depth, ...limits } = config.limits;
+  const { vote, limits } = config;
   return {
     ...config,
     vote: withCaps({

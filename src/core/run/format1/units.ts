@@ -142,7 +142,8 @@ function countOf(
   const valid = votes.flatMap((vote) => vote.class ?? []).filter((one) => !failed.includes(one));
   const capped = valid.length >= rule.capVotes || votes.length >= rule.samplesMax;
   if (end.kind === "elected" && !(format1.cautious && capped)) return "elected";
-  return Math.min(new Set(valid).size, started.config.vote.runoff ?? 0) > 1 ? "open" : "divided";
+  const vote: { readonly lead: number; readonly runoff?: number } = started.config.vote;
+  return Math.min(new Set(valid).size, vote.runoff ?? 0) > 1 ? "open" : "divided";
 }
 
 /** A run without a repository only voted: an elected unit counts as merged. */

@@ -65,6 +65,14 @@ it.each([
   expect(treeUsesAction(treeOf({ "docs/bot.yaml": text }))).toBe(false);
 });
 
+it("takes over a run whose settings hold retired keys", () => {
+  const { started, terms } = recorded("approved");
+  const vote = { ...started.config.vote, runoff: 2 };
+  const config = { ...started.config, vote, redFlags: { scope: "off", stub: "warn" } as const };
+  const vetted = vetRun(started.run, [{ ...started, config }], terms);
+  expect(vetted.ok && vetted.value[0].config.redFlags).toEqual({ stub: "warn" });
+});
+
 it("keeps the settings for checks", () => {
   const { started, terms } = recorded("approved");
   const config = { ...started.config, checks: { required: [], reruns: 0 } };
