@@ -6,6 +6,7 @@ import { asInvoked, exitCode, helpAsInvoked, openTerminal, type Terminal } from 
 import { Misuse, Refusal, type OptionValues, type Verb } from "./cli/verb.ts";
 import { visible } from "./core/report/markdown.ts";
 import { nearestWord } from "./core/text/nearest.ts";
+import { seeUpgradeStep } from "./core/text/upgrade-step.ts";
 
 const everyday = {
   demo: {
@@ -253,6 +254,8 @@ function optionErrorText(said: string, name: string, verb: Verb): string {
   const unknown = /^Unknown option '(-+)([^']+)'/.exec(said);
   if (!unknown) return `\`${name}\`: ${rewordParseError(said)}`;
   const [, dashes = "--", option = ""] = unknown;
+  if (verb.retiredOptions?.includes(option))
+    return `\`${name}\` has no option \`--${option}\`; ${seeUpgradeStep(`--${option}`)}.`;
   const near = nearestWord(option, Object.keys(verb.options));
   const guess = near ? ` Did you mean \`--${near}\`?` : "";
   return `\`${name}\` has no option \`${dashes}${option}\`.${guess}`;

@@ -1,20 +1,11 @@
 // `eval`: the election rules beside three baselines, on simulated issues with correlated errors.
 import { Misuse, numberOf, textOf, type OptionValues, type Verb } from "../../src/cli/verb.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
-import { evaluate, issuesPerSeed, type Evaluation } from "./evaluation.ts";
+import { evaluate, issuesPerSeed } from "./evaluation.ts";
 import { reportText } from "./report.ts";
 import { defaultWorld } from "./world.ts";
 
 const accuracies = [0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
-const noEffect = "has no effect";
-
-const retired: Verb["options"] = {
-  tasks: { type: "string", value: "LIST", help: noEffect },
-  language: { type: "string", value: "LIST", help: noEffect },
-  split: { type: "string", value: "NAME", help: noEffect },
-  model: { type: "string", value: "NAME", help: noEffect },
-  measure: { type: "boolean", help: noEffect },
-};
 
 export const verb: Verb = {
   usage: "npm run eval [-- --seeds 12 --from 1 --p .6,.8 --json]",
@@ -28,8 +19,8 @@ export const verb: Verb = {
       help: "texts of a right answer: `one` or `several`; several",
     },
     json: { type: "boolean", help: "print the result as JSON" },
-    ...retired,
   },
+  retiredOptions: ["tasks", "language", "split", "model", "measure"],
   async run(values) {
     const forms = textOf(values, "forms") ?? "several";
     if (forms !== "one" && forms !== "several") {
@@ -39,38 +30,13 @@ export const verb: Verb = {
     const whole = { min: 1, max: 10_000, whole: true };
     const seeds = numberOf(values, "seeds", whole, 12);
     const from = numberOf(values, "from", whole, 1);
-    for (const name of Object.keys(retired).filter((one) => values[one] !== undefined)) {
-      console.error(`--${name} ${noEffect}: issues and answers are simulated.`);
-    }
     const options = { from, seeds, world, config: defaultConfig };
     const at = accuraciesOf(values).map((p) => evaluate(p, options));
-    const json = { ...retiredFields, tasks: issuesPerSeed, forms, from, seeds, world };
-    console.log(values["json"] ? JSON.stringify({ ...json, at: at.map(jsonOf) }) : reportText(at));
+    const json = { tasks: issuesPerSeed, forms, from, seeds, world, at };
+    console.log(values["json"] ? JSON.stringify(json) : reportText(at));
     return 0;
   },
 };
-
-/** Scripts read these fields. They described the tasks that simulated issues replaced. */
-const retiredFields = {
-  languages: null,
-  halves: null,
-  real: null,
-  missing: null,
-  wrongAnswers: null,
-  visibleWrong: null,
-};
-
-/** Null marks what is no longer measured. No baseline uses Quorum's checks, so all are rivals. */
-function jsonOf({ p, quorum, others }: Evaluation): object {
-  const rowOf = (row: Evaluation["quorum"]) => ({ ...row, rival: true, microUsd: null });
-  return {
-    p,
-    quorum: { ...rowOf(quorum), predicted: null, runoffs: null },
-    first: null,
-    others: others.map(rowOf),
-    bars: null,
-  };
-}
 
 function accuraciesOf(values: OptionValues): readonly number[] {
   const list = textOf(values, "p");

@@ -41,10 +41,6 @@ export const defaultWorld = {
   malformed: 0.3,
   /** Samples that spend a model call on look-ups. */
   looks: 0.7,
-  /** These three have no effect. They stay for readers of `--json`. */
-  unsteady: 0.15,
-  looksSteady: 0.2,
-  unsure: 0.25,
 };
 
 export type World = Readonly<typeof defaultWorld>;

@@ -68,12 +68,8 @@ interface Gathered {
 
 const text = ({ runs, all }: Gathered): string => `${many(runs, "run")}, ${flagTable(all)}`;
 
-/** Scripts read these fields of a row. They came from votes that spoiled samples no longer cast. */
-const retired = { judged: null, wrong: null, error: null, advice: null };
-
 function told({ runs, all, models, right, wrong }: Gathered): object {
-  const rowsOf = (of: Flagging) => flagRows(of).map((row) => Object.assign({}, row, retired));
-  const each = [...models].map(([model, of]) => ({ model, flags: rowsOf(of) }));
+  const each = [...models].map(([model, of]) => ({ model, flags: flagRows(of) }));
   const { samples, valid } = all;
-  return { runs, samples, valid, right, wrong, flags: rowsOf(all), models: each };
+  return { runs, samples, valid, right, wrong, flags: flagRows(all), models: each };
 }

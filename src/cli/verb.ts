@@ -21,6 +21,8 @@ export const flag = (help: string) => ({ type: "boolean", help }) as const;
 
 export interface Verb {
   readonly options: Readonly<Record<string, Option>>;
+  /** Options that are refused with their upgrade step. */
+  readonly retiredOptions?: readonly string[];
   readonly takesOperands?: true;
   /** How it is called, one or two examples. */
   readonly usage: string;

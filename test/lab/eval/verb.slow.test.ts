@@ -29,11 +29,11 @@ describe("eval", { timeout: 60_000 }, () => {
   });
 
   it.each(["--tasks=clamp", "--language=go", "--split=reported", "--model=openai", "--measure"])(
-    "accepts %s and says that it does nothing",
+    "refuses %s with its upgrade step",
     async (flag) => {
       const { code, error } = await run(...small, flag);
-      expect(code).toBe(0);
-      expect(error).toContain(`${flag.split("=")[0]} has no effect`);
+      expect(code).toBe(2);
+      expect(error).toContain(`upgrade step for \`${flag.split("=")[0]}\``);
     },
   );
 
