@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { top } from "./source.ts";
 
 /** Loaded by bin/ or by other people's programs. */
-const entries = ["src/action.ts", "src/app.ts", "src/cli.ts", "src/forge/forge.ts"];
+const entries = ["src/action.ts", "src/app.ts", "src/cli.ts"];
 
 it("has no export without a user", () => {
   const usedWhole = new Set(entries);

@@ -96,7 +96,7 @@ export function layerOf(file: string): Layer {
   if (file === "src/core/package-files.ts") return { kind: "shared", isForAll: true };
   if (/^src\/adapters\/(?:http|picture-files|read-limited)\.ts$/.test(file))
     return { kind: "shared", isForAll: false };
-  if (file.startsWith("lab/") || file === "src/forge/forge.ts") return { kind: "lab" };
+  if (file.startsWith("lab/")) return { kind: "lab" };
   const [, first = "", second = "", third = ""] = file.split("/");
   if (/^(?:(?:app|action|cli)\.ts|action|cli|service)$/.test(first)) {
     return { kind: "entry", loadsLab: first === "cli.ts" };
