@@ -147,7 +147,7 @@ describe("the documentation", () => {
 
   it("names only source paths that exist", () => {
     // These belong to the repositories in examples.
-    const examples = ["src/ab-test.js", "src/round.js", "test/spelling.test.js"];
+    const examples = ["src/ab-test.js", "src/round.js"];
     const paths = inPages(
       /(?<=`(?:node |npx vitest run )?)(?:src|lab|test|bin|scripts|sample)\/[\w./-]*(?=`)/g,
     );
