@@ -160,7 +160,6 @@ function conditionLines(labels: Labels, hasOtherCi: boolean, usesApp: boolean): 
       // A command may be on any line. The last is for typos. All ignore letter case.
       anyOf(
         "contains(github.event.comment.body, '/quorum')",
-        "contains(github.event.comment.body, '@quorum')",
         "startsWith(github.event.comment.body, '/q')",
         // Any comment on a run's issue or pull request may be meant for Quorum.
         allOf(

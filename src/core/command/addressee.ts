@@ -48,13 +48,13 @@ export const mayNamePerson = (comment: string): boolean =>
  * ends with it. A model decides the rest. Linear in its length.
  * @param app the name of the app, whose mention also counts.
  */
-export function addresseeOf(comment: string, app = "quorum"): Addressee {
+export function addresseeOf(comment: string, app?: string): Addressee {
   const sentences = sentencesOf(comment);
   if (sentences.some((one) => slashCall.test(one))) return "quorum";
   const all = sentences.flatMap((sentence) =>
     [...sentence.matchAll(mentions)].map(({ 0: whole, 1: name = "", index }) => ({
       name,
-      isApp: ["quorum", app.toLowerCase()].includes(name.toLowerCase()),
+      isApp: name.toLowerCase() === app?.toLowerCase(),
       before: sentence.slice(Math.max(0, index - nearChars), index),
       after: sentence.slice(index + whole.length, index + whole.length + nearChars),
     })),

@@ -13,8 +13,8 @@ const argsMax = 500;
 const commandsMax = 10;
 
 /**
- * The commands in the order in which they were written: lines of the form `/quorum verb args` or
- * `@quorum verb args`, in any letter case. Linear in the comment's length; total.
+ * The commands in the order in which they were written: lines of the form `/quorum verb args`, in
+ * any letter case. Linear in the comment's length; total.
  * @param comment as the webhook carried it, of any length.
  * @param app the name of the app, whose mention also counts.
  */
@@ -33,7 +33,7 @@ export interface Awaited {
  * The same, and as `rest` all the text that belongs to no command. `qualifiesApproval`: some of
  * that stood on the line of `approve`, and may set a condition.
  */
-export function parseComment(comment: string, app = "quorum", awaited?: Awaited) {
+export function parseComment(comment: string, app?: string, awaited?: Awaited) {
   let qualifiesApproval = false;
   const found: { readonly parsed: ParsedCommand; readonly below: string[] }[] = [];
   const rest: string[] = [];
@@ -114,12 +114,13 @@ export const startsRunIn = (comment: string, app?: string): boolean =>
 /** A stand-in sender, with which a command's effect can be worked out without carrying it out. */
 const nobody = { at: 0, by: { id: 0, login: "" } };
 
-function parseLine(line: string, app: string, awaited?: Awaited): ParsedCommand | null {
+function parseLine(line: string, app?: string, awaited?: Awaited): ParsedCommand | null {
   const [word, rest] = firstWord(line);
   const call = word.toLowerCase().replace(/[,:]$/, "");
-  const isMention = ["quorum", app.toLowerCase()].some((name) =>
-    [`@${name}`, `@${name}[bot]`].includes(call),
-  );
+  const isMention = app !== undefined && call.replace(/\[bot\]$/u, "") === `@${app.toLowerCase()}`;
+  // That account is a stranger's. Whoever opens a line with it means Quorum, and gets a hint.
+  if (call === "@quorum" && !isMention && withoutCourtesy(rest) !== "")
+    return { kind: "unknown", word: call, near: null };
   if (call !== "/quorum" && !isMention) return parseMistypedCall(line);
   const [written, args] = firstWord(rest.replace(/^please[ \t]+/i, "") || "help");
   const verb = written.toLowerCase().replace(/[.,:;!?…]{1,5}$/, "");

@@ -1,4 +1,5 @@
 // Replies to commands. They quote at most one sanitized word of the comment.
+import { seeUpgradeStep } from "../text/upgrade-step.ts";
 import { commandOf, commands, type AccessLevel, type Command } from "./table.ts";
 
 /** A word made harmless inside backticks: no mention, no markup, at most 40 characters. */
@@ -25,6 +26,8 @@ export const skippedReply = ({ verb }: Command): string =>
   `\`/quorum ${verb}\` was not carried out, because a command before it failed.`;
 
 export function unknownReply(word: string, near: string | null): string {
+  if (word === "@quorum")
+    return `Nothing was done. Write \`/quorum\` in place of that mention; ${seeUpgradeStep(word)}.`;
   const hint = near === null ? "" : ` Did you mean \`/quorum ${near}\`?`;
   const quoted = quoteWord(word);
   return `There is no command ${quoted}, so nothing was done.${hint} See \`/quorum help\`.`;

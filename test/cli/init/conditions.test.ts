@@ -68,7 +68,7 @@ it.each<[string, JsonObject, boolean]>([
   ["issues", { action: "edited", issue: issue("bug") }, false],
   ["issue_comment", comment("@tom is there a quorum? See /docs/quick."), false],
   ["issue_comment", comment("Hi,\n/QUORUM\u00a0stop"), true],
-  ["issue_comment", comment("@Quorum stop"), true],
+  ["issue_comment", comment("@Quorum stop"), false],
   ["issue_comment", comment("/qourum stop"), true],
   ["issues", label("labeled", labels.plan.toUpperCase()), true],
   ["issue_comment", comment("/quorum approve", "Bot"), false],

@@ -5,16 +5,17 @@ import { addresseeOf, mayNamePerson, reviewWordsIn } from "../../../src/core/com
 it.each([
   ["@octo I would split this line. What do you think?", "colleague"],
   ["Is this safe, @acme/security?", "colleague"],
-  ["Alice, let's talk later. @quorum rename it.", "quorum"],
+  ["Alice, let's talk later. @helper rename it.", "quorum"],
   ["Helper, what do you think?", "anybody"],
   ["Actually, we can discuss that later. Rename it.", "anybody"],
   ["Agreed, we can talk later, but rename it now.", "anybody"],
   ["Minor, we should discuss this in the README.", "anybody"],
-  ["@octo do you think @quorum got this right?", "colleague"],
-  ["> @quorum rename it\n\n@octo are you sure?", "colleague"],
-  ["@Quorum please rename it", "quorum"],
+  ["@octo do you think @helper got this right?", "colleague"],
+  ["> @helper rename it\n\n@octo are you sure?", "colleague"],
+  ["@Helper please rename it", "quorum"],
   ["Rename it @helper[bot]", "quorum"],
-  ["@octo you win. @quorum split it.", "quorum"],
+  ["Is this right, @quorum?", "colleague"],
+  ["@octo you win. @helper split it.", "quorum"],
   ["/quorum fix Ask @octo", "quorum"],
   ["Add a @param, and use @scope/name.", "anybody"],
   ["`@cache` is missing; write to ann@example.org", "anybody"],
@@ -58,11 +59,14 @@ it.each([
   ["Rename it.\n/quorum retry", {}, true, "Rename it."],
   ["This is wrong.\n/quorum stop", {}, true, ""],
   ["`/quorum retry`", {}, true, ""],
-  ["@quorum please merge this", {}, true, ""],
-  ["@quorum please merge this", { isSummary: false }, false, "@quorum please merge this"],
+  ["@helper please merge this", {}, true, ""],
+  ["@helper please merge this", { isSummary: false }, false, "@helper please merge this"],
 ])(
   "divides %j in a review %j between the handler and the poll",
   (body, place, hasOrder, remark) => {
-    expect(reviewWordsIn({ body, isSummary: true, ...place })).toMatchObject({ hasOrder, remark });
+    expect(reviewWordsIn({ body, app: "helper", isSummary: true, ...place })).toMatchObject({
+      hasOrder,
+      remark,
+    });
   },
 );

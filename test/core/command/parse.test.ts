@@ -1,6 +1,7 @@
 // Commands as people type them, and text that only looks like one.
 import { expect, it } from "vitest";
 import { parseCommands, parseComment } from "../../../src/core/command/parse.ts";
+import { unknownReply } from "../../../src/core/command/replies.ts";
 
 const read = (text: string): readonly string[] =>
   parseCommands(text, "Acme-Bot").map((one) => {
@@ -34,8 +35,7 @@ it.each([
   "/quorum stop\n________\nFrom: quorum[bot]\nSent: Monday\n\n/quorum approve",
   "/quorum stop\n\nAm 05.01.2026 schrieb quorum[bot]:\n/quorum approve",
   `${attribution}\n\n> /quorum approve\n\n/quorum stop`,
-  "@quorum stop",
-  "@Quorum, stop",
+  "@Acme-Bot, stop",
   "@acme-bot stop",
   "@acme-bot[bot]: please stop.",
 ])("%j is a stop and nothing else", (text) => expect(read(text)).toEqual(["stop"]));
@@ -54,9 +54,11 @@ it.each([
   "<pre>\n/quorum stop\n</pre>",
   "<blockquote>\n\n/quorum stop",
   "@quorum thanks!",
-  "@quorum hello",
-  "@quorum why did you change the parser?",
-  "@quorum stop being so wordy in the docs",
+  "@acme-bot thanks!",
+  "@acme-bot hello",
+  "Ask @quorum about it.",
+  "@acme-bot why did you change the parser?",
+  "@acme-bot stop being so wordy in the docs",
   "@quorum-team stop",
   "@other stop",
   "/quorum/stop/index.ts",
@@ -89,11 +91,26 @@ it.each([
   ["/quorum budget ten dollars", "budget ten dollars"],
   ["/quorum drop u2 maybe", "drop u2 maybe"],
   ["/quorum reject too large", "reject too large"],
-  ["@quorum aprove", "did you mean approve"],
+  ["@acme-bot aprove", "did you mean approve"],
 ])("%j reads as %j", (text, meaning) => expect(read(text)).toEqual([meaning]));
 
+it.each(["@quorum stop", "Fine.\n@Quorum, please rename it"])(
+  "%j gets its upgrade step",
+  (text) => {
+    expect(parseCommands(text, "acme-bot")).toEqual([
+      { kind: "unknown", word: "@quorum", near: null },
+    ]);
+    expect(unknownReply("@quorum", null)).toMatch(/Write `\/quorum`.*upgrade step for `@quorum`/u);
+  },
+);
+
+it("takes @quorum as a call only from an App of that name", () => {
+  expect(parseCommands("@quorum stop", "quorum")).toMatchObject([{ command: { verb: "stop" } }]);
+  expect(parseCommands("@quorum stop")).toMatchObject([{ kind: "unknown" }]);
+});
+
 it("reads several commands in order, and no more than ten", () => {
-  const text = "/quorum budget 10\nand then\n/quorum choose Keep it\nas it is\n@quorum retry";
+  const text = "/quorum budget 10\nand then\n/quorum choose Keep it\nas it is\n@acme-bot retry";
   expect(read(text)).toEqual(["budget 10", "choose Keep it\nas it is", "retry"]);
   expect(read("/quorum why\n".repeat(99)).slice(9)).toEqual(["why", "unclear why"]);
 });

@@ -6,16 +6,16 @@ import { fallbackReadingOf, wishIn } from "../../../src/core/messages/model/fixe
 import { parseReading } from "../../../src/core/messages/prompts.ts";
 
 it.each([
-  "@quorum please rename it",
-  "Could you rename it, @Quorum?",
+  "@acme-bot please rename it",
+  "Could you rename it, @Acme-Bot?",
   "@acme-bot rename it",
-  "@quorum\nrename it",
-  "@quorum stop using var",
-  "@quorum why not?",
-  "@quorum merge it",
-  "@quorum step back",
-  "@quorum reject negative numbers",
-  "@quorum choose a better name",
+  "@acme-bot\nrename it",
+  "@acme-bot stop using var",
+  "@acme-bot why not?",
+  "@acme-bot merge it",
+  "@acme-bot step back",
+  "@acme-bot reject negative numbers",
+  "@acme-bot choose a better name",
   "/quorum why did you do that?",
   "/quorum why not?",
   "/quorum rename it",
@@ -30,7 +30,7 @@ it.each([
   "Hey /quorum, rename it",
   "Could you rename it, /quorum?",
   "/quorum rename n to count",
-  "@quorum make this pass:\n```\n> f(1)\n```",
+  "@acme-bot make this pass:\n```\n> f(1)\n```",
 ])("%j is no command, and is heard whole", (body) => {
   expect(parseCommands(body, "acme-bot")).toEqual([]);
   expect(wordsIn({ body, app: "acme-bot" })).toEqual({ text: body, isAddressed: true });
@@ -41,33 +41,35 @@ it.each([
   ["/quorum approve\nNever -0.\n@bob can you review?", "Never -0."],
   ["A", "A"],
   ["/quorum choose B\nAnd never -0.", "And never -0."],
-  ["> Delete it all\n\n@quorum is that right?<!-- hidden -->", "@quorum is that right?"],
-])("hears in %j only %j", (body, text) => expect(wordsIn({ body })?.text).toBe(text));
+  ["> Delete it all\n\n@acme-bot is that right?<!-- hidden -->", "@acme-bot is that right?"],
+])("hears in %j only %j", (body, text) =>
+  expect(wordsIn({ body, app: "acme-bot" })?.text).toBe(text),
+);
 
 it.each([
   "Thanks!",
-  "@quorum thanks 🎉",
+  "@acme-bot thanks 🎉",
   "/quorum thanks 🎉",
   "@bob can you rename it?",
-  "> @quorum rename it",
+  "> @acme-bot rename it",
   "Hi,\n/quorum stop\nThanks",
   "Looks good, go ahead\n/quorum approve",
   "/quorum fix rename it\nand test it",
-])("hears nothing more in %j", (body) => expect(wordsIn({ body })).toBeNull());
+])("hears nothing more in %j", (body) => expect(wordsIn({ body, app: "acme-bot" })).toBeNull());
 
 it.each([
   ["looks good, go ahead", "approve"],
   ["LGTM", "approve"],
-  ["@quorum please merge it", "merge"],
-  ["@quorum try again", "retry"],
+  ["@acme-bot please merge it", "merge"],
+  ["@acme-bot try again", "retry"],
   ["/quorum try again", "retry"],
   ["don't go ahead", undefined],
   ["go ahead, but rename it", undefined],
 ])("takes %j for the wish %s", (text, wish) => expect(wishIn(text, true)).toBe(wish));
 
 it.each([
-  ["@quorum could you rename it?", true, false, true],
-  ["@quorum why a loop?", true, true, false],
+  ["@acme-bot could you rename it?", true, false, true],
+  ["@acme-bot why a loop?", true, true, false],
   ["Rename it.", false, true, true],
   ["Rename it.", false, false, false],
 ])(

@@ -17,7 +17,7 @@ function post(line: string, at = 0): Post {
     anchor: `discussion_r${at}`,
     by,
     author,
-    to: addresseeOf(text),
+    to: addresseeOf(text, "quorum"),
     mayNamePerson: mayNamePerson(text),
     text,
     createdAt: at,

@@ -130,12 +130,7 @@ export async function readQuoted(
   const { own, quote } = splitQuote(body);
   const text = clipText(redactWritten(sanitize(quote).text), quoteCharsMax);
   const { remarks } = context.repository(place.repository);
-  const named = await remarks?.quote?.(
-    issue.number,
-    own.replace(/@quorum\b/giu, ""),
-    Date.parse(at),
-    !issue.isPull,
-  );
+  const named = await remarks?.quote?.(issue.number, own, Date.parse(at), !issue.isPull);
   const quoted = [...(text ? [{ by: "a quotation in the comment", text }] : []), ...(named ?? [])];
   return quoted.length > 0 ? { quoted } : {};
 }

@@ -478,7 +478,7 @@ const commentShape = z.object({
 
 /** A verb with at most one argument says nothing about the issue, and neither does a vote. */
 export const isBareCommand = (body: string): boolean =>
-  /^[/@]quorum(?:[^\S\n]+[\w-]+){0,2}(?: anyway)?[.!]?$|^[/@]quorum vote\b.*$/i.test(body.trim()) &&
+  /^\/quorum(?:[^\S\n]+[\w-]+){0,2}(?: anyway)?[.!]?$|^\/quorum vote\b.*$/i.test(body.trim()) &&
   parseCommands(body).length > 0;
 
 /** GitHub's times are whole seconds, so an edit in the trigger's second may have followed it. */

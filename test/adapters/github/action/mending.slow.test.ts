@@ -35,7 +35,7 @@ it("answers a review in the job that it starts, which is no CI of the pull reque
   const s = await quickStage({ plan: oneUnit });
   await s.labelled("quorum:auto");
   await s.job();
-  await s.admin.review(name, "ann", 2, "COMMENT", "@quorum is it right?");
+  await s.admin.review(name, "ann", 2, "COMMENT", "/quorum is it right?");
   const review = s.last();
   await showOwnJob(s);
   await s.approveCi();

@@ -38,7 +38,7 @@ it("stores no secret of an issue, a comment, a review or a check in any job", as
   await s.admin.disturbCi(name, () => ({ conclusion: "failure", output }));
   await s.approveCi();
   await s.job();
-  await s.admin.review(name, "ann", 2, "COMMENT", `@quorum is ${said("review")} right?`);
+  await s.admin.review(name, "ann", 2, "COMMENT", `/quorum is ${said("review")} right?`);
   await s.job();
   await s.admin.comment(name, "ann", issue, `/quorum fix try ${said("command")}`);
   await s.job();

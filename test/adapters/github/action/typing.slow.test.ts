@@ -5,12 +5,12 @@ import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
 import { jobStage, quickStage, schedule } from "./stage.ts";
 
-it("carries out mentions and commands on a pull request and in a review thread", async () => {
+it("carries out commands on a pull request and in a review thread", async () => {
   const s = await quickStage({ plan: oneUnit });
   const issue = await s.labelled("Quorum");
-  const asked = await s.admin.comment(name, "ann", issue, "Hello,\n\n@Quorum status");
+  const asked = await s.admin.comment(name, "ann", issue, "Hello,\n\n/Quorum status");
   await s.job(schedule);
-  await s.admin.comment(name, "ann", issue, "Fine.\n@quorum approve.");
+  await s.admin.comment(name, "ann", issue, "Fine.\n/quorum approve.");
   await s.job(schedule);
   expect(await s.reactions(`issues/${issue}`)).toEqual([]);
   expect(await s.reactions(`issues/comments/${asked}`)).toEqual([]);
