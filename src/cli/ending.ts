@@ -8,7 +8,6 @@ import { rearrangementLines } from "../features/layout/report.ts";
 import { packageNamesOf } from "../features/new-packages/report.ts";
 import { awaitedPackages } from "../features/new-packages/run.ts";
 import { projectText, workflowOf, workflowPath } from "../features/new-project/report.ts";
-import { awaitsProjectApproval } from "../features/new-project/run.ts";
 import { proofsText } from "../features/proofs/report.ts";
 import { coverageText } from "../features/specification/report.ts";
 import { wholeText } from "../features/whole-program/report.ts";
@@ -23,7 +22,7 @@ import { finalNumberOf, isFinalMerged } from "../core/pull-request/state.ts";
 import { currentDeliveryOf } from "../core/run/delivery.ts";
 import { branchStartOf, draftBranch, runBranch, type RunId } from "../core/run/names.ts";
 import { allQuestions, questionOf } from "../core/run/question.ts";
-import { projectNames, type Run } from "../core/run/state.ts";
+import { awaitsProjectApproval, projectNames, type Run } from "../core/run/state.ts";
 import { draftsOf, questionText, remedyOf } from "../core/report/blocked.ts";
 import {
   blockingBudget,

@@ -6,7 +6,7 @@ import { z } from "zod";
 import { machineClock } from "../adapters/clock.ts";
 import { makeFolder } from "../adapters/make-folder.ts";
 import type { SqliteJournal } from "../adapters/sqlite/journal.ts";
-import type { Question } from "../core/brief/brief.ts";
+import type { OpenQuestion, Question } from "../core/brief/brief.ts";
 import { answerProblem } from "../core/command/table.ts";
 import { digest, shortSha } from "../core/kernel.ts";
 import { questionText } from "../core/report/blocked.ts";
@@ -19,9 +19,16 @@ import type { CommandEvent } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
 import { ownQuestions, parseAddressedAnswer } from "../core/run/question.ts";
 import type { BudgetAmount } from "../core/run/spend.ts";
-import { budgetOf, isOver, liveChildren, projectNames, type Run } from "../core/run/state.ts";
+import {
+  approvesProject,
+  awaitsProjectApproval,
+  budgetOf,
+  isOver,
+  liveChildren,
+  projectNames,
+  type Run,
+} from "../core/run/state.ts";
 import { areChildrenIdle } from "../features/child-runs/report.ts";
-import type { OpenQuestion } from "../features/child-runs/run/event.ts";
 import { namesDecision } from "../core/decisions/model.ts";
 import { readOverruling } from "../core/decisions/run/overrule.ts";
 import { approvalProblem, packageNamesOf } from "../features/new-packages/report.ts";
@@ -31,7 +38,6 @@ import {
   rejectedPackageName,
 } from "../features/new-packages/run.ts";
 import { projectText } from "../features/new-project/report.ts";
-import { approvesProject, awaitsProjectApproval } from "../features/new-project/run.ts";
 import type { Package } from "../languages/packages.ts";
 import type { openLocalEngine } from "./local-engine.ts";
 import { replyProblem, type openReviews } from "./terminal-questions.ts";

@@ -1,11 +1,11 @@
 // People on simulated issues: they label, approve, answer, stop and retry, with and without
 // permission. They know a run as its saved journal shows it.
 import { defaultLabels } from "../../../src/adapters/github/webhook/payload.ts";
+import type { OpenQuestion } from "../../../src/core/brief/brief.ts";
 import type { Sha } from "../../../src/core/kernel.ts";
 import { blockedUnits } from "../../../src/core/run/next.ts";
 import { allQuestions, questionOf } from "../../../src/core/run/question.ts";
 import { isOver, type Run } from "../../../src/core/run/state.ts";
-import type { OpenQuestion } from "../../../src/features/child-runs/run/event.ts";
 import { passesEverywhere } from "../craft.ts";
 import { undelivered } from "../delivery.ts";
 import { hasEditors } from "../editors.ts";

@@ -4,7 +4,7 @@ import { letterOf } from "../../core/brief/brief.ts";
 import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
 import type { Claim } from "../../core/election/examination.ts";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
-import { combineEdits } from "../../features/generated-files/model.ts";
+import { combineEdits } from "../../core/red-flags/test-and-protected-paths.ts";
 import {
   ballotSide,
   pickAnswer,

@@ -1,6 +1,7 @@
 // What is known of all runs: a summary of each open one, and the daily sums of every one. Runs are
 // read only when somebody who may see them is looking, one at a time and in the background.
 import { LRUCache } from "lru-cache";
+import type { OpenQuestion } from "../../core/brief/brief.ts";
 import type { Instant } from "../../core/kernel.ts";
 import { asksOf, headlineOf } from "../../core/report/headline.ts";
 import { flat } from "../../core/report/markdown.ts";
@@ -12,7 +13,6 @@ import type { Archive, JournalHead } from "../../engine/journal/archive.ts";
 import type { Clock, Version } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
 import { dayOf } from "../../engine/stores.ts";
-import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { runPercentile } from "../../features/risk/report.ts";
 import { makeFold, type Fold, type FoldedRun, type ModelDay, type Usage } from "./fold.ts";
 import { maySee, shareQuery, type Viewer } from "./viewer.ts";

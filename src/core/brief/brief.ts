@@ -243,3 +243,12 @@ export interface UnassignedSections {
   readonly sections: readonly string[];
   readonly because: string;
 }
+
+export interface OpenQuestion {
+  /** `Q12-u3` or `Q12-brief`: unique in a tree of runs. */
+  readonly id: string;
+  readonly issue: number;
+  /** Null for a question about the run's brief. */
+  readonly unit: number | null;
+  readonly question: Question;
+}

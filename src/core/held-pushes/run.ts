@@ -10,7 +10,7 @@ import { withCiHistory, type Run } from "../run/state.ts";
 import { markStatusStale } from "../run/unit/plan.ts";
 import { electedPhaseOf, type UnitState } from "../run/unit/state.ts";
 import { usesSandbox } from "../run/unit/terms.ts";
-import { forwardByName } from "../../features/child-runs/run/commands.ts";
+import { forwardByName } from "../run/child-runs.ts";
 import { featureFlags } from "../pull-request/doubts.ts";
 
 export interface HeldPush {

@@ -19,7 +19,8 @@ import {
 } from "../ci/ci-passed-or-failed.ts";
 import { ownUnitFilesMax } from "../config/settings.ts";
 import { shortSha, type Instant, type Sha } from "../kernel.ts";
-import { blockRun, continueRun } from "../run/approve-stop-retry.ts";
+import { continueRun } from "../run/approve-stop-retry.ts";
+import { blockRun } from "../run/block.ts";
 import type { Event, EventOf } from "../run/event.ts";
 import { withSilentCi } from "../run/poll-and-status-intervals.ts";
 import { isOver, withBranchHead, withForeignHead, type Run } from "../run/state.ts";

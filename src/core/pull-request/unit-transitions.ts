@@ -1,5 +1,4 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
-import { handleRedChildCi } from "../../features/child-runs/run/parallel-parts.ts";
 import { noteCommits } from "../editor/run.ts";
 import { openRounds } from "../review-comments/run/remarks.ts";
 import { isChild } from "../brief/brief.ts";
@@ -9,6 +8,7 @@ import type { EventOf } from "../run/event.ts";
 import { withSilentCi } from "../run/poll-and-status-intervals.ts";
 import { withCiHistory, withMergeCommit, type Run } from "../run/state.ts";
 import { blockKeepingWinner, evidenceMax, startNextAttempt } from "../run/unit/attempts.ts";
+import { handleRedChildCi } from "../run/unit/child.ts";
 import {
   markStatusStale,
   releaseDependents,

@@ -4,6 +4,7 @@ import { hasFile } from "../../languages/manifests.ts";
 import { anyOf, wordSet } from "../../languages/red-flags.ts";
 import { patternsOf, supportedLanguages } from "../../languages/table.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
+import type { Edit } from "../patch/edit.ts";
 import { parseStoredPath, selectPaths, textAt, type Path, type Tree } from "../tree.ts";
 
 const testFolders: readonly RegExp[] = [
@@ -305,3 +306,11 @@ export function isRepositoryCommand(command: string, tree: Tree): boolean {
   };
   return command.split("&&").every((part) => isKnown(part.trim()) || isStated(part.trim()));
 }
+
+export const isReadme = (path: string): boolean => /^readme\.md$/iu.test(path);
+
+/** A generator may have rewritten a snapshot for the code. Tests that bring their own keep it. */
+export const combineEdits = (code: readonly Edit[], tests: readonly Edit[]): readonly Edit[] => [
+  ...code.filter(({ path }) => !(isTestPath(path) && tests.some((one) => one.path === path))),
+  ...tests,
+];

@@ -1,8 +1,7 @@
 // What a person needs to unblock a run: the question that decides, the best drafts, and a remedy
 // for red CI.
-import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { fixablePulls } from "../review-comments/run/rounds.ts";
-import { letterOf, setupHeading, type Question } from "../brief/brief.ts";
+import { letterOf, setupHeading, type OpenQuestion, type Question } from "../brief/brief.ts";
 import { isAmendment, isSingle, problemOf, type FinalProblem } from "../pull-request/state.ts";
 import { heldBackResults, undeliveredEarlyAnswer } from "../run/delivery.ts";
 import { allQuestions } from "../run/question.ts";

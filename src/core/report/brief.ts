@@ -15,7 +15,6 @@ import {
   isAboutReadme,
   measurementsOf,
   runsScripts,
-  verifiesWhole,
 } from "../../features/whole-program/run/closing-units.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { isChild, measureLine, pathsOf, type Requirement, type Unit } from "../brief/brief.ts";
@@ -24,7 +23,7 @@ import { callsNewCode } from "../comparison/pasteable-calls.ts";
 import { isSingle } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf, type TestEvidence, type UnitState } from "../run/unit/state.ts";
-import { ciHasReported, gathersDoubts } from "../run/unit/terms.ts";
+import { ciHasReported, gathersDoubts, verifiesWhole } from "../run/unit/terms.ts";
 import { clipAround, listFirst } from "../text/clip.ts";
 import { code, fitLines, folded, neutral, prose, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";

@@ -9,7 +9,6 @@ import { messageProblem, startAnywayText } from "../messages/report.ts";
 import { approvalProblem, unnamedPackages } from "../../features/new-packages/report.ts";
 import { rejectedPackageName } from "../../features/new-packages/run.ts";
 import { projectAsk } from "../../features/new-project/report.ts";
-import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { readPlanApproval } from "../open-points/report.ts";
 import { unseenProblem } from "../plan-edits/report.ts";
 import { applyPlanEdit } from "../plan-edits/run/rejections-and-edits.ts";
@@ -24,7 +23,13 @@ import type { RunOrder } from "../run/approve-stop-retry.ts";
 import type { CommandEvent, EventOf } from "../run/event.ts";
 import { shortName } from "../run/names.ts";
 import { allQuestions, parseAddressedAnswer, routeAnswer } from "../run/question.ts";
-import { isOver, liveChildren, type Run } from "../run/state.ts";
+import {
+  approvesProject,
+  awaitsProjectApproval,
+  isOver,
+  liveChildren,
+  type Run,
+} from "../run/state.ts";
 import { hasStoodInRedCi } from "../run/unit/state.ts";
 import { noSuchOptionText, questionMarkdown } from "./blocked.ts";
 import { raiseProblem } from "./budget.ts";

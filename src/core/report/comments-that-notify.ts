@@ -1,6 +1,6 @@
 // The short new comments that tell a person what waits for them: an edit notifies nobody.
 import { blockersMarkdown, isWaitStuck } from "../../features/blockers/report.ts";
-import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
+import type { OpenQuestion } from "../brief/brief.ts";
 import { voidedApprovalNotice } from "../final-pull-request/report.ts";
 import { heldPushOfUnit } from "../held-pushes/run.ts";
 import { unansweredPoints } from "../open-points/report.ts";

@@ -4,7 +4,6 @@ import { isWaitStuck, waitHeadline } from "../../features/blockers/report.ts";
 import { finalAsks, finalHeadline, finalProgress, haltAsk } from "../final-pull-request/report.ts";
 import { awaitsWaiver, isBranchUnmeasured } from "../../features/measurements/run.ts";
 import { projectAsk } from "../../features/new-project/report.ts";
-import { awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { withPlanForBrief } from "../plan-edits/report.ts";
 import { finalExcuseAsks } from "../../features/red-ci/report.ts";
 import { readingProgress } from "../../features/specification/report.ts";
@@ -18,7 +17,7 @@ import {
 } from "../pull-request/state.ts";
 import { stoppedByCommand } from "../run/approve-stop-retry.ts";
 import { actualSpend } from "../run/spend.ts";
-import { budgetOf, type Run } from "../run/state.ts";
+import { awaitsProjectApproval, budgetOf, type Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import { ciRouteOf } from "../run/unit/terms.ts";
 import { briefingActivity, startingActivity, unitsActivity } from "./activity.ts";

@@ -1,5 +1,4 @@
 // What a unit is waiting for, as one line of unescaped text.
-import { isFundable } from "../../features/child-runs/run/budget.ts";
 import { partsAhead } from "../../features/child-runs/run/parallel-parts.ts";
 import { heldPushAsk } from "../held-pushes/report.ts";
 import { heldPushOfUnit } from "../held-pushes/run.ts";
@@ -22,6 +21,7 @@ import { followsRebuild, needsPerson, type GateCondition } from "../pull-request
 import { nextToMerge, unitHoldingPushes } from "../pull-request/merge-order-and-drafts.ts";
 import { verdictOf } from "../pull-request/record.ts";
 import { redFlags } from "../red-flags/table.ts";
+import { isFundable } from "../run/child-runs.ts";
 import { dueActionsIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
 import { budgetOf, type Run } from "../run/state.ts";

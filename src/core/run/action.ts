@@ -348,3 +348,10 @@ export const sampleKey = ({ unit, attempt }: ElectionRef, { role, round, n }: Se
 /** The key of the action that observes a version, given by its key. */
 export const observeKey = ({ unit, attempt }: ElectionRef, of: string): string =>
   `observe/${unit}/${attempt}/${of}`;
+
+/** The unit that an action's key names: `push/3/1/…`, `sample/3/1/code.0/7`. */
+export const unitOfKey = (key: string): string | undefined =>
+  /^[a-zA-Z]+\/(\d+)(?:[./]|$)/.exec(key)?.[1];
+
+export const isActionOfUnit = (key: string, { unit }: { readonly unit: number }): boolean =>
+  unitOfKey(key) === String(unit);

@@ -1,9 +1,8 @@
-// Approving, rejecting, stopping, retrying and blocking a run.
-import { forwardRetry } from "../../features/child-runs/run/commands.ts";
+// Approving, rejecting, stopping and retrying a run.
+import { forwardRetry } from "./child-runs.ts";
 import { approvePushes, isPushName } from "../held-pushes/run.ts";
 import { forgetMissedThresholds, waiveThresholds } from "../../features/measurements/run.ts";
 import { approvePackages, rejectPackage } from "../../features/new-packages/run.ts";
-import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { applyPlanAnswers } from "../open-points/run.ts";
 import { rejectBrief } from "../plan-edits/run/rejections-and-edits.ts";
 import { withPlanning } from "../plan-edits/run/what-approval-covers.ts";
@@ -12,8 +11,7 @@ import { approveHead } from "../pull-request/approve-button.ts";
 import { forgetFinalCi, pollFinalNow, retryFinal } from "../pull-request/ready-for-review.ts";
 import { withReadyFinal } from "../pull-request/state.ts";
 import type { Event, EventOf } from "./event.ts";
-import type { BudgetLimit } from "./spend.ts";
-import type { Phase, Run } from "./state.ts";
+import { approvesProject, awaitsProjectApproval, type Phase, type Run } from "./state.ts";
 import { resumeUnit } from "./unit/attempts.ts";
 import { finishUnitsPhase, markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
 
@@ -90,18 +88,4 @@ function unsettledWrites({ retries, started }: Run, now: Instant): Run["retries"
 export function continueRun(run: Run): Run {
   if (run.phase.kind !== "units") return run;
   return run.merged === run.units.length ? finishUnitsPhase(run) : startReadyUnits(run);
-}
-
-/**
- * The run waits for a person, who can let it continue from where it was. Its question stays open
- * when another cause comes on top.
- */
-export function blockRun(run: Run, cause: string, budget?: BudgetLimit): Run {
-  const { phase } = run;
-  if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
-  const again = phase.kind === "blocked";
-  const resume = again ? phase.resume : phase;
-  const question = again ? phase.question : null;
-  const next = { kind: "blocked", cause, question, resume } as const;
-  return markStatusStale({ ...run, phase: { ...next, ...(budget && { budget }) } });
 }

@@ -1,10 +1,10 @@
 // What a run leaves on GitHub: open pull requests when its issue is closed, and merged branches.
-import { childOrders } from "../../features/child-runs/run/parent.ts";
 import { mustDequeue } from "../pull-request/deferred-merge.ts";
 import { mayBeMerged } from "../pull-request/next.ts";
 import { markFinalClosed, pollFinalNow } from "../pull-request/ready-for-review.ts";
 import { finalNumberOf, isFinalMerged } from "../pull-request/state.ts";
 import type { TimedAction } from "./action.ts";
+import { childOrders } from "./child-runs.ts";
 import type { EventOf } from "./event.ts";
 import type { ClosingPulls, Run } from "./state.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";

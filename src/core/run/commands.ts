@@ -1,5 +1,5 @@
 // Applies commands to a run, each comment at most once, and resumes what a budget had blocked.
-import { forwardAnswer } from "../../features/child-runs/run/commands.ts";
+import { forwardAnswer } from "./child-runs.ts";
 import { applyContractEdit } from "../../features/contracts/run/edits.ts";
 import { applyOverruling } from "../decisions/run/overrule.ts";
 import { recordMessage } from "../messages/run/transitions.ts";

@@ -1,6 +1,5 @@
 // A run that halts delivers what has no pull request yet as a draft, on a branch of its own. No
 // unit is ever on that branch, so the gate cannot pass it and Quorum cannot merge it.
-import { isStarved } from "../../features/child-runs/run/budget.ts";
 import { heldPushOf } from "../held-pushes/run.ts";
 import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
 import { digest, memoizeWeakly, type Sha } from "../kernel.ts";
@@ -8,6 +7,7 @@ import { offersFinishedParts } from "../pull-request/offer.ts";
 import { finalNumberOf, isFinalProposed } from "../pull-request/state.ts";
 import { actions, isDeliveryKey, keyOf, type Action, type TimedAction } from "./action.ts";
 import { bestEarlyAnswer, bestEarlySolution, bestResultOf } from "./best-result.ts";
+import { isStarved } from "./child-runs.ts";
 import type { DeliveredPart, DeliveryEvent, EarlySolution, Event } from "./event.ts";
 import { journalKey } from "./failed-action-retries.ts";
 import type { BestResult } from "./result-evidence.ts";

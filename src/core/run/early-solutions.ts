@@ -3,7 +3,6 @@
 // solver of the same number; in any other plan, the solvers of that number are shown its solution.
 // It is tried only once there is a unit, so that every try has the same rules and the base's tests.
 // Journals record one as the event `drafted`, and a run keeps them in `drafts`.
-import { isModular } from "../../features/modules/run.ts";
 import { specOf } from "../../features/specification/state.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
 import { asksQuestion } from "../brief/issue.ts";
@@ -15,7 +14,7 @@ import { earlySolversOf } from "./number-of-solvers.ts";
 import { hasProvers, isPartOfPlan } from "./started.ts";
 import { isGated, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
-import { testWriters, usesSandbox } from "./unit/terms.ts";
+import { isModular, testWriters, usesSandbox } from "./unit/terms.ts";
 
 /**
  * Whether authors are held to the words of any plan: they divide a large program. Short prompts

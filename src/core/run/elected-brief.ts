@@ -1,12 +1,10 @@
 // How an elected brief enters the run: the run's own, or a new one for a unit that failed.
-import { withWorkToRepair } from "../../features/backlog/run/repair.ts";
+import { withWorkToRepair } from "./repair.ts";
 import { forecastOf } from "../../features/cost-estimate/run/forecast.ts";
 import { addDesign, withRevisions } from "../../features/modules/run.ts";
-import { mayStartProject } from "../../features/new-project/run.ts";
 import { withUnassignedSections } from "../../features/specification/state.ts";
 import { divideUnit } from "../plan-edits/model.ts";
 import { markBriefReplaced, withPlanning } from "../plan-edits/run/what-approval-covers.ts";
-import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { highestIdNumber, isChild, type Brief, type Unit } from "../brief/brief.ts";
 import { splitInPlace } from "../brief/unit-graph.ts";
 import { emptyElection, type BlockedElection } from "../election/election.ts";
@@ -15,7 +13,7 @@ import { environmentCause } from "../election/samples.ts";
 import { hasBecomeReady, isSingle, withFinal } from "../pull-request/state.ts";
 import { runBranch } from "./names.ts";
 import { isPartOfPlan } from "./started.ts";
-import { isGated, type Run } from "./state.ts";
+import { isGated, mayStartProject, type Run } from "./state.ts";
 import { fallBackToCi } from "./test-commands.ts";
 import { restartWithNewBrief } from "./unit/attempts.ts";
 import {
@@ -26,6 +24,7 @@ import {
   withUnitPlan,
 } from "./unit/plan.ts";
 import type { UnitState } from "./unit/state.ts";
+import { verifiesWhole } from "./unit/terms.ts";
 
 /** The run with a fresh election of its brief. @param note what its agents are told. */
 export function restartBriefing(run: Run, note?: string): Run {

@@ -1,7 +1,8 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
 import { recordSearch } from "../../features/application/run.ts";
 import type { BacklogEvent } from "../../features/backlog/run/event.ts";
-import { beginRepair } from "../../features/backlog/run/repair.ts";
+import { blockRun } from "./block.ts";
+import { beginRepair } from "./repair.ts";
 import {
   advanceBacklog,
   applyBacklogEvent,
@@ -67,7 +68,6 @@ import {
   recordUnitMerge,
   recordUnitPush,
 } from "../pull-request/unit-transitions.ts";
-import { blockRun } from "./approve-stop-retry.ts";
 import { beginRun } from "./begin.ts";
 import { markPullsClosed } from "./cleanup.ts";
 import { applyCommandOnce, isCommand } from "./commands.ts";

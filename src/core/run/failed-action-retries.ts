@@ -1,8 +1,16 @@
 // Retries of failed actions. A success resets the count, so only consecutive failures block a run.
 import type { Instant } from "../kernel.ts";
-import { actions, isDeliveryKey, keyOf, observeKey, sampleKey, type Action } from "./action.ts";
-import { blockRun } from "./approve-stop-retry.ts";
+import {
+  actions,
+  isActionOfUnit,
+  isDeliveryKey,
+  keyOf,
+  observeKey,
+  sampleKey,
+  type Action,
+} from "./action.ts";
 import { isLongWait } from "../prompts/call-waits.ts";
+import { blockRun } from "./block.ts";
 import type { Event, EventOf } from "./event.ts";
 import { modelCountOf } from "./sample-origin.ts";
 import { isOver, type Retry, type Run } from "./state.ts";
@@ -100,9 +108,6 @@ export function clearSettledRetries(run: Run, event: Event): Run {
   const retries = new Map([...run.retries].filter(([key]) => !isSettled(key, event)));
   return retries.size === run.retries.size ? run : { ...run, retries };
 }
-
-export const isActionOfUnit = (key: string, { unit }: { readonly unit: number }): boolean =>
-  unitOfKey(key) === String(unit);
 
 type Settles<K extends Event["kind"]> = ((key: string, event: EventOf<K>) => boolean) | null;
 
@@ -209,10 +214,6 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   failed: null,
   started: null,
 };
-
-/** The unit that an action's key names: `push/3/1/…`, `sample/3/1/code.0/7`. */
-export const unitOfKey = (key: string): string | undefined =>
-  /^[a-zA-Z]+\/(\d+)(?:[./]|$)/.exec(key)?.[1];
 
 const retryFirstMs = 1000;
 const retryMaxMs = 300_000;

@@ -1,9 +1,10 @@
 // The actions that are due, computed from the run's state alone.
 import { applicationActions } from "../../features/application/run.ts";
 import { briefOfBacklog } from "../../features/backlog/run/parts.ts";
-import { briefToRepair } from "../../features/backlog/run/repair.ts";
+import { childOrders } from "./child-runs.ts";
+import { briefToRepair } from "./repair.ts";
 import { checkActions } from "../../features/check/run.ts";
-import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
+import { childClosings } from "../../features/child-runs/run/parent.ts";
 import { specOf } from "../../features/specification/state.ts";
 import { briefToFollowUp } from "../decisions/run/follow-up.ts";
 import { hasUnreadMessage } from "../messages/run/state.ts";

@@ -1,7 +1,6 @@
 // The question that a run has for a person, and what their answer does.
-import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { applyContractAnswer, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
-import { answerTo, highestIdNumber } from "../brief/brief.ts";
+import { answerTo, highestIdNumber, type OpenQuestion } from "../brief/brief.ts";
 import type { EventOf } from "./event.ts";
 import { liveChildren, type Run } from "./state.ts";
 import { applyChosenOption } from "./unit/attempts.ts";

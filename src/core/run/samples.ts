@@ -6,7 +6,7 @@ import { recordBatchReading } from "../../features/specification/run.ts";
 import { concludeRound } from "../../features/whole-program/run/rounds.ts";
 import { recordElectionEntry, type DrawnSample, type Observation } from "../election/election.ts";
 import type { Count, UnitOutcome } from "../election/outcome.ts";
-import { blockRun } from "./approve-stop-retry.ts";
+import { blockRun } from "./block.ts";
 import { endBriefing, endRebrief } from "./elected-brief.ts";
 import type { EventOf } from "./event.ts";
 import { addInterrupted, chargeSolver, type SolverSpend, type SpendSum } from "./spend.ts";

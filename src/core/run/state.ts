@@ -373,3 +373,16 @@ export function projectNames({ plan }: Run): readonly string[] {
   const { starter, packages = [] } = plan.units[0] ?? {};
   return starter ? [...new Set([starter.id, ...packages.map(({ name }) => name)])] : [];
 }
+
+/** Whether the run's next brief may choose a starter. */
+export const mayStartProject = (run: Run): boolean =>
+  run.withoutCode !== undefined &&
+  run.ciOnly === undefined &&
+  run.merged === 0 &&
+  !run.started.backlog;
+
+export const awaitsProjectApproval = (run: Run): boolean =>
+  run.phase.kind === "approval" && projectNames(run).length > 0;
+
+export const approvesProject = (run: Run, names: readonly string[] = []): boolean =>
+  projectNames(run).every((name) => names.includes(name));

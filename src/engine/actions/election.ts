@@ -11,7 +11,11 @@ import {
   finalNumberOf,
   isAmendment,
 } from "../../core/pull-request/state.ts";
-import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import {
+  combineEdits,
+  isBuildFile,
+  isTestPath,
+} from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Step } from "../../core/report/activity.ts";
 import { keyOf, type AgentAction } from "../../core/run/action.ts";
 import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solutions.ts";
@@ -19,16 +23,14 @@ import type { EventOf } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
 import type { Run } from "../../core/run/state.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
-import { usesSandbox } from "../../core/run/unit/terms.ts";
+import { dutyOf, usesSandbox } from "../../core/run/unit/terms.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { readBacklogSoFar } from "../../features/backlog/engine/examiner.ts";
 import { withUnseenImages } from "../../features/linked-material/run.ts";
 import { findLostLines } from "./final-pull-request.ts";
-import { combineEdits } from "../../features/generated-files/model.ts";
 import { recallIssues } from "../../features/memory/engine.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import { readPullPage } from "../../features/pull-page/engine.ts";
-import { dutyOf } from "../../features/whole-program/run/closing-units.ts";
 import type { CallModel } from "../agents/agents.ts";
 import { drawFor } from "../agents/draws.ts";
 import { LeftOut, openPaidCalls } from "../budget/paid-calls.ts";

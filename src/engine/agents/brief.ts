@@ -25,9 +25,9 @@ import { isSingle } from "../../core/pull-request/state.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { followsPlan, writesEarlySolutions } from "../../core/run/early-solutions.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
-import { isGated, testTermsOf, type Run } from "../../core/run/state.ts";
+import { isGated, mayStartProject, testTermsOf, type Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
+import { requirementsOf, testWriters, verifiesWhole } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Tree } from "../../core/tree.ts";
@@ -48,7 +48,6 @@ import {
   manifestsIn,
   packageMistake,
 } from "../../features/new-packages/model.ts";
-import { mayStartProject } from "../../features/new-project/run.ts";
 import { withWishes } from "../../core/plan-edits/run/what-approval-covers.ts";
 import { applicationTexts } from "../../features/application/prompts.ts";
 import { contractRule } from "../../features/contracts/prompts.ts";
@@ -63,7 +62,6 @@ import { specDemand } from "../../features/specification/model/brief.ts";
 import { outlineSections, specScopeOf } from "../../features/specification/run.ts";
 import { specOf } from "../../features/specification/state.ts";
 import { wholeNote } from "../../features/whole-program/prompts.ts";
-import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
 import { isInFolder } from "../../languages/manifests.ts";
 import type { Harness } from "../../languages/scripts.ts";

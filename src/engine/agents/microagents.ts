@@ -13,6 +13,7 @@ import {
   isEarlySolutionAction,
 } from "../../core/run/early-solutions.ts";
 import { variantOf } from "../../core/run/sample-origin.ts";
+import { mayStartProject } from "../../core/run/state.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
@@ -26,7 +27,6 @@ import { inheritGenerators, withNamedGenerators } from "../../features/generated
 import { flagManual } from "../../features/manual-commits/engine.ts";
 import { readerTaskFor } from "../requests/message-reader.ts";
 import { starterAssignment } from "../../features/new-project/engine.ts";
-import { mayStartProject } from "../../features/new-project/run.ts";
 import { withInspection } from "../../features/inspections/engine/findings.ts";
 import { relatedChanges } from "../../features/inspections/engine/related.ts";
 import { withPage } from "../../features/pull-page/prompts.ts";

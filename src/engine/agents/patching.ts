@@ -25,13 +25,14 @@ import {
   isBuildFile,
   isOffLimits,
   isPartlyEditable,
+  isReadme,
   isSnapshot,
   isTestPath,
 } from "../../core/red-flags/test-and-protected-paths.ts";
 import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { requirementsOf } from "../../core/run/unit/terms.ts";
+import { isModular, requirementsOf, verifiesWhole } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { isSameEntry, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
@@ -46,13 +47,10 @@ import {
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { allowancesOf } from "../../features/modules/engine.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
-import { isModular } from "../../features/modules/run.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
 import { proofRulesOf } from "../../features/proofs/model/verdict.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { specOf } from "../../features/specification/state.ts";
-import { isReadme } from "../../features/whole-program/model/dead-code-and-exports.ts";
-import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { allEnded, requireRan } from "../verification/sandbox.ts";
 import {

@@ -1,5 +1,5 @@
 // The state of a run as its journal tells it, and how far the journal could be read.
-import { blockRun } from "../../core/run/approve-stop-retry.ts";
+import { blockRun } from "../../core/run/block.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";

@@ -3,10 +3,9 @@
 // store, so that a reply is never durable before its cost. They are no events, because they are
 // large and no state depends on them.
 import type { Instant } from "../../core/kernel.ts";
-import { sampleKey } from "../../core/run/action.ts";
+import { sampleKey, unitOfKey } from "../../core/run/action.ts";
 import { isEarlySolutionConversation } from "../../core/run/early-solutions.ts";
 import type { Event } from "../../core/run/event.ts";
-import { unitOfKey } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allDueActions } from "../../core/run/next.ts";
 import { isOver, type Run } from "../../core/run/state.ts";

@@ -4,6 +4,7 @@ import type { Instant } from "../../core/kernel.ts";
 import type { Step } from "../../core/report/activity.ts";
 import { headlineOf } from "../../core/report/headline.ts";
 import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
+import { childOrders } from "../../core/run/child-runs.ts";
 import type { Event } from "../../core/run/event.ts";
 import { accessKey, retryAt } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
@@ -12,7 +13,7 @@ import { hasUnshownProgress } from "../../core/run/poll-and-status-intervals.ts"
 import { isRoutine } from "../../core/run/snapshot.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
-import { childOrders, childRunId } from "../../features/child-runs/run/parent.ts";
+import { childRunId } from "../../features/child-runs/run/parent.ts";
 import { addSums, Headroom } from "../budget/reasoning-headroom.ts";
 import type { JournalFold } from "../journal/edge.ts";
 import type { Version } from "../ports.ts";

@@ -8,7 +8,7 @@ import type { ActionContext, Performer } from "../../engine/actions/context.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { completePartPoll, openPart, readPartMaterial, steerPart } from "../backlog/engine.ts";
 import { issueOfPart, listedPart } from "../backlog/run/parts.ts";
-import { repairOf } from "../backlog/run/repair.ts";
+import { repairOf } from "../../core/run/repair.ts";
 import { withMissingWork } from "../../engine/actions/final-pull-request.ts";
 import { childClosing, childIssue, childView } from "./report.ts";
 import { childBudget } from "./run/budget.ts";

@@ -12,6 +12,7 @@ import { fenced, fitLines, flat, neutral, plainIn, sentence } from "../../core/r
 import { dollars, many } from "../../core/report/numbers.ts";
 import { surprisesIn } from "../../core/report/review-notes.ts";
 import { unitWait } from "../../core/report/waits.ts";
+import { isFundable } from "../../core/run/child-runs.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allQuestions } from "../../core/run/question.ts";
 import { actualSpend, allInterrupted, type SpendSum } from "../../core/run/spend.ts";
@@ -30,7 +31,7 @@ import { coverageOf } from "../specification/run.ts";
 import { limitationsIn } from "../../core/summary/report.ts";
 import { specOf } from "../specification/state.ts";
 import { withheldIn } from "../withheld-patches/report.ts";
-import { isFundable, shortfallOf } from "./run/budget.ts";
+import { shortfallOf } from "./run/budget.ts";
 import type { ChildView, DroppedPull, PartRow } from "./run/event.ts";
 import { hasChildNews, partScopeOf } from "./run/parallel-parts.ts";
 import { childIssues, progressOf, topOf } from "./run/parent.ts";

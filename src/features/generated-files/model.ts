@@ -4,7 +4,6 @@ import { ownsPath } from "../../core/brief/brief.ts";
 import { isDocument } from "../../core/context/documents.ts";
 import { memoizeWeakly, no, ok, type Result } from "../../core/kernel.ts";
 import { changedLines } from "../../core/patch/diff.ts";
-import type { Edit } from "../../core/patch/edit.ts";
 import { isMarkedGenerated, type Generation } from "../../core/patch/generated-files.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
@@ -58,12 +57,6 @@ export const regeneratedIn = (generation: Generation | undefined): readonly Path
 
 export const generatorsIn = (generation: Generation | undefined): readonly string[] =>
   generation?.regenerated.map(({ command }) => command) ?? [];
-
-/** A generator may have rewritten a snapshot for the code. Tests that bring their own keep it. */
-export const combineEdits = (code: readonly Edit[], tests: readonly Edit[]): readonly Edit[] => [
-  ...code.filter(({ path }) => !(isTestPath(path) && tests.some((one) => one.path === path))),
-  ...tests,
-];
 
 interface RegeneratedTree extends Generation {
   readonly tree: Tree;

@@ -1,4 +1,4 @@
-// The transitions of a unit after people pushed to its branch; no election replaces their changes.
+// The transition of a unit after people pushed to its branch; no election replaces their changes.
 import type { ManualCommit } from "../../core/patch/manual-commit.ts";
 import { electedPhase, type TransitionContext, type UnitState } from "../../core/run/unit/state.ts";
 import type { ManualCommitsRead } from "./events.ts";
@@ -7,14 +7,6 @@ import type { ManualCommitsRead } from "./events.ts";
 export function manualCommits({ manual, child }: UnitState): readonly ManualCommit[] {
   const all = [...(child?.view?.manual ?? []), ...(manual?.commits ?? [])];
   return [...new Map(all.map((one) => [one.sha, one])).values()];
-}
-
-/** A blocked unit's branch is not watched, so a retry reads it before any model is called. */
-export function requestBranchRead(state: UnitState): UnitState {
-  if (state.takeover) return state;
-  if (state.manual) return { ...state, takeover: { won: null } };
-  if (!state.pushedWon || state.branch === null) return state;
-  return { ...state, takeover: { won: null, ifMoved: true } };
 }
 
 /** The unit is verified and described again; without its branch, the retry starts afresh. */

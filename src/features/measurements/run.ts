@@ -14,15 +14,11 @@ import { isPartOfPlan } from "../../core/run/started.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
-import { gathersDoubts, usesSandbox } from "../../core/run/unit/terms.ts";
+import { gathersDoubts, usesSandbox, verifiesWhole } from "../../core/run/unit/terms.ts";
 import { changedTestsText, withoutOwnTests } from "../backlog/run/own-tests.ts";
 import { disputedDecisions } from "../../core/decisions/run/listed.ts";
 import { changedAnswerLines } from "../memory/run.ts";
-import {
-  isAboutReadme,
-  unverifiedLines,
-  verifiesWhole,
-} from "../whole-program/run/closing-units.ts";
+import { isAboutReadme, unverifiedLines } from "../whole-program/run/closing-units.ts";
 import { isNoWorse, reachesBar, readingText } from "./model.ts";
 
 /** A number that is to be measured by a command of the repository's settings. */

@@ -7,17 +7,17 @@ import { parsedAt } from "../../core/patch/syntax-port.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import type { ProposedChange } from "../../core/red-flags/flag.ts";
 import type { Run } from "../../core/run/state.ts";
+import { isModular, verifiesWhole } from "../../core/run/unit/terms.ts";
 import { blocksOf } from "../../core/text/sanitize.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { languagesIn } from "../../core/verify/test-command-order.ts";
 import type { AgentAssignment, AgentContext, UnitContext } from "../../engine/agents/assignment.ts";
 import { supportAt } from "../../languages/table.ts";
 import { specOf } from "../specification/state.ts";
-import { verifiesWhole } from "../whole-program/run/closing-units.ts";
 import type { ModuleBounds } from "./model/brief.ts";
 import { modulesIn } from "./model/interface.ts";
 import { codeRule, objectionIn, testsRule } from "./prompts.ts";
-import { isCreated, isModular, providedBy } from "./run.ts";
+import { isCreated, providedBy } from "./run.ts";
 
 /** An issue with more prose than this may describe a whole program. */
 const longIssueChars = 4000;

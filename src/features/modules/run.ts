@@ -12,12 +12,9 @@ import { ancestorsOf } from "../../core/brief/unit-graph.ts";
 import { openingTokens } from "../../core/context/view.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { Run } from "../../core/run/state.ts";
+import { isModular } from "../../core/run/unit/terms.ts";
 import type { ChildView, ParentRun } from "../child-runs/run/event.ts";
 import { interfaceText, mergeDesign, modulesIn, type Module } from "./model/interface.ts";
-
-/** Whether the run, or its parent, has a plan of modules. */
-export const isModular = ({ plan, started }: Run): boolean =>
-  started.parent?.interfaces !== undefined || plan.units.some((u) => u.interface ?? u.creates);
 
 /** Whether this run or one above it plans the file as a new one. */
 export const isCreated = ({ plan, started }: Run, path: string): boolean =>

@@ -6,7 +6,7 @@ import { rebriefOrBlock } from "../../core/run/unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "../../core/run/unit/plan.ts";
 import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
-import { forwardByName } from "../child-runs/run/commands.ts";
+import { forwardByName } from "../../core/run/child-runs.ts";
 import type { AdvisoryCheck, FilesPrepared, PreparedFile, PackageApproval } from "./model.ts";
 
 /** The login of whoever approved the package; undefined if nobody has. */

@@ -11,7 +11,7 @@ import {
   type BaseMerge,
   type FinalProblem,
 } from "../../pull-request/state.ts";
-import { blockRun } from "../../run/approve-stop-retry.ts";
+import { blockRun } from "../../run/block.ts";
 import { withCiHistory, type Run } from "../../run/state.ts";
 import { unitAtStart } from "../../run/unit/attempts.ts";
 import {

@@ -2,6 +2,7 @@
 // Later events name units by index, so parts and units are split exactly as they were then.
 import { pathsOf, type Plan } from "../../brief/brief.ts";
 import { ancestorsOf, dependencyOrderOf, splitInPlace } from "../../brief/unit-graph.ts";
+import { blockRun } from "../block.ts";
 import {
   castVote,
   emptyTally,
@@ -14,7 +15,6 @@ import {
   type StopRule,
   type TallyVote,
 } from "../format2/stop-rule.ts";
-import { blockRun } from "../approve-stop-retry.ts";
 import { emptyChoice, type Format1, type OldChoice, type Run } from "../state.ts";
 import { startReadyUnits, withUnitPlan } from "../unit/plan.ts";
 import {

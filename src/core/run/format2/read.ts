@@ -2,12 +2,11 @@
 //
 // Do not change this folder: it copies the election under which those journals were written. What
 // it imports is shared with today's runs, so a change there can also change what they mean.
-import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import type { Event, EventOf } from "../event.ts";
 import { journalFormat } from "../started.ts";
 import type { Run } from "../state.ts";
 import { haltUnit, startRebrief } from "../unit/attempts.ts";
-import { unitContext } from "../unit/terms.ts";
+import { dutyOf, unitContext } from "../unit/terms.ts";
 import { withUnit } from "../unit/plan.ts";
 import { electionPhaseOf, winnerOf, type UnitPhase } from "../unit/state.ts";
 import { decideBrief } from "./briefs.ts";

@@ -3,7 +3,6 @@ import { isNewCode } from "../../../features/modules/model/brief.ts";
 import { isDecidedByProver, isProofUnit } from "../../../features/proofs/run.ts";
 import { openRounds } from "../../review-comments/run/remarks.ts";
 import {
-  dutyOf,
   hasLeadAuthor,
   runsScripts,
   scriptedRequirements,
@@ -16,7 +15,7 @@ import { isTestPath } from "../../red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../text/clip.ts";
 import type { Started } from "../started.ts";
 import type { Run } from "../state.ts";
-import { requirementsOf, usesSandbox } from "../unit/terms.ts";
+import { dutyOf, requirementsOf, usesSandbox } from "../unit/terms.ts";
 import { decideRound } from "./conformance.ts";
 import { countUnit, type ElectionRules } from "./decide.ts";
 import { awaitTasks, panelOf, type OpenElection } from "./samples.ts";

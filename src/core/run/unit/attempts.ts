@@ -1,13 +1,12 @@
 // The transitions of a unit until it is verified.
-import { repairChild, retryChild } from "../../../features/child-runs/run/parallel-parts.ts";
 import { withCheckedContracts } from "../../../features/contracts/run/record.ts";
-import { requestBranchRead } from "../../../features/manual-commits/run.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
 import { emptyElection, withoutBallots } from "../../election/election.ts";
 import type { Count, UnitOutcome, Winner } from "../../election/outcome.ts";
 import { definedFields, shortSha, type Sha } from "../../kernel.ts";
 import type { EventOf } from "../event.ts";
 import type { BudgetLimit, SpendSum } from "../spend.ts";
+import { repairChild, retryChild } from "./child.ts";
 import {
   blockedPhase,
   blockUntilBranchRead,
@@ -259,4 +258,12 @@ export function haltUnit(state: UnitState, cause: string, budget?: BudgetLimit):
   if (state.phase.kind !== "voting" && state.phase.kind !== "briefing") return state;
   const kept = budget && { paused: { budget, phase: state.phase } };
   return { ...state, phase: { ...blockedPhase(cause), ...kept } };
+}
+
+/** A blocked unit's branch is not watched, so a retry reads it before any model is called. */
+function requestBranchRead(state: UnitState): UnitState {
+  if (state.takeover) return state;
+  if (state.manual) return { ...state, takeover: { won: null } };
+  if (!state.pushedWon || state.branch === null) return state;
+  return { ...state, takeover: { won: null, ifMoved: true } };
 }

@@ -1,11 +1,11 @@
 // Units that are solved ahead, while a unit that they need waits for a review.
-import { combineEdits } from "../../../features/generated-files/model.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
 import { ancestorsOf } from "../../brief/unit-graph.ts";
 import { emptyElection } from "../../election/election.ts";
 import { deferralOf } from "../../pull-request/deferred-merge.ts";
 import { needsApproval } from "../../pull-request/gate.ts";
 import { verdictOf } from "../../pull-request/record.ts";
+import { combineEdits } from "../../red-flags/test-and-protected-paths.ts";
 import type { Run } from "../state.ts";
 import { markStatusStale, startUnit, withUnit } from "./plan.ts";
 import type { AheadBase, UnitState } from "./state.ts";

@@ -1,8 +1,9 @@
 // The terms of a unit's work: its requirements, who writes its tests, and whether the sandbox or
 // CI verifies it.
+import { specOf } from "../../../features/specification/state.ts";
+import { isReadme } from "../../red-flags/test-and-protected-paths.ts";
 import { openRounds } from "../../review-comments/run/remarks.ts";
-import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
-import type { Requirement } from "../../brief/brief.ts";
+import { pathsOf, type Duty, type Requirement, type Unit } from "../../brief/brief.ts";
 import { isKnownSystem } from "../../ci/what-counts-as-ci.ts";
 import { assert } from "../../kernel.ts";
 import { isSingle } from "../../pull-request/state.ts";
@@ -116,3 +117,19 @@ export function ciRuns(run: Run, tests?: { readonly isInWorkflows: boolean }): b
 
 /** No test command works, so only proofs and documentation can be changed. */
 export const onlyProves = (run: Run): boolean => run.proverLines !== undefined;
+
+/** Whether the run, or its parent, has a plan of modules. */
+export const isModular = ({ plan, started }: Run): boolean =>
+  started.parent?.interfaces !== undefined || plan.units.some((u) => u.interface ?? u.creates);
+
+/** A top run that starts a project, or has a specification and tests that run in the sandbox. */
+export const verifiesWhole = (run: Run): boolean =>
+  !run.started.parent &&
+  !run.started.backlog &&
+  (run.withoutCode ? !run.ciOnly : !!specOf(run) && !!run.findings);
+
+/** A unit of the brief that only writes the README is checked like the one that Quorum adds. */
+export function dutyOf(run: Run, unit: Unit | null | undefined): Duty | undefined {
+  if (!unit || unit.duty || !verifiesWhole(run)) return unit?.duty;
+  return !unit.child && isReadme(pathsOf(unit).join()) ? { kind: "readme" } : undefined;
+}

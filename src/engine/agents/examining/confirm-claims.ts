@@ -38,9 +38,9 @@ import {
 import { applyEdits, treeAfterEdits } from "../../../core/patch/apply.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import { examinationTexts, type WrittenClaims } from "../../../core/prompts/examine.ts";
+import { combineEdits } from "../../../core/red-flags/test-and-protected-paths.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { applicationTexts } from "../../../features/application/prompts.ts";
-import { combineEdits } from "../../../features/generated-files/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import { allEnded } from "../../verification/sandbox.ts";
 import { comparePatch, markPatch } from "./compare-patch.ts";

@@ -12,10 +12,10 @@ import type { ChangedRow } from "../../../core/election/examination.ts";
 import { movesIn, movesText, treeAfterEdits, withMoves } from "../../../core/patch/apply.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import type { Section } from "../../../core/prompts/question.ts";
-import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { combineEdits, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
-import { combineEdits, regeneratedIn } from "../../../features/generated-files/model.ts";
+import { regeneratedIn } from "../../../features/generated-files/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 
 /** Room for twice the lines that a unit is planned to have. */

@@ -6,6 +6,7 @@ import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { checksSection } from "../../../core/prompts/weak-evidence.ts";
+import { combineEdits } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { testTermsOf, type Run } from "../../../core/run/state.ts";
 import { findPath, type Path, type Tree } from "../../../core/tree.ts";
 import {
@@ -31,7 +32,6 @@ import {
 import { exitCodeRunner, readOutcome } from "../../../core/verify/test-report.ts";
 import { suiteLimitMs } from "../../../core/verify/time-limits.ts";
 import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
-import { combineEdits } from "../../../features/generated-files/model.ts";
 import { pathIn } from "../../../languages/manifests.ts";
 import { supportAt } from "../../../languages/table.ts";
 import { repeatAlone, repeatsOfTry, runToEnd } from "../../verification/flaky-test-reruns.ts";

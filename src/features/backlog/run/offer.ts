@@ -1,6 +1,6 @@
 // When a backlog offers what it has finished, and what of that people no longer want.
+import { isStarved } from "../../../core/run/child-runs.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { isStarved } from "../../child-runs/run/budget.ts";
 import { partsAtWork } from "./parts.ts";
 
 /** Whether each issue that has begun waits for a person or for more budget. */

@@ -13,6 +13,7 @@ import {
 import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { backToBriefing, withFeatureState, type Run } from "../../../core/run/state.ts";
+import { giveUpChild } from "../../../core/run/unit/child.ts";
 import {
   markStatusStale,
   releaseDependents,
@@ -22,7 +23,6 @@ import {
   withUnitPlan,
 } from "../../../core/run/unit/plan.ts";
 import { lowerBudget } from "../../child-runs/run/budget.ts";
-import { giveUpChild } from "../../child-runs/run/parallel-parts.ts";
 import { dropUnits } from "../../../core/plan-edits/model.ts";
 import {
   markBriefReplaced,

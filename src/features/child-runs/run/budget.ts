@@ -1,27 +1,13 @@
 // How a run shares its budget with its child runs. It never grants more than it has left, so the
 // whole tree stays within the budget of the top run.
 import type { Config } from "../../../core/config/settings.ts";
+import { budgetLimitOf, freeOf, markChildResuming, totalOf } from "../../../core/run/child-runs.ts";
 import type { SpendSum } from "../../../core/run/spend.ts";
 import { budgetOf, isOver, type Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
-import type { UnitState } from "../../../core/run/unit/state.ts";
-import type { ChildRun, Grant, Shortfall } from "./event.ts";
-import { markChildResuming } from "./parallel-parts.ts";
+import type { Grant, Shortfall } from "./event.ts";
 
 export const budgetMeasures = ["microUsd", "tokens"] as const;
-export const budgetLimitOf = { microUsd: "runUsd", tokens: "runTokens" } as const;
-
-/** In millionths of a dollar, or tokens; Infinity where there is no limit. */
-const totalOf = (run: Run, measure: keyof SpendSum): number =>
-  (budgetOf(run)[budgetLimitOf[measure]] ?? Infinity) * (measure === "tokens" ? 1 : 1e6);
-
-/** What is neither spent, promised to calls in flight, nor granted. */
-function freeOf(run: Run, measure: keyof SpendSum, promised = 0): number {
-  const { spent, tokens, granted } = run.spend;
-  const used = measure === "tokens" ? tokens : spent;
-  return Math.max(0, Math.floor(totalOf(run, measure) - used - promised - granted[measure]));
-}
-
 /** Issues take turns, so each gets all but what its parent may need to read a comment. */
 const backlogShare = 0.95;
 
@@ -57,22 +43,6 @@ export function shortfallOf(run: Run): Shortfall | undefined {
   );
   return measure && { measure, limit: Math.round(totalOf(run, measure)) };
 }
-
-/** Whether the child has run out, and a poll will grant it more: the next, or one in its turn. */
-export function isFundable(run: Run, { view }: ChildRun): boolean {
-  if (!view?.shortfall) return false;
-  const isWorking = (i: number): boolean => run.units[i]?.child?.view?.standing === "working";
-  const awaitsTurn = run.started.backlog !== undefined && run.active.some(isWorking);
-  return awaitsTurn || freeOf(run, view.shortfall.measure) > 0;
-}
-
-/** Whether the unit's child run has used up its budget, and its parent has no more to give. */
-export const isStarved = (run: Run, state: UnitState | undefined): boolean =>
-  state?.phase.kind === "child" &&
-  !state.omission &&
-  state.child?.view?.standing === "waiting" &&
-  !!state.child.view.shortfall &&
-  !isFundable(run, state.child);
 
 /**
  * What a halted issue of a backlog keeps: what it has used, and an equal share of all that is left.

@@ -1,5 +1,5 @@
 // What a run and its child runs know of each other: facts in the journals of both.
-import type { DesignNote, Question, Requirement } from "../../../core/brief/brief.ts";
+import type { DesignNote, OpenQuestion, Requirement } from "../../../core/brief/brief.ts";
 import type { IssueWords } from "../../../core/brief/issue.ts";
 import type { UnitAttempt } from "../../../core/election/election.ts";
 import type { Decision, Overruling, Surprise } from "../../../core/election/examination.ts";
@@ -156,15 +156,6 @@ interface Needs {
   readonly packages?: readonly Package[];
   /** The names of flagged code that waits for approval before its push; absent for none. */
   readonly pushes?: readonly string[];
-}
-
-export interface OpenQuestion {
-  /** `Q12-u3` or `Q12-brief`: unique in a tree of runs. */
-  readonly id: string;
-  readonly issue: number;
-  /** Null for a question about the run's brief. */
-  readonly unit: number | null;
-  readonly question: Question;
 }
 
 /** A command on its way to a descendant, which records it as an event. */

@@ -10,20 +10,10 @@ import {
 import type { Sha } from "../../../core/kernel.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
-import {
-  blockedPhase,
-  electedPhase,
-  type TransitionContext,
-  type UnitState,
-} from "../../../core/run/unit/state.ts";
+import { giveUpChild } from "../../../core/run/unit/child.ts";
+import { electedPhase, type UnitState } from "../../../core/run/unit/state.ts";
 import { partsAtWork } from "../../backlog/run/parts.ts";
-import {
-  isStoppedWithParent,
-  type ChildRun,
-  type ChildView,
-  type Grant,
-  type ParentRun,
-} from "./event.ts";
+import { isStoppedWithParent, type ChildView, type Grant, type ParentRun } from "./event.ts";
 
 /** The child's issue exists, and its share of the budget is set aside. */
 export function recordChildIssue(
@@ -92,53 +82,10 @@ export function recordChildOrder(state: UnitState, { order }: EventOf<"childTold
   return { ...state, child: { ...state.child, told: order === "retried" ? null : order } };
 }
 
-/** The child run produced nothing that can be merged; only a person's retry starts another. */
-export function giveUpChild(state: UnitState, cause: string): UnitState {
-  const child: ChildRun | null = state.child === null ? null : { ...state.child, spent: true };
-  const pull = state.pull ?? state.child?.view?.pull ?? null;
-  const known = pull === null || state.dropped.some((one) => one.pull === pull);
-  const more = known ? [] : [{ attempt: state.attempt, pull, because: cause }];
-  return { ...blockPart(state, cause), child, dropped: [...state.dropped, ...more] };
-}
-
-/** The child's finished work has failed. An issue of a backlog goes to its corrector. */
-export function repairChild(
-  state: UnitState,
-  cause: string,
-  context: TransitionContext,
-): UnitState {
-  const run = context.unit.issue === undefined ? null : state.child?.run;
-  if (!run) return giveUpChild(state, cause);
-  const blocked = { ...giveUpChild(state, cause), repairs: { run, cause } };
-  return state.attempt < state.attemptsMax ? retryChild(blocked) : blocked;
-}
-
 /** Forgets a dropped pull request once it is closed. */
 export function forgetDroppedPull(state: UnitState, { pull }: EventOf<"childClosed">): UnitState {
   const dropped = state.dropped.filter((one) => one.pull !== pull);
   return dropped.length === state.dropped.length ? state : { ...state, dropped };
-}
-
-/**
- * The first red CI may be CI's own fault and only blocks the unit. The second gives the child up.
- */
-export function handleRedChildCi(state: UnitState, cause: string): UnitState {
-  if (state.child === null || state.child.reds > 0) return giveUpChild(state, cause);
-  return { ...blockPart(state, cause), child: { ...state.child, reds: 1 } };
-}
-
-const blockPart = (state: UnitState, cause: string): UnitState => ({
-  ...state,
-  phase: blockedPhase(cause),
-});
-
-/** Starts another child run if the last one was given up. Otherwise its work is built again. */
-export function retryChild(state: UnitState): UnitState {
-  if (state.phase.kind !== "blocked") return state;
-  if (state.child !== null && !state.child.spent) return { ...state, phase: electedPhase(null) };
-  const fresh = { attempt: state.attempt + 1, child: null, branch: null, pull: null };
-  const { takeover: _ofOldBranch, ...rest } = state;
-  return { ...rest, ...fresh, phase: { kind: "child" } };
 }
 
 /** Whether the status comment would show anything new. */
@@ -150,13 +97,6 @@ export const hasChildNews = (before: ChildView | null, after: ChildView): boolea
   before.progress?.merged !== after.progress?.merged ||
   before.progress?.units !== after.progress?.units ||
   JSON.stringify(before.needs) !== JSON.stringify(after.needs);
-
-/** Shows the child as working and makes a poll due, which delivers what the child waits for. */
-export function markChildResuming(child: ChildRun): ChildRun {
-  if (child.view === null) return child;
-  const { shortfall: _met, ...view } = child.view;
-  return { ...child, seenAt: 0, view: { ...view, standing: "working", because: "resuming" } };
-}
 
 // Which parts work at the same time, and which files each may write so that they cannot conflict.
 

@@ -4,6 +4,7 @@ import { isChild } from "../../../core/brief/brief.ts";
 import { issueText } from "../../../core/brief/issue.ts";
 import { assert, digest, unreachable, type Instant } from "../../../core/kernel.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
+import { budgetLimitOf } from "../../../core/run/child-runs.ts";
 import { liftBudgetBlock } from "../../../core/run/commands.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { runId, type RunId } from "../../../core/run/names.ts";
@@ -24,7 +25,6 @@ import { designOf, interfacesFor } from "../../modules/run.ts";
 import { rejectionReasonsText } from "../../../core/plan-edits/run/what-approval-covers.ts";
 import { specOfPart } from "../../specification/run.ts";
 import {
-  budgetLimitOf,
   budgetMeasures,
   childBudget,
   firstGrantOf,
@@ -151,19 +151,6 @@ export const childClosings = (run: Run): TimedAction[] =>
       return [{ kind: "closeChild", unit, attempt, pull }, 0];
     });
   });
-
-/** What children are told when their parent is stopped, continues, or is over. */
-export function childOrders(run: Run): TimedAction[] {
-  const { kind } = run.phase;
-  const wanted = kind === "stopped" || kind === "failed" ? kind : null;
-  return run.active.flatMap((unit): TimedAction[] => {
-    const state = run.units[unit];
-    if (state?.phase.kind !== "child" || state.child === null) return [];
-    if (state.omission && wanted === null) return [];
-    if (state.child.told === wanted || state.child.told === "failed") return [];
-    return [[{ kind: "tellChild", unit, attempt: state.attempt, order: wanted ?? "retried" }, 0]];
-  });
-}
 
 /** The issues of all child runs, those of their own children included. */
 export const childIssues = (run: Run): readonly number[] =>

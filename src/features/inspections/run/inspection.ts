@@ -2,7 +2,8 @@
 import { hasLostVote } from "../../../core/election/outcome.ts";
 import { pathsChanged } from "../../../core/election/revision.ts";
 import { amendedMergeOf, withReadyFinal } from "../../../core/pull-request/state.ts";
-import { isActionOfUnit, retriesMax } from "../../../core/run/failed-action-retries.ts";
+import { isActionOfUnit } from "../../../core/run/action.ts";
+import { retriesMax } from "../../../core/run/failed-action-retries.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
 import { winnerOf, type UnitState } from "../../../core/run/unit/state.ts";

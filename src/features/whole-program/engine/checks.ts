@@ -9,6 +9,7 @@ import type { Edit } from "../../../core/patch/edit.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
+import { dutyOf } from "../../../core/run/unit/terms.ts";
 import { withoutRepeatNumber } from "../../../core/test-output/reader.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
@@ -44,7 +45,6 @@ import {
   readmePath,
 } from "../model/dead-code-and-exports.ts";
 import {
-  dutyOf,
   entryOf,
   measurementsOf,
   runsScripts,

@@ -12,7 +12,11 @@ import {
 import type { Leftover } from "../../../core/election/election.ts";
 import { parsedAt } from "../../../core/patch/syntax-port.ts";
 import { formWithoutParameterNames } from "../../../core/patch/vote-key.ts";
-import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import {
+  isProtectedPath,
+  isReadme,
+  isTestPath,
+} from "../../../core/red-flags/test-and-protected-paths.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { folderOf } from "../../../languages/modules.ts";
 import { anyOf } from "../../../languages/red-flags.ts";
@@ -179,8 +183,6 @@ export const isRemovable = ({ kind }: Leftover): boolean => kind !== "tested";
 // The examples of a README are code blocks in which calls state their results.
 
 export const readmePath = "README.md";
-
-export const isReadme = (path: string): boolean => /^readme\.md$/iu.test(path);
 
 /** Under the spelling that the repository uses; the text is empty if there is none yet. */
 export function readmeIn(tree: Tree): { readonly path: string; readonly text: string } {

@@ -5,8 +5,6 @@ import {
   emptyLists,
   highestIdNumber,
   measureLine,
-  pathsOf,
-  type Duty,
   type Requirement,
   type Unit,
 } from "../../../core/brief/brief.ts";
@@ -15,6 +13,7 @@ import type { Leftover, Patch } from "../../../core/election/election.ts";
 import type { JudgedCase, Round } from "../../../core/election/outcome.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { dutyOf, verifiesWhole } from "../../../core/run/unit/terms.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { languageOf, supportAt } from "../../../languages/table.ts";
 import { reachesBar, readingText } from "../../measurements/model.ts";
@@ -28,14 +27,8 @@ import {
 } from "../../specification/model/section.ts";
 import { authorOf } from "../model/conformance-round.ts";
 import { specOf } from "../../specification/state.ts";
-import { isReadme, isRemovable, leftoverText, readmePath } from "../model/dead-code-and-exports.ts";
+import { isRemovable, leftoverText, readmePath } from "../model/dead-code-and-exports.ts";
 import { refactoringLimits } from "../prompts.ts";
-
-/** A top run that starts a project, or has a specification and tests that run in the sandbox. */
-export const verifiesWhole = (run: Run): boolean =>
-  !run.started.parent &&
-  !run.started.backlog &&
-  (run.withoutCode ? !run.ciOnly : !!specOf(run) && !!run.findings);
 
 /** The files that users import; all planned source files where the brief names none. */
 export function entryOf({ plan }: Run): readonly string[] {
@@ -47,12 +40,6 @@ export function entryOf({ plan }: Run): readonly string[] {
 /** Whether the program's language has a script harness. */
 export const runsScripts = (run: Run): boolean =>
   entryOf(run).some((path) => supportAt(path)?.harness !== undefined);
-
-/** A unit of the brief that only writes the README is checked like the one that Quorum adds. */
-export function dutyOf(run: Run, unit: Unit | null | undefined): Duty | undefined {
-  if (!unit || unit.duty || !verifiesWhole(run)) return unit?.duty;
-  return !unit.child && isReadme(pathsOf(unit).join()) ? { kind: "readme" } : undefined;
-}
 
 /** The sections of each test author; one empty batch where the issue is all there is. */
 export function testBatches(run: Run): readonly (readonly SpecSection[])[] {

@@ -9,9 +9,9 @@ import { awaitTasks, observationOf, type Election } from "../../../core/election
 import { emptyCount } from "../../../core/election/outcome.ts";
 import { panelOf } from "../../../core/election/samples.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { dutyOf } from "../../../core/run/unit/terms.ts";
 import { branchVersion, decideRound } from "../model/conformance-round.ts";
 import {
-  dutyOf,
   hasLeadAuthor,
   runsScripts,
   scriptedRequirements,

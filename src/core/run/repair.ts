@@ -1,12 +1,12 @@
 // A finished issue that no longer fits the run branch gets a new child run, which begins with the
 // finished work and its corrector, and has neither a brief nor solvers.
-import type { Brief, Unit } from "../../../core/brief/brief.ts";
-import type { Winner } from "../../../core/election/outcome.ts";
-import type { Repair } from "../../../core/run/started.ts";
-import type { Run } from "../../../core/run/state.ts";
-import { winnerOf } from "../../../core/run/unit/state.ts";
-import { askedIn } from "../../../core/review-comments/run/remarks.ts";
-import { approvedPackagesOf, withApprovedPackages } from "../../new-packages/run.ts";
+import type { Brief, Unit } from "../brief/brief.ts";
+import type { Winner } from "../election/outcome.ts";
+import type { Repair } from "./started.ts";
+import type { Run } from "./state.ts";
+import { winnerOf } from "./unit/state.ts";
+import { askedIn } from "../review-comments/run/remarks.ts";
+import { approvedPackagesOf, withApprovedPackages } from "../../features/new-packages/run.ts";
 
 /** Null where some of the work is no agent's patch: a new project's files, or a further run's. */
 export function repairOf(finished: Run, cause: string): Repair | null {
