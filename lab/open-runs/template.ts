@@ -95,7 +95,7 @@ function cut(
   for (const [index, event] of own.entries()) {
     run = evolve(run, event);
     if (!isWanted(run, index === own.length - 1)) continue;
-    const { at, revision } = run;
+    const [{ at }, { revision }] = [run, run.status];
     found = [...own.slice(0, index + 1), { kind: "published", at, revision, comment: 1 }];
   }
   if (found) return found;

@@ -34,7 +34,7 @@ export function briefFor(problem: Problem, run: Run, n: number, errs: boolean): 
   const own = parent?.isBacklog && problem.plan.units.find(({ title }) => title === parent.title);
   const whole = (parent ? (problem.inner ?? problem.plan) : problem.plan).units;
   const all = own && !own.child ? [{ ...own, id: "u1", needs: [] }] : whole;
-  if (problem.unclear && run.decisions.length === 0) return { kind: "question", question };
+  if (problem.unclear && run.answeredQuestions.length === 0) return { kind: "question", question };
   if (all.length === 0) return { kind: "answer", reply: `It is in the manual (wording ${n}).` };
   const units = errs
     ? all.slice(0, 1).map((one) => ({ ...one, does: firstOnly }))

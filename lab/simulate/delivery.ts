@@ -42,7 +42,8 @@ export function draftViolations(hub: Hub, finished: readonly number[]): readonly
  * pull request. It is judged from the journal's answers and from GitHub, not from the run's draft.
  */
 export function undelivered(run: Run, events: readonly Event[], hub: Hub): readonly string[] {
-  const { phase, active, units, started, published, revision } = run;
+  const { phase, active, units, started } = run;
+  const { published, revision } = run.status;
   const isHalted =
     phase.kind === "stopped" ||
     phase.kind === "blocked" ||

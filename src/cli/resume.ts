@@ -77,7 +77,7 @@ export interface PackageChoices {
 export function isIdle(run: Run): boolean {
   if (isDelivering(run)) return false;
   if (run.phase.kind === "failed" || run.retries.get("publish")?.lasting) return true;
-  const told = (run.published?.revision ?? 0) >= run.revision;
+  const told = (run.status.published?.revision ?? 0) >= run.status.revision;
   return told && headlineOf(run).state !== "working";
 }
 
@@ -120,7 +120,7 @@ export function choiceEvent({ started: { by } }: Run, text: string) {
 async function overruleDecisions(app: LocalApp, run: Run, text: string, person: Person) {
   const [id, event] = [run.started.run, choiceEvent(run, text)];
   const read = readOverruling(run, event);
-  if (read === null && isOver(run) && namesDecision(text) && run.decisions.length === 0) {
+  if (read === null && isOver(run) && namesDecision(text) && run.answeredQuestions.length === 0) {
     throw new Refusal("--choose was not used: the run has listed no decision. Leave it out.");
   }
   // The command with which a question was answered may be repeated after the run's end.
@@ -129,7 +129,7 @@ async function overruleDecisions(app: LocalApp, run: Run, text: string, person: 
     !namesDecision(text) &&
     isOver(run) &&
     [run, ...parts]
-      .flatMap(({ decisions }) => decisions)
+      .flatMap(({ answeredQuestions }) => answeredQuestions)
       .some(({ answer }) => text.endsWith(answer) || /^(?:Q\S+ )?[a-z]$/iu.test(text));
   if (read === null || isOldAnswer) return false;
   const problem = answerProblem(text) ?? (read.ok ? null : read.error);

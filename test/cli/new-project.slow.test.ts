@@ -34,7 +34,9 @@ it.skipIf(!isolates)(
       asked.push(prompt.user);
       return replyTo(prompt);
     });
-    expect(waiting.run.decisions).toMatchObject([{ answer: "A text is read as a number." }]);
+    expect(waiting.run.answeredQuestions).toMatchObject([
+      { answer: "A text is read as a number." },
+    ]);
     expect(waiting.screen).toMatch(
       /needs a person · (\d) of \1 units merged[^]*easy to read[^]*--approve u1\n/,
     );

@@ -83,7 +83,7 @@ describe("a run on two models", () => {
       lasting: true,
     };
     const { one, asked } = await playedOn((model) => (model === 1 ? refused : null));
-    expect(one.run()).toMatchObject({ phase: { kind: "done" }, modelsDown: [1] });
+    expect(one.run()).toMatchObject({ phase: { kind: "done" }, models: { down: [1] } });
     expect(asked.filter((model) => model === 1).length).toBeLessThanOrEqual(2);
   });
 
@@ -145,7 +145,9 @@ describe("a draw", () => {
     "gives a correction by %j, with %j down, to the voters %j",
     (corrector, modelsDown, wanted) => {
       const voting = { role: "vote", patch: code("a"), corrector } as const;
-      const drawn = [0, 1].map((n) => drawOf({ ...run, modelsDown }, n, names, voting).model);
+      const drawn = [0, 1].map(
+        (n) => drawOf({ ...run, models: { down: modelsDown } }, n, names, voting).model,
+      );
       expect(drawn).toEqual(wanted);
     },
   );

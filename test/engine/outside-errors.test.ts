@@ -62,7 +62,7 @@ it("an unclear issue asks a person, whose answer counts once", async () => {
     text: "A",
   } as const;
   await Promise.all([...[1, 2].map(() => one.engine().tell(one.started.run, chosen)), one.play()]);
-  expect(one.run().decisions).toHaveLength(1);
+  expect(one.run().answeredQuestions).toHaveLength(1);
   expect(one.violations()).toEqual([]);
 });
 

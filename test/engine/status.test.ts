@@ -73,9 +73,9 @@ it("leaves scarce writes to other work, and catches up afterwards", async () => 
 it("writes nothing while the run is idle", async () => {
   const one = stage({ config: { approval: "always" } });
   await one.play(minute);
-  const { published } = one.run();
+  const { published } = one.run().status;
   await one.play(60 * minute);
-  expect(one.run()).toMatchObject({ phase: { kind: "approval" }, published });
+  expect(one.run()).toMatchObject({ phase: { kind: "approval" }, status: { published } });
 });
 
 const never = new Promise<never>(() => {});

@@ -107,7 +107,7 @@ it("lets no stranger end the wait or change the task, and keeps a maintainer's w
   expect(s.run(2).spend.calls).toBe(0);
   await b.unblock(2, 1);
   await s.edge.sweep();
-  await until("the edit is noted", () => s.run(2).unreadEdit === "late");
+  await until("the edit is noted", () => s.run(2).briefing.unreadEdit === "late");
   expect(s.run(2)).toMatchObject({
     started: { issue: { body: "Do it." } },
     messages: [{ by: { login: "ann" } }],

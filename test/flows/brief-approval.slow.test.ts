@@ -50,7 +50,7 @@ describe("an issue that is edited", () => {
     for (const n of [1, 2, 3, 4, 5]) await s.edit("eve", { body: `${wishes}\n\n${n} of each.` });
     await s.edit("eve", { body: "Only figs." });
     expect(s.prompts).toHaveLength(3 * calls);
-    expect(s.now().unreadEdit).toBe("held");
+    expect(s.now().briefing.unreadEdit).toBe("held");
     const heldNote = planningNotes(s.now()).at(-1) ?? "";
     expectIn(await s.shown(), [heldNote]);
     const reply = await s.say("/quorum approve");
@@ -65,10 +65,10 @@ describe("an issue that is edited", () => {
     const s = await planning(() => fruit("apples"));
     await s.edit("ann", { body: `${wishes}\n\nBase: release` });
     expectRefused(s, await s.say("/quorum approve"));
-    expect(s.now().unreadEdit).toBe("frozen");
+    expect(s.now().briefing.unreadEdit).toBe("frozen");
     await s.edit("eve", { body: "Long. ".repeat(6000) });
     expectRefused(s, await s.say("/quorum approve"));
-    expect(s.now().unreadEdit).toBe("unreadable");
+    expect(s.now().briefing.unreadEdit).toBe("unreadable");
     await s.edit("eve", { body: wishes });
     await s.say("/quorum approve");
     expect(await s.finalText()).toContain("Fixes #1");
@@ -80,7 +80,7 @@ describe("an issue that is edited", () => {
     await s.say("/quorum approve", "ann", 1000);
     await s.edit("eve", { body: "Only figs." });
     await s.edit("eve", { body: "Only figs, really." });
-    expect(s.now().unreadEdit).toBe("late");
+    expect(s.now().briefing.unreadEdit).toBe("late");
     expect((await s.shown()).split(planningNotes(s.now()).join())).toHaveLength(2);
     expect(s.now().started.issue.body).toBe(wishes);
     expect(s.events.filter(({ kind }) => kind === "issueEdited")).toHaveLength(1);

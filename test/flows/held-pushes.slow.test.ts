@@ -48,7 +48,7 @@ it.each([
   await say(issue, "/quorum approve push_0123456789");
   const refusals = s.events.flatMap((one) => (one.kind === "commandRefused" ? one.reply : []));
   expect(refusals.map(commandIn)).toEqual([commandIn(status), commandIn(status)]);
-  expect([pushed(), s.run(issue).asked?.count]).toEqual([0, 1]);
+  expect([pushed(), s.run(issue).status.asked?.count]).toEqual([0, 1]);
   await say(issue, commandIn(status));
   expect([pushed(), s.logged]).toEqual([1, []]);
 });

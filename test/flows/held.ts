@@ -49,7 +49,7 @@ export async function shown(
   let [run, status] = [s.run(issue), ""];
   await wait(`#${issue} shows ${String(so)}`, async () => {
     run = s.run(issue);
-    if (!so(run) || run.published?.revision !== run.revision) return false;
+    if (!so(run) || run.status.published?.revision !== run.status.revision) return false;
     status = (await s.status(issue))?.body ?? "";
     return standingOf(run).every((words) => status.includes(words));
   });

@@ -5,7 +5,7 @@ import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { noticesOf } from "../../src/core/report/comments-that-notify.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
-import { planOf } from "../core/run/facts.ts";
+import { planOf, withoutNotices } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
 import { inPhase, oneUnit, shown } from "./held.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
@@ -53,7 +53,7 @@ describe("closing the issue", () => {
     await say("retry");
     expect([await open(), phase()]).toEqual([[2], "review"]);
     const mentions = (await s.comments(issue)).filter(({ body }) => body.includes("@ann"));
-    const { asked: _, ...unasked } = s.run(issue);
+    const unasked = withoutNotices(s.run(issue));
     const ready = noticesOf(unasked, "")?.comments[0]?.body.split("\n")[1];
     expect(ready).toMatch(/^@ann .*#2/u);
     expect(mentions.map(({ body }) => body.split("\n")[1])).toEqual([ready]);

@@ -286,7 +286,7 @@ it("an edit before the approval replaces what was read, and a later one does not
   const reads = () => s.admin.requests().filter(({ path }) => path.endsWith("/issues/1")).length;
   const before = reads();
   await edit("See #1");
-  expect([s.run(issue).unreadEdit, reads()]).toEqual(["late", before]);
+  expect([s.run(issue).briefing.unreadEdit, reads()]).toEqual(["late", before]);
 });
 
 it("a later job of the Action reads the images again, and names one that is gone", async () => {

@@ -202,10 +202,10 @@ it("follows a writer's edit of the issue, and not a stranger's", async () => {
     s.after(1, () => s.admin.editIssue(name, as, 1, { body }));
   expect(await edit("ann", "Do it right.\nShout.")).toContain("<!-- quorum:read ");
   expect(s.last()?.source).toBe("issueEdit");
-  expect(s.run(1).unreadEdit ?? null).toBeNull();
+  expect(s.run(1).briefing.unreadEdit ?? null).toBeNull();
   expect(await edit("eve", "Do it right.\nShout.\nEVIL")).toBe("");
   await edit("ann", "Do it right.\nShout more.\nEVIL");
-  expect(s.run(1).unreadEdit).toBe("late");
+  expect(s.run(1).briefing.unreadEdit).toBe("late");
   await s.says(planningNotes(s.run(1)).join());
   expect(s.outcomes()).toEqual(["pushed", "pushed"]);
   expect(s.read("examine")).toContain("- Shout.\n+ Shout more.");

@@ -56,7 +56,7 @@ describe("a run that needs a person", () => {
     await s.pass(5 * minute);
     expect(s.events.filter(({ kind }) => kind === "faltered")).toHaveLength(1);
     expect([losses, (await s.notices()).length]).toEqual([1, 1]);
-    expect(s.now().published?.revision).toBe(s.now().revision);
+    expect(s.now().status.published?.revision).toBe(s.now().status.revision);
   });
 
   it("asks again when the same cause blocks it again", async () => {

@@ -10,7 +10,7 @@ const withPoint = (word: string): string =>
 
 async function waiting() {
   const s = await planning(() => ["apples", "pears", "plums"].map(withPoint).join(""));
-  return { ...s, answers: () => s.now().decisions.map(({ answer }) => answer) };
+  return { ...s, answers: () => s.now().answeredQuestions.map(({ answer }) => answer) };
 }
 
 it.each(["/quorum approve 1b 3: only ripe ones", "/quorum approve\n1b\n3: only ripe ones"])(

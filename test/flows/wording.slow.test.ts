@@ -64,7 +64,11 @@ it("drops its advice on rules and edits once the work is merged", async () => {
   await s.begin();
   expect(await s.says("At least 1 approving review")).toMatch(/At least 1 approving .*#2\b/u);
   await s.admin.editIssue(name, "eve", 1, { body: "Do it otherwise." });
-  const status = await shows(s, 1, (run) => run.unreadEdit === "late" && planningNotes(run)[0]);
+  const status = await shows(
+    s,
+    1,
+    (run) => run.briefing.unreadEdit === "late" && planningNotes(run)[0],
+  );
   const [[rules], [advice]] = [rulesMarkdown(s.run(1)), planningNotes(s.run(1))];
   expect(status).toContain(rules);
   expect((await s.pulls())[0]?.body).not.toContain(phrases.unitPosition);

@@ -76,7 +76,9 @@ export function meaningOf(run: Run): unknown {
     final: { pull: finalNumberOf(run), isMerged: isFinalMerged(run), best: run.delivery?.pull },
     spend: { microUsd: spent, tokens, calls, children },
     decisions: decisionsOf(run),
-    answers: run.decisions.map(({ by, question, answer }) => `${question} | ${by}: ${answer}`),
+    answers: run.answeredQuestions.map(
+      ({ by, question, answer }) => `${question} | ${by}: ${answer}`,
+    ),
     requests: (run.remarks?.rounds ?? []).map(
       ({ pull, state, remarks }) => `#${pull} ${state}: ${remarks.map(({ key }) => key).join(" ")}`,
     ),

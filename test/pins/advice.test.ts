@@ -12,7 +12,7 @@ import {
   unstartedNote,
 } from "../../src/core/report/workflow-token-notes.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import type { Run } from "../../src/core/run/state.ts";
+import { withBriefing, type Run } from "../../src/core/run/state.ts";
 import { blockedPhase } from "../../src/core/run/unit/state.ts";
 import { pullsSetting } from "../../src/core/run/workflow-token.ts";
 import { planningNotes } from "../../src/core/plan-edits/report.ts";
@@ -68,8 +68,8 @@ it("keeps the advice to people", async () => {
     "changes are requested": askWith({ changesRequestedBy: ["ann"] }),
     "above others in a stack": askWith({ base: upper }),
     "approval by command": whyInapplicable(firstReady(), "approved"),
-    "a late edit": planningNotes({ ...proposed, unreadEdit: "late" }),
-    "a late edit, after the merge": planningNotes({ ...done, unreadEdit: "late" }),
+    "a late edit": planningNotes(withBriefing(proposed, { unreadEdit: "late" })),
+    "a late edit, after the merge": planningNotes(withBriefing(done, { unreadEdit: "late" })),
     "an answered issue": headlineSentence(
       { ...done, noChange: { kind: "answer", reply: "" } },
       600,

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { commandRefusalOf } from "../../src/core/report/command-replies.ts";
 import { finalPull } from "../../src/core/report/pull-request.ts";
+import { withBriefing } from "../../src/core/run/state.ts";
 import { lateBlockersText } from "../../src/features/blockers/report.ts";
 import { approvalProblem } from "../../src/features/new-packages/report.ts";
 import { notedText } from "../../src/core/open-points/report.ts";
@@ -38,7 +39,7 @@ it("keeps the texts about edits of a plan", async () => {
     "an answer": notedText(run, { kind: "chosen", ...sent, unit: null, text: "", planAnswers }),
     "an approval of an unknown package": approvalProblem(run, ["it"]),
     "an approval after a new blocker": lateBlockersText([{ issue: 2, standing: "open" }]),
-    "a stranger's late edit": planningNotes({ ...run, unreadEdit: "late" }),
+    "a stranger's late edit": planningNotes(withBriefing(run, { unreadEdit: "late" })),
   });
   await expect(texts).toMatchFileSnapshot("plan-edits.txt");
 });

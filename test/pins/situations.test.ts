@@ -18,7 +18,7 @@ import { unitTable } from "../../src/core/report/unit-table.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { Started } from "../../src/core/run/started.ts";
-import { type Run, withFeatureState } from "../../src/core/run/state.ts";
+import { withBriefing, withFeatureState, type Run } from "../../src/core/run/state.ts";
 import { backlogPlan, deliveredBlocks } from "../../src/features/backlog/report.ts";
 import type { Blocker } from "../../src/features/blockers/model.ts";
 import { childIssue } from "../../src/features/child-runs/report.ts";
@@ -39,6 +39,7 @@ import {
   plus,
   startedWith,
   unit,
+  withoutNotices,
   type Settings,
 } from "../core/run/facts.ts";
 import { minute, single } from "../core/decisions/facts.ts";
@@ -69,8 +70,8 @@ const standingOf = (run: Run): readonly string[] => [
   headlineSentence(run, 1200),
   ...asksOf(run).map(({ ask }) => ask),
 ];
-const noticeOf = ({ asked: _asked, ...run }: Run): string | undefined =>
-  noticesOf(startedAs(run, { notifies: true }), "LINK")?.comments[0]?.body;
+const noticeOf = (run: Run): string | undefined =>
+  noticesOf(startedAs(withoutNotices(run), { notifies: true }), "LINK")?.comments[0]?.body;
 const sent = { at: 0, by: maintainer };
 
 function blockers() {
@@ -128,8 +129,8 @@ function conditions() {
 function edits() {
   const plan = recorded("approved", awaitsApproval);
   return (["late", "held", "unreadable", "frozen"] as const).flatMap((unreadEdit) => [
-    ...planningNotes({ ...plan, unreadEdit }),
-    commandRefusalOf({ ...plan, unreadEdit }, { ...sent, kind: "approved" }),
+    ...planningNotes(withBriefing(plan, { unreadEdit })),
+    commandRefusalOf(withBriefing(plan, { unreadEdit }), { ...sent, kind: "approved" }),
   ]);
 }
 

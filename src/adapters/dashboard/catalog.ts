@@ -216,7 +216,7 @@ function stateOf(run: Run) {
     asks: asksOf(run).slice(0, asksMax),
     questions: ownQuestions(run).slice(0, asksMax),
     failure: failures.toSorted((a, b) => b.at - a.at)[0] ?? null,
-    modelsDown: isLive ? run.modelsDown.flatMap((i) => started.models[i]?.name ?? []) : [],
+    modelsDown: isLive ? run.models.down.flatMap((i) => started.models[i]?.name ?? []) : [],
     risk: isLive ? runPercentile(run) : null,
     budget: isLive ? budgetOf(run) : null,
     isOverBudget: isLive && ("budget" in phase || run.active.some(isPaused)),

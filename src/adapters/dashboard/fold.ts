@@ -99,7 +99,7 @@ async function foldNewEvents(
 }
 
 function noteStep(folded: FoldedRun, { before, event, run: after }: FoldStep, focus: string): void {
-  if (after.revision !== before?.revision) folded.revisedAt = event.at;
+  if (after.status.revision !== before?.status.revision) folded.revisedAt = event.at;
   if (before === null) return;
   const isPaid = after.spend.calls !== before.spend.calls;
   const used = isPaid ? addUsage(usageOf(after.spend), usageOf(before.spend), -1) : null;
@@ -109,7 +109,7 @@ function noteStep(folded: FoldedRun, { before, event, run: after }: FoldStep, fo
   }
   const step = { before, event, after, used };
   notePoll(folded.polls, step, focus);
-  if (after.revision !== before.revision) noteOutcome(folded.polls, step, focus);
+  if (after.status.revision !== before.status.revision) noteOutcome(folded.polls, step, focus);
   noteModel(folded.models, event, after);
 }
 

@@ -83,7 +83,7 @@ function outcomeOfInstall(isOk: boolean, signal: JobSignal | undefined): string 
 
 /** The units that an event moved to another phase. Costs O(active units), or O(1) for a vote. */
 export function movedUnits(run: Run, before: Run): { index: number; phase: string }[] {
-  if (run.revision === before.revision && run.active === before.active) return [];
+  if (run.status.revision === before.status.revision && run.active === before.active) return [];
   return [...new Set([...before.active, ...run.active])].flatMap((index) => {
     const unit = run.units[index];
     if (!unit || unit.phase.kind === before.units[index]?.phase.kind) return [];

@@ -1,14 +1,7 @@
 // How the units of a plan relate: who needs whom, which files they share, which requirements they
 // serve, and how one is replaced by several.
-import {
-  highestIdNumber,
-  isChild,
-  ownsPath,
-  pathsOf,
-  type Plan,
-  type Requirement,
-  type Unit,
-} from "./brief.ts";
+import { memoizeWeakly } from "../kernel.ts";
+import { highestIdNumber, isChild, ownsPath, pathsOf, type Plan, type Unit } from "./brief.ts";
 
 /**
  * For each unit, by index, the units that it needs directly or through others.
@@ -39,11 +32,15 @@ export function dependencyOrderOf(plan: Plan): readonly number[] | null {
 }
 
 /** For each unit, by index, the indices of the units that need it directly. */
-export function dependentsOf(plan: Plan): readonly (readonly number[])[] {
-  const dependents: number[][] = plan.units.map(() => []);
-  for (const [i, needs] of needsOf(plan).entries()) for (const j of needs) dependents[j]?.push(i);
+export const dependentsOf = ({ units }: Plan) => dependentsAmong(units);
+
+/** Each merge asks, and a plan may have thousands of units. */
+const dependentsAmong = memoizeWeakly((units: readonly Unit[]): readonly (readonly number[])[] => {
+  const dependents: number[][] = units.map(() => []);
+  for (const [i, needs] of needsOf({ units }).entries())
+    for (const j of needs) dependents[j]?.push(i);
   return dependents;
-}
+});
 
 /** For each unit, the indices of the units that it needs directly. */
 function needsOf({ units }: Plan): readonly (readonly number[])[] {
@@ -65,22 +62,6 @@ export const areIndependent = (a: Unit, b: Unit): boolean =>
 
 /** `src/a/` and `src/a/**` name the folder `src/a`. */
 export const claimOf = (ref: string): string => ref.replace(/\/\*{0,2}$/u, "");
-
-/**
- * The indices of the units that serve each requirement with a measure or a reading by a person. The
- * last of those units answers for the requirement.
- */
-export type UnitsByRequirement = ReadonlyMap<string, readonly number[]>;
-
-export function servingOf(plan: Plan, requirements: readonly Requirement[]): UnitsByRequirement {
-  const asking = requirements.filter((r) => r.measure !== null || r.read);
-  return new Map(
-    asking.map(({ id }) => {
-      const units = plan.units.flatMap((u, i) => (u.requirements.includes(id) ? [i] : []));
-      return [id, units] as const;
-    }),
-  );
-}
 
 /**
  * Replaces an active unit with several. The first of them takes the old one's index and id, the

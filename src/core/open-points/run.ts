@@ -23,7 +23,7 @@ export function openPointsIn(run: Run, units: readonly Unit[] = run.plan.units):
   return [...new Set([...numberedTopics(run), ...topics])].flatMap((topic, i) => {
     if (!topics.includes(topic)) return [];
     const options = readings.find((one) => one.topic === topic)?.options ?? [];
-    const answer = run.decisions.find(({ question }) => question === topic)?.answer;
+    const answer = run.answeredQuestions.find(({ question }) => question === topic)?.answer;
     return { number: i + 1, topic, options, ...(answer !== undefined && { answer }) };
   });
 }
@@ -66,14 +66,14 @@ export function readPlanChoice(run: Run, event: EventOf<"chosen">) {
   return read.ok ? ok({ ...event, planAnswers: read.value }) : read;
 }
 
-export const planAnswersIn = ({ decisions }: Run): Run["decisions"] =>
-  decisions.filter(({ isOfPlan }) => isOfPlan);
+export const planAnswersIn = ({ answeredQuestions }: Run): Run["answeredQuestions"] =>
+  answeredQuestions.filter(({ isOfPlan }) => isOfPlan);
 
 /** A later answer to a point replaces the earlier one. */
 export function applyPlanAnswers(run: Run, event: EventOf<"approved" | "chosen">): Run {
   const { by, planAnswers = [] } = event;
   if (run.phase.kind !== "approval" || planAnswers.length === 0) return run;
-  const kept = run.decisions.filter((old) =>
+  const kept = run.answeredQuestions.filter((old) =>
     planAnswers.every((one) => one.topic !== old.question),
   );
   const added = planAnswers.map(({ topic, answer }) => ({
@@ -82,5 +82,5 @@ export function applyPlanAnswers(run: Run, event: EventOf<"approved" | "chosen">
     answer,
     isOfPlan: true as const,
   }));
-  return markStatusStale({ ...run, decisions: [...kept, ...added] });
+  return markStatusStale({ ...run, answeredQuestions: [...kept, ...added] });
 }

@@ -30,7 +30,8 @@ export const withPlanForBrief = (stored: string): string =>
   );
 
 /** Paragraphs on why the brief is as it is, and on an edit of the issue that it lacks. */
-export function planningNotes({ planning, phase, unreadEdit }: Run): readonly string[] {
+export function planningNotes({ planning, phase, briefing }: Run): readonly string[] {
+  const { unreadEdit } = briefing;
   const isPlanning = phase.kind === "briefing" || phase.kind === "approval";
   return [
     ...(isPlanning && planning?.note
@@ -70,7 +71,7 @@ export function droppedList({ planning }: Run): readonly string[] {
 
 /** The refusal of a command about a brief that its sender could not see; null for none. */
 export function unseenProblem(run: Run, event: CommandEvent): string | null {
-  const { phase, planning, unreadEdit } = run;
+  const [{ phase, planning }, { unreadEdit }] = [run, run.briefing];
   const isAnswer = event.kind === "chosen" && phase.kind === "approval";
   if (!isAnswer && !["approved", "planEdited", "contractEdited"].includes(event.kind)) return null;
   if (event.kind === "approved" && phase.kind === "approval" && unreadEdit) {

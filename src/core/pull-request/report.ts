@@ -255,7 +255,7 @@ function buttonsOf(run: Run, i: number): readonly Button[] {
   };
   return verbs
     .filter((verb) => applies[verb])
-    .map((verb) => ({ ...buttons[verb], identifier: `${verb}:${run.revision}` }));
+    .map((verb) => ({ ...buttons[verb], identifier: `${verb}:${run.status.revision}` }));
 }
 
 /** Null for an identifier that is not one of Quorum's. */

@@ -64,7 +64,7 @@ function summaryOf(run: Run) {
     issue: started.issue,
     startedBy: started.by,
     base: started.base,
-    models: [...(run.formerModels ?? []), ...started.models.map(({ name }) => name)],
+    models: [...(run.models.replaced ?? []), ...started.models.map(({ name }) => name)],
     settings: started.config,
     phase: phase.kind,
     finalPull: finalNumberOf(run) ?? null,

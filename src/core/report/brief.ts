@@ -127,7 +127,7 @@ function exampleLine(run: Run, { kind, example }: Requirement): readonly string[
 
 /** What people dropped and decided in this run, as blocks. */
 export function decisionList(run: Run, isFolded = false): readonly string[] {
-  const lines = run.decisions.map(
+  const lines = run.answeredQuestions.map(
     ({ by, question, answer }) =>
       `- ${prose(question, 200)} ${neutral(by, 40)} chose: ${sentence(answer, 400)}`,
   );

@@ -43,7 +43,7 @@ export function noticesOf(run: Run, link: string): Notices | null {
   const { notifies, parent, run: id, by } = run.started;
   // The top run asks for its descendants.
   if (!notifies || parent) return null;
-  const { open = [], count = 0 } = run.asked ?? {};
+  const { open = [], count = 0 } = run.status.asked ?? {};
   const needs = new Map(needsOf(run).map((one) => [digest(one.key).slice(0, 12), one]));
   const comments = [...needs]
     .filter(([key]) => !open.includes(key))

@@ -63,7 +63,7 @@ export function planComment(run: Run, { head, notes, details }: Frame): string {
       { heading: "**You also approve**", noun: "permission", items: permissions(run), rank: 1 },
       { heading: "**Agents must keep to**", noun: "binding term", items: terms(run), rank: 3 },
       howToAnswer(run),
-      { noun: "note", items: remarks, rank: run.unreadEdit ? 0 : 4 },
+      { noun: "note", items: remarks, rank: run.briefing.unreadEdit ? 0 : 4 },
       folded(followsPlan(run) ? "Details, which agents will follow" : "Details", rest.join("\n\n")),
     ],
     wordsMax,

@@ -151,8 +151,8 @@ export const staysOpenText = ({ started }: Run): string =>
 
 /** Says which models took over; null for a run that still has its own. */
 export function replacedModelsText(run: Run, show: (name: string) => string): string | null {
-  if (!run.formerModels) return null;
-  const former = run.formerModels.filter((name) => name !== "").map(show);
+  if (!run.models.replaced) return null;
+  const former = run.models.replaced.filter((name) => name !== "").map(show);
   const now = run.started.models.map(({ name }) => show(name)).join(", ");
   const subject = `${former.join(", ") || "the first model"} ${former.length > 1 ? "are" : "is"}`;
   return `${subject} no longer configured, so the run goes on with ${now}`;
@@ -165,7 +165,8 @@ export function modelNotes(run: Run): readonly string[] {
 }
 
 /** Why the work takes longer than the model needs. */
-export function callWaitNotes({ callWaits: causes = [], phase, retries }: Run): readonly string[] {
+export function callWaitNotes({ models, phase, retries }: Run): readonly string[] {
+  const causes = models.waits ?? [];
   if (phase.kind !== "briefing" && phase.kind !== "units") return [];
   const words = causes.map((cause) => callWaits[cause]).join("; and for ");
   const failure = [...retries.values()].findLast(

@@ -11,7 +11,13 @@ import { approveHead } from "../pull-request/approve-button.ts";
 import { forgetFinalCi, pollFinalNow, retryFinal } from "../pull-request/ready-for-review.ts";
 import { withReadyFinal } from "../pull-request/state.ts";
 import type { Event, EventOf } from "./event.ts";
-import { approvesProject, awaitsProjectApproval, type Phase, type Run } from "./state.ts";
+import {
+  approvesProject,
+  awaitsProjectApproval,
+  type Phase,
+  type Run,
+  withModels,
+} from "./state.ts";
 import { resumeUnit } from "./unit/attempts.ts";
 import { finishUnitsPhase, markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
 
@@ -69,7 +75,7 @@ function resumeAfterRetry(before: Run, at: Instant): Run {
     phase.kind === "blocked" || phase.kind === "stopped" ? phase.resume : phase;
   const unread = forgetFinalCi(forgetMissedThresholds(run));
   const retries = unsettledWrites(run, at);
-  let after = markStatusStale({ ...unread, retries, modelsDown: [], phase: resumed });
+  let after = markStatusStale({ ...withModels(unread, { down: [] }), retries, phase: resumed });
   for (const i of run.active) {
     after = withUnit(after, i, resumeUnit);
   }

@@ -45,8 +45,10 @@ export function bestResultOf(
 }
 
 /** The newest of what solvers wrote beside the run's brief; a refused one only if all are. */
-export function bestEarlyAnswer({ drafts = {} }: Run): EarlySolution | undefined {
-  const all = Object.values(drafts).toSorted((a, b) => b.attempt - a.attempt);
+export function bestEarlyAnswer({ briefing }: Run): EarlySolution | undefined {
+  const all = Object.values(briefing.earlySolutions ?? {}).toSorted(
+    (a, b) => b.attempt - a.attempt,
+  );
   return all.find(({ solution }) => solution) ?? all.find(({ diff }) => diff !== "");
 }
 

@@ -15,7 +15,7 @@ function forwardCommand(
   child: ChildRun,
   event: EventOf<"chosen" | "retried" | "approved" | "rejected">,
 ): Run {
-  const key = event.key ?? `${run.started.run}/${run.revision}`;
+  const key = event.key ?? `${run.started.run}/${run.status.revision}`;
   const outbox = [...(child.outbox ?? []), { ...event, key }];
   return withUnitAndStatus(run, i, (s) => ({
     ...s,

@@ -2,7 +2,7 @@
 // writes an early solution beside it. In a plan of one unit, that agent then goes on as the unit's
 // solver of the same number; in any other plan, the solvers of that number are shown its solution.
 // It is tried only once there is a unit, so that every try has the same rules and the base's tests.
-// Journals record one as the event `drafted`, and a run keeps them in `drafts`.
+// Journals record one as the event `drafted`.
 import { specOf } from "../../features/specification/state.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
 import { asksQuestion } from "../brief/issue.ts";
@@ -12,7 +12,7 @@ import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
 import { earlySolversOf } from "./number-of-solvers.ts";
 import { hasProvers, isPartOfPlan } from "./started.ts";
-import { isGated, type Run } from "./state.ts";
+import { isGated, withBriefing, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
 import { isModular, testWriters, usesSandbox } from "./unit/terms.ts";
 
@@ -61,7 +61,8 @@ export const isEarlySolutionAction = ({ unit, task }: ActionOf<"sample">): boole
 /** Whether early solution `n` is due. */
 function lacksEarlySolution(run: Run, n: number): boolean {
   const { phase, plan, units } = run;
-  if (run.merged > 0 || run.drafts?.[n]?.attempt === run.briefing.attempt) return false;
+  if (run.merged > 0 || run.briefing.earlySolutions?.[n]?.attempt === run.briefing.attempt)
+    return false;
   // Its author lacks the plan's packages, so it stops before its next reply.
   if (plan.units.some(({ packages }) => packages)) return false;
   const isUnderWay = phase.kind === "units" && !plan.units.every(isChild);
@@ -87,8 +88,10 @@ export const awaitsEarlySolution = (run: Run, { role, n }: Task): boolean =>
 
 export function recordEarlySolution(run: Run, event: EventOf<"drafted">): Run {
   const { attempt, n, diff, solution } = event;
-  if (attempt < (run.drafts?.[n]?.attempt ?? 0) || run.merged > 0) return run;
-  const after = { ...run, drafts: { ...run.drafts, [n]: { attempt, diff, solution } } };
+  if (attempt < (run.briefing.earlySolutions?.[n]?.attempt ?? 0) || run.merged > 0) return run;
+  const after = withBriefing(run, {
+    earlySolutions: { ...run.briefing.earlySolutions, [n]: { attempt, diff, solution } },
+  });
   // The comment of a run that has halted meanwhile may have to show it.
   return ["blocked", "stopped"].includes(run.phase.kind) ? markStatusStale(after) : after;
 }
@@ -104,7 +107,8 @@ export const continuationOf = (action: ActionOf<"sample">): ActionOf<"sample"> =
 export function continuesEarlySolution(run: Run, i: number, { role, n }: Seat): boolean {
   const { attempt, phase, prepared } = run.units[i] ?? {};
   const isSameTree = phase?.kind === "voting" && phase.onto === run.started.base.head && !prepared;
-  const hasSolved = role === "code" && run.drafts?.[n]?.attempt === run.briefing.attempt;
+  const hasSolved =
+    role === "code" && run.briefing.earlySolutions?.[n]?.attempt === run.briefing.attempt;
   const isSameWork =
     writesEarlySolutions(run) && solvesWholeIssue(run, i) && !run.plan.units[i]?.onlyTests;
   return hasSolved && i === 0 && attempt === 1 && isSameTree && isSameWork;
@@ -116,18 +120,21 @@ export function isEarlySolutionConversation(run: Run, key: string): boolean {
     (n) => key === sampleKey({ unit: 0, attempt: 1 }, { role: "code", round: 0, n }),
   );
   const hasNoElection = (run.units[0]?.phase.kind ?? "waiting") === "waiting";
-  return seats.some((n) => lacksEarlySolution(run, n) || (hasNoElection && run.drafts?.[n]));
+  return seats.some(
+    (n) => lacksEarlySolution(run, n) || (hasNoElection && run.briefing.earlySolutions?.[n]),
+  );
 }
 
 /** The run as an early solver sees it: the issue is its one unit and its one requirement. */
-export function withIssueAsPlan({ drafts = {}, ...run }: Run, files: readonly string[]) {
-  const earlier = Object.entries(drafts).filter(([, one]) => one.attempt < run.briefing.attempt);
+export function withIssueAsPlan(run: Run, files: readonly string[]) {
+  const { attempt, earlySolutions = {} } = run.briefing;
+  const earlier = Object.entries(earlySolutions).filter(([, one]) => one.attempt < attempt);
   const { title } = run.started.issue;
   const plain = { quote: title, example: null, read: false, measure: null };
   const requirement: Requirement = { id: "R1", kind: "must", says: title, ...plain };
   const work = { requirements: [requirement.id], files, lines: 100 };
   const unit: Unit = { ...emptyLists, id: "u1", title, does: "", ...work };
   const plan = { requirements: [requirement], plan: { units: [unit] }, units: [] };
-  const seen: Run = { ...run, ...plan, drafts: Object.fromEntries(earlier) };
+  const seen = withBriefing({ ...run, ...plan }, { earlySolutions: Object.fromEntries(earlier) });
   return { run: seen, unit };
 }

@@ -13,7 +13,7 @@ import { environmentCause } from "../election/samples.ts";
 import { hasBecomeReady, isSingle, withFinal } from "../pull-request/state.ts";
 import { runBranch } from "./names.ts";
 import { isPartOfPlan } from "./started.ts";
-import { isGated, mayStartProject, type Run } from "./state.ts";
+import { isGated, mayStartProject, type Run, withBriefing } from "./state.ts";
 import { fallBackToCi } from "./test-commands.ts";
 import { restartWithNewBrief } from "./unit/attempts.ts";
 import {
@@ -30,7 +30,7 @@ import { verifiesWhole } from "./unit/terms.ts";
 export function restartBriefing(run: Run, note?: string): Run {
   const { attempt, notes } = run.briefing;
   const told = note === undefined ? notes : [...notes, note];
-  return { ...run, briefing: { attempt: attempt + 1, election: emptyElection, notes: told } };
+  return withBriefing(run, { attempt: attempt + 1, election: emptyElection, notes: told });
 }
 
 /** Acts on the outcome of the election of the run's brief. */

@@ -13,7 +13,7 @@ import { isLongWait } from "../prompts/call-waits.ts";
 import { blockRun } from "./block.ts";
 import type { Event, EventOf } from "./event.ts";
 import { modelCountOf } from "./sample-origin.ts";
-import { isOver, type Retry, type Run } from "./state.ts";
+import { isOver, withModels, type Retry, type Run } from "./state.ts";
 import { haltUnit } from "./unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
 
@@ -54,7 +54,7 @@ export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
   if (event.lasting && event.unit !== undefined) {
     return withUnitAndStatus(after, event.unit, (s) => haltUnit(s, because, budget));
   }
-  if (modelsDown !== null) return markStatusStale({ ...after, modelsDown });
+  if (modelsDown !== null) return markStatusStale(withModels(after, { down: modelsDown }));
   // A request that was under way when access was lost is refused too, in words that hide the cause.
   const isExplained = run.phase.kind === "blocked" && run.retries.has(accessKey);
   if (lasting && isExplained && event.key !== accessKey) return after;
@@ -63,7 +63,7 @@ export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
   if (event.key === "pollFinal") return after;
   // A check has no other progress to show, and may have to wait for tomorrow's budget.
   if (event.key === "checkPull" && times === 1) return markStatusStale(after);
-  if (isLongWait(event) && run.callWaits && times === 1) return markStatusStale(after);
+  if (isLongWait(event) && run.models.waits && times === 1) return markStatusStale(after);
   if (times < retriesMax) return times === 1 ? after : markStatusStale(after);
   return blockRun(after, `gave up after ${times} tries: ${because}`, budget);
 }
@@ -93,11 +93,11 @@ const mustRetryAnyway = (run: Run, times: number): boolean =>
 
 /** The models that are out from now on; null when none would be left, or it is no model's fault. */
 function modelsDownAfter(
-  { modelsDown, started }: Run,
+  { models: { down }, started }: Run,
   model: number | undefined,
 ): readonly number[] | null {
   if (model === undefined) return null;
-  const out = modelsDown.includes(model) ? modelsDown : [...modelsDown, model];
+  const out = down.includes(model) ? down : [...down, model];
   return out.length < modelCountOf(started) ? out : null;
 }
 

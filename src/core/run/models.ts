@@ -53,7 +53,6 @@ export function replaceModels(run: Run, { names }: EventOf<"modelsReplaced">): R
   return markStatusStale({
     ...run,
     started,
-    modelsDown: [],
-    formerModels: run.formerModels ?? own,
+    models: { ...run.models, down: [], replaced: run.models.replaced ?? own },
   });
 }

@@ -53,8 +53,9 @@ function dueActionOf(run: Run, [action, from]: TimedAction): DueAction {
 
 /** A state that may be wrong decides nothing, but people must learn of it. */
 function onlyStatus(run: Run): readonly DueAction[] {
-  const isShown = run.published?.revision === run.revision || run.started.repository === null;
-  return isShown ? [] : [dueActionOf(run, [{ kind: "publish", revision: run.revision }, 0])];
+  const isShown =
+    run.status.published?.revision === run.status.revision || run.started.repository === null;
+  return isShown ? [] : [dueActionOf(run, [{ kind: "publish", revision: run.status.revision }, 0])];
 }
 
 const mayPublish = (run: Run): boolean => !mayBeMerged(run) && !isDelivering(run);
@@ -63,7 +64,7 @@ const mayPublish = (run: Run): boolean => !mayBeMerged(run) && !isDelivering(run
 export function statusRefreshOf(run: Run): DueAction | null {
   const from = statusRefreshAt(run);
   if (from === null || !mayPublish(run)) return null;
-  return dueActionOf(run, [{ kind: "publish", revision: run.revision }, from]);
+  return dueActionOf(run, [{ kind: "publish", revision: run.status.revision }, from]);
 }
 
 function runActions(run: Run): TimedAction[] {
@@ -92,7 +93,7 @@ function runActions(run: Run): TimedAction[] {
   list.push(...pullRequestActions(run, "final"), ...deliveryActions(run), ...leftoverActions(run));
   const dueAt = statusDueAt(run);
   if (dueAt !== null && mayPublish(run))
-    list.push([{ kind: "publish", revision: run.revision }, dueAt]);
+    list.push([{ kind: "publish", revision: run.status.revision }, dueAt]);
   return list;
 }
 

@@ -47,9 +47,9 @@ const isWorking = ({ phase, active, units }: Run): boolean =>
   phase.kind === "units" && !active.some((i) => units[i] && needsPerson(units[i]));
 
 export function publishAt(run: Run): Instant {
-  if (run.published === null) return 0;
-  const isProgress = run.published.working && isWorking(run);
-  return run.published.at + run.started.pace.publishMs * (isProgress ? progressFactor : 1);
+  if (run.status.published === null) return 0;
+  const isProgress = run.status.published.working && isWorking(run);
+  return run.status.published.at + run.started.pace.publishMs * (isProgress ? progressFactor : 1);
 }
 
 /** Grows with the work inside an election, which leaves the run's revision as it is. */
@@ -58,14 +58,14 @@ export const progressOf = ({ spend }: Run): number =>
 
 /** Whether agents have worked since the comment was written. Older releases kept no count. */
 export const hasUnshownProgress = (run: Run): boolean =>
-  !isOver(run) && (run.published?.progress ?? progressOf(run)) !== progressOf(run);
+  !isOver(run) && (run.status.published?.progress ?? progressOf(run)) !== progressOf(run);
 
 /** With GitHub's pace, two and a half minutes. */
 const electionFactor = 15;
 
 /** When the status comment is to be written; null if it is up to date. */
 export function statusDueAt(run: Run): Instant | null {
-  const { published, revision, started } = run;
+  const [{ published, revision }, { started }] = [run.status, run];
   if ((published?.revision ?? 0) < revision) return publishAt(run);
   if (published === null || !hasUnshownProgress(run)) return null;
   // A child run may only be waiting for CI, which its parent cannot tell.
@@ -78,7 +78,7 @@ export function statusDueAt(run: Run): Instant | null {
 const refreshMs = 150_000;
 
 /** Null where the comment does not tell of work in progress. */
-export function statusRefreshAt({ published, phase }: Run): Instant | null {
+export function statusRefreshAt({ status: { published }, phase }: Run): Instant | null {
   const showsWork = ["briefing", "units", "closing", "review"].includes(phase.kind);
   return published && showsWork ? published.at + refreshMs : null;
 }
@@ -90,14 +90,16 @@ export const hasAgentsAtWork = ({ phase, active, units }: Run): boolean =>
 
 export function recordPublication(run: Run, event: EventOf<"published">): Run {
   const { revision, at, comment, progress, asked: open } = event;
-  const fresh = open?.filter((key) => !run.asked?.open.includes(key)) ?? [];
+  const fresh = open?.filter((key) => !run.status.asked?.open.includes(key)) ?? [];
   const working =
-    revision === run.revision ? isWorking(run) : run.published?.working && isWorking(run);
-  return {
-    ...markBriefShown(run, revision, at),
+    revision === run.status.revision
+      ? isWorking(run)
+      : run.status.published?.working && isWorking(run);
+  const status = {
+    ...run.status,
     // An earlier release may have counted more changes, which must not hide the next ones.
-    revision: Math.max(run.revision, revision),
-    ...(open && { asked: { open, count: (run.asked?.count ?? 0) + fresh.length } }),
+    revision: Math.max(run.status.revision, revision),
+    ...(open && { asked: { open, count: (run.status.asked?.count ?? 0) + fresh.length } }),
     published: {
       revision,
       at,
@@ -106,4 +108,5 @@ export function recordPublication(run: Run, event: EventOf<"published">): Run {
       ...(working && { working }),
     },
   };
+  return { ...markBriefShown(run, revision, at), status };
 }

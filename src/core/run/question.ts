@@ -69,7 +69,10 @@ export function applyPersonsAnswer(run: Run, { by, text, unit }: EventOf<"chosen
   if (!question || answer === null || contractAnswerProblem(question, answer)) return run;
   const { setup } = question;
   const decision = { by: by.login, question: question.text, ...(setup && { setup }), answer };
-  const after = markStatusStale({ ...run, decisions: [...run.decisions, decision] });
+  const after = markStatusStale({
+    ...run,
+    answeredQuestions: [...run.answeredQuestions, decision],
+  });
   if (unit === null)
     return run.phase.kind === "blocked" ? { ...after, phase: run.phase.resume } : run;
   if (question.contract !== undefined) {

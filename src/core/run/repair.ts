@@ -10,7 +10,7 @@ import { approvedPackagesOf, withApprovedPackages } from "../../features/new-pac
 
 /** Null where some of the work is no agent's patch: a new project's files, or a further run's. */
 export function repairOf(finished: Run, cause: string): Repair | null {
-  const { plan, units, requirements, decisions: settled, remarks } = finished;
+  const { plan, units, requirements, answeredQuestions: settled, remarks } = finished;
   const winners = units.flatMap((state) => winnerOf(state) ?? []);
   const [first, last] = [plan.units[0], winners.at(-1)];
   if (!first || !last || winners.length < units.filter(({ skipped }) => !skipped).length)
@@ -61,7 +61,7 @@ const joinWinners = (a: Winner, b: Winner): Winner => ({
 export function beginRepair(run: Run, { settled, approvedPackages, ...repair }: Repair): Run {
   const rounds = repair.rounds.map((one) => ({ ...one, state: "settled" as const }));
   const remarks = rounds[0] && { remarks: { seen: [], gathering: [], rounds } };
-  return { ...withApprovedPackages(run, approvedPackages), decisions: settled, ...remarks };
+  return { ...withApprovedPackages(run, approvedPackages), answeredQuestions: settled, ...remarks };
 }
 
 /** Null for any other run. */

@@ -10,7 +10,7 @@ import { blockRun } from "./block.ts";
 import { endBriefing, endRebrief } from "./elected-brief.ts";
 import type { EventOf } from "./event.ts";
 import { addInterrupted, chargeSolver, type SolverSpend, type SpendSum } from "./spend.ts";
-import { isSettingUp, type Run } from "./state.ts";
+import { isSettingUp, withBriefing, withModels, type Run } from "./state.ts";
 import { chargeUnit, endElection, haltUnit } from "./unit/attempts.ts";
 import { markStatusStale, skipUnit, withUnit } from "./unit/plan.ts";
 import { electionPhaseOf, type UnitPhase } from "./unit/state.ts";
@@ -37,7 +37,7 @@ export function recordModelCall(run: Run, event: EventOf<"called">): Run {
   // The status comment has to show that the setup agent has begun.
   if (isSettingUp(paid) && !isSettingUp(run)) return markStatusStale(paid);
   const cost = { microUsd, tokens };
-  if (unit === null) return withSolverCharged(paid, event, cost);
+  if (unit === null) return { ...paid, briefing: withSolverCharged(paid.briefing, event, cost) };
   return withUnit(paid, unit, (s) => withSolverCharged(chargeUnit(s, cost), event, cost));
 }
 
@@ -48,7 +48,7 @@ const withSolverCharged = <T extends { readonly solverSpend?: SolverSpend }>(
 ): T => (solver ? { ...payer, solverSpend: chargeSolver(payer.solverSpend, solver, cost) } : payer);
 
 export const recordCallWait = (run: Run, { cause }: EventOf<"callWaited">): Run =>
-  markStatusStale({ ...run, callWaits: [...new Set([...(run.callWaits ?? []), cause])] });
+  markStatusStale(withModels(run, { waits: [...new Set([...(run.models.waits ?? []), cause])] }));
 
 /** A sample enters its election; one of another attempt is only counted as drawn. */
 export function recordSample(before: Run, event: EventOf<"answered">): Run {
@@ -62,7 +62,7 @@ export function recordSample(before: Run, event: EventOf<"answered">): Run {
   if (unit === null) {
     if (attempt !== run.briefing.attempt) return run;
     const election = recordElectionEntry(run.briefing.election, sample);
-    return { ...run, briefing: { ...run.briefing, election } };
+    return withBriefing(run, { election });
   }
   if (run.units[unit]?.attempt !== attempt) return run;
   // In a conformance unit, the role `brief` judges the program's structure and is no new brief.

@@ -4,7 +4,6 @@ import type { Message } from "../messages/run/state.ts";
 import type { Planning } from "../plan-edits/model.ts";
 import type { Remarks } from "../review-comments/run/remarks.ts";
 import type { NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
-import type { UnitsByRequirement } from "../brief/unit-graph.ts";
 import type { Check } from "../ci/ci-passed-or-failed.ts";
 import type { Election } from "../election/election.ts";
 import type { StopRule } from "../election/tally-and-margins.ts";
@@ -88,13 +87,24 @@ export interface ClosingPulls {
 
 type LivePhase = Exclude<Phase, { readonly kind: "blocked" | "stopped" | "failed" | "done" }>;
 
-/** The latest election of the run's brief. */
+/** The latest election of the run's brief, and what goes on beside it. */
 interface Briefing {
   /** From 1; each retry, answer and rejection draws afresh. */
   readonly attempt: number;
   readonly election: Election;
   /** What its agents are told besides the issue, such as why a brief was rejected. */
   readonly notes: readonly string[];
+  /** The newest early solution of each solver, by its number. */
+  readonly earlySolutions?: Readonly<Record<number, EarlySolution>>;
+  /** What those solvers have spent. */
+  readonly solverSpend?: SolverSpend;
+  /** Since when the latest brief could be approved. */
+  readonly approvableSince?: Instant;
+  /**
+   * Why the issue differs from what the run works from: the edit came after the approval, waits for
+   * somebody with write access, cannot be read, or changes what only a new run reads.
+   */
+  readonly unreadEdit?: "late" | "held" | "unreadable" | "frozen" | null;
 }
 
 export interface HandledCommand {
@@ -106,7 +116,7 @@ export interface HandledCommand {
 }
 
 /** A person's answer to a question of the run. */
-interface Decision {
+interface AnsweredQuestion {
   readonly by: string;
   readonly question: string;
   /** As in `Question`. */
@@ -114,6 +124,33 @@ interface Decision {
   readonly answer: string;
   /** It answers an open point of the plan. */
   readonly isOfPlan?: true;
+}
+
+/** How far the status comment on the issue is behind the run. */
+interface StatusComment {
+  /** Grows when something happened that people should see, so that it is written. */
+  readonly revision: number;
+  /** The comment as it was written last; null before. */
+  readonly published: {
+    readonly revision: number;
+    readonly at: Instant;
+    readonly comment: number;
+    readonly progress?: number;
+    /** The comment shows units in progress and asks for nothing. */
+    readonly working?: true;
+  } | null;
+  /** The open questions that people were notified of, and how many there were in all. */
+  readonly asked?: { readonly open: readonly string[]; readonly count: number };
+}
+
+/** What has become of the models in `started.models`. */
+interface ModelAvailability {
+  /** Those, by their index, that cannot be used before a person acts. */
+  readonly down: readonly number[];
+  /** Those that the run began with, if `started.models` names their replacements. */
+  readonly replaced?: readonly string[];
+  /** What has held their calls back noticeably. */
+  readonly waits?: readonly CallWait[];
 }
 
 export interface Run {
@@ -124,27 +161,13 @@ export interface Run {
   readonly phase: Phase;
   readonly requirements: readonly Requirement[];
   readonly briefing: Briefing;
-  /** The newest early solution of each solver, by its number. */
-  readonly drafts?: Readonly<Record<number, EarlySolution>>;
-  /** For early solutions. */
-  readonly solverSpend?: SolverSpend;
   readonly planning?: Planning;
-  /** Since when the latest brief could be approved. */
-  readonly briefAt?: Instant;
-  /**
-   * Why the issue differs from what the run works from: the edit came after the approval, waits for
-   * somebody with write access, cannot be read, or changes what only a new run reads.
-   */
-  readonly unreadEdit?: "late" | "held" | "unreadable" | "frozen" | null;
-  readonly decisions: readonly Decision[];
+  readonly answeredQuestions: readonly AnsweredQuestion[];
   /** Why a run that is done changed nothing. */
   readonly noChange: NoChange | null;
   readonly plan: Plan;
   /** What the elected plan is expected to take; null while there is none. */
   readonly forecast: RunForecast | null;
-  /** For each unit, the units that need it. */
-  readonly dependents: readonly (readonly number[])[];
-  readonly serving: UnitsByRequirement;
   readonly units: readonly UnitState[];
   /** Units that may have something in progress: neither waiting nor merged, ascending. */
   readonly active: readonly number[];
@@ -180,29 +203,13 @@ export interface Run {
   /** Absent before the first command from a comment. */
   readonly commands?: readonly HandledCommand[];
   readonly retries: ReadonlyMap<string, Retry>;
-  /** Models of the run, by index, that cannot be used before a person acts. */
-  readonly modelsDown: readonly number[];
-  /** The models that it began with, if `started.models` names their replacements. */
-  readonly formerModels?: readonly string[];
-  /** What has held its model calls back noticeably. */
-  readonly callWaits?: readonly CallWait[];
+  readonly models: ModelAvailability;
   /** The time limit that tests have met since the last result of the base or a verification. */
   readonly metLimitMs?: number;
   /** No merge before this instant: the outcome of an earlier one is not known yet. */
   readonly mergesHeldUntil: Instant;
   readonly resumedAt: Instant | null;
-  /** Grows when something happened that people should see, so that the status is published. */
-  readonly revision: number;
-  readonly published: {
-    readonly revision: number;
-    readonly at: Instant;
-    readonly comment: number;
-    readonly progress?: number;
-    /** The comment shows units in progress and asks for nothing. */
-    readonly working?: true;
-  } | null;
-  /** The open questions that people were notified of, and how many there were in all. */
-  readonly asked?: { readonly open: readonly string[]; readonly count: number };
+  readonly status: StatusComment;
   readonly features: FeatureStates;
   /** The latest instant that an event told; a machine's clock may have been set back since. */
   readonly at: Instant;
@@ -214,6 +221,16 @@ export const withFeatureState = <Name extends keyof FeatureStates>(
   feature: Name,
   state: FeatureStates[Name],
 ): Run => ({ ...run, features: { ...run.features, [feature]: state } });
+
+export const withBriefing = (run: Run, change: Partial<Briefing>): Run => ({
+  ...run,
+  briefing: { ...run.briefing, ...change },
+});
+
+export const withModels = (run: Run, change: Partial<ModelAvailability>): Run => ({
+  ...run,
+  models: { ...run.models, ...change },
+});
 
 export const isOver = ({ phase }: Run): boolean => ["done", "failed"].includes(phase.kind);
 

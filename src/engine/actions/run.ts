@@ -130,9 +130,9 @@ export const publishStatus: Performer<"publish"> = async ({ revision }, context)
   const steps = workInProgress(context.loaded, context.runs.loaded);
   // Pushes and pull requests need the last writes. The old count makes the edit due again later.
   const isOnlyProgress =
-    run.published?.revision === revision && (hasAgentsAtWork(run) || steps.length > 0);
-  if (run.published && isOnlyProgress && github.isShortOfWrites?.()) {
-    const { comment, progress = 0 } = run.published;
+    run.status.published?.revision === revision && (hasAgentsAtWork(run) || steps.length > 0);
+  if (run.status.published && isOnlyProgress && github.isShortOfWrites?.()) {
+    const { comment, progress = 0 } = run.status.published;
     return [{ kind: "published", at: now(), revision, comment, progress }];
   }
   const { issue, run: id } = run.started;
@@ -154,7 +154,8 @@ async function postNotices({ run, github }: GitHubContext, status: number) {
   const notices = noticesOf(run, `${page}#issuecomment-${status}`);
   if (notices === null) return {};
   // After a crash or a failure, the status comment may have been created without these words.
-  const isCreated = run.published === null && run.resumedAt === null && !run.retries.has("publish");
+  const isCreated =
+    run.status.published === null && run.resumedAt === null && !run.retries.has("publish");
   for (const { marker, body, pull } of isCreated ? [] : notices.comments) {
     // A locked conversation takes no new comment, which is no reason to block the run.
     await github.comment(pull ?? number, marker, body).catch(ifLasting(() => {}));

@@ -91,7 +91,7 @@ export const issueOf = (run: Run): string =>
     ...(backlogAbove(run)?.decided ?? []),
     ...rejectionReasonsText(run),
     ...droppedText(run.planning),
-    ...run.decisions.map(({ question, setup, answer }) =>
+    ...run.answeredQuestions.map(({ question, setup, answer }) =>
       [
         `A maintainer was asked: ${question}`,
         ...(setup ? [setupHeading, ...setup] : []),

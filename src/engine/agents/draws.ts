@@ -82,11 +82,13 @@ const answersPerson = (action: AgentAction): boolean =>
     : action.kind === "readMessage";
 
 /** With several models, none votes on its own last correction. */
-function modelInTurn({ started, modelsDown }: Run, action: Action, n: number): number {
+function modelInTurn({ started, models }: Run, action: Action, n: number): number {
   const task = action.kind === "sample" ? action.task : null;
   if (task?.role !== "vote" && task?.role !== "examine") return modelOf(started, n);
   const avoided = task.role === "vote" ? task.corrector : modelForRole(started, "vote");
-  const others = [...started.models.keys()].filter((i) => i !== avoided && !modelsDown.includes(i));
+  const others = [...started.models.keys()].filter(
+    (i) => i !== avoided && !models.down.includes(i),
+  );
   return others[n % others.length] ?? modelOf(started, n);
 }
 
@@ -98,7 +100,7 @@ function workingModel(run: Run, key: string, own: number, names: readonly string
   const configured = (i: number): boolean => names.includes(terms.models[i]?.name ?? "");
   const first = own + Math.floor(failuresOf(run, key) / failuresPerModel);
   const order = Array.from({ length: count }, (_, j) => (first + j) % count).filter(configured);
-  const chosen = order.find((i) => !run.modelsDown.includes(i)) ?? order[0];
+  const chosen = order.find((i) => !run.models.down.includes(i)) ?? order[0];
   assert(chosen !== undefined, "a sample is drawn before the run's models were replaced");
   return chosen;
 }

@@ -24,7 +24,7 @@ export function reportWaits(context: Reporting, onStep: (step: string) => void):
     const since = clock.now() - (waitedMs.get(cause) ?? 0);
     const cancel = clock.at(since + noticeableMs, () => {
       // Once for each cause, so that many short waits cause one edit of the comment.
-      if (!context.loaded.run.callWaits?.includes(cause)) recordWait(cause, context);
+      if (!context.loaded.run.models.waits?.includes(cause)) recordWait(cause, context);
     });
     endWait = () => {
       cancel();

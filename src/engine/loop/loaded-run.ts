@@ -135,7 +135,7 @@ export function markDirty(loaded: LoadedRun, event: Event, before: Run): void {
   if (event.kind === "called") {
     const tokens = event.inputTokens + event.outputTokens;
     addPromised(loaded, event.unit, { microUsd: -event.microUsd, tokens: -tokens });
-  } else if (event.kind === "answered" && loaded.run.revision === before.revision) {
+  } else if (event.kind === "answered" && loaded.run.status.revision === before.status.revision) {
     loaded.dirty.add(event.unit ?? "run");
   } else if (event.kind !== "tested") loaded.allDirty = true;
 }
@@ -150,7 +150,7 @@ export function concernsParent(event: Event, before: Run, after: Run): boolean {
   if (before.phase.kind !== after.phase.kind || before.merged !== after.merged) return true;
   const takesTurns = after.started.parent?.isBacklog;
   if (takesTurns && ["gatePosted", "pullsClosed", "stopped"].includes(event.kind)) return true;
-  if (before.revision === after.revision) return false;
+  if (before.status.revision === after.status.revision) return false;
   if (takesTurns && headlineOf(before).state !== headlineOf(after).state) return true;
   const blocked = (run: Run) => blockedUnits(run).length;
   return event.kind === "childSeen" || blocked(before) !== blocked(after);

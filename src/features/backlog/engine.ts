@@ -133,7 +133,7 @@ export async function completePartPoll(
   const answers = [
     view.settled ?? [],
     carriedAnswers(child),
-    run.decisions,
+    run.answeredQuestions,
     standingDemandsOf(run),
   ];
   const baseBranch = await context.trees.at(run, run.started.base.head);

@@ -9,7 +9,7 @@ export const isBlockerEvent = (event: Event): event is BlockerEvent =>
   event.kind === "blockersRead" || event.kind === "unblocked";
 
 export function applyBlockerEvent(run: Run, event: BlockerEvent): Run {
-  const { started, phase, published, revision, asked, commands, messages, raises } = run;
+  const { started, phase, status, commands, messages, raises } = run;
   if (phase.kind !== "waiting" || !started.wait) return run;
   if (event.kind === "blockersRead") {
     const { refusal: _earlier, ...wait } = started.wait;
@@ -24,11 +24,9 @@ export function applyBlockerEvent(run: Run, event: BlockerEvent): Run {
   // The conversation goes on: its status comment, and what people have said and granted.
   return markStatusStale({
     ...beginRun({ ...event.started, ...kept }),
-    published,
-    revision,
+    status,
     retries: run.retries,
     resumedAt: run.resumedAt,
-    ...(asked && { asked }),
     ...(commands && { commands }),
     ...(messages && { messages }),
     ...(raises && { raises }),

@@ -17,7 +17,7 @@ export function recordResult(run: Run, { result, vote }: EventOf<"checked">): Ru
 
 /** The check run is posted first, so that nothing is spent on a result that cannot be shown. */
 export function checkActions(run: Run): TimedAction[] {
-  const { phase, published, revision } = run;
+  const [{ phase }, { published, revision }] = [run, run.status];
   const list: TimedAction[] = [];
   if (phase.kind === "checking" && published !== null) list.push([{ kind: "checkPull" }, 0]);
   if ((published?.revision ?? 0) < revision) {

@@ -118,7 +118,8 @@ export async function refuseMistypedContracts(context: UnitContext): Promise<Ans
   const written = contractsOf(run, index).filter(isContractByPerson);
   const { broken } = await checkAllContracts(sandbox, tree, written);
   for (const { of, result } of broken) {
-    if (result.kind !== "not run" || wasProblemAsked(run.decisions, result.because)) continue;
+    if (result.kind !== "not run" || wasProblemAsked(run.answeredQuestions, result.because))
+      continue;
     if (!isMistyped(of.contract, result, run.plan.units, new Set(tree.keys()))) continue;
     const about = { requirement: of.id, contract: contractKey(of), problem: result.because };
     const breach = { ...about, ran: false, key: "", passedTests: false, edits: [] };

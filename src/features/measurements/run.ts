@@ -41,13 +41,20 @@ function commandFor(run: Run, { metric }: Measure): string | null {
 /** A plan's part leaves it to its parent, whose gate asks once for the whole of the part. */
 export const asksPeople = ({ started }: Run): boolean => !isPartOfPlan(started);
 
+/** The indices of the units that serve a requirement. The last of them answers for it. */
+const unitsServing = ({ plan }: Run, id: string): readonly number[] =>
+  plan.units.flatMap((unit, i) => (unit.requirements.includes(id) ? [i] : []));
+
+const needsReading = ({ measure, read }: Requirement): boolean => measure !== null || read;
+
 /** Requirements that are complete with unit `i`: every other unit that serves them is merged. */
 function requirementsCompletedBy(run: Run, i: number): readonly Requirement[] {
-  if (!asksPeople(run) || run.serving.size === 0) return [];
-  const ids = (run.plan.units[i]?.requirements ?? []).filter((id) =>
-    run.serving.get(id)?.every((j) => j === i || run.units[j]?.phase.kind === "merged"),
+  if (!asksPeople(run)) return [];
+  const ids = run.plan.units[i]?.requirements ?? [];
+  const isDone = (j: number): boolean => j === i || run.units[j]?.phase.kind === "merged";
+  return run.requirements.filter(
+    (one) => needsReading(one) && ids.includes(one.id) && unitsServing(run, one.id).every(isDone),
   );
-  return run.requirements.filter((r) => ids.includes(r.id));
 }
 
 /** The numbers that unit `i` has to show before it is merged. */
@@ -156,7 +163,9 @@ export const readingsOf = (state: UnitState | undefined): readonly MeasureReadin
 /** What is measured before the final pull request. A child run leaves this to its parent. */
 export function branchMeasures(run: Run): readonly PlannedMeasurement[] {
   if (!asksPeople(run) || isSingle(run) || run.started.config.merge.into !== "line") return [];
-  const served = run.requirements.filter(({ id }) => (run.serving.get(id) ?? []).length > 0);
+  const served = run.requirements.filter(
+    (one) => needsReading(one) && unitsServing(run, one.id).length > 0,
+  );
   return served.flatMap((r) => plannedMeasurementOf(run, r) ?? []);
 }
 
@@ -194,7 +203,7 @@ export function missedOnBranch(run: Run): readonly string[] {
 
 /** What was read with the unit that completed the requirement, and that unit's id. */
 function earlierReading(run: Run, requirement: string): (MeasureReading & { unit: string }) | null {
-  const readings = (run.serving.get(requirement) ?? []).flatMap((i) =>
+  const readings = unitsServing(run, requirement).flatMap((i) =>
     readingsOf(run.units[i])
       .filter((one) => one.requirement === requirement)
       .map((one) => ({ ...one, unit: run.plan.units[i]?.id ?? "" })),

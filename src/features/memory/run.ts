@@ -18,7 +18,7 @@ function settledIn(run: Run) {
     one.outcome?.kind === "pushed" ? one.remarks : [],
   );
   return [
-    ...run.decisions.map(({ by, question, answer }) => ({
+    ...run.answeredQuestions.map(({ by, question, answer }) => ({
       by,
       says: `${question} Answer: ${answer}`,
     })),

@@ -104,7 +104,7 @@ export function rejectPackage(run: Run, event: EventOf<"rejected">): Run {
   const answer = ["No.", ...because.split(/\s+/u).slice(1)].join(" ");
   const decision = { by: by.login, question: `May the package ${name} be added?`, answer };
   const cause = `${by.login} rejected the package ${name}`;
-  let after: Run = { ...run, decisions: [...run.decisions, decision] };
+  let after: Run = { ...run, answeredQuestions: [...run.answeredQuestions, decision] };
   for (const i of run.active) {
     if (!isUnprepared(run, i) || !unapprovedPackages(run, i).some((one) => one.name === name))
       continue;

@@ -106,7 +106,7 @@ it("asks at the terminal until the run can finish", async () => {
   const left = [...answers];
   const result = await working("terminal", { ask: () => Promise.resolve(left.shift() ?? null) });
   await result.close();
-  expect(result.run.decisions.map(({ answer }) => answer)).toEqual(answers);
+  expect(result.run.answeredQuestions.map(({ answer }) => answer)).toEqual(answers);
   expect(result.run.phase.kind).toBe("review");
 }, 120_000);
 

@@ -73,7 +73,7 @@ it("states the question before a reading that the examiner copied from the plan"
 
 it("shows an answer from before the approval, which can still be overruled", () => {
   const answer = { by: "ann", question: "What zero gives.", answer: "Zero is refused." };
-  const run = approved([], { decisions: [answer] });
+  const run = approved([], { answeredQuestions: [answer] });
   expect(listOf(run)?.slice(0, 2)).toEqual([
     "1. What zero gives. Zero is refused.",
     "   - **1a:** Zero stays.",
@@ -111,7 +111,7 @@ it.each([
   ["is pushed", (run: Run) => plus(run, revision(run, 0, []))],
 ])("gives voters the later answer to a point, once it %s", async (_, advance) => {
   const answer = { by: "ann", question: "What zero gives.", answer: "Zero is refused." };
-  const before = approved([], { decisions: [{ ...answer, isOfPlan: true }] });
+  const before = approved([], { answeredQuestions: [{ ...answer, isOfPlan: true }] });
   const run = advance(choose(before, "1a"));
   const { seen } = await ask({ ...workplace(), run }, votingOn(version), "ANSWER\napprove");
   expect(seen[0]).toMatch(/any other result is a fault: What zero gives\. Zero stays\./u);

@@ -67,7 +67,7 @@ describe("an order", () => {
       fc.property(start, fc.array(anyEvent), fc.constantFrom(...orders), (first, events, kind) => {
         const run = plus(first, ...events);
         const after = evolve(run, order(kind));
-        const changed = after.revision !== run.revision;
+        const changed = after.status.revision !== run.status.revision;
         if (whyInapplicable(run, kind) === null) expect(changed).toBe(true);
         else if (kind !== "retried") expect(changed).toBe(false);
       }),

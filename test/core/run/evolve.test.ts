@@ -115,7 +115,7 @@ describe("the fold", () => {
     const retry: Event = { kind: "retried", at: 9, by: maintainer };
     expect(plus(failed, elect(0), retry)).toBe(failed);
     expect(
-      plus(failed, { kind: "published", at: 9, revision: 9, comment: 1 }).published,
+      plus(failed, { kind: "published", at: 9, revision: 9, comment: 1 }).status.published,
     ).toBeTruthy();
   });
 
@@ -258,6 +258,6 @@ const askedOfAll = (run: Run): Map<RunPlace, readonly DueAction[]> =>
 
 /** What the engine goes by: a vote without news touches its unit alone. */
 function votedOnly(event: Event, before: Run, after: Run): number | null {
-  const quiet = after.revision === before.revision && after.phase === before.phase;
+  const quiet = after.status.revision === before.status.revision && after.phase === before.phase;
   return quiet && (event.kind === "answered" || event.kind === "observed") ? event.unit : null;
 }

@@ -334,3 +334,9 @@ export function withoutTests(run: Run): Run {
   const counts = { passed: 1, failed: 0, skipped: 0 };
   return { ...run, findings: { test: build, counts, red: [], lines: [], warnings: [] } };
 }
+
+/** The run as if nobody had been notified of its questions yet. */
+export function withoutNotices(run: Run): Run {
+  const { asked: _asked, ...status } = run.status;
+  return { ...run, status };
+}

@@ -278,7 +278,7 @@ describe("where CI runs on no unit", () => {
     expect(keys(plus(all, look("green")))).toContain("openFinal/ready");
     expect(plus(all, look("red")).phase).toMatchObject({ kind: "blocked" });
     const silent = plus(all, look("pending"), { ...look("pending"), at: 7_201_000 });
-    expect(silent.revision).toBe(plus(all, look("pending")).revision);
+    expect(silent.status.revision).toBe(plus(all, look("pending")).status.revision);
     const late = plus(silent, { ...look("pending"), at: 7_201_001 });
     const cause = "cause" in late.phase ? late.phase.cause : "";
     expect(cause).toMatch(/CI did not report on the run branch at \w+ in time: pend/);

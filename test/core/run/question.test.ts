@@ -44,7 +44,7 @@ describe("the question of a run", () => {
     expect(after).toMatchObject({
       phase: { kind: "briefing" },
       briefing: { attempt: 2 },
-      decisions: [{ answer }],
+      answeredQuestions: [{ answer }],
     });
     expect(questionOf(after)).toBeNull();
   });
@@ -56,7 +56,7 @@ describe("the question of a run", () => {
   it("is not answered by a second delivery of the answer before", () => {
     const again = plus(run, chose(null, "A"), briefed(asking, { attempt: 2 }));
     expect(plus(again, chose(null, "A"))).toBe(again);
-    expect(plus(again, chose(null, "A", "c2")).decisions).toHaveLength(2);
+    expect(plus(again, chose(null, "A", "c2")).answeredQuestions).toHaveLength(2);
   });
 });
 

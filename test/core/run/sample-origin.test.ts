@@ -94,12 +94,12 @@ describe("a run whose models weigh differently", () => {
         model,
       }) as const;
     const one = plus(opened(planOf(unit("u1")), two), out(1), out(1));
-    expect(one).toMatchObject({ modelsDown: [1], phase: { kind: "units" } });
+    expect(one).toMatchObject({ models: { down: [1] }, phase: { kind: "units" } });
     const sample = allDueActions(one).find((d) => d.key === "sample/0/1/code.0/0");
     expect(sample?.due).toBeLessThan(Infinity);
     const none = plus(one, out(0));
     expect(none.phase).toMatchObject({ kind: "blocked", cause: "bad key" });
     const by = startedWith().by;
-    expect(plus(none, { kind: "retried", at: 1, by }).modelsDown).toEqual([]);
+    expect(plus(none, { kind: "retried", at: 1, by }).models.down).toEqual([]);
   });
 });

@@ -68,7 +68,12 @@ describe("what people see", () => {
   it("is updated slowly for progress, quickly for people, and only after a change", () => {
     const run = opened(one);
     expect(dueOf(run, "publish")).toBe(0);
-    const told = plus(run, { kind: "published", at: 1000, revision: run.revision, comment: 5 });
+    const told = plus(run, {
+      kind: "published",
+      at: 1000,
+      revision: run.status.revision,
+      comment: 5,
+    });
     expect(keys(told)).not.toContain("publish");
     expect(dueOf(plus(told, elect(0)), "publish")).toBe(61_000);
     const stopped = { kind: "stopped", at: 2000, by: { id: 1, login: "ann" } } as const;

@@ -62,7 +62,7 @@ const asking: Play = {
     ...usual,
     async sample(action, where, call) {
       const answer = await usual.sample(action, where, call);
-      if (action.unit === null || where.run.decisions.length > 0) return answer;
+      if (action.unit === null || where.run.answeredQuestions.length > 0) return answer;
       if (answer.kind === "vote") return { kind: "spoiled", flag: "format", cause: "it is empty" };
       const question = { text: "Which word is meant?", options: ["right", "correct"] };
       return answer.kind === "brief"
@@ -323,7 +323,7 @@ describe("a solution that was written beside the brief is not lost", () => {
   it("and is not shown while the run works", async () => {
     const one = withSlow("brief", { terms: { solvesIndependently: true, pushUnverified: false } });
     await one.play(minute);
-    expect(one.run().drafts?.[0]?.diff).toBeTruthy();
+    expect(one.run().briefing.earlySolutions?.[0]?.diff).toBeTruthy();
     expect(statusComment(one.run())).not.toContain("```diff");
   });
 });

@@ -60,7 +60,7 @@ it("shows a fault to the author of a new brief, and of each unit in it", async (
 it("shows later authors the set-up of the call on which a person has decided", async () => {
   const text = "const f = parser(2);";
   const decisions = [{ question: "What is f(1)?", setup: [text], answer: "1", by: "ann" }];
-  expect(await promptOf({ ...begun, decisions }, 0, codeTask)).toContain(
+  expect(await promptOf({ ...begun, answeredQuestions: decisions }, 0, codeTask)).toContain(
     `The call relies on:\n${text}`,
   );
 });

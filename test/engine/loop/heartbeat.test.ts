@@ -51,7 +51,7 @@ it("shows a wait for a busy server as work, and falls silent when the run is sto
   await one.play(5 * minute);
   expect(activitiesOf(one)).toEqual(["brief proposal 1: waits to try again after 429"]);
   expect(statusComment(one.run())).toContain("**Retrying after:** 429");
-  expect(one.run().published?.revision).toBe(one.run().revision);
+  expect(one.run().status.published?.revision).toBe(one.run().status.revision);
   expect(beatsOf(one)).toBeGreaterThanOrEqual(10);
   void one.engine().tell(one.started.run, { kind: "stopped", at: one.time.now(), by: maintainer });
   await one.play(minute);

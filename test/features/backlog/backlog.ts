@@ -41,7 +41,7 @@ export const firstIsUnclear: NonNullable<Play["agents"]> = (usual) => ({
   ...usual,
   async sample(action, place, call) {
     const answer = await usual.sample(action, place, call);
-    const { started, decisions } = place.run;
+    const { started, answeredQuestions: decisions } = place.run;
     if (answer.kind !== "brief" || started.issue.title !== "Unit u1" || decisions[0]) return answer;
     const question = { text: "Which word?", options: ["right", "correct"] };
     return { kind: "brief", brief: { kind: "question", question } };

@@ -158,8 +158,8 @@ it("questions are answered on the top issue, across a crash, while others finish
   }
   one.die();
   await finish(one);
-  expect(runOf(one, "b/y").decisions).toMatchObject([{ answer: "right" }]);
-  expect(runOf(one, "a/x").decisions).toMatchObject([{ answer: "correct" }]);
+  expect(runOf(one, "b/y").answeredQuestions).toMatchObject([{ answer: "right" }]);
+  expect(runOf(one, "a/x").answeredQuestions).toMatchObject([{ answer: "correct" }]);
 });
 
 it("a part that must wait for one with a question leaves the run idle", async () => {

@@ -85,7 +85,7 @@ describe("a person's contract", () => {
     assert(answer.kind === "spoiled", "there is no code");
     const question = contractQuestion([answer], answer.cause, false)?.text ?? "";
     expect(question).toContain("A fault of contract.");
-    const kept = { ...run, decisions: [{ by: "maintainer", question, answer: "Keep it" }] };
+    const kept = { ...run, answeredQuestions: [{ by: "maintainer", question, answer: "Keep it" }] };
     await expect(sample(kept, notRun("contract"))).rejects.toThrow("a model was asked");
   });
 

@@ -84,7 +84,7 @@ it("prepares again for another attempt, without another approval", () => {
 
 it("writes a new brief after a rejection, with the reason", () => {
   const run = plus(two(), reject("a too large"));
-  expect(run.decisions).toMatchObject([{ answer: "No. too large" }]);
+  expect(run.answeredQuestions).toMatchObject([{ answer: "No. too large" }]);
   const after = plus(run, briefed(planOf(unit("u1")), { unit: 0 }));
   expect([due(after), stateOf(after, 0).phase.kind]).toEqual([["sample 0"], "voting"]);
 });

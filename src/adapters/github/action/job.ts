@@ -135,7 +135,7 @@ async function sayIfPaused({ cancelled, clock, times }: JobParts, job: Job, unti
  */
 async function sayPaused(engine: Engine, github: Repository, clock: Clock): Promise<void> {
   for (const run of engine.live()) {
-    const { published, started } = run;
+    const [{ published }, { started }] = [run.status, run];
     if (published === null || started.check || !isInterrupted(run, clock.now())) continue;
     const { comment } = published;
     await engine.tell(started.run, { kind: "published", at: published.at, revision: 0, comment });

@@ -30,7 +30,7 @@ export async function followIssueEdit(
   if (started.wait) return;
   const [{ place }, before] = [parts, knownIssueOf(run)];
   const now = await context.issue(place.repository, started.issue.number);
-  if (now?.state !== "open" || (isTrivialEdit(before, now) && !run.unreadEdit)) return;
+  if (now?.state !== "open" || (isTrivialEdit(before, now) && !run.briefing.unreadEdit)) return;
   const { number } = started.issue;
   const editor = await findTrustedEditor(parts, number, before, now);
   // An approval reads the issue again, so until then a stranger's edit need not cost a new plan.

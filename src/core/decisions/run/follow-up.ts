@@ -74,7 +74,7 @@ export function followUpOf(
     run: earlier?.run ?? run.started.run,
     decisions,
     answers: [...(earlier?.answers ?? []), ...carriedAnswers(run)],
-    settled: run.decisions,
+    settled: run.answeredQuestions,
     ...(issues[0] && { earlier: issues }),
     choice: choice.value,
     unit: {
@@ -113,7 +113,11 @@ export function cancelsFollowUp(run: Run, event: EventOf<"chosen">): boolean {
 /** The answers are the first round of remarks of its only unit. */
 export function beginFollowUp(run: Run, { pull, choice, settled }: FollowUp): Run {
   const { key = "", understood = "" } = choice;
-  const begun = { ...run, decisions: settled, commands: [{ key, refusal: null, understood }] };
+  const begun = {
+    ...run,
+    answeredQuestions: settled,
+    commands: [{ key, refusal: null, understood }],
+  };
   const before = { won: null, phase: null };
   return queueRounds(begun, pull, [remarkOf(run, choice)], {}, { unit: 0, before });
 }

@@ -9,7 +9,7 @@ import { unitFilesMax } from "../../config/settings.ts";
 import { no, ok, type Result } from "../../kernel.ts";
 import { deriveFromPlan, restartBriefing, withoutBrief } from "../../run/elected-brief.ts";
 import type { EventOf } from "../../run/event.ts";
-import { backToBriefing, isGated, isOver, type Run } from "../../run/state.ts";
+import { backToBriefing, isGated, isOver, withBriefing, type Run } from "../../run/state.ts";
 import { markStatusStale, withUnitPlan } from "../../run/unit/plan.ts";
 import { dropParts } from "../../../features/backlog/run/transitions.ts";
 import { knownIssueOf } from "../../messages/run/state.ts";
@@ -145,13 +145,15 @@ export function applyIssueEdit(run: Run, event: IssueEdited): Run {
   const { title, body, updatedAt, trusted } = event;
   if (started.parent || isOver(run) || updatedAt < (planning?.issueAt ?? 0)) return run;
   const issue = { ...started.issue, title, body };
-  const noted = (edit: Run["unreadEdit"] = null): Run =>
-    (run.unreadEdit ?? null) === edit ? run : markStatusStale({ ...run, unreadEdit: edit });
+  const noted = (edit: Run["briefing"]["unreadEdit"] = null): Run =>
+    (run.briefing.unreadEdit ?? null) === edit
+      ? run
+      : markStatusStale(withBriefing(run, { unreadEdit: edit }));
   if (isSameIssue(knownIssueOf(run), issue)) return noted();
   if (!isBeforeApproval(run)) return noted("late");
   const { material: _outdated, ...kept } = started;
   const read = { ...kept, issue, ...(event.material && { material: event.material }) };
-  const after = { ...run, started: read, unreadEdit: null };
+  const after = withBriefing({ ...run, started: read }, { unreadEdit: null });
   if (issueRefusal(issue) !== null) return noted("unreadable");
   if (frozenChoicesOf(after) !== frozenChoicesOf(run)) return noted("frozen");
   const untrustedEdits = (planning?.untrustedEdits ?? 0) + (trusted ? 0 : 1);

@@ -3,7 +3,7 @@
 import type { Instant } from "../../kernel.ts";
 import type { AgentQuestion, Section } from "../../prompts/question.ts";
 import type { CommandOrigin } from "../../run/event.ts";
-import type { Run } from "../../run/state.ts";
+import { withBriefing, type Run } from "../../run/state.ts";
 import type { Planning } from "../model.ts";
 import { droppedUnitText, rejectedBriefRule, splitUnitRule } from "../prompts.ts";
 
@@ -16,7 +16,7 @@ export const withPlanning = (run: Run, more: Partial<Planning>): Run => ({
 /** Notes that this revision has another brief. @param by see `Replacement`. */
 export function markBriefReplaced(run: Run, by: number | null): Run {
   const earlier = by === null ? [] : (run.planning?.replacements ?? []);
-  const replacements = [...earlier, { revision: run.revision, by }];
+  const replacements = [...earlier, { revision: run.status.revision, by }];
   return withPlanning(run, { replacements, ...(by === null && { topics: null }) });
 }
 
@@ -36,17 +36,17 @@ const secondMs = 1000;
 export function withBriefTime(before: Run, after: Run, at: Instant): Run {
   if (after.phase.kind !== "approval" || !after.started.notifies) return after;
   const { kind } = "resume" in before.phase ? before.phase.resume : before.phase;
-  return kind === "approval" ? after : { ...after, briefAt: at };
+  return kind === "approval" ? after : withBriefing(after, { approvableSince: at });
 }
 
 /** Whether the brief came, or was changed by others, after what the sender could see. */
 export function isBriefUnseen(
-  { planning, phase, briefAt }: Run,
+  { planning, phase, briefing }: Run,
   { by, writtenAt }: CommandOrigin,
 ): boolean {
   if (phase.kind !== "approval" || writtenAt === undefined) return false;
   const others = (planning?.replacements ?? []).filter((one) => one.by !== by.id);
-  const times = [briefAt ?? 0, ...others.map((one) => one.shownAt ?? Infinity)];
+  const times = [briefing.approvableSince ?? 0, ...others.map((one) => one.shownAt ?? Infinity)];
   return times.some((at) => writtenAt + secondMs <= at);
 }
 

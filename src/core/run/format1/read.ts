@@ -58,7 +58,10 @@ function beginOldRun(old: OldStarted): Run {
 function applyOldEvent(run: OldRun, event: StoredEvent, fold: Fold): Run {
   if (event.kind === "started") return run;
   // Revisions were counted differently: the run takes the published one, and a restart adds one.
-  if (event.kind === "published") return { ...fold(run, event), revision: event.revision };
+  if (event.kind === "published") {
+    const after = fold(run, event);
+    return { ...after, status: { ...after.status, revision: event.revision } };
+  }
   if (event.kind === "resumed") return markStatusStale(fold(run, event));
   if (run.phase.kind === "failed") return isCurrent(event) ? fold(run, event) : run;
   const reading = (more: Partial<Format1>) => ({ ...run, format1: { ...run.format1, ...more } });

@@ -35,7 +35,10 @@ export function impliedOutcome(before: Run, event: Event, run: Run): EventOf<"de
   const { vote } = run.started.config;
   const stamp = { kind: "decided", at: event.at } as const;
   if ((event.kind !== "answered" && event.kind !== "observed") || event.unit === null) {
-    const isNews = run.briefing !== before.briefing || before.phase.kind !== "briefing";
+    const isNews =
+      run.briefing.election !== before.briefing.election ||
+      run.briefing.attempt !== before.briefing.attempt ||
+      before.phase.kind !== "briefing";
     if (run.phase.kind !== "briefing" || !isNews) return null;
     const { attempt, election } = run.briefing;
     const outcome = decideBrief(election, vote);

@@ -3,7 +3,7 @@ import { forgetLateChanges } from "../../../features/backlog/run/late-changes.ts
 import { addDesign, withPartRevisions } from "../../../features/modules/run.ts";
 import { closingUnits } from "../../../features/whole-program/run/closing-units.ts";
 import type { Plan } from "../../brief/brief.ts";
-import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
+import { dependentsOf } from "../../brief/unit-graph.ts";
 import { emptyCount, type Count } from "../../election/outcome.ts";
 import type { Sha } from "../../kernel.ts";
 import { markFinalReady } from "../../pull-request/ready-for-review.ts";
@@ -31,8 +31,7 @@ export function withUnitPlan(run: Run, plan: Plan, known: readonly UnitState[] =
     const missing = one.needs.filter((id) => !merged.has(id)).length;
     return { ...state, phase: { kind: "waiting", missing } };
   });
-  const serving = servingOf(plan, run.requirements);
-  return { ...run, plan, dependents: dependentsOf(plan), serving, units: states };
+  return { ...run, plan, units: states };
 }
 
 /** Starts every waiting unit whose needs are merged, once the run branch exists. */
@@ -89,7 +88,7 @@ export function releaseDependents(run: Run, i: number, target: Sha): Run {
     merged: run.merged + 1,
     active: run.active.filter((a) => a !== i),
   };
-  for (const j of run.dependents[i] ?? []) {
+  for (const j of dependentsOf(run.plan)[i] ?? []) {
     const state = after.units[j];
     if (state?.phase.kind !== "waiting") continue;
     const missing = state.phase.missing - 1;
@@ -124,7 +123,10 @@ export function finishUnitsPhase(run: Run): Run {
 }
 
 /** Raises the revision, which makes an update of the status comment due. */
-export const markStatusStale = (run: Run): Run => ({ ...run, revision: run.revision + 1 });
+export const markStatusStale = (run: Run): Run => ({
+  ...run,
+  status: { ...run.status, revision: run.status.revision + 1 },
+});
 
 /** The unit ends without a change. */
 export function skipUnit(run: Run, i: number, because: string): Run {

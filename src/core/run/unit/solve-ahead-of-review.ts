@@ -1,6 +1,6 @@
 // Units that are solved ahead, while a unit that they need waits for a review.
 import { isChild, type Unit } from "../../brief/brief.ts";
-import { ancestorsOf } from "../../brief/unit-graph.ts";
+import { ancestorsOf, dependentsOf } from "../../brief/unit-graph.ts";
 import { emptyElection } from "../../election/election.ts";
 import { deferralOf } from "../../pull-request/deferred-merge.ts";
 import { needsApproval } from "../../pull-request/gate.ts";
@@ -63,7 +63,7 @@ function unparkUnits(before: Run, run: Run): Run {
 
 /** Begins the waiting units whose needs are all contained in the code of unit `j`. */
 function beginUnitsOn(run: Run, j: number): Run {
-  const waiting = (run.dependents[j] ?? []).filter(
+  const waiting = (dependentsOf(run.plan)[j] ?? []).filter(
     (i) => run.units[i]?.phase.kind === "waiting" && mayBegin(run.plan.units[i]),
   );
   const base = waiting.length === 0 ? null : baseAfter(run, j);

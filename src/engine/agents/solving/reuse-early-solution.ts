@@ -47,7 +47,7 @@ export function ownEarlySolution(
 ): readonly Instruction[] {
   // An amendment changes code that has replaced the early solution.
   const isFirstWork = !unit.duty && !isAmendment(run, index);
-  const { diff = "" } = (isFirstWork && run.drafts?.[task.n]) || {};
+  const { diff = "" } = (isFirstWork && run.briefing.earlySolutions?.[task.n]) || {};
   const concerns = (part: string): boolean =>
     unitsFor(
       pathInDiff(part),
@@ -65,7 +65,7 @@ export function reuseTool(
   { run }: UnitContext,
   { asked, draft }: Required<Pick<Dialogue, "asked" | "draft">>,
 ): Pick<Dialogue, "tools"> {
-  const early = run.drafts?.[task.n]?.solution;
+  const early = run.briefing.earlySolutions?.[task.n]?.solution;
   const isShown = asked.sections.some(([name]) => name === sectionName);
   if (!early || !isShown) return {};
   const merged = run.units.flatMap(({ phase }) =>

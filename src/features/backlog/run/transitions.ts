@@ -1,6 +1,7 @@
 // How a backlog moves: its list is replaced before the approval, and afterwards one part after the
 // other starts, and ends with a result or without one.
 import { isSameIssue } from "../../../core/brief/issue.ts";
+import { dependentsOf } from "../../../core/brief/unit-graph.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
 import {
   finalNumberOf,
@@ -164,7 +165,7 @@ function omitPart(run: Run, i: number, omission: Omission): Run {
     omission,
     child: state.child && { ...state.child, seenAt: 0 },
   }));
-  return (omission.isDone ? [] : (run.dependents[i] ?? []))
+  return (omission.isDone ? [] : (dependentsOf(run.plan)[i] ?? []))
     .filter((j) => listedPart(run, j)?.needs.includes(number))
     .reduce((after, j) => omitPart(after, j, { because: neededText(number) }), marked);
 }

@@ -265,7 +265,7 @@ export function topOf(above: Run): NonNullable<ParentRun["top"]> {
   const demands = (backlog ? standingDemandsOf(above) : []).map((one) =>
     decidedText(one, one.by.login),
   );
-  const own = above.decisions.map(
+  const own = above.answeredQuestions.map(
     ({ question, by, answer }) => `${question} Decided by ${by}: ${answer}`,
   );
   const decided = [...top.decided, ...rejectionReasonsText(above), ...own, ...demands];

@@ -104,7 +104,7 @@ function expectedCostOf(run: Run, key: Measure): number {
 
 /** What solver `n` of the same election has spent, with the early solution that it continues. */
 function spentBy(run: Run, { unit, attempt, task }: Solver, n: number, key: Measure): number {
-  const early = spentBySolver(run.solverSpend, { attempt: run.briefing.attempt, n }, key);
+  const early = spentBySolver(run.briefing.solverSpend, { attempt: run.briefing.attempt, n }, key);
   if (unit === null) return early;
   const own = spentBySolver(run.units[unit]?.solverSpend, { attempt, n }, key);
   return own + (continuesEarlySolution(run, unit, { ...task, n }) ? early : 0);
@@ -113,7 +113,7 @@ function spentBy(run: Run, { unit, attempt, task }: Solver, n: number, key: Meas
 /** The numbers of the solvers who have a solution. */
 function finishedRivals(run: Run, { unit, attempt }: Solver): readonly number[] {
   if (unit === null) {
-    return Object.entries(run.drafts ?? {}).flatMap(([n, one]) =>
+    return Object.entries(run.briefing.earlySolutions ?? {}).flatMap(([n, one]) =>
       one.solution && one.attempt === attempt ? Number(n) : [],
     );
   }
@@ -125,7 +125,8 @@ function finishedRivals(run: Run, { unit, attempt }: Solver): readonly number[] 
 /** One who has written an early solution goes first, and otherwise the lower number. */
 function goesFirst(run: Run, other: Solver, solver: Solver): boolean {
   if (other.unit !== solver.unit || other.attempt !== solver.attempt) return false;
-  const lacksSolution = ({ task }: Solver): number => Number(!run.drafts?.[task.n]?.solution);
+  const lacksSolution = ({ task }: Solver): number =>
+    Number(!run.briefing.earlySolutions?.[task.n]?.solution);
   return (lacksSolution(other) - lacksSolution(solver) || other.task.n - solver.task.n) < 0;
 }
 

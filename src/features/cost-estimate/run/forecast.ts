@@ -114,7 +114,7 @@ function publishedCostOf(run: Run, units: readonly Unit[], key: keyof SpendSum):
   }, 0);
   // The solvers of a single unit have done part of their work beside the brief.
   const isBegun = key === "microUsd" && run.plan.units.length === 1;
-  const early = Object.values((isBegun && run.solverSpend?.microUsd) || {}).reduce(
+  const early = Object.values((isBegun && run.briefing.solverSpend?.microUsd) || {}).reduce(
     (a, b) => a + b,
     0,
   );

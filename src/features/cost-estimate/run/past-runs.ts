@@ -23,7 +23,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 
 /** Votes of a run whose models were replaced belong to neither the old ones nor the new. */
 export const pastOf = (run: Run): PastRuns =>
-  run.formerModels ? [] : [{ models: votesOf(run), unitCost: unitCostOf(run) }];
+  run.models.replaced ? [] : [{ models: votesOf(run), unitCost: unitCostOf(run) }];
 
 /**
  * What a run spent after its brief, per unit of the usual size: retries and later splits are
@@ -33,7 +33,7 @@ export const pastOf = (run: Run): PastRuns =>
  */
 export function unitCostOf(run: Run): UnitCost | null {
   const { phase, forecast, spend, noChange } = run;
-  if (run.formerModels || run.started.corrects || run.started.repairs || run.started.followsUp)
+  if (run.models.replaced || run.started.corrects || run.started.repairs || run.started.followsUp)
     return null;
   const isFinished = phase.kind === "done" || hasBecomeReady(run);
   if (!isFinished || noChange || forecast === null || forecast.units === 0) return null;

@@ -167,7 +167,7 @@ function unitOf(run: Run, i: number, unit: Unit, trail: Trail): Omit<UnitRecord,
   const correction = isRed ? "red CI" : isReviewed ? "review" : byHand;
   const won = correction ? (trail.pushed[0] ?? last) : last;
   // After a replacement, nobody knows which model an index stood for.
-  const terms = run.formerModels ? [] : run.started.models;
+  const terms = run.models.replaced ? [] : run.started.models;
   const names = (models: readonly number[]) => models.map((n) => terms[n]?.name ?? "");
   const [agreed, disagreed] = [names(won.agreed), names(won.disagreed)];
   return {
