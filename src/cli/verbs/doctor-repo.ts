@@ -21,6 +21,7 @@ import {
   trialRow,
   type DoctorRow,
 } from "../../core/report/terminal/doctor.ts";
+import { noCodeText } from "../../core/report/terminal/live.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { baselineOf, steadyBaseline } from "../../core/verify/test-baseline.ts";
 import type { PreparedNotes, Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
@@ -39,7 +40,6 @@ import {
 import type { SetupMeans, SetupNotes } from "../../engine/verification/find-tests.ts";
 import { findVerifiers, type Verifiers } from "../../engine/verification/tests-or-provers.ts";
 import type { Inspection } from "../../engine/verification/try-test-commands.ts";
-import { noCodeText } from "../../features/new-project/report.ts";
 import { setupSource } from "../../features/setup-agent/model.ts";
 import { subtree } from "../../languages/manifests.ts";
 import { openCheckout, type Checkout } from "../checkout/checkout.ts";

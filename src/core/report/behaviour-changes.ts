@@ -1,6 +1,6 @@
 // The calls whose results a change alters: sorted by what they mean for callers, and as tables.
 import { isProofUnit } from "../../features/proofs/run.ts";
-import { isAboutReadme, runsScripts } from "../../features/whole-program/run/closing-units.ts";
+import { runsExamplesFor } from "../../features/whole-program/run/closing-units.ts";
 import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
 import { absentCodeResult, clipResult } from "../comparison/script-output.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
@@ -9,7 +9,7 @@ import type { Behaviour, ChangedRow, Departure, OpenResult, Winner } from "../el
 import { inTurns } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
-import { requirementsOf, verifiesWhole } from "../run/unit/terms.ts";
+import { requirementsOf } from "../run/unit/terms.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import { code, exact, fitLines, neutral, prose, sentence } from "./markdown.ts";
@@ -147,8 +147,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
     ({ j }) => (isFollowUp(run, j) ? "later" : "read"),
   );
   const served = new Set(units.flatMap(({ won, j }) => (won ? requirementsOf(run, j) : [])));
-  const runsReadme = verifiesWhole(run) && runsScripts(run);
-  const texts = [...served].filter((one) => one.read && !(runsReadme && isAboutReadme(one)));
+  const texts = [...served].filter((one) => one.read && !runsExamplesFor(run, one));
   const omitted = units.filter(
     ({ state, won, j }) =>
       !won && !state.skipped && !run.plan.units[j]?.starter && state.phase.kind === "merged",

@@ -1,32 +1,24 @@
 // The brief as people read it: what must change, what must stay, the units that do it, and the
 // result for each requirement.
-import { contractItems } from "../../features/contracts/report.ts";
-import { reachesBar, readingText } from "../../features/measurements/model.ts";
-import {
-  asksPeople,
-  missedOnBranch,
-  plannedMeasurementOf,
-  readingsOf,
-} from "../../features/measurements/run.ts";
 import { droppedList } from "../plan-edits/report.ts";
 import { rejectionReasonsOf } from "../plan-edits/run/what-approval-covers.ts";
-import { specSummary } from "../../features/specification/report.ts";
 import {
-  isAboutReadme,
-  measurementsOf,
-  runsScripts,
-} from "../../features/whole-program/run/closing-units.ts";
+  planParts,
+  requirementItems,
+  untestedResults,
+  type RequirementResult,
+} from "../../features/tables/plan.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { isChild, measureLine, pathsOf, type Requirement, type Unit } from "../brief/brief.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
 import { callsNewCode } from "../comparison/pasteable-calls.ts";
-import { isSingle } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf, type TestEvidence, type UnitState } from "../run/unit/state.ts";
-import { ciHasReported, gathersDoubts, verifiesWhole } from "../run/unit/terms.ts";
+import { ciHasReported } from "../run/unit/terms.ts";
 import { clipAround, listFirst } from "../text/clip.ts";
 import { code, fitLines, folded, neutral, prose, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
+import { firstAnswer, paragraphsOf } from "./parts.ts";
 
 /** The whole brief, in about `charsMax` characters at most. */
 export function briefMarkdown(run: Run, charsMax: number): string {
@@ -45,7 +37,7 @@ export function briefMarkdown(run: Run, charsMax: number): string {
   const design =
     notes.length === 0 ? "" : ["**Design**", ...fitLines(notes, charsMax / 5, more)].join("\n");
   return [
-    ...specSummary(run),
+    ...paragraphsOf(planParts.notes, run),
     ...requirementLists(run, run.requirements, charsMax / 2 - design.length),
     ...(design === "" ? [] : [design]),
     ["**Units**", ...fitLines(units, charsMax / 2, rest)].join("\n"),
@@ -100,7 +92,7 @@ function requirementItem(run: Run, r: Requirement): string {
     ...exampleLine(run, r),
     ...(r.measure ? [`Measured: ${code(measureLine(r.measure))}`] : []),
     ...(r.quote === "" ? [] : [`From ${source}: “${prose(r.quote, 200)}”`]),
-    ...contractItems(r),
+    ...requirementItems.flatMap((row) => row(r)),
   ].join("\n  - ");
 }
 
@@ -138,13 +130,10 @@ export function decisionList(run: Run, isFolded = false): readonly string[] {
 
 // Results by requirement: which units answer for each requirement and what they showed.
 
-interface TraceRow {
+interface TraceRow extends RequirementResult {
   readonly id: string;
   readonly must: boolean;
   readonly units: readonly number[];
-  readonly result: string;
-  /** Whether it has a result. A person's review or a measurement counts like a test. */
-  readonly shown: boolean;
 }
 
 const traceCharsMax = 3600;
@@ -188,18 +177,21 @@ export function unitWithPull(run: Run, id: string): string {
   return pull === null ? neutral(id, 12) : `${neutral(id, 12)} (#${pull})`;
 }
 
+const leftToReview = { result: "check during review", shown: true };
+
 function rowOf(run: Run, r: Requirement): TraceRow {
   const units = run.plan.units.flatMap((u, i) => (u.requirements.includes(r.id) ? [i] : []));
   const states = units.flatMap((i) => run.units[i] ?? []).filter(({ skipped }) => !skipped);
   const read = r.read || (r.kind === "must" && states.some((state) => winnerOf(state)?.read));
   const isUntested = read || r.measure || run.findings?.test.isBuildOnly;
-  const result = isUntested ? untestedResult(run, r, states) : testedResult(run, states);
+  const isDone = states.length > 0 && states.every(isMerged);
+  const result = isUntested
+    ? (firstAnswer(untestedResults, (row) => row(run, r, isDone)) ?? leftToReview)
+    : testedResult(run, states, isDone);
   return { id: r.id, must: r.kind === "must", units, ...result };
 }
 
-type TraceResult = Pick<TraceRow, "result" | "shown">;
-
-function testedResult(run: Run, states: readonly UnitState[]): TraceResult {
+function testedResult(run: Run, states: readonly UnitState[], isDone: boolean): RequirementResult {
   const proofs = states.flatMap((state) => testEvidenceOf(state) ?? []);
   if (proofs.length > 0 && proofs.length === states.length) {
     const onlyProofs = proofs.every(({ tests, own, provers }) =>
@@ -207,7 +199,7 @@ function testedResult(run: Run, states: readonly UnitState[]): TraceResult {
     );
     return { result: onlyProofs ? "see what was proved" : "tests passed", shown: true };
   }
-  if (states.length === 0 || !states.every(isMerged)) return { result: "not yet", shown: false };
+  if (!isDone) return { result: "not yet", shown: false };
   return { result: ciHasReported(run) ? "CI was green" : "merged", shown: true };
 }
 
@@ -215,34 +207,3 @@ const testEvidenceOf = ({ phase }: UnitState): TestEvidence | null =>
   phase.kind === "elected" || phase.kind === "merged" ? phase.proof : null;
 
 const isMerged = ({ phase }: UnitState): boolean => phase.kind === "merged";
-
-/** The result of a requirement that a command of the settings or a person checks. */
-function untestedResult(run: Run, r: Requirement, states: readonly UnitState[]): TraceResult {
-  const merged = states.length > 0 && states.every(isMerged);
-  const { measure } = r;
-  const scripted = verifiesWhole(run) && measurementsOf(run).find(({ id }) => id === r.id);
-  if (scripted) return { result: scripted.text, shown: scripted.holds };
-  if (verifiesWhole(run) && runsScripts(run) && isAboutReadme(r)) {
-    return { result: merged ? "its examples ran" : "not yet", shown: merged };
-  }
-  if (measure === null || plannedMeasurementOf(run, r) === null) {
-    if (isSingle(run) || !asksPeople(run) || gathersDoubts(run))
-      return { result: "check during review", shown: true };
-    return { result: merged ? acceptedText : "awaiting review", shown: merged };
-  }
-  const bar = `${measure.metric} ${measure.op} ${measure.value}`;
-  const onBranch = run.features.measurements?.found.find((one) => one.requirement === r.id);
-  const reading =
-    onBranch ?? states.flatMap(readingsOf).findLast((one) => one.requirement === r.id);
-  if (!reading) return { result: `${bar}: not measured yet`, shown: false };
-  const { value } = reading;
-  const holds = value !== null && reachesBar(value, measure);
-  const words = `${bar}: ${readingText(reading)}${onBranch ? " on the run branch" : ""}`;
-  if (holds) return { result: words, shown: true };
-  const passedBy = run.features.measurements?.passedBy ?? null;
-  if (passedBy !== null) return { result: `${words}, ${passedBy} accepted it`, shown: true };
-  const missed = !merged || missedOnBranch(run).some((line) => line.startsWith(`${r.id} `));
-  return { result: `${words}, ${missed ? "missed" : acceptedText}`, shown: !missed };
-}
-
-const acceptedText = "accepted by a person when its unit was merged";

@@ -1,5 +1,6 @@
 // What a run has used, which budget blocks it, and how a person raises that.
 import { tokensMax, usdMax } from "../config/settings.ts";
+import { leftOutFlag } from "../election/solutions.ts";
 import {
   actualSpend,
   allInterrupted,
@@ -85,4 +86,18 @@ export function interruptedCost(spend: Spend): string {
   const { calls, microUsd, tokens } = allInterrupted(spend);
   const most = microUsd > 0 ? dollars(microUsd) : `${tokens.toLocaleString("en-US")} tokens`;
   return calls === 0 ? "" : `, plus up to ${most} for ${many(calls, "interrupted call")}`;
+}
+
+/** Sentences about what the run did without, so that its budget would last. */
+export function savingsOf({ spend }: Run): readonly string[] {
+  const leftOut = spend.spoiled[leftOutFlag] ?? 0;
+  return [
+    ...(leftOut > 0 ? [`To fit the budget, this run left out ${many(leftOut, "solution")}.`] : []),
+    ...(spend.wasSolverHurried
+      ? ["To fit the budget, a solver was asked to finish early, so its work may be incomplete."]
+      : []),
+    ...(spend.wasExaminerHurried
+      ? ["To fit the budget, an examiner was asked to finish early."]
+      : []),
+  ];
 }

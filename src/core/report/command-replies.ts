@@ -1,14 +1,10 @@
 // Replies to commands that do not apply to the run's current state.
-import { applyContractEdit, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
 import { withUnderstood } from "../decisions/report/understood.ts";
 import { readOverruling } from "../decisions/run/overrule.ts";
 import { awaitedPushNames, pushApprovalProblem } from "../held-pushes/report.ts";
 import { isPushName } from "../held-pushes/run.ts";
-import { awaitsWaiver } from "../../features/measurements/run.ts";
 import { messageProblem, startAnywayText } from "../messages/report.ts";
-import { approvalProblem, unnamedPackages } from "../../features/new-packages/report.ts";
-import { rejectedPackageName } from "../../features/new-packages/run.ts";
-import { projectAsk } from "../../features/new-project/report.ts";
+import { answerProblems, commandRulings, orderRulings } from "../../features/tables/replies.ts";
 import { readPlanApproval } from "../open-points/report.ts";
 import { unseenProblem } from "../plan-edits/report.ts";
 import { applyPlanEdit } from "../plan-edits/run/rejections-and-edits.ts";
@@ -19,21 +15,16 @@ import { unitAt } from "../pull-request/approve-button.ts";
 import { needsApproval } from "../pull-request/gate.ts";
 import { verdictOf } from "../pull-request/record.ts";
 import { finalNumberOf } from "../pull-request/state.ts";
-import type { RunOrder } from "../run/approve-stop-retry.ts";
+import { isOrder, type RunOrder } from "../run/approve-stop-retry.ts";
 import type { CommandEvent, EventOf } from "../run/event.ts";
 import { shortName } from "../run/names.ts";
 import { allQuestions, parseAddressedAnswer, routeAnswer } from "../run/question.ts";
-import {
-  approvesProject,
-  awaitsProjectApproval,
-  isOver,
-  liveChildren,
-  type Run,
-} from "../run/state.ts";
+import { isOver, liveChildren, type Run } from "../run/state.ts";
 import { hasStoodInRedCi } from "../run/unit/state.ts";
 import { noSuchOptionText, questionMarkdown } from "./blocked.ts";
 import { raiseProblem } from "./budget.ts";
 import { prose } from "./markdown.ts";
+import { firstAnswer } from "./parts.ts";
 
 /** The commands that apply to a check or a vote. */
 export const checkCommands: readonly string[] = ["stopped", "retried", "budgetRaised"];
@@ -52,9 +43,6 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
     return read.ok ? commandRefusalOf(run, read.value) : `Nothing was done: ${read.error}.`;
   }
   if (event.kind === "planEdited") return editProblem(run, event);
-  if (event.kind === "contractEdited") {
-    return isOver(run) ? whyInapplicable(run, "retried") : refusalOf(applyContractEdit(run, event));
-  }
   if (event.kind === "stopped" && event.closesPulls && !isOver(run)) return null;
   if (event.kind === "messageHeard")
     return isOver(run) ? whyInapplicable(run, "retried") : messageProblem(run, event.words);
@@ -63,23 +51,19 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
     const overruling = readOverruling(run, event);
     return overruling ? refusalOf(overruling) : choiceProblem(run, event.text);
   }
-  if (event.kind === "rejected" && rejectedPackageName(run, event.because)) return null;
   if (event.kind === "approved" && event.head && !isOver(run)) return headProblem(run, event.head);
   if (event.kind === "approved" && isAboutPush(run, event.packages)) {
     const problem = pushApprovalProblem(run, event.packages ?? []);
     return problem && `Nothing was done: ${problem}`;
   }
-  if (event.kind === "approved" && awaitsProjectApproval(run)) {
-    if (approvesProject(run, event.packages)) return null;
-    return `Nothing was done: a new project is approved by name. ${projectAsk(run)}`;
+  if (event.kind === "budgetRaised") {
+    const problem = isOver(run) ? "the run is over" : raiseProblem(run, event);
+    return problem === null ? null : `Nothing was done: ${problem}.`;
   }
-  if (event.kind === "approved" && event.packages && !isOver(run)) {
-    const problem = approvalProblem(run, event.packages);
-    return problem && `Nothing was done: ${problem}`;
-  }
-  if (event.kind !== "budgetRaised") return whyInapplicable(run, event.kind);
-  const problem = isOver(run) ? "the run is over" : raiseProblem(run, event);
-  return problem === null ? null : `Nothing was done: ${problem}.`;
+  if (isOver(run)) return whyInapplicable(run, "retried");
+  const ruling = firstAnswer(commandRulings, (row) => row(run, event));
+  if (ruling) return ruling.ok ? null : `Nothing was done: ${ruling.error}`;
+  return isOrder(event) ? whyInapplicable(run, event.kind) : null;
 }
 
 /** An approval without a name is about a push only if it has no other use. */
@@ -154,15 +138,16 @@ export function choiceProblem(run: Run, reply: string): string | null {
     return refused(`several questions are open; name one, as in \`/quorum choose ${asked.id} A\``);
   }
   if (id && text === "") return refused(`the answer to ${id} is missing`);
-  const mistake = contractAnswerProblem(asked.question, text);
+  const mistake = firstAnswer(answerProblems, (row) => row(asked.question, text));
   if (mistake !== null) return refused(prose(mistake, 600));
   return answerTo(asked.question, text) === null ? refused(noSuchOptionText(asked.question)) : null;
 }
 
 function objectionTo(run: Run, order: RunOrder): string | null {
+  const ruling = firstAnswer(orderRulings, (row) => row(run, order));
+  if (ruling) return ruling.ok ? null : ruling.error;
   switch (order) {
     case "approved":
-      return awaitsWaiver(run) ? null : whyNoBriefWaits(run);
     case "rejected":
       return whyNoBriefWaits(run);
     case "stopped":
@@ -197,7 +182,7 @@ function whyNoBriefWaits(run: Run): string | null {
         `#${finalNumberOf(run) ?? ""}.`
       );
     default:
-      return unnamedPackages(run) ?? "is already implementing its plan. `/quorum stop` stops it.";
+      return "is already implementing its plan. `/quorum stop` stops it.";
   }
 }
 

@@ -1,5 +1,4 @@
 // The short new comments that tell a person what waits for them: an edit notifies nobody.
-import { blockersMarkdown, isWaitStuck } from "../../features/blockers/report.ts";
 import type { OpenQuestion } from "../brief/brief.ts";
 import { voidedApprovalNotice } from "../final-pull-request/report.ts";
 import { heldPushOfUnit } from "../held-pushes/run.ts";
@@ -92,8 +91,9 @@ function needsOf(run: Run): readonly Need[] {
   const said = `${headlineSentence(run, 600)} ${next}`;
   switch (phase.kind) {
     case "waiting": {
-      const words = ["This issue cannot start yet.", ...blockersMarkdown(run)].join("\n\n");
-      return isWaitStuck(run) ? [{ key: "blockers", words }] : [];
+      const { state, details = [] } = headlineOf(run);
+      const words = ["This issue cannot start yet.", ...details].join("\n\n");
+      return state === "needs a person" ? [{ key: "blockers", words }] : [];
     }
     case "approval": {
       const brief = run.planning?.note ? "A new plan" : "The plan";

@@ -1,7 +1,6 @@
 // What people read about a result that has not passed the gate: which evidence it has, what is
 // missing, and why.
 import { conventionalTitleOf, creditsOf } from "../conventions/run.ts";
-import { savingsOf } from "../../features/cost-estimate/report.ts";
 import { examinedPatches } from "../election/election.ts";
 import { gatheredDoubts } from "../pull-request/doubts.ts";
 import { needsPerson } from "../pull-request/gate.ts";
@@ -24,7 +23,7 @@ import { activeRevisionOf } from "../run/unit/revision.ts";
 import { unpausedPhaseOf } from "../run/unit/state.ts";
 import { unitContext, usesSandbox } from "../run/unit/terms.ts";
 import { readableCause } from "./blocked.ts";
-import { blockingBudget } from "./budget.ts";
+import { blockingBudget, savingsOf } from "./budget.ts";
 import { doubtsMarkdown } from "./doubts.ts";
 import { headlineOf } from "./headline.ts";
 import { code, fitLines, flat, plainIn, prose, sentence } from "./markdown.ts";

@@ -1,6 +1,5 @@
 // Which evidence a run's changes have, for the plan, the pull request and the terminal.
 import { withoutOwnTests } from "../../features/backlog/run/own-tests.ts";
-import { savingsOf } from "../../features/cost-estimate/report.ts";
 import { warningConcerns } from "../../features/formatting/model.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import { pathsOf } from "../brief/brief.ts";
@@ -22,6 +21,7 @@ import {
   type BaseTestFindings,
 } from "../verify/usable-test-command.ts";
 import { overviewOf } from "./behaviour-changes.ts";
+import { savingsOf } from "./budget.ts";
 import { code, fitLines, flat, folded, neutral, prose } from "./markdown.ts";
 import type { Medium } from "./medium.ts";
 import { many } from "./numbers.ts";

@@ -1,13 +1,10 @@
 // All evidence for a change, as Markdown for the gate's check run and for a local run's folder: the
 // calls behind the review notes with their helpers, votes, tests, requirements and cost.
-import { contractsMarkdown } from "../../features/contracts/report.ts";
 import { documentationLines } from "../conventions/report.ts";
-import { costMarkdown } from "../../features/cost-estimate/report.ts";
 import { decisionEvidence } from "../decisions/report.ts";
 import { descriptionOf } from "../editor/run.ts";
 import { isDecidedByProver } from "../../features/proofs/run.ts";
-import { riskLine } from "../../features/risk/report.ts";
-import { coverageMarkdown } from "../../features/specification/report.ts";
+import { checkParts, runSections } from "../../features/tables/evidence.ts";
 import { limitationsIn } from "../summary/report.ts";
 import { wholeSetupFor } from "../comparison/pasteable-calls.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
@@ -20,11 +17,11 @@ import { requirementsOf, unitContext } from "../run/unit/terms.ts";
 import { shortCommandText } from "../verify/usable-test-command.ts";
 import { changesMarkdown, overviewOf, rowsOf } from "./behaviour-changes.ts";
 import { decisionList, requirementLists, traceTable, unitLines } from "./brief.ts";
-import { usageText } from "./budget.ts";
 import { baseTestBlocks, evidenceLines, partLines, winnersIn } from "./evidence.ts";
 import { code, fenced, fitBlocks, fitLines, sentence } from "./markdown.ts";
 import { bulletList, callSentence, onGitHub } from "./medium.ts";
 import { many, scoreText } from "./numbers.ts";
+import { paragraphsOf } from "./parts.ts";
 import { examinedIn, groupByCause } from "./review-notes.ts";
 import { reviewTable } from "./unit-table.ts";
 
@@ -65,7 +62,9 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
     ["Bugs that the base has too", [causeList(old)]],
     ["What these calls rely on", [helperBlock(run, scope)]],
     ["Requirements", requirementBlocks(run, only, share)],
-    ["Coverage of the specification", scope === undefined ? coverageMarkdown(run, 3 * share) : []],
+    ...Object.entries(scope === undefined ? runSections : {}).map(
+      ([title, section]) => [title, section(run, 3 * share)] as const,
+    ),
   ];
   const blocks = sections.flatMap(([title, parts]) => {
     const [first, ...rest] = parts.filter((part) => part !== "");
@@ -125,10 +124,7 @@ function checkBlocks(run: Run, scope: number | undefined, only: number | undefin
     fitLines(lines, 8000).join("\n"),
     ...(only === undefined ? [reviewTable(run, 14_000)] : earlierAttemptBlocks(run, only)),
     ...baseTestBlocks(run),
-    ...contractsMarkdown(run, scope),
-    ...(scope === undefined
-      ? [riskLine(run), `${costMarkdown(run)} ${usageText(run.spend)}.`]
-      : []),
+    ...paragraphsOf(checkParts, run, scope),
   ];
 }
 

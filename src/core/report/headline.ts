@@ -1,12 +1,8 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
-import { backlogProgress } from "../../features/backlog/report.ts";
-import { isWaitStuck, waitHeadline } from "../../features/blockers/report.ts";
-import { finalAsks, finalHeadline, finalProgress, haltAsk } from "../final-pull-request/report.ts";
-import { awaitsWaiver, isBranchUnmeasured } from "../../features/measurements/run.ts";
-import { projectAsk } from "../../features/new-project/report.ts";
+import { waitHeadline } from "../../features/blockers/report.ts";
+import { finalAsks, finalHeadline, haltAsk } from "../final-pull-request/report.ts";
 import { withPlanForBrief } from "../plan-edits/report.ts";
-import { finalExcuseAsks } from "../../features/red-ci/report.ts";
-import { readingProgress } from "../../features/specification/report.ts";
+import { activities, featureAsks, progressCounts } from "../../features/tables/headline.ts";
 import { shortSha, unreachable } from "../kernel.ts";
 import {
   finalCiOf,
@@ -17,7 +13,7 @@ import {
 } from "../pull-request/state.ts";
 import { stoppedByCommand } from "../run/approve-stop-retry.ts";
 import { actualSpend } from "../run/spend.ts";
-import { awaitsProjectApproval, budgetOf, type Run } from "../run/state.ts";
+import { budgetOf, type Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import { ciRouteOf } from "../run/unit/terms.ts";
 import { briefingActivity, startingActivity, unitsActivity } from "./activity.ts";
@@ -25,6 +21,7 @@ import { chooseAsk } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
 import { noteMarkdown, sentence } from "./markdown.ts";
 import { capitalize, dollars, duration, many } from "./numbers.ts";
+import { firstAnswer, type Ask } from "./parts.ts";
 import { unitName, unitWait } from "./waits.ts";
 import { approvalRequest, settingAsk } from "./workflow-token-notes.ts";
 
@@ -40,18 +37,10 @@ interface Headline {
     | "failed";
   /** What it is doing or why it is blocked; not escaped. */
   readonly doing: string;
+  /** Paragraphs of Markdown that explain it. */
+  readonly details?: readonly string[];
   readonly merged: number;
   readonly units: number;
-}
-
-/** Something that only a person can do. */
-interface Ask {
-  /** What happened, unescaped; absent when the headline already says it. */
-  readonly because?: string;
-  /** Our own markdown with the exact command. */
-  readonly ask: string;
-  /** The pull request on which CI is to be approved. */
-  readonly heldPull?: number;
 }
 
 /** The run's state in the words that people and the dashboard read. */
@@ -68,15 +57,13 @@ export function headlineSentence(run: Run, charsMax: number): string {
   return sentence(capitalize(lead + headlineOf(run).doing), charsMax);
 }
 
-function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
+function stateOf(run: Run): Omit<Headline, "merged" | "units"> {
   const { phase } = run;
   switch (phase.kind) {
-    case "waiting": {
-      const state = isWaitStuck(run) ? "needs a person" : "waiting for another issue";
-      return { state, doing: waitHeadline(run) };
-    }
+    case "waiting":
+      return waitHeadline(run);
     case "briefing":
-      return { state: "working", doing: readingProgress(run) ?? briefingActivity(run) };
+      return { state: "working", doing: featureActivity(run) ?? briefingActivity(run) };
     case "checking":
       return {
         state: "working",
@@ -118,14 +105,12 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
   }
 }
 
+const featureActivity = (run: Run) => firstAnswer(activities, (row) => row(run));
+
 function closingText(run: Run): string {
   const [{ branch }, ci] = [run, finalCiOf(run)];
-  if (branch.head === null) return "opening the final pull request";
-  if (ciRouteOf(run) !== "line" || ci?.ci === "green") {
-    return isBranchUnmeasured(run, branch.head)
-      ? `measuring the requirements on the run branch at ${shortSha(branch.head)}`
-      : "opening the final pull request";
-  }
+  if (branch.head === null || ciRouteOf(run) !== "line" || ci?.ci === "green")
+    return featureActivity(run) ?? "opening the final pull request";
   const seen = ci ? `: ${ci.because}` : "";
   return `waiting for CI on the run branch at ${shortSha(branch.head)}${seen}`;
 }
@@ -174,19 +159,15 @@ export function asksOf(run: Run): readonly Ask[] {
   const start = `\`/quorum ${check?.pulls ? "vote" : check ? "check" : "run"}\``;
   const forPull = haltAsk(run);
   if (forPull !== null) return [{ ask: forPull }];
+  const forFeature = firstAnswer(featureAsks, (row) => row(run));
+  if (forFeature) return [forFeature];
   switch (phase.kind) {
     case "review":
       return finalAsks(run);
-    case "approval": {
-      if (awaitsProjectApproval(run)) return [{ ask: projectAsk(run) }];
-      const ask = "Comment `/quorum approve` to start, or `/quorum reject` and the reason.";
-      return [{ ask }];
-    }
+    case "approval":
+      return [{ ask: "Comment `/quorum approve` to start, or `/quorum reject` and the reason." }];
     case "blocked": {
       if (phase.question) return [{ ask: chooseAsk(phase.question) }];
-      if (awaitsWaiver(run)) {
-        return [{ ask: waiverAsk(run) }];
-      }
       if (phase.isBug) return [{ ask: bugAsk }];
       const ask = phase.budget
         ? budgetAsk(run, phase.budget)
@@ -194,10 +175,8 @@ export function asksOf(run: Run): readonly Ask[] {
           "`/quorum stop`, then `/quorum run`.";
       return [{ ask: settingAsk(run, phase.cause) ?? ask }];
     }
-    case "stopped": {
-      const ask = `Comment \`/quorum retry\` to resume, or ${start} to start a new run.`;
-      return [{ ask }];
-    }
+    case "stopped":
+      return [{ ask: `Comment \`/quorum retry\` to resume, or ${start} to start a new run.` }];
     case "failed":
       return [{ ask: `Comment ${start} to start a new run.` }];
     case "done":
@@ -208,9 +187,7 @@ export function asksOf(run: Run): readonly Ask[] {
       return [];
     case "closing": {
       const unapproved = finalCiOf(run)?.unapproved;
-      return unapproved
-        ? [approvalRequest(run, finalNumberOf(run) ?? null, unapproved)]
-        : finalExcuseAsks(run);
+      return unapproved ? [approvalRequest(run, finalNumberOf(run) ?? null, unapproved)] : [];
     }
     case "units":
       return run.active.flatMap((i) => {
@@ -233,18 +210,13 @@ export function waitsBelow(run: Run, i: number) {
   return view?.needs && !(view.budget && view.standing === "waiting") ? view.needs.waits : null;
 }
 
-/** What a person can do about a target that the run branch misses. */
-const waiverAsk = ({ branch }: Run): string =>
-  `Comment \`/quorum approve\` to accept the result, or push a fix to ` +
-  `\`${branch.name}\` and comment \`/quorum retry\` to measure again.`;
-
 /** `working · 2 of 5 units merged · $0.12 of $5.00 · 3 min 12 s`; money only if any is spent. */
 export function statusLine(run: Run, state = headlineOf(run).state): string {
   const { merged, units } = headlineOf(run);
   const cap = budgetOf(run).runUsd * 1e6;
   const none = run.noChange ? noChangeLabels[run.noChange.kind] : "no plan yet";
   const counted =
-    backlogProgress(run) ?? finalProgress(run) ?? `${merged} of ${many(units, "unit")} merged`;
+    firstAnswer(progressCounts, (row) => row(run)) ?? `${merged} of ${many(units, "unit")} merged`;
   const progress = units === 0 ? none : counted;
   const { spent, children } = actualSpend(run.spend);
   const total = spent + children.microUsd;

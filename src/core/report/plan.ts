@@ -1,10 +1,8 @@
 // The comment that waits for approval: what will be built, at what cost, and what is still open.
-import { backlogPlan } from "../../features/backlog/report.ts";
-import { contractHint, contractItems } from "../../features/contracts/report.ts";
 import { budgetNotes, budgetOffer, estimateSentence } from "../../features/cost-estimate/report.ts";
 import { exampleReply, pointMarkdown, unansweredPoints } from "../open-points/report.ts";
 import { editHint, planningNotes } from "../plan-edits/report.ts";
-import { specSummary } from "../../features/specification/report.ts";
+import { planParts } from "../../features/tables/plan.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { codePathsOf, isChild, type Unit } from "../brief/brief.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
@@ -15,6 +13,7 @@ import { asksOf } from "./headline.ts";
 import { code, fitLines, folded, neutral, sentence } from "./markdown.ts";
 import { countUnfoldedWords } from "./medium.ts";
 import { many } from "./numbers.ts";
+import { paragraphsOf } from "./parts.ts";
 import { targetMarkdown } from "./run-conditions.ts";
 
 const featureWordsMax = 250;
@@ -30,11 +29,12 @@ interface Frame {
 }
 
 export function planComment(run: Run, { head, notes, details }: Frame): string {
-  if (run.started.backlog) {
+  const list = paragraphsOf(planParts.work, run);
+  if (list.length > 0) {
     const remarks = { noun: "note", items: [...planningNotes(run), ...notes], rank: 0 };
     const conditions = [estimateSentence(run), ...budgetNotes(run), ...targetMarkdown(run)];
     const rest = [howToAnswer(run), remarks, folded("Details", details.join("\n\n"))];
-    return withinWords([head, ...backlogPlan(run), ...conditions, ...rest], featureWordsMax);
+    return withinWords([head, ...list, ...conditions, ...rest], featureWordsMax);
   }
   const { units } = run.plan;
   const [only] = units.length === 1 ? units : [];
@@ -50,8 +50,18 @@ export function planComment(run: Run, { head, notes, details }: Frame): string {
         rank: units.length <= 8 ? 0 : 3,
       };
   const points = unansweredPoints(run).map(pointMarkdown);
-  const remarks = [...planningNotes(run), ...specSummary(run), ...decisionList(run), ...notes];
-  const rest = [briefMarkdown(run, 22_000), ...editHint(run), ...contractHint(run), ...details];
+  const remarks = [
+    ...planningNotes(run),
+    ...paragraphsOf(planParts.notes, run),
+    ...decisionList(run),
+    ...notes,
+  ];
+  const rest = [
+    briefMarkdown(run, 22_000),
+    ...editHint(run),
+    ...paragraphsOf(planParts.hints, run),
+    ...details,
+  ];
   return withinWords(
     [
       head,
@@ -103,13 +113,9 @@ function permissions({ plan: { units } }: Run): readonly string[] {
 }
 
 /** What the plan fixes beyond the issue. */
-function terms({ plan: { units }, requirements }: Run): readonly string[] {
-  return [
-    ...units.flatMap(({ choices = [] }) => choices.map(whole)),
-    ...requirements
-      .filter(({ contract }) => contract)
-      .map((one) => `**${neutral(one.id, 12)}** ${contractItems(one)[0]}`),
-  ].map((item) => `- ${item}`);
+function terms(run: Run): readonly string[] {
+  const chosen = run.plan.units.flatMap(({ choices = [] }) => choices.map(whole));
+  return [...chosen, ...paragraphsOf(planParts.terms, run)].map((item) => `- ${item}`);
 }
 
 function howToAnswer(run: Run): string {

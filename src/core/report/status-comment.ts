@@ -1,16 +1,8 @@
 // The one comment that follows a run, and the short answer to `/quorum status`.
-import { blockersMarkdown } from "../../features/blockers/report.ts";
-import { hasParts, partsMarkdown } from "../../features/child-runs/report.ts";
-import { budgetNotes, estimateMarkdown } from "../../features/cost-estimate/report.ts";
-import { materialNotes } from "../../features/linked-material/report.ts";
-import { manualCommitList } from "../../features/manual-commits/report.ts";
-import { workflowOffer } from "../../features/new-project/report.ts";
 import { planningNotes } from "../plan-edits/report.ts";
 import { heldPushBlocks } from "../held-pushes/report.ts";
-import { inspectionNotes } from "../../features/inspections/report.ts";
-import { ciNotes } from "../../features/red-ci/report.ts";
-import { remarkList } from "../review-comments/report.ts";
-import { coverageMarkdown } from "../../features/specification/report.ts";
+import { statusParts } from "../../features/tables/status.ts";
+import { isChild } from "../brief/brief.ts";
 import { majorityOf } from "../election/samples.ts";
 import { leadAfterFault } from "../election/when-the-vote-ends.ts";
 import { digest } from "../kernel.ts";
@@ -18,14 +10,22 @@ import { flagLine } from "../pull-request/report.ts";
 import { statusMarker } from "../run/names.ts";
 import { actualSpend } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
-import { draftFolds, questionMarkdown } from "./blocked.ts";
-import { briefMarkdown, decisionList, traceTable } from "./brief.ts";
+import { questionMarkdown } from "./blocked.ts";
+import { briefMarkdown, traceTable } from "./brief.ts";
 import { interruptedCost, usageText } from "./budget.ts";
 import { draftMarkdown } from "./delivery.ts";
 import { findingsMarkdown } from "./evidence.ts";
-import { asksOf, fileNotes, headlineSentence, extendsNote, statusLine } from "./headline.ts";
+import {
+  asksOf,
+  fileNotes,
+  headlineOf,
+  headlineSentence,
+  extendsNote,
+  statusLine,
+} from "./headline.ts";
 import { folded, neutral, paragraphs, sentence } from "./markdown.ts";
 import { dollars, setupCostText } from "./numbers.ts";
+import { paragraphsOf } from "./parts.ts";
 import { planComment } from "./plan.ts";
 import {
   callWaitNotes,
@@ -55,12 +55,7 @@ export function statusComment(run: Run, wait: string | null = null): string {
     ...fileNotes(run),
     ...findingsMarkdown(run),
     ...workBlocks(run),
-    ...ciNotes(run),
-    ...inspectionNotes(run),
-    ...remarkList(run),
-    ...manualCommitList(run),
-    ...decisionList(run),
-    ...workflowOffer(run),
+    ...paragraphsOf(statusParts.notes, run),
     ...extendsNote(run),
     ...modelNotes(run),
     usageFold(run),
@@ -92,7 +87,7 @@ export const pausedComment = (run: Run): string =>
 const openingBlocks = (run: Run, wait: string | null = null): readonly string[] => [
   firstLine(run),
   headlineSentence(run, 1200),
-  ...blockersMarkdown(run),
+  ...(headlineOf(run).details ?? []),
   ...(wait ? [sentence(wait, 300)] : []),
   ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", changeAfterAllHint] : []),
   ...draftMarkdown(run),
@@ -102,9 +97,7 @@ const openingBlocks = (run: Run, wait: string | null = null): readonly string[] 
   ...callWaitNotes(run),
   ...timeLimitNotes(run),
   ...planningNotes(run),
-  ...materialNotes(run),
-  ...draftFolds(run, 6000),
-  ...(run.phase.kind === "approval" ? [] : partsMarkdown(run)),
+  ...paragraphsOf(statusParts.opening, run),
 ];
 
 const changeAfterAllHint =
@@ -115,7 +108,7 @@ function approvalComment(run: Run): string {
   return planComment(run, {
     head: `${statusMarker(run.started.run)}\n\n${firstLine(run)}`,
     notes: [
-      ...materialNotes(run),
+      ...paragraphsOf(statusParts.besidePlan, run),
       ...findingsMarkdown(run, () => "").filter((block) => block !== ""),
       ...tokenNotes(run),
       ...rulesMarkdown(run),
@@ -132,26 +125,31 @@ const graphFold = (run: Run, fold = folded): readonly string[] =>
   run.plan.units.some(({ needs }) => needs.length > 0) ? [fold("Graph", unitGraph(run))] : [];
 
 const usageFold = (run: Run, fold = folded): string =>
-  fold("Usage and run details", [...estimateMarkdown(run), detailsMarkdown(run)].join("\n\n"));
+  fold(
+    "Usage and run details",
+    [...paragraphsOf(statusParts.usage, run), detailsMarkdown(run)].join("\n\n"),
+  );
 
 const rowsUnfoldedMax = 8;
 
 function workBlocks(run: Run): readonly string[] {
   const { length } = run.plan.units;
-  if (length === 0) return run.forecast ? [] : budgetNotes(run);
-  if (run.started.backlog) return budgetNotes(run);
+  const above = paragraphsOf(statusParts.aboveUnits, run);
+  if (length === 0) return run.forecast ? [] : above;
+  if (run.started.backlog) return above;
+  const hasParts = run.plan.units.some(isChild);
   const table = unitTable(run, 8000);
   // Until a lone unit has a pull request, its row would only repeat the sentence above.
-  const hasTable = length > 1 || Boolean(run.units[0]?.pull) || hasParts(run);
+  const hasTable = length > 1 || Boolean(run.units[0]?.pull) || hasParts;
   return [
-    ...budgetNotes(run),
+    ...above,
     ...(hasTable ? [length > rowsUnfoldedMax ? folded(`${length} units`, table) : table] : []),
     ...graphFold(run),
-    folded("Plan", briefMarkdown(run, hasParts(run) ? 6000 : 14_000)),
+    folded("Plan", briefMarkdown(run, hasParts ? 6000 : 14_000)),
     ...(run.requirements[0]
       ? [folded("Results by requirement", traceTable(run, run.requirements))]
       : []),
-    ...coverageMarkdown(run, 3000),
+    ...paragraphsOf(statusParts.belowUnits, run),
   ];
 }
 

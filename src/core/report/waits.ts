@@ -1,17 +1,12 @@
 // What a unit is waiting for, as one line of unescaped text.
-import { partsAhead } from "../../features/child-runs/run/parallel-parts.ts";
+import { childWait } from "../../features/child-runs/report/wait.ts";
 import { heldPushAsk } from "../held-pushes/report.ts";
 import { heldPushOfUnit } from "../held-pushes/run.ts";
-import { packagesAsk } from "../../features/new-packages/report.ts";
-import {
-  isUnprepared,
-  lockfileHolder,
-  unapprovedPackages,
-} from "../../features/new-packages/run.ts";
+import { packagesWait } from "../../features/new-packages/report.ts";
+import { isUnprepared } from "../../features/new-packages/run.ts";
 import { excuseAsk } from "../../features/red-ci/report.ts";
 import { isOpenPull, unmetAsk } from "../review-comments/report.ts";
 import { openRounds, unmetRounds } from "../review-comments/run/remarks.ts";
-import { formatPackage } from "../../languages/packages.ts";
 import { isChild } from "../brief/brief.ts";
 import type { Deferral } from "../ci/branch-rules.ts";
 import type { Election, OpenElection, Role, Seat } from "../election/election.ts";
@@ -21,10 +16,9 @@ import { followsRebuild, needsPerson, type GateCondition } from "../pull-request
 import { nextToMerge, unitHoldingPushes } from "../pull-request/merge-order-and-drafts.ts";
 import { verdictOf } from "../pull-request/record.ts";
 import { redFlags } from "../red-flags/table.ts";
-import { isFundable } from "../run/child-runs.ts";
 import { dueActionsIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
-import { budgetOf, type Run } from "../run/state.ts";
+import type { Run } from "../run/state.ts";
 import { countBrief, countElection } from "../run/unit/count.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import {
@@ -34,22 +28,11 @@ import {
   type UnitState,
 } from "../run/unit/state.ts";
 import { chooseAsk, ciBlockOf, readableCause, remedyOf } from "./blocked.ts";
-import { budgetAsk, budgetText } from "./budget.ts";
+import { budgetAsk } from "./budget.ts";
 import { code } from "./markdown.ts";
 import { many } from "./numbers.ts";
+import { wait, type Wait } from "./parts.ts";
 import { approvalRequest } from "./workflow-token-notes.ts";
-
-interface Wait {
-  readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";
-  /** Continues `u2 …`; may quote outside text, so it must be made neutral before it is shown. */
-  readonly words: string;
-  /** The same without commits and causes, for the status. */
-  readonly briefly?: string;
-  /** What a person can do, in our own markdown; null when nobody needs to do anything. */
-  readonly ask: string | null;
-  /** The pull request on which CI is to be approved. */
-  readonly heldPull?: number;
-}
 
 const blockedAsk = "Fix the cause, then comment `/quorum retry`.";
 const manualAsk =
@@ -58,12 +41,6 @@ const resumeAsk = "To verify the same winner again, comment `/quorum retry`.";
 const retryAsk = "For new answers, comment `/quorum retry`.";
 
 type Phase<K extends UnitPhase["kind"]> = Extract<UnitPhase, { readonly kind: K }>;
-
-const wait = (on: Wait["on"], words: string, ask: string | null = null): Wait => ({
-  on,
-  words,
-  ask,
-});
 
 /** `u2`, or `Issue 12` in a backlog, to begin a sentence. */
 export function unitName({ plan }: Run, i: number): string {
@@ -85,12 +62,12 @@ export function unitWait(run: Run, i: number): Wait {
     case "waiting":
       return needsWait(run, i);
     case "voting": {
-      if (isUnprepared(run, i)) return packagesWait(run, i);
+      if (isUnprepared(run, i)) return packagesWait(run, i, unitWait);
       const { on, what } = unitPending(run, i);
       return wait(on, `is waiting for ${what}`);
     }
     case "child":
-      return childWait(run, i, state);
+      return childWait(run, i, unitWait);
     case "elected":
       return electedWait(run, i, state, phase);
     case "merged":
@@ -107,18 +84,6 @@ export function unitWait(run: Run, i: number): Wait {
     default:
       return unreachable(phase);
   }
-}
-
-function packagesWait(run: Run, i: number): Wait {
-  const open = unapprovedPackages(run, i);
-  if (open.length > 0) {
-    const listed = open.map((one) => `\`${formatPackage(one)}\``).join(", ");
-    return wait("person", `is waiting for approval to add ${listed}`, packagesAsk(open));
-  }
-  const turn = lockfileHolder(run) ?? i;
-  if (turn === i) return wait("sandbox", "is waiting for its packages to be installed");
-  const other = run.plan.units[turn]?.id ?? "";
-  return wait(unitWait(run, turn).on, `is waiting for ${other}, which also adds packages`);
 }
 
 function blockedWait(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): Wait {
@@ -149,45 +114,6 @@ function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): 
   return state.child?.spent === false
     ? `${ask}: the child run's changes are reapplied to the run branch.`
     : `${ask}: it starts another child run.`;
-}
-
-function childWait(run: Run, i: number, { child, omission }: UnitState): Wait {
-  if (omission) return wait("GitHub", "is being taken out");
-  if (child === null) {
-    return wait(
-      isHeld(run, i) ? "person" : "units",
-      run.started.backlog ? "is starting" : "is waiting for its turn to become a child run",
-    );
-  }
-  const place = `#${child.issue}`;
-  if (child.view === null)
-    return wait(
-      "GitHub",
-      run.started.backlog ? "is starting" : `is waiting for its child run in ${place} to start`,
-    );
-  const { standing, because, budget, merged, units } = child.view;
-  if (standing === "waiting" && !isFundable(run, child)) {
-    const ask = budget ? budgetAsk(run, budget) : `Follow the instructions in ${place}.`;
-    const where = run.started.backlog ? "" : `is handled by a child run in ${place}, which `;
-    const limit = child.view.shortfall && budget && !run.started.parent && budgetOf(run)[budget];
-    const cause = limit
-      ? `the run's budget of ${budgetText({ limit: budget, amount: limit })} may not cover ` +
-        "the next model call"
-      : because;
-    return wait("person", `${where}needs you: ${cause}`, ask);
-  }
-  if (run.started.backlog) return wait("agents", `is in progress: ${because}`);
-  const so = units === 0 ? because : `${merged} of ${many(units, "unit")} merged`;
-  return wait("agents", `is handled by a child run in ${place} (${so})`);
-}
-
-/** Whether a part cannot start before a person acts on the child runs ahead of it. */
-function isHeld(run: Run, i: number): boolean {
-  const ahead = partsAhead(run, i);
-  // One that has not started either reports its own wait.
-  return (
-    ahead.length > 0 && ahead.every((j) => !run.units[j]?.child || unitWait(run, j).on === "person")
-  );
 }
 
 function needsWait(run: Run, i: number): Wait {

@@ -1,6 +1,5 @@
 // The answer to `/quorum why`: what the run and each unit wait for, and what would move them.
-import { blockersMarkdown } from "../../features/blockers/report.ts";
-import { catchesLine } from "../../features/contracts/report.ts";
+import { statusParts } from "../../features/tables/status.ts";
 import type { Instant } from "../kernel.ts";
 import { flagLine } from "../pull-request/report.ts";
 import { actions } from "../run/action.ts";
@@ -11,6 +10,7 @@ import { draftMarkdown } from "./delivery.ts";
 import { asksOf, headlineOf, headlineSentence, statusLine } from "./headline.ts";
 import { fenced, fitLines, neutral, prose, sentence } from "./markdown.ts";
 import { capitalize, many, utcTimeText } from "./numbers.ts";
+import { paragraphsOf } from "./parts.ts";
 import { stageText } from "./unit-table.ts";
 import { unitWait } from "./waits.ts";
 
@@ -20,7 +20,8 @@ import { unitWait } from "./waits.ts";
  */
 export function explainRun(run: Run, now: Instant): string {
   const parts = [`**Quorum:** ${statusLine(run)}`, headlineSentence(run, 1200)];
-  if (run.phase.kind === "waiting") return [...parts, ...blockersMarkdown(run)].join("\n\n");
+  const { details = [] } = headlineOf(run);
+  if (run.phase.kind === "waiting") return [...parts, ...details].join("\n\n");
   const held = heldActionLines(run, "run", now);
   if (held.length > 0) parts.push(held.join("\n"));
   parts.push(...evidenceOf(run));
@@ -37,7 +38,7 @@ export function explainRun(run: Run, now: Instant): string {
     parts.push(`Waiting for others to be merged: ${many(waiting, "unit")}.`);
   const judged = flagLine(run);
   if (judged !== null) parts.push(`${capitalize(judged)}.`);
-  parts.push(...catchesLine(run));
+  parts.push(...paragraphsOf(statusParts.inWhy, run));
   const own = run.phase.kind === "units" ? [] : asksOf(run);
   parts.push(...own.map((a) => `**Next:** ${a.ask}`));
   if (own.length === 0 && units.length === 0) parts.push("No action is needed.");

@@ -76,6 +76,7 @@ function leftOutBlocks(run: Run): readonly string[] {
 
 /** The whole list, for the person who approves it. */
 export function backlogPlan(run: Run): readonly string[] {
+  if (!run.started.backlog) return [];
   const parts = partsOf(run);
   const rows = parts.map(({ i, name }) => {
     const needs = listedPart(run, i)?.needs ?? [];

@@ -6,13 +6,17 @@ import { partName } from "../backlog/model.ts";
 import { endsByItself, type Blocker } from "./model.ts";
 
 /** Whether the wait will not end unless a person acts. */
-export const isWaitStuck = ({ started: { wait } }: Run): boolean =>
+const isWaitStuck = ({ started: { wait } }: Run): boolean =>
   !!wait && (wait.refusal !== undefined || !wait.blockers.every(endsByItself));
 
-/** Not escaped. */
-export function waitHeadline({ started: { wait, base } }: Run): string {
-  if (wait?.refusal) return "no issue blocks this one any more, but the work cannot begin yet";
-  return `nothing is spent until the code that this issue needs is in ${base.branch}`;
+/** The headline of the phase `waiting`. */
+export function waitHeadline(run: Run) {
+  const { wait, base } = run.started;
+  const doing = wait?.refusal
+    ? "no issue blocks this one any more, but the work cannot begin yet"
+    : `nothing is spent until the code that this issue needs is in ${base.branch}`;
+  const state = isWaitStuck(run) ? "needs a person" : "waiting for another issue";
+  return { state, doing, details: blockersMarkdown(run) } as const;
 }
 
 /** Paragraphs; none unless the run waits. */

@@ -238,7 +238,7 @@ const standings = {
 
 // The tree of a run's parts, with progress and cost. Its size is bounded however large the tree.
 
-export const hasParts = (run: Run): boolean => run.plan.units.some(isChild);
+const hasParts = (run: Run): boolean => run.plan.units.some(isChild);
 
 /** Each part, and below one in progress its own active parts. Active parts come first. */
 function partRows(run: Run, which: "active" | "all"): readonly PartRow[] {
@@ -297,6 +297,7 @@ function partLines(run: Run, charsMax: number, escaped: typeof flat): string {
 
 /** One block of about 6,000 characters at most; none for a run without parts. */
 export function partsMarkdown(run: Run): readonly string[] {
+  if (run.phase.kind === "approval") return [];
   if (run.started.backlog) return backlogStatus(run);
   return hasParts(run) ? [`**Parts:** ${totalsText(run)}\n${partLines(run, 6000, neutral)}`] : [];
 }

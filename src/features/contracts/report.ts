@@ -1,10 +1,13 @@
 // What people read about contracts: on the plan, and what was checked and caught.
 import type { Requirement } from "../../core/brief/brief.ts";
+import { no } from "../../core/kernel.ts";
 import { code, exact, fenced, fitLines, flat, neutral, prose } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
+import type { CommandEvent } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Contract } from "./model/contract.ts";
 import { contractText, resultText } from "./model/parse-and-write.ts";
+import { applyContractEdit } from "./run/edits.ts";
 import { breachesCaughtIn, contractKey, contractsOf, hasContract } from "./run/record.ts";
 
 const caveat = "(tested on generated inputs; other inputs may still fail)";
@@ -16,6 +19,14 @@ export function contractItems({ contract, contractNote }: Requirement): readonly
     ...(block ? [`Contract:\n${block}`] : []),
     ...(contractNote ? [prose(contractNote, 600)] : []),
   ];
+}
+
+export const contractTerms = ({ requirements }: Run): readonly string[] =>
+  requirements.filter(hasContract).map((r) => `**${neutral(r.id, 12)}** ${contractItems(r)[0]}`);
+
+export function contractEditRuling(run: Run, event: CommandEvent) {
+  const edited = event.kind === "contractEdited" ? applyContractEdit(run, event) : null;
+  return edited?.ok === false ? no(`${edited.error}.`) : edited;
 }
 
 /** How to edit the contracts of a plan; nothing where it has none. */

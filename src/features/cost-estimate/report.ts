@@ -1,7 +1,6 @@
 // What a run is expected to cost and what it did cost, its brief and child runs included.
 import { tokensMax, usdMax } from "../../core/config/settings.ts";
-import { leftOutFlag } from "../../core/election/solutions.ts";
-import { interruptedCost } from "../../core/report/budget.ts";
+import { interruptedCost, savingsOf, usageText } from "../../core/report/budget.ts";
 import { fenced } from "../../core/report/markdown.ts";
 import { dollars, many } from "../../core/report/numbers.ts";
 import {
@@ -56,10 +55,14 @@ export function estimateLines(run: Run): readonly string[] {
 }
 
 /** One paragraph: the actual cost, beside the estimate where there was one. */
-export function costMarkdown(run: Run): string {
+function costMarkdown(run: Run): string {
   const estimate = run.forecast ? ` The estimate was: ${rangeText(run.forecast)}.` : "";
   return `**Cost:** ${actualCostText(run)}.${estimate}`;
 }
+
+/** For the full evidence of the whole run. */
+export const costAndUsage = (run: Run, unit?: number): readonly string[] =>
+  unit === undefined ? [`${costMarkdown(run)} ${usageText(run.spend)}.`] : [];
 
 function rangeText(forecast: RunForecast): string {
   const { median, p90 } = forecast.microUsd ?? forecast.tokens;
@@ -103,20 +106,6 @@ function firstWarnings(run: Run): readonly string[] {
   return [
     ...above("microUsd", runUsd * 1e6, dollars),
     ...above("tokens", runTokens ?? Infinity, roughTokensText),
-  ];
-}
-
-/** Sentences about what the run did without, so that its budget would last. */
-export function savingsOf({ spend }: Run): readonly string[] {
-  const leftOut = spend.spoiled[leftOutFlag] ?? 0;
-  return [
-    ...(leftOut > 0 ? [`To fit the budget, this run left out ${many(leftOut, "solution")}.`] : []),
-    ...(spend.wasSolverHurried
-      ? ["To fit the budget, a solver was asked to finish early, so its work may be incomplete."]
-      : []),
-    ...(spend.wasExaminerHurried
-      ? ["To fit the budget, an examiner was asked to finish early."]
-      : []),
   ];
 }
 

@@ -1,21 +1,46 @@
 // What people read about new packages. Names are parsed, so they are safe in Markdown code.
+import { no, ok } from "../../core/kernel.ts";
 import { code, fitLines, neutral } from "../../core/report/markdown.ts";
+import { wait, type UnitWait, type Wait } from "../../core/report/parts.ts";
+import type { RunOrder } from "../../core/run/approve-stop-retry.ts";
+import type { CommandEvent } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
 import type { AdvisoryCheck } from "./model.ts";
-import { advisoryChecks, approvablePackages, approverOf, awaitedPackages } from "./run.ts";
+import {
+  advisoryChecks,
+  approvablePackages,
+  approverOf,
+  awaitedPackages,
+  lockfileHolder,
+  rejectedPackageName,
+  unapprovedPackages,
+} from "./run.ts";
 
 export const packageNamesOf = (packages: readonly Package[]): readonly string[] => [
   ...new Set(packages.map(({ name }) => name)),
 ];
 
 /** How packages are approved or rejected on GitHub. */
-export function packagesAsk(packages: readonly Package[]): string {
+function packagesAsk(packages: readonly Package[]): string {
   const names = packageNamesOf(packages).slice(0, 10);
   return (
     "A model chose each name, so check it in the registry. Then comment " +
     `\`/quorum approve ${names.join(" ")}\`, or \`/quorum reject ${names[0]}\` and the reason.`
   );
+}
+
+/** What a unit waits for until its packages are installed. */
+export function packagesWait(run: Run, i: number, unitWait: UnitWait): Wait {
+  const open = unapprovedPackages(run, i);
+  if (open.length > 0) {
+    const listed = open.map((one) => `\`${formatPackage(one)}\``).join(", ");
+    return wait("person", `is waiting for approval to add ${listed}`, packagesAsk(open));
+  }
+  const turn = lockfileHolder(run) ?? i;
+  if (turn === i) return wait("sandbox", "is waiting for its packages to be installed");
+  const other = run.plan.units[turn]?.id ?? "";
+  return wait(unitWait(run, turn).on, `is waiting for ${other}, which also adds packages`);
 }
 
 /** Why an approval of these names does not apply; null if it does. */
@@ -30,11 +55,17 @@ export function approvalProblem(run: Run, names: readonly string[]): string | nu
   return `only these packages are waiting for approval: ${listed.join(", ")}.`;
 }
 
-/** Continues "the run …" where a command lacks the name of a package; null if none is awaited. */
-export const unnamedPackages = (run: Run): string | null =>
-  awaitedPackages(run).length === 0
-    ? null
-    : `needs the package's name. ${packagesAsk(awaitedPackages(run))}`;
+export function packageRuling(run: Run, event: CommandEvent) {
+  if (event.kind === "rejected") return rejectedPackageName(run, event.because) ? ok(null) : null;
+  if (event.kind !== "approved" || !event.packages) return null;
+  const problem = approvalProblem(run, event.packages);
+  return problem === null ? ok(null) : no(problem);
+}
+
+export const unnamedPackageRuling = (run: Run, order: RunOrder) =>
+  (order === "approved" || order === "rejected") && awaitedPackages(run).length > 0
+    ? no(`needs the package's name. ${packagesAsk(awaitedPackages(run))}`)
+    : null;
 
 /** The packages of one unit, or of all, with who approved them; no block if there are none. */
 export function packageList(run: Run, unit?: number): readonly string[] {

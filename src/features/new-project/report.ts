@@ -1,17 +1,30 @@
 // What people read about a new project. All names are parsed, so they are safe in commands.
+import { no, ok } from "../../core/kernel.ts";
 import { fenced, flat, folded } from "../../core/report/markdown.ts";
-import { projectNames, type Run } from "../../core/run/state.ts";
+import type { CommandEvent } from "../../core/run/event.ts";
+import {
+  approvesProject,
+  awaitsProjectApproval,
+  projectNames,
+  type Run,
+} from "../../core/run/state.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { pointLines } from "../../core/open-points/report.ts";
 import { starterOf } from "./model.ts";
 import { starterIn } from "./run.ts";
 
-export const noCodeText =
-  "the repository has no code; a plan can propose a new project for your approval";
-
-export const projectAsk = (run: Run): string =>
+const approvalHint = (run: Run): string =>
   "Check the new project's language, layout, test runner and packages in the plan. Then comment " +
   `\`/quorum approve ${projectNames(run).join(" ")}\`, or \`/quorum reject\` and the reason.`;
+
+export const projectAsk = (run: Run) =>
+  awaitsProjectApproval(run) ? { ask: approvalHint(run) } : null;
+
+export function projectRuling(run: Run, event: CommandEvent) {
+  if (event.kind !== "approved" || !awaitsProjectApproval(run)) return null;
+  if (approvesProject(run, event.packages)) return ok(null);
+  return no(`a new project is approved by name. ${approvalHint(run)}`);
+}
 
 /** All that the approval covers, for the terminal. */
 export function projectText(run: Run): string {

@@ -93,6 +93,10 @@ export function finalExcuseAsks(run: Run): readonly { because: string; ask: stri
   return ask ? [{ because: finalCiOf(run)?.because ?? "", ask }] : [];
 }
 
+/** The same while the pull request is a draft. CI that waits for an approval comes first. */
+export const closingExcuseAsk = (run: Run) =>
+  (run.phase.kind === "closing" && !finalCiOf(run)?.unapproved && finalExcuseAsks(run)[0]) || null;
+
 export const rewordedParts = ({ title, addition, dropsBoxes }: Wording): string =>
   [title && "title", (addition || dropsBoxes) && "description"].filter(Boolean).join(" and ");
 

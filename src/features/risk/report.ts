@@ -19,13 +19,11 @@ import {
 } from "./model.ts";
 import { riskOf } from "./run.ts";
 
-/** One paragraph for the full evidence. */
-export const riskLine = (run: Run): string =>
-  [`**Review risk:** ${historyText(run)}`, ...lookCloselyLines(run)].join(" ");
-
-function lookCloselyLines(run: Run): readonly string[] {
-  const reasons = reasonsOf(run);
-  return reasons.length > 0 ? [`**Look closely:** ${reasons.join("; ")}.`] : [];
+/** One paragraph for the full evidence of the whole run. */
+export function riskNote(run: Run, unit?: number): readonly string[] {
+  if (unit !== undefined) return [];
+  const reasons = reasonsOf(run).join("; ");
+  return [`**Review risk:** ${historyText(run)}${reasons && ` **Look closely:** ${reasons}.`}`];
 }
 
 function historyText(run: Run): string {

@@ -9,9 +9,9 @@ import { coverageRows, type CoverageRow } from "./run.ts";
 import { specOf } from "./state.ts";
 
 /** Null unless sections are still to be read. */
-export function readingProgress(run: Run): string | null {
+export function readingActivity(run: Run): string | null {
   const spec = specOf(run);
-  if (!spec?.unread?.length) return null;
+  if (run.phase.kind !== "briefing" || !spec?.unread?.length) return null;
   const read = spec.sections.filter(({ reading }) => reading).length;
   return `reading the specification: ${read} of ${many(spec.sections.length, "section")}`;
 }

@@ -1,10 +1,17 @@
 // What verifying the whole program showed, for pull requests and the terminal.
+import type { Requirement } from "../../core/brief/brief.ts";
 import type { JudgedCase } from "../../core/election/outcome.ts";
 import { fenced, fitLines, flat, folded, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import { verifiesWhole } from "../../core/run/unit/terms.ts";
 import { leftoverText } from "./model/dead-code-and-exports.ts";
-import { measurementsOf, runsScripts, unverifiedLines } from "./run/closing-units.ts";
+import {
+  measurementsOf,
+  runsExamplesFor,
+  runsScripts,
+  unverifiedLines,
+} from "./run/closing-units.ts";
 
 const heading = "The whole program";
 
@@ -75,3 +82,11 @@ function resultParagraphs(
 }
 
 const caseText = ({ name, why }: JudgedCase): string => `${name}: ${why}`;
+
+/** The result of a requirement that a model's script measures, or that asks for the README. */
+export function scriptedResult(run: Run, r: Requirement, isMerged: boolean) {
+  const scripted = verifiesWhole(run) && measurementsOf(run).find(({ id }) => id === r.id);
+  if (scripted) return { result: scripted.text, shown: scripted.holds };
+  if (!runsExamplesFor(run, r)) return null;
+  return { result: isMerged ? "its examples ran" : "not yet", shown: isMerged };
+}

@@ -5,11 +5,13 @@ import { overviewOf } from "../../../src/core/report/behaviour-changes.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import type { NoModel } from "../../../src/features/risk/model.ts";
-import { riskLine } from "../../../src/features/risk/report.ts";
+import { riskNote } from "../../../src/features/risk/report.ts";
 import { lines } from "../../adapters/git/past.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { finished, judged, planned, told } from "../../core/report/story.ts";
 import { model } from "./models.ts";
+
+const riskLine = (run: Run): string => riskNote(run).join("\n");
 
 const run = told([...planned, ...judged(0)]);
 

@@ -3,7 +3,6 @@
 import { isChildEvent } from "../../../features/child-runs/run/parent.ts";
 import { seriesLine } from "../../editor/report.ts";
 import { finalEventLine } from "../../final-pull-request/report.ts";
-import { noCodeText } from "../../../features/new-project/report.ts";
 import { remarkLine } from "../../review-comments/report.ts";
 import type { RemarkEvent } from "../../review-comments/run/remarks.ts";
 import { isRemarkEvent } from "../../review-comments/run/rounds.ts";
@@ -183,6 +182,9 @@ function preparedText({ because, files }: EventOf<"filesPrepared">): string {
   const changed = files.map(({ path }) => path).join(", ") || "nothing";
   return because ?? `has its packages; changed: ${changed}`;
 }
+
+export const noCodeText =
+  "the repository has no code; a plan can propose a new project for your approval";
 
 function baseTestedLine({ because, tests, findings }: EventOf<"rehearsed">, run: Run): string {
   if (findings) return `tests on the base: ${resultText(findings)}`;

@@ -76,6 +76,10 @@ export const scriptedRequirements = ({ requirements, started }: Run) =>
 export const isAboutReadme = ({ read, says }: Requirement): boolean =>
   read && /(?:^(?:the )?|\ba (?:\w+ )?)`?readme\b/iu.test(says);
 
+/** Whether the requirement is checked by running the README's examples. */
+export const runsExamplesFor = (run: Run, requirement: Requirement): boolean =>
+  isAboutReadme(requirement) && verifiesWhole(run) && runsScripts(run);
+
 /** What the last round measured for each of those requirements. */
 export const measurementsOf = (run: Run) =>
   scriptedRequirements(run).map(({ id, measure }, n) => {
