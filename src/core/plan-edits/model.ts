@@ -10,7 +10,6 @@ import {
 } from "../brief/brief.ts";
 import { ancestorsOf, pathsOverlap, splitInPlace } from "../brief/unit-graph.ts";
 import { no, ok, type Instant, type Result } from "../kernel.ts";
-import type { Material } from "../../features/linked-material/model/material.ts";
 
 /** `error` says why not, as the rest of a sentence. */
 export type EditedUnits = Result<readonly Unit[], string>;
@@ -210,22 +209,6 @@ export interface PlanEdit {
   readonly units: readonly string[];
   /** How to split, in the person's words. */
   readonly how?: string;
-}
-
-/** The issue's title and text were read again. */
-export interface IssueEdited {
-  readonly kind: "issueEdited";
-  readonly at: Instant;
-  readonly title: string;
-  readonly body: string;
-  /** GitHub's time of this version. */
-  readonly updatedAt: Instant;
-  /** Somebody with write access edited it, or tried to approve. */
-  readonly trusted: boolean;
-  /** The editor started the run, and so is the person whom its notices mention. */
-  readonly isByStarter?: true;
-  /** What the new text refers to, where the run plans from it. */
-  readonly material?: Material;
 }
 
 /** A change to the brief that an approval must come after. */

@@ -8,7 +8,7 @@ import type { Series } from "../editor/model/series.ts";
 import type { MessageWords } from "../messages/model/message.ts";
 import type { MessageEvent } from "../messages/run/state.ts";
 import type { PlanAnswer } from "../open-points/model.ts";
-import type { IssueEdited, PlanEdit } from "../plan-edits/model.ts";
+import type { PlanEdit } from "../plan-edits/model.ts";
 import type { RemarkEvent } from "../review-comments/run/remarks.ts";
 import type { Deferral } from "../ci/branch-rules.ts";
 import type { Check, CiReading } from "../ci/ci-passed-or-failed.ts";
@@ -24,7 +24,7 @@ import type { PartRun } from "../verify/affected-tests.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { BestResult } from "./result-evidence.ts";
 import type { BudgetAmount, BudgetLimit, SolverRef } from "./spend.ts";
-import type { Actor, Started } from "./started.ts";
+import type { Actor, IssueEdited, Started } from "./started.ts";
 
 /** Who sent a command, and when. */
 export interface CommandOrigin {

@@ -205,3 +205,17 @@ export interface ModelTerm {
 
 export const hasProvers = ({ config }: Started): boolean =>
   Object.keys(config.provers ?? {}).length > 0;
+
+/** The issue was read again, with the material of its new text if the run plans from that. */
+export interface IssueEdited extends Pick<Started, "material"> {
+  readonly kind: "issueEdited";
+  readonly at: Instant;
+  readonly title: string;
+  readonly body: string;
+  /** GitHub's time of this version. */
+  readonly updatedAt: Instant;
+  /** Somebody with write access edited it, or tried to approve. */
+  readonly trusted: boolean;
+  /** The editor started the run, and so is the person whom its notices mention. */
+  readonly isByStarter?: true;
+}

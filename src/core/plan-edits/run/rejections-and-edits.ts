@@ -15,13 +15,8 @@ import { dropParts } from "../../../features/backlog/run/transitions.ts";
 import { knownIssueOf } from "../../messages/run/state.ts";
 import { numberedTopics } from "../../open-points/run.ts";
 import { pointersOf } from "../../../features/specification/run.ts";
-import {
-  dropUnits,
-  mergeUnits,
-  reorderUnits,
-  type EditedUnits,
-  type IssueEdited,
-} from "../model.ts";
+import type { IssueEdited } from "../../run/started.ts";
+import { dropUnits, mergeUnits, reorderUnits, type EditedUnits } from "../model.ts";
 import { markBriefReplaced, rejectionNote, withPlanning } from "./what-approval-covers.ts";
 
 type Edit = EventOf<"planEdited">;
