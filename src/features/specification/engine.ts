@@ -10,8 +10,7 @@ import { refuseMalformed } from "../../engine/agents/conversation.ts";
 import { specificationIn } from "./model/find-documents.ts";
 import { specLimits, type SectionReadings } from "./model/section.ts";
 import { askReading, readReadings } from "./prompts.ts";
-import { pointersOf } from "./run.ts";
-import { specOf } from "./state.ts";
+import { pointersOf, specOf } from "./state.ts";
 
 export const loadSpec: Performer<"loadSpec"> = async (_, { run, trees, now }) => {
   const { base, config } = run.started;

@@ -13,7 +13,6 @@ import type { Tree } from "../../core/tree.ts";
 import type { SpecLoaded } from "./events.ts";
 import { dueSections, type SpecScope } from "./model/brief.ts";
 import { sectionsIn } from "./model/cut-into-sections.ts";
-import { pointersIn, type SpecPointer } from "./model/find-documents.ts";
 import { outlineText } from "./model/outline.ts";
 import {
   batchesOf,
@@ -31,19 +30,7 @@ import {
   type SpecWork,
 } from "./model/section.ts";
 import { citationRule, wholeReading } from "./prompts.ts";
-import { specOf } from "./state.ts";
-
-export const pointersOf = ({
-  started: { issue, repository },
-  withoutCode,
-}: Run): readonly SpecPointer[] =>
-  repository
-    ? pointersIn(
-        [issue.title, issue.body, ...(issue.comments ?? []).map(({ body }) => body)],
-        repository.name,
-        Boolean(withoutCode),
-      )
-    : [];
+import { pointersOf, specOf } from "./state.ts";
 
 /**
  * A run that has already called a model, or has a journal in the first format, goes on without one.

@@ -1,5 +1,6 @@
 // The specification that a run works from.
 import { withFeatureState, type Run } from "../../core/run/state.ts";
+import { pointersIn, type SpecPointer } from "./model/find-documents.ts";
 import type { Coverage, Specification } from "./model/section.ts";
 
 /**
@@ -21,3 +22,15 @@ export function withUnassignedSections(
 }
 
 export const withoutSpec = (run: Run): Run => withFeatureState(run, "specification", null);
+
+export const pointersOf = ({
+  started: { issue, repository },
+  withoutCode,
+}: Run): readonly SpecPointer[] =>
+  repository
+    ? pointersIn(
+        [issue.title, issue.body, ...(issue.comments ?? []).map(({ body }) => body)],
+        repository.name,
+        Boolean(withoutCode),
+      )
+    : [];

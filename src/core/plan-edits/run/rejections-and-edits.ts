@@ -1,6 +1,6 @@
 // How a brief changes before its approval: by commands that edit the plan, by a rejection, or by an
 // edit of the issue. Afterwards actions, branches and pull requests refer to units by their places.
-import { withUnassignedSections } from "../../../features/specification/state.ts";
+import { pointersOf, withUnassignedSections } from "../../../features/specification/state.ts";
 import { isChild, ownsPath, pathsOf, type Unit } from "../../brief/brief.ts";
 import { isSameIssue, issueRefusal } from "../../brief/issue.ts";
 import { briefText } from "../../brief/text.ts";
@@ -14,7 +14,6 @@ import { markStatusStale, withUnitPlan } from "../../run/unit/plan.ts";
 import { dropParts } from "../../../features/backlog/run/transitions.ts";
 import { knownIssueOf } from "../../messages/run/state.ts";
 import { numberedTopics } from "../../open-points/run.ts";
-import { pointersOf } from "../../../features/specification/run.ts";
 import type { IssueEdited } from "../../run/started.ts";
 import { dropUnits, mergeUnits, reorderUnits, type EditedUnits } from "../model.ts";
 import { markBriefReplaced, rejectionNote, withPlanning } from "./what-approval-covers.ts";
