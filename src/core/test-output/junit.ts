@@ -1,4 +1,5 @@
 // Reads JUnit's XML, which runners of many languages write: Gradle, Maven, PHPUnit, GoogleTest.
+import { readXmlDocuments, type XmlElement } from "../text/xml.ts";
 import {
   assertionPrefix,
   collectTests,
@@ -7,38 +8,20 @@ import {
   testFailureOf,
   type FailureReader,
   type ReportReader,
-  type TestFailure,
   type TestStatus,
 } from "./reader.ts";
 
-// A message can have many megabytes. With the flag `u`, `[^"]*` would overflow the stack on it,
-// so the patterns that cross one lack that flag.
-const attribute = /([\w.:-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/g;
-const tag = /<(\/?)([\w.:-]+)((?:\s+[\w.:-]+\s*=\s*(?:"[^"]*"|'[^']*'))*)\s*(\/?)>/y;
-/** Between these nothing is a tag. */
-const hidden = [
-  ["<![CDATA[", "]]>"],
-  ["<!--", "-->"],
-  ["<?", "?>"],
-] as const;
+const elementsIn = (lines: readonly string[]): readonly XmlElement[] =>
+  readXmlDocuments(lines.join("\n"), /<testsuites?(?=\/?>|\s+[\w:]+\s*=)/gu).flat();
 
 /** An earlier attempt of a test; its result is the `failure` or `error` beside it, if any. */
 const rerun = /^(?:flaky|rerun)(?:Failure|Error)$/u;
 
-type Attributes = Readonly<Record<string, string>>;
+export const isJunitFailure = ({ name }: XmlElement): boolean =>
+  name === "failure" || name === "error";
 
-/** An element that is open. */
-interface OpenElement {
-  readonly name: string;
-  readonly attributes: Attributes;
-  /** Counts of the test cases at any depth below it. */
-  readonly inside: { tests: number; failed: number; skipped: number; reruns: number };
-  status: TestStatus;
-  /** It holds test cases of a class nested in its own, or of the class around it. */
-  hasNested?: true;
-  /** Its direct children. */
-  readonly own: { suites: number; tests: number };
-}
+/** What an element holds, at any depth. */
+type Counts = Record<TestStatus | "reruns", number>;
 
 /**
  * Documents may follow each other, with other output between them. Elements must nest, and every
@@ -47,180 +30,102 @@ interface OpenElement {
 export const readJunit: ReportReader = (_, lines) => {
   if (!lines.some((text) => /^\s*<(?:\?xml[^>]*>\s*<)?testsuites?[\s>]/u.test(text))) return null;
   const found = collectTests();
-  const stack: OpenElement[] = [];
-  let garbled = false;
-  const close = (one: OpenElement): void => {
+  const counts = new Map<XmlElement | null, Counts>();
+  const countsIn = (one: XmlElement | null): Counts =>
+    counts.get(one) ?? { passed: 0, failed: 0, skipped: 0, reruns: 0 };
+  let complete = true;
+  for (const one of elementsIn(lines)) {
+    const [own, outer] = [countsIn(one), countsIn(one.parent)];
+    complete &&= one.end !== null && (one.name !== "testsuite" || agreesWithCounts(one, own));
+    if (rerun.test(one.name)) own.reruns += 1;
     if (one.name === "testcase") {
-      found.add(nestedPathOf(one, stack) ?? pathOf(one.attributes), one.status);
-      for (const outer of stack) countTest(outer, one.status);
-      const suite = stack.at(-1);
-      if (suite && isNested(suite, one)) suite.hasNested = true;
+      found.add(nestedPathOf(one) ?? pathOf(one), statusOf(one));
+      own[statusOf(one)] += 1;
     }
-    if (rerun.test(one.name)) for (const { inside } of stack) inside.reruns += 1;
-    if (one.name === "testsuite") garbled ||= !agreesWithCounts(one);
-    const outer = stack.at(-1);
-    if (outer && one.name === "testsuite") outer.own.suites += 1;
-    if (outer && one.name === "testcase") outer.own.tests += 1;
-    if (outer?.name === "testcase") outer.status = statusWith(outer.status, one.name);
-  };
-  for (const { slash, name, text, end } of tagsIn(lines.join("\n"))) {
-    if (slash !== "") {
-      const one = stack.pop();
-      if (one) close(one);
-      garbled ||= stack.length > 0 && one?.name !== name;
-      continue;
-    }
-    if (stack.length === 0 && !/^testsuites?$/u.test(name)) continue;
-    const one = openElement(name, text);
-    if (end === "") stack.push(one);
-    else close(one);
+    for (const key of ["passed", "failed", "skipped", "reruns"] as const) outer[key] += own[key];
+    counts.set(one.parent, outer);
   }
-  return { runner: "junit", tests: found.tests, complete: !garbled && stack.length === 0 };
+  return { runner: "junit", tests: found.tests, complete };
 };
 
-/** Every tag of a text, in one pass. */
-function* tagsIn(text: string) {
-  for (let at = text.indexOf("<"); at !== -1; at = text.indexOf("<", at)) {
-    const shut = hidden.find(([from]) => text.startsWith(from, at))?.[1];
-    if (shut !== undefined) {
-      const end = text.indexOf(shut, at);
-      if (end === -1) return;
-      at = end + shut.length;
-      continue;
-    }
-    tag.lastIndex = at;
-    const [whole = "<", slash = "", name, attributes = "", end = ""] = tag.exec(text) ?? [];
-    at += whole.length;
-    if (name !== undefined) yield { slash, name, text: attributes, end };
-  }
+function statusOf({ attributes, children }: XmlElement): TestStatus {
+  if (children.some(isJunitFailure)) return "failed";
+  const isOff = /^(?:notrun|disabled|skipped)$/u.test(attributes["status"] ?? "");
+  return isOff || children.some(({ name }) => name === "skipped") ? "skipped" : "passed";
 }
 
-function openElement(name: string, text: string): OpenElement {
-  const pairs = [...text.matchAll(attribute)].map(([, key = "", one, other]) => [
-    key,
-    decodeXml(one ?? other ?? ""),
-  ]);
-  const attributes: Attributes = Object.fromEntries(pairs);
-  const off = /^(?:notrun|disabled|skipped)$/u.test(attributes["status"] ?? "");
-  const inside = { tests: 0, failed: 0, skipped: 0, reruns: 0 };
-  const own = { suites: 0, tests: 0 };
-  return { name, attributes, inside, own, status: off ? "skipped" : "passed" };
-}
-
-function countTest({ inside }: OpenElement, status: TestStatus): void {
-  inside.tests += 1;
-  if (status !== "passed") inside[status] += 1;
-}
-
-function isNested(suite: OpenElement, test: OpenElement): boolean {
+/** Whether the test is of a class nested in that of its suite, or of the class around it. */
+function isNested(suite: XmlElement, test: XmlElement): boolean {
   const [own = "", other = ""] = [suite.attributes["name"], test.attributes["classname"]];
   return own !== other && own.split("$", 1)[0] === other.split("$", 1)[0];
 }
 
-function agreesWithCounts({ attributes, inside, own, hasNested }: OpenElement): boolean {
-  const said = (key: string): number => Number(attributes[key] ?? 0);
+function agreesWithCounts(suite: XmlElement, inside: Counts): boolean {
+  const said = (key: string): number => Number(suite.attributes[key] ?? 0);
   const failed = said("failures") + said("errors");
+  const tests = inside.passed + inside.failed + inside.skipped;
+  const ownSuites = suite.children.filter(({ name }) => name === "testsuite").length;
+  const ownTests = suite.children.filter(({ name }) => name === "testcase");
   // Node counts a nested suite as one test.
-  if (own.suites > 0 && said("tests") === own.suites + own.tests && said("tests") < inside.tests)
+  if (ownSuites > 0 && said("tests") === ownSuites + ownTests.length && said("tests") < tests)
     return failed <= inside.failed;
   // After reruns, Surefire's attributes count the attempts or only the last round; with nested
   // classes, some versions count nothing.
-  if (inside.reruns > 0 || (hasNested && said("tests") === 0))
-    return said("tests") <= inside.tests + inside.reruns && failed <= inside.failed + inside.reruns;
+  if (inside.reruns > 0 || (said("tests") === 0 && ownTests.some((one) => isNested(suite, one))))
+    return said("tests") <= tests + inside.reruns && failed <= inside.failed + inside.reruns;
   // The second is how pytest 3 spells it.
   const skipped = said("skipped") || said("skips");
   // Some writers count a disabled test as skipped too.
   const off = [Math.max(skipped, said("disabled")), skipped + said("disabled")];
-  return inside.tests === said("tests") && inside.failed === failed && off.includes(inside.skipped);
-}
-
-function statusWith(status: TestStatus, element: string): TestStatus {
-  if (element === "failure" || element === "error") return "failed";
-  return element === "skipped" && status === "passed" ? "skipped" : status;
+  return tests === said("tests") && inside.failed === failed && off.includes(inside.skipped);
 }
 
 /** Bun's class names are reversed and lack the file, but its suites nest like its tests. */
-function nestedPathOf(
-  test: OpenElement,
-  [root, ...suites]: readonly OpenElement[],
-): readonly string[] | null {
-  if (root?.attributes["name"] !== "bun test") return null;
-  return [...suites, test].map(({ attributes }) => attributes["name"] ?? "");
+function nestedPathOf(test: XmlElement): readonly string[] | null {
+  const names: string[] = [];
+  for (let at: XmlElement | null = test; at; at = at.parent)
+    names.push(at.attributes["name"] ?? "");
+  return names.pop() === "bun test" ? names.reverse() : null;
 }
 
 /** The parts of a test case's name. ctest repeats the name as the class. */
-function pathOf(attributes: Attributes): readonly string[] {
-  const { classname = "", name = "" } = attributes;
+function pathOf({ attributes: { classname = "", name = "" } }: XmlElement): readonly string[] {
   if (classname === name && /^\w+\.\w+$/u.test(name)) return name.split(".");
   if (classname === "" || classname === name) return [name];
   return [...(/^[\w.$]+$/u.test(classname) ? classname.split(/[.$]/u) : [classname]), name];
 }
 
-const entities: Attributes = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'" };
-
-/** XML text with its entities and character references decoded. */
-const decodeXml = (text: string): string =>
-  text.replace(/&(#?\w+);/gu, (whole, name: string) => {
-    if (!name.startsWith("#"))
-      return Object.hasOwn(entities, name) ? (entities[name] ?? "") : whole;
-    const code = Number(`0${name.slice(1)}`);
-    return code <= 0x10ffff ? String.fromCodePoint(code) : whole;
-  });
-
 // Why tests failed.
 
-const attributes = `(?:\\s+[\\w.:-]+\\s*=\\s*(?:"[^"]*"|'[^']*'))*`;
-const element = new RegExp(`<(testcase|failure|error)(${attributes})\\s*(/?)>`, "g");
-const opening = /<system-(?:out|err)>/u;
-/** Characters of an element's text that are looked at. */
-const bodyMax = 16_000;
+/** Characters of an element's message or text that are looked at. */
+const charsMax = 16_000;
 
 /** An element inside its test case: type and message as attributes, the stack as its text. */
-export const whyJunit: FailureReader = (_, whole) => {
-  const text = withoutOutput(whole.join("\n").replace(failureWithOutput, withOutput));
-  const failures: TestFailure[] = [];
-  let test = "";
-  for (const match of text.matchAll(element)) {
-    if (failures.length >= failuresMax) break;
-    const [tag, name = "", list = "", end] = match;
-    if (name === "testcase") {
-      test = caseOf(list);
-      continue;
-    }
-    // Bun writes only this empty element, so the command's own output says more.
-    if (end === "/" && list.trim() === 'type="AssertionError"') continue;
-    const from = match.index + tag.length;
-    const near = end === "/" ? "" : text.slice(from, from + bodyMax);
-    const close = near.indexOf(`</${name}>`);
-    const body = close < 0 ? near : near.slice(0, close);
-    const content = decodeXml(body.replace(/<!\[CDATA\[|\]\]>/gu, "")).split("\n");
-    failures.push(testFailureOf(test, [headOf(name, list, content), ...content]));
-  }
-  return failures;
-};
+export const whyJunit: FailureReader = (_, lines) =>
+  elementsIn(lines)
+    .filter((one) => isJunitFailure(one) && !isBare(one))
+    .slice(0, failuresMax)
+    .map((failure) => {
+      const { name, attributes, text, parent } = withCtestOutput(failure);
+      const test = parent?.name === "testcase" ? pathOf(parent).filter(Boolean) : [];
+      const stack = text.slice(0, charsMax).split("\n");
+      return testFailureOf(test.join(nameSeparator), [headOf(name, attributes, stack), ...stack]);
+    });
+
+/** Bun writes only this empty element, so the command's own output says more. */
+const isBare = ({ attributes: { type, message }, text }: XmlElement): boolean =>
+  type === "AssertionError" && message === undefined && text === "";
 
 /** ctest says only how a program ended; the reason is in its output. */
-const failureWithOutput =
-  /<failure message="([^"<]*)"\/>(?:\s*<\/?propert[^<>]*>)*\s*<system-out>([^<]*)<\/system-out>/g;
-
-function withOutput(_: string, message: string, output: string): string {
-  const name = /^(?:Failed)?$/u.test(message) ? "failure" : "error";
+function withCtestOutput(failure: XmlElement): XmlElement {
+  const { attributes, text, parent } = failure;
+  if (failure.name !== "failure" || text || Object.keys(attributes).join() !== "message")
+    return failure;
+  const output = parent?.children.find(({ name }) => name === "system-out")?.text;
+  if (output === undefined) return failure;
+  const name = /^(?:Failed)?$/u.test(attributes["message"] ?? "") ? "failure" : "error";
   const lines = output.split("\n").filter((line) => !/\bPASS$|^\[ +(?:OK|RUN) +\]/u.test(line));
-  return `<${name} message="${message}">${lines.slice(-40).join("\n")}</${name}>`;
-}
-
-/** The text without what tests printed, up to the first element of it that has no end. */
-function withoutOutput(text: string): string {
-  const kept: string[] = [];
-  let rest = text;
-  for (let found = opening.exec(rest); found; found = opening.exec(rest)) {
-    const close = `</${found[0].slice(1)}`;
-    const end = rest.indexOf(close, found.index);
-    if (end < 0) break;
-    kept.push(rest.slice(0, found.index));
-    rest = rest.slice(end + close.length);
-  }
-  return [...kept, rest].join("");
+  return { ...failure, name, text: lines.slice(-40).join("\n") };
 }
 
 const typed = /^(?:[\w$]+[.\\])*\w*(?:Error|Exception|Failure|Failed)\b/u;
@@ -229,29 +134,15 @@ const typed = /^(?:[\w$]+[.\\])*\w*(?:Error|Exception|Failure|Failed)\b/u;
  * Runners differ in where they put the error's type, and some call every error a failure: it is
  * looked for as Node's cause, in the message, in the text, and in the attribute.
  */
-function headOf(element: string, list: string, content: readonly string[]): string {
-  const message = decodeXml(attributeOf(list, "message").slice(0, bodyMax));
-  const type = attributeOf(list, "type");
-  const causes = content.flatMap((line) => /^ *cause: (.+)$/u.exec(line)?.[1] ?? []);
-  const lines = [...causes, message, ...content.map((line) => line.trim())];
+function headOf(element: string, attributes: XmlElement["attributes"], stack: readonly string[]) {
+  const [message = "", type = ""] = [attributes["message"]?.slice(0, charsMax), attributes["type"]];
+  const causes = stack.flatMap((line) => /^ *cause: (.+)$/u.exec(line)?.[1] ?? []);
+  const lines = [...causes, message, ...stack.map((line) => line.trim())];
   const said = lines.find((line) => typed.test(line));
   if (said !== undefined) return said;
   if (typed.test(type)) return `${type}: ${message}`;
   return element === "failure" ? `${assertionPrefix}${message}` : message;
 }
-
-function caseOf(list: string): string {
-  const [classname, name] = [
-    decodeXml(attributeOf(list, "classname")),
-    decodeXml(attributeOf(list, "name")),
-  ];
-  return pathOf({ classname, name })
-    .filter((part) => part !== "")
-    .join(nameSeparator);
-}
-
-const attributeOf = (list: string, key: string): string =>
-  new RegExp(`\\s${key}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`).exec(list)?.slice(1).find(Boolean) ?? "";
 
 // Any test runner can name its tests by writing JUnit XML to a known place.
 

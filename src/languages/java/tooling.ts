@@ -1,5 +1,6 @@
 // How Java repositories are installed, tested and formatted, with Maven or Gradle.
 import { no, ok } from "../../core/kernel.ts";
+import { readXmlDocuments } from "../../core/text/xml.ts";
 import type { Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
 import type { Packaging } from "../packages.ts";
@@ -241,12 +242,15 @@ export const packaging: Packaging = {
     if (version === null) return no(`Maven needs a version for ${name}`);
     const text = readText(tree, manifest) ?? "";
     const [groupId, artifactId] = name.split(":");
-    const list = spanOf(text, "project/dependencies");
-    if (list && text.slice(list.start, list.end).includes(`<artifactId>${artifactId}<`)) {
+    const project = readXmlDocuments(text, /^/gu)[0]?.find(({ parent }) => parent === null);
+    const list = project?.children.find(
+      (one) => one.name === "dependencies" && one.end !== one.start,
+    );
+    const end = (list ?? project)?.end;
+    if (project?.name !== "project" || !end) return no(`${manifest} cannot be read`);
+    if (list && text.slice(list.start, end).includes(`<artifactId>${artifactId}<`)) {
       return no(`${manifest} already has ${name}, and a person has to change its version`);
     }
-    const end = (list ?? spanOf(text, "project"))?.end;
-    if (end === undefined) return no(`${manifest} cannot be read`);
     const step = /^([ \t]+)<modelVersion/mu.exec(text)?.[1] ?? "  ";
     const inside = (tag: string, lines: readonly string[]): readonly string[] => [
       `<${tag}>`,
@@ -264,19 +268,6 @@ export const packaging: Packaging = {
     return ok({ text: text.slice(0, at) + added + text.slice(at) });
   },
 };
-
-/** From the start tag of the element at a path to before its end tag. */
-function spanOf(text: string, path: string): { start: number; end: number } | null {
-  const open: { name: string; start: number }[] = [];
-  const tags = /<!--[^]*?(?:-->|$)|<!\[CDATA\[[^]*?(?:\]\]>|$)|<(\/?)([\w.:-]+)(?:\s[^<>]*)?\/?>/gu;
-  for (const { 0: tag, 1: closing, 2: name, index } of text.matchAll(tags)) {
-    if (name === undefined || tag.endsWith("/>")) continue;
-    if (!closing) open.push({ name, start: index });
-    else if (open.map((one) => one.name).join("/") !== path) open.pop();
-    else return { start: open.at(-1)?.start ?? 0, end: index };
-  }
-  return null;
-}
 
 /** Spotless, which formats Java from Maven or Gradle. */
 export const style: readonly StyleRow[] = [

@@ -1,4 +1,5 @@
 // Reads the output of pytest and unittest: each test's result, and why the failed ones failed.
+import { isJunitFailure } from "../../core/test-output/junit.ts";
 import {
   collectTests,
   lineMax,
@@ -17,6 +18,7 @@ import {
   type TestReport,
   type TestStatus,
 } from "../../core/test-output/reader.ts";
+import { readXmlDocuments, type XmlElement } from "../../core/text/xml.ts";
 import type { Runner } from "../testing.ts";
 
 const resultWords = "PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN";
@@ -198,50 +200,30 @@ function condenseTraceback(own: readonly string[]): readonly string[] {
 
 /** Before version 6, pytest sorts the attributes. */
 const xmlStart =
-  /<\?xml [^<>]*>(?=<testsuites name="pytest tests">|<testsuites><testsuite[^<>]* name="pytest")/u;
-const entities: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"' };
+  /<testsuites(?<=\?><testsuites)(?: name="pytest tests">|><testsuite[^<>]* name="pytest")/gu;
 
-const decodeEntities = (text: string): string =>
-  text.replace(/&(lt|gt|amp|quot);/gu, (_, name: string) => entities[name] ?? "");
-
-const attribute = (tag: string, name: string): string =>
-  decodeEntities(tag.split(">", 1)[0]?.split(` ${name}="`)[1]?.split('"', 1)[0] ?? "");
-
-/** pytest escapes every `<` of a text, so each one that is left starts a tag. */
-const documentsIn = (lines: readonly string[]) =>
-  lines
-    .join("\n")
-    .split(xmlStart)
-    .slice(1)
-    .map((text) => {
-      const [body = "", after] = text.split("</testsuites>", 2);
-      const [head = "", ...cases] = body.split("<testcase");
-      return {
-        suite: head.slice(head.indexOf("<testsuite ")),
-        body,
-        cases,
-        isClosed: after !== undefined,
-      };
-    });
+const documentsIn = (lines: readonly string[]) => readXmlDocuments(lines.join("\n"), xmlStart);
 
 /** Null if the output has no such document. */
 const readPytestXml = (lines: readonly string[]): TestReport | null =>
   sumReports(
-    documentsIn(lines).map(({ suite, body, cases, isClosed }) => {
+    documentsIn(lines).map((elements) => {
       const tests = new Map<string, TestStatus>();
-      for (const one of cases) {
+      for (const one of elements.filter(({ name }) => name === "testcase")) {
         const name = nameOf(one);
-        const fails = /<(?:failure|error)\b/u.test(one) || tests.get(name) === "failed";
-        tests.set(name, fails ? "failed" : one.includes("<skipped") ? "skipped" : "passed");
+        const fails = one.children.some(isJunitFailure) || tests.get(name) === "failed";
+        const isSkipped = one.children.some((child) => child.name === "skipped");
+        tests.set(name, fails ? "failed" : isSkipped ? "skipped" : "passed");
       }
-      const said = (name: string): number => Number(attribute(suite, name));
+      const suite = elements.find(({ name }) => name === "testsuite");
+      const said = (name: string): number => Number(suite?.attributes[name] ?? 0);
       // The test that a run was interrupted in has no name.
       const isInterrupted = tests.delete("");
       const complete =
-        isClosed &&
+        elements.every(({ end }) => end !== null) &&
         !isInterrupted &&
         tests.size <= said("tests") &&
-        body.split(/<(?:failure|error)\b/u).length - 1 === said("failures") + said("errors");
+        elements.filter(isJunitFailure).length === said("failures") + said("errors");
       return { runner: "pytest", tests, complete };
     }),
   );
@@ -249,21 +231,19 @@ const readPytestXml = (lines: readonly string[]): TestReport | null =>
 /** Each failure's test and traceback. */
 const tracebacksInXml = (lines: readonly string[]) =>
   documentsIn(lines)
-    .flatMap(({ cases }) => cases)
-    .flatMap((one) =>
-      [...one.matchAll(/<(?:failure|error)\b[^<>]*>([^<]*)/gu)].map(([, text = ""]) => ({
-        head: nameOf(one),
-        lines: shortLines(plainLines(decodeEntities(text).replaceAll("#x1B", "\u001b"))),
-      })),
-    );
+    .flat()
+    .filter(isJunitFailure)
+    .map(({ parent, text }) => ({
+      head: parent ? nameOf(parent) : "",
+      lines: shortLines(plainLines(text.replaceAll("#x1B", "\u001b"))),
+    }));
 
 /**
  * The name that the text report has, such as `tests/a.py > B > test_c`. The XML joins folders, file
  * and classes with dots: capitalized parts at the end are taken for classes. A file that does not
  * load has its path as its name.
  */
-function nameOf(testcase: string): string {
-  const [group, name] = [attribute(testcase, "classname"), attribute(testcase, "name")];
+function nameOf({ attributes: { classname: group = "", name = "" } }: XmlElement): string {
   if (group === "") return name && `${name.replaceAll(".", "/")}.py`;
   const parts = group.split(".");
   const depth = parts.findLastIndex((part, i) => i === 0 || !/^_?\p{Lu}/u.test(part)) + 1;

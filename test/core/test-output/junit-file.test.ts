@@ -89,6 +89,16 @@ it("reads the reports of a back end and a front end, and no other XML", () => {
   });
 });
 
+it("believes a report with characters that XML forbids, and none that has lost a tag", () => {
+  const printed = "\u0001 &#27; &amp#27; ]]>";
+  expect(readReport(node.replace(">x<", `>${printed}<`)).complete).toBe(true);
+  const uncounted = '<testsuites>\n<testcase name="a"><failure>x</failure></testcase></testsuites>';
+  expect(readReport(uncounted).complete).toBe(true);
+  for (const part of ["<failure>", "</failure>", '"', "</testsuites>"]) {
+    expect(readReport(uncounted.replace(part, "")).complete, part).toBe(false);
+  }
+});
+
 it("reads the output of a command that wrote no file", () => {
   expect([...run(`${tap}; : ${junitPath}.xml`).report.tests.keys()]).toEqual(["printed"]);
 });

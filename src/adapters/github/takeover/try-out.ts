@@ -52,7 +52,10 @@ const program = packageFile("src/adapters/github/takeover/try-out-program.ts");
 const extension = extname(program);
 const codeFolder = extension === ".ts" ? "src" : "dist/src";
 /** The packages that pure code may import, and those that they need. */
-export const corePackages = ["zod", "yaml", "smol-toml", "@actions/expressions", "re2js", "semver"];
+export const corePackages = [
+  "zod yaml smol-toml @actions/expressions re2js semver",
+  "saxes xmlchars",
+].flatMap((line) => line.split(" "));
 
 /** The runs, and as much of Quorum as folds them. */
 async function treeWith(runs: string): Promise<Tree> {
