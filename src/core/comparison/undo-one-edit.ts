@@ -1,7 +1,7 @@
 // The separate edits of a change. Undoing one at a time shows which of them causes a difference.
 import type { ComparedChange } from "../../languages/scripts.ts";
 import { hasNoCallers } from "../context/vendored-files.ts";
-import { compareLines, linesOf } from "../patch/diff.ts";
+import { findReplacements, linesOf } from "../patch/diff.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
 import { withMoves, type Moves } from "../patch/apply.ts";
 import { isBuildOutput } from "./readable-diff.ts";
@@ -14,20 +14,10 @@ export interface Hunk {
   readonly removed: readonly string[];
 }
 
-export function findHunks(base: Tree, head: Tree, path: Path): readonly Hunk[] {
-  const hunks: { path: Path; line: number; added: number; removed: string[] }[] = [];
-  const rows = compareLines(linesOf(textAt(base, path) ?? ""), linesOf(textAt(head, path) ?? ""));
-  let line = 1;
-  for (const [i, { sign, text }] of rows.entries()) {
-    const isFirst = sign !== " " && (rows[i - 1]?.sign ?? " ") === " ";
-    if (isFirst) hunks.push({ path, line, added: 0, removed: [] });
-    const open = hunks.at(-1);
-    if (open && sign === "+") open.added += 1;
-    if (sign === "-") open?.removed.push(text);
-    else line += 1;
-  }
-  return hunks;
-}
+export const findHunks = (base: Tree, head: Tree, path: Path): readonly Hunk[] =>
+  findReplacements(textAt(base, path) ?? "", textAt(head, path) ?? "").map(
+    ({ newStart, added, removed }) => ({ path, line: newStart + 1, added: added.length, removed }),
+  );
 
 export const addedLines = ({ line, added }: Hunk): readonly number[] =>
   Array.from({ length: added }, (_, i) => line + i);

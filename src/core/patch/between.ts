@@ -2,7 +2,7 @@
 // applied again to a base that has moved, and together with the edits of other agents.
 import { isSameEntry, textAt, type Entry, type Path, type Tree } from "../tree.ts";
 import { applyEdits, isScript, plainText } from "./apply.ts";
-import { compareLines, linesOf } from "./diff.ts";
+import { findReplacements, linesOf } from "./diff.ts";
 import { putEntry, type Edit } from "./edit.ts";
 
 /** Each hunk costs a pass over its file, so a longer text is replaced as a whole. */
@@ -100,25 +100,11 @@ function shareInCommon(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
 export function editsForText(tree: Tree, path: Path, wanted: string): readonly Edit[] {
   const [from, to] = [plainText(textAt(tree, path) ?? ""), plainText(wanted)];
   let lines = linesOf(from);
-  const edits: Edit[] = [];
-  let [at, removed] = [0, 0];
-  let added: string[] = [];
-  for (const { sign, text } of [...compareLines(lines, linesOf(to)), { sign: " ", text: "" }]) {
-    if (sign === "-") removed += 1;
-    else if (sign === "+") added.push(text);
-    else {
-      if (removed + added.length > 0) {
-        edits.push({
-          kind: "replace",
-          path,
-          ...widenUntilUnique(lines, at, removed, added.join("")),
-        });
-        lines = lines.slice(0, at).concat(added, lines.slice(at + removed));
-      }
-      [at, removed, added] = [at + added.length + 1, 0, []];
-    }
-  }
-  return edits;
+  return findReplacements(from, to).map(({ newStart: at, removed, added }): Edit => {
+    const texts = widenUntilUnique(lines, at, removed.length, added.join(""));
+    lines = lines.slice(0, at).concat(added, lines.slice(at + removed.length));
+    return { kind: "replace", path, ...texts };
+  });
 }
 
 /** The replacement with as many lines around it as make it unambiguous. */

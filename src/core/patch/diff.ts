@@ -1,5 +1,6 @@
 // Compares and merges texts by lines, and writes a change as a unified diff for models and people
 // to read. Such a diff is never applied.
+import { diffArrays } from "diff";
 import { isReencoded } from "../text/file-content.ts";
 import { isSameEntry, type Change, type Entry, type Tree } from "../tree.ts";
 
@@ -22,17 +23,43 @@ export function endingOf(text: string): "\n" | "\r\n" {
 }
 
 /**
- * All lines of both lists with the fewest removed and added (Myers 1986, "An O(ND) difference
- * algorithm"). Beyond 2,000 of those, all between the first and last difference count as replaced.
+ * All lines of both lists with the fewest removed and added. Beyond 2,000 of those, all between the
+ * first and last difference count as replaced.
  */
 export function compareLines(old: readonly string[], now: readonly string[]): readonly DiffRow[] {
   const [head, tail] = sharedEnds(old, now);
   const [a, b] = [old.slice(head, old.length - tail), now.slice(head, now.length - tail)];
+  const rows = diffArrays(a, b, { maxEditLength: distanceMax })?.flatMap((part) =>
+    withSign(part.added ? "+" : part.removed ? "-" : " ", part.value),
+  );
   return [
     ...withSign(" ", old.slice(0, head)),
-    ...(findShortestEdit(a, b) ?? [...withSign("-", a), ...withSign("+", b)]),
+    ...(rows ?? [...withSign("-", a), ...withSign("+", b)]),
     ...withSign(" ", old.slice(old.length - tail)),
   ];
+}
+
+/** Lines that are replaced without a kept line between them. */
+interface Replacement {
+  /** How many lines of the old text, and of the new one, come before it. */
+  readonly oldStart: number;
+  readonly newStart: number;
+  readonly removed: string[];
+  readonly added: string[];
+}
+
+export function findReplacements(old: string, now: string): readonly Replacement[] {
+  const found: Replacement[] = [];
+  const rows = compareLines(linesOf(old), linesOf(now));
+  let [oldStart, newStart] = [0, 0];
+  for (const [n, { sign, text }] of rows.entries()) {
+    const isFirst = sign !== " " && (rows[n - 1]?.sign ?? " ") === " ";
+    if (isFirst) found.push({ oldStart, newStart, removed: [], added: [] });
+    if (sign !== " ") found.at(-1)?.[sign === "+" ? "added" : "removed"].push(text);
+    if (sign !== "+") oldStart += 1;
+    if (sign !== "-") newStart += 1;
+  }
+  return found;
 }
 
 /** How many items two sequences share at their start, and how many of the rest at their end. */
@@ -46,40 +73,6 @@ export function sharedEnds<T extends string | readonly string[]>(a: T, b: T): [n
 
 const withSign = (sign: DiffRow["sign"], lines: readonly string[]): readonly DiffRow[] =>
   lines.map((text) => ({ sign, text }));
-
-/** A path through the edit graph that has used up `x` old lines, last row first. */
-interface Trail extends DiffRow {
-  readonly x: number;
-  readonly before: Trail | null;
-}
-
-/** The `diff` package breaks ties differently, which would change the diffs in prompts. */
-function findShortestEdit(a: readonly string[], b: readonly string[]): readonly DiffRow[] | null {
-  if (a.length === 0 || b.length === 0) return null;
-  const furthest = new Map<number, Trail>([[0, { sign: " ", text: "", x: 0, before: null }]]);
-  for (let distance = 1; distance <= distanceMax; distance += 1) {
-    for (let k = -distance; k <= distance; k += 2) {
-      const [left, above] = [furthest.get(k - 1), furthest.get(k + 1)];
-      let at: Trail;
-      if (above && (!left || left.x < above.x)) {
-        at = { sign: "+", text: b[above.x - k - 1] ?? "", x: above.x, before: above };
-      } else if (left) at = { sign: "-", text: a[left.x] ?? "", x: left.x + 1, before: left };
-      else continue;
-      while (at.x < a.length && a[at.x] === b[at.x - k]) {
-        at = { sign: " ", text: a[at.x] ?? "", x: at.x + 1, before: at };
-      }
-      if (at.x === a.length && at.x - k === b.length) return unwindTrail(at);
-      furthest.set(k, at);
-    }
-  }
-  return null;
-}
-
-function unwindTrail(last: Trail): readonly DiffRow[] {
-  const found: DiffRow[] = [];
-  for (let at = last; at.before; at = at.before) found.push({ sign: at.sign, text: at.text });
-  return found.reverse();
-}
 
 const contextLines = 3;
 const lineCharsMax = 400;
@@ -199,12 +192,13 @@ interface Hunk {
 
 /**
  * A three-way merge by lines. As in Git, changes that touch each other conflict.
- * @param mayTouch they conflict only where they overlap, or begin at the same line.
+ * @param mayTouch they conflict only where they overlap, or begin at the same line. `node-diff3`
+ * cannot do that, so with it a withheld patch would undo an edit of the neighbouring line.
  * @returns the merged text, which has `theirs` wherever the two conflict.
  */
 export function mergeText(common: string, ours: string, theirs: string, mayTouch = false) {
   const lines = linesOf(common);
-  const hunks = [...hunksOf(lines, ours, true), ...hunksOf(lines, theirs, false)];
+  const hunks = [...hunksOf(common, ours, true), ...hunksOf(common, theirs, false)];
   const groups: { start: number; end: number; hunks: Hunk[] }[] = [];
   for (const hunk of hunks.toSorted((a, b) => a.start - b.start)) {
     const last = groups.at(-1);
@@ -224,21 +218,13 @@ export function mergeText(common: string, ours: string, theirs: string, mayTouch
   return { text: applyHunks(lines, chosen, 0, lines.length), isClean };
 }
 
-function hunksOf(common: readonly string[], changed: string, isOurs: boolean): readonly Hunk[] {
-  const hunks: { start: number; end: number; text: string; isOurs: boolean }[] = [];
-  let at = 0;
-  for (const { sign, text } of compareLines(common, linesOf(changed))) {
-    if (sign !== " " && hunks.at(-1)?.end !== at) {
-      hunks.push({ start: at, end: at, text: "", isOurs });
-    }
-    if (sign !== "+") at += 1;
-    const last = hunks.at(-1);
-    if (sign === " " || !last) continue;
-    last.end = at;
-    if (sign === "+") last.text += text;
-  }
-  return hunks;
-}
+const hunksOf = (common: string, changed: string, isOurs: boolean): readonly Hunk[] =>
+  findReplacements(common, changed).map(({ oldStart: start, removed, added }) => ({
+    start,
+    end: start + removed.length,
+    text: added.join(""),
+    isOurs,
+  }));
 
 function applyHunks(lines: readonly string[], hunks: readonly Hunk[], start: number, end: number) {
   let [text, at] = ["", start];
