@@ -3,7 +3,11 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { isIgnored, parseIgnoreRules } from "../../../src/core/checkout/git-patterns.ts";
+import {
+  compilePattern,
+  isIgnored,
+  parseIgnoreRules,
+} from "../../../src/core/checkout/git-patterns.ts";
 import { inFolder } from "../../adapters/sandbox/host.ts";
 
 const files = ["a.log", "keep.log", "x.pyc", "#x", "!x", "a ", "d/a.log", "d/out", "d/e/x.pyc"];
@@ -37,4 +41,20 @@ it.each([
     expect(ignored).not.toEqual([]);
     expect(ignored).toEqual(byGit.slice(0, -1));
   });
+});
+
+it("holds the rules of a folder against its own paths only, after those from above", () => {
+  const rules = [...parseIgnoreRules("out/\n*.o"), ...parseIgnoreRules("!out/\n/a\nb", "[d]/")];
+  const paths = ["out/x", "[d]/out/x", "[d]/out/x.o", "[d]/a", "[d]/e/a", "[d]/e/b", "d/a", "b"];
+  const ignored = paths.filter((path) => isIgnored(rules, path, false));
+  expect(ignored).toEqual(["out/x", "[d]/out/x.o", "[d]/a", "[d]/e/b"]);
+});
+
+it.each([
+  [`${"*a".repeat(30)}*b`, "a".repeat(200)],
+  [`${"*[ab]?".repeat(30)}c`, "a".repeat(200)],
+  [`${"**/a/".repeat(30)}b`, `${"a/".repeat(200)}c`],
+])("ends on a pattern that would take exponential time: %#", (pattern, path) => {
+  expect(compilePattern(pattern)(path)).toBe(false);
+  expect(isIgnored(parseIgnoreRules(pattern), path, false)).toBe(false);
 });
