@@ -1,6 +1,8 @@
 // What an issue refers to, as a run stores it and as agents read it. Images are stored by their
 // address and hash, never as bytes, so that a journal stays small.
+import { imageSize } from "image-size";
 import { z } from "zod";
+import { orElse } from "../../../core/kernel.ts";
 import { decodeText } from "../../../core/text/encoding.ts";
 
 export const materialLimits = {
@@ -92,45 +94,32 @@ type Content =
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: "unusable"; readonly because: string };
 
-interface Header {
-  readonly width: number;
-  readonly height: number;
-  readonly isAnimated?: boolean;
-}
-
 const unusable = (because: string): Content => ({ kind: "unusable", because });
 
-const latin1 = (bytes: Uint8Array, from: number, to: number): string =>
-  String.fromCharCode(...bytes.subarray(from, to));
-
-/** A reader returns null, or throws RangeError, for a damaged file. */
-const formats: readonly (readonly [
-  MediaType,
-  isIts: (start: string) => boolean,
-  read: (view: DataView, bytes: Uint8Array) => Header | null,
-])[] = [
-  ["image/png", (start) => start.startsWith("\x89PNG\r\n\x1a\n"), readPng],
-  ["image/jpeg", (start) => start.startsWith("\xff\xd8\xff"), readJpeg],
-  ["image/gif", (start) => /^GIF8[79]a/u.test(start), readGif],
-  ["image/webp", (start) => /^RIFF.{4}WEBP/su.test(start), readWebp],
+/** How the files of each type start, and how to count their frames: 0 if they are cut off. */
+const formats: readonly (readonly [MediaType, start: RegExp, (bytes: Buffer) => number])[] = [
+  ["image/png", /^\x89PNG\r\n\x1a\n/u, (bytes) => Number(bytes.includes("\0\0\0\0IEND"))],
+  ["image/jpeg", /^\xff\xd8\xff/u, () => 1],
+  ["image/gif", /^GIF8[79]a/u, countGifFrames],
+  ["image/webp", /^RIFF.{4}WEBP/su, countWebpFrames],
 ];
 
-export function contentOf(bytes: Uint8Array): Content {
-  const start = latin1(bytes, 0, 12);
-  const [mediaType, , read] = formats.find(([, isIts]) => isIts(start)) ?? [];
-  if (mediaType === undefined || read === undefined) return textOf(bytes);
+export function contentOf(given: Uint8Array): Content {
+  const bytes = Buffer.from(given.buffer, given.byteOffset, given.length);
+  const format = formats.find(([, start]) => start.test(bytes.toString("latin1", 0, 12)));
+  if (format === undefined) return textOf(bytes);
+  const [mediaType, , countFrames] = format;
   const { imageBytes, imageSidePixels } = materialLimits;
   if (bytes.length > imageBytes) return unusable(`the image has more than ${imageBytes / 1e6} MB`);
-  let header: Header | null = null;
-  try {
-    header = read(new DataView(bytes.buffer, bytes.byteOffset, bytes.length), bytes);
-  } catch (error) {
-    if (!(error instanceof RangeError)) throw error;
-  }
+  // `image-size` reads only the header, and so notices neither a lost end nor an animation.
+  const [size, frames] = [
+    orElse(() => imageSize(bytes), null),
+    orElse(() => countFrames(bytes), 0),
+  ];
   // A provider refuses the whole call for one image that it cannot use.
-  if (!header?.width || !header.height) return unusable("the image is damaged");
-  if (header.isAnimated) return unusable("it is an animation, which not all models take");
-  return Math.max(header.width, header.height) > imageSidePixels
+  if (!size?.width || !size.height || frames === 0) return unusable("the image is damaged");
+  if (frames > 1) return unusable("it is an animation, which not all models take");
+  return Math.max(size.width, size.height) > imageSidePixels
     ? unusable(`the image has more than ${imageSidePixels} pixels a side`)
     : { kind: "image", mediaType };
 }
@@ -138,68 +127,35 @@ export function contentOf(bytes: Uint8Array): Content {
 /** Control characters other than those that terminals and logs use. */
 const isControl = (code: number): boolean => code < 7 || (code > 13 && code < 32 && code !== 27);
 
-function textOf(bytes: Uint8Array): Content {
+function textOf(bytes: Buffer): Content {
   const neither = unusable("it is neither text nor a PNG, JPEG, GIF or WebP image");
   // Videos and fonts start with a NUL.
-  if (bytes[0] === 0 || latin1(bytes, 0, 5) === "%PDF-") return neither;
+  if (bytes[0] === 0 || bytes.toString("latin1", 0, 5) === "%PDF-") return neither;
   const text = decodeText(bytes);
   const codes = Array.from(text.slice(0, 2000), (char) => char.charCodeAt(0));
   if (codes.filter(isControl).length > 2 + codes.length / 50) return neither;
   return text.trim() === "" ? unusable("it is empty") : { kind: "text", text };
 }
 
-/** Source: W3C, "Portable Network Graphics Specification", chunk layout and IHDR. */
-function readPng(view: DataView, bytes: Uint8Array): Header | null {
-  for (let at = 8; latin1(bytes, at + 4, at + 8) !== "IEND";) at += view.getUint32(at) + 12;
-  const hasHeader = latin1(bytes, 12, 16) === "IHDR";
-  return hasHeader ? { width: view.getUint32(16), height: view.getUint32(20) } : null;
-}
-
-/** Source: ITU-T T.81, annex B. Of the markers C0 to CF, all but three start a frame. */
-function readJpeg(view: DataView): Header | null {
-  for (let at = 2; view.getUint8(at) === 0xff;) {
-    const marker = view.getUint8(at + 1);
-    if (marker >> 4 === 0xc && ![0xc4, 0xc8, 0xcc].includes(marker)) {
-      return { height: view.getUint16(at + 5), width: view.getUint16(at + 7) };
-    }
-    at += marker === 0xff ? 1 : 2 + view.getUint16(at + 2);
-  }
-  return null;
-}
-
-/** Source: CompuServe, "Graphics Interchange Format, Version 89a". */
-function readGif(view: DataView): Header | null {
+/** Source: CompuServe, "Graphics Interchange Format, Version 89a". Throws if it is cut off. */
+function countGifFrames(bytes: Buffer): number {
   const paletteBytes = (flags: number): number => (flags & 0x80 ? 3 << ((flags & 7) + 1) : 0);
   let frames = 0;
-  let at = 13 + paletteBytes(view.getUint8(10));
-  while (view.getUint8(at) !== 0x3b) {
-    const isFrame = view.getUint8(at) === 0x2c;
+  let at = 13 + paletteBytes(bytes.readUInt8(10));
+  while (bytes.readUInt8(at) !== 0x3b) {
+    const isFrame = bytes[at] === 0x2c;
     if (isFrame) frames += 1;
-    at += isFrame ? 11 + paletteBytes(view.getUint8(at + 9)) : 2;
-    while (view.getUint8(at) !== 0) at += view.getUint8(at) + 1;
+    at += isFrame ? 11 + paletteBytes(bytes.readUInt8(at + 9)) : 2;
+    while (bytes[at] !== 0) at += bytes.readUInt8(at) + 1;
     at += 1;
   }
-  const [width, height] = [view.getUint16(6, true), view.getUint16(8, true)];
-  return frames === 0 ? null : { width, height, isAnimated: frames > 1 };
+  return frames;
 }
 
-/** Source: RFC 9649, "WebP Image Format". */
-function readWebp(view: DataView, bytes: Uint8Array): Header | null {
-  if (view.getUint32(4, true) + 8 > bytes.length) return null;
-  const bits = (at: number, skipped: number, count: number): number =>
-    (view.getUint32(at, true) >>> skipped) & (2 ** count - 1);
-  switch (latin1(bytes, 12, 16)) {
-    case "VP8 ":
-      return { width: bits(26, 0, 14), height: bits(26, 16, 14) };
-    case "VP8L":
-      return { width: bits(21, 0, 14) + 1, height: bits(21, 14, 14) + 1 };
-    case "VP8X": {
-      const isAnimated = bits(20, 1, 1) === 1;
-      return { width: bits(24, 0, 24) + 1, height: bits(26, 8, 24) + 1, isAnimated };
-    }
-    default:
-      return null;
-  }
+/** 2 stands for any animation. Source: RFC 9649, "WebP Image Format". */
+function countWebpFrames(bytes: Buffer): number {
+  if (bytes.readUInt32LE(4) + 8 > bytes.length) return 0;
+  return bytes.toString("latin1", 12, 16) === "VP8X" && bytes.readUInt8(20) & 2 ? 2 : 1;
 }
 
 /** Absent while agents got every image of the issue that was read. */
