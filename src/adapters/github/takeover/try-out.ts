@@ -71,7 +71,7 @@ async function treeWith(runs: string): Promise<Tree> {
   };
   put("runs", runs);
   put("package.json", '{"type":"module"}');
-  const folders = "{core,languages,features,engine,adapters/github/takeover}";
+  const folders = "{core,languages,features,migrations,engine,adapters/github/takeover}";
   await copy(join(program, "../../../.."), `${folders}/**/*${extension}`, codeFolder);
   await copy(packageFile("src"), `${folders}/**/{*.yaml,templates/*}`, "src");
   for (const name of corePackages) {
