@@ -34,11 +34,14 @@ const textTables = /^(?:description|evidence|headline|plan|replies|status)\.ts$/
 /** The part of a feature that each file in `features/tables` counts as. */
 const tableParts: Readonly<Record<string, string>> = {
   "actions.ts": "run",
+  "due-actions.ts": "run",
   "events.ts": "run",
   "gate.ts": "run",
   "performers.ts": "engine",
   "started.ts": "run",
   "state.ts": "run",
+  "steps.ts": "run",
+  "transitions.ts": "run",
 };
 
 /** Folders of core that have the parts of a feature. Their actions are in `engine/`. */

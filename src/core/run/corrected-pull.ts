@@ -12,8 +12,10 @@ export function correctedPullOf({ started, briefing }: Run): CorrectedPull | nul
   return (started.solvesIndependently && briefing.attempt === 1 && started.corrects) || null;
 }
 
-export function briefToCorrect({ files, tests }: CorrectedPull, { started }: Run): Brief {
-  const { title } = started.issue;
+export function briefToCorrect(run: Run): Brief | null {
+  const corrected = correctedPullOf(run);
+  if (!corrected) return null;
+  const [{ files, tests }, { title }] = [corrected, run.started.issue];
   const says = "Each finding is corrected, and the rest of the pull request stays.";
   const plain = { quote: title, example: null, read: false, measure: null };
   const requirements = [{ id: "R1", kind: "must", says, ...plain }] as const;

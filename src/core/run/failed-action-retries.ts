@@ -11,9 +11,10 @@ import {
 } from "./action.ts";
 import { isLongWait } from "../prompts/call-waits.ts";
 import { blockRun } from "./block.ts";
-import type { Event, EventOf } from "./event.ts";
+import type { CoreEvent, Event, EventOf } from "./event.ts";
 import { modelCountOf } from "./sample-origin.ts";
 import { isOver, withModels, type Retry, type Run } from "./state.ts";
+import type { Settles } from "./transition.ts";
 import { haltUnit } from "./unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
 
@@ -102,42 +103,31 @@ function modelsDownAfter(
 }
 
 /** Forgets the failures of the actions that this event completes or makes obsolete. */
-export function clearSettledRetries(run: Run, event: Event): Run {
-  const isSettled = settles[event.kind] as Settles<Event["kind"]>;
+export function clearSettledRetries(run: Run, event: Event, isSettled: Settles<Event>): Run {
   if (run.retries.size === 0 || !isSettled) return run;
   const retries = new Map([...run.retries].filter(([key]) => !isSettled(key, event)));
   return retries.size === run.retries.size ? run : { ...run, retries };
 }
 
-type Settles<K extends Event["kind"]> = ((key: string, event: EventOf<K>) => boolean) | null;
+export const settledBy = ({ kind }: CoreEvent) => settles[kind] as Settles<Event>;
 
-/**
- * For each kind of event, whether it settles the action with this key; null if it settles none.
- * The compiler asks for the row of a new event, which would otherwise leave a failure standing.
- */
-const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
+/** The compiler asks for the row of a new event, which would otherwise leave a failure standing. */
+const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
   answered: (key, event) => key === sampleKey(event, event.sample),
   drafted: (key, { attempt, n }) =>
     key === sampleKey({ unit: null, attempt }, { role: "code", round: 0, n }),
   observed: (key, event) => key === observeKey(event, event.observation.of),
   verified: (key, event) => key === keyOf({ ...event, kind: "verify" }),
-  specLoaded: (key) => key === "loadSpec",
   baseTrying: null,
   rehearsed: (key) => key === "rehearse",
-  applicationSought: (key) => key === "findApplication",
-  checked: (key) => key === "checkPull",
   edited: (key, event) => key.startsWith(`edit/${event.unit}/`),
   described: (key, event) => key.startsWith(`describe/${event.unit ?? "final"}/`),
-  measured: (key, event) => key === keyOf({ ...event, kind: "measure" }),
-  lineMeasured: (key, event) => key === keyOf({ ...event, kind: "measureBranch" }),
   pushed: (key, { unit }) => key.startsWith(`push/${unit}/`) || key.startsWith(`edit/${unit}/`),
   opened: (key, event) => key === `open/${event.unit}`,
   looked: (key, event) => key.startsWith(`look/${event.unit}/`),
   gatePosted: (key, event) => key.startsWith(`postGate/${event.unit}/`),
   merged: isActionOfUnit,
   displaced: isActionOfUnit,
-  takenOver: isActionOfUnit,
-  filesPrepared: isActionOfUnit,
   mergeDeferred: (key, event) => key.startsWith(`merge/${event.unit}/`),
   mergeResumed: (key, event) =>
     key === `dequeue/${event.unit}` || key.startsWith(`merge/${event.unit}/`),
@@ -149,11 +139,6 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
     key.startsWith("acknowledgeRemarks/") || key === keyOf({ ...event, kind: "answerRemark" }),
   messageRead: (key, event) => key === keyOf({ ...event, kind: "readMessage" }),
   messageAnswered: (key, event) => key === keyOf({ ...event, kind: "answerMessage" }),
-  jobsRerun: (key, event) => key.startsWith(`rerunJobs/run${event.id}/`),
-  checksRead: (key, event) => key === `readChecks/pull${event.pull}`,
-  findingsRead: null,
-  findingAnswered: (key, event) => key === keyOf({ ...event, kind: "answerFinding" }),
-  pullReworded: (key, event) => key === keyOf({ ...event, kind: "rewordPull" }),
   lineOpened: (key) => key === "openLine",
   // Earlier releases polled a draft under this key.
   lineLooked: (key) => key === "lookLine",
@@ -170,18 +155,6 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   updateRefused: (key) => key === "pushFinal",
   finalGated: (key) => key === "gateFinal",
   finalReopened: (key) => key === "reopenFinal",
-  childNamed: (key, event) => key === keyOf({ ...event, kind: "openChild" }),
-  childStarted: (key, event) => key.startsWith(`startChild/${event.unit}/`),
-  childSeen: (key, event) => key.startsWith(`lookChild/${event.unit}/`),
-  childTold: (key, event) => key.startsWith(`tellChild/${event.unit}/`),
-  childClosed: (key, event) => key === keyOf({ ...event, kind: "closeChild" }),
-  needsFound: (key, event) => key.startsWith(`findNeeds/${event.unit}/`),
-  partOmitted: isActionOfUnit,
-  backlogCompared: (key) => key === "compareBacklog",
-  backlogReplaced: null,
-  blockersRead: null,
-  unblocked: null,
-  budgetReturned: null,
   published: (key) => key === "publish",
   resumed: null,
   modelsReplaced: null,
@@ -191,7 +164,6 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   solversResumed: null,
   tested: null,
   timeLimitMet: null,
-  riskLearned: (key) => key === "learnRisk",
   chosen: null,
   decided: null,
   upgraded: null,

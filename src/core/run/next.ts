@@ -1,23 +1,12 @@
 // The actions that are due, computed from the run's state alone.
-import { applicationActions } from "../../features/application/run.ts";
-import { briefOfBacklog } from "../../features/backlog/run/parts.ts";
-import { childOrders } from "./child-runs.ts";
-import { briefToRepair } from "./repair.ts";
+import { dueInRun, givenBriefs } from "../../features/tables/due-actions.ts";
+import type { Brief } from "../brief/brief.ts";
 import { checkActions } from "../../features/check/run.ts";
-import { childClosings } from "../../features/child-runs/run/parent.ts";
-import { specOf } from "../../features/specification/state.ts";
-import { briefToFollowUp } from "../decisions/run/follow-up.ts";
 import { hasUnreadMessage } from "../messages/run/state.ts";
-import { messageActions } from "../messages/run/transitions.ts";
-import { fixedBaseActions, remedyActions } from "../../features/red-ci/run.ts";
-import { findingActions } from "../../features/inspections/run/bot-findings.ts";
-import { remarkActions } from "../review-comments/run/rounds.ts";
-import { riskActions } from "../../features/risk/run.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
 import { haltedGateActions, mayBeMerged, pullRequestActions } from "../pull-request/next.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
-import { briefToCorrect, correctedPullOf } from "./corrected-pull.ts";
 import { deliveryActions, isDelivering } from "./delivery.ts";
 import { earlySolutionActions } from "./early-solutions.ts";
 import { heldUntil, journalKey } from "./failed-action-retries.ts";
@@ -82,11 +71,7 @@ function runActions(run: Run): TimedAction[] {
   if (phase.kind === "briefing") list.push(...briefingActions(run, mayAsk));
   if (started.repository === null) return list;
   if (mayAsk) list.push(...earlySolutionActions(run));
-  list.push(...applicationActions(run));
-  list.push(...childOrders(run), ...remedyActions(run), ...fixedBaseActions(run));
-  list.push(...remarkActions(run), ...findingActions(run));
-  list.push(...messageActions(run), ...riskActions(run));
-  if (live || started.backlog) list.push(...childClosings(run));
+  for (const actionsOf of dueInRun) list.push(...actionsOf(run));
   // Units begin with the branch, and must know what was written beside the approval.
   if (opens && !untried && !hasUnreadMessage(run))
     list.push([{ kind: "openBranch", at: run.branch.head ?? started.base.head }, 0]);
@@ -100,17 +85,14 @@ function runActions(run: Run): TimedAction[] {
 function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
   const { attempt, election } = run.briefing;
   const ref = { unit: null, attempt };
-  const corrected = correctedPullOf(run);
-  const given =
-    briefOfBacklog(run) ??
-    briefToRepair(run) ??
-    (corrected ? briefToCorrect(corrected, run) : briefToFollowUp(run));
+  const given = givenBriefs.reduce<Brief | null>((found, of) => found ?? of(run), null);
   if (given && run.baseTests === "due") return [];
   const elected = given && ({ kind: "elected", brief: given, round: 0, index: 0 } as const);
   const outcome = elected ?? countBrief(run, election);
   if (outcome.kind !== "open") return [[{ kind: "decide", ...ref, of: "brief", outcome }, 0]];
   if (!mayAsk) return [];
-  if (specOf(run)?.unread?.length) return readingActions(run);
+  const reading = readingActions(run);
+  if (reading.length > 0) return reading;
   return briefActions(run, election, { ...ref, onto: run.branch.head ?? run.started.base.head });
 }
 

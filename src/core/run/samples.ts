@@ -1,8 +1,4 @@
 // Model calls, finished samples and the outcomes of elections as they enter the run.
-import { breachesOf } from "../../features/contracts/model/breaches.ts";
-import { withBreaches } from "../../features/contracts/run/record.ts";
-import { withUnseenImages } from "../../features/linked-material/run.ts";
-import { recordBatchReading } from "../../features/specification/run.ts";
 import { concludeRound } from "../../features/whole-program/run/rounds.ts";
 import { recordElectionEntry, type DrawnSample, type Observation } from "../election/election.ts";
 import type { Count, UnitOutcome } from "../election/outcome.ts";
@@ -52,13 +48,14 @@ export const recordCallWait = (run: Run, { cause }: EventOf<"callWaited">): Run 
 
 /** A sample enters its election; one of another attempt is only counted as drawn. */
 export function recordSample(before: Run, event: EventOf<"answered">): Run {
-  const { unit, attempt, sample, unseenImages } = event;
+  const { unit, attempt, sample } = event;
   const { answer, role } = sample;
   const { spoiled, samples } = before.spend;
   const more = answer.kind === "spoiled" ? { [answer.flag]: (spoiled[answer.flag] ?? 0) + 1 } : {};
   const spend = { ...before.spend, samples: samples + 1, spoiled: { ...spoiled, ...more } };
-  const run = withUnseenImages({ ...before, spend }, unseenImages);
-  if (role === "reading") return recordBatchReading(run, sample);
+  const run = { ...before, spend };
+  // The reading of a specification belongs to no election.
+  if (role === "reading") return run;
   if (unit === null) {
     if (attempt !== run.briefing.attempt) return run;
     const election = recordElectionEntry(run.briefing.election, sample);
@@ -68,8 +65,7 @@ export function recordSample(before: Run, event: EventOf<"answered">): Run {
   // In a conformance unit, the role `brief` judges the program's structure and is no new brief.
   const isReview = run.plan.units[unit]?.duty?.kind === "conformance";
   const isOfBrief = (role === "brief" && !isReview) || role === "approval";
-  const noted = withUnit(run, unit, (state) => withBreaches(state, breachesOf(answer)));
-  return enterElection(noted, unit, isOfBrief ? "briefing" : "voting", sample);
+  return enterElection(run, unit, isOfBrief ? "briefing" : "voting", sample);
 }
 
 /** An observation enters the election of its unit's attempt. */

@@ -11,7 +11,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
 import type { FinalPull } from "../pull-request/state.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
-import type { BaseTrial, EarlySolution, EventOf, PushedResult } from "./event.ts";
+import type { BaseTrial, EarlySolution, Event, EventOf, PushedResult } from "./event.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
 import type {
   BudgetAmount,
@@ -330,6 +330,9 @@ export const withForeignHead = (branch: RunBranch, head: Sha): RunBranch => ({
   ...withBranchHead(branch, head),
   foreign: [head, ...branch.foreign].slice(0, headsMax),
 });
+
+export const withBranchMoveTime = (run: Run, { at }: Event, before: Run): Run =>
+  run.branch.head === before.branch.head ? run : { ...run, branch: { ...run.branch, movedAt: at } };
 
 /** The run branch after a merge of ours, and after whatever somebody else has put on top of it. */
 export function withMergeCommit(branch: RunBranch, commit: Sha, head: Sha): RunBranch {

@@ -2,8 +2,10 @@
 import type { TimedAction } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { Transitions } from "../../core/run/transition.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
+import type { ApplicationSought } from "./events.ts";
 
 /** Absent unless agents can use the application in a browser. */
 export const applicationOf = (run: Run) =>
@@ -26,8 +28,12 @@ export const applicationActions = (run: Run): readonly TimedAction[] =>
     ? [[{ kind: "findApplication" }, 0]]
     : [];
 
-export const recordSearch = (run: Run, { search }: EventOf<"applicationSought">): Run =>
+const recordSearch = (run: Run, { search }: EventOf<"applicationSought">): Run =>
   run.findings ? markStatusStale({ ...run, findings: { ...run.findings, search } }) : run;
 
 export const showsPictures = (run: Run): boolean =>
   applicationOf(run) !== undefined && run.started.config.pulls?.pictures !== false;
+
+export const applicationTransitions: Transitions<ApplicationSought> = {
+  applicationSought: { apply: recordSearch, settles: (key) => key === "findApplication" },
+};

@@ -1,14 +1,11 @@
 // A run that waits for its blockers, and begins afresh when their code has landed.
 import { beginRun } from "../../core/run/begin.ts";
-import type { Event } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { Transitions } from "../../core/run/transition.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import type { BlockerEvent } from "./events.ts";
 
-export const isBlockerEvent = (event: Event): event is BlockerEvent =>
-  event.kind === "blockersRead" || event.kind === "unblocked";
-
-export function applyBlockerEvent(run: Run, event: BlockerEvent): Run {
+function applyBlockerEvent(run: Run, event: BlockerEvent): Run {
   const { started, phase, status, commands, messages, raises } = run;
   if (phase.kind !== "waiting" || !started.wait) return run;
   if (event.kind === "blockersRead") {
@@ -32,3 +29,8 @@ export function applyBlockerEvent(run: Run, event: BlockerEvent): Run {
     ...(raises && { raises }),
   });
 }
+
+export const blockerTransitions: Transitions<BlockerEvent> = {
+  blockersRead: { apply: applyBlockerEvent, settles: null },
+  unblocked: { apply: applyBlockerEvent, settles: null },
+};

@@ -4,10 +4,12 @@ import type { TimedAction } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { publishAt } from "../../core/run/poll-and-status-intervals.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
+import type { Transitions } from "../../core/run/transition.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
+import type { Checked } from "./events.ts";
 
 /** There is no result for a commit that was replaced, or whose pull request was closed. */
-export function recordResult(run: Run, { result, vote }: EventOf<"checked">): Run {
+function recordResult(run: Run, { result, vote }: EventOf<"checked">): Run {
   if (run.phase.kind === "done") return run;
   const ended = withFeatureState({ ...run, phase: { kind: "done" } }, "check", { result });
   const done = vote ? withFeatureState(ended, "vote", vote) : ended;
@@ -25,3 +27,7 @@ export function checkActions(run: Run): TimedAction[] {
   }
   return list;
 }
+
+export const checkTransitions: Transitions<Checked> = {
+  checked: { apply: recordResult, settles: (key) => key === "checkPull" },
+};

@@ -12,14 +12,11 @@ import { findComparisonGap } from "./model.ts";
 export const isRearrangement = ({ plan }: Run, i: number): boolean =>
   i === 0 && plan.units[i]?.duty?.kind === "refactoring";
 
-/** Null unless unit `i` is a refactoring. */
 export function countRefactoring(
   run: Run,
-  i: number,
   election: Election,
   rules: ElectionRules,
-): CountedElection | null {
-  if (run.plan.units[i]?.duty?.kind !== "refactoring") return null;
+): CountedElection {
   const { outcome, count } = countUnit(election, rules);
   if (outcome.kind !== "elected") return { outcome, count };
   return { outcome: acceptRefactoring({ ...outcome.won, read: false }, run), count };

@@ -1,4 +1,5 @@
 // What a run remembers of the images that its agents did not get.
+import type { Event } from "../../core/run/event.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import type { UnseenImages } from "./model/material.ts";
@@ -16,3 +17,6 @@ export function withUnseenImages(run: Run, more: UnseenImages | undefined): Run 
   const isNews = models.length > known.models.length || lost.length > known.lost.length;
   return isNews ? markStatusStale(noted) : inScenes.length > 0 ? noted : run;
 }
+
+export const recordUnseenImages = (run: Run, event: Event): Run =>
+  event.kind === "answered" ? withUnseenImages(run, event.unseenImages) : run;

@@ -1,5 +1,7 @@
 // The transition of a unit after people pushed to its branch; no election replaces their changes.
 import type { ManualCommit } from "../../core/patch/manual-commit.ts";
+import { isActionOfUnit } from "../../core/run/action.ts";
+import { onUnit, type Transitions } from "../../core/run/transition.ts";
 import { electedPhase, type TransitionContext, type UnitState } from "../../core/run/unit/state.ts";
 import type { ManualCommitsRead } from "./events.ts";
 
@@ -10,7 +12,7 @@ export function manualCommits({ manual, child }: UnitState): readonly ManualComm
 }
 
 /** The unit is verified and described again; without its branch, the retry starts afresh. */
-export function adoptManualCommits(
+function adoptManualCommits(
   state: UnitState,
   { attempt, head, manual }: ManualCommitsRead,
   { answersRequest }: TransitionContext,
@@ -38,3 +40,7 @@ export function adoptManualCommits(
     phase: electedPhase(won),
   };
 }
+
+export const manualCommitTransitions: Transitions<ManualCommitsRead> = {
+  takenOver: { apply: onUnit(adoptManualCommits), settles: isActionOfUnit },
+};

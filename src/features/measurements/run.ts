@@ -7,11 +7,14 @@ import {
 } from "../../core/brief/brief.ts";
 import { isWrongGuess } from "../../core/election/departures.ts";
 import type { Winner } from "../../core/election/outcome.ts";
-import type { Sha } from "../../core/kernel.ts";
+import { shortSha, type Sha } from "../../core/kernel.ts";
 import { isAfterReady, isSingle } from "../../core/pull-request/state.ts";
+import { keyOf } from "../../core/run/action.ts";
+import { blockRun } from "../../core/run/block.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
+import { onUnit, type Transitions } from "../../core/run/transition.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { gathersDoubts, usesSandbox, verifiesWhole } from "../../core/run/unit/terms.ts";
@@ -19,6 +22,7 @@ import { changedTestsText, withoutOwnTests } from "../backlog/run/own-tests.ts";
 import { disputedDecisions } from "../../core/decisions/run/listed.ts";
 import { changedAnswerLines } from "../memory/run.ts";
 import { isAboutReadme, unverifiedLines } from "../whole-program/run/closing-units.ts";
+import type { MeasurementEvent } from "./events.ts";
 import { isNoWorse, reachesBar, readingText } from "./model.ts";
 
 /** A number that is to be measured by a command of the repository's settings. */
@@ -144,7 +148,7 @@ const barOf = (requirement: string, { metric, op, value }: Measure): string =>
   `${requirement} ${metric} ${op} ${value}`;
 
 /** Records the readings of the verified tree. Those of an earlier attempt change nothing. */
-export function recordMeasurements(state: UnitState, event: EventOf<"measured">): UnitState {
+function recordMeasurements(state: UnitState, event: EventOf<"measured">): UnitState {
   const { phase } = state;
   if (phase.kind !== "elected" || event.attempt !== state.attempt) return state;
   const { onto, tree, found } = event;
@@ -169,7 +173,7 @@ export function branchMeasures(run: Run): readonly PlannedMeasurement[] {
   return served.flatMap((r) => plannedMeasurementOf(run, r) ?? []);
 }
 
-export const withBranchReadings = (run: Run, head: Sha, found: readonly MeasureReading[]): Run =>
+const withBranchReadings = (run: Run, head: Sha, found: readonly MeasureReading[]): Run =>
   withFeatureState(run, "measurements", { head, found, passedBy: null });
 
 /** A retry measures the run branch again if it misses a threshold. */
@@ -224,3 +228,27 @@ export function waiveThresholds(run: Run, by: string): Run {
   const waived = withFeatureState(run, "measurements", { ...seen, passedBy: by });
   return markStatusStale({ ...waived, phase: phase.resume, retries: new Map() });
 }
+
+/**
+ * Blocks the run if the finished branch misses a threshold. An older or repeated measurement is
+ * ignored, so that a waiver stays valid.
+ */
+function recordBranchMeasurement(run: Run, { head, found }: EventOf<"lineMeasured">): Run {
+  if (head !== run.branch.head || head === run.features.measurements?.head) return run;
+  const after = markStatusStale(withBranchReadings(run, head, found));
+  const missed = missedOnBranch(after);
+  if (missed.length === 0 || run.phase.kind !== "closing") return after;
+  const place = `the run branch at ${shortSha(head)}`;
+  return blockRun(after, `a threshold is missed on ${place}: ${missed.join("; ")}`);
+}
+
+export const measurementTransitions: Transitions<MeasurementEvent> = {
+  measured: {
+    apply: onUnit(recordMeasurements),
+    settles: (key, event) => key === keyOf({ ...event, kind: "measure" }),
+  },
+  lineMeasured: {
+    apply: recordBranchMeasurement,
+    settles: (key, event) => key === keyOf({ ...event, kind: "measureBranch" }),
+  },
+};

@@ -1,13 +1,15 @@
 // A unit with new packages waits for their approval, then until no other unit is changing the
 // lockfiles, then for its files.
+import { isActionOfUnit, type TimedAction } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { liveChildren, type Run, withFeatureState } from "../../core/run/state.ts";
+import type { Transitions } from "../../core/run/transition.ts";
 import { rebriefOrBlock } from "../../core/run/unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "../../core/run/unit/plan.ts";
 import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
 import { forwardByName } from "../../core/run/child-runs.ts";
-import type { AdvisoryCheck, FilesPrepared, PreparedFile, PackageApproval } from "./model.ts";
+import type { AdvisoryCheck, FilesPrepared, PackageApproval, PreparedFile } from "./model.ts";
 
 /** The login of whoever approved the package; undefined if nobody has. */
 export const approverOf = (run: Run, one: Package): string | undefined =>
@@ -59,11 +61,19 @@ export const lockfileHolder = (run: Run): number | undefined =>
   run.active.find((i) => preparedFiles(run, i).length > 0) ??
   run.active.find((i) => isUnprepared(run, i) && unapprovedPackages(run, i).length === 0);
 
-export const mayPrepare = (run: Run, i: number): boolean =>
+const mayPrepare = (run: Run, i: number): boolean =>
   isUnprepared(run, i) && unapprovedPackages(run, i).length === 0 && lockfileHolder(run) === i;
 
+/** Null unless the unit's election waits for its files. */
+export function preparationActions(run: Run, unit: number): TimedAction[] | null {
+  const [state, { head: onto, lost }] = [run.units[unit], run.branch];
+  if (!state || !isUnprepared(run, unit)) return null;
+  const isDue = onto !== null && !lost && mayPrepare(run, unit);
+  return isDue ? [[{ kind: "prepareFiles", unit, attempt: state.attempt, onto }, 0]] : [];
+}
+
 /** The election starts on the commit that the files were made from; a starter needs none. */
-export function recordPreparedFiles(run: Run, event: FilesPrepared): Run {
+function recordPreparedFiles(run: Run, event: FilesPrepared): Run {
   const { unit, attempt, onto, because, findings } = event;
   if (!mayPrepare(run, unit) || onto !== run.branch.head) return run;
   const after = withUnitAndStatus(run, unit, (state, context) => {
@@ -123,3 +133,7 @@ export const advisoryChecks = (state: UnitState | undefined): readonly AdvisoryC
 /** A known advisory makes the gate wait for a person. One that could not be checked does not. */
 export const advisoryFlags = (state: UnitState): readonly string[] =>
   advisoryChecks(state).some(({ found }) => found.length > 0) ? ["advisory"] : [];
+
+export const packageTransitions: Transitions<FilesPrepared> = {
+  filesPrepared: { apply: recordPreparedFiles, settles: isActionOfUnit },
+};

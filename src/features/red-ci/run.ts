@@ -4,12 +4,14 @@ import type { Check, CiReading } from "../../core/ci/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { pollFinalNow } from "../../core/pull-request/ready-for-review.ts";
 import { finalCiOf, hasBecomeReady, withFinal } from "../../core/pull-request/state.ts";
-import type { TimedAction } from "../../core/run/action.ts";
+import { keyOf, type TimedAction } from "../../core/run/action.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
+import type { Transitions } from "../../core/run/transition.ts";
 import { markStatusStale, withUnit } from "../../core/run/unit/plan.ts";
 import { electedPhaseOf } from "../../core/run/unit/state.ts";
+import type { RedCiEvent } from "./events.ts";
 import { keyOfCheck, refusesOwnCommit, type Diagnosis } from "./model/diagnosis.ts";
 import type { Rerun } from "./model/failure-logs.ts";
 import type { RedCiState } from "./model/state.ts";
@@ -41,7 +43,7 @@ export function withCiRemedies(run: Run, event: Event): Run {
 }
 
 /** The poll that acts on what the agent has said is due at once. */
-export function recordDiagnoses(run: Run, event: EventOf<"checksRead">): Run {
+function recordDiagnoses(run: Run, event: EventOf<"checksRead">): Run {
   const { at, pull, head } = event;
   const added = event.diagnoses.map((one) => ({ ...one, head }));
   const noted = withRedCi(run, { diagnoses: [...redCiOf(run).diagnoses, ...added] });
@@ -85,7 +87,7 @@ function readingActions(run: Run): TimedAction[] {
   });
 }
 
-export function recordRewording(run: Run, { nth, at }: EventOf<"pullReworded">): Run {
+function recordRewording(run: Run, { nth, at }: EventOf<"pullReworded">): Run {
   const { rewordings } = redCiOf(run);
   const made = rewordings[nth];
   if (!made) return run;
@@ -108,7 +110,7 @@ function withReruns(run: Run, { head, ci, rerun }: CiReading & { readonly head: 
   return asked.length === 0 ? run : withRedCi(run, { reruns: [...known, ...asked] });
 }
 
-export function recordRerun(run: Run, { id, attempt, refused }: EventOf<"jobsRerun">): Run {
+function recordRerun(run: Run, { id, attempt, refused }: EventOf<"jobsRerun">): Run {
   const state = refused ? "refused" : "started";
   const reruns = redCiOf(run).reruns.map((one): Rerun =>
     one.id === id && one.attempt === attempt ? { ...one, state } : one,
@@ -147,3 +149,18 @@ export function fixedBaseActions(run: Run): TimedAction[] {
   const [base] = [...readings, finalCiOf(run)].flatMap((one) => one?.excused?.fixedAt ?? []);
   return base === undefined ? [] : [[{ kind: "mergeBase", head, base }, 0]];
 }
+
+export const redCiTransitions: Transitions<RedCiEvent> = {
+  checksRead: {
+    apply: recordDiagnoses,
+    settles: (key, event) => key === `readChecks/pull${event.pull}`,
+  },
+  pullReworded: {
+    apply: recordRewording,
+    settles: (key, event) => key === keyOf({ ...event, kind: "rewordPull" }),
+  },
+  jobsRerun: {
+    apply: recordRerun,
+    settles: (key, event) => key.startsWith(`rerunJobs/run${event.id}/`),
+  },
+};

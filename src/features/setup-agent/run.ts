@@ -1,13 +1,12 @@
 // What a run remembers of its setup agent.
-import type { EventOf } from "../../core/run/event.ts";
+import type { Event } from "../../core/run/event.ts";
 import { ownSpendOf, type CallsSpend } from "../../core/run/spend.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
 
-/** @param run as it was while the tests on the base were still due. */
-export function recordSetup(run: Run, { setup }: EventOf<"rehearsed">): Run {
-  if (!setup) return run;
-  const spend = setupSpendOf(run);
-  return withFeatureState(run, "setupAgent", { setup, ...(spend && { spend }) });
+export function recordSetup(run: Run, event: Event, before: Run): Run {
+  if (event.kind !== "rehearsed" || !event.setup) return run;
+  const spend = setupSpendOf(before);
+  return withFeatureState(run, "setupAgent", { setup: event.setup, ...(spend && { spend }) });
 }
 
 /** What a setup agent took; null where none was called. */

@@ -1,12 +1,14 @@
 // A specification in a run: how it is loaded and read in batches before the brief, what agents are
 // shown of it, and which tests cover it.
 import type { Unit } from "../../core/brief/brief.ts";
-import type { DrawnSample, Patch } from "../../core/election/election.ts";
+import type { Patch } from "../../core/election/election.ts";
 import { failuresMax } from "../../core/election/samples.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { TimedAction } from "../../core/run/action.ts";
+import type { Event } from "../../core/run/event.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
+import type { Transitions } from "../../core/run/transition.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -45,7 +47,7 @@ export const mustLoadSpec = (run: Run): boolean =>
   run.spend.calls + run.spend.samples === 0 &&
   pointersOf(run).length > 0;
 
-export function recordLoadedSpec(run: Run, { spec }: SpecLoaded): Run {
+function recordLoadedSpec(run: Run, { spec }: SpecLoaded): Run {
   if (run.features.specification !== undefined) return run;
   if (spec === null) return withFeatureState(run, "specification", null);
   const batches = batchesOf(spec.sections, specLimits(run.started.config).batch);
@@ -66,7 +68,9 @@ export const readingActions = (run: Run): TimedAction[] =>
  * Sections that the answer lacks are asked for again. After the last try, each of them counts as
  * one requirement.
  */
-export function recordBatchReading(run: Run, { round, n, answer }: DrawnSample): Run {
+export function recordBatchReading(run: Run, event: Event): Run {
+  if (event.kind !== "answered" || event.sample.role !== "reading") return run;
+  const { round, n, answer } = event.sample;
   const spec = specOf(run);
   const batch = spec?.unread?.find((one) => one.batch === round && one.tries === n);
   if (!spec?.unread || !batch) return run;
@@ -232,3 +236,7 @@ export function coverageRows(run: Run): readonly CoverageRow[] {
   const rank = (row: CoverageRow) => Math.sign(row.work.length) + Math.sign(row.tests.length);
   return rows.toSorted((a, b) => rank(a) - rank(b));
 }
+
+export const specificationTransitions: Transitions<SpecLoaded> = {
+  specLoaded: { apply: recordLoadedSpec, settles: (key) => key === "loadSpec" },
+};

@@ -2,7 +2,7 @@
 // author could have read, and agents are told what the person wants.
 import type { Instant } from "../../kernel.ts";
 import type { AgentQuestion, Section } from "../../prompts/question.ts";
-import type { CommandOrigin } from "../../run/event.ts";
+import type { CommandOrigin, Event } from "../../run/event.ts";
 import { withBriefing, type Run } from "../../run/state.ts";
 import type { Planning } from "../model.ts";
 import { droppedUnitText, rejectedBriefRule, splitUnitRule } from "../prompts.ts";
@@ -33,7 +33,7 @@ export function markBriefShown(run: Run, revision: number, at: Instant): Run {
 const secondMs = 1000;
 
 /** Notes when a brief began to wait for approval. Runs of earlier versions keep no such time. */
-export function withBriefTime(before: Run, after: Run, at: Instant): Run {
+export function withBriefTime(after: Run, { at }: Event, before: Run): Run {
   if (after.phase.kind !== "approval" || !after.started.notifies) return after;
   const { kind } = "resume" in before.phase ? before.phase.resume : before.phase;
   return kind === "approval" ? after : withBriefing(after, { approvableSince: at });

@@ -1,5 +1,4 @@
 // The transitions of a unit until it is verified.
-import { withCheckedContracts } from "../../../features/contracts/run/record.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
 import { emptyElection, withoutBallots } from "../../election/election.ts";
 import type { Count, UnitOutcome, Winner } from "../../election/outcome.ts";
@@ -169,8 +168,7 @@ export function recordVerification(
   if (phase.verifiedOnto === context.target && onto !== context.target) return state;
   const runs = (phase.proof?.runs ?? 0) + (own?.runs ?? 1);
   const proof = { tests, own: own?.names ?? [], runs, ...definedFields({ red, part, provers }) };
-  const checked = withCheckedContracts(state, event.contracts, phase.proof !== null);
-  return { ...checked, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
+  return { ...state, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
 }
 
 /**

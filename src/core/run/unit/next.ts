@@ -1,7 +1,6 @@
 // The actions that are due for one unit until it is elected.
-import { awaitsApplication } from "../../../features/application/run.ts";
 import { childActions } from "../../../features/child-runs/run/parent.ts";
-import { isUnprepared, mayPrepare } from "../../../features/new-packages/run.ts";
+import { dueBeforeElection } from "../../../features/tables/due-actions.ts";
 import type { Election } from "../../election/election.ts";
 import type { Sha } from "../../kernel.ts";
 import { mustDequeue } from "../../pull-request/deferred-merge.ts";
@@ -69,11 +68,10 @@ export function briefActions(
 
 function votingActions(run: Run, i: number, state: UnitState): TimedAction[] {
   const { phase, attempt } = state;
-  if (phase.kind !== "voting" || awaitsApplication(run)) return [];
-  if (isUnprepared(run, i)) {
-    const { head: onto, lost } = run.branch;
-    const isDue = onto !== null && !lost && mayPrepare(run, i);
-    return isDue ? [[{ kind: "prepareFiles", unit: i, attempt, onto }, 0]] : [];
+  if (phase.kind !== "voting") return [];
+  for (const actionsOf of dueBeforeElection) {
+    const due = actionsOf(run, i);
+    if (due) return due;
   }
   const result = countElection(run, i)?.outcome;
   if (result?.kind !== "open") return [];

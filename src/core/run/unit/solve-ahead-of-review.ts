@@ -6,6 +6,7 @@ import { deferralOf } from "../../pull-request/deferred-merge.ts";
 import { needsApproval } from "../../pull-request/gate.ts";
 import { verdictOf } from "../../pull-request/record.ts";
 import { combineEdits } from "../../red-flags/test-and-protected-paths.ts";
+import type { Event } from "../event.ts";
 import type { Run } from "../state.ts";
 import { markStatusStale, startUnit, withUnit } from "./plan.ts";
 import type { AheadBase, UnitState } from "./state.ts";
@@ -40,14 +41,12 @@ const isVotingAhead = ({ phase, attempt, ahead }: UnitState): boolean =>
 const needsOf = ({ plan: { units } }: Run, i: number): readonly number[] =>
   (units[i]?.needs ?? []).map((id) => units.findIndex((one) => one.id === id));
 
-/**
- * Begins and continues the units that an event allows to.
- * @param unit the one that the event is about.
- */
-export function withUnitsAhead(before: Run, run: Run, unit: number | null): Run {
+/** Begins and continues the units that an event allows to. */
+export function withUnitsAhead(run: Run, event: Event, before: Run): Run {
   if (run === before) return run;
   const after = run.merged > before.merged ? unparkUnits(before, run) : run;
-  return unit === null || run.phase.kind !== "units" ? after : beginUnitsOn(after, unit);
+  const unit = "unit" in event ? event.unit : null;
+  return typeof unit === "number" && run.phase.kind === "units" ? beginUnitsOn(after, unit) : after;
 }
 
 /** An election that was opened while its unit was parked starts afresh on the run branch's head. */

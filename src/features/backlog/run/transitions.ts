@@ -11,9 +11,10 @@ import {
   withFinal,
   withReadyFinal,
 } from "../../../core/pull-request/state.ts";
+import { isActionOfUnit } from "../../../core/run/action.ts";
 import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
-import type { Event } from "../../../core/run/event.ts";
 import { backToBriefing, withFeatureState, type Run } from "../../../core/run/state.ts";
+import type { Transitions } from "../../../core/run/transition.ts";
 import { giveUpChild } from "../../../core/run/unit/child.ts";
 import {
   markStatusStale,
@@ -33,26 +34,6 @@ import { withoutSpec } from "../../specification/state.ts";
 import { neededText, withoutParts, type Backlog } from "../model.ts";
 import type { BacklogEvent, LateChanges, Omission } from "./event.ts";
 import { listedPart, nextPart, overtakenParts, partsAtWork } from "./parts.ts";
-
-export const isBacklogEvent = (event: Event): event is BacklogEvent =>
-  ["backlogReplaced", "backlogCompared", "partOmitted", "needsFound", "budgetReturned"].includes(
-    event.kind,
-  );
-
-export function applyBacklogEvent(run: Run, event: BacklogEvent): Run {
-  switch (event.kind) {
-    case "backlogReplaced":
-      return replaceBacklog(run, event.backlog);
-    case "backlogCompared":
-      return recordLateChanges(run, event);
-    case "partOmitted":
-      return omitPart(run, event.unit, event.omission);
-    case "needsFound":
-      return addNeeds(run, event.unit, event.needs);
-    case "budgetReturned":
-      return lowerBudget(run, event);
-  }
-}
 
 function recordLateChanges(run: Run, event: LateChanges & { readonly at: Instant }): Run {
   const [{ added, edited, calledOff, at }, before] = [event, run.features.backlog?.lateChanges];
@@ -203,3 +184,17 @@ function skipIfOmitted(run: Run, i: number, head: Sha): Run {
   }));
   return releaseDependents(markStatusStale(after), i, head);
 }
+
+export const backlogTransitions: Transitions<BacklogEvent> = {
+  backlogReplaced: { apply: (run, { backlog }) => replaceBacklog(run, backlog), settles: null },
+  backlogCompared: { apply: recordLateChanges, settles: (key) => key === "compareBacklog" },
+  partOmitted: {
+    apply: (run, { unit, omission }) => omitPart(run, unit, omission),
+    settles: isActionOfUnit,
+  },
+  needsFound: {
+    apply: (run, { unit, needs }) => addNeeds(run, unit, needs),
+    settles: (key, event) => key.startsWith(`findNeeds/${event.unit}/`),
+  },
+  budgetReturned: { apply: lowerBudget, settles: null },
+};

@@ -3,7 +3,7 @@
 import { isChild } from "../../../core/brief/brief.ts";
 import { issueText } from "../../../core/brief/issue.ts";
 import { assert, digest, unreachable, type Instant } from "../../../core/kernel.ts";
-import type { TimedAction } from "../../../core/run/action.ts";
+import { keyOf, type TimedAction } from "../../../core/run/action.ts";
 import { budgetLimitOf } from "../../../core/run/child-runs.ts";
 import { liftBudgetBlock } from "../../../core/run/commands.ts";
 import type { Event } from "../../../core/run/event.ts";
@@ -11,12 +11,14 @@ import { runId, type RunId } from "../../../core/run/names.ts";
 import { addInterrupted, type SpendSum } from "../../../core/run/spend.ts";
 import { topBranchOf, type IssueSnapshot, type Started } from "../../../core/run/started.ts";
 import { budgetOf, type Run } from "../../../core/run/state.ts";
+import type { Transitions } from "../../../core/run/transition.ts";
 import { markStatusStale, withUnit, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import { ciRouteOf, requirementsOf, usesSandbox } from "../../../core/run/unit/terms.ts";
 import { withoutIssueTasks } from "../../backlog/model.ts";
 import { hasWorkingTests, overtakenParts } from "../../backlog/run/parts.ts";
 import { adoptResult } from "../../backlog/run/result.ts";
+import { withChildContracts } from "../../contracts/run/edits.ts";
 import { requirementForChild } from "../../contracts/run/record.ts";
 import { expectedUnits } from "../../cost-estimate/run/forecast.ts";
 import { decidedText } from "../../../core/messages/prompts.ts";
@@ -44,13 +46,11 @@ import {
   recordChildView,
 } from "./parallel-parts.ts";
 
-const eventKinds = ["childNamed", "childStarted", "childSeen", "childTold", "childClosed"] as const;
-
 export const isChildEvent = (event: Event): event is ChildEvent =>
-  eventKinds.some((kind) => kind === event.kind);
+  Object.hasOwn(childRunTransitions, event.kind);
 
 /** The run after a fact about a child; one about another attempt changes nothing. */
-export function applyChildEvent(run: Run, event: ChildEvent): Run {
+function applyChildEvent(run: Run, event: ChildEvent): Run {
   const before = run.units[event.unit];
   if (event.kind === "childClosed") {
     return withUnitAndStatus(run, event.unit, (state) => forgetDroppedPull(state, event));
@@ -143,14 +143,17 @@ export function childActions(run: Run, unit: number, state: UnitState): TimedAct
 const pollAt = (run: Run, seenAt: Instant): Instant => seenAt + run.started.pace.lookMs;
 
 /** Closes the pull requests that failed child runs left behind. */
-export const childClosings = (run: Run): TimedAction[] =>
-  run.plan.units.flatMap((planned, unit) => {
+export function childClosings(run: Run): TimedAction[] {
+  const { phase, started } = run;
+  if (phase.kind !== "units" && phase.kind !== "closing" && !started.backlog) return [];
+  return run.plan.units.flatMap((planned, unit) => {
     // Merged units count too: a later child run may have succeeded while the first one's is open.
     const dropped = isChild(planned) || planned.duty ? (run.units[unit]?.dropped ?? []) : [];
     return dropped.map(({ attempt, pull }): TimedAction => {
       return [{ kind: "closeChild", unit, attempt, pull }, 0];
     });
   });
+}
 
 /** The issues of all child runs, those of their own children included. */
 export const childIssues = (run: Run): readonly number[] =>
@@ -271,3 +274,32 @@ export function topOf(above: Run): NonNullable<ParentRun["top"]> {
   const decided = [...top.decided, ...rejectionReasonsText(above), ...own, ...demands];
   return { ...top, ...(parent?.isBacklog && { issue: text }), decided };
 }
+
+/** A failed run still ends its child runs. */
+const ofAnyChildEvent = {
+  apply: (run: Run, event: ChildEvent) => applyChildEvent(withChildContracts(run, event), event),
+  countsAfterFailure: true,
+} as const;
+
+export const childRunTransitions: Transitions<ChildEvent> = {
+  childNamed: {
+    ...ofAnyChildEvent,
+    settles: (key, event) => key === keyOf({ ...event, kind: "openChild" }),
+  },
+  childStarted: {
+    ...ofAnyChildEvent,
+    settles: (key, event) => key.startsWith(`startChild/${event.unit}/`),
+  },
+  childSeen: {
+    ...ofAnyChildEvent,
+    settles: (key, event) => key.startsWith(`lookChild/${event.unit}/`),
+  },
+  childTold: {
+    ...ofAnyChildEvent,
+    settles: (key, event) => key.startsWith(`tellChild/${event.unit}/`),
+  },
+  childClosed: {
+    ...ofAnyChildEvent,
+    settles: (key, event) => key === keyOf({ ...event, kind: "closeChild" }),
+  },
+};

@@ -3,29 +3,44 @@
 import type { Requirement } from "../../../core/brief/brief.ts";
 import type { Breach } from "../../../core/election/election.ts";
 import { digest } from "../../../core/kernel.ts";
+import type { Event } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
-import type { UnitState } from "../../../core/run/unit/state.ts";
+import { withUnit } from "../../../core/run/unit/plan.ts";
+import { electedPhaseOf, type UnitState } from "../../../core/run/unit/state.ts";
 import { builtOn } from "../../modules/run.ts";
+import { breachesOf } from "../model/breaches.ts";
 import type { Contract } from "../model/contract.ts";
 import type { ContractRecord, ContractsChecked } from "../model/event.ts";
 import { contractText } from "../model/parse-and-write.ts";
 
 const emptyRecord: ContractRecord = { held: [], retested: [], breaches: [] };
 
-export function withBreaches(state: UnitState, more: readonly Breach[]): UnitState {
-  const { contracts = emptyRecord } = state;
-  if (more.length === 0) return state;
-  return { ...state, contracts: { ...contracts, breaches: [...contracts.breaches, ...more] } };
+export function recordBreaches(run: Run, event: Event, before: Run): Run {
+  if (event.kind !== "answered" || event.unit === null) return run;
+  const more = breachesOf(event.sample.answer);
+  if (more.length === 0 || before.units[event.unit]?.attempt !== event.attempt) return run;
+  return withUnit(run, event.unit, ({ contracts = emptyRecord, ...state }) => ({
+    ...state,
+    contracts: { ...contracts, breaches: [...contracts.breaches, ...more] },
+  }));
+}
+
+/** Only a verification that has become the unit's evidence counts. */
+export function recordCheckedContracts(run: Run, event: Event, before: Run): Run {
+  if (event.kind !== "verified" || !event.contracts) return run;
+  const { unit, contracts } = event;
+  const [was, is] = [before, run].map(({ units }) => electedPhaseOf(units[unit])?.proof);
+  if (!is || is === was) return run;
+  return withUnit(run, unit, (state) => withCheckedContracts(state, contracts, Boolean(was)));
 }
 
 /** @param isAgain the same code passed before, so what older journals measured then is kept. */
-export function withCheckedContracts(
+function withCheckedContracts(
   state: UnitState,
-  checked: ContractsChecked | undefined,
+  checked: ContractsChecked,
   isAgain: boolean,
 ): UnitState {
   const { contracts = emptyRecord } = state;
-  if (!checked) return state;
   const earlier = isAgain ? contracts : emptyRecord;
   const held = checked.held.map((one) => ({
     ...earlier.held.find(({ contract }) => contract === one.contract),

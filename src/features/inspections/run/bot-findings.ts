@@ -6,9 +6,10 @@ import {
   problemOf,
   withReadyFinal,
 } from "../../../core/pull-request/state.ts";
-import type { TimedAction } from "../../../core/run/action.ts";
+import { keyOf, type TimedAction } from "../../../core/run/action.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
+import type { Transitions } from "../../../core/run/transition.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
@@ -16,6 +17,7 @@ import { startAmendment } from "../../../core/final-pull-request/run/amendments.
 import { hasPendingDemand, hasUnreadMessage } from "../../../core/messages/run/state.ts";
 import type { Remark } from "../../../core/review-comments/prompts.ts";
 import { placesOf } from "../../../core/review-comments/run/remarks.ts";
+import type { InspectionEvent } from "../events.ts";
 import { findingsOf, periodOf } from "./inspection.ts";
 
 /** People come first, and a claim can only be tried in the sandbox. */
@@ -33,7 +35,7 @@ export function mayBeTried(run: Run, { by }: Remark): boolean {
   return !earlier.some((one) => one?.findings.some((finding) => finding.by === by));
 }
 
-export function inspectFindings(run: Run, { review, findings }: EventOf<"findingsRead">): Run {
+function inspectFindings(run: Run, { review, findings }: EventOf<"findingsRead">): Run {
   if (!mayTryFindings(run)) return run;
   const noted = withReadyFinal(run, { botReview: review });
   if (findings.length === 0) return noted;
@@ -62,8 +64,16 @@ export function findingActions(run: Run): TimedAction[] {
   });
 }
 
-export const recordFindingReply = (run: Run, { unit, nth }: EventOf<"findingAnswered">): Run =>
+const recordFindingReply = (run: Run, { unit, nth }: EventOf<"findingAnswered">): Run =>
   withUnit(run, unit, (state) => {
     const inspection = findingsOf(state);
     return inspection ? { ...state, inspection: { ...inspection, replied: nth + 1 } } : state;
   });
+
+export const inspectionTransitions: Transitions<InspectionEvent> = {
+  findingsRead: { apply: inspectFindings, settles: null },
+  findingAnswered: {
+    apply: recordFindingReply,
+    settles: (key, event) => key === keyOf({ ...event, kind: "answerFinding" }),
+  },
+};

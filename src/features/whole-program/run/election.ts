@@ -10,6 +10,7 @@ import { emptyCount } from "../../../core/election/outcome.ts";
 import { panelOf } from "../../../core/election/samples.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { dutyOf } from "../../../core/run/unit/terms.ts";
+import { countRefactoring } from "../../layout/run.ts";
 import { branchVersion, decideRound } from "../model/conformance-round.ts";
 import {
   hasLeadAuthor,
@@ -28,6 +29,7 @@ export function countDutyElection(
 ): CountedElection | null {
   const duty = dutyOf(run, run.plan.units[i]);
   if (!duty) return null;
+  if (duty.kind === "refactoring") return countRefactoring(run, election, rules);
   const early =
     duty.kind === "conformance" ? roundOf(run, election) : recheckFix(run, i, duty, election);
   if (early) return { outcome: early, count: emptyCount };
