@@ -218,7 +218,7 @@ takeLine: >-
 unprobed: >-
   No probe has run, so nothing compares the patch with today's code.
 
-unpinned: >-
+untested: >-
   No test that runs here fails when your own edits of {{paths}} are undone.
   Add a test for each fault or answer.
   If you have, and its file is skipped here, as for a missing package, leave it as it is.
@@ -232,11 +232,11 @@ unexplained: |-
   Correct that, or add a line `surprise:` with a call for each cause:
   {{rows}}
 
-unshown: |-
+unconfirmed: |-
   No steady result of these faults changes with your edits. If one is still there, correct it or add its line `should:`. If it is gone, give a call that shows that:
   {{rows}}
 
-left: |-
+regressions: |-
   You change these results of today. Correct them, or list each as a surprise, with the words of the issue that demand it:
   {{rows}}
 

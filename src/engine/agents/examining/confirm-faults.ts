@@ -28,7 +28,7 @@ import { isSmallFix, type WrittenClaim } from "../../../core/prompts/examine.ts"
 import type { Path, Tree } from "../../../core/tree.ts";
 import { isComment } from "../../../languages/syntax.ts";
 import { changesBetween } from "../../tree/merge.ts";
-import type { ExaminedWork } from "./examined-work.ts";
+import type { ExaminedWork, ReviewSession } from "./examined-work.ts";
 import { asksForError } from "./marks.ts";
 import { hasResult, isShown, unconfirmedText, type Prober } from "./probe-tool.ts";
 
@@ -54,7 +54,7 @@ interface Probing
   readonly task?: Review;
 }
 
-type Confirming = Probing & Pick<ExaminedWork, "syntax"> & Correction & { readonly task: Review };
+type FaultContext = ReviewSession & Correction;
 
 /** What Quorum makes of one claim or earlier finding. Without any field, nothing changes. */
 interface Verdict {
@@ -62,20 +62,33 @@ interface Verdict {
   /** An earlier finding that no longer holds. */
   readonly withdrawn?: Claim;
   /** For the agent: its claim shows nothing, or its edit misses the result that it expects. */
-  readonly unshown?: string;
+  readonly unconfirmed?: string;
   readonly stillWrong?: string;
 }
 
 const allOf = <K extends keyof Verdict>(key: K, verdicts: readonly Verdict[]) =>
   verdicts.flatMap((one) => one[key] ?? []) as NonNullable<Verdict[K]>[];
 
+export interface ConfirmedFaults {
+  readonly findings: readonly Finding[];
+  /** The findings that this agent leaves uncorrected, and that did not block before. */
+  readonly left: readonly Finding[];
+  /** Earlier findings that no longer hold. */
+  readonly withdrawn: readonly Claim[];
+  /** Earlier corrections that this agent has reversed, each with the other reading. */
+  readonly undone: readonly (Claim & { readonly others: readonly string[] })[];
+  /** Lines for the agent: claims that show nothing, and edits that miss the expected result. */
+  readonly unconfirmed: readonly string[];
+  readonly stillWrong: readonly string[];
+}
+
 /** @param earlier the blocking faults of the last examination, also in an earlier election. */
 export async function confirmFaults(
   claims: readonly RunClaim[],
   earlier: readonly Objection[],
-  confirming: Confirming,
-) {
-  const { task } = confirming;
+  context: FaultContext,
+): Promise<ConfirmedFaults> {
+  const { task } = context;
   const given = [
     ...task.objections,
     ...(beginsRevision(task) || task.purpose === "compare" ? earlier : []),
@@ -87,15 +100,15 @@ export async function confirmFaults(
   const notes = claims.filter(({ kind, call }) => kind === "old" || (kind === "mark" && call));
 
   const ofClaims = await Promise.all(
-    claimed.map((one) => judgeClaimedFault(one, claimed.length === 1, confirming)),
+    claimed.map((one) => judgeClaimedFault(one, claimed.length === 1, context)),
   );
   const ofEarlier = await Promise.all([
-    ...distinctClaims(given).map((one) => judgeBlockingFault(one, confirming)),
-    ...listed.map((one) => judgeListedFinding(one, confirming)),
+    ...distinctClaims(given).map((one) => judgeBlockingFault(one, context)),
+    ...listed.map((one) => judgeListedFinding(one, context)),
   ]);
-  const { undone, broken } = await findUndone(confirming);
-  const regressions = [...broken, ...(await findRegressions(claims, confirming))];
-  const ofNotes = await Promise.all(notes.map((one) => judgeNote(one, confirming)));
+  const { undone, broken } = await findUndone(context);
+  const regressions = [...broken, ...(await findRegressions(claims, context))];
+  const ofNotes = await Promise.all(notes.map((one) => judgeNote(one, context)));
 
   const stillBlocking = withStatus(allOf("finding", ofEarlier), "blocking");
   const all = [
@@ -106,7 +119,7 @@ export async function confirmFaults(
     ...allOf("finding", ofEarlier),
     ...ofNotes,
   ];
-  const rarity = keepsCode(confirming) && ({ isRare: true } as const);
+  const rarity = keepsCode(context) && ({ isRare: true } as const);
   // A call that several claims are about gets the first of these statuses.
   const findings = distinctClaims<Finding>([
     ...stillBlocking,
@@ -117,10 +130,9 @@ export async function confirmFaults(
   ]);
   return {
     findings,
-    /** Those that this agent leaves, and that no earlier one has. */
     left: withoutClaims(findings, stillBlocking).filter(({ status }) => status !== "corrected"),
     withdrawn: allOf("withdrawn", ofEarlier),
-    unshown: allOf("unshown", ofClaims),
+    unconfirmed: allOf("unconfirmed", ofClaims),
     stillWrong: allOf("stillWrong", ofClaims),
     undone,
   };
@@ -130,59 +142,59 @@ export async function confirmFaults(
 async function judgeClaimedFault(
   claim: RunClaim,
   isOnly: boolean,
-  confirming: Confirming,
+  context: FaultContext,
 ): Promise<Verdict> {
-  const { task, isCorrected } = confirming;
+  const { task, isCorrected } = context;
   const isRare = claim.isRare === true || claim.kind === "remote";
   // An examiner's fault that shows no correction may be one of a version that it did not take.
   const isLeft = claim.kind === "remote" || claim.should !== "" || (isVote(task) && !isCorrected);
-  const call = claim.call ?? (isOnly && !isLeft ? await findCorrectedRow(confirming) : null);
-  const corrected = call || !isLeft ? await asCorrected({ ...claim, call }, confirming) : null;
+  const call = claim.call ?? (isOnly && !isLeft ? await findCorrectedRow(context) : null);
+  const corrected = call || !isLeft ? await asCorrected({ ...claim, call }, context) : null;
   // The agent's own edit may have made the result wrong, so another result is not enough.
   const isRight = claim.should === "" || isAsStated(call?.result ?? "", claim.should);
   const endsCrash = call && corrected && stopsWorking(call.result, corrected.before);
-  if (corrected && (isRight || (endsCrash && (await isAsToday(call, confirming)))))
+  if (corrected && (isRight || (endsCrash && (await isAsToday(call, context)))))
     return { finding: { ...corrected, ...(isRare && { isRare }) } };
   const verdict = isLeft
-    ? await judgeLeftFault(claim, isRare, confirming)
-    : { unshown: unconfirmedText(claim) };
+    ? await judgeLeftFault(claim, isRare, context)
+    : { unconfirmed: unconfirmedText(claim) };
   return corrected ? { ...verdict, stillWrong: unconfirmedText(claim) } : verdict;
 }
 
 async function judgeLeftFault(
   claim: RunClaim,
   isRare: boolean,
-  confirming: Confirming,
+  context: FaultContext,
 ): Promise<Verdict> {
-  const { prober } = confirming;
-  const { objection, problem } = await confirmObjection(claim, claim.should, confirming);
+  const { prober } = context;
+  const { objection, problem } = await confirmObjection(claim, claim.should, context);
   if (problem === null && (!isRare || objection.isRegression))
     return { finding: { ...objection, status: "blocking" } };
   if (isRare && isShown(claim, prober)) return { finding: { ...bareClaim(claim), status: "rare" } };
   if (claim.kind === "remote") return {};
   return {
-    unshown: [unconfirmedText(claim), problem ?? []].flat().join("\n  "),
+    unconfirmed: [unconfirmedText(claim), problem ?? []].flat().join("\n  "),
     ...(problem === unquoted && { finding: asDoubt(claim) }),
   };
 }
 
 /** Agents may state the right result in words, which no result equals. */
-async function isAsToday(call: Call, { prober, tree }: Confirming): Promise<boolean> {
+async function isAsToday(call: Call, { prober, tree }: FaultContext): Promise<boolean> {
   return matchesSteady((await prober.run(call, tree, false)).result, call.result);
 }
 
 /** A fault that blocked before stays so, until its call shows the correction. */
-async function judgeBlockingFault(fault: Objection, confirming: Confirming): Promise<Verdict> {
-  const { prober, after, isCorrected, lifted } = confirming;
+async function judgeBlockingFault(fault: Objection, context: FaultContext): Promise<Verdict> {
+  const { prober, after, isCorrected, lifted } = context;
   const call = fault.call && (await prober.run(fault.call, after));
   const isLifted = lifted.includes(claimKey(fault));
   // Without a call, only an agent can say that a fault is gone.
   const isRight =
     call !== null &&
     (isExpected(call.result, fault.should) ||
-      (fault.isRegression && (await isAsToday(call, confirming))));
+      (fault.isRegression && (await isAsToday(call, context))));
   const isMet = call ? isRight || mayMeet(fault, call) : isLifted;
-  const corrected = isMet && (await asCorrected({ ...fault, call }, confirming));
+  const corrected = isMet && (await asCorrected({ ...fault, call }, context));
   if (corrected) return { finding: { ...corrected, ...(!isRight && { wanted: fault.should }) } };
   if (isLifted && !call) return { withdrawn: bareClaim(fault) };
   // A correction can make a call pointless, as by removing what it names. A voter checks that.
@@ -195,19 +207,19 @@ async function judgeBlockingFault(fault: Objection, confirming: Confirming): Pro
 }
 
 /** An edit may correct a rare fault, a doubt or an old bug in passing, or make it crash. */
-async function judgeListedFinding(listed: Claim, confirming: Confirming): Promise<Verdict> {
-  const { prober, after, isCorrected, lifted } = confirming;
+async function judgeListedFinding(listed: Claim, context: FaultContext): Promise<Verdict> {
+  const { prober, after, isCorrected, lifted } = context;
   if (lifted.includes(claimKey(listed))) return { withdrawn: bareClaim(listed) };
   if (!listed.call || !isCorrected) return {};
   const call = await prober.run(listed.call, after);
   if (stopsWorking(listed.call.result, call.result))
     return { finding: asDoubt({ ...listed, call }) };
-  const corrected = await asCorrected({ ...listed, call }, confirming);
+  const corrected = await asCorrected({ ...listed, call }, context);
   return corrected ? { finding: { ...corrected, isRare: true, wanted: "" } } : {};
 }
 
 /** A bug is old only if today's code gives the same result. Otherwise it is a doubt. */
-async function judgeNote(claim: RunClaim, { task, prober, tree }: Confirming): Promise<Finding> {
+async function judgeNote(claim: RunClaim, { task, prober, tree }: FaultContext): Promise<Finding> {
   // A doubt that no call shows can only be settled in words.
   const settlesDoubt = withStatus(task.findings ?? [], "doubted").some(({ call }) => !call);
   const today = claim.call && (await prober.run(claim.call, tree, false)).result;
@@ -219,7 +231,7 @@ async function judgeNote(claim: RunClaim, { task, prober, tree }: Confirming): P
 }
 
 /** A fault is corrected if its call gives another result than before. */
-async function asCorrected(claim: Claim, { prober, before, isCorrected }: Confirming) {
+async function asCorrected(claim: Claim, { prober, before, isCorrected }: FaultContext) {
   if (!isCorrected || !isShown(claim, prober)) return null;
   const was = claim.call ? (await prober.run(claim.call, before, false)).result : "";
   if (matchesSteady(was, claim.call?.result)) return null;
@@ -227,7 +239,7 @@ async function asCorrected(claim: Claim, { prober, before, isCorrected }: Confir
 }
 
 /** No caller has met a fault that a change of comments alone corrects. */
-function keepsCode({ before, after, syntax }: Confirming): boolean {
+function keepsCode({ before, after, syntax }: FaultContext): boolean {
   const changes = changesBetween(before, after);
   const codeIn = (tree: Tree, path: Path) => {
     const parsed = parsedAt(tree, path, syntax);
@@ -254,7 +266,7 @@ function mayMeet({ call, should, isRegression }: Objection, { result }: Call): b
 }
 
 /** The only fault needs no call of its own, if a row of a probe shows the correction. */
-async function findCorrectedRow({ prober, before, after }: Confirming): Promise<Call | null> {
+async function findCorrectedRow({ prober, before, after }: FaultContext): Promise<Call | null> {
   for (const { script } of prober.memory.probes) {
     const was = await prober.resultsOf(script, before, false);
     for (const [input, result] of await prober.resultsOf(script, after)) {
@@ -277,8 +289,8 @@ const scriptsMax = 4;
  * The earlier corrections that a voter reverses, as decisions between the two results. Those that
  * had restored today's result are `broken` again.
  */
-async function findUndone(confirming: Confirming) {
-  const { task, prober, before, after, isCorrected } = confirming;
+async function findUndone(context: FaultContext) {
+  const { task, prober, before, after, isCorrected } = context;
   const broken: Objection[] = [];
   const mayUndo = isVote(task) && isCorrected && prober.canRun;
   const earlier = mayUndo ? withStatus(task.findings ?? [], "corrected") : [];
@@ -292,7 +304,7 @@ async function findUndone(confirming: Confirming) {
     if (call.result !== wrong || (await prober.run(known, before, false)).result === wrong)
       continue;
     const reading = (one: Call) => `${claimLine({ says: "One reading", quote, call: one })}.`;
-    const { objection } = await confirmObjection({ says, quote, call }, known.result, confirming);
+    const { objection } = await confirmObjection({ says, quote, call }, known.result, context);
     if (objection.isRegression) broken.push(objection);
     else undone.push({ says: reading(call), quote, call, others: [reading(known)] });
   }
@@ -303,14 +315,14 @@ async function findUndone(confirming: Confirming) {
  * A change of a working call that no words demand is a regression, also if it is listed as a
  * surprise, a decision or a corrected fault. What a review has asked for needs no quote.
  */
-async function findRegressions(claims: readonly RunClaim[], confirming: Confirming) {
-  const { task, prober, tree, brief } = confirming;
+async function findRegressions(claims: readonly RunClaim[], context: FaultContext) {
+  const { task, prober, tree, brief } = context;
   if (!brief || task.purpose === "review" || task.purpose === "revise") return [];
   const regressions: Objection[] = [];
   for (const claim of claims.filter((one) => one.quote === "" && isShown(one, prober))) {
     const { kind, call } = claim;
     if (kind !== "surprise" && (!["decision", "fault"].includes(kind) || !call)) continue;
-    if (call && confirming.usesNewOption(call)) continue;
+    if (call && context.usesNewOption(call)) continue;
     const today = call ? (await prober.run(call, tree, false)).result : "";
     const worked = succeeds(today) && !reportsError(today);
     const breaks =

@@ -63,3 +63,9 @@ export interface ExaminedWork {
     readonly answers: readonly DecisionAnswer[];
   };
 }
+
+/** One agent's review of that work: what it is asked to do, and the probes that it has run. */
+export interface ReviewSession extends ExaminedWork {
+  readonly task: Review;
+  readonly prober: Prober;
+}

@@ -33,16 +33,12 @@ import { joinWithheld } from "../../../features/withheld-patches/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import type { AgentAssignment } from "../assignment.ts";
 import type { BesideTry } from "../solving/code.ts";
-import {
-  confirmClaims,
-  knownDecisions,
-  runCalls,
-  type Examining,
-  type Reviewing,
-} from "./confirm-claims.ts";
+import { confirmClaims, startCalls } from "./confirm-claims.ts";
+import { knownDecisions } from "./confirm-decisions.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "../conversation.ts";
-import type { ExaminedWork } from "./examined-work.ts";
-import { openMarks } from "./marks.ts";
+import type { ExaminedWork, ReviewSession } from "./examined-work.ts";
+import { openMarks, type Marks } from "./marks.ts";
+import type { Submission } from "./submission.ts";
 import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
 import type { AgentDraft } from "../workspace.ts";
 
@@ -75,12 +71,15 @@ interface Progress {
   isTold: boolean;
 }
 
-export async function openExaminer(context: Reviewing, openTry: OpenTry): Promise<AgentAssignment> {
-  const { task, prober } = context;
+export async function openExaminer(
+  session: ReviewSession,
+  openTry: OpenTry,
+): Promise<AgentAssignment> {
+  const { task, prober } = session;
   const progress: Progress = { taken: 0, written: { setup: [], claims: [] }, isTold: false };
   const marks = openMarks(prober);
-  const examining = (): Examining => ({ ...context, marks, taken: current().version });
-  const beside: BesideTry = (patch) => runCalls(patch, progress.written, examining());
+  const beside: BesideTry = (patch) =>
+    startCalls({ taken: current().version, patch, written: progress.written }, session);
   const all = await Promise.all(
     task.versions.map(async (one, i) => candidateOf(one, await openTry(one, i, beside))),
   );
@@ -96,8 +95,8 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
     progress.taken = index;
     return { text: `Your workspace is version ${letterOf(index)}.`, hasFailed: false };
   }
-  const probe = (text: string) => prober.probe(text, treesOf(task, current(), context));
-  const scene = (text: string) => prober.scene(text, treesOf(task, current(), context));
+  const probe = (text: string) => prober.probe(text, treesOf(task, current(), session));
+  const scene = (text: string) => prober.scene(text, treesOf(task, current(), session));
   const drafts = all.flatMap(({ memory = {} }, i) =>
     Object.entries(memory).map(([name, part]) => [`${name} ${i}`, part] as const),
   );
@@ -105,7 +104,7 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
     task: current().task,
     asked: current().asked,
     effort: 1,
-    draft: switchingDraft(context.tree, () => current().draft),
+    draft: switchingDraft(session.tree, () => current().draft),
     tree: () => current().draft.tree(),
     memory: { ...Object.fromEntries(drafts), progress, probes: prober.memory, marks: marks.memory },
     tools: {
@@ -126,22 +125,23 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
       if (!isInForm && reply.mode === null && current().draft.edits().length === 0) {
         return refuseMalformed("The reply has no line of the form, not even `summary:`.");
       }
-      const lifted = [...(progress.written.lifted ?? []), ...liftedClaims(rest, context)];
+      const lifted = [...(progress.written.lifted ?? []), ...liftedClaims(rest, session)];
       progress.written = { ...mergeClaims(progress, read), lifted };
       const body = overview ? `${overviewBlock(overview)}\n${read.rest}` : read.rest;
-      return withExamination(await current().check({ ...reply, body }), progress, examining());
+      const checked = await current().check({ ...reply, body });
+      return withExamination(checked, current().version, { progress, marks }, session);
     },
   };
 }
 
-const knownSurprises = ({ task, shown }: Pick<Examining, "task" | "shown">) =>
+const knownSurprises = ({ task, shown }: Pick<ReviewSession, "task" | "shown">) =>
   (task.versions[0]?.examination ?? shown?.examined)?.surprises ?? [];
 
 /** A finding is named by its number, and anything without a call also by its sentence. */
-function liftedClaims(body: string, examining: Pick<Examining, "task" | "shown">) {
-  const { task, shown } = examining;
+function liftedClaims(body: string, session: Pick<ReviewSession, "task" | "shown">) {
+  const { task, shown } = session;
   const known = [
-    ...knownSurprises(examining),
+    ...knownSurprises(session),
     ...numberedFindings(task),
     ...blockingIn(shown?.examined),
   ];
@@ -184,10 +184,10 @@ const formLine =
 
 /** What an examiner is told besides the issue and the diffs of the code. */
 export function aboutVersions(
-  examining: ExaminedWork & Pick<Examining, "task">,
+  session: ExaminedWork & Pick<ReviewSession, "task">,
   onlyChecks = false,
 ): readonly Section[] {
-  const { task, hasShell } = examining;
+  const { task, hasShell } = session;
   const about = task.versions.flatMap((version, i): Section[] => {
     const { suite, flags, flagged = [], docs } = version;
     const lines = [
@@ -214,14 +214,14 @@ export function aboutVersions(
   });
   // A voter who has read why a result was chosen excuses a task that fails because of it.
   const isBlind = hasShell && usesProgram(task) && !onlyChecks;
-  const decisions = isBlind ? "" : knownDecisions(examining).map(claimLine).join("\n");
+  const decisions = isBlind ? "" : knownDecisions(session).map(claimLine).join("\n");
   return [
     ...about,
     [
       isVote(task)
         ? "changes for today's callers that are called unavoidable; try to avoid those that matter"
         : "surprises that are listed already",
-      knownSurprises(examining).map(claimLine).join("\n"),
+      knownSurprises(session).map(claimLine).join("\n"),
     ],
     ["decisions that are listed already", decisions],
   ];
@@ -261,7 +261,7 @@ function treesOf({ versions }: Review, { draft, version }: Candidate, { tree }: 
 }
 
 /** The size of an election's first correction says how much voting a revision needs. */
-function measureRevision(patch: Solution, { task, taken, tree }: Examining) {
+function measureRevision({ taken, patch }: Submission, { task, tree }: ReviewSession) {
   if (!beginsRevision(task)) return {};
   const [before, generated] = [wholeTreeOf(tree, taken), regeneratedIn(patch.generation)];
   const changes = changesBetween(before, wholeTreeOf(tree, patch));
@@ -275,32 +275,34 @@ function measureRevision(patch: Solution, { task, taken, tree }: Examining) {
 
 async function withExamination(
   checked: CheckedAnswer,
-  progress: Progress,
-  examining: Examining,
+  taken: Solution,
+  { progress, marks }: { readonly progress: Progress; readonly marks: Marks },
+  session: ReviewSession,
 ): Promise<CheckedAnswer> {
   const { answer: patch, feedback } = checked;
   if (patch.kind !== "code") {
     const { written, confirmed = [] } = progress;
-    examining.marks.memory.untried = written.claims
+    marks.memory.untried = written.claims
       .filter(({ kind, says }) => kind === "fault" && !confirmed.includes(says))
       .map(({ says }) => says);
     return checked;
   }
-  const { examination, problems } = await confirmClaims(patch, progress.written, examining);
+  const submission = { taken, patch, written: progress.written };
+  const { examination, problems } = await confirmClaims(submission, session, marks);
   const { decisions, surprises = [], tasks = [] } = examination;
   progress.confirmed = [...readFindings(examination), ...decisions, ...surprises, ...tasks].map(
     ({ says }) => says,
   );
-  const { notes } = examining.taken;
-  const withheld = joinWithheld(examining.taken.withheld, patch.withheld);
-  const { task, hasShell, prober } = examining;
+  const { notes } = taken;
+  const withheld = joinWithheld(taken.withheld, patch.withheld);
+  const { task, hasShell, prober } = session;
   const isDeep = hasShell && !isSmallFix(task);
   const depth = isDeep && task.purpose === "compare" && prober.harness && ({ isDeep } as const);
   const answer = {
     ...patch,
     ...(withheld && { withheld }),
     ...(notes && { notes }),
-    examination: { ...examination, ...depth, ...measureRevision(patch, examining) },
+    examination: { ...examination, ...depth, ...measureRevision(submission, session) },
   };
   if (problems.length === 0 || progress.isTold) return { ...checked, answer };
   progress.isTold = true;

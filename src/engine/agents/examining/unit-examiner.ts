@@ -19,7 +19,7 @@ import {
   type AgentAssignment,
   type UnitContext,
 } from "../assignment.ts";
-import type { Reviewing } from "./confirm-claims.ts";
+import type { ReviewSession } from "./examined-work.ts";
 import { aboutVersions, openExaminer } from "./examiner.ts";
 import { examinedWorkOf } from "./examined-unit.ts";
 import type { Prober } from "./probe-tool.ts";
@@ -63,8 +63,8 @@ export function voterAssignment(
   context: UnitContext,
 ): Promise<AgentAssignment> {
   const [work, revision] = [examinedWorkOf(context), activeRevisionOf(context.run, context.index)];
-  const open = (reviewing: Reviewing, sections: readonly Section[]) =>
-    openReview(task, reviewing, sections, context);
+  const open = (session: ReviewSession, sections: readonly Section[]) =>
+    openReview(task, session, sections, context);
   if (!revision) return openVoter(task, work, { open });
   const { onlyChecks = false } = task;
   const patch = onlyChecks ? withoutApprovedFacts(task.patch, revision) : task.patch;
@@ -77,14 +77,14 @@ export function voterAssignment(
 
 async function openReview(
   task: TaskOf<"examine" | "vote">,
-  reviewing: Reviewing,
+  session: ReviewSession,
   sections: readonly Section[],
   context: UnitContext,
 ): Promise<AgentAssignment> {
-  const { task: review, prober } = reviewing;
-  const page = reviewing.page?.sections(review) ?? [];
+  const { task: review, prober } = session;
+  const page = session.page?.sections(review) ?? [];
   const asked = questionFor(review, [...sections, ...page], context, prober);
-  const reviewer = await openExaminer(reviewing, (one, _, beside) =>
+  const reviewer = await openExaminer(session, (one, _, beside) =>
     openUnitTry(one, { task, asked }, review, context, beside),
   );
   const checked = withLayoutCheck(reviewer, review, context);

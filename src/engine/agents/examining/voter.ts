@@ -31,9 +31,8 @@ import { changesBetween } from "../../tree/merge.ts";
 import type { AgentAssignment } from "../assignment.ts";
 import type { ToolResult } from "../conversation.ts";
 import { approval, confirmVote, openCheckingVoter, refuseEmptyVote } from "./checking-voter.ts";
-import type { Reviewing } from "./confirm-claims.ts";
 import { aboutVersions } from "./examiner.ts";
-import type { ExaminedWork } from "./examined-work.ts";
+import type { ExaminedWork, ReviewSession } from "./examined-work.ts";
 import {
   changedRowText,
   glanceCharsMax,
@@ -62,7 +61,7 @@ interface VoterTerms {
   /** Where an elected patch or somebody's change is corrected: why, and the whole correction. */
   readonly revision?: readonly Section[];
   /** Opens the assignment of an examiner who is shown these sections. */
-  open(reviewing: Reviewing, sections: readonly Section[]): Promise<AgentAssignment>;
+  open(session: ReviewSession, sections: readonly Section[]): Promise<AgentAssignment>;
 }
 
 export async function openVoter(
@@ -72,8 +71,8 @@ export async function openVoter(
 ): Promise<AgentAssignment> {
   const { patch, history } = task;
   const [review, prober] = [reviewOf(task, terms.past), work.openProber([patch])];
-  const reviewing = { ...work, task: review, prober };
-  const known = [...voterSections(task, reviewing, terms.revision), ...findingSections(review)];
+  const session = { ...work, task: review, prober };
+  const known = [...voterSections(task, session, terms.revision), ...findingSections(review)];
   if (task.onlyChecks) {
     const isEdited = !!history?.before && history.before.key !== patch.key;
     // With a shell, a voter can read the code around a correction.
@@ -81,12 +80,12 @@ export async function openVoter(
     const page = work.page?.sections(review, false) ?? [];
     const sections = [...work.sections(isCorrectionEnough ? [] : [patch]), ...known, ...page];
     const asked = askCheck(sections, review, prober.harness);
-    return openCheckingVoter(task, asked, { ...reviewing, numbered: numberedFindings(review) });
+    return openCheckingVoter(task, asked, { ...session, numbered: numberedFindings(review) });
   }
   if (!usesProgram(review) || !work.hasShell || !prober.harness) {
-    const opened = await terms.open(reviewing, [...work.sections([patch]), ...known]);
+    const opened = await terms.open(session, [...work.sections([patch]), ...known]);
     const asked = { ...opened.asked, angle: angleOf({ n: task.n + 1 }) };
-    return asVoter({ ...opened, asked }, task, reviewing);
+    return asVoter({ ...opened, asked }, task, session);
   }
   // Whoever has read the patch tries what it was written for. So the users' tasks come first.
   const diffs = versionSections([patch], work.tree).map(([, diff]): Section => [
@@ -97,11 +96,11 @@ export async function openVoter(
     .flatMap(([name, body]) => (body.trim() ? `## ${name}\n${body}` : []))
     .join("\n\n");
   const done = (patch.examination?.tasks ?? []).map(({ says }) => says).join("\n");
-  const opened = await terms.open(reviewing, [
+  const opened = await terms.open(session, [
     ...work.sections([]),
     ["tasks that an earlier voter has done; choose others", done],
   ]);
-  return withTasksFirst(asVoter(opened, task, reviewing), text);
+  return withTasksFirst(asVoter(opened, task, session), text);
 }
 
 /** @param withheld shown once the voter has written down its tasks, or has answered without any. */
@@ -130,11 +129,11 @@ function withTasksFirst(voter: AgentAssignment, withheld: string): AgentAssignme
 function asVoter(
   opened: AgentAssignment,
   task: TaskOf<"vote">,
-  reviewing: Reviewing,
+  session: ReviewSession,
 ): AgentAssignment {
   const voting = { hasAnswered: false, hasPatch: false, written: null as WrittenClaims | null };
-  const code = treeAfterEdits(reviewing.tree, task.patch.edits);
-  const numbered = numberedFindings(reviewing.task);
+  const code = treeAfterEdits(session.tree, task.patch.edits);
+  const numbered = numberedFindings(session.task);
   return {
     ...opened,
     memory: { ...opened.memory, voting },
@@ -153,7 +152,7 @@ function asVoter(
         const { marks = [] } = handoverOf(opened.finish?.(vote) ?? vote) ?? {};
         const hasDoubts = marks.length + withStatus(numbered, "doubted").length > 0;
         // Its scenes may have taken the pull request's pictures.
-        isBare = !hasDoubts && !reviewing.prober.hasScenes && !changesAccount(head, task.patch);
+        isBare = !hasDoubts && !session.prober.hasScenes && !changesAccount(head, task.patch);
         if (isBare && !task.patch.suite?.isPostponed) return { answer: vote };
       }
       voting.hasAnswered = true;
@@ -168,13 +167,13 @@ function asVoter(
         mode: reply.mode ?? (body.trim() ? null : "as it is"),
       });
       const { answer } = checked;
-      if (answer.kind === "code" && !approves && isUnproved(answer, reviewing.task))
+      if (answer.kind === "code" && !approves && isUnproved(answer, session.task))
         return { ...checked, answer: spoilSample("check", "its objection did not reproduce") };
       voting.hasPatch ||= answer.kind === "code";
       if (voting.hasPatch || checked.malformed || !voting.written) return checked;
       // If its correction never passes the try, its faults go to a corrector.
       const { vote, problems } = await confirmVote(voting.written, code, {
-        ...reviewing,
+        ...session,
         numbered,
       });
       // A claim that could not be confirmed must not end in an approval.
@@ -198,20 +197,20 @@ function isUnproved({ examination }: Solution, { objections }: Review): boolean 
 /** What a voter is told about the patch, besides its diff and its findings. */
 function voterSections(
   { patch, history, ...seat }: TaskOf<"vote">,
-  reviewing: Reviewing,
+  session: ReviewSession,
   revision?: readonly Section[],
 ): readonly Section[] {
   const [before, onlyChecks] = [history?.before, seat.onlyChecks === true];
   // A revision shows its whole correction, which contains the last one.
-  const last = before && !revision ? correctionText(before, patch, reviewing.tree, onlyChecks) : "";
+  const last = before && !revision ? correctionText(before, patch, session.tree, onlyChecks) : "";
   // The examiner's summary may be about versions that a voter does not see.
-  const task = { ...reviewing.task, versions: [{ ...patch, summary: "" }] };
+  const task = { ...session.task, versions: [{ ...patch, summary: "" }] };
   return [
     ...(revision ?? []),
-    ...aboutVersions({ ...reviewing, task }, onlyChecks).filter(
+    ...aboutVersions({ ...session, task }, onlyChecks).filter(
       ([title]) => !title.startsWith("tests of"),
     ),
-    ...factsAbout(patch, reviewing, onlyChecks && !revision).filter(
+    ...factsAbout(patch, session, onlyChecks && !revision).filter(
       ([, text]) => text !== testFilesText(patch),
     ),
     [onlyChecks ? "the correction" : "its last correction, to be checked too", last],

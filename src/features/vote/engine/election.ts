@@ -24,9 +24,11 @@ import { redactShapes } from "../../../core/text/redact.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
-import type { Reviewing } from "../../../engine/agents/examining/confirm-claims.ts";
 import { aboutVersions, openExaminer } from "../../../engine/agents/examining/examiner.ts";
-import type { ExaminedWork } from "../../../engine/agents/examining/examined-work.ts";
+import type {
+  ExaminedWork,
+  ReviewSession,
+} from "../../../engine/agents/examining/examined-work.ts";
 import type { KnownRow } from "../../../engine/agents/examining/probe-tool.ts";
 import { failuresText } from "../../../engine/agents/solving/test-runs-in-tries.ts";
 import {
@@ -123,9 +125,9 @@ function voterOf(
   tries: Tries,
   { versions: [own], found }: Electing,
 ): Promise<AgentAssignment> {
-  function open(reviewing: Reviewing, sections: readonly Section[]) {
-    const asked = askCorrection(sections, reviewing.task, reviewing.prober.harness);
-    return openExaminer(reviewing, (one) => openCandidateTry(one, { task, asked }, start, tries));
+  function open(session: ReviewSession, sections: readonly Section[]) {
+    const asked = askCorrection(sections, session.task, session.prober.harness);
+    return openExaminer(session, (one) => openCandidateTry(one, { task, asked }, start, tries));
   }
   if (!found) return openVoter(task, work, { open });
   const failures = [
