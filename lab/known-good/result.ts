@@ -99,10 +99,10 @@ function findDiffering({ clone, commit }: Entry, folder: string): readonly strin
 /** A job runs the whole suite if it has all files, and names nearly as many tests as the base. */
 function countSuiteRuns(all: readonly LoggedJob[], run: Run | null): number {
   const jobs = all.filter(({ isNarrowed }) => !isNarrowed);
-  if (run?.findings?.test.byExitCode) {
+  if (run?.baseTests.findings?.test.byExitCode) {
     return jobs.filter(({ command }) => command === commandsOf(run).test).length;
   }
-  const { passed = Infinity, failed = 0 } = run?.findings?.counts ?? {};
+  const { passed = Infinity, failed = 0 } = run?.baseTests.findings?.counts ?? {};
   return jobs.filter(({ tests }) => tests >= 0.9 * (passed + failed)).length;
 }
 

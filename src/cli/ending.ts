@@ -279,10 +279,10 @@ function whatNext(run: Run, place: LocalRunPlace): string {
   const again = place.kept
     ? "then run the same command with a new folder for --keep: it starts from your last commit."
     : "then run the same command again: it starts over from your last commit.";
-  if (run.phase.kind === "failed" && run.baseTests === "unusable") {
-    const found = run.answersOnly
+  if (run.phase.kind === "failed" && run.baseTests.kind === "unusable") {
+    const found = run.baseTests.wasAnswersOnly
       ? "found that the issue needs a change"
-      : run.withoutCode
+      : run.baseTests.withoutCode
         ? "found no program to start"
         : "began while the tests ran";
     const paid =

@@ -59,7 +59,7 @@ export function openTiming(now: () => number = () => performance.now()) {
 
 /** The test command, and the repository's test script where that does more. */
 export function testCommands(run: Run): readonly (string | null)[] {
-  const { whole, steps = [], builds } = run.findings?.test.script ?? {};
+  const { whole, steps = [], builds } = run.baseTests.findings?.test.script ?? {};
   const others = [whole, ...steps, builds?.whole, ...(builds?.steps ?? [])];
   return [commandsOf(run).test, ...others.map((one) => one?.command ?? null)];
 }

@@ -65,7 +65,7 @@ describe("the test command", () => {
     expect(one.calls).not.toContain("sample");
     free = true;
     await one.play(10 * minute);
-    expect(one.run()).toMatchObject({ baseTests: "passed", retries: new Map() });
+    expect(one.run()).toMatchObject({ baseTests: { kind: "usable" }, retries: new Map() });
     expect(one.calls).toContain("sample");
   });
 });

@@ -116,7 +116,7 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
     sandbox: () => ({
       async run(job) {
         const { ms = 0, output } = scene.baseTests ?? {};
-        if (job.command.includes("--test") && one.run().baseTests === "due") await sleep(ms);
+        if (job.command.includes("--test") && one.run().baseTests.kind === "due") await sleep(ms);
         if (output) return { kind: "finished", code: 1, output, ms };
         return { ...(await sandbox.run(job)), ...(ms > 0 && { ms }) };
       },
@@ -330,7 +330,7 @@ describe("an early solution", () => {
       callsTools: true,
     });
     await one.play(10 * minute);
-    expect(one.run().ciOnly).toBeDefined();
+    expect(one.run().baseTests.kind).toBe("ciOnly");
     const [, next] = of("code").filter(({ about }) => about.task.n === 0);
     expect([next?.tools, next?.turns]).toEqual([undefined, []]);
     expect(textOf(next)).toContain("solver 0");
@@ -460,7 +460,10 @@ describe("the tests on the base", () => {
     await one.play(2 * minute);
     expect([of("brief").length, of("approval").length, of("code").length]).toEqual([1, 0, 2]);
     expect(textOf(of("code")[0])).toMatch(/how Quorum checks a change[^]*node --test/u);
-    expect(one.run()).toMatchObject({ baseTests: "due", units: [{ phase: { kind: "waiting" } }] });
+    expect(one.run()).toMatchObject({
+      baseTests: { kind: "due" },
+      units: [{ phase: { kind: "waiting" } }],
+    });
     await one.play(10 * minute);
     expect(one.run().units[0]?.phase.kind).toBe("merged");
     expect(of("code")).toHaveLength(2);
@@ -484,9 +487,9 @@ describe("the tests on the base", () => {
     const terms = { mode: "plan" } as const;
     const { one, of } = playing({ terms, baseTests: { ms: 3 * minute } });
     await one.play(2 * minute);
-    expect(one.run()).toMatchObject({ baseTests: "due", phase: { kind: "approval" } });
+    expect(one.run()).toMatchObject({ baseTests: { kind: "due" }, phase: { kind: "approval" } });
     await one.play(10 * minute);
-    expect(one.run()).toMatchObject({ baseTests: "passed", phase: { kind: "approval" } });
+    expect(one.run()).toMatchObject({ baseTests: { kind: "usable" }, phase: { kind: "approval" } });
     expect(of("code")).toEqual([]);
   });
 

@@ -131,8 +131,8 @@ it.runIf(canPlay)(`corrects faults of the page, and shows it${needsChromium}`, l
 
   const calls = s.asked.filter(({ about }) => about.task.role === "setup").length;
   const second = await s.labelled("quorum:auto", request);
-  await until("it is known", () => !!s.run(second).findings?.search);
-  expect(s.run(second).findings?.search?.application).toEqual(recipe);
+  await until("it is known", () => !!s.run(second).baseTests.findings?.search);
+  expect(s.run(second).baseTests.findings?.search?.application).toEqual(recipe);
   expect(s.asked.filter(({ about }) => about.task.role === "setup")).toHaveLength(calls);
   expect(s.logged).toEqual([]);
 });

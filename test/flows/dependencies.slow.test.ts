@@ -35,7 +35,7 @@ it.runIf(isolates)(
     });
     const issue = await s.labelled("quorum:auto", text);
     await done(s, issue);
-    expect(s.run(issue).findings?.counts).toMatchObject({ passed: 1, failed: 0 });
+    expect(s.run(issue).baseTests.findings?.counts).toMatchObject({ passed: 1, failed: 0 });
     expect(await s.pulls()).toHaveLength(1);
     expect(registry.requests).toHaveLength(1);
     const written = [s.events, s.logged, await s.pulls(), await s.comments(issue)];

@@ -48,7 +48,7 @@ it.runIf(isolates)("detects the test command, verifies with it and reports both"
 
   const { run, status } = await shown(s, issue, isReady);
   const red = [expect.stringContaining("text is refused")];
-  expect(run.findings).toMatchObject({
+  expect(run.baseTests.findings).toMatchObject({
     test: { source: expect.stringContaining("package.json") },
     counts: { passed: 1, failed: 1 },
     red,

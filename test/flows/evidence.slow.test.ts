@@ -120,8 +120,8 @@ describe.runIf(isolates)("with the real sandbox", () => {
   });
 
   it("runs a repository's code without the network and without secrets", async () => {
-    const seen = await shown(s, issue, ({ findings }) => findings !== undefined);
-    expect(seen.run.findings?.counts).toMatchObject({ passed: 1, failed: 0 });
+    const seen = await shown(s, issue, ({ baseTests }) => baseTests.findings !== undefined);
+    expect(seen.run.baseTests.findings?.counts).toMatchObject({ passed: 1, failed: 0 });
     expectIn(seen.status, findingsMarkdown(seen.run));
   });
 

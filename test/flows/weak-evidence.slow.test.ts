@@ -54,7 +54,7 @@ const evidenceOf = (run: Run): string => String(evidenceLines(run)[0]);
 const escaped = (text: string): string => JSON.stringify(text).slice(1, -1);
 
 /** What agents are told about the test command. */
-const checksOf = ({ findings, started: { config } }: Run): string =>
+const checksOf = ({ baseTests: { findings }, started: { config } }: Run): string =>
   escaped(checksSection(findings?.test, testLimitMs(config.limits, findings?.test))[1]);
 
 const passingCi = async () => ({ conclusion: "success", output: "" }) as const;
@@ -81,7 +81,7 @@ process.exitCode = wrong.length;
     const { s, run, conclusion, gate, body, evidence } = await started(script, { files });
     expect(s.shown("code")).toContain("round(2.5) is not 3");
     expect(conclusion).toBe("success");
-    expect(run.findings?.test.byExitCode).toBe(true);
+    expect(run.baseTests.findings?.test.byExitCode).toBe(true);
     expect(winnerOf(run.units[0])?.tests).toHaveLength(1);
     expect(winnerOf(run.units[0])?.read).toBeFalsy();
     expect(gate).toContain(
@@ -100,7 +100,7 @@ process.exitCode = wrong.length;
     const script = { unit: "files: round.mjs\ntests: none", code };
     const result = await started(script, { files: detected });
     expectWeak(result);
-    expect(result.run.findings?.test.byExitCode).toBe(true);
+    expect(result.run.baseTests.findings?.test.byExitCode).toBe(true);
     expect(winnerOf(result.run.units[0])?.tests).toEqual([]);
   });
 });
@@ -123,8 +123,8 @@ describe.runIf(isolates)("a repository without tests", () => {
     };
     const result = await started(script, { files, ci: passingCi });
     const { s, issue, run, number, body } = result;
-    expect(run.findings?.test.isBuildOnly).toBe(true);
-    expect(run.findings?.test.redBase).toBeUndefined();
+    expect(run.baseTests.findings?.test.isBuildOnly).toBe(true);
+    expect(run.baseTests.findings?.test.redBase).toBeUndefined();
     expect(s.shown("code")).toMatch(new RegExp(`${phrases.checksFail}.*not built`, "u"));
     const withTests = openPrompts("src/core/prompts/code.yaml")("withTests");
     expect(s.shown("code")).not.toContain(escaped(withTests));
@@ -160,14 +160,14 @@ describe.runIf(isolates)("a test script that is red on the base", () => {
     const script = { unit: "files: round.mjs\ntests: test/run.sh", code };
     const result = await started(script, { files });
     const { s, run, body } = result;
-    expect(run.findings?.test).toMatchObject({
+    expect(run.baseTests.findings?.test).toMatchObject({
       isBuildOnly: true,
       redBase: expect.stringMatching(/\b1\b.*the year is wrong/u),
     });
     expect(s.shown("code")).toContain(checksOf(run));
     expectWeak(result);
     expect(body).toContain(evidenceOf(run));
-    expect(body).toContain(run.findings?.test.redBase);
+    expect(body).toContain(run.baseTests.findings?.test.redBase);
   });
 });
 
@@ -213,7 +213,7 @@ describe.runIf(isolates)("a suite that takes longer than the limit", () => {
     const { s, run, late, evidence } = result;
     expect(late).toHaveLength(1);
     expect(s.shown("code")).toMatch(new RegExp(`${phrases.existingTestsFail}[^"]*round`, "u"));
-    expect(run.findings?.test).toMatchObject({ part: {}, time: { limitMs: 600_000 } });
+    expect(run.baseTests.findings?.test).toMatchObject({ part: {}, time: { limitMs: 600_000 } });
     expect(s.shown("code")).toContain(checksOf(run));
     expectWeak(result);
     expect(ciRunsTheRest(run)).toBe(false);
@@ -224,7 +224,10 @@ describe.runIf(isolates)("a suite that takes longer than the limit", () => {
     const scene = { files: { ...configured, ...workflow("npm test") }, ci: passingCi };
     const { run, conclusion, gate, body } = await slow(scene);
     expect([conclusion, gate]).toEqual(["success", expect.stringContaining(conditionNames.ci)]);
-    expect([run.findings?.test.part?.isInWorkflows, ciRunsTheRest(run)]).toEqual([true, true]);
+    expect([run.baseTests.findings?.test.part?.isInWorkflows, ciRunsTheRest(run)]).toEqual([
+      true,
+      true,
+    ]);
     expect(body).toContain(evidenceOf(run));
   });
 

@@ -6,6 +6,7 @@ import { verdictOf } from "../../src/core/pull-request/record.ts";
 import { evidenceLines, partLines, untestedSentences } from "../../src/core/report/evidence.ts";
 import { fullEvidence } from "../../src/core/report/full-evidence.ts";
 import { onGitHub } from "../../src/core/report/medium.ts";
+import { withBaseFindings } from "../../src/core/run/base-tests.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { TestCommand } from "../../src/core/verify/test-command-order.ts";
@@ -18,14 +19,17 @@ const recorded = eventsOf("without-tests").reduce<Run | null>(evolve, null);
 /** @param hasTests whether the winner brings tests that fail on the old code. */
 function textsFor(more: Partial<TestCommand>, hasTests = false) {
   const [state] = recorded?.units ?? [];
-  assert(!!recorded?.findings && state?.phase.kind === "elected" && !!state.phase.won, "it waits");
-  const { isBuildOnly: _, byExitCode: __, ...command } = recorded.findings.test;
+  assert(
+    !!recorded?.baseTests.findings && state?.phase.kind === "elected" && !!state.phase.won,
+    "it waits",
+  );
+  const { isBuildOnly: _, byExitCode: __, ...command } = recorded.baseTests.findings.test;
   const test = { ...command, time: { baseMs: 1000, limitMs: 600_000 }, ...more };
   const code = state.phase.won.code.map((edit) => ({ ...edit, path: pathAt("a.js") }));
   const won = { ...state.phase.won, code, ...(hasTests && { tests: code, read: false }) };
   const proof = { tests: 2, own: [], runs: 1 };
   const units = [{ ...state, phase: { ...state.phase, won, proof } }];
-  const run = { ...recorded, units, findings: { ...recorded.findings, test } };
+  const run = withBaseFindings({ ...recorded, units }, { ...recorded.baseTests.findings, test });
   const conditions = verdictOf(run, 0).conditions.filter(({ kind }) =>
     ["verified", "approval"].includes(kind),
   );

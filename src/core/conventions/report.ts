@@ -196,7 +196,8 @@ function factsShownBy(run: Run, i?: number) {
     units: run.plan.units.filter(isMeant),
     type: changeTypeOf(describeChange(run, i)),
     /** One for each unit, or none. A build that passes is no test. */
-    proofs: proofs.length === states.length && !run.findings?.test.isBuildOnly ? proofs : [],
+    proofs:
+      proofs.length === states.length && !run.baseTests.findings?.test.isBuildOnly ? proofs : [],
     docs: winners.flatMap(({ docs }) => docs ?? []),
     mayBreak: flags.includes("api-broken") || flags.includes(regressionFlag),
     command: shownTestCommand(run),

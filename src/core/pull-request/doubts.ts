@@ -60,7 +60,7 @@ export function defersDoubts(run: Run, i: number): boolean {
   const reachesMoreCi = hasCiAfterMerge === true || run.ci.silent.length > 0;
   const terms = {
     switches: config.redFlags,
-    namesTests: usesSandbox(run) && !run.findings?.test.byExitCode,
+    namesTests: usesSandbox(run) && !run.baseTests.findings?.test.byExitCode,
     // A child run installs from the run branch, and install scripts can reach registries.
     runsOutside: reachesMoreCi || config.install?.scripts === true,
   };
@@ -132,7 +132,7 @@ export const finalApprovalReasons = (run: Run): readonly string[] => [
 
 /** Why every change of the run needs a review; null if the evidence can suffice. */
 function weaknessOfRun(run: Run): string | null {
-  const test = run.findings?.test;
+  const test = run.baseTests.findings?.test;
   if (test?.redBase) return "the test command fails on the base";
   if (test?.isBuildOnly) return "the repository has no tests";
   return test?.part && !ciRunsTheRest(run) ? "only some tests ran, and no CI runs the rest" : null;
@@ -142,7 +142,7 @@ function weaknessOfRun(run: Run): string | null {
  * Why this unit needs a review, or null. The units of a child run have passed a gate of their own.
  */
 function weaknessOfUnit(run: Run, i: number): string | null {
-  const [unit, state, test] = [run.plan.units[i], run.units[i], run.findings?.test];
+  const [unit, state, test] = [run.plan.units[i], run.units[i], run.baseTests.findings?.test];
   if (state?.phase.kind !== "elected" && state?.phase.kind !== "merged") return null;
   // The runs of earlier releases, which did not time their tests, keep their rules.
   if (!unit || state.skipped !== undefined || !test?.time || !usesSandbox(run)) return null;

@@ -246,7 +246,7 @@ function sandboxTermsOf(run: Run): PullRequest["sandbox"] {
   return { isUsed: usesSandbox(run), checks };
 }
 
-function checksOf({ findings }: Run): string {
+function checksOf({ baseTests: { findings } }: Run): string {
   if (findings?.test.isBuildOnly) return "the checks that need no tests";
   if (findings?.test.part) return "the new and the affected tests";
   return findings?.test.byExitCode ? "the test command" : "named tests";

@@ -4,6 +4,7 @@ import type { Task, TaskOf } from "../election/election.ts";
 import type { Instant } from "../kernel.ts";
 import { hasBecomeReady, isSingle } from "../pull-request/state.ts";
 import type { Action, ActionKind } from "../run/action.ts";
+import { baseTrialOf } from "../run/base-tests.ts";
 import { earlySolutionActions } from "../run/early-solutions.ts";
 import { isSettingUp, type Run } from "../run/state.ts";
 import { countBrief, countElection } from "../run/unit/count.ts";
@@ -24,12 +25,12 @@ function solversBeside(run: Run): string {
 
 /** The plan stands, and no unit has begun. */
 export function startingActivity(run: Run): string {
-  if (run.baseTests !== "due" || run.branch.head !== null) return "starting the work";
-  return baseActivity(run) + (run.baseTrial ? solversBeside(run) : "");
+  if (run.baseTests.kind !== "due" || run.branch.head !== null) return "starting the work";
+  return baseActivity(run) + (baseTrialOf(run) ? solversBeside(run) : "");
 }
 
 export function briefingActivity(run: Run): string {
-  if (run.baseTests === "due" && !run.baseTrial) return baseActivity(run);
+  if (run.baseTests.kind === "due" && !baseTrialOf(run)) return baseActivity(run);
   const count = countBrief(run, run.briefing.election);
   const tasks = count.kind === "open" ? count.tasks : [];
   const verb = tasks[0]?.role === "brief" ? "writing" : "checking";

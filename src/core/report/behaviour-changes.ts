@@ -152,7 +152,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
     ({ state, won, j }) =>
       !won && !state.skipped && !run.plan.units[j]?.starter && state.phase.kind === "merged",
   );
-  const isNewProgram = run.withoutCode && i === undefined;
+  const isNewProgram = run.baseTests.withoutCode && i === undefined;
   // The sentence on a change that was only read says this too.
   const isUncompared = !isNewProgram && unchanged + rows.length === 0 && read.length < units.length;
   const which = read.length < units.length ? `The change of ${idsText(read)}` : "This change";
@@ -196,7 +196,7 @@ const departureLine = ({ call, today, result, expected }: Departure): string =>
 
 /** Marks the calls of new code: the error that it is missing today is no result worth showing. */
 export function withNewCodeMarked(won: Winner, run: Run, i: number): Winner {
-  const creates = Boolean(run.withoutCode || run.plan.units[i]?.creates?.length);
+  const creates = Boolean(run.baseTests.withoutCode || run.plan.units[i]?.creates?.length);
   const isNew = ({ input, setup = [], today }: ChangedRow): boolean =>
     (creates && absentCodeResult.test(today)) ||
     callsNewCode([...setup, input].join("\n"), today, won.diff);

@@ -183,7 +183,7 @@ function rowOf(run: Run, r: Requirement): TraceRow {
   const units = run.plan.units.flatMap((u, i) => (u.requirements.includes(r.id) ? [i] : []));
   const states = units.flatMap((i) => run.units[i] ?? []).filter(({ skipped }) => !skipped);
   const read = r.read || (r.kind === "must" && states.some((state) => winnerOf(state)?.read));
-  const isUntested = read || r.measure || run.findings?.test.isBuildOnly;
+  const isUntested = read || r.measure || run.baseTests.findings?.test.isBuildOnly;
   const isDone = states.length > 0 && states.every(isMerged);
   const result = isUntested
     ? (firstAnswer(untestedResults, (row) => row(run, r, isDone)) ?? leftToReview)

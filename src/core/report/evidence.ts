@@ -63,13 +63,15 @@ export function weakerEvidence(test: TestCommand, hasCi?: boolean): string | nul
 /** The same for a run. */
 export function weakerEvidenceOf(run: Run): string | null {
   if (!usesSandbox(run)) return "CI only. Nothing was run in a sandbox.";
-  return run.findings ? weakerEvidence(run.findings.test, ciRunsTheRest(run)) : null;
+  return run.baseTests.findings
+    ? weakerEvidence(run.baseTests.findings.test, ciRunsTheRest(run))
+    : null;
 }
 
 /** A bullet for the full evidence; none where only provers verify. */
 export function evidenceLines(run: Run): readonly string[] {
   if (onlyProves(run)) return [];
-  const cause = run.findings?.test.redBase;
+  const cause = run.baseTests.findings?.test.redBase;
   return [
     `- Evidence: ${weakerEvidenceOf(run) ?? "named tests."}`,
     ...(cause ? [`  - ${prose(cause, 500)}`] : []),
@@ -124,20 +126,22 @@ export function findingLines(
 
 /** At most 3,500 characters. Nothing before the base was tested. */
 export function findingsMarkdown(run: Run, fold = folded): readonly string[] {
-  const { findings, ciOnly, proverLines } = run;
-  const isTested = findings && !proverLines && ciOnly === undefined;
+  const { kind, findings } = run.baseTests;
+  const isTested = findings && kind !== "proversOnly" && kind !== "ciOnly";
   const weaker = isTested && weakerEvidence(findings.test, ciRunsTheRest(run));
   return [...(weaker ? [`**Evidence:** ${weaker}`] : []), ...baseTestBlocks(run, fold)];
 }
 
 /** The same for a text that names the kind of evidence already. */
 export function baseTestBlocks(run: Run, fold = folded): readonly string[] {
-  const { findings, ciOnly, plan, proverLines } = run;
-  if (proverLines) {
-    const list = proverLines.slice(0, 5).map((line) => `- ${neutral(line, 400)}`);
+  const { baseTests, plan } = run;
+  if (baseTests.kind === "proversOnly") {
+    const list = baseTests.lines.slice(0, 5).map((line) => `- ${neutral(line, 400)}`);
     return [fold("Proofs on the base", list.join("\n"))];
   }
-  if (ciOnly !== undefined) return [`**CI alone verifies this run:** ${neutral(ciOnly, 560)}`];
+  if (baseTests.kind === "ciOnly")
+    return [`**CI alone verifies this run:** ${neutral(baseTests.cause, 560)}`];
+  const { findings } = baseTests;
   if (findings === undefined) return [];
   const { test } = findings;
   const paths = plan.units.flatMap(pathsOf);
@@ -169,7 +173,7 @@ const addsTest = ({ cases }: Winner, name: string): boolean =>
 
 export function testedSentences(run: Run, i: number | undefined, medium: Medium): string[] {
   const [proof, winners] = [proofIn(run, i), winnersIn(run, i)];
-  const command = run.findings ? shortCommandText(run.findings.test) : "";
+  const command = run.baseTests.findings ? shortCommandText(run.baseTests.findings.test) : "";
   const { tests = 0, red = [] } = proof ?? {};
   const outcome = red[0] ? "has no new failure" : "passes";
   const fresh = new Set(winners.flatMap(({ cases }) => cases)).size;
@@ -202,8 +206,8 @@ export function untestedSentences(run: Run, i: number | undefined, medium: Mediu
   const weaker = onlyProves(run) ? null : weakerEvidenceOf(run);
   const skipped = [...new Set(winners.flatMap((won) => won.skipped ?? []))];
   const unrun = unrunSuitesOf(run, i).map(({ example }) => example);
-  const services = run.findings?.recipe?.lacks ?? [];
-  const cause = run.findings?.test.redBase;
+  const services = run.baseTests.findings?.recipe?.lacks ?? [];
+  const cause = run.baseTests.findings?.test.redBase;
   const isUnexamined = winners.some(({ examined }) => examined?.isComplete === false);
   return [
     ...(weaker ? [`Evidence: ${medium.prose(weaker, 400)}`] : []),

@@ -187,7 +187,7 @@ function testLines(run: Run, i: number): readonly string[] {
   const { tests = 0, own = [], runs = 1, red = [] } = phase.proof ?? {};
   const outcome = red.length > 0 ? "ran with no new failure" : "passed";
   const passed = tests > 0 ? `${many(tests, "named test")} ${outcome}` : outcome;
-  const test = run.findings?.test;
+  const test = run.baseTests.findings?.test;
   if (test?.isBuildOnly)
     return shortCommandText(test) === ""
       ? []

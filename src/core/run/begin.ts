@@ -48,7 +48,7 @@ export function beginRun(started: Started): Run {
       lost: false,
       foreign: [],
     },
-    baseTests: startsWithSandbox(started) && !started.check ? "due" : "passed",
+    baseTests: { kind: startsWithSandbox(started) && !started.check ? "due" : "skipped" },
     final: { isOfOnlyUnit: false, stage: "draft", ci: null },
     ci: { failed: [], silent: [] },
     spend: noSpend,

@@ -24,7 +24,9 @@ export function followsPlan(run: Run): boolean {
   const { solvesIndependently, config } = run.started;
   if (!solvesIndependently || config.shortPrompts) return true;
   const isLarge =
-    isPartOfPlan(run.started) || specOf(run) !== undefined || run.withoutCode !== undefined;
+    isPartOfPlan(run.started) ||
+    specOf(run) !== undefined ||
+    run.baseTests.withoutCode !== undefined;
   return isLarge || hasProvers(run.started);
 }
 
@@ -75,7 +77,7 @@ function lacksEarlySolution(run: Run, n: number): boolean {
 export function earlySolutionActions(run: Run): TimedAction[] {
   const ref = { unit: null, attempt: run.briefing.attempt, onto: run.started.base.head };
   // No agent is asked for tests that nothing can run.
-  const tests = !run.findings?.test.isBuildOnly && { withTests: true as const };
+  const tests = !run.baseTests.findings?.test.isBuildOnly && { withTests: true as const };
   const task = { role: "code", round: 0, ...tests } as const;
   return Array.from({ length: run.rule.unanimous }, (_, n) => n)
     .filter((n) => lacksEarlySolution(run, n))

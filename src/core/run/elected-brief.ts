@@ -45,8 +45,7 @@ export function endBriefing(run: Run, result: BriefOutcome): Run {
   }
   switch (brief.kind) {
     case "change": {
-      const cause =
-        mayStartProject(run) && !brief.units[0]?.starter ? run.withoutCode : run.answersOnly;
+      const cause = whyUntestable(run, brief.units);
       const tested = cause === undefined ? after : fallBackToCi(after, cause);
       if (tested.phase.kind === "failed") return tested;
       return adoptBrief(
@@ -71,6 +70,13 @@ export function endBriefing(run: Run, result: BriefOutcome): Run {
       return { ...restartBriefing(after), phase: { ...phase, ...complaint } };
     }
   }
+}
+
+/** Why no sandbox could verify these units; undefined where the run has no new reason. */
+function whyUntestable(run: Run, units: readonly Unit[]): string | undefined {
+  const { baseTests } = run;
+  if (mayStartProject(run) && !units[0]?.starter) return baseTests.withoutCode;
+  return baseTests.kind === "answersOnly" ? baseTests.cause : undefined;
 }
 
 /** A brief that calls the test environment wrong blocks with that cause, and asks no question. */

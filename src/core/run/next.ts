@@ -1,6 +1,7 @@
 // The actions that are due, computed from the run's state alone.
 import { dueInRun, givenBriefs } from "../../features/tables/due-actions.ts";
 import type { Brief } from "../brief/brief.ts";
+import { baseTrialOf } from "./base-tests.ts";
 import { checkActions } from "../../features/check/run.ts";
 import { hasUnreadMessage } from "../messages/run/state.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
@@ -62,12 +63,12 @@ function runActions(run: Run): TimedAction[] {
   const { phase, started } = run;
   const live = phase.kind === "units" || phase.kind === "closing";
   const opens = live && (run.branch.head === null || run.branch.lost);
-  const untried = run.baseTests === "due" && run.branch.head === null;
+  const untried = run.baseTests.kind === "due" && run.branch.head === null;
   const unloaded = mustLoadSpec(run);
   if (unloaded) list.push([{ kind: "loadSpec" }, 0]);
   else if (untried && (["briefing", "approval"].includes(phase.kind) || opens))
     list.push([{ kind: "testBase" }, 0]);
-  const mayAsk = !unloaded && (!untried || run.baseTrial !== undefined);
+  const mayAsk = !unloaded && (!untried || baseTrialOf(run) !== undefined);
   if (phase.kind === "briefing") list.push(...briefingActions(run, mayAsk));
   if (started.repository === null) return list;
   if (mayAsk) list.push(...earlySolutionActions(run));
@@ -86,7 +87,7 @@ function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
   const { attempt, election } = run.briefing;
   const ref = { unit: null, attempt };
   const given = givenBriefs.reduce<Brief | null>((found, of) => found ?? of(run), null);
-  if (given && run.baseTests === "due") return [];
+  if (given && run.baseTests.kind === "due") return [];
   const elected = given && ({ kind: "elected", brief: given, round: 0, index: 0 } as const);
   const outcome = elected ?? countBrief(run, election);
   if (outcome.kind !== "open") return [[{ kind: "decide", ...ref, of: "brief", outcome }, 0]];

@@ -10,17 +10,10 @@ import type { StopRule } from "../election/tally-and-margins.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
 import type { FinalPull } from "../pull-request/state.ts";
-import type { BaseTestFindings } from "../verify/usable-test-command.ts";
-import type { BaseTrial, EarlySolution, Event, EventOf, PushedResult } from "./event.ts";
+import type { EarlySolution, Event, EventOf, PushedResult } from "./event.ts";
+import type { BaseTests } from "./base-tests.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
-import type {
-  BudgetAmount,
-  BudgetLimit,
-  CallsSpend,
-  RunForecast,
-  SolverSpend,
-  Spend,
-} from "./spend.ts";
+import type { BudgetAmount, BudgetLimit, RunForecast, SolverSpend, Spend } from "./spend.ts";
 import type { Started } from "./started.ts";
 import type { UnitState } from "./unit/state.ts";
 
@@ -173,22 +166,7 @@ export interface Run {
   readonly active: readonly number[];
   readonly merged: number;
   readonly branch: RunBranch;
-  /** The test command on the base: to be run, names its tests (or need not), or names none. */
-  readonly baseTests: "due" | "passed" | "unusable";
-  /** The test command and its results on the base; absent in older journals. */
-  readonly findings?: BaseTestFindings;
-  /** Stands in for `findings` while agents work beside the tests on the base. */
-  readonly baseTrial?: BaseTrial;
-  /** What those agents had taken when they had to wait for a setup agent. */
-  readonly spendBeforeSetup?: CallsSpend;
-  /** What the provers said of the base, in a run without tests. */
-  readonly proverLines?: readonly string[];
-  /** Why no test command was detected, in a run that continues with CI alone. */
-  readonly ciOnly?: string;
-  /** Present if the base has no code: why nothing can be tested without a starter. */
-  readonly withoutCode?: string;
-  /** Why no change can be verified, in a run that continues only to answer a question. */
-  readonly answersOnly?: string;
+  readonly baseTests: BaseTests;
   readonly ci: CiHistory;
   /** What reviewers asked for; absent before the first review. */
   readonly remarks?: Remarks;
@@ -259,15 +237,11 @@ export function budgetOf({ started, raises = [] }: Run): Started["config"]["budg
 }
 
 /** Whether a setup agent is at work. No other agent is called meanwhile. */
-export const isSettingUp = (run: Run): boolean =>
-  run.started.hasSetupAgent === true &&
-  run.baseTests === "due" &&
-  run.baseTrial === undefined &&
-  run.spend.calls > (run.spendBeforeSetup?.calls ?? 0);
-
-/** The test command and its environment, as far as they are known. */
-export const testTermsOf = ({ findings, baseTrial }: Run): BaseTrial | undefined =>
-  findings ?? baseTrial;
+export const isSettingUp = ({ started, baseTests, spend }: Run): boolean =>
+  started.hasSetupAgent === true &&
+  baseTests.kind === "due" &&
+  baseTests.trial === undefined &&
+  spend.calls > (baseTests.spendBeforeSetup?.calls ?? 0);
 
 /** What the run has learned of CI on any of its pull requests. */
 interface CiHistory {
@@ -396,8 +370,8 @@ export function projectNames({ plan }: Run): readonly string[] {
 
 /** Whether the run's next brief may choose a starter. */
 export const mayStartProject = (run: Run): boolean =>
-  run.withoutCode !== undefined &&
-  run.ciOnly === undefined &&
+  run.baseTests.withoutCode !== undefined &&
+  run.baseTests.kind !== "ciOnly" &&
   run.merged === 0 &&
   !run.started.backlog;
 

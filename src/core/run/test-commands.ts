@@ -1,10 +1,11 @@
 // The commands that test a run's changes, whether configured or detected.
 import { withJunitFiles } from "../test-output/junit.ts";
 import { setupWith } from "../verify/test-command-order.ts";
+import { testTermsOf, withBaseOutcome, type BaseTests } from "./base-tests.ts";
 import type { Event, EventOf } from "./event.ts";
 import { hasProvers, type Started } from "./started.ts";
 import { ownSpendOf } from "./spend.ts";
-import { testTermsOf, type Run } from "./state.ts";
+import type { Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
 
 /** Use this in place of `config.test` and `config.setup`. `test` is null while none is known. */
@@ -41,24 +42,22 @@ export const whereToSet = ({ workflowToken }: Started): string =>
   workflowToken ? ". For the Action, set it under `env:` in the workflow file" : "";
 
 /** Agents begin beside the base's tests, unless they have had to wait for a setup agent before. */
-export function recordBaseTrial(before: Run, { trial }: EventOf<"baseTrying">): Run {
-  if (before.baseTests !== "due" || before.spendBeforeSetup) return before;
-  const { baseTrial: _ended, ...run } = before;
-  return trial ? { ...run, baseTrial: trial } : { ...run, spendBeforeSetup: ownSpendOf(run.spend) };
+export function recordBaseTrial(run: Run, { trial }: EventOf<"baseTrying">): Run {
+  if (run.baseTests.kind !== "due" || run.baseTests.spendBeforeSetup) return run;
+  const progress = trial ? { trial } : { spendBeforeSetup: ownSpendOf(run.spend) };
+  return withBaseOutcome(run, { kind: "due", ...progress });
 }
 
 /** The run after its tests were tried on the base. */
-export function recordBaseTest(before: Run, event: EventOf<"rehearsed">): Run {
-  const { findings, provers } = event;
-  const { baseTrial: _ended, ...run } = before;
-  if (provers) return markStatusStale({ ...run, baseTests: "passed", proverLines: provers });
-  if (event.because === null)
-    return markStatusStale({ ...run, baseTests: "passed", ...(findings && { findings }) });
-  if (event.withoutCode)
-    return markStatusStale({ ...run, baseTests: "passed", withoutCode: event.because });
-  const after = fallBackToCi(run, event.because);
-  if (!event.mayAnswer || after.phase.kind !== "failed") return after;
-  return markStatusStale({ ...run, baseTests: "passed", answersOnly: event.because });
+export function recordBaseTest(run: Run, event: EventOf<"rehearsed">): Run {
+  const { findings, provers, because } = event;
+  const ending = (baseTests: BaseTests): Run => markStatusStale({ ...run, baseTests });
+  if (provers) return ending({ kind: "proversOnly", lines: provers });
+  if (because === null) return ending({ kind: "usable", ...(findings && { findings }) });
+  if (event.withoutCode) return ending({ kind: "noCode", withoutCode: because });
+  const after = fallBackToCi(run, because);
+  const mayOnlyAnswer = event.mayAnswer && after.phase.kind === "failed";
+  return mayOnlyAnswer ? ending({ kind: "answersOnly", cause: because }) : after;
 }
 
 /** A result of the tests replaces the note that they met their time limit. */
@@ -73,9 +72,14 @@ export function clearMetLimit(run: Run, { kind }: Event): Run {
 export function fallBackToCi(run: Run, cause: string): Run {
   const { started } = run;
   if (started.detectsTests && mayUseCiAlone(started)) {
-    return markStatusStale({ ...run, baseTests: "passed", ciOnly: cause });
+    return markStatusStale(withBaseOutcome(run, { kind: "ciOnly", cause }));
   }
   const needsOperator = started.detectsTests && mayUseCiAlone({ ...started, pushUnverified: true });
   const because = cause + (needsOperator ? ciNotAllowed + whereToSet(started) : "");
-  return markStatusStale({ ...run, baseTests: "unusable", phase: { kind: "failed", because } });
+  const wasAnswersOnly = run.baseTests.kind === "answersOnly";
+  const after = withBaseOutcome(run, {
+    kind: "unusable",
+    ...(wasAnswersOnly && { wasAnswersOnly }),
+  });
+  return markStatusStale({ ...after, phase: { kind: "failed", because } });
 }

@@ -235,8 +235,8 @@ async function runVerificationJobs(
 ): Promise<void> {
   const changes = applyEdits(base, combineEdits(patch.edits, patch.suite?.edits ?? []));
   // An amendment that completes a merge is compared with another base.
-  if (!changes.ok || !run.findings || amendedMergeOf(run)) return;
-  const [tree, { script }] = [withChanges(base, changes.value), run.findings.test];
+  if (!changes.ok || !run.baseTests.findings || amendedMergeOf(run)) return;
+  const [tree, { script }] = [withChanges(base, changes.value), run.baseTests.findings.test];
   const paths = changes.value.map(({ path }) => path).filter((path) => isTestPath(path, base));
   const candidate = {
     base,

@@ -267,7 +267,10 @@ export async function verifyFinalTree(
     elected: { paths, names: [] },
     outdated: [...run.plan.units, ...run.units.map(winnerOf)].flatMap((one) => one?.outdated ?? []),
     runs: 1,
-    script: run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step },
+    script: run.baseTests.findings?.test.script && {
+      ...run.baseTests.findings.test.script,
+      run: sandbox.step,
+    },
   };
   const withContracts = startContracts(sandbox, tree, run.requirements.filter(hasContract));
   const judged = await judgeWithProofs(run, { base, tree, refs: [] }, sandbox, () =>

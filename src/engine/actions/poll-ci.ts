@@ -124,7 +124,7 @@ async function readDemandedChecks(
   if (!usesSandbox(run) && !hasSuccess) {
     return pendingReading(`no check has run the code, and there is no sandbox (${because})`);
   }
-  if (run.findings?.test.part && ciRunsTheRest(run) && !hasSuccess) {
+  if (run.baseTests.findings?.test.part && ciRunsTheRest(run) && !hasSuccess) {
     return pendingReading(`no check has run the tests that the sandbox left out (${because})`);
   }
   if (demanded && mayLackPushJobs(run, verdict.passed)) {

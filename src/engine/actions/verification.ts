@@ -6,6 +6,7 @@ import { amendedMergeOf, isAmendment } from "../../core/pull-request/state.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { buildFile } from "../../core/red-flags/whole-files.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { baseTrialOf } from "../../core/run/base-tests.ts";
 import { solvesWholeIssue, startsEarly } from "../../core/run/early-solutions.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
 import { budgetOf, type Run } from "../../core/run/state.ts";
@@ -111,7 +112,7 @@ function watchBaseTests({ run, loaded, ports: { clock }, spending }: ActionConte
     clock,
     run.started.pace.trialMs ?? trialPatienceMs,
     (trial) => spending.charge(loaded, { kind: "baseTrying", at: clock.now(), trial }),
-    run.baseTrial !== undefined,
+    baseTrialOf(run) !== undefined,
   );
 }
 
@@ -211,7 +212,10 @@ async function judgeUnit(
   // A rebuilt unit's tests were run often enough where it was first verified.
   const runs = phase.proof === null && phase.won ? run.started.config.limits.testRuns : 1;
   const prepared = [...preparedFiles(run, unit), ...reviewedBuildFiles(run, unit, changes)];
-  const script = run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step };
+  const script = run.baseTests.findings?.test.script && {
+    ...run.baseTests.findings.test.script,
+    run: sandbox.step,
+  };
   const affected = (await agents.affected?.(base, tree)) ?? null;
   const candidate = { base, prepared, tree, elected, outdated, runs, script };
   const change = { base, tree, refs: run.plan.units[unit]?.files ?? [] };

@@ -18,12 +18,13 @@ import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { isAmendment } from "../../core/pull-request/state.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
+import { testTermsOf } from "../../core/run/base-tests.ts";
 import {
   readsIssue,
   solvesWholeIssue,
   writesEarlySolutions,
 } from "../../core/run/early-solutions.ts";
-import { testTermsOf, type Run } from "../../core/run/state.ts";
+import type { Run } from "../../core/run/state.ts";
 import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";

@@ -23,9 +23,10 @@ import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { baseTrialOf, testTermsOf } from "../../core/run/base-tests.ts";
 import { followsPlan, writesEarlySolutions } from "../../core/run/early-solutions.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
-import { isGated, mayStartProject, testTermsOf, type Run } from "../../core/run/state.ts";
+import { isGated, mayStartProject, type Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf, testWriters, verifiesWhole } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -184,7 +185,7 @@ function completeBrief(written: Brief, bounds: BriefBounds, run: Run): Brief {
 }
 
 /** No agent is asked for tests that nothing can run. */
-function withRunnableTests(brief: Brief, { findings }: Run): Brief {
+function withRunnableTests(brief: Brief, { baseTests: { findings } }: Run): Brief {
   if (brief.kind !== "change" || !findings?.test.isBuildOnly) return brief;
   return { ...brief, units: brief.units.map((unit) => ({ ...unit, tests: [], outdated: [] })) };
 }
@@ -325,7 +326,7 @@ function situationSections(context: AgentContext): readonly Section[] {
     projectSection(run),
     recipeSection(run),
     ...outlineSections(run, unit),
-    ["test command", run.findings?.test.isBuildOnly ? "" : shownTestCommand(run)],
+    ["test command", run.baseTests.findings?.test.isBuildOnly ? "" : shownTestCommand(run)],
     checksSectionOf(run),
     briefProofSection(context),
     ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
@@ -427,7 +428,12 @@ async function doubtOutdatedTests(
   { run, sandbox, tree }: Workplace,
 ): Promise<readonly string[]> {
   // Only a whole suite that has named its tests shows which do not exist.
-  if (run.baseTrial || run.findings?.test.part || run.findings?.test.byExitCode) return [];
+  if (
+    baseTrialOf(run) ||
+    run.baseTests.findings?.test.part ||
+    run.baseTests.findings?.test.byExitCode
+  )
+    return [];
   const outdated = units.flatMap((unit) => unit.outdated);
   if (sandbox === null || outdated.length === 0) return [];
   const names = [...(await reportOf(sandbox, tree)).tests.keys()];

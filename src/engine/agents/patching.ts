@@ -324,7 +324,7 @@ async function findStyle(
   onlyFormats: boolean,
 ): Promise<StyleResult> {
   const { sandbox, tree: base, run } = context;
-  const { style = [] } = run.findings ?? {};
+  const { style = [] } = run.baseTests.findings ?? {};
   const tools = onlyFormats ? formattersOf(style) : style;
   if (!sandbox || tools.length === 0) return { edits: [], complaints: [] };
   const edits = [...(tests?.edits ?? []), ...patch.edits];
@@ -339,7 +339,7 @@ async function findStyle(
     );
   // The tools were probed without the build, which is often slow. It may settle a complaint.
   const quick = await styled(true);
-  return quick.complaints.length > 0 && run.findings?.test.build ? styled(false) : quick;
+  return quick.complaints.length > 0 && run.baseTests.findings?.test.build ? styled(false) : quick;
 }
 
 interface StyledPatch extends Pick<StyleResult, "complaints"> {

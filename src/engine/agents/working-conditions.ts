@@ -9,6 +9,7 @@ import {
   isPartlyEditable,
   manifestFormatOf,
 } from "../../core/red-flags/test-and-protected-paths.ts";
+import { baseTrialOf } from "../../core/run/base-tests.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { selectPaths, type Tree } from "../../core/tree.ts";
 import { styleTools } from "../../features/formatting/model.ts";
@@ -76,8 +77,9 @@ export const offLimitsSection = memoizeWeakly((tree: Tree): Section => {
 });
 
 /** Early solvers start before the base's tests have ended. */
-function failingTestsText({ run: { findings, baseTrial } }: Workplace): string {
-  if (!findings) return baseTrial ? prompts("untestedBase") : "";
+function failingTestsText({ run }: Workplace): string {
+  const { findings } = run.baseTests;
+  if (!findings) return baseTrialOf(run) ? prompts("untestedBase") : "";
   const { red, counts } = findings;
   const more = counts.failed > red.length ? [`and ${counts.failed - red.length} more`] : [];
   return red.length > 0 ? [prompts("failingTests"), ...red, ...more].join("\n") : "";
@@ -87,8 +89,8 @@ function failingTestsText({ run: { findings, baseTrial } }: Workplace): string {
 function styleText({ run, tree, sandbox }: Workplace): string {
   if (sandbox === null) return "";
   const { config, project } = run.started;
-  const tools = run.findings
-    ? (run.findings.style ?? [])
+  const tools = run.baseTests.findings
+    ? (run.baseTests.findings.style ?? [])
     : styleTools(tree, { ...config, project });
   const commands = tools.flatMap(({ format, lint, folder = "" }) =>
     [format ?? [], lint ?? []]

@@ -70,7 +70,7 @@ export const editUnit: Performer<"edit"> = async (action, context) => {
   return [{ kind: "edited", at: context.now(), unit, attempt, series }];
 };
 
-const timeLimitMs = ({ findings }: Run): number =>
+const timeLimitMs = ({ baseTests: { findings } }: Run): number =>
   15 * 60_000 + 2 * (findings?.test.time?.baseMs ?? 0);
 
 async function planSeries(

@@ -50,7 +50,7 @@ export async function explainFailedStep({ changes, added, of }: Step, bench: Ste
   const [code, tests] = [editsOf(false), editsOf(true)];
   const change = { base, tree: withChanges(base, news) };
   const affected = (await bench.affected?.(base, change.tree)) ?? null;
-  const near = run.findings?.test.part
+  const near = run.baseTests.findings?.test.part
     ? affected
     : await testsNearIn(run, change, affected, sandbox, { sharedBy: of });
   const own = tests.map(({ path }) => path).filter((path) => tree.has(path));
@@ -58,7 +58,7 @@ export async function explainFailedStep({ changes, added, of }: Step, bench: Ste
   if (tried.broken !== null) return brokenRunText(tried);
   if (tried.failed[0]) return `these tests fail:\n${failuresText(leavesIn(tried.failed))}`;
   if (tried.objects) return `the test command fails:\n${tried.tail}`;
-  const script = run.findings?.test.script;
+  const script = run.baseTests.findings?.test.script;
   if (!script) return null;
   // The whole script and the whole build are left to the verification, as is the style.
   const steps = [

@@ -2,7 +2,8 @@
 // A command that ran on a tree is not run there again.
 import { assert, ok } from "../../core/kernel.ts";
 import { isSingle, mergedBaseOf } from "../../core/pull-request/state.ts";
-import { testTermsOf, type Run } from "../../core/run/state.ts";
+import { testTermsOf } from "../../core/run/base-tests.ts";
+import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { samplePart, withoutSetAside } from "../../core/verify/affected-tests.ts";
@@ -147,7 +148,7 @@ export function openRunSandboxes(
     const of = (scope: TestScope): JobUse => ({ owner, scope, tested, metLimit });
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
-    const test = run.findings?.test;
+    const test = run.baseTests.findings?.test;
     // Conformance tests can take many times as long as the suite that the run began with.
     const testMs = suiteLimitMs(limits, test, Boolean(run.features.wholeProgram));
     const commandMs = commandLimitMs(limits);
@@ -189,7 +190,7 @@ export function openRunSandboxes(
           const site = { application, settings: run.started.config, run: probe };
           return runScene({ ...site, projectOf: (one) => projectOf(run, one) }, job.tree, time);
         }
-        const usualMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
+        const usualMs = limits.scriptSeconds * 1000 + 2 * (run.baseTests.findings?.buildMs ?? 0);
         const limitMs = isPatient ? slowMachineFactor * usualMs : usualMs;
         const build = isUnbuilt ? { setup: run.started.config.setup } : { buildsOnDemand: true };
         const use = { ...of("part"), isCommand: true };
@@ -266,7 +267,7 @@ function leaveOutSetAside(outcome: SandboxOutcome, setAside?: readonly string[])
 }
 
 /** Where the whole suite is too long, its sample stands in for it. */
-function withSampledSuite(tree: Tree, { findings, started }: Run): Tree {
+function withSampledSuite(tree: Tree, { baseTests: { findings }, started }: Run): Tree {
   if (!findings?.test.part) return tree;
   const suite = { command: findings.test.command, folder: started.project?.path };
   return withChanges(tree, samplePart(tree, suite).deletions);
@@ -296,7 +297,8 @@ export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Sandb
   const manifests = manifestsFor(run, tree, of);
   if (manifests !== tree) return { ...project, manifests };
   // A run from before toolchain detection keeps the Node that its recorded results come from.
-  if (run.baseTests === "passed" && !run.findings && !run.withoutCode)
+  const { kind, findings, withoutCode } = run.baseTests;
+  if (kind !== "due" && kind !== "unusable" && !findings && !withoutCode)
     return { ...project, usesOwnNode: true };
-  return run.findings?.withoutInstall ? withoutInstall(project) : project;
+  return findings?.withoutInstall ? withoutInstall(project) : project;
 }

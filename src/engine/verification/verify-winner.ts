@@ -262,7 +262,7 @@ function refuseProtectedFiles(
  * @param affected test files; null where any may be.
  */
 export function partOf(
-  { findings, started }: Run,
+  { baseTests: { findings }, started }: Run,
   { base, tree }: TreeChange,
   affected: readonly string[] | null,
   required: readonly Path[] = [],
@@ -286,7 +286,7 @@ export async function judgeWithinLimit(
 ): Promise<Judgement> {
   const candidate = {
     ...given,
-    mayLackTests: run.findings?.test.time !== undefined && !hasProvers(run.started),
+    mayLackTests: run.baseTests.findings?.test.time !== undefined && !hasProvers(run.started),
   };
   const { base } = candidate;
   const part = partOf(run, candidate, affected);
@@ -294,7 +294,7 @@ export async function judgeWithinLimit(
   if (part === null) {
     const near = (await testsNearIn(run, candidate, affected, sandbox)) ?? undefined;
     const judged = await judgeCandidate({ ...candidate, narrow, near }, testsOn(sandbox, base));
-    const files = judged.verdict === "passed" && run.findings?.test.setAside;
+    const files = judged.verdict === "passed" && run.baseTests.findings?.test.setAside;
     return files ? { ...judged, red: [...files, ...(judged.red ?? [])] } : judged;
   }
   const tests = testsOn(withoutFiles(sandbox, part.deletions), base);
@@ -306,13 +306,13 @@ export async function judgeWithinLimit(
 export const narrowingOf =
   (run: Run, change: TreeChange): NonNullable<Candidate["narrow"]> =>
   (paths, names) =>
-    run.findings?.test.byExitCode
+    run.baseTests.findings?.test.byExitCode
       ? []
       : deletionsToNarrow(change, paths, names, commandsOf(run).test ?? "");
 
 /** The existing test files that a try runs for a change; null for the whole suite. */
 export async function testsNearIn(
-  { findings, started }: Run,
+  { baseTests: { findings }, started }: Run,
   { base, tree }: TreeChange,
   affected: readonly string[] | null,
   sandbox: RunSandbox,

@@ -65,7 +65,7 @@ function missingPictureSentences(run: Run, i: number | undefined, medium: Medium
 
 /** For the list of tests: whether anybody has seen the page. */
 export function pageSentences(run: Run, i: number | undefined, medium: Medium): readonly string[] {
-  const search = run.findings?.search;
+  const search = run.baseTests.findings?.search;
   const ofPages = run.plan.units.flatMap((unit, j) =>
     j === (i ?? j) && unit.changesPage ? j : [],
   );

@@ -1,5 +1,6 @@
 // When a run looks for the way to start its application, and what it knows of it.
 import type { TimedAction } from "../../core/run/action.ts";
+import { withBaseFindings } from "../../core/run/base-tests.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Transitions } from "../../core/run/transition.ts";
@@ -9,7 +10,7 @@ import type { ApplicationSought } from "./events.ts";
 
 /** Absent unless agents can use the application in a browser. */
 export const applicationOf = (run: Run) =>
-  usesSandbox(run) ? run.findings?.search?.application : undefined;
+  usesSandbox(run) ? run.baseTests.findings?.search?.application : undefined;
 
 /** Whether a brief is asked which units change a page. */
 export const maySeePages = (run: Run): boolean =>
@@ -17,8 +18,8 @@ export const maySeePages = (run: Run): boolean =>
 
 /** Agents wait for the search, which costs less than work that nobody has seen. */
 export const awaitsApplication = (run: Run): boolean =>
-  run.findings !== undefined &&
-  !run.findings.search &&
+  run.baseTests.findings !== undefined &&
+  !run.baseTests.findings.search &&
   maySeePages(run) &&
   run.plan.units.some((unit) => unit.changesPage);
 
@@ -29,7 +30,9 @@ export const applicationActions = (run: Run): readonly TimedAction[] =>
     : [];
 
 const recordSearch = (run: Run, { search }: EventOf<"applicationSought">): Run =>
-  run.findings ? markStatusStale({ ...run, findings: { ...run.findings, search } }) : run;
+  run.baseTests.findings
+    ? markStatusStale(withBaseFindings(run, { ...run.baseTests.findings, search }))
+    : run;
 
 export const showsPictures = (run: Run): boolean =>
   applicationOf(run) !== undefined && run.started.config.pulls?.pictures !== false;

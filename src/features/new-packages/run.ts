@@ -1,6 +1,7 @@
 // A unit with new packages waits for their approval, then until no other unit is changing the
 // lockfiles, then for its files.
 import { isActionOfUnit, type TimedAction } from "../../core/run/action.ts";
+import { withBaseFindings } from "../../core/run/base-tests.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { liveChildren, type Run, withFeatureState } from "../../core/run/state.ts";
 import type { Transitions } from "../../core/run/transition.ts";
@@ -82,7 +83,7 @@ function recordPreparedFiles(run: Run, event: FilesPrepared): Run {
     const phase = context.unit.starter ? electedPhase(null) : { ...state.phase, onto };
     return { ...state, prepared: event, phase };
   });
-  return findings && after !== run ? { ...after, findings } : after;
+  return findings && after !== run ? withBaseFindings(after, findings) : after;
 }
 
 export const approvedPackagesOf = ({ features }: Run): readonly PackageApproval[] =>

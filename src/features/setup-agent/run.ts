@@ -10,10 +10,11 @@ export function recordSetup(run: Run, event: Event, before: Run): Run {
 }
 
 /** What a setup agent took; null where none was called. */
-function setupSpendOf(run: Run): CallsSpend | null {
-  const [all, others] = [ownSpendOf(run.spend), run.spendBeforeSetup];
+function setupSpendOf({ baseTests, spend }: Run): CallsSpend | null {
+  if (baseTests.kind !== "due" || baseTests.trial) return null;
+  const [all, others] = [ownSpendOf(spend), baseTests.spendBeforeSetup];
   const calls = all.calls - (others?.calls ?? 0);
-  if (run.baseTrial || calls <= 0) return null;
+  if (calls <= 0) return null;
   const microUsd = all.microUsd - (others?.microUsd ?? 0);
   return { microUsd, tokens: all.tokens - (others?.tokens ?? 0), calls };
 }

@@ -25,7 +25,7 @@ export const withoutSpec = (run: Run): Run => withFeatureState(run, "specificati
 
 export const pointersOf = ({
   started: { issue, repository },
-  withoutCode,
+  baseTests: { withoutCode },
 }: Run): readonly SpecPointer[] =>
   repository
     ? pointersIn(

@@ -12,6 +12,7 @@ import {
   withTicksOf,
   type ShownFacts,
 } from "../../../src/core/conventions/report.ts";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { treeOf } from "../patch/trees.ts";
 import * as story from "../report/story.ts";
 import * as facts from "../run/facts.ts";
@@ -161,10 +162,10 @@ it("names the tests once, and claims none in a repository without tests", () => 
   const verified = facts.plus(opened, facts.elect(0), facts.verified(0, "passed"));
   const run = { ...verified, started: { ...verified.started, conventions } };
   const untested = facts.withoutTests(run);
-  const { findings } = untested;
+  const { findings } = untested.baseTests;
   assert(findings !== undefined, "the base was tested");
   const { isBuildOnly: _, ...test } = findings.test;
-  const single = withFinal({ ...run, findings: { ...findings, test } }, { isOfOnlyUnit: true });
+  const single = withFinal(withBaseFindings(run, { ...findings, test }), { isOfOnlyUnit: true });
   expect(unitPull(single, 0).body.match(/## Test.*|`make` passes/gu)).toEqual([
     "## Testing",
     "`make` passes",

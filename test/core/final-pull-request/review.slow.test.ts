@@ -5,6 +5,7 @@ import type { FinalPullEvent } from "../../../src/core/pull-request/events.ts";
 import { gateCheck } from "../../../src/core/pull-request/report.ts";
 import { withReadyFinal } from "../../../src/core/pull-request/state.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
@@ -153,7 +154,7 @@ it.each<[string, object, number]>([
       sandboxed: true,
       config: { ...run.started.config, test: "t" },
     };
-    return gateCheck({ ...run, started, units, findings }, "final");
+    return gateCheck(withBaseFindings({ ...run, started, units }, findings), "final");
   };
   expect(gateWith(kind, tests)).toMatchObject({
     conclusion: "action_required",

@@ -10,6 +10,7 @@ import {
 import type { Examination } from "../../../src/core/election/examination.ts";
 import { sha, type Instant, type Sha } from "../../../src/core/kernel.ts";
 import type { Action } from "../../../src/core/run/action.ts";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import type { ElectionRef, Event, EventOf } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { findingsOf } from "../../../src/core/run/format2/findings.ts";
@@ -332,7 +333,7 @@ export function wakeAt(run: Run, now: Instant): Instant | null {
 export function withoutTests(run: Run): Run {
   const build = { command: "make", source: "Makefile", build: null, isBuildOnly: true } as const;
   const counts = { passed: 1, failed: 0, skipped: 0 };
-  return { ...run, findings: { test: build, counts, red: [], lines: [], warnings: [] } };
+  return withBaseFindings(run, { test: build, counts, red: [], lines: [], warnings: [] });
 }
 
 /** The run as if nobody had been notified of its questions yet. */

@@ -290,7 +290,7 @@ describe("a solution that was written beside the brief is not lost", () => {
         const sandbox = () => ({ run: () => wait(one, minute).then(() => missing) });
         const one: Stage = withSlow("brief", { terms, sandbox });
         await one.play(20 * minute);
-        expect(one.run().baseTests).toBe("unusable");
+        expect(one.run().baseTests.kind).toBe("unusable");
         return one;
       },
     ],

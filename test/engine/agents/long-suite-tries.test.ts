@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { editsBetween } from "../../../src/core/patch/between.ts";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { tryTests } from "../../../src/engine/agents/solving/test-runs-in-tries.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
@@ -35,7 +36,7 @@ function repository(baseMs: number) {
   }
   const test = { command: "pytest", source: "", build: null, time: { baseMs, limitMs: 600_000 } };
   const counts = { passed: 3, failed: 0, skipped: 0 };
-  const run = { ...workplace().run, findings: { test, counts, red: [], lines: [], warnings: [] } };
+  const run = withBaseFindings(workplace().run, { test, counts, red: [], lines: [], warnings: [] });
   const sandbox = openRunSandboxes({ run: runTests })(run, () => {});
   return { run, tree, sandbox, farRuns: () => farRuns };
 }

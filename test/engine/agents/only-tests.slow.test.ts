@@ -1,5 +1,6 @@
 // The try of a unit whose work is tests, in the real sandbox.
 import { afterAll, describe, expect, it } from "vitest";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 import {
@@ -43,7 +44,7 @@ describe.skipIf(!isolates)(`tests alone${needsBubblewrap}`, () => {
       lines: [],
       warnings: [],
     } as const;
-    const run = { ...named.run, findings };
+    const run = withBaseFindings(named.run, findings);
     const plain = { ...named, run, sandbox: benches(run, () => {}) };
     const file = (path: string) =>
       `ANSWER anew\n@@ ${path} new\n${fenced(imports + testCase("down", 1.2, 1))}`;

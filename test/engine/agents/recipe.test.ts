@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { findingsMarkdown } from "../../../src/core/report/evidence.ts";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { baseProject } from "../../../src/engine/verification/sandbox.ts";
 import { tryStarter } from "../../../src/features/new-project/engine.ts";
@@ -24,7 +25,7 @@ const findings = {
   recipe,
 };
 const place = workplace();
-const run = { ...place.run, findings };
+const run = withBaseFindings(place.run, findings);
 
 it.each([coding, { role: "brief", faults: [] } as const])(
   "tells the author of a $role",

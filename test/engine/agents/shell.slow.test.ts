@@ -1,5 +1,6 @@
 // The repository's own commands in an agent's shell.
 import { describe, expect, it } from "vitest";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { openDraft, runCommand } from "../../../src/engine/agents/workspace.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { isolates, opened } from "../../adapters/sandbox/opened.ts";
@@ -14,7 +15,7 @@ async function runInShell(command: string) {
   const counts = { passed: 1, failed: 0, skipped: 0 };
   const findings = { test, counts, red: [], lines: [], warnings: [] };
   const real = await opened();
-  const sandbox = openRunSandboxes(real)({ ...run, findings }, () => {});
+  const sandbox = openRunSandboxes(real)(withBaseFindings(run, findings), () => {});
   const workspace = { name: "a", draft: openDraft(tree), sandbox, limitSeconds: 60 };
   const result = await runCommand(workspace, command, { charsMax: 4000, hasRun: false }).finally(
     () => real.close(),

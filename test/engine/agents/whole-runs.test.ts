@@ -3,6 +3,8 @@
 import { describe, expect, it, vi } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
+import type { Run } from "../../../src/core/run/state.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { testBesideVote } from "../../../src/engine/actions/election.ts";
@@ -12,6 +14,7 @@ import { testFilesFor } from "../../../src/engine/agents/solving/code.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
 import { rowMark } from "../../../src/languages/scripts.ts";
+import type { StyleTool } from "../../../src/languages/style.ts";
 import { repository as sourcesOf, syntax } from "../../core/context/repository.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { unit } from "../../core/run/facts.ts";
@@ -82,7 +85,7 @@ function repository(
   const time = { baseMs, limitMs: 600_000 };
   const test = { command: "node --test", source: "", build: null, time };
   const counts = { passed: 11, failed: 0, skipped: 0 };
-  const run = { ...plain.run, findings: { test, counts, red: [], lines: [], warnings: [] } };
+  const run = withBaseFindings(plain.run, { test, counts, red: [], lines: [], warnings: [] });
   const sandboxOf = openRunSandboxes({ run: runTests });
   const sandboxUntil = (signal?: AbortSignal) => sandboxOf(run, () => {}, signal);
   const wholeRuns = () => jobs.filter(({ isWhole }) => isWhole).length;
@@ -238,6 +241,12 @@ it("runs all tests in a later attempt only if tries have missed a failure", asyn
   expect(await filesOfTry([], [], { evidence, missed: { diff: "", attempt: 2 } })).toBeNull();
 });
 
+function withStyle(run: Run, style: readonly StyleTool[]): Run {
+  const { findings } = run.baseTests;
+  assert(findings !== undefined, "the base was tested");
+  return withBaseFindings(run, { ...findings, style });
+}
+
 describe("a solver that has run the tests itself", () => {
   const steps = Array.from({ length: 45 }, (_, i) => `export const step${i} = ${i};`).join("\n");
   const working = [
@@ -269,7 +278,7 @@ describe("a solver that has run the tests itself", () => {
     const tool = { name: "tidy", source: "", extensions: null, probe: ":" };
     const style = [{ ...tool, format: "tidy-format", lint: "tidy-lint" }];
     const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
-    const run = { ...place.run, findings: { ...place.run.findings, style } };
+    const run = withStyle(place.run, style);
     const styled = { ...place, run, sandbox: { ...place.sandbox, command } };
     const used = () =>
       new Set(command.mock.calls.flatMap(([job]) => job.command.match(/tidy-\w+/gu) ?? []));
@@ -401,7 +410,7 @@ describe("a solver that has run the tests itself", () => {
       const { place } = independent();
       const style = [{ name: "tidy", source: "", extensions: null, probe: ":", lint: "tidy-lint" }];
       const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
-      const run = { ...place.run, findings: { ...place.run.findings, style } };
+      const run = withStyle(place.run, style);
       const styled = { ...place, run, sandbox: { ...place.sandbox, command } };
       const { answer } = await ask(styled, solving, ...working, "ANSWER as it is");
       assert(answer.kind === "code", "the answer counts");

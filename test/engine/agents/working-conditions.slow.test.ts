@@ -1,6 +1,7 @@
 // What an agent is told before it starts, so that it need not learn it from a failure.
 import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { examined } from "../../core/run/answers.ts";
 import {
@@ -71,7 +72,11 @@ it("names the tests that fail on the base", async () => {
   const test = { command: "npm test", source: "package.json", build: null };
   const counts = { passed: 1, failed: 3, skipped: 0 };
   const findings = { test, counts, red: ["needs a network"], lines: [], warnings: [] };
-  const { seen } = await ask({ ...place, run: { ...place.run, findings } }, coding, swap(right));
+  const { seen } = await ask(
+    { ...place, run: withBaseFindings(place.run, findings) },
+    coding,
+    swap(right),
+  );
   expect(seen[0]).toMatch(/<tests that fail already.*\n.*\nneeds a network\nand 2 more\n/u);
 });
 
@@ -84,7 +89,7 @@ it("does not take an author's own comments for a rule of the repository", async 
 describe.skipIf(!isolates)("with a sandbox", () => {
   it("names the formatter's command", async () => {
     const place = sandboxed({ config: { format: "touch {files}" } });
-    const { findings: _later, ...run } = place.run;
+    const run = { ...place.run, baseTests: { kind: "due" } as const };
     const { seen } = await ask({ ...place, run }, coding, swap(right));
     expect(seen[0]).toContain("`touch FILES`");
   });

@@ -1,5 +1,6 @@
 // What the machine does to a run of the tests is never held against a change.
 import { expect, it } from "vitest";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { cellsOf } from "../../../src/engine/agents/run-examples.ts";
@@ -74,7 +75,7 @@ it("leaves the detected build out of a command that asks for that", async () => 
   const test = { command: "check", source: "", build: { command: "make", source: "" } };
   const counts = { passed: 1, failed: 0, skipped: 0 };
   const findings = { test, counts, red: [], lines: [], warnings: [] };
-  const sandbox = openRunSandboxes({ run: start })({ ...run, findings }, () => {});
+  const sandbox = openRunSandboxes({ run: start })(withBaseFindings(run, findings), () => {});
   for (const isUnbuilt of [true, false])
     await sandbox.command({ tree: base, command: "lint", isUnbuilt }, 1);
   expect(setups).toEqual([null, expect.stringContaining("make")]);
@@ -86,7 +87,7 @@ it("runs a step of the test script on the kept build, and repeats it as written"
   const test = { command: "check", source: "", build: { command: "make", source: "" } };
   const counts = { passed: 1, failed: 0, skipped: 0 };
   const findings = { test, counts, red: [], lines: [], warnings: [] };
-  const sandbox = openRunSandboxes({ run: start })({ ...run, findings }, () => {});
+  const sandbox = openRunSandboxes({ run: start })(withBaseFindings(run, findings), () => {});
   await sandbox.step("make; lint", change, 1);
   await sandbox.step("make; lint", change, 2, base);
   expect(jobs).toEqual([

@@ -37,12 +37,15 @@ describe("a run goes on with the build, and needs a review,", () => {
     ["the only test fails", tap("not ok"), "0 of 1 pass"],
   ])("if %s", async (_, output, cause) => {
     const run = await played(output, 1);
-    expect(run.findings?.test).toMatchObject({ shown: "make all", isBuildOnly: true });
+    expect(run.baseTests.findings?.test).toMatchObject({ shown: "make all", isBuildOnly: true });
     expect(run.units[0]?.pull).not.toBeNull();
     expect(JSON.stringify(verdictOf(run, 0))).toContain(
       "an approving review is needed: the test command fails on the base",
     );
-    for (const lines of [evidenceLines(run), run.findings ? findingLines(run.findings) : []]) {
+    for (const lines of [
+      evidenceLines(run),
+      run.baseTests.findings ? findingLines(run.baseTests.findings) : [],
+    ]) {
       expect(lines.join("\n")).toContain("The test command fails on the base");
       expect(lines.join("\n")).toContain(cause);
       expect(lines.join("\n")).not.toMatch(/has no tests|no tests exist/u);
@@ -51,12 +54,16 @@ describe("a run goes on with the build, and needs a review,", () => {
 
   it("and with the comparison alone if tests pass, but the build does not", async () => {
     const run = await played(tap("ok"), 1, {}, 2);
-    expect(run.findings?.test).toMatchObject({ shown: "", isBuildOnly: true });
+    expect(run.baseTests.findings?.test).toMatchObject({ shown: "", isBuildOnly: true });
   });
 });
 
 describe("a run fails before its first model call", () => {
-  const failed = { phase: { kind: "failed" }, baseTests: "unusable", spend: { calls: 0 } };
+  const failed = {
+    phase: { kind: "failed" },
+    baseTests: { kind: "unusable" },
+    spend: { calls: 0 },
+  };
 
   it.each([
     ["sh: 1: tset: not found", 127],

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import type { Pictures } from "../../../src/core/editor/model/description.ts";
 import { onGitHub } from "../../../src/core/report/medium.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { withFeatureState, type Run } from "../../../src/core/run/state.ts";
 import { withUnit } from "../../../src/core/run/unit/plan.ts";
 import { winnerOf } from "../../../src/core/run/unit/state.ts";
@@ -21,14 +22,15 @@ it("goes on without a browser, and says so once", async () => {
 
 it("looks for no application if no unit changes a page", async () => {
   const run = (await playedWithoutBrowser(false)).run();
-  expect([run.merged, run.findings?.search]).toEqual([1, undefined]);
+  expect([run.merged, run.baseTests.findings?.search]).toEqual([1, undefined]);
 });
 
 /** The run as if the application had started, and as if its patch had been examined like this. */
 async function examinedWith(more: object, pictures?: Pictures): Promise<Run> {
   const run = (await playedWithoutBrowser()).run();
   const search = { inputs: "", application: { start: "serve", port: 8000 } };
-  const found = { ...run, ...(run.findings && { findings: { ...run.findings, search } }) };
+  const { findings } = run.baseTests;
+  const found = findings ? withBaseFindings(run, { ...findings, search }) : run;
   return withUnit(found, 0, (state) => {
     const won = winnerOf(state);
     const examined = { isComplete: true, isVotedOn: true, faults: [], decisions: [], probes: [] };

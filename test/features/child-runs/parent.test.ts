@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { unitWait } from "../../../src/core/report/waits.ts";
 import { keyOf } from "../../../src/core/run/action.ts";
+import { withBaseFindings, withBaseOutcome } from "../../../src/core/run/base-tests.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
@@ -147,8 +148,10 @@ describe("a child run", () => {
     const test = { command: "make test", source: "Makefile", build: null };
     const counts = { passed: 1, failed: 0, skipped: 0 };
     const findings = { test, counts, red: [], lines: [], warnings: [] };
-    expect(childStart({ ...parent, findings }, 1, text, 7).inheritedTest).toEqual(test);
-    expect(childStart({ ...parent, ciOnly: "none" }, 1, text, 7).sandboxed).toBe(false);
+    expect(childStart(withBaseFindings(parent, findings), 1, text, 7).inheritedTest).toEqual(test);
+    expect(
+      childStart(withBaseOutcome(parent, { kind: "ciOnly", cause: "none" }), 1, text, 7).sandboxed,
+    ).toBe(false);
   });
 
   it("that is done stands where an elected unit stands, to be merged by the gate", () => {

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { causeIn } from "../../../src/core/verify/usable-test-command.ts";
 import { requireRan } from "../../../src/engine/verification/sandbox.ts";
 import { applyStyle, probeStyle } from "../../../src/features/formatting/model.ts";
@@ -29,7 +30,7 @@ async function styled(settings = tools, files = {}) {
   const { tools: style, ...said } = await probeStyle(tree, settings, execute, causeIn);
   const test = { command: run.started.config.test ?? "", source: "", build: null };
   const findings = { ...said, style, test, red: [], counts: { passed: 1, failed: 0, skipped: 0 } };
-  return { tree, sandbox, run: { ...run, findings } };
+  return { tree, sandbox, run: withBaseFindings(run, findings) };
 }
 
 const answer = (code: string): string => `ANSWER\n${swap(code)}`;
@@ -112,10 +113,10 @@ describe.skipIf(!isolates)(`a try${needsBubblewrap}`, () => {
   });
 
   it("names a tool that cannot run, and uses the others", async () => {
-    const { findings } = (await styled({ ...tools, format: "absent -w" })).run;
-    expect(findings.warnings).toEqual([
+    const { findings } = (await styled({ ...tools, format: "absent -w" })).run.baseTests;
+    expect(findings?.warnings).toEqual([
       expect.stringMatching(/^absent -w .*cannot run.*not found/),
     ]);
-    expect(findings.lines).toEqual([`linter: ${tools.lint} (from the settings)`]);
+    expect(findings?.lines).toEqual([`linter: ${tools.lint} (from the settings)`]);
   });
 });

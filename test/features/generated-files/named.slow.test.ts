@@ -4,6 +4,7 @@ import type { Answer, Solution } from "../../../src/core/election/election.ts";
 import { winnerFrom } from "../../../src/core/election/winner.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { Workplace } from "../../../src/engine/agents/agents.ts";
 import { explainStale } from "../../../src/features/generated-files/engine.ts";
@@ -96,7 +97,7 @@ describe.skipIf(!isolates)(`a generator that an author names${needsBubblewrap}`,
     const test = { command: passing, source: "", build: null, time };
     const counts = { passed: 1, failed: 0, skipped: 0 };
     const findings = { test, counts, red: [], lines: [], warnings: [], style };
-    const place = { ...usual, run: { ...usual.run, findings } };
+    const place = { ...usual, run: withBaseFindings(usual.run, findings) };
     const done = await solve(place, adding("options.txt"), naming);
     expect(done.text("docs/options.md")).toBe(`${banner}\nwidth\ndepth\nTABS\n`);
     expect(done.patch.flags).toEqual([]);

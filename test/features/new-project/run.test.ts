@@ -131,7 +131,7 @@ it("verifies the setup with the recorded command, and asks no model if it fails"
 it("leaves a brief without a starter to CI, and fails without CI", () => {
   const brief = briefed(planOf(unit("u1")));
   expect(plus(empty("units"), brief)).toMatchObject({
-    ciOnly: "no command",
+    baseTests: { kind: "ciOnly", cause: "no command" },
     final: { isOfOnlyUnit: true },
   });
   expect(plus(empty(), brief).phase).toEqual({ kind: "failed", because: "no command" });

@@ -11,7 +11,10 @@ import { files } from "./example.ts";
 const { run: usual } = workplace({});
 const config = { ...usual.started.config, provers: { coq: null } };
 const tested: Run = { ...usual, started: { ...usual.started, config } };
-const untested: Run = { ...tested, proverLines: [] };
+const untested: Run = {
+  ...tested,
+  baseTests: { ...tested.baseTests, kind: "proversOnly", lines: [] },
+};
 
 function briefOn(path: string) {
   const unit = `unit: Do it\ndoes: It.\nfiles: ${path}\ntests: test/a.test.js\noutdated: old`;
@@ -43,8 +46,8 @@ it.each([
   ["src/round.mjs", "No separate build", "Quorum runs the prover"],
 ])("tells the author of %s what checks its answer", async (ref, told, untold) => {
   const place = workplace({ files, unit: { files: [ref] } });
-  const baseTrial = { test: { command: "npm test", source: "package.json", build: null } };
-  const run = { ...place.run, started: tested.started, baseTrial };
+  const trial = { test: { command: "npm test", source: "package.json", build: null } };
+  const run = { ...place.run, started: tested.started, baseTests: { kind: "due", trial } as const };
   const [prompt] = (await ask({ ...place, run }, coding, "ANSWER")).seen;
   expect(prompt).toContain(told);
   expect(prompt).not.toContain(untold);

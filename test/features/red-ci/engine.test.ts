@@ -13,7 +13,7 @@ const checks = { ...startedWith().config.checks, required: [{ name: "test", app:
 function runWith(test: object | null): Run {
   const config = { ...(test && sandboxed.config), checks };
   const run = fold(startedWith({ sandboxed: test !== null, config }));
-  return test ? ({ ...run, findings: { test } } as Run) : run;
+  return test ? ({ ...run, baseTests: { kind: "usable", findings: { test } } } as Run) : run;
 }
 
 it.each([

@@ -54,7 +54,7 @@ describe("a run whose tests detection cannot run", () => {
       watch: (_, run) => statuses.push(statusComment(run)),
     });
     expect(one.run().phase.kind).toBe("done");
-    expect(one.run().findings).toMatchObject({
+    expect(one.run().baseTests.findings).toMatchObject({
       recipe: { source: "a setup agent", env: { MODE: "test" } },
       test: { command: "node --test --test-reporter=tap", source: "a setup agent" },
     });
@@ -83,7 +83,7 @@ describe("a run whose tests detection cannot run", () => {
     expect([one.run().phase.kind, prompts.length]).toEqual(["done", 2]);
     const child = one.journal.all().map((id) => one.engine().read(id))[0];
     expect(child?.started.parent).toBeDefined();
-    expect(child?.findings?.recipe).toEqual(one.run().findings?.recipe);
+    expect(child?.baseTests.findings?.recipe).toEqual(one.run().baseTests.findings?.recipe);
   });
 
   it("names the cause and what the agent found out, if it gives up", async () => {
@@ -96,7 +96,7 @@ describe("a run whose tests detection cannot run", () => {
 
   it("keeps the best recipe of an agent that never answers", async () => {
     const { one } = await played([`TRY\n\`\`\`\n${rightRecipe}\n\`\`\``, "SHELL\n```\nls\n```"]);
-    expect(one.run().findings?.recipe?.env).toEqual({ MODE: "test" });
+    expect(one.run().baseTests.findings?.recipe?.env).toEqual({ MODE: "test" });
   });
 
   it("buys no reply twice after a crash, and counts each", async () => {
@@ -129,7 +129,9 @@ describe("a run whose tests detection cannot run", () => {
     expect(prompts).toHaveLength(4);
     replies.splice(0, 4, ...looksThenAnswers);
     const config = { ...one.started.config, budget: defaultConfig.budget };
-    expect((await again(one, 9, {}, { config })).findings?.recipe?.env).toEqual({ MODE: "test" });
+    expect((await again(one, 9, {}, { config })).baseTests.findings?.recipe?.env).toEqual({
+      MODE: "test",
+    });
   });
 });
 
@@ -149,7 +151,7 @@ describe("no agent is asked", () => {
     const { play, prompts } = needy();
     const one = stage({ ...play, terms: { detectsTests: true, ciRoute: "none" } });
     await one.play();
-    expect([prompts.length, one.run().baseTests]).toEqual([0, "unusable"]);
+    expect([prompts.length, one.run().baseTests.kind]).toEqual([0, "unusable"]);
   });
 
   it.each([
@@ -170,7 +172,7 @@ describe("a repository pays once", () => {
     const before = jobs.length;
     const second = await again(one, 8, { "src/b.js": "export const b = 2;\n" });
     expect([prompts.length, second.features.setupAgent?.spend]).toEqual([2, undefined]);
-    expect(second.findings?.recipe).toEqual(one.run().findings?.recipe);
+    expect(second.baseTests.findings?.recipe).toEqual(one.run().baseTests.findings?.recipe);
     const onBase = jobs.slice(before).filter(({ tree }) => tree.size === 4);
     expect(onBase.map(({ command }) => command)).toEqual(["node --test --test-reporter=tap"]);
   });
@@ -187,19 +189,19 @@ describe("a repository pays once", () => {
     const replies = [...looksThenAnswers];
     const { one, prompts, needs } = await played(replies);
     const second = await again(one, 8, { "package-lock.json": "{}" });
-    expect([prompts.length, second.findings?.recipe?.env]).toEqual([2, { MODE: "test" }]);
+    expect([prompts.length, second.baseTests.findings?.recipe?.env]).toEqual([2, { MODE: "test" }]);
     needs.mode = "ci";
     replies.splice(0, 2, "ANSWER\nenv: {MODE: ci}");
     const third = await again(one, 9, { "package-lock.json": "{ }" });
-    expect([prompts.length, third.findings?.recipe?.env]).toEqual([3, { MODE: "ci" }]);
+    expect([prompts.length, third.baseTests.findings?.recipe?.env]).toEqual([3, { MODE: "ci" }]);
     expect(prompts[2]?.user).toMatch(/worked for an earlier commit.*MODE: test/s);
   });
 
   it("when the code of its base is broken for a while", async () => {
     const { one, prompts } = await played(looksThenAnswers, { terms: { ciRoute: "none" } });
     const broken = await again(one, 8, { "src/a.js": ") a planted fault (\n" });
-    expect([prompts.length, broken.baseTests]).toEqual([2, "unusable"]);
-    expect((await again(one, 9)).findings?.recipe?.env).toEqual({ MODE: "test" });
+    expect([prompts.length, broken.baseTests.kind]).toEqual([2, "unusable"]);
+    expect((await again(one, 9)).baseTests.findings?.recipe?.env).toEqual({ MODE: "test" });
     expect(prompts).toHaveLength(2);
   });
 
@@ -209,7 +211,7 @@ describe("a repository pays once", () => {
     const runs = [start(one, 8), start(one, 9, { "src/b.js": "" })];
     await one.play(10 * minute);
     expect(prompts).toHaveLength(2);
-    expect(runs.map((read) => read().findings?.recipe?.source)).toEqual([
+    expect(runs.map((read) => read().baseTests.findings?.recipe?.source)).toEqual([
       "a setup agent",
       "a setup agent",
     ]);

@@ -188,10 +188,11 @@ export const noCodeText =
 
 function baseTestedLine({ because, tests, findings }: EventOf<"rehearsed">, run: Run): string {
   if (findings) return `tests on the base: ${resultText(findings)}`;
-  if (run.proverLines) return run.proverLines.join("; ");
-  if (run.withoutCode !== undefined) return noCodeText;
-  if (run.answersOnly !== undefined) return `only a question can be answered: ${run.answersOnly}`;
-  if (run.ciOnly !== undefined) return `CI alone verifies this run: ${run.ciOnly}`;
+  const base = run.baseTests;
+  if (base.kind === "proversOnly") return base.lines.join("; ");
+  if (base.withoutCode !== undefined) return noCodeText;
+  if (base.kind === "answersOnly") return `only a question can be answered: ${base.cause}`;
+  if (base.kind === "ciOnly") return `CI alone verifies this run: ${base.cause}`;
   if (because !== null && run.spend.calls > 0) return `the tests cannot be run: ${because}`;
   if (because !== null) return `failed before the first model call: ${because}`;
   return `the test command reports ${many(tests, "test")} on the base`;

@@ -43,7 +43,7 @@ function rulesOf(run: Run, i: number, unit: Unit): ElectionRules {
   const { vote, roles, shortPrompts } = started.config;
   const { issue, judgesByIssue, settlesByBallot, putsFaultsFirst } = switchesOf(run);
   const observes = usesSandbox(run);
-  const areUnrunnable = started.solvesIndependently && run.findings?.test.isBuildOnly;
+  const areUnrunnable = started.solvesIndependently && run.baseTests.findings?.test.isBuildOnly;
   const isProof = isProofUnit(started, unit);
   const hasTests = unit.tests.length > 0 && !areUnrunnable && !isProof;
   const testAuthors = Math.max(vote.testAuthors, roles?.tests || shortPrompts ? 1 : 0);

@@ -20,7 +20,7 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
   const { config, solvesIndependently } = run.started;
   const observes = usesSandbox(run);
   // A brief that was written beside the base's tests may name tests that nothing can run.
-  const areUnrunnable = solvesIndependently && run.findings?.test.isBuildOnly;
+  const areUnrunnable = solvesIndependently && run.baseTests.findings?.test.isBuildOnly;
   const hasTests = unit.tests.length > 0 && !areUnrunnable;
   const revises = revisionOf(run, i);
   // Work that was done in a hurry always gets a vote, however small it is.

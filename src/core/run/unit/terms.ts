@@ -60,7 +60,9 @@ export const startsWithSandbox = ({
 
 /** True when answers are tried and verified in the sandbox. */
 export const usesSandbox = (run: Run): boolean =>
-  startsWithSandbox(run.started) && run.ciOnly === undefined && run.answersOnly === undefined;
+  startsWithSandbox(run.started) &&
+  run.baseTests.kind !== "ciOnly" &&
+  run.baseTests.kind !== "answersOnly";
 
 /** With a workflow's token each CI run costs a person's click, so a sandbox gates units alone. */
 export function ciRouteOf(run: Run): CiRoute {
@@ -99,12 +101,12 @@ export function unrunSuitesOf(run: Run, i?: number): readonly OtherSuite[] {
   });
   return suitesTouchedBy(
     edits.map(({ path }) => path),
-    run.findings?.test.otherSuites,
+    run.baseTests.findings?.test.otherSuites,
   );
 }
 
 /** Whether CI runs the whole of a long suite before a change reaches the base branch. */
-export const ciRunsTheRest = (run: Run): boolean => ciRuns(run, run.findings?.test.part);
+export const ciRunsTheRest = (run: Run): boolean => ciRuns(run, run.baseTests.findings?.test.part);
 
 /** Whether CI runs these tests before a change reaches the base branch. */
 export function ciRuns(run: Run, tests?: { readonly isInWorkflows: boolean }): boolean {
@@ -116,7 +118,7 @@ export function ciRuns(run: Run, tests?: { readonly isInWorkflows: boolean }): b
 }
 
 /** No test command works, so only proofs and documentation can be changed. */
-export const onlyProves = (run: Run): boolean => run.proverLines !== undefined;
+export const onlyProves = (run: Run): boolean => run.baseTests.kind === "proversOnly";
 
 /** Whether the run, or its parent, has a plan of modules. */
 export const isModular = ({ plan, started }: Run): boolean =>
@@ -126,7 +128,9 @@ export const isModular = ({ plan, started }: Run): boolean =>
 export const verifiesWhole = (run: Run): boolean =>
   !run.started.parent &&
   !run.started.backlog &&
-  (run.withoutCode ? !run.ciOnly : !!specOf(run) && !!run.findings);
+  (run.baseTests.withoutCode
+    ? run.baseTests.kind !== "ciOnly"
+    : !!specOf(run) && !!run.baseTests.findings);
 
 /** A unit of the brief that only writes the README is checked like the one that Quorum adds. */
 export function dutyOf(run: Run, unit: Unit | null | undefined): Duty | undefined {

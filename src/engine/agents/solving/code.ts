@@ -139,7 +139,8 @@ export function openTries(
   const writes = withTests || refactors ? "both" : "code";
   function postpones({ lines }: Patch): boolean {
     const isTested =
-      (patches.draft.failuresSeen() ?? Infinity) <= (context.run.findings?.counts.failed ?? 0);
+      (patches.draft.failuresSeen() ?? Infinity) <=
+      (context.run.baseTests.findings?.counts.failed ?? 0);
     // Small solutions that pass their tries and agree spare a vote, which costs more than a try.
     return mayPostponeTry(context) && isTested && lines > smallFixLinesMax;
   }
@@ -266,7 +267,7 @@ async function tryExisting(
   if (wanted?.length === 0) return null;
   const rewritten = tests?.edits.map(({ path }) => path);
   const tried = await tryTests(context, unit, patch.edits, [], wanted ?? [], rewritten);
-  if (context.run.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
+  if (context.run.baseTests.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
     const problem = `The repository's checks fail with your edits:\n${tried.tail}`;
     return failTry(failedTry(patch, "the build, type check or linter fails"), problem);
   }
@@ -411,9 +412,9 @@ async function showsInExitCode(
   { edits }: Patch,
   { run, tree, sandbox }: SandboxedContext,
 ): Promise<boolean> {
-  if (!run.findings?.test.byExitCode) return false;
+  if (!run.baseTests.findings?.test.byExitCode) return false;
   // Nothing runs them here, so they are read, and a person reviews them.
-  if (run.findings.test.isBuildOnly) return true;
+  if (run.baseTests.findings.test.isBuildOnly) return true;
   const entry = { mode: "100755", content: plantedFault } as const;
   const broken = withChanges(
     tree,
@@ -433,7 +434,7 @@ export async function testFilesFor(
   context: SandboxedContext,
 ) {
   const { run, index, tree, read, sandbox } = context;
-  const isLong = run.findings?.test.part !== undefined;
+  const isLong = run.baseTests.findings?.test.part !== undefined;
   if (!isLong && run.units[index]?.missed) return null;
   const changed = changesBetween(tree, after).map(({ path }) => path);
   const affected = await read(tree, (sources) => affectedTests(sources.index, after, changed));

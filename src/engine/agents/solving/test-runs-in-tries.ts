@@ -7,7 +7,8 @@ import type { Edit } from "../../../core/patch/edit.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { checksSection } from "../../../core/prompts/weak-evidence.ts";
 import { combineEdits } from "../../../core/red-flags/test-and-protected-paths.ts";
-import { testTermsOf, type Run } from "../../../core/run/state.ts";
+import { testTermsOf } from "../../../core/run/base-tests.ts";
+import type { Run } from "../../../core/run/state.ts";
 import { findPath, type Path, type Tree } from "../../../core/tree.ts";
 import {
   samplePart,
@@ -57,7 +58,7 @@ export const checksSectionOf = (run: Run): Section =>
       Boolean(run.features.wholeProgram),
     ),
     run.started.config.setup,
-    run.findings?.lines,
+    run.baseTests.findings?.lines,
   );
 
 /** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
@@ -186,7 +187,7 @@ export async function tryTests(...given: Parameters<typeof runFirstJob>): Promis
 
 const longSuiteMs = 120_000;
 
-const hasLongSuite = ({ findings }: Run): boolean =>
+const hasLongSuite = ({ baseTests: { findings } }: Run): boolean =>
   !findings?.test.part && (findings?.test.time?.baseMs ?? 0) > longSuiteMs;
 
 /**
@@ -196,7 +197,7 @@ const hasLongSuite = ({ findings }: Run): boolean =>
  */
 async function settleInPart(trying: Trying, narrow: (...more: Path[]) => readonly Omission[]) {
   const { run, base, changed, tests, whole } = trying;
-  const test = run.findings?.test;
+  const test = run.baseTests.findings?.test;
   if (!test || !hasLongSuite(run)) return null;
   // Any test may read a fixture.
   const files = suiteFilesIn(changed);
@@ -221,7 +222,7 @@ async function slowCasesToOmit(trying: Trying, required: readonly Path[]) {
   );
   const needsAll =
     run.features.wholeProgram ||
-    run.findings?.test.byExitCode ||
+    run.baseTests.findings?.test.byExitCode ||
     run.units.some((one) => one.missed);
   if (editsExisting || needsAll) return [];
   if (!suiteFilesIn(base).some((path) => supportAt(path)?.testing.cases)) return [];
@@ -261,7 +262,7 @@ async function compareRuns(
   after: SuiteReport,
 ): Promise<TriedTests> {
   const { run, outdated, tests } = trying;
-  const byExitCode = run.findings?.test.byExitCode === true;
+  const byExitCode = run.baseTests.findings?.test.byExitCode === true;
   const retired = tests.length === 0 ? [] : retiredIn(before, after, outdated);
   const excused = await findExcused(trying, repeat, before, after);
   const aside = [...excused, ...renamedIn(before, after, excused)];
@@ -298,7 +299,8 @@ async function compareRuns(
 function findExcused(trying: Trying, all: RunTests, before: SuiteReport, after: SuiteReport) {
   const { run, base, changed: tree, outdated, code, tests, whole } = trying;
   // Where one result stands for all tests, new tests are meant to turn it red.
-  if (after.limit !== null || (run.findings?.test.byExitCode && code.length === 0)) return [];
+  if (after.limit !== null || (run.baseTests.findings?.test.byExitCode && code.length === 0))
+    return [];
   const { failed, lost } = casesOf(baselineOf(before), after);
   const renamed = lost.slice(0, failedMax).filter((name) => renamedIn(before, after, [name])[0]);
   const names = [...failed, ...renamed].filter(
@@ -321,7 +323,7 @@ const stoppedText = (limit: string): string =>
 /** The tests ran when the run began. If they no longer do, even alone, no author can help. */
 async function workingBase({ run, base, whole }: Trying, sandbox: RunSandbox) {
   const works = ({ complete, runner, code }: SuiteReport): boolean =>
-    !run.findings || (complete && (runner !== exitCodeRunner || code === 0));
+    !run.baseTests.findings || (complete && (runner !== exitCodeRunner || code === 0));
   const first = reportIn(await whole(base, 1));
   const report = works(first) ? first : reportIn(await whole(base, 1, "whole alone"));
   if (works(report)) return report;

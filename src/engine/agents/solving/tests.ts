@@ -231,7 +231,7 @@ async function tryNewTests(
     const cause = "the test command runs no new case, and no changed one fails on today's code";
     // A new file of tests that shows nothing is probably one that the runner does not collect.
     const [now, old] = [treeAfterEdits(context.tree, patch.edits), context.tree];
-    const isNamed = !context.run.findings?.test.byExitCode;
+    const isNamed = !context.run.baseTests.findings?.test.byExitCode;
     const mayStand = hasCode && isNamed && suiteFilesIn(now).length <= suiteFilesIn(old).length;
     return failTry(
       mayStand ? answer : spoilSample("check", cause),

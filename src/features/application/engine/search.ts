@@ -103,8 +103,8 @@ async function recallSearches(bench: Bench): Promise<readonly Search[]> {
     const other = await retryUntilLoaded(() => runs.read(id)).catch(() => null);
     // Anybody with write access can have written an imported run.
     if (!other || other.started.imported || other.started.project?.path !== project?.path) continue;
-    stored.push(other.findings?.search);
-    if (other.findings?.search?.application) break;
+    stored.push(other.baseTests.findings?.search);
+    if (other.baseTests.findings?.search?.application) break;
   }
   return stored.flatMap((one) => searchShape.safeParse(one).data ?? []);
 }
@@ -151,7 +151,7 @@ async function askAgent(agent: SetupAgent, bench: Bench, outdated: string) {
     return tried;
   }
   const dialogue: Dialogue<{ readonly kind: "solved"; readonly application: Application }> = {
-    asked: applicationQuestion(project, run.findings, outdated),
+    asked: applicationQuestion(project, run.baseTests.findings, outdated),
     effort: 1,
     draft: openSetupDraft(project.base.tree),
     memory: { application: memory },

@@ -22,7 +22,8 @@ export async function readBacklogSoFar({ run, runs, trees }: ActionContext) {
   const { parent } = run.started;
   const top = parent?.isBacklog ? await retryUntilLoaded(() => runs.read(parent.run)) : run;
   if (!top?.started.backlog || top.merged === 0) return {};
-  const base = top.withoutCode === undefined ? await trees.at(run, top.started.base.head) : null;
+  const base =
+    top.baseTests.withoutCode === undefined ? await trees.at(run, top.started.base.head) : null;
   return { backlog: { base, limits: limitationsIn(top).slice(-limitsMax) } };
 }
 

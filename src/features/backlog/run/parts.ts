@@ -51,7 +51,7 @@ const haltedMax = 10;
 /** The part that starts when no other is at work; -1 for none. */
 export function nextPart(run: Run): number {
   // Two issues must not each set up a new project.
-  const activeMax = run.withoutCode !== undefined && !hasMergedWork(run) ? 1 : haltedMax;
+  const activeMax = run.baseTests.withoutCode !== undefined && !hasMergedWork(run) ? 1 : haltedMax;
   if (run.active.length >= activeMax) return -1;
   return run.units.findIndex(({ phase }) => phase.kind === "waiting" && phase.missing === 0);
 }
@@ -65,5 +65,5 @@ export function overtakenParts({ plan, units }: Run, i: number): readonly number
 }
 
 /** Whether the run knows a command with named tests. If not, each issue looks for one itself. */
-export const hasWorkingTests = ({ findings }: Run): boolean =>
+export const hasWorkingTests = ({ baseTests: { findings } }: Run): boolean =>
   findings !== undefined && findings.counts.passed > 0 && !findings.test.byExitCode;

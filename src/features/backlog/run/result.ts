@@ -2,6 +2,7 @@
 // whenever a branch moves, and so needs its packages, its test command and the tests it replaced.
 import { codePathsOf } from "../../../core/brief/brief.ts";
 import type { Sha } from "../../../core/kernel.ts";
+import { withBaseFindings, withBaseOutcome } from "../../../core/run/base-tests.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
@@ -15,7 +16,8 @@ import { hasWorkingTests } from "./parts.ts";
 
 /** @param child a run that is done. */
 export function resultOfPart(child: Run, base: Sha, baseBranch: Tree): PartResult {
-  const { plan, units, findings, ciOnly } = child;
+  const { plan, units, baseTests } = child;
+  const { findings } = baseTests;
   const approvedPackages = approvedPackagesOf(child);
   const winners = units.flatMap((state) => winnerOf(state) ?? []);
   const written = (kind: "code" | "tests") =>
@@ -42,9 +44,10 @@ export function resultOfPart(child: Run, base: Sha, baseBranch: Tree): PartResul
     ...(ownTests[0] && { ownTests }),
     ...(starter && { starter }),
     ...(findings && { findings }),
+    ...(baseTests.kind === "ciOnly" && { ciOnly: baseTests.cause }),
   };
   const prepared = joinPreparedFiles(child);
-  return { base, unit, prepared, approvedPackages, ...terms, ...(ciOnly && { ciOnly }) };
+  return { base, unit, prepared, approvedPackages, ...terms };
 }
 
 /** The last version of each file, in the place of what the first one replaced. */
@@ -65,17 +68,20 @@ export function adoptResult(
 ): Run {
   const [{ result }, planned, state] = [view, before.plan.units[i], before.units[i]];
   if (!result || !planned || state?.phase.kind !== "child" || state.omission) return before;
-  const { ciOnly: _outdated, ...run } = before;
-  const { base: onto, prepared: files, findings, ciOnly } = result;
+  const run = adoptTests(before, result);
+  const { base: onto, prepared: files } = result;
   const made = { at, unit: i, attempt, onto, files, because: null };
-  const cause = findings ? undefined : (ciOnly ?? before.ciOnly);
-  // The suite grows with each issue, and its time limit has to follow.
-  const known = (hasWorkingTests(run) && run.findings) || findings;
   return {
     ...withApprovedPackages(run, result.approvedPackages),
     plan: { ...run.plan, units: run.plan.units.with(i, { ...planned, ...result.unit }) },
     units: run.units.with(i, { ...state, prepared: { kind: "filesPrepared", ...made } }),
-    ...(findings && known && { findings: { ...known, test: findings.test } }),
-    ...(cause && { ciOnly: cause }),
   };
+}
+
+function adoptTests(run: Run, { findings, ciOnly }: PartResult): Run {
+  if (!findings) return ciOnly ? withBaseOutcome(run, { kind: "ciOnly", cause: ciOnly }) : run;
+  // The suite grows with each issue, and its time limit has to follow.
+  const known = (hasWorkingTests(run) && run.baseTests.findings) || findings;
+  const after = withBaseFindings(run, { ...known, test: findings.test });
+  return run.baseTests.kind === "ciOnly" ? withBaseOutcome(after, { kind: "usable" }) : after;
 }

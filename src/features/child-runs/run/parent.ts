@@ -211,7 +211,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   assert(state?.child != null && branch.head !== null, `unit ${unit} has no child run to start`);
   const { follows: _parentsOnly, repairs: _itsOwn, backlog, ...inherited } = started;
   // An earlier issue of a backlog may have brought the first code or the first tests.
-  const findings = backlog && !hasWorkingTests(run) ? undefined : run.findings;
+  const findings = backlog && !hasWorkingTests(run) ? undefined : run.baseTests.findings;
   return {
     ...inherited,
     at: now,
@@ -230,7 +230,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     ciRoute: ciRouteOf(run) === "line" ? "none" : started.ciRoute,
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),
-    sandboxed: usesSandbox(run) || (!!backlog && run.withoutCode !== undefined),
+    sandboxed: usesSandbox(run) || (!!backlog && run.baseTests.withoutCode !== undefined),
     ...(run.features.risk && { risk: run.features.risk }),
     ...(findings && { inheritedTest: findings.test }),
     ...(findings?.recipe && { inheritedRecipe: findings.recipe }),

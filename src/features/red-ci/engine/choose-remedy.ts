@@ -51,7 +51,7 @@ export async function findChecksToSetAside(
 ): Promise<Checks> {
   const required = requiredChecksOf(run);
   const isInner = isOwnBranch(pull.target) && usesSandbox(run);
-  const { part, isBuildOnly } = run.findings?.test ?? {};
+  const { part, isBuildOnly } = run.baseTests.findings?.test ?? {};
   const isTested = usesSandbox(run) && !part && !isBuildOnly;
   const isWaived = (required.length > 0 && isTested) || pull.isApproved;
   const optional = failed.filter(({ name }) => isInner || (isWaived && !required.includes(name)));
