@@ -2,7 +2,6 @@
 // another is closed, and the base branch moves.
 import type { Syntax } from "../../src/core/patch/syntax-port.ts";
 import { finalPull } from "../../src/core/report/pull-request.ts";
-import { currentRules } from "../../src/core/run/rules.ts";
 import type { Log } from "../../src/engine/log.ts";
 import { backlogOf, fileParts } from "../simulate/backlog.ts";
 import { ancestry, standsAt } from "../simulate/hub.ts";
@@ -23,7 +22,7 @@ const storyOf = (issues: number): Story => ({
     }));
     const body = fileParts(github, 7, { units }).map(({ number }) => `- [ ] #${number}`);
     const issue = { number: 7, title: "Write the modules", body: body.join("\n") };
-    return { issue, ...backlogOf(github, 7), follows: true, ...currentRules };
+    return { issue, ...backlogOf(github, 7), follows: true };
   },
   merged({ github, time }, merges) {
     const [edited, closed] = github.issues.slice(-2);

@@ -1,12 +1,10 @@
 // What a campaign must reach for its verdict to mean something. It is counted from the journals and
 // from GitHub, so that an intention which came to nothing does not count.
 import type { Event } from "../../src/core/run/event.ts";
-import type { Started } from "../../src/core/run/started.ts";
 import { isCorrection, isOfCorrector } from "./corrections.ts";
 import { hasDescription } from "./describer.ts";
 import { repeatedWinners, rewordedCommits } from "./empty-commits.ts";
 import { ancestry, standsAt, type Hub } from "./hub.ts";
-import { hasCurrentRules } from "./releases.ts";
 import { requestsIn } from "./requests.ts";
 import { isStep } from "./series.ts";
 
@@ -64,25 +62,17 @@ const situations = {
 type Counts = Readonly<Record<string, number>>;
 
 export interface WorldCoverage {
-  /** Every run of the world has all of today's rules. */
-  readonly hasCurrentRules: boolean;
   /** How often each situation happened. */
   readonly reached: Counts;
 }
 
 /** @param events of all runs of the world. */
 export function coverageOf(hub: Hub, events: readonly Event[]): WorldCoverage {
-  const starts = events.filter((one): one is Started => one.kind === "started");
   const counts = Object.entries(situations).map(([name, find]) => [name, find(hub, events).length]);
-  return {
-    hasCurrentRules: starts.length > 0 && starts.every(hasCurrentRules),
-    reached: Object.fromEntries(counts) as Counts,
-  };
+  return { reached: Object.fromEntries(counts) as Counts };
 }
 
 export interface Coverage {
-  /** The share of the worlds that had all of today's rules. */
-  readonly currentRulesShare: number;
   readonly reached: Counts;
   /** The situations that never happened, in a campaign that is large enough for all. */
   readonly unreached: readonly string[];
@@ -92,7 +82,6 @@ export function sumCoverage(worlds: readonly WorldCoverage[]): Coverage {
   const names = Object.keys(situations);
   const timesOf = (name: string) => worlds.reduce((sum, one) => sum + (one.reached[name] ?? 0), 0);
   return {
-    currentRulesShare: worlds.filter((one) => one.hasCurrentRules).length / worlds.length,
     reached: Object.fromEntries(names.map((name) => [name, timesOf(name)])),
     unreached: worlds.length < seedsMin ? [] : names.filter((name) => timesOf(name) === 0),
   };

@@ -13,7 +13,6 @@ import { openRounds } from "../../src/core/review-comments/run/remarks.ts";
 import { chosenWord, leaveUnchanged, patchOf, showsFault } from "./examining.ts";
 import { ancestry, type Hub } from "./hub.ts";
 import { hash } from "./random.ts";
-import { hasCurrentRules } from "./releases.ts";
 
 export const requestTexts = {
   easy: "Say it another way.",
@@ -88,7 +87,7 @@ interface Request {
   readonly takenAt: number;
   /** When its attempts first ended without a push, or its run was stopped. */
   failedAt?: number;
-  /** When a later answer replaced it, or the rules of an earlier release let it go. */
+  /** When a later answer replaced it. */
   droppedAt?: number;
 }
 
@@ -107,7 +106,6 @@ export function requestsIn(events: readonly Event[]): readonly Request[] {
       receivedAt.set(key, receivedAt.get(key) ?? at);
     for (const { pull, remarks, outcome } of rounds) {
       const isStopped = !outcome && run?.phase.kind === "stopped";
-      const isLetGo = outcome && outcome.kind !== "blocked" && run && !hasCurrentRules(run.started);
       for (const remark of remarks) {
         const request = {
           takenAt: receivedAt.get(remark.key) ?? at,
@@ -116,7 +114,6 @@ export function requestsIn(events: readonly Event[]): readonly Request[] {
           pull,
         };
         if (isStopped || (outcome && outcome.kind !== "pushed")) request.failedAt ??= at;
-        if (isLetGo) request.droppedAt ??= at;
         requests.set(remark.key, request);
       }
     }

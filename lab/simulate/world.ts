@@ -41,7 +41,6 @@ import {
   reportingPurchases,
 } from "./purchases.ts";
 import { random } from "./random.ts";
-import { missingRulesOf } from "./releases.ts";
 import { simulatedRepository, type Bug } from "./repository.ts";
 import { schedule } from "./schedule.ts";
 import { notePassed, withFailingSteps } from "./series.ts";
@@ -157,7 +156,6 @@ function lives(scene: Scene): Life {
       log: scene.log,
       pace: paceOf(bug),
       seed: `seed-${scene.seed}`,
-      withoutRules: missingRulesOf(scene.seed),
       models: agents.models,
     });
     current = Object.assign(self, { engine, context: triggerContext(scene, ports, runs) });

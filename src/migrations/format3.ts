@@ -29,7 +29,9 @@ type Switch =
   | "keepsResults"
   | "gathersDoubts"
   | "hasEditor"
-  | "keepsRequests";
+  | "keepsRequests"
+  | "solvesIndependently"
+  | "reviewsStructure";
 
 type StoredStart = Omit<Started, "format"> & { readonly [S in Switch]?: true } & {
   readonly format: number;
@@ -62,6 +64,7 @@ function startOf(stored: StoredStart): Started {
     format: stored.format === 2 ? 2 : journalFormat,
     ...(!hasEditor && { numbersByRank: true }),
     ...(!gathersDoubts && { reviewsEachUnit: true }),
+    ...(stored.sandboxed && !stored.reviewsStructure && { writesReadmeFirst: true }),
   };
 }
 

@@ -9,7 +9,6 @@ import { explainRun } from "../core/report/why.ts";
 import { earlierOutcomeOf, isCommand } from "../core/run/commands.ts";
 import type { CommandEvent, Event } from "../core/run/event.ts";
 import { isVote, type RunId } from "../core/run/names.ts";
-import { rulesWithout, type Rule } from "../core/run/rules.ts";
 import { ownsGateOn, takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
 import type { Pace } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
@@ -44,8 +43,6 @@ interface RunsParts {
   readonly pushUnverified?: boolean;
   /** Whether the model can set a repository up; no answer book can. */
   readonly hasSetupAgent?: boolean;
-  /** The current rules that new runs do not get. */
-  readonly withoutRules?: readonly Rule[] | undefined;
   readonly watch?: Watcher;
   /** Earlier runs for the estimate, newest first; by default those of the journal. */
   readonly costs?: readonly CostRecord[];
@@ -66,7 +63,7 @@ function solutionCostsTerm({ ports, models }: RunsParts, names: readonly string[
 }
 
 export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly runs: Runs } {
-  const { ports, agents, log, pace, models, pushUnverified, withoutRules = [] } = frame;
+  const { ports, agents, log, pace, models, pushUnverified } = frame;
   const engine = openEngine(ports, agents, log, frame.watch);
   const history = openHistory(ports.journal);
   const runs: Runs = {
@@ -81,7 +78,6 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
         sandboxed,
         ...(sandboxed && config.test === null && { detectsTests: true }),
         ...(sandboxed && frame.hasSetupAgent && { hasSetupAgent: true }),
-        ...rulesWithout(sandboxed ? withoutRules : [...withoutRules, "reviewsStructure"]),
         strata: strataOf(used.length),
         models: used,
         ...(unitCosts.length > 0 ? { unitCosts } : {}),

@@ -9,7 +9,6 @@ import { gateCheck } from "../../src/core/pull-request/report.ts";
 import { draftPull } from "../../src/core/report/delivery.ts";
 import { doubtsMarkdown } from "../../src/core/report/doubts.ts";
 import { finalPull } from "../../src/core/report/pull-request.ts";
-import { currentRules } from "../../src/core/run/rules.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { backlogStage } from "../features/backlog/backlog.ts";
 import { flagging } from "./flagging.ts";
@@ -18,7 +17,7 @@ import { minute, stage, type Play, type Stage } from "./stage.ts";
 const hour = 60 * minute;
 
 async function flagged(id: string, play: Play = {}) {
-  const one = stage({ agents: flagging(id), ...play, terms: { ...currentRules, ...play.terms } });
+  const one = stage({ agents: flagging(id), ...play });
   await one.play(hour);
   return one;
 }

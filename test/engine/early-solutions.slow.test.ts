@@ -111,7 +111,7 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
       vote: { ...defaultConfig.vote, scripts: 0, testAuthors: scene.testAuthors ?? 0 },
       test: scene.terms?.detectsTests ? null : "node --test",
     },
-    terms: { issue, solvesIndependently: true, ...scene.terms },
+    terms: { issue, ...scene.terms },
     agents: (usual) => ({ ...realAgents, models: usual.models }),
     sandbox: () => ({
       async run(job) {

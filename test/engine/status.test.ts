@@ -132,7 +132,6 @@ it("names the base's tests while a finished plan waits for them", async () => {
   const one = stage({
     plan: planOf(unit("u1")),
     config: { vote: defaultConfig.vote },
-    terms: { solvesIndependently: true },
     sandbox: () => ({ run: () => never }),
   });
   await one.play(10 * minute);

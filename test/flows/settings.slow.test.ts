@@ -116,7 +116,7 @@ it("checks settings on the pull request that changes them, and names the nearest
   await s.pass(minute);
   expect(await s.check(right, "quorum/settings")).toMatchObject({
     conclusion: "success",
-    output: { summary: expect.stringContaining("Once this is merged, new runs use") },
+    output: { summary: expect.stringContaining(path) },
   });
 });
 

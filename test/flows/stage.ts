@@ -28,7 +28,6 @@ import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { openTakeovers } from "../../src/adapters/sqlite/takeovers-and-welcomes.ts";
 import type { Plan } from "../../src/core/brief/brief.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import type { Rule } from "../../src/core/run/rules.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
@@ -105,7 +104,6 @@ export interface Scene {
   /** Whether `model` answers a setup agent. */
   readonly hasSetupAgent?: true;
   /** Starts runs as an earlier release did. */
-  readonly withoutRules?: readonly Rule[];
   /** How many times faster than the machine's the app's time runs; 50 by default. */
   readonly speed?: number;
   /** Whether a push creates a suite for Quorum; by default, Quorum has turned that off before. */
@@ -253,7 +251,6 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     models: agents.models,
     seed: "seed",
     hasSetupAgent: scene.hasSetupAgent ?? false,
-    withoutRules: scene.withoutRules,
     watch: (event) => told.push(event),
   });
   const send = scene.wrap?.(contract.fetch) ?? contract.fetch;

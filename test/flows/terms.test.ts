@@ -2,7 +2,6 @@
 import { expect, it } from "vitest";
 import { memoryJournal } from "../../lab/simulate/journal.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
-import { currentRules } from "../../src/core/run/rules.ts";
 import { openRuns } from "../../src/service/runs.ts";
 
 const notAsked = (): never => {
@@ -32,13 +31,8 @@ it("gives the first run its models at full weight, and no cost history", () => {
 
 const sandboxed = { ...parts, ports: { ...parts.ports, sandbox: { run: notAsked } } };
 
-it("gives a run all current rules, with or without a setup agent", () => {
+it("gives a sandboxed run no setup agent unless the model can be one", () => {
   const terms = openRuns(sandboxed).runs.terms(defaultConfig);
-  expect(terms).toMatchObject(currentRules);
+  expect(terms).toMatchObject({ sandboxed: true });
   expect(terms).not.toHaveProperty("hasSetupAgent");
-});
-
-it("leaves out a rule that needs a sandbox", () => {
-  const lacking = (terms: object) => Object.keys(currentRules).filter((rule) => !(rule in terms));
-  expect(lacking(runs.terms(defaultConfig))).toEqual(["reviewsStructure"]);
 });

@@ -1,7 +1,6 @@
 // Stories of a final pull request: updated, amended, closed and opened again, or left as it is.
 import { withReviewBot } from "../../lab/simulate/inspections.ts";
 import { unit } from "../../lab/simulate/plans.ts";
-import { currentRules } from "../../src/core/run/rules.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { pushOnto } from "../engine/pushing.ts";
 import { minute, stage, type Stage } from "../engine/stage.ts";
@@ -30,7 +29,7 @@ export async function followed(): Promise<Stage> {
 export async function inspected(): Promise<Stage> {
   const one: Stage = stage({
     plan: { units: [unit("u1")] },
-    terms: { ...currentRules, follows: true },
+    terms: { follows: true },
     green: (_, n) => n !== 1,
     agents: (usual) => ({ ...usual, related: async () => "+ the same, once more" }),
     repository: (usual) => withReviewBot(usual, () => one.github),
@@ -47,7 +46,7 @@ export async function waived(): Promise<Stage> {
   let approvedAt: number | undefined;
   const one = stage({
     plan: { units: [unit("u1")] },
-    terms: { ...currentRules, follows: true },
+    terms: { follows: true },
     agents: (usual) => ({
       ...usual,
       sample: async (action, place, call) =>

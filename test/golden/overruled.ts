@@ -1,7 +1,6 @@
 // Stories of the vote: a deep search, an objection, and a decision that a maintainer overrules.
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert } from "../../src/core/kernel.ts";
-import { currentRules } from "../../src/core/run/rules.ts";
 import { announceFollowUp } from "../../src/core/decisions/report/understood.ts";
 import { followUpOf } from "../../src/core/decisions/run/follow-up.ts";
 import { readOverruling } from "../../src/core/decisions/run/overrule.ts";
@@ -14,7 +13,7 @@ export async function overruled(): Promise<Stage> {
   const one = stage({
     troubles: { "Unit u1": "regression", "Unit u2": "ambiguous" },
     config: { vote: defaultConfig.vote },
-    terms: { ...currentRules, follows: true },
+    terms: { follows: true },
     agents: (usual) => ({
       ...usual,
       async sample(action, place, call) {
@@ -38,7 +37,6 @@ export async function searchedDeeply(): Promise<Stage> {
   const one = stage({
     plan: planOf(unit("u1")),
     config: { vote: defaultConfig.vote },
-    terms: currentRules,
     agents: (usual) => ({
       ...usual,
       async sample(action, place, call) {
@@ -54,7 +52,7 @@ export async function searchedDeeply(): Promise<Stage> {
 
 /** What starts the follow-up of a run whose only decision is overruled after the merge. */
 export async function followUpPlay(): Promise<Play> {
-  const terms = { ...currentRules, follows: true, hearsTicks: true } as const;
+  const terms = { follows: true, hearsTicks: true } as const;
   const play = { plan: planOf(unit("u1")), config: { vote: defaultConfig.vote }, terms };
   const first = stage({ ...play, troubles: { "Unit u1": "ambiguous" } });
   await first.play(20 * minute);

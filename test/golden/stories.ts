@@ -310,13 +310,11 @@ export const stories: Readonly<Record<string, Story>> = {
     played({
       plan: planOf(unit("u1")),
       config: { vote: defaultConfig.vote },
-      terms: { solvesIndependently: true },
     }),
   "beside-base-tests": () => {
     const one: Stage = stage({
       plan: planOf(unit("u1")),
       config: { vote: defaultConfig.vote },
-      terms: { solvesIndependently: true },
       sandbox: (usual) => ({
         async run(job) {
           await new Promise<void>((resolve) => one.time.at(one.time.now() + minute, resolve));
@@ -526,7 +524,6 @@ export const stories: Readonly<Record<string, Story>> = {
     played({
       config: { vote: defaultConfig.vote },
       terms: {
-        solvesIndependently: true,
         corrects: {
           base: sha("e3b0c44298fc1c149afbf4c87b0cafbc00000001"),
           files: ["u1/s1.txt"],

@@ -18,7 +18,6 @@ import type { plantExceptions } from "../exceptions.ts";
 import { watchingFinalGates } from "../final-gate.ts";
 import { hasLongSamples, isOfEditor, lateTurn, reportingPurchases } from "../purchases.ts";
 import type { Random } from "../random.ts";
-import { missingRulesOf } from "../releases.ts";
 import { simulatedRepository } from "../repository.ts";
 import { notePassed, withFailingSteps } from "../series.ts";
 import type { Archive } from "./archive.ts";
@@ -208,7 +207,6 @@ function opener({ scene, machine, watch, chance, exposed, throwing }: Own): JobP
       pace: githubPace,
       models: ["simulated"],
       seed: `seed-${scene.seed}`,
-      withoutRules: missingRulesOf(scene.seed),
       watch: watch.recorded,
     });
     return opened;

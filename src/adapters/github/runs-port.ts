@@ -3,7 +3,6 @@ import type { Config } from "../../core/config/settings.ts";
 import type { Instant, Result } from "../../core/kernel.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
-import type { Rules } from "../../core/run/rules.ts";
 import type { GitHubNews } from "../../core/run/snapshot.ts";
 import type { IssueSnapshot, Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -13,8 +12,7 @@ import type { WakeScope } from "../../engine/interface.ts";
 export type NewsAddress = GitHubNews & WakeScope;
 
 /** The part of a run's beginning that the release and the operator decide, not the repository. */
-type Terms = Rules &
-  Pick<Started, "sandboxed" | "detectsTests" | "hasSetupAgent" | "strata" | "models"> &
+type Terms = Pick<Started, "sandboxed" | "detectsTests" | "hasSetupAgent" | "strata" | "models"> &
   Pick<Started, "unitCosts" | "solutionCosts" | "seed" | "pace">;
 
 export interface RunStanding {

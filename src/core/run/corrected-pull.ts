@@ -4,12 +4,9 @@ import { emptyLists, type Brief } from "../brief/brief.ts";
 import type { CorrectedPull } from "./started.ts";
 import type { Run } from "./state.ts";
 
-/**
- * Null once a person has asked for another plan, and with an answer book, which knows only the
- * units of its own briefs.
- */
+/** Null once a person has asked for another plan. */
 export function correctedPullOf({ started, briefing }: Run): CorrectedPull | null {
-  return (started.solvesIndependently && briefing.attempt === 1 && started.corrects) || null;
+  return (briefing.attempt === 1 && started.corrects) || null;
 }
 
 export function briefToCorrect(run: Run): Brief | null {

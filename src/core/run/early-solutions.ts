@@ -21,8 +21,7 @@ import { isModular, testWriters, usesSandbox } from "./unit/terms.ts";
  * have nothing else.
  */
 export function followsPlan(run: Run): boolean {
-  const { solvesIndependently, config } = run.started;
-  if (!solvesIndependently || config.shortPrompts) return true;
+  if (run.started.config.shortPrompts) return true;
   const isLarge =
     isPartOfPlan(run.started) ||
     specOf(run) !== undefined ||

@@ -15,7 +15,6 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
-import type { Rules } from "./rules.ts";
 import type { SolutionCosts, UnitCost } from "./spend.ts";
 import type { TokenTerms } from "./workflow-token.ts";
 
@@ -99,7 +98,7 @@ export interface FollowUp {
 /** The format in which journals are written. */
 export const journalFormat = 4;
 
-export interface Started extends Rules, FeatureTerms {
+export interface Started extends FeatureTerms {
   readonly kind: "started";
   /** The format in which the journal begins. In the state, it is today's. */
   readonly format: 2 | typeof journalFormat;
@@ -136,6 +135,11 @@ export interface Started extends Rules, FeatureTerms {
    * the journal has the reviews of these units, and the work that was done while they waited.
    */
   readonly reviewsEachUnit?: true;
+  /**
+   * A whole program's README is planned with its conformance tests. Only a migration sets this,
+   * because the journal names units by their place in the plan.
+   */
+  readonly writesReadmeFirst?: true;
   /** The key of the `/quorum run anyway` with which the work began. No blocker holds it up. */
   readonly confirmation?: string;
   readonly ciRoute: CiRoute;

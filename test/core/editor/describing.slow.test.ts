@@ -8,7 +8,6 @@ import { assert } from "../../../src/core/kernel.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import { reviewNotesText } from "../../../src/core/report/review-notes.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { currentRules } from "../../../src/core/run/rules.ts";
 import type { Agents } from "../../../src/engine/agents/agents.ts";
 import { openAgents } from "../../../src/engine/agents/microagents.ts";
 import { withoutPauses } from "../../../src/engine/tree/indexes.ts";
@@ -78,7 +77,6 @@ it("has only the final pull request of several units described", async () => {
 const disputed: Play = {
   troubles: { "Unit u1": "ambiguous" },
   config: { vote: defaultConfig.vote },
-  terms: currentRules,
 };
 
 async function overrule(one: Stage): Promise<void> {
@@ -108,7 +106,6 @@ it("keeps the earlier text, and names its commit, if a correction gets no new on
 
 /** Agents who do what requests say, and give each commit a subject. */
 const obliging: Play = {
-  terms: currentRules,
   agents: (usual) => ({
     ...openAgents(syntax, withoutPauses, usual.models),
     ...usual,
@@ -137,11 +134,7 @@ function request(one: Stage, text: string): void {
 }
 
 /** The second request arrives when the first is pushed, before the editor has described that. */
-async function requestTwice(
-  second: string,
-  laterAnswer: string,
-  terms: Play["terms"] = currentRules,
-) {
+async function requestTwice(second: string, laterAnswer: string, terms: Play["terms"] = {}) {
   const [answers, waiting] = [[whole], [second]];
   const one: Awaited<ReturnType<typeof played>> = await played(answers, {
     ...obliging,
@@ -194,7 +187,6 @@ it("passes no gate before that, if the pull request is not ready yet", async () 
   ]);
   const one = describing([whole], {
     ...obliging,
-    terms: currentRules,
     watch(event) {
       const { kind } = event;
       if (["pushed", "described", "opened"].includes(kind)) steps.push(kind);

@@ -3,7 +3,6 @@
 import { expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
 import { finalStandingOf, pullRequestOf } from "../../../src/core/pull-request/record.ts";
-import { currentRules } from "../../../src/core/run/rules.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { maintainer, planOf } from "../run/facts.ts";
 import { minute, stage } from "../../engine/stage.ts";
@@ -42,7 +41,7 @@ it("waits for CI on a change to a backlog's offer, which no unit's CI has seen",
 it("pushes no change to a pull request that was merged while its corrector worked", async () => {
   const one = stage({
     plan: planOf(unit("u1")),
-    terms: { ...currentRules, follows: true },
+    terms: { follows: true },
     watch({ kind }, { units }) {
       const [pull] = one.github.pulls;
       if (pull && kind === "verified" && units.length > 1) pull.state = "merged";
@@ -60,7 +59,7 @@ it("pushes no change to a pull request that was merged while its corrector worke
 it("adopts its own push that was merged before the retry", async () => {
   const one = stage({
     plan: planOf(unit("u1")),
-    terms: { ...currentRules, follows: true },
+    terms: { follows: true },
     repository: (usual) => ({
       ...usual,
       async commit(draft) {
@@ -82,7 +81,7 @@ it("adopts its own push that was merged before the retry", async () => {
 it("asks a person to accept a change after which a number was not measured", async () => {
   const one = stage({
     ...measuring(() => "p99_ms: 12\n"),
-    terms: { ...currentRules, follows: true },
+    terms: { follows: true },
   });
   await one.play(30 * minute);
   expect(finalStandingOf(one.run())).toBe("passed");

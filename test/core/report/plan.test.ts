@@ -9,7 +9,7 @@ import * as story from "./story.ts";
 function commentFor(text: string): string {
   const brief = readBrief(`${text}\nmust: The issue's demand holds.\nquote: join`, []);
   assert(brief.ok, "the brief can be read");
-  const terms = { mode: "plan", solvesIndependently: true } as const;
+  const terms = { mode: "plan" } as const;
   const paid = facts.called(null, 40_000, 18_000);
   return statusComment(
     story.told([{ ...story.started, ...terms }, paid, ...facts.briefed(brief.value)]),

@@ -178,7 +178,7 @@ describe("the best result is a draft pull request", () => {
   });
 
   it("of what solvers wrote beside a brief that asks a question", async () => {
-    const one = await played({ unclear: true, terms: { solvesIndependently: true } });
+    const one = await played({ unclear: true });
     expect(one.run().delivery?.parts).toMatchObject([{ unit: null, evidence: "untried" }]);
     await tell(one, { ...choice, unit: null });
     expect([one.run().phase.kind, one.violations()]).toEqual(["done", []]);
@@ -297,7 +297,7 @@ describe("a solution that was written beside the brief is not lost", () => {
   ];
 
   it.each(ends)("on GitHub, where it is a diff, if %s", async (_, end) => {
-    const { github } = await end({ solvesIndependently: true, pushUnverified: false });
+    const { github } = await end({ pushUnverified: false });
     expect(github.branches().size).toBe(1);
     expect(github.comments[0]?.body).toMatch(
       /It lacks any run of the tests by Quorum.*QUORUM_PUSH_UNVERIFIED=1[^]*```diff\n[^`]/,
@@ -305,7 +305,7 @@ describe("a solution that was written beside the brief is not lost", () => {
   });
 
   it.each(ends)("locally, where it is a branch, if %s", async (_, end) => {
-    const one = await end({ solvesIndependently: true });
+    const one = await end({});
     expect(draftFiles(one)).toHaveLength(1);
     const text = endingText(one.run(), place);
     expect(text).toContain("git -C /r merge quorum/7-aaaa.draft");
@@ -315,13 +315,13 @@ describe("a solution that was written beside the brief is not lost", () => {
 
   it("and stays a diff if a red flag refuses it", async () => {
     const agents = instead("code", () => ({ ...spoiled, draft: "+refused" }));
-    const one = await played({ agents, unclear: true, terms: { solvesIndependently: true } });
+    const one = await played({ agents, unclear: true });
     expect(one.github.branches().size).toBe(1);
     expect(one.github.comments[0]?.body).toMatch(/a red flag or a limit[^]*```diff\n\+refused/);
   });
 
   it("and is not shown while the run works", async () => {
-    const one = withSlow("brief", { terms: { solvesIndependently: true, pushUnverified: false } });
+    const one = withSlow("brief", { terms: { pushUnverified: false } });
     await one.play(minute);
     expect(one.run().briefing.earlySolutions?.[0]?.diff).toBeTruthy();
     expect(statusComment(one.run())).not.toContain("```diff");

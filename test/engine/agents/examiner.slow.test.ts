@@ -102,11 +102,7 @@ describe.skipIf(!isolates)("an examiner's version", () => {
     const text =
       imports.replace(/import \{ round.*/u, 'import fs from "node:fs";') +
       `test("is far", () => assert(!fs.readFileSync("${source}").includes("floor")));\n`;
-    const { run, ...rest } = sandboxed({ files: { [far]: text } });
-    const wide = {
-      ...rest,
-      run: { ...run, started: { ...run.started, solvesIndependently: true } },
-    } as const;
+    const wide = sandboxed({ files: { [far]: text } });
     const task = { ...examining(good), withTests: true };
     const toldAfter = async (line: string) =>
       (await ask(wide, task, `ANSWER\n${line}\n${swap(floor, right)}${away}`, asItIs)).told;

@@ -254,14 +254,8 @@ describe("a solver that has run the tests itself", () => {
     `SHELL\n${fenced("npm test")}`,
   ];
 
-  function independent(resultOf?: Parameters<typeof repository>[0]) {
-    const { place, ...rest } = repository(resultOf);
-    const started = { ...place.run.started, solvesIndependently: true } as const;
-    return { place: { ...place, run: { ...place.run, started } }, ...rest };
-  }
-
   it("gets its try only when the examiner takes it", async () => {
-    const { place, jobs } = independent();
+    const { place, jobs } = repository();
     const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
     assert(answer.kind === "code", "the answer counts");
     expect([answer.suite?.isPostponed, jobs]).toEqual([true, []]);
@@ -274,7 +268,7 @@ describe("a solver that has run the tests itself", () => {
   });
 
   it("is formatted at once, and linted with that try", async () => {
-    const { place } = independent();
+    const { place } = repository();
     const tool = { name: "tidy", source: "", extensions: null, probe: ":" };
     const style = [{ ...tool, format: "tidy-format", lint: "tidy-lint" }];
     const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
@@ -290,7 +284,7 @@ describe("a solver that has run the tests itself", () => {
   });
 
   it("gets that try beside the examiner's calls", async () => {
-    const { place } = independent();
+    const { place } = repository();
     const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
     assert(answer.kind === "code", "the answer counts");
     const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
@@ -310,7 +304,7 @@ describe("a solver that has run the tests itself", () => {
   ])(
     "gets its try once both examiners have failed the form; it passes: %s",
     async (passes, last) => {
-      const { place, jobs } = independent(
+      const { place, jobs } = repository(
         (title, run) => passes || title !== "rounds halves up" || !run.isFixed || !!run.workspace,
       );
       const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
@@ -332,7 +326,7 @@ describe("a solver that has run the tests itself", () => {
       textAt(tree, pathAt(source))?.includes("+ 0") === true;
 
     async function examined(resultOf?: Parameters<typeof repository>[0]) {
-      const { place, ...rest } = independent(resultOf);
+      const { place, ...rest } = repository(resultOf);
       const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
       assert(answer.kind === "code", "the answer counts");
       const replies = [`SHELL\n${fenced("npm test")}`, "ANSWER as it is"];
@@ -407,7 +401,7 @@ describe("a solver that has run the tests itself", () => {
     });
 
     it("still leave the linters to the examiner", async () => {
-      const { place } = independent();
+      const { place } = repository();
       const style = [{ name: "tidy", source: "", extensions: null, probe: ":", lint: "tidy-lint" }];
       const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
       const run = withStyle(place.run, style);
@@ -422,7 +416,7 @@ describe("a solver that has run the tests itself", () => {
   });
 
   it("has the tests that it names run then", async () => {
-    const { place, wholeRuns } = independent(
+    const { place, wholeRuns } = repository(
       (title, run) => title !== "waits" || !run.isFixed || !!run.workspace,
     );
     const { answer } = await ask(place, solving, ...working, `ANSWER\naffects: ${slow}`);
@@ -439,7 +433,7 @@ describe("a solver that has run the tests itself", () => {
   });
 
   it("cannot hide a test that passes only in its workspace", async () => {
-    const { place } = independent(
+    const { place } = repository(
       (title, { isFixed, workspace }) => title !== "rounds halves up" || !isFixed || !!workspace,
     );
     const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
@@ -453,7 +447,7 @@ describe("a solver that has run the tests itself", () => {
     ["changed code afterwards", swap(`${right} + 0`, right), true],
     ["saw them fail", "ANSWER as it is", false],
   ])("is tried at once if it %s", async (_, reply, passInWorkspace) => {
-    const { place } = independent((_title, { workspace }) => !workspace || passInWorkspace);
+    const { place } = repository((_title, { workspace }) => !workspace || passInWorkspace);
     const { answer } = await ask(place, solving, ...working, reply);
     expect(answer).toMatchObject({ suite: { red: true } });
   });

@@ -17,7 +17,6 @@ async function played(output: string, code: number, play: Play = {}, buildCode =
   const one = stage({
     plan: planOf(unit("u1")),
     base,
-    terms: { solvesIndependently: true },
     sandbox: () => ({
       async run({ command }) {
         if (/\btest\b/u.test(command)) return ended(output, code);

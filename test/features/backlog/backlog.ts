@@ -4,7 +4,6 @@ import { hub } from "../../../lab/simulate/hub.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { currentRules } from "../../../src/core/run/rules.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
 import { minute, stage, type Play } from "../../engine/stage.ts";
 
@@ -14,7 +13,7 @@ export const threeIssues = planOf(unit("u1"), unit("u2", ["u1"]), unit("u3"));
 export function backlogStage({ plan = threeIssues, ...play }: Play = {}) {
   const listed = hub(0);
   const [a = 0, b = 0, c = 0] = fileParts(listed, 7, plan).map(({ number }) => number);
-  const terms = { ...currentRules, ...backlogOf(listed, 7), ...play.terms };
+  const terms = { ...backlogOf(listed, 7), ...play.terms };
   const one = stage({ ...play, plan, terms });
   one.github.issues.push(...listed.issues);
   return {

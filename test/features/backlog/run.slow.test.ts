@@ -26,7 +26,7 @@ const drop = (one: Stage, ...issues: number[]) =>
   ({ kind: "planEdited", ...one.said(), verb: "drop", units: issues.map((n) => `u${n}`) }) as const;
 
 it("gives each issue an ordinary election on the latest code, and one pull request", async () => {
-  const one = backlogStage({ terms: { solvesIndependently: true } });
+  const one = backlogStage();
   await one.play();
   expect(one.violations()).toEqual([]);
   expect(one.run().spend.calls).toBe(0);

@@ -51,7 +51,6 @@ describe("a run that corrects the findings of a check", () => {
   it("is not warned of what solving would cost", () => {
     const cost = { microUsd: 1e6, tokens: 1e6 };
     const terms = {
-      solvesIndependently: true,
       solutionCosts: { fix: cost, feature: cost },
     } as const;
     const corrects = { base: head, files: ["a.js"], tests: [] };

@@ -226,7 +226,7 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
       const [usual] = place.run.plan.units;
       assert(usual !== undefined, "the plan has a unit");
       const unit = { ...usual, generate: command };
-      const started = { ...place.run.started, solvesIndependently: true, mode: "auto" } as const;
+      const started = { ...place.run.started, mode: "auto" } as const;
       const context = { ...place, run: { ...place.run, started }, unit, index: 0 };
       return (await regenerateEdits(context as UnitContext, edits)).ok;
     };

@@ -29,12 +29,8 @@ it("offers a rearrangement only for a crowded file", () => {
 
 it("tells the examiner once that its patch is piled into one file, and lets it stand", async () => {
   const place = workplace();
-  const run = {
-    ...place.run,
-    started: { ...place.run.started, solvesIndependently: true as const },
-  };
   const task = examining(patchOf(`@@ src/all.mjs new\n${fenced(codeOf(450))}`));
-  const { answer, told } = await ask({ ...place, run }, task, "ANSWER\ntake: A", "ANSWER as it is");
+  const { answer, told } = await ask(place, task, "ANSWER\ntake: A", "ANSWER as it is");
   expect(told).toEqual([expect.stringContaining("src/all.mjs (450 lines)")]);
   expect(answer.kind).toBe("code");
 });

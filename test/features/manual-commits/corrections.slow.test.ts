@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { standsAt } from "../../../lab/simulate/hub.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
 import { pushToBase } from "../../../lab/simulate/reviewer.ts";
-import { currentRules } from "../../../src/core/run/rules.ts";
 import { textAt, type Path } from "../../../src/core/tree.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
 import { pushOnto } from "../../engine/pushing.ts";
@@ -16,7 +15,7 @@ const notes = "notes.md" as Path;
 function correcting(writes: readonly string[], path = notes): Stage {
   return stage({
     plan: planOf(unit("u1")),
-    terms: { ...currentRules, follows: true },
+    terms: { follows: true },
     agents: (usual) => ({
       ...usual,
       async sample(action, place, call) {

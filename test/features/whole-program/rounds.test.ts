@@ -9,6 +9,7 @@ import type { Run } from "../../../src/core/run/state.ts";
 import { startReadyUnits, withUnitPlan } from "../../../src/core/run/unit/plan.ts";
 import { agreeing } from "../../core/run/answers.ts";
 import {
+  briefOf,
   code,
   line,
   maintainer,
@@ -38,11 +39,12 @@ function started(): Run {
   return startReadyUnits(withUnitPlan({ ...run, active: [] }, { units }));
 }
 
-function answerTo(task: Task, { leftovers }: World): Answer {
+function answerTo(task: Task, isCleanup: boolean): Answer {
+  if (task.role === "brief") return { kind: "brief", brief: briefOf(planOf()) };
   if (task.role === "tests") return { kind: "tests", ...patch("tests"), red: true, cases: [] };
   if (task.role === "examine" || task.role === "vote") return agreeing(task);
   if (task.role !== "review")
-    return leftovers ? { kind: "spoiled", flag: "check", cause: "it fails" } : code("fix");
+    return isCleanup ? { kind: "spoiled", flag: "check", cause: "it fails" } : code("fix");
   const marks = task.findings.map(
     (one) => ({ finding: one.id, verdict: "misses", why: one.name }) as const,
   );
@@ -52,11 +54,16 @@ function answerTo(task: Task, { leftovers }: World): Answer {
 function eventsOf(action: Action, world: World): readonly Event[] {
   const { failing = [], leftovers = [], fixedByOthers } = world;
   if (action.kind === "sample") {
-    const sample = { ...action.task, model: 0, answer: answerTo(action.task, world) };
+    const sample = {
+      ...action.task,
+      model: 0,
+      answer: answerTo(action.task, leftovers.length > 0 && action.unit === 1),
+    };
     return [{ ...action, kind: "answered", at: 0, sample }];
   }
   if (action.kind === "verify" && action.unit > 0) {
-    return [fixedByOthers ? verified(action.unit, "failed") : merged(action.unit, line, line)];
+    const isMoot = fixedByOthers && action.unit === 1;
+    return [isMoot ? verified(action.unit, "failed") : merged(action.unit, line, line)];
   }
   if (action.kind !== "observe") return [];
   const passed = fixedByOthers && action.attempt > 1 ? failing : [];
@@ -73,8 +80,11 @@ function eventsOf(action: Action, world: World): readonly Event[] {
   return [{ ...action, kind: "observed", at: 0, observation }];
 }
 
+const dueEvents = (run: Run, world: World) =>
+  allDueActions(run).flatMap(({ action }) => eventsOf(action, world));
+
 function played(run: Run, world: World): Run {
-  const events = allDueActions(run).flatMap(({ action }) => eventsOf(action, world));
+  const events = dueEvents(run, world);
   return events.length === 0 ? run : played(plus(run, events), world);
 }
 
@@ -82,12 +92,12 @@ it("groups failures, asks a person after three rounds, and allows one more for a
   const world = { failing: ["a.ts one", "b.ts two", "a.ts three"] };
   const run = played(started(), world);
   expect(run.plan.units[1]?.duty).toEqual({ kind: "fix", cases: ["a.ts one", "a.ts three"] });
-  expect(run.plan.units).toHaveLength(1 + 3 * 2);
+  expect(run.plan.units).toHaveLength(2 + 3 * 2);
   expect(stateOf(run, 0).phase).toMatchObject({
     question: { text: expect.stringContaining("b.ts two") },
   });
   const answered = plus(run, { kind: "chosen", at: 0, by: maintainer, unit: 0, text: "A" });
-  expect(played(answered, world).plan.units).toHaveLength(1 + 4 * 2);
+  expect(played(answered, world).plan.units).toHaveLength(2 + 4 * 2);
   expect(stateOf(played(answered, {}), 0).phase.kind).toBe("elected");
 });
 
@@ -95,7 +105,7 @@ it("keeps the plan's entry files when a person answers", () => {
   const asking = played(started(), { failing: ["a.ts one"] });
   const run = { ...asking, plan: { ...asking.plan, entry: ["index.ts"] } };
   const answered = plus(run, { kind: "chosen", at: 0, by: maintainer, unit: 0, text: "A" });
-  expect(answered).toMatchObject({ decisions: [{}], plan: { entry: ["index.ts"] } });
+  expect(answered).toMatchObject({ answeredQuestions: [{}], plan: { entry: ["index.ts"] } });
 });
 
 it("skips a fix whose cases another unit made pass", () => {
@@ -107,7 +117,12 @@ it("skips a fix whose cases another unit made pass", () => {
 it("tries a clean-up once, and keeps what remains for the report", () => {
   const leftovers = [{ kind: "unused", refs: ["a.ts#f"] }] as const;
   const run = played(started(), { leftovers });
-  expect(run.units.map(({ phase }) => phase.kind)).toEqual(["elected", "merged"]);
+  expect(run.plan.units.map(({ duty }) => duty?.kind)).toEqual([
+    "conformance",
+    "cleanup",
+    "readme",
+  ]);
+  expect(run.units.map(({ phase }) => phase.kind)).toEqual(["elected", "merged", "merged"]);
   expect(run.features.wholeProgram?.last.survey.leftovers).toEqual(leftovers);
 });
 
@@ -120,13 +135,11 @@ it.each(["survey", "suites"] as const)("blocks when an observation lacks its %s"
 
 it("names batches and the end of the check in live lines", () => {
   let run = started();
-  const lines = [0, 1].flatMap(() =>
-    allDueActions(run)
-      .flatMap(({ action }) => eventsOf(action, {}))
-      .flatMap((told) =>
-        stepsOf(run, told).map(([event, after]) => eventLine(event, (run = after))),
-      ),
-  );
+  const lines: (string | null)[] = [];
+  for (let told = dueEvents(run, {}); told.length > 0; told = dueEvents(run, {})) {
+    for (const one of told)
+      lines.push(...stepsOf(run, one).map(([event, after]) => eventLine(event, (run = after))));
+  }
   expect(lines).toContainEqual(expect.stringContaining("test suite 1 for batch 1:"));
-  expect(lines.at(-1)).toBe("u1 finished the check of the whole program");
+  expect(lines.at(-1)).toBe("u1 (attempt 2) finished the check of the whole program");
 });

@@ -29,7 +29,7 @@ const brief: Answer = {
   },
 };
 
-async function played(terms: Play["terms"] = {}, files: Record<string, string> = {}) {
+async function played(terms: Play["terms"] = {}, files: Record<string, string> = {}, scripts = 0) {
   const prompts: Prompt[] = [];
   const { vote, limits } = stage().started.config;
   const one = stage({
@@ -40,7 +40,7 @@ async function played(terms: Play["terms"] = {}, files: Record<string, string> =
     },
     config: {
       test: "node --test --test-isolation=none test/*.test.mjs",
-      vote: { ...vote, scripts: terms.reviewsStructure ? 1 : 0 },
+      vote: { ...vote, scripts },
       limits: { ...limits, testRuns: 1 },
     },
     ...(await realSandbox()),
@@ -71,7 +71,7 @@ function reviewed() {
     "spec.md": baseFiles["spec.md"] + filler,
     "zero.md": `# The neutral element\n\n${zeroRule}\n${filler}`,
   };
-  return (reviewedRun ??= played({ reviewsStructure: true, issue }, documents));
+  return (reviewedRun ??= played({ issue }, documents, 1));
 }
 
 it.skipIf(!isolates)(

@@ -7,7 +7,6 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { bundledBook, chooseModel } from "../../../src/cli/model.ts";
 import { packageFile } from "../../../src/core/package-files.ts";
-import { currentRules } from "../../../src/core/run/rules.ts";
 
 const commits = [
   ["Split a query into tokens", "src/tokens.js test/tokens.test.js"],
@@ -43,7 +42,6 @@ describe("the demo of one feature", () => {
     const journal = openJournal(/--journal (.+)$/mu.exec(output)?.[1] ?? "");
     const events = journal.all().flatMap((run) => [...journal.read(run)].flat());
     journal.close();
-    expect(events[0]).toMatchObject(currentRules);
     expect(events.filter(({ kind }) => kind === "drafted")).toHaveLength(1);
   });
 

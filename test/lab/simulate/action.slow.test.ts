@@ -57,7 +57,6 @@ it("meets every kind of fault and breaks no promise", async () => {
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
   expect(Object.values(report.reached)).not.toContain(0);
-  expect(report.currentRulesShare).toBeGreaterThan(0.9);
   expect(report.issues).toBeGreaterThan(seeds.length);
 });
 

@@ -92,7 +92,6 @@ describe("a campaign of 27 worlds", () => {
     expect(report.units).toBeGreaterThanOrEqual(27 * 5);
     expect(Object.keys(report.paths).toSorted()).toEqual(paths);
     expect(Object.values(report.reached)).not.toContain(0);
-    expect(report.currentRulesShare).toBeGreaterThan(0.9);
     expect(report.children).toBeGreaterThan(10);
   });
 

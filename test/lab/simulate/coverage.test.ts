@@ -2,9 +2,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { coverageOf, sumCoverage, type WorldCoverage } from "../../../lab/simulate/coverage.ts";
 import { hub } from "../../../lab/simulate/hub.ts";
-import { missingRulesOf } from "../../../lab/simulate/releases.ts";
 import { simulate } from "../../../lab/simulate/verb.ts";
-import { rulesWithout } from "../../../src/core/run/rules.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -18,7 +16,7 @@ async function simulateReaching(reached: WorldCoverage["reached"], seeds: number
   );
   const many = async (numbers: readonly number[]) => ({
     violations: [],
-    ...sumCoverage(numbers.map(() => ({ hasCurrentRules: true, reached }))),
+    ...sumCoverage(numbers.map(() => ({ reached }))),
   });
   const kind = { command: "simulate", bugs: [], one: async () => ({ violations: [] }), many };
   const code = await simulate(kind, { seeds: `${seeds}` });
@@ -28,7 +26,7 @@ async function simulateReaching(reached: WorldCoverage["reached"], seeds: number
 it("passes a large campaign that reaches every situation", async () => {
   expect(await simulateReaching(everything, 200)).toMatchObject({
     code: 0,
-    report: { currentRulesShare: 1, reached: { "a person pushed": 200 }, unreached: [] },
+    report: { reached: { "a person pushed": 200 }, unreached: [] },
   });
 });
 
@@ -51,13 +49,4 @@ it("counts a person's push from GitHub's history, but not one to the base branch
   github.move("quorum/7-a", null, commit, 0, "person");
   github.move("quorum/7-b", null, commit, 0, "quorum");
   expect(coverageOf(github, []).reached).toEqual({ ...nothing, "a person pushed": 1 });
-});
-
-it("gives nine in ten worlds today's rules, and the others those of a release", () => {
-  const worlds = Array.from({ length: 200 }, (_, i) => missingRulesOf(i + 1));
-  const old = worlds.filter((missing) => missing.length > 0);
-  expect(old.length).toBeLessThanOrEqual(20);
-  expect(new Set(old.map((missing) => Object.keys(rulesWithout(missing)).join(" ")))).toEqual(
-    new Set(["", "reviewsStructure"]),
-  );
 });

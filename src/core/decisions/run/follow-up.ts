@@ -82,8 +82,8 @@ export function followUpOf(
       id: "u1",
       title: titleOf(choice.value.answers ?? []) ?? unit.title,
       requirements: ["R1"],
-      // Merged tests must pass unless the corrector names them, which an answer book cannot do.
-      outdated: run.started.solvesIndependently ? [] : unit.outdated,
+      // Merged tests must pass unless the corrector names them.
+      outdated: [],
     },
   });
 }

@@ -23,6 +23,8 @@ import { originOf, stopRuleOf, type StopRule } from "./stop-rule.ts";
 
 /** Each changed rule added one of these to `started`. A run without it kept the earlier rule. */
 interface Switches {
+  readonly solvesIndependently?: true;
+  readonly reviewsStructure?: true;
   /** A winner is never replaced for its size. Before, it was split once, under a new brief. */
   readonly keepsLarge?: true;
   /** In a large unit, ballots settle what they can. */
@@ -43,7 +45,8 @@ function rulesOf(run: Run, i: number, unit: Unit): ElectionRules {
   const { vote, roles, shortPrompts } = started.config;
   const { issue, judgesByIssue, settlesByBallot, putsFaultsFirst } = switchesOf(run);
   const observes = usesSandbox(run);
-  const areUnrunnable = started.solvesIndependently && run.baseTests.findings?.test.isBuildOnly;
+  const areUnrunnable =
+    switchesOf(run).solvesIndependently && run.baseTests.findings?.test.isBuildOnly;
   const isProof = isProofUnit(started, unit);
   const hasTests = unit.tests.length > 0 && !areUnrunnable && !isProof;
   const testAuthors = Math.max(vote.testAuthors, roles?.tests || shortPrompts ? 1 : 0);
@@ -119,7 +122,7 @@ const roundOf = (run: Run, election: Election) =>
     batches: testBatches(run).length,
     measures: scriptedRequirements(run).length,
     ballots: panelOf(run.started.config.vote.ballots),
-    reviewsStructure: run.started.reviewsStructure === true,
+    reviewsStructure: switchesOf(run).reviewsStructure === true,
     hasLead: hasLeadAuthor(run),
     last: run.features.wholeProgram?.last,
   });

@@ -17,10 +17,10 @@ import { electionPhaseOf } from "./state.ts";
 
 export function electionRulesOf(run: Run, i: number): ElectionRules {
   const { unit } = unitContext(run, i);
-  const { config, solvesIndependently } = run.started;
+  const { config } = run.started;
   const observes = usesSandbox(run);
   // A brief that was written beside the base's tests may name tests that nothing can run.
-  const areUnrunnable = solvesIndependently && run.baseTests.findings?.test.isBuildOnly;
+  const areUnrunnable = run.baseTests.findings?.test.isBuildOnly;
   const hasTests = unit.tests.length > 0 && !areUnrunnable;
   const revises = revisionOf(run, i);
   // Work that was done in a hurry always gets a vote, however small it is.

@@ -43,17 +43,15 @@ function withNames(answer: Answer, outdated: readonly string[]): Answer {
 /** @param open makes the assignment, whose tries then count the named tests as outdated. */
 export async function withOutdatedTests(
   {
-    withTests,
+    withTests = false,
     outdated: known = [],
     affects = [],
   }: Pick<Suite, "outdated" | "affects"> & { readonly withTests?: boolean },
   context: UnitContext,
   open: (context: UnitContext) => Promise<AgentAssignment>,
 ): Promise<AgentAssignment> {
-  // An answer book names none, and relies on a new brief.
-  const mayName = Boolean(context.run.started.solvesIndependently && withTests);
   const named = { tests: known, files: affects };
-  if (!mayName && named.tests.length === 0) return open(context);
+  if (!withTests && named.tests.length === 0) return open(context);
   const planned = context.unit.outdated;
   // The assignment's tries read these lists, so they grow in place.
   const outdated = [...planned, ...named.tests];
@@ -62,19 +60,19 @@ export async function withOutdatedTests(
     ...context,
     unit: { ...context.unit, outdated },
     namedTests,
-    mayNameOutdated: mayName,
+    mayNameOutdated: withTests,
   });
   const { asked } = assignment;
   return {
     ...assignment,
-    ...(mayName && { asked: { ...asked, form: `${asked.form}\n${prompts("nameOutdated")}` } }),
+    ...(withTests && { asked: { ...asked, form: `${asked.form}\n${prompts("nameOutdated")}` } }),
     memory: { ...assignment.memory, named },
     async check(reply) {
       const affected = readNames(reply.body, affectsLine);
       const files = affected.names.flatMap((line) => line.match(/[^\s,`]+/gu) ?? []);
       named.files = [...new Set([...named.files, ...files])].slice(0, namesMax);
       namedTests.splice(0, Infinity, ...named.files);
-      const { names, rest } = mayName
+      const { names, rest } = withTests
         ? readOutdated(affected.rest)
         : { names: [], rest: reply.body };
       const fresh = names.filter((name) => !named.tests.includes(name));

@@ -19,7 +19,8 @@ interface RoundTerms {
   readonly batches: number;
   readonly measures: number;
   readonly ballots: number;
-  readonly reviewsStructure: boolean;
+  /** Whether an agent plans refactorings, which takes a sandbox. */
+  readonly plansRefactorings: boolean;
   /** The first batch's author also writes the helpers, so the others wait for it. */
   readonly hasLead: boolean;
   /** Its tests and scripts are used again. */
@@ -115,8 +116,8 @@ function batchOf(election: Election, batch: number, terms: RoundTerms): OpenElec
   return { ...empty, suite, upheld, stuck: [`wrong test cases could not be removed: ${cause}`] };
 }
 
-function surveyOf(election: Election, { measures, last, reviewsStructure }: RoundTerms) {
-  const planners = Number(reviewsStructure && !last);
+function surveyOf(election: Election, { measures, last, plansRefactorings }: RoundTerms) {
+  const planners = Number(plansRefactorings && !last);
   const planner = collectAnswers(election, "brief", { role: "brief", faults: [] }, 0, planners);
   const authors = Array.from({ length: last ? 0 : measures }, (_, n) =>
     collectAnswers(election, "script", { role: "script" }, n, 1),

@@ -50,17 +50,17 @@ export function testBatches(run: Run): readonly (readonly SpecSection[])[] {
   if (tested.length === 0) return [[]];
   // Thorough tests are longer than their text, and have to fit into one reply.
   const charsMax = specLimits(started.config).batch * 0.6;
-  const topics = started.reviewsStructure ? documentsOf(tested, charsMax) : [tested];
+  const topics = started.sandboxed ? documentsOf(tested, charsMax) : [tested];
   return topics.flatMap((sections) => batchesOf(sections, charsMax));
 }
 
 /** Whether the first test author writes helpers for the others. */
 export const hasLeadAuthor = (run: Run): boolean =>
-  run.started.reviewsStructure === true && testBatches(run).length > 1;
+  run.started.sandboxed && testBatches(run).length > 1;
 
 /** Its topic and number. The number is last, since Go skips files that end in a platform's name. */
 export function batchName(run: Run, batch: number): string {
-  const sections = run.started.reviewsStructure ? (testBatches(run)[batch] ?? []) : [];
+  const sections = run.started.sandboxed ? (testBatches(run)[batch] ?? []) : [];
   return [...topicOf(sections, specOf(run)?.sections ?? []), batch + 1].join("_");
 }
 
@@ -126,7 +126,8 @@ export function closingUnits(run: Run): readonly Unit[] {
     does: "Test the public interface, without having seen the implementation.",
   };
   // Where refactorings are planned, the README waits for them, because it has to describe them.
-  const isWrittenElsewhere = duties.includes("readme") || run.started.reviewsStructure;
+  const isWrittenElsewhere =
+    duties.includes("readme") || (run.started.sandboxed && !run.started.writesReadmeFirst);
   return numberUnits(run, isWrittenElsewhere ? [tests] : [tests, readmeUnit(run, [])]);
 }
 
@@ -151,7 +152,7 @@ export function followUpUnits(run: Run, round: Round): readonly Unit[] {
   const refactorings = refactoringUnits(run, round.refactorings, repairs);
   const added = [...repairs, ...refactorings];
   const hasReadme = run.plan.units.some((unit) => dutyOf(run, unit)?.kind === "readme");
-  if (hasReadme || !run.started.reviewsStructure) return added;
+  if (hasReadme || !run.started.sandboxed) return added;
   const id = `u${highestIdNumber([...run.plan.units, ...added]) + 1}`;
   return [...added, { ...blank, ...readmeUnit(run, []), id, needs: added.map((unit) => unit.id) }];
 }

@@ -45,7 +45,7 @@ const roundOf = (run: Run, election: Election) =>
     batches: testBatches(run).length,
     measures: scriptedRequirements(run).length,
     ballots: panelOf(run.started.config.vote.ballots),
-    reviewsStructure: run.started.reviewsStructure === true,
+    plansRefactorings: run.started.sandboxed,
     hasLead: hasLeadAuthor(run),
     last: run.features.wholeProgram?.last,
   });
