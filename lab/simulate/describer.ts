@@ -1,6 +1,5 @@
 // The editor's descriptions. Each names the code that its writer saw, so that a stale one shows.
 import { digest, type Sha } from "../../src/core/kernel.ts";
-import { overviewBlock } from "../../src/core/prompts/overview.ts";
 import { factsIn } from "../../src/core/report/review-notes.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Tree } from "../../src/core/tree.ts";
@@ -46,7 +45,7 @@ function describerReply(tree: Tree, facts: readonly Fact[], manner: Manner, turn
   const told = facts.flatMap(({ kind, says }, at) =>
     tells && kind === "limit" ? `${says} [F${at + 1}]` : [],
   );
-  return `ANSWER\n${overviewBlock([sentenceAbout(tree), ...told].join("\n\n"))}`;
+  return `ANSWER\n<overview>\n${[sentenceAbout(tree), ...told].join("\n\n")}\n</overview>`;
 }
 
 /** The same agents with the real writer of descriptions, whose model's words are replaced. */

@@ -188,9 +188,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   function launchDue(loaded: LoadedRun): void {
     if (stopping || runs.get(loaded.run.started.run) !== loaded) return;
-    const resumed = loaded.conversations.resumeSolvers(loaded.run, clock.now());
-    loaded.noted.push(...resumed);
-    if (mustRaiseFormat(loaded) || resumed.length > 0) return void drain(loaded);
+    if (mustRaiseFormat(loaded)) return void drain(loaded);
     const { ready, soonest } = takeDueActions(loaded, clock.now());
     for (const { action, key } of ready) {
       if (!loaded.inFlight.has(laneOf(action, key))) launch(loaded, action, key);

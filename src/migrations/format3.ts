@@ -2,7 +2,7 @@
 //
 // Whatever differs between a stored event and today's goes here: a default for an absent field, a
 // retired field that is dropped, a new name of a field, a value or a kind.
-import { sha, type Sha } from "../core/kernel.ts";
+import { sha, type Instant, type Sha } from "../core/kernel.ts";
 import type { FinalGate } from "../core/pull-request/posted-gate.ts";
 import type { Event, EventOf } from "../core/run/event.ts";
 import { journalFormat, type Started } from "../core/run/started.ts";
@@ -20,7 +20,17 @@ interface Stored {
   };
   readonly started: StoredStart;
   readonly unblocked: Omit<EventOf<"unblocked">, "started"> & { readonly started: StoredStart };
+  readonly solversResumed: { readonly kind: "solversResumed"; readonly at: Instant };
+  readonly chosen: StoredRequest<"chosen">;
+  readonly fixRequested: StoredRequest<"fixRequested">;
+  readonly messageRead: StoredRequest<"messageRead">;
+  readonly remarksRead: StoredRequest<"remarksRead">;
+  readonly finalLooked: EventOf<"finalLooked"> & { readonly found?: { startsReruns?: true } };
+  readonly faltered: EventOf<"faltered">;
 }
+
+/** Without `joins`, a request did not share an attempt with the others that waited. */
+type StoredRequest<K extends Event["kind"]> = EventOf<K> & { readonly joins?: true };
 
 /** Each release switched its new rules on in a run's first event. Every run has them now. */
 type Switch =
@@ -48,7 +58,33 @@ const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event 
   }),
   started: startOf,
   unblocked: (stored) => ({ ...stored, started: startOf(stored.started) }),
+  // A process that resumed the run kept solvers on a revision, which is a corrector's work now.
+  solversResumed: ({ at }) => ({ kind: "resumed", at }),
+  chosen: (stored) => (stored.answers ? requestOf(stored) : stored),
+  fixRequested: requestOf,
+  messageRead: requestOf,
+  remarksRead: requestOf,
+  finalLooked: finalPollOf,
+  faltered: (stored) =>
+    withBudgetLimit(stored.key === "lookLine" ? { ...stored, key: "pollFinal" } : stored),
 };
+
+function requestOf<T extends { readonly joins?: true }>({ joins, ...request }: T) {
+  return joins ? request : { ...request, hasOwnAttempt: true as const };
+}
+
+/** Without `startsReruns`, nothing came of the re-run that a poll of CI named. */
+function finalPollOf(stored: Stored["finalLooked"]): Event {
+  if (!stored.found?.ci || stored.found.startsReruns) return stored;
+  const { rerun: _ignored, ...ci } = stored.found.ci;
+  return { ...stored, found: { ...stored.found, ci } };
+}
+
+/** The first journals of format 2 name the run's limit only in words. */
+function withBudgetLimit(stored: Stored["faltered"]): Event {
+  const limit = /^the run's budget of (\$?)/u.exec(stored.because);
+  return limit ? { budget: limit[1] ? "runUsd" : "runTokens", ...stored } : stored;
+}
 
 function startOf(stored: StoredStart): Started {
   const {

@@ -3,11 +3,22 @@ import { expect, it } from "vitest";
 import { openReviews } from "../../src/cli/terminal-questions.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { commit, opened, planOf, plus, readyUnit, stateOf, unit } from "../core/run/facts.ts";
+import {
+  commit,
+  described,
+  opened,
+  planOf,
+  plus,
+  readyUnit,
+  stateOf,
+  unit,
+} from "../core/run/facts.ts";
 
 function waiting(head: string, attempt = 1, outdated = ["old"]): Run {
   const plan = planOf({ ...unit("u1"), revised: true, outdated }, unit("u2"));
-  const run = plus(opened(plan), readyUnit(0, commit(head)));
+  const run = described(
+    plus(opened(plan, { config: { merge: { into: "base" } } }), readyUnit(0, commit(head))),
+  );
   const state = { ...stateOf(run, 0), attempt, describedAttempt: attempt };
   return { ...run, units: run.units.with(0, state) };
 }

@@ -7,7 +7,6 @@ import { openConversations } from "../../src/engine/loop/conversations.ts";
 import { registerSecrets } from "../../src/engine/secrets.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { minute, stage, type Play, type Stage } from "./stage.ts";
-import { upgradedSolvers } from "./upgraded-solvers.ts";
 
 const eventsOf = (one: Stage): Event[] => [...one.journal.read(one.started.run)].flat();
 const samplesOf = (one: Stage): string[] =>
@@ -99,16 +98,6 @@ describe("a conversation", () => {
 
 describe("a saved conversation", () => {
   const keysOf = (one: Stage) => one.journal.conversations.keys(one.started.run);
-
-  it("of each solver goes on where an earlier release asked no corrector", async () => {
-    const { one, loaded } = await upgradedSolvers();
-    await one.play();
-    expect(loaded).toEqual(["solver 0", "solver 1"]);
-    expect(samplesOf(one)).toEqual(
-      expect.arrayContaining(["sample/0/2/code.0/0", "sample/0/2/code.0/1"]),
-    );
-    expect(one.run().phase.kind).toBe("done");
-  });
 
   it("is continued by the next process, and each call is counted once", async () => {
     const { one, asked, reach } = talking({ commitMs: 20 });

@@ -391,14 +391,6 @@ it("binds the solvers of an approved plan only to the answers", async () => {
   expect(one.run().units[0]?.phase.kind).toBe("merged");
 });
 
-it("gives solvers the whole plan that a person has approved in an older run", async () => {
-  const { one, of } = playing({ terms: { mode: "plan" } });
-  await one.play(minute);
-  void one.engine().tell(one.started.run, { kind: "approved", at: one.time.now(), by: maintainer });
-  await one.play(minute);
-  expect(textOf(of("code")[0])).toMatch(/lookup table[^]*HALVES[^]*also filtered/u);
-});
-
 describe("work that needs a new package", () => {
   const listing = { "requirements.txt": "six==1.0\n" };
   const withPackage = `${oneUnit}package: decimals 2.0 in requirements.txt\n`;

@@ -11,7 +11,7 @@ const terms = { follows: true } as const;
 function tell(one: Stage, event: object): void {
   void one.engine().tell(one.started.run, { at: one.time.now(), ...event } as Event);
 }
-const request = { kind: "fixRequested", by: maintainer, key: "1", text: "Shout.", joins: true };
+const request = { kind: "fixRequested", by: maintainer, key: "1", text: "Shout." };
 
 it.each([
   ["a request", [request]],

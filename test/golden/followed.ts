@@ -64,7 +64,7 @@ export async function waived(): Promise<Stage> {
   });
   await one.play(20 * minute);
   const request = { at: one.time.now(), by: maintainer, text: "Do the impossible." };
-  void one.engine().tell(one.started.run, { kind: "fixRequested", ...request, joins: true });
+  void one.engine().tell(one.started.run, { kind: "fixRequested", ...request });
   await one.play(20 * minute);
   approvedAt = one.time.now();
   one.engine().wake();

@@ -28,7 +28,6 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   reserved: true,
   called: true,
   callWaited: true,
-  solversResumed: true,
   answered: true,
   drafted: true,
   baseTrying: true,

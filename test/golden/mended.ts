@@ -9,7 +9,7 @@ const job = { name: "test", app: "github-actions", suite: 1, url: null, summary:
 const by = { id: 1, login: "ann" };
 const remark = { key: "review 9", by: by.login, text: "Why?" };
 
-async function review(fields: { readonly joins?: true }) {
+async function review() {
   const one = stage({
     plan: planOf(unit("u1")),
     repository: (inner) => ({
@@ -26,14 +26,13 @@ async function review(fields: { readonly joins?: true }) {
   });
   while (!one.journal.all().length || !one.run().remarks) await one.play(1000);
   const asked = { at: one.time.now(), by, key: "comment:1", text: "Say it twice." };
-  void one.engine().tell(one.started.run, { kind: "fixRequested", ...asked, ...fields });
+  void one.engine().tell(one.started.run, { kind: "fixRequested", ...asked });
   await one.play();
   return one;
 }
 
 export const mended = {
-  reviewed: () => review({}),
-  acknowledged: () => review({ joins: true }),
+  acknowledged: review,
   async screened() {
     const talk = { ...remark, text: "Bob, why?", mayBeTalk: true } as const;
     const reviews = [{ id: 9, by, approves: false, body: talk.text }];

@@ -22,7 +22,6 @@ import { heldCi } from "../engine/held-ci.ts";
 import { lateTests } from "../engine/late-tests.ts";
 import { pushOnto } from "../engine/pushing.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
-import { upgradedSolvers } from "../engine/upgraded-solvers.ts";
 import { eventfulBacklog } from "../features/backlog/backlog.ts";
 import { inner, parted, twiceRed } from "../features/child-runs/parted.ts";
 import { answerWith, describing, editing } from "../core/editor/editing.ts";
@@ -213,11 +212,6 @@ export const stories: Readonly<Record<string, Story>> = {
     const workload = { steps: 16, readTokens: 2000, outputTokens: 7000 };
     const provider = { api: "responses", tokensPerMinute: 1e7, atLimit: "announces" } as const;
     return runWithProvider({ ...provider, workload, budgetUsd: 3.6 }, syntax);
-  },
-  async "solvers-resumed"() {
-    const { one } = await upgradedSolvers();
-    await one.play(1010);
-    return one;
   },
   material: () => played(referring(), 22_000),
   ...tidied,

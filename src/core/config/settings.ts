@@ -114,11 +114,11 @@ const vote = z
   .strictObject({
     /** Usable solutions for the examiner. With short prompts, they must behave alike. */
     unanimous: optional(1, 50),
-    /** Whether a unit that is no small fix gets only one. Runs of earlier releases lack it. */
+    /** Whether a unit that is no small fix gets only one. */
     solveLargeOnce: z.boolean().optional(),
     /** The approvals that a patch needs after its last ordinary fault. */
     lead: optional(1, 100),
-    /** Whether a lead of 2 is also needed after a deep search or a fault. Earlier runs lack it. */
+    /** Whether a lead of 2 is also needed after a deep search or a fault. */
     repeatLead: z.boolean().optional(),
     /** Bounds the votes on one patch, and the usable solutions. */
     votesMax: optional(1, 500),
@@ -372,7 +372,7 @@ export const switchesOf = ({ limits, redFlags }: Config): Config["redFlags"] =>
     ? redFlags
     : { ...redFlags, large: redFlags["large"] ?? "person" };
 
-/** How a run installs dependencies. The stored settings of older runs have no `install`. */
+/** A migrated run may lack `install`. Adding it there would change the digest of its inputs. */
 export const installSettings = (config: Partial<Config>): Config["install"] =>
   config.install ?? defaultConfig.install;
 

@@ -18,7 +18,6 @@ import { claimLine, type Vote } from "./examination.ts";
 import { addExamination, readFindings, withStatus } from "./findings.ts";
 import { emptyCount, type Count, type UnitOutcome, type Winner } from "./outcome.ts";
 import {
-  beganWithSolvers,
   examinersMax,
   isWithCorrector,
   pastFindings,
@@ -28,7 +27,7 @@ import {
   type Revision,
 } from "./revision.ts";
 import { collectAnswers, failuresMax } from "./samples.ts";
-import { drawSolutions, solutionsSoFar, solverSamples, type SolvingRules } from "./solutions.ts";
+import { drawSolutions, solverSamples, type SolvingRules } from "./solutions.ts";
 import { failedCheckFlag } from "./tally-and-margins.ts";
 import {
   countVotes,
@@ -59,14 +58,11 @@ export function decideUnit(election: Election, given: ElectionRules): ElectionOu
   const { revises, ...rules } = given;
   if (revises && isWithCorrector(election, revises))
     return decideRevision(election, revises, given);
-  const isInherited = revises !== undefined && beganWithSolvers(election);
-  const hasSolution = solverSamples(election).some(({ answer }) => answer.kind === "code");
-  const isSolved = isInherited && hasSolution && !election.resumesSolvers;
-  const solved = (isSolved ? solutionsSoFar : drawSolutions)(election, rules);
+  const solved = drawSolutions(election, rules);
   if (solved.kind !== "solved") return solved;
   const task = { ...examinerTask("compare", solved.versions, rules), suites: solved.suites };
   // The correctors who failed have used the first seats.
-  const firstSeat = revises && !isInherited ? examinersMax : 0;
+  const firstSeat = revises ? examinersMax : 0;
   return decideAmong(election, task, { ...rules, firstSeat }, solved.isComplete);
 }
 

@@ -276,8 +276,6 @@ export interface Election {
   readonly observations: readonly Observation[];
   /** Results that a person chose in answer to an earlier release, by their row. */
   readonly chosen?: Readonly<Record<string, string>>;
-  /** It is a revision whose solvers were still at work when Quorum was upgraded. */
-  readonly resumesSolvers?: true;
 }
 
 export const emptyElection: Election = { samples: [], observations: [] };

@@ -25,14 +25,10 @@ export interface Revision {
 export const examinersMax = 2;
 export const smallFixLinesMax = 40;
 
-/** Earlier releases gave most revisions to solvers. Such an election goes on with their work. */
-export const beganWithSolvers = ({ samples: [first], resumesSolvers }: Election): boolean =>
-  resumesSolvers ?? (first !== undefined && first.role !== "examine");
-
 /** False once solvers have the unit. */
 export function isWithCorrector(election: Election, { mayStartOver }: Revision): boolean {
   const last = sampleAt(election, { role: "examine", round: 0, n: examinersMax - 1 });
-  return !beganWithSolvers(election) && !(mayStartOver && last?.answer.kind === "spoiled");
+  return !(mayStartOver && last?.answer.kind === "spoiled");
 }
 
 /** What a revision starts from. Its try works out everything else again. */

@@ -126,16 +126,16 @@ const tallyOf = (election: Election, samples: readonly DrawnSample[], rules: Sol
   }, emptyTally);
 
 /** A solution without tests gets another author's. If there are none, one agent writes them. */
-export function solutionsSoFar(
+function solutionsSoFar(
   election: Election,
   rules: SolvingRules,
-  standing?: Standing,
+  standing: Standing,
 ): OpenElection | BlockedElection | Solved {
-  // An election that an earlier release began may have a repair, and more solutions than needed.
+  // A migrated election may have a repair, and more solutions than needed.
   const repairs = election.samples.filter(({ role }) => role === "repair");
   const rankOf = (one: Solution): number => {
     const own = classOf(election, one, rules);
-    return own === null ? 2 : Number(standing?.kind === "elected" && standing.class !== own);
+    return own === null ? 2 : Number(standing.kind === "elected" && standing.class !== own);
   };
   const solutions = solutionsIn([...solverSamples(election), ...repairs]).toSorted(
     (a, b) =>
@@ -155,7 +155,7 @@ export function solutionsSoFar(
   const versions = distinctPatches(solutions)
     .slice(0, versionsMax)
     .map((one) => ({ ...(suite && { suite }), ...one }));
-  const isComplete = standing?.kind === "elected" && !brought.some((one) => one.isPostponed);
+  const isComplete = standing.kind === "elected" && !brought.some((one) => one.isPostponed);
   return { kind: "solved", versions, suites: written.slice(1), isComplete };
 }
 

@@ -1,10 +1,7 @@
-// Markdown for the pull request, between two tags. The editor writes it. So may an examiner whose
-// conversation or answer book comes from an earlier release.
+// The editor's Markdown for the pull request, between two tags.
 import { editStart } from "./limitations.ts";
 
 const block = /^[ \t]*<overview>([^]*?)<\/overview>[ \t]*\r?$/imu;
-
-export const overviewBlock = (text: string): string => `<overview>\n${text}\n</overview>`;
 
 /**
  * Takes it out before the answer is read, because its lines may look like fields or edits.

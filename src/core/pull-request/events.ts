@@ -11,8 +11,6 @@ export interface FinalReading extends Reviews {
   readonly base: BaseReading;
   /** Absent where it was not read. */
   readonly ci?: CiReading & { readonly failed: readonly Check[] };
-  /** Absent in older journals, whose polls led to no re-run. */
-  readonly startsReruns?: true;
 }
 
 /** A file that both branches changed in ways that do not merge. */

@@ -25,7 +25,7 @@ export interface Remark {
   readonly key: string;
   readonly by: string;
   readonly text: string;
-  /** The id of a comment on a line or a file. Absent in older journals. */
+  /** The id of a comment on a line or a file. */
   readonly comment?: number;
   /** The text was too long, and lost its end. */
   readonly isCut?: true;

@@ -12,6 +12,7 @@ import { applyPersonsAnswer } from "./question.ts";
 import type { BudgetAmount, BudgetLimit } from "./spend.ts";
 import { budgetOf, isOver, type HandledCommand, type Run } from "./state.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";
+import type { UnitState } from "./unit/state.ts";
 
 export const isCommand = (event: Event): event is CommandEvent =>
   isOrder(event) ||
@@ -80,9 +81,11 @@ function raiseBudgetLimit(run: Run, { limit, amount }: EventOf<"budgetRaised">):
   let after = markStatusStale({ ...run, raises: [...(run.raises ?? []), { limit, amount }] });
   if (amount < before) return after;
   for (const i of run.active) {
-    after = withUnit(shareIncreaseWithChild(after, i, limit, amount - before), i, (state) => {
+    after = withUnit(after, i, (state) => {
       const paused = state.phase.kind === "blocked" ? state.phase.paused : undefined;
-      return paused?.budget === limit ? { ...state, phase: paused.phase } : state;
+      return paused?.budget === limit
+        ? { ...state, phase: paused.phase }
+        : pollChildForBudget(state, limit);
     });
   }
   return liftBudgetBlock(after, limit);
@@ -92,7 +95,7 @@ function raiseBudgetLimit(run: Run, { limit, amount }: EventOf<"budgetRaised">):
 export function liftBudgetBlock(run: Run, limit: BudgetLimit): Run {
   const waiting = [...run.retries].filter(([, { budget }]) => budget !== limit);
   const { phase } = run;
-  if (phase.kind !== "blocked" || phase.question || !isBlockedBy(run, limit)) {
+  if (phase.kind !== "blocked" || phase.question || phase.budget !== limit) {
     return { ...run, retries: new Map(waiting) };
   }
   // Another cause that the budget's block replaced is tried again, and blocks again if it remains.
@@ -100,42 +103,12 @@ export function liftBudgetBlock(run: Run, limit: BudgetLimit): Run {
   return continueRun({ ...run, retries, phase: phase.resume });
 }
 
-/**
- * Older journals name no limit. There, a budget shows as a sample that failed with the cause of the
- * block, and through no fault of a model.
- */
-function isBlockedBy({ phase, retries }: Run, limit: BudgetLimit): boolean {
-  if (phase.kind !== "blocked") return false;
-  if (phase.budget) return phase.budget === limit;
-  return [...retries].some(
-    ([key, { model, because }]) =>
-      key.startsWith("sample/") && model === 0 && because === phase.cause,
-  );
-}
-
-/**
- * Makes a poll of the child run due at once, which passes on the budget that it needs. In older
- * journals the child gets half of the increase.
- */
-function shareIncreaseWithChild(run: Run, i: number, limit: BudgetLimit, increase: number): Run {
-  const state = run.units[i];
-  if (state?.phase.kind !== "child" || state.child === null) return run;
-  const share = state.child.concurrent ? 0 : increase;
-  const microUsd = limit === "runUsd" ? Math.floor((share * 1e6) / 2) : 0;
-  const tokens = limit === "runTokens" ? Math.floor(share / 2) : 0;
-  const { grant, view } = state.child;
-  const child = {
-    ...state.child,
-    seenAt: 0,
-    view: view?.budget === limit ? { ...view, ...continuing } : view,
-    grant: {
-      microUsd: grant.microUsd + microUsd,
-      tokens: grant.tokens === null ? null : grant.tokens + tokens,
-    },
-  };
-  const held = run.spend.granted;
-  const granted = { microUsd: held.microUsd + microUsd, tokens: held.tokens + tokens };
-  return withUnit({ ...run, spend: { ...run.spend, granted } }, i, () => ({ ...state, child }));
+/** Makes a poll of the child run due at once, which passes on the budget that it needs. */
+function pollChildForBudget(state: UnitState, limit: BudgetLimit): UnitState {
+  if (state.phase.kind !== "child" || state.child === null) return state;
+  const { view } = state.child;
+  const resumed = view?.budget === limit ? { ...view, ...continuing } : view;
+  return { ...state, child: { ...state.child, seenAt: 0, view: resumed } };
 }
 
 const continuing = { standing: "working", because: "its budget was raised" } as const;

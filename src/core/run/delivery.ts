@@ -93,8 +93,7 @@ function isHalted(run: Run): boolean {
   // Whoever closes the issue wants no pull request for it.
   if (phase.kind === "stopped") return phase.closing === undefined;
   // Any other failure was asked for, or means that the run may write nothing more.
-  if (phase.kind === "failed")
-    return (phase.isBug ?? run.baseTests.kind === "unusable") && !started.parent;
+  if (phase.kind === "failed") return run.baseTests.kind === "unusable" && !started.parent;
   const isHeld = (i: number) => units[i]?.phase.kind === "blocked" || isStarved(run, units[i]);
   return phase.kind === "units" && active.some(isHeld) && !active.some((i) => isAtWork(run, i));
 }

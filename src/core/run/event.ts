@@ -72,17 +72,17 @@ type Command =
       readonly planAnswers?: readonly PlanAnswer[];
       /** A local run is done once it is verified, and takes up its work again for the answers. */
       readonly reopens?: true;
-      /** It shares an attempt with other requests that wait. Absent in older journals. */
-      readonly joins?: true;
+      /** It shares no attempt with other requests that wait. */
+      readonly hasOwnAttempt?: true;
     }
   /** `pull`: where it was written; absent for the issue. */
   | {
       readonly kind: "fixRequested";
       readonly text: string;
       readonly quoted?: MessageWords["quoted"];
-      /** Absent in older journals, where the gate of a final pull request stayed as it was. */
+      /** The gate of a final pull request waits for it. Absent for the findings of a check. */
       readonly holdsGate?: true;
-      readonly joins?: true;
+      readonly hasOwnAttempt?: true;
       readonly pull?: number;
     }
   | { readonly kind: "messageHeard"; readonly words: MessageWords }
@@ -148,8 +148,6 @@ type Fact =
       /** Its solver or examiner was then asked to finish, because the budget was nearly used up. */
       readonly isHurried?: true;
     })
-  /** An earlier release gave this revision to solvers, whose saved conversations go on. */
-  | (UnitAttempt & { readonly kind: "solversResumed" })
   /** Model calls have lost noticeable time to this cause. */
   | { readonly kind: "callWaited"; readonly cause: CallWait }
   /** A sample is done, after all its look-ups and tries. */
@@ -295,8 +293,6 @@ type Fact =
       readonly because: string;
       /** A person ended the run by starting another. */
       readonly isReplaced?: true;
-      /** Only in older journals: an action met a bug, and the best result is delivered. */
-      readonly isBug?: true;
     };
 
 export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K }>;

@@ -51,7 +51,6 @@ import {
   recordModelCall,
   recordObservation,
   recordSample,
-  resumeSolvers,
 } from "./samples.ts";
 import { withBranchHead, withForeignHead, type Run } from "./state.ts";
 import { recordBaseTest, recordBaseTrial } from "./test-commands.ts";
@@ -147,7 +146,6 @@ const transitions: { readonly [K in OwnKind]: Apply<K> } = {
   lineLooked: recordBranchPoll,
   finalOpened: markFinalOpened,
 
-  solversResumed: resumeSolvers,
   observed: recordObservation,
   verified: onUnit(recordVerification),
   edited: (run, event) => withUnit(run, event.unit, (state) => recordSeries(state, event)),
@@ -162,8 +160,8 @@ const transitions: { readonly [K in OwnKind]: Apply<K> } = {
   mergeResumed: recordDeferral,
 };
 
-function failRun(run: Run, { because, isReplaced, isBug }: EventOf<"failed">): Run {
-  const phase = { kind: "failed", because, ...definedFields({ isReplaced, isBug }) } as const;
+function failRun(run: Run, { because, isReplaced }: EventOf<"failed">): Run {
+  const phase = { kind: "failed", because, ...definedFields({ isReplaced }) } as const;
   return markStatusStale({ ...run, phase });
 }
 

@@ -140,8 +140,7 @@ const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
   messageRead: (key, event) => key === keyOf({ ...event, kind: "readMessage" }),
   messageAnswered: (key, event) => key === keyOf({ ...event, kind: "answerMessage" }),
   lineOpened: (key) => key === "openLine",
-  // Earlier releases polled a draft under this key.
-  lineLooked: (key) => key === "lookLine",
+  lineLooked: null,
   lineMoved: (key) => key.startsWith("merge/"),
   finalOpened: (key) => key.startsWith("openFinal/"),
   finalLooked: (key) => key === "pollFinal",
@@ -161,7 +160,6 @@ const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
   reserved: null,
   called: null,
   callWaited: null,
-  solversResumed: null,
   tested: null,
   timeLimitMet: null,
   chosen: null,

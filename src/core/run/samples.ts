@@ -87,12 +87,6 @@ function enterElection(
   return election === phase.election ? run : withPhase(run, unit, { ...phase, election });
 }
 
-export function resumeSolvers(run: Run, { unit, attempt }: EventOf<"solversResumed">): Run {
-  const phase = electionPhaseOf(run.units[unit]);
-  if (!phase || run.units[unit]?.attempt !== attempt) return run;
-  return withPhase(run, unit, { ...phase, election: { ...phase.election, resumesSolvers: true } });
-}
-
 const withPhase = (run: Run, unit: number, phase: UnitPhase): Run =>
   enterEvenIfPaused(run, unit, (open) => withUnit(open, unit, (state) => ({ ...state, phase })));
 

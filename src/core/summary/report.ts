@@ -26,16 +26,6 @@ export function summaryOf(unit: Unit, won: Winner | null): string {
   return isOverruled || unit.duty || unit.child ? unit.title : unit.does || unit.title;
 }
 
-/** What an agent wrote for unit `i` or for the whole run, as earlier releases asked it to. */
-function overviewText(run: Run, i?: number): string | undefined {
-  const planned = run.plan.units.filter(({ duty }, j) => !duty && !isFollowUp(run, j));
-  const isMeant = (j: number) =>
-    i === undefined ? planned.length === 1 || isFollowUp(run, j) : i === j;
-  return run.units
-    .flatMap((state, j) => (isMeant(j) && winnerOf(state)?.stated?.["overview"]) || [])
-    .at(-1);
-}
-
 /** Of unit `i`, or of every unit that has a result. Amendments are listed elsewhere. */
 export function summariesOf(run: Run, i?: number, countMax?: number): readonly string[] {
   if (i === undefined && run.started.backlog) return issueSummaries(run, countMax);
@@ -60,8 +50,6 @@ function listSummaries(texts: readonly string[]): readonly string[] {
 export function openingOf(run: Run, i: number | undefined, medium: Medium): string {
   const description = descriptionOf(run, i);
   if (description) return descriptionText(description, medium);
-  const overview = medium === onGitHub && overviewText(run, i);
-  if (overview) return medium.paragraphs(overview);
   const show = medium === onGitHub ? sentence : flat;
   return listSummaries(summariesOf(run, i).map((text) => show(text, charsMax))).join("");
 }

@@ -268,7 +268,7 @@ async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContex
     ...(isEmpty && { isEmpty }),
   };
   return [
-    { ...looked, found: { ...read, base: { ...reading, ...oddities }, startsReruns: true } },
+    { ...looked, found: { ...read, base: { ...reading, ...oddities } } },
     ...(await pollFindings(pull.number, pull, context)),
   ];
 }

@@ -1,11 +1,9 @@
 // Asks an author of code for a summary, choices and limitations, and keeps them with the answer.
 import { beginsRevision, type Patch } from "../../core/election/election.ts";
 import { readLimitations, withLimitationNotes } from "../../core/prompts/limitations.ts";
-import { splitOverview } from "../../core/prompts/overview.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { Run } from "../../core/run/state.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
-import { clipText } from "../../core/text/clip.ts";
 import type { AgentAssignment, UnitContext } from "../agents/assignment.ts";
 import {
   accountOf,
@@ -52,7 +50,7 @@ export function withSummary(
   const earlier = isLater ? limitationsIn(run) : (backlog?.limits ?? []);
   const shown = isLater ? [pullSection(run)] : earlier[0] ? [limitSection(earlier)] : [];
   const sections = [...asked.sections, ...shown];
-  const names = [...Object.keys(summaryFields), "overview", "commit", "doubts"];
+  const names = [...Object.keys(summaryFields), "commit", "doubts"];
   const form = [
     "First, for the pull request:",
     `summary: ${summary}`,
@@ -71,8 +69,7 @@ export function withSummary(
     memory: { ...assignment.memory, account },
     asked: withLimitationNotes({ ...asked, form, formNotes, sections }, corrected !== undefined),
     async check(reply) {
-      const { overview, rest: body } = splitOverview(reply.body);
-      if (overview) account.stated = { ...account.stated, overview: clipText(overview, 3000) };
+      const { body } = reply;
       const { limitations, rest } = readLimitations(body, account.limitations);
       if (account.limitations || limitations[0]) account.limitations = limitations;
       const { limitations: kept } = readLimitations(body, earlier, Infinity);

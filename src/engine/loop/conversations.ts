@@ -2,14 +2,12 @@
 // process buys no reply again, and removed when nobody can continue them. They lie in the journal's
 // store, so that a reply is never durable before its cost. They are no events, because they are
 // large and no state depends on them.
-import type { Instant } from "../../core/kernel.ts";
 import { sampleKey, unitOfKey } from "../../core/run/action.ts";
 import { isEarlySolutionConversation } from "../../core/run/early-solutions.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allDueActions } from "../../core/run/next.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
-import { mayResumeSolvers } from "../../core/run/unit/revision.ts";
 import { causeOf, type Log } from "../log.ts";
 import { OutsideError, type ConversationStore } from "../ports.ts";
 import { holdsOwnSecret } from "../secrets.ts";
@@ -62,7 +60,6 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
   }
 
   useStore(() => store.keys(id).forEach((key) => known.set(key, null)));
-  const inherited = [...known.keys()];
   return {
     /** @param key of the sample's action. */
     of: (key: string): SavedConversation => ({
@@ -74,8 +71,6 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
         useStore(() => store.save(id, key, json));
       },
     }),
-    /** At the first call: the events that keep an earlier release's solvers on a revision. */
-    resumeSolvers: (run: Run, at: Instant) => resumeSolvers(run, inherited.splice(0), at),
     /**
      * Removes what the event has finished: one sample, or the whole run. Call it once the event is
      * appended, so that both are saved together.
@@ -99,17 +94,6 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
     /** The run was unloaded. The cost of later replies is not recorded, so they are not saved. */
     close: () => void (isOpen = false),
   };
-}
-
-function resumeSolvers(run: Run, keys: readonly string[], at: Instant): readonly Event[] {
-  const authors = keys.filter((key) => /\/(?:code|tests)\.0\//u.test(key));
-  return run.active.flatMap((unit) => {
-    const attempt = run.units[unit]?.attempt ?? 0;
-    const isAtWork = authors.some((key) => key.startsWith(`sample/${unit}/${attempt}/`));
-    return isAtWork && mayResumeSolvers(run, unit)
-      ? { kind: "solversResumed", at, unit, attempt }
-      : [];
-  });
 }
 
 /** After a retry, a higher budget or the election of the brief, the sample is due again. */

@@ -65,7 +65,7 @@ export function recordReading(
     orders.push(order);
     run = evolve(run, order);
   }
-  return [...orders, { kind: "messageRead", at, nth, reading, results, joins: true }];
+  return [...orders, { kind: "messageRead", at, nth, reading, results }];
 }
 
 function askModel(

@@ -54,7 +54,7 @@ export const readRemarks: Performer<"readRemarks", GitHubContext> = async (
   const remarks = found?.remarks ?? [];
   const reviews = [...new Set([...waiting, ...wanted.map(({ id }) => id)])];
   const read = { reviews, ...versionsOf(wanted), remarks, ...receiptsFor(remarks) };
-  return [{ kind: "remarksRead", at: now(), pull, ...read, joins: true }];
+  return [{ kind: "remarksRead", at: now(), pull, ...read }];
 };
 
 function versionsOf(reviews: readonly SubmittedReview[]) {
@@ -177,7 +177,7 @@ export async function pollUnmetRequests(
 
 // The assignments of a unit whose pull request reviewers have commented on.
 
-/** Earlier releases had solvers answer a review. Their saved edits build on the reviewed ones. */
+/** Solvers who answer a review, after a new brief, build on the edits that were reviewed. */
 export function reviewedEdits({ run, index, tree }: UnitContext, role: "code" | "tests") {
   const edits = openRounds(run, index)[0]?.before.won?.[role] ?? [];
   return applyEdits(tree, edits).ok ? edits : [];

@@ -50,7 +50,7 @@ export async function openPart(
   const moved = await detectBranchMove(context);
   const isNew = read && (read.value.comments ?? !isTrivialEdit(read.value, part.issue));
   const terms = { issue, promised: loaded.promised, ...(isNew && { text: read.value }) };
-  const named = { kind: "childNamed", at: now(), unit, attempt, concurrent: true } as const;
+  const named = { kind: "childNamed", at: now(), unit, attempt } as const;
   return [...(moved ? [moved] : []), { ...named, ...terms }];
 }
 

@@ -26,7 +26,7 @@ export const openChild: Performer<"openChild"> = async (action, context) => {
   const links = { parent: parent.number, blockedBy: issuesBefore(run, unit) };
   const issue = await github.openIssue({ title, body, marker, since, ...links });
   const { promised } = loaded;
-  return [{ kind: "childNamed", at: now(), unit, attempt, issue, promised, concurrent: true }];
+  return [{ kind: "childNamed", at: now(), unit, attempt, issue, promised }];
 };
 
 export const startChild: Performer<"startChild"> = async ({ unit, attempt }, context) => {

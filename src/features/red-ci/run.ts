@@ -39,7 +39,7 @@ export function withCiRemedies(run: Run, event: Event): Run {
   const isNew =
     reword && !rewordings.some(({ of, pull }) => of === reword.of && pull === reword.pull);
   const noted = isNew ? withRedCi(run, { rewordings: [...rewordings, reword] }) : run;
-  return found && !found.startsReruns ? noted : withReruns(noted, reading);
+  return withReruns(noted, reading);
 }
 
 /** The poll that acts on what the agent has said is due at once. */

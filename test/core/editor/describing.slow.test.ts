@@ -128,7 +128,7 @@ const correctingAnew = (usual: Agents): Agents => ({
 });
 
 function request(one: Stage, text: string): void {
-  const [at, terms] = [one.time.now(), { holdsGate: true, joins: true } as const];
+  const [at, terms] = [one.time.now(), { holdsGate: true } as const];
   const event = { kind: "fixRequested", at, by: maintainer, key: `${at}`, text, ...terms } as const;
   void one.engine().tell(one.started.run, event);
 }

@@ -1,10 +1,9 @@
 // The election that changes an elected patch: one corrector, and a vote in proportion.
 import { describe, expect, it } from "vitest";
-import { decideUnit } from "../../../src/core/election/decide.ts";
 import type { Task } from "../../../src/core/election/election.ts";
 import type { Revision } from "../../../src/core/election/revision.ts";
-import { code, decision, examined, spoiled, tests } from "../run/answers.ts";
-import { play, rolesIn, rules, spoiling, winner, type World } from "./world.ts";
+import { code, decision, examined, tests } from "../run/answers.ts";
+import { play, rolesIn, spoiling, winner, type World } from "./world.ts";
 
 const won = winner({ code: ["new crash"], repair: "new" });
 const lost = winner({ code: ["new crash"], repair: "new crash" });
@@ -116,27 +115,6 @@ describe("a corrector", () => {
     "is told the faults that earlier elections have corrected",
     (revision) => {
       expect(pastOf(revising(revision))).toEqual([["f(1)"]]);
-    },
-  );
-});
-
-describe("an attempt that an earlier release gave to solvers", () => {
-  const unexamined = (task: Task) => (task.role === "examine" ? spoiled("no form") : undefined);
-
-  it.each([{ repair: "new" }, { code: ["new"], answer: unexamined }])(
-    "goes on from each of its samples",
-    (more) => {
-      const { election, end, tasks } = play({ code: ["new crash"], ...more });
-      const after = (count: number) =>
-        decideUnit(
-          { ...election, samples: election.samples.slice(0, count) },
-          { ...rules, revises: repair },
-        );
-      expect(after(1)).toMatchObject({ tasks: [{ purpose: "compare", n: 0 }] });
-      for (let count = 2; count < tasks.length; count += 1) {
-        expect(after(count)).toMatchObject({ tasks: expect.arrayContaining([tasks[count]]) });
-      }
-      expect(after(tasks.length)).toEqual(end);
     },
   );
 });

@@ -6,7 +6,7 @@ import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { heldReply } from "../../../src/core/messages/report.ts";
 import { isHeld, messageActions } from "../../../src/core/messages/run/transitions.ts";
-import { redCiOf, remedyActions } from "../../../src/features/red-ci/run.ts";
+import { remedyActions } from "../../../src/features/red-ci/run.ts";
 import { readNotes } from "../../../src/core/review-comments/prompts.ts";
 import { remarkReply, requestedWording } from "../../../src/core/review-comments/report.ts";
 import { eventsOf } from "../../golden/golden.ts";
@@ -29,21 +29,19 @@ const ready = runAfter((one) => one.kind === "finalLooked" && one.found !== unde
 const passed = runAfter((one) => one.kind === "finalGated" && one.gate.standing === "passed");
 const sent = { at: passed.at, by: { id: 1, login: "ann" }, key: "comment:9" };
 
-it("a poll starts a re-run, unless it is from an older journal", () => {
+it("a poll starts a re-run", () => {
   const poll = events.filter((one) => one.kind === "finalLooked").find(({ found }) => found);
   assert(poll?.found);
   const rerun = { checks: ["test"], attempts: [{ id: 7, attempt: 1 }] };
   const ci = { ci: "pending", because: "test failed", failed: [], rerun } as const;
-  const old = evolve(ready, { ...poll, found: { ...poll.found, ci } });
-  expect(redCiOf(old).reruns).toEqual([]);
-  const resumed = evolve(old, { ...poll, found: { ...poll.found, ci, startsReruns: true } });
+  const resumed = evolve(ready, { ...poll, found: { ...poll.found, ci } });
   expect(remedyActions(resumed)).toMatchObject([[{ kind: "rerunJobs", id: 7 }, 0]]);
 });
 
-it("`/quorum fix` takes back a passed gate, unless it is from an older journal", () => {
+it("`/quorum fix` takes back a passed gate, unless it is about the findings of a check", () => {
   const fix = { kind: "fixRequested", ...sent, text: "Rename it." } as const;
   for (const run of [ready, passed]) {
-    expect(gateDue(evolve(run, fix))).toBeNull();
+    expect(gateDue(evolve(run, { ...fix, hasOwnAttempt: true }))).toBeNull();
     expect(gateDue(evolve(run, { ...fix, holdsGate: true }))).toBe("waiting");
   }
 });

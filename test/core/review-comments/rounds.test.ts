@@ -7,8 +7,8 @@ import { maintainer, plus } from "../run/facts.ts";
 import { choose, even, minute, revision, single } from "../decisions/facts.ts";
 
 it.each([
-  ["share the next attempt", { joins: true }, [0, 0, 0]],
-  ["of an older journal keep their own attempts", {}, [0, 0, undefined]],
+  ["share the next attempt", {}, [0, 0, 0]],
+  ["of a migrated journal keep their own attempts", { hasOwnAttempt: true }, [0, 0, undefined]],
 ] as const)("requests that wait %s", (_, fields, units) => {
   const working = choose(single(), "1b");
   const requests = ["a", "b"].map((key): Event => ({
@@ -47,7 +47,7 @@ it.each([
   const remarks = [{ key: "review 1", by: "ann", text: "Bob?", mayBeTalk: true }] as const;
   const run = plus(
     single(),
-    { kind: "remarksRead", at: 0, pull: 100, reviews: [1], remarks, joins: true },
+    { kind: "remarksRead", at: 0, pull: 100, reviews: [1], remarks },
     { kind: "messageRead", at: 0, nth: 0, reading, results: [] },
   );
   expect(receiptsDue(run).map(({ key }) => key)).toEqual(keys);

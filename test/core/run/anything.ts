@@ -115,7 +115,6 @@ const view = {
 const aboutChildren = [
   record("childNamed", {
     text: fc.constant(undefined),
-    concurrent: fc.constantFrom(true, undefined),
     at,
     unit: place,
     attempt,
@@ -153,7 +152,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   {
     weight: 3,
     arbitrary: record("verified", {
-      contracts: fc.constantFrom(undefined, { held: [], retested: [] }),
+      contracts: fc.constantFrom(undefined, { held: [] }),
       at,
       unit: place,
       attempt,
@@ -314,7 +313,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     pull: fc.option(n, { nil: undefined }),
     answers: fc.constantFrom(undefined, [{ decision: null, answer: "Round up." }]),
     reopens: fc.constant(undefined),
-    joins: fc.constantFrom(undefined, true),
+    hasOwnAttempt: fc.constantFrom(undefined, true),
   }),
   record("commandRefused", { at, by, key: name, reply: name }),
   record("specLoaded", { at, spec: fc.constant(null) }),
@@ -385,5 +384,5 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     weight: 3,
     arbitrary: record("retried", { at, by, key: fc.option(name, { nil: undefined, freq: 2 }) }),
   },
-  record("failed", { at, isReplaced: fc.constant(true), isBug: fc.constant(undefined), because }),
+  record("failed", { at, isReplaced: fc.constant(true), because }),
 );

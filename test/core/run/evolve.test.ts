@@ -238,7 +238,6 @@ describe("outside errors", () => {
     ],
     [merged(1, a, a), [`merge/1/${a}`, `look/1/${a}`, "open/1", "sample/1/1/code.0/0"]],
     [lineOpened, ["openLine"]],
-    [{ kind: "lineLooked", at: 0, head: a, ci: "green", because: "" }, ["lookLine"]],
     [{ kind: "lineMoved", at: 0, head: a }, [`merge/1/${a}`]],
     [{ kind: "finalOpened", at: 0, pull: 9, draft: true }, ["openFinal/draft"]],
     [{ kind: "published", at: 0, revision: 1, comment: 1 }, ["publish"]],

@@ -83,7 +83,7 @@ it("shows them unfolded in both pull requests, and in the terminal", () => {
   }
 });
 
-it("lets a later commit lift an earlier limitation, and correct the summary", async () => {
+it("lets a later commit lift an earlier limitation", async () => {
   const [place, done] = [workplace(), told(finished)];
   const [[first], [own]] = [done.units, place.run.units];
   const won = winnerOf(first);
@@ -96,7 +96,7 @@ it("lets a later commit lift an earlier limitation, and correct the summary", as
     { ...place.run, units: [own, limited] },
     { amendments: { from: 0, attempts: 0 } },
   );
-  const reply = `ANSWER\nlifted: No days.\noverview: It reads days.\n${swap(right)}`;
+  const reply = `ANSWER\nlifted: No days.\n${swap(right)}`;
   const { answer, prompts } = await ask({ ...place, run }, coding, reply);
   expect(prompts[0]?.user).toContain("limitation: No days.");
   assert(answer.kind === "code", "the correction counts");
@@ -106,7 +106,7 @@ it("lets a later commit lift an earlier limitation, and correct the summary", as
     final: { ...done.final, amendments: { from: 1, attempts: 0 } },
     units: [limited, { ...first, phase }],
   });
-  expect(body).toMatch(/^It reads days\.[^]*### Limits\n\n- No weeks\.\n\n/u);
+  expect(body).toMatch(/### Limits\n\n- No weeks\.\n\n/u);
 });
 
 it("gives them to a voter as leads, who can lift one", async () => {

@@ -186,7 +186,7 @@ describe("the best result is a draft pull request", () => {
 
   it("that promises no continuation of a run that has failed", async () => {
     const halted = (await played({ agents: throwing(new Error("oops")) })).run();
-    const run = evolve(halted, { kind: "failed", at: halted.at, because: "oops", isBug: true });
+    const run = evolve(halted, { kind: "failed", at: halted.at, because: "oops" });
     const body = run.delivery && draftPull(run, run.delivery).body;
     expect(body).toContain("**Start a new run** with `/quorum run` on #7");
     expect(body).not.toContain("Let Quorum continue");
@@ -395,12 +395,6 @@ describe("no draft is pushed", () => {
     await until(one, hasSolution);
     await tell(one, order);
     expect(one.github.branches().size).toBe(1);
-  });
-
-  it("by a run of an earlier release", async () => {
-    const one = stage({ plan: planOf(unit("u1")), ...noModel });
-    await one.play(20 * minute);
-    expect([one.run().phase.kind, one.github.pulls]).toEqual(["blocked", []]);
   });
 });
 

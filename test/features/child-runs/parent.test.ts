@@ -214,13 +214,13 @@ describe("a child run", () => {
     expect(keys(plus(over, told("failed")))).toEqual([]);
   });
 
-  it("holds half of what is left of the budget, and what it took once it is over", () => {
+  it("holds its share of half of the budget, and what it took once it is over", () => {
     const budget = { ...startedWith().config.budget, runUsd: 1, runTokens: 1000 };
     const run = plus(underWay({ config: { budget } }));
-    expect(run.spend.granted).toEqual({ microUsd: 500_000, tokens: 500 });
+    expect(run.spend.granted).toEqual({ microUsd: 166_666, tokens: 166 });
     const some = plus(run, seen({ microUsd: 10, tokens: 20 }));
     expect(some.spend).toMatchObject({
-      granted: { microUsd: 500_000, tokens: 500 },
+      granted: { microUsd: 166_666, tokens: 166 },
       children: { microUsd: 10, tokens: 20 },
     });
     const over = plus(some, seen({ standing: "failed", microUsd: 30, tokens: 40 }));
@@ -234,8 +234,8 @@ describe("a child run", () => {
     const run = plus(ready({ config: { budget } }), reserved);
     const inFlight = { ...named, promised: { microUsd: 400_000, tokens: 9 } };
     expect(plus(run, inFlight).spend).toMatchObject({
-      reserved: 700_000,
-      granted: { microUsd: 300_000, tokens: 0 },
+      reserved: 900_000,
+      granted: { microUsd: 100_000, tokens: 0 },
     });
   });
 

@@ -147,7 +147,7 @@ describe("no agent is asked", () => {
     expect([prompts.length, jobs.length > 0]).toEqual([0, true]);
   });
 
-  it("in a run of an earlier release", async () => {
+  it("in a run without a setup agent", async () => {
     const { play, prompts } = needy();
     const one = stage({ ...play, terms: { detectsTests: true, ciRoute: "none" } });
     await one.play();

@@ -321,8 +321,7 @@ function indexConversations(snapshot: RefSnapshot | null): Map<string, Folder> {
 const statePath = "state.json";
 
 /**
- * Fields are stored, so they are never renamed. Times are milliseconds since 1970. The field
- * `replies` of earlier versions is dropped.
+ * Fields are stored, so they are never renamed. Times are milliseconds since 1970.
  */
 const stateShape = z.object({
   /** A copy of the repository may carry the ref, but not its runs. */

@@ -430,7 +430,6 @@ async function requestFix(
           ...event,
           text,
           holdsGate: true,
-          joins: true,
           ...where,
           ...(await readQuoted(context, comment)),
         });

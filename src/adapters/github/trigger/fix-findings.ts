@@ -46,6 +46,7 @@ export async function fixFindings(
       ...sent,
       text,
       pull: number,
+      hasOwnAttempt: true,
     });
     return told.ok ? ok("") : told;
   }

@@ -104,10 +104,7 @@ export function queuedSandbox(
       const { value, isInterrupted } = answer;
       if (value.kind === "files missing") {
         if (project) [project.base.tree, project.manifests].forEach(trees.forget);
-      } else if (value.kind === "done") {
-        // A worker of an earlier release knows no workspaces, and does not name itself.
-        if (request.kind !== "run" || !request.workspace || value.worker) return value;
-      } else if (!isInterrupted) return value;
+      } else if (value.kind === "done" || !isInterrupted) return value;
     }
     signal.throwIfAborted();
     place.member.check();

@@ -71,7 +71,7 @@ export function readChoice(
   const read = readAnswers(event.text, decisions);
   if (!read.ok) return read;
   const answers = read.value.map((one) => ({ ...one, at: event.writtenAt ?? event.at }));
-  return ok({ ...event, answers, joins: true });
+  return ok({ ...event, answers });
 }
 
 function whyNoDecisions(run: Run, { reopens }: Choice): string {

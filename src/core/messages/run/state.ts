@@ -35,7 +35,7 @@ export type MessageEvent = { readonly at: Instant; readonly nth: number } & (
       readonly kind: "messageRead";
       readonly reading: Reading;
       readonly results: readonly string[];
-      readonly joins?: true;
+      readonly hasOwnAttempt?: true;
     }
   | { readonly kind: "messageAnswered"; readonly cause: ReplyCause }
 );

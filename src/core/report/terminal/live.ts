@@ -175,7 +175,6 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
     because ? `agents do not see the page: ${because}` : "the application starts",
   described: null,
   formatRaised: null,
-  solversResumed: null,
 };
 
 function preparedText({ because, files }: EventOf<"filesPrepared">): string {

@@ -19,7 +19,7 @@ export interface AskedRound {
   readonly remarks: readonly Remark[];
   /** The gate of the final pull request waits for its outcome. */
   readonly holdsGate?: true;
-  /** Absent in older journals, where each round had an attempt of its own. */
+  /** Absent if it has an attempt of its own, and so waits for no other request. */
   readonly queuedAt?: Instant;
   /** It was unmet once, and its authors were told so. */
   readonly wasUnmet?: true;
@@ -125,7 +125,7 @@ export type RemarkEvent = { readonly at: Instant } & (
   | (ReviewsOnPull & {
       readonly kind: "remarksRead";
       readonly remarks: readonly Remark[];
-      readonly joins?: true;
+      readonly hasOwnAttempt?: true;
     })
   /** Unmet requests were withdrawn or waived. `because` is a clause. */
   | { readonly kind: "requestsEnded"; readonly keys: readonly string[]; readonly because: string }
@@ -182,14 +182,14 @@ export const unmetRounds = (
     (one) => one.pull === pull && (isUnmet(one) || (phase.kind === "stopped" && isPending(one))),
   );
 
-/** The fields of the round for a request. Events in older journals lack `joins`. */
-export const queuedBy = ({ at, joins }: { readonly at: Instant; readonly joins?: true }) =>
-  joins ? { queuedAt: at } : {};
+/** The fields of the round for a request. */
+export const queuedBy = (event: { readonly at: Instant; readonly hasOwnAttempt?: true }) =>
+  event.hasOwnAttempt ? {} : { queuedAt: event.at };
 
 export const isGathering = ({ remarks }: RunWithRemarks, pull: number | undefined): boolean =>
   [...(remarks?.gathering ?? []), ...(remarks?.screening ?? [])].some((one) => one.pull === pull);
 
-/** Whether a review has ever asked for something there. Older journals do not tell. */
+/** Whether a review has ever asked for something there. */
 export const hasReceipts = ({ remarks }: RunWithRemarks, pull: number | undefined): boolean =>
   remarks?.receipts?.some((one) => one.pull === pull) ?? false;
 

@@ -241,11 +241,11 @@ function settleRounds(run: Run, unit: number, at: Instant): Run {
   const [state, rounds] = [run.units[unit], openRounds(run, unit)];
   const before = rounds[0]?.before;
   if (!state || !before) return run;
-  // The attempt found a person's commits, and asked no agent. Older journals' answers have no time.
+  // The attempt found a person's commits, and asked no agent.
   const isDisplaced =
     hasManualCommits(state) &&
     (takesWaivers(run) ||
-      rounds.some(({ remarks }) => remarks.some(({ answers }) => answers?.[0]?.at !== undefined)));
+      rounds.some(({ remarks }) => remarks.some(({ answers }) => answers?.[0])));
   const outcome = isDisplaced
     ? declinedOutcome("a person's commits came first, and no agent replaces them")
     : outcomeOf(state, before.won);

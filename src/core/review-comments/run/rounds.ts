@@ -169,9 +169,8 @@ export function remarkActions(run: Run): TimedAction[] {
   const { remarks, phase, started } = run;
   if (!remarks || phase.kind === "failed") return [];
   const { lookMs } = started.pace;
-  // A request that a merge overtook is still declined, unless an earlier release left it behind.
-  const waiting = isOver(run) && !remarks.versions ? [] : remarks.gathering;
-  const reads = waiting.map(({ pull, since, at }): TimedAction => {
+  // A request that a merge overtook is still read, and then declined.
+  const reads = remarks.gathering.map(({ pull, since, at }): TimedAction => {
     const due = Math.min(at + quietLooks * lookMs, since + gatherLooks * lookMs);
     return [{ kind: "readRemarks", pull }, isOver(run) ? 0 : Math.ceil(due)];
   });

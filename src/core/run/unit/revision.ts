@@ -42,12 +42,3 @@ export function activeRevisionOf(run: Run, i: number): Revision | null {
     ? revision
     : null;
 }
-
-/** Whether solvers in this attempt can only be an earlier release's, and are not yet resumed. */
-export function mayResumeSolvers(run: Run, i: number): boolean {
-  const phase = electionPhaseOf(run.units[i]);
-  if (phase?.kind !== "voting" || phase.election.resumesSolvers) return false;
-  return (
-    revisionOf(run, i) !== null && phase.election.samples.every(({ role }) => role !== "examine")
-  );
-}

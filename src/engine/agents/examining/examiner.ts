@@ -23,7 +23,6 @@ import {
   type WrittenClaims,
 } from "../../../core/prompts/examine.ts";
 import { readLimitations } from "../../../core/prompts/limitations.ts";
-import { overviewBlock, splitOverview } from "../../../core/prompts/overview.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
@@ -115,8 +114,7 @@ export async function openExaminer(
     },
     finish: (answer) => marks.handOver(current().finish?.(answer) ?? answer),
     async check(reply) {
-      const { overview, rest } = splitOverview(reply.body);
-      const read = readClaims(rest);
+      const read = readClaims(reply.body);
       for (const { kind, says, call } of read.claims)
         if (kind === "mark" && !call) marks.mark(says);
       const taken = read.take === null || all.length === 1 ? null : take(read.take);
@@ -125,10 +123,9 @@ export async function openExaminer(
       if (!isInForm && reply.mode === null && current().draft.edits().length === 0) {
         return refuseMalformed("The reply has no line of the form, not even `summary:`.");
       }
-      const lifted = [...(progress.written.lifted ?? []), ...liftedClaims(rest, session)];
+      const lifted = [...(progress.written.lifted ?? []), ...liftedClaims(reply.body, session)];
       progress.written = { ...mergeClaims(progress, read), lifted };
-      const body = overview ? `${overviewBlock(overview)}\n${read.rest}` : read.rest;
-      const checked = await current().check({ ...reply, body });
+      const checked = await current().check({ ...reply, body: read.rest });
       return withExamination(checked, current().version, { progress, marks }, session);
     },
   };
@@ -180,7 +177,7 @@ function mergeClaims(
 }
 
 const formLine =
-  /^[-* ]{0,4}(?:summary\b|<overview>|limitations?\b|lifted:|setup:|outdated:|COMMENT \d|@@ )/imu;
+  /^[-* ]{0,4}(?:summary\b|limitations?\b|lifted:|setup:|outdated:|COMMENT \d|@@ )/imu;
 
 /** What an examiner is told besides the issue and the diffs of the code. */
 export function aboutVersions(

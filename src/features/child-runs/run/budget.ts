@@ -14,16 +14,14 @@ const backlogShare = 0.95;
 /**
  * The first grant of a part. Half of the unspent budget is shared by size among the unmerged units
  * and parts; the other half is kept for those that run out.
- * @param part null in older journals, where a child gets half of what is free.
  */
-export function firstGrantOf(run: Run, part: number | null, promised: SpendSum): Grant {
+export function firstGrantOf(run: Run, part: number, promised: SpendSum): Grant {
   const sizes = run.plan.units.map(({ lines }, i) =>
     run.units[i]?.phase.kind === "merged" ? 0 : Math.max(1, lines),
   );
   const share = (measure: keyof SpendSum): number => {
     const free = freeOf(run, measure, promised[measure]);
     if (run.started.backlog) return Math.floor(free * backlogShare);
-    if (part === null) return Math.floor(free / 2);
     const unspent = free + Math.max(0, run.spend.granted[measure] - run.spend.children[measure]);
     const bySize = (unspent * (sizes[part] ?? 0)) / sizes.reduce((a, b) => a + b, 0);
     return Math.floor(Math.min(free, bySize) / 2);

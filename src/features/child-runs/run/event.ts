@@ -198,8 +198,6 @@ export interface ChildRun {
   readonly reds: number;
   /** Its work came to nothing: a retry starts another child run. */
   readonly spent: boolean;
-  /** It keeps to its own files and has a share by size. Absent in older journals. */
-  readonly concurrent?: true;
   /** Commands that it has yet to receive. */
   readonly outbox?: readonly ForwardedCommand[];
 }
@@ -225,7 +223,6 @@ export type ChildEvent = {
       readonly issue: number;
       /** What the parent's own calls in flight may take. */
       readonly promised: SpendSum;
-      readonly concurrent?: true;
       readonly text?: PartText;
     }
   /** `base` is where the parent's run branch stood when the child began. */

@@ -18,7 +18,7 @@ import { isStoppedWithParent, type ChildView, type Grant, type ParentRun } from 
 /** The child's issue exists, and its share of the budget is set aside. */
 export function recordChildIssue(
   state: UnitState,
-  { issue, at, concurrent, text }: EventOf<"childNamed">,
+  { issue, at, text }: EventOf<"childNamed">,
   grant: Grant,
 ): UnitState {
   if (state.phase.kind !== "child" || state.child !== null) return state;
@@ -30,7 +30,6 @@ export function recordChildIssue(
       grant,
       seenAt: at,
       ...none,
-      ...(concurrent && { concurrent }),
       ...(text && { text }),
     },
   };
@@ -124,8 +123,8 @@ export function partsAhead(run: Run, i: number): readonly number[] {
   });
   if (working.length >= widthOf(run)) return working;
   return ahead.filter((j) => {
-    const [own, other, child] = [run.plan.units[i], run.plan.units[j], run.units[j]?.child];
-    return !own || !other || (child && !child.concurrent) || !areIndependent(own, other);
+    const [own, other] = [run.plan.units[i], run.plan.units[j]];
+    return !own || !other || !areIndependent(own, other);
   });
 }
 
@@ -147,7 +146,7 @@ export function childBaseOf({ plan, units, branch }: Run, i: number, head: Sha):
   const peers = unitsBeside(plan, i).filter((other) => areIndependent(part, other));
   const merges = peers.flatMap((peer) => {
     const state = units[plan.units.indexOf(peer)];
-    const isOwnWork = state?.child?.concurrent && !state.child.view?.manual && !state.manual;
+    const isOwnWork = state?.child && !state.child.view?.manual && !state.manual;
     return isOwnWork && state.phase.kind === "merged" ? [state.phase.commit] : [];
   });
   if (!merges.includes(head)) return head;

@@ -67,7 +67,7 @@ function applyChildEvent(run: Run, event: ChildEvent): Run {
   const counted: Run = { ...after, spend: spendAfter(after, before, now) };
   // What a finished child did not spend may be what the run's own calls waited for.
   return budgetMeasures
-    .filter((one) => now?.child?.concurrent && counted.spend.granted[one] < run.spend.granted[one])
+    .filter((one) => now?.child && counted.spend.granted[one] < run.spend.granted[one])
     .reduce(
       (all, one) => liftBudgetBlock(pollStarvedParts(all), budgetLimitOf[one]),
       isVisible ? markStatusStale(counted) : counted,
@@ -81,11 +81,7 @@ function applyToUnit(
 ): UnitState {
   switch (event.kind) {
     case "childNamed":
-      return recordChildIssue(
-        state,
-        event,
-        firstGrantOf(run, event.concurrent ? event.unit : null, event.promised),
-      );
+      return recordChildIssue(state, event, firstGrantOf(run, event.unit, event.promised));
     case "childStarted":
       return recordChildStart(state, event);
     case "childSeen":

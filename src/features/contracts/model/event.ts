@@ -13,8 +13,6 @@ export interface ContractEdit {
 export interface ContractsChecked {
   /** `contract` is a `contractKey`. */
   readonly held: readonly { readonly contract: string; readonly result: ContractHeld }[];
-  /** Only in older journals: refused answers on which the winner's new tests were run as well. */
-  readonly retested?: readonly { readonly key: string; readonly passed: boolean }[];
 }
 
 /** What the contracts showed in all attempts at a unit. */

@@ -6,14 +6,14 @@ import { digest } from "../../../core/kernel.ts";
 import type { Event } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
-import { electedPhaseOf, type UnitState } from "../../../core/run/unit/state.ts";
+import { electedPhaseOf } from "../../../core/run/unit/state.ts";
 import { builtOn } from "../../modules/run.ts";
 import { breachesOf } from "../model/breaches.ts";
 import type { Contract } from "../model/contract.ts";
-import type { ContractRecord, ContractsChecked } from "../model/event.ts";
+import type { ContractRecord } from "../model/event.ts";
 import { contractText } from "../model/parse-and-write.ts";
 
-const emptyRecord: ContractRecord = { held: [], retested: [], breaches: [] };
+const emptyRecord: ContractRecord = { held: [], breaches: [] };
 
 export function recordBreaches(run: Run, event: Event, before: Run): Run {
   if (event.kind !== "answered" || event.unit === null) return run;
@@ -28,26 +28,13 @@ export function recordBreaches(run: Run, event: Event, before: Run): Run {
 /** Only a verification that has become the unit's evidence counts. */
 export function recordCheckedContracts(run: Run, event: Event, before: Run): Run {
   if (event.kind !== "verified" || !event.contracts) return run;
-  const { unit, contracts } = event;
+  const [{ unit }, { held }] = [event, event.contracts];
   const [was, is] = [before, run].map(({ units }) => electedPhaseOf(units[unit])?.proof);
   if (!is || is === was) return run;
-  return withUnit(run, unit, (state) => withCheckedContracts(state, contracts, Boolean(was)));
-}
-
-/** @param isAgain the same code passed before, so what older journals measured then is kept. */
-function withCheckedContracts(
-  state: UnitState,
-  checked: ContractsChecked,
-  isAgain: boolean,
-): UnitState {
-  const { contracts = emptyRecord } = state;
-  const earlier = isAgain ? contracts : emptyRecord;
-  const held = checked.held.map((one) => ({
-    ...earlier.held.find(({ contract }) => contract === one.contract),
-    ...one,
+  return withUnit(run, unit, ({ contracts = emptyRecord, ...state }) => ({
+    ...state,
+    contracts: { ...contracts, held },
   }));
-  const retested = [...(earlier.retested ?? []), ...(checked.retested ?? [])];
-  return { ...state, contracts: { ...contracts, held, retested } };
 }
 
 /**
