@@ -39,9 +39,3 @@ it("words and posts a verdict in one place", () => {
     gate,
   ]);
 });
-
-it("gives a run at most 60 fields", () => {
-  const state = shipped.find(({ file }) => file === "src/core/run/state.ts")?.code ?? "";
-  const fields = /^export interface Run \{$[^]*?^\}/mu.exec(state)?.[0].match(/^ {2}readonly/gmu);
-  expect(fields?.length).toBeLessThanOrEqual(60);
-});

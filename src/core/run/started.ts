@@ -1,8 +1,7 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
-import type { FeatureTerms } from "../../features/tables/started.ts";
+import type { FeatureFollowUp, FeatureTerms } from "../../features/tables/started.ts";
 import type { Conventions } from "../conventions/model/titles-and-scopes.ts";
 import type { DecisionAnswer, ListedDecision } from "../decisions/model.ts";
-import type { EarlierIssue } from "../../features/memory/model.ts";
 import type { CarriedRound } from "../review-comments/run/remarks.ts";
 import type { Requirement, Unit } from "../brief/brief.ts";
 import type { IssueWords } from "../brief/issue.ts";
@@ -68,7 +67,7 @@ export interface Repair extends Pick<FollowUp, "settled"> {
 }
 
 /** What a run needs that carries out answers to the decisions of merged work. */
-export interface FollowUp {
+export interface FollowUp extends FeatureFollowUp {
   /** The merged pull request that first listed the decisions, and its run. */
   readonly pull: number;
   readonly run: RunId;
@@ -77,8 +76,6 @@ export interface FollowUp {
   /** What people had answered by then, to decisions and to questions. */
   readonly answers: readonly DecisionAnswer[];
   readonly settled: readonly Readonly<Record<"by" | "question" | "answer", string>>[];
-  /** The issues of the backlog that was merged. */
-  readonly earlier?: readonly EarlierIssue[];
   /** The command that started it, as the event `chosen` would have it. */
   readonly choice: {
     readonly kind: "chosen";

@@ -146,51 +146,71 @@ interface ModelAvailability {
   readonly waits?: readonly CallWait[];
 }
 
+/** One issue on its way from the trigger to the merge. Only `evolve` makes a new state. */
 export interface Run {
   readonly started: Started;
   /** Present while the journal is of format 1. */
   readonly format1?: Format1;
   readonly rule: StopRule;
   readonly phase: Phase;
-  readonly requirements: readonly Requirement[];
+  /** The latest instant that an event told; a machine's clock may have been set back since. */
+  readonly at: Instant;
+
+  // What is to be built.
   readonly briefing: Briefing;
-  readonly planning?: Planning;
-  readonly answeredQuestions: readonly AnsweredQuestion[];
-  /** Why a run that is done changed nothing. */
-  readonly noChange: NoChange | null;
+  readonly requirements: readonly Requirement[];
   readonly plan: Plan;
   /** What the elected plan is expected to take; null while there is none. */
   readonly forecast: RunForecast | null;
+  /** Why a run that is done changed nothing. */
+  readonly noChange: NoChange | null;
+
+  // The work on it.
+  /** In the order of `plan.units`. */
   readonly units: readonly UnitState[];
   /** Units that may have something in progress: neither waiting nor merged, ascending. */
   readonly active: readonly number[];
+  /** How many units are merged. */
   readonly merged: number;
   readonly branch: RunBranch;
+  readonly final: FinalPull;
+  readonly delivery?: Delivery;
+  readonly branchesDeleted?: true;
+
+  // What verifies the work.
   readonly baseTests: BaseTests;
+  /** The time limit that tests have met since the last result of the base or a verification. */
+  readonly metLimitMs?: number;
   readonly ci: CiHistory;
+
+  // The conversation with people.
+  readonly status: StatusComment;
+  /** How people have changed the plan; absent before the first change. */
+  readonly planning?: Planning;
+  readonly answeredQuestions: readonly AnsweredQuestion[];
   /** What reviewers asked for; absent before the first review. */
   readonly remarks?: Remarks;
   /** What people said in their own words, oldest first; absent before the first. */
   readonly messages?: readonly Message[];
-  readonly final: FinalPull;
-  readonly delivery?: Delivery;
-  readonly branchesDeleted?: true;
+  /** Absent before the first command from a comment. */
+  readonly commands?: readonly HandledCommand[];
+
+  // What it costs.
   readonly spend: Spend;
   /** Limits that were raised, oldest first; absent before the first. */
   readonly raises?: readonly BudgetAmount[];
-  /** Absent before the first command from a comment. */
-  readonly commands?: readonly HandledCommand[];
+
+  // What holds it up.
+  /** By the key of the action that failed. */
   readonly retries: ReadonlyMap<string, Retry>;
   readonly models: ModelAvailability;
-  /** The time limit that tests have met since the last result of the base or a verification. */
-  readonly metLimitMs?: number;
   /** No merge before this instant: the outcome of an earlier one is not known yet. */
   readonly mergesHeldUntil: Instant;
+  /** When a process took the run over last. Writes wait until those before it would show. */
   readonly resumedAt: Instant | null;
-  readonly status: StatusComment;
+
+  /** What each feature remembers. State that only one feature needs belongs there. */
   readonly features: FeatureStates;
-  /** The latest instant that an event told; a machine's clock may have been set back since. */
-  readonly at: Instant;
 }
 
 /** The run with the new state of one feature. Undefined forgets that state. */

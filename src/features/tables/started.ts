@@ -4,6 +4,7 @@ import type { BlockerWait } from "../blockers/model.ts";
 import type { CheckedPull } from "../check/model.ts";
 import type { ParentRun } from "../child-runs/run/event.ts";
 import type { Material } from "../linked-material/model/material.ts";
+import type { EarlierIssue } from "../memory/model.ts";
 import type { Risk } from "../risk/model.ts";
 import type { Setup } from "../setup-agent/model.ts";
 
@@ -25,4 +26,10 @@ export interface FeatureTerms {
   readonly hasSetupAgent?: true;
   /** Carried on for later runs, which read only the newest journals. */
   readonly inheritedSetup?: Setup;
+}
+
+/** The fields that features add to `Started.followsUp`. */
+export interface FeatureFollowUp {
+  /** The issues of the backlog that was merged. */
+  readonly earlier?: readonly EarlierIssue[];
 }

@@ -9,6 +9,7 @@ import type { LinkedMaterialState } from "../linked-material/model/material.ts";
 import type { ManualChange } from "../manual-commits/model.ts";
 import type { BranchMeasurement } from "../measurements/model.ts";
 import type { FilesPrepared, NewPackagesState } from "../new-packages/model.ts";
+import type { ProverResult } from "../proofs/model/verdict.ts";
 import type { RedCiState } from "../red-ci/model/state.ts";
 import type { Risk } from "../risk/model.ts";
 import type { SetupAgentState } from "../setup-agent/model.ts";
@@ -26,6 +27,7 @@ export interface FeatureStates {
   readonly redCi?: RedCiState;
   readonly risk?: Risk;
   readonly setupAgent?: SetupAgentState;
+  /** Read it with `specOf`, which also knows what a child run inherits. */
   readonly specification?: Specification | null;
   readonly vote?: HeldVote;
   readonly wholeProgram?: WholeProgramState;
@@ -41,4 +43,9 @@ export interface FeatureUnitState extends BacklogUnitState, ChildUnitState {
   readonly manual?: ManualChange;
   /** The files that Quorum prepared for it last. */
   readonly prepared?: FilesPrepared;
+}
+
+/** The fields that features add to `TestEvidence`. */
+export interface FeatureEvidence {
+  readonly provers?: readonly ProverResult[];
 }

@@ -1,8 +1,7 @@
 // The state of one unit; each phase carries only its own data.
-import type { FeatureUnitState } from "../../../features/tables/state.ts";
+import type { FeatureEvidence, FeatureUnitState } from "../../../features/tables/state.ts";
 import type { Description } from "../../editor/model/description.ts";
 import type { Series } from "../../editor/model/series.ts";
-import type { ProverResult } from "../../../features/proofs/model/verdict.ts";
 import type { MeasureReading, Question, Unit } from "../../brief/brief.ts";
 import type { Deferral } from "../../ci/branch-rules.ts";
 import type { Election, QuestionRow } from "../../election/election.ts";
@@ -183,7 +182,7 @@ export const blockedPhase = (cause: string): Extract<UnitPhase, { readonly kind:
 });
 
 /** The test evidence of a verification that passed. */
-export interface TestEvidence {
+export interface TestEvidence extends FeatureEvidence {
   /** Named tests that ran. */
   readonly tests: number;
   /** The unit's own new tests by name, each of which passed in every one of `runs` runs. */
@@ -192,7 +191,6 @@ export interface TestEvidence {
   /** The first tests that fail both on the base and with the unit. */
   readonly red?: readonly string[];
   readonly part?: PartRun;
-  readonly provers?: readonly ProverResult[];
 }
 
 interface Push {
