@@ -1,4 +1,5 @@
 // Finds a JavaScript repository's workspaces and its package manager, and plans the install.
+import { compilePattern } from "../../core/checkout/git-patterns.ts";
 import { packageText } from "../../core/package-files.ts";
 import { hasFolder, type Tree } from "../../core/tree.ts";
 import {
@@ -512,25 +513,9 @@ export function isSelected(patterns: readonly string[], names: readonly string[]
 }
 
 /** Glob matching, where `*` stays within a part and `**` is any number of parts. */
-export const matchesParts = (pattern: readonly string[], parts: readonly string[]): boolean =>
-  matchesWithStar(pattern, parts, "**", (glob, part) =>
-    matchesWithStar(glob.split(""), part.split(""), "*", (one, other) => one === other),
-  );
-
-/** No regular expression: one made of a repository's pattern could take exponential time. */
-function matchesWithStar(
-  pattern: readonly string[],
-  items: readonly string[],
-  star: string,
-  fits: (wanted: string, item: string) => boolean,
-): boolean {
-  let reached = [true, ...items.map(() => false)];
-  for (const wanted of pattern) {
-    const first = reached.indexOf(true);
-    if (first < 0) return false;
-    reached = reached.map((_, i, before) =>
-      wanted === star ? i >= first : before[i - 1] === true && fits(wanted, items[i - 1] ?? ""),
-    );
-  }
-  return reached.at(-1) === true;
+export function matchesParts(pattern: readonly string[], parts: readonly string[]): boolean {
+  // In Git's patterns, `**` at the end needs a part to match, so both sides get one more.
+  const pathOf = (all: readonly string[]): string =>
+    [...all.map((part) => part.replaceAll("/", ":")), "end"].join("/");
+  return compilePattern(`/${pathOf(pattern).replace(/[?[\\]/gu, "\\$&")}`)(pathOf(parts));
 }
