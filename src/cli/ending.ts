@@ -1,4 +1,5 @@
 // The summary that a local run prints when it ends, and the approvals that its units wait for.
+import { shellWord } from "../languages/manifests.ts";
 import { pictureBlocks } from "../features/application/report.ts";
 import { partsText } from "../features/child-runs/report.ts";
 import { contractsText } from "../features/contracts/report.ts";
@@ -111,8 +112,8 @@ const joinNotes = (notes: readonly string[]): string =>
     .join("\n");
 
 const replayText = ({ journal, seed }: LocalRunPlace): string =>
-  `To replay the run: npm run quorum -- replay --journal ${quote(journal)}\n` +
-  `To repeat it with the same seed: QUORUM_SEED=${quote(seed)} and the same command`;
+  `To replay the run: npm run quorum -- replay --journal ${shellWord(journal)}\n` +
+  `To repeat it with the same seed: QUORUM_SEED=${shellWord(seed)} and the same command`;
 
 export const evidenceFile = (folder: string): string => `${folder}/evidence.md`;
 
@@ -165,10 +166,10 @@ export const workflowFile = (folder: string): string => `${folder}/test.yml`;
 
 /** How to read a change in the copy that a local run works on. */
 export const diffHint = ({ range }: AwaitedReview, git: string): string =>
-  `To read the change: git -C ${quote(git)} diff ${range}`;
+  `To read the change: git -C ${shellWord(git)} diff ${range}`;
 
 const keepFlag = ({ kept, folder }: LocalRunPlace): string =>
-  kept ? "" : ` --keep ${quote(folder)}`;
+  kept ? "" : ` --keep ${shellWord(folder)}`;
 
 function approvalParagraphs(
   run: Run,
@@ -212,7 +213,7 @@ function nextSteps(run: Run, place: LocalRunPlace): readonly string[] {
   if (run.phase.kind === "failed") return [whatNext(run, place)];
   const limit = blockingBudget(run);
   if (limit) {
-    const flags = `${keep} --budget ${quote(doubledBudgetText(run, limit))}`;
+    const flags = `${keep} --budget ${shellWord(doubledBudgetText(run, limit))}`;
     return [
       `Finished work is kept. To continue with a higher total: run the same command with${flags}`,
     ];
@@ -320,20 +321,16 @@ function fetchParagraphs(run: Run, { repo, git, children = [] }: ResultPlace): r
   const intoBase = run.started.config.merge.into === "base" && run.merged > 0;
   const base = intoBase ? ` ${run.branch.name}:${resultBranchOf(run)}` : "";
   const commands = [
-    `fetch ${quote(git)} '${all}:${all}'${base}`,
+    `fetch ${shellWord(git)} '${all}:${all}'${base}`,
     ...branches.map((branch) => `diff HEAD...${branch}`),
     ...branches.map((branch) => `merge ${branch}`),
   ];
-  const lines = commands.map((command) => `  git -C ${quote(repo)} ${command}`);
+  const lines = commands.map((command) => `  git -C ${shellWord(repo)} ${command}`);
   return [["To fetch the changes:", ...lines].join("\n")];
 }
 
 /** The branch that holds the run's work once it is fetched. */
 const resultBranchOf = (run: Run): string => runBranch(run.started);
-
-/** A word for a POSIX shell. */
-const quote = (word: string): string =>
-  /^[\w./:@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
 export interface AwaitedReview {
   /** `u3`, or `u3.u2` for a unit of the child run of u3. */

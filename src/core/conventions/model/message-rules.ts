@@ -1,7 +1,7 @@
 // A repository's own linter for commit messages, and the truthful wordings that Quorum can offer it
 // and the rulesets.
 import type { Tree } from "../../tree.ts";
-import { field, readJson, readText } from "../../../languages/manifests.ts";
+import { field, readJson, readText, shellWord } from "../../../languages/manifests.ts";
 import { isCommitlintFile } from "./titles-and-scopes.ts";
 
 /** Each reads a message from the file `$m`. */
@@ -31,7 +31,7 @@ export function lintCommandFor(tree: Tree, messages: readonly string[]): string 
   if (!program) return null;
   const tries = messages.map(
     (message, n) =>
-      `printf '%s\\n' '${message.replaceAll("'", "'\\''")}' > "$m"; ` +
+      `printf '%s\\n' ${shellWord(message)} > "$m"; ` +
       `if ${program} ${options} > /dev/null; then echo '${passedMark} ${n}'; exit; fi`,
   );
   const start = `PATH="$PWD/node_modules/.bin:$PATH"; command -v ${program} || exit; m=$(mktemp)`;
