@@ -1,4 +1,5 @@
 // Sends spans to the collector in batches. No run waits for it, and its queue is bounded.
+// OpenTelemetry's SDK would add 11 packages and 25 MB to every install, for this one request.
 import type { Instant } from "../../core/kernel.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { httpFetch } from "../http.ts";

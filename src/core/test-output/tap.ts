@@ -1,4 +1,6 @@
 // Reads TAP: `node --test` with subtests, and the flat form that other runners write.
+// `tap-parser` passes a report in which a test has printed a point and a plan before the real ones,
+// and takes ten times as long for 20,000 tests.
 import {
   collectTests,
   lineMax,

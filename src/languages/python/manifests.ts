@@ -275,13 +275,19 @@ export const sessionsOf = (tree: Tree): readonly Session[] =>
     readNoxfile(readText(tree, "noxfile.py") ?? ""),
   ].filter(({ commands }) => commands.length > 0);
 
-/** A command line's words, without their quotes. */
+/**
+ * A command line's words, without their quotes. Of the libraries, `shell-quote` drops `$NAME`, and
+ * `shlex` throws on a lone apostrophe.
+ */
 export const wordsOf = (line: string): readonly string[] =>
   (line.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
     word.replace(/"([^"]*)"|'([^']*)'/g, "$1$2"),
   );
 
-/** The lines of a value in an INI file. Underscores in keys are ignored, as tox allows both. */
+/**
+ * The lines of a value in an INI file. Underscores in keys are ignored, as tox allows both. The
+ * package `ini` takes each further line of a value for a key.
+ */
 function iniLines(text: string, section: string, key: string): readonly string[] {
   const body = text.split(/^(?=\[)/m).find((part) => part.startsWith(`[${section}]`)) ?? "";
   const entries = body.replace(/(?:^|[ \t])#.*|^[ \t]*;.*|\\\n/gm, "").split(/^(?=\S)/m);

@@ -1,4 +1,5 @@
 // Splits a patch into its files and hunks, as git, diff, shells, editors and agents write it.
+// Of the 25 forms in our test, `git apply` and `git mailinfo` read 8, and the package `diff` 16.
 import { no, ok, type Result } from "../../../core/kernel.ts";
 
 export interface Hunk {
