@@ -6,8 +6,9 @@ import type { EventOf } from "./event.ts";
 import type { SpendSum } from "./spend.ts";
 import { budgetOf, liveChildren, type Run } from "./state.ts";
 import { withUnitAndStatus } from "./unit/plan.ts";
-import type { ChildRun } from "../../features/child-runs/run/event.ts";
 import type { UnitState } from "./unit/state.ts";
+
+type ChildRun = NonNullable<UnitState["child"]>;
 
 function forwardCommand(
   run: Run,

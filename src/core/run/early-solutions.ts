@@ -3,7 +3,6 @@
 // solver of the same number; in any other plan, the solvers of that number are shown its solution.
 // It is tried only once there is a unit, so that every try has the same rules and the base's tests.
 // Journals record one as the event `drafted`.
-import { specOf } from "../../features/specification/state.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
 import { asksQuestion } from "../brief/issue.ts";
 import type { Seat, Task } from "../election/election.ts";
@@ -11,10 +10,10 @@ import { isAmendment } from "../pull-request/state.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
 import { earlySolversOf } from "./number-of-solvers.ts";
-import { hasProvers, isPartOfPlan } from "./started.ts";
+import { hasProvers } from "./started.ts";
 import { isGated, withBriefing, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
-import { isModular, testWriters, usesSandbox } from "./unit/terms.ts";
+import { buildsLargeProgram, isModular, testWriters, usesSandbox } from "./unit/terms.ts";
 
 /**
  * Whether authors are held to the words of any plan: they divide a large program. Short prompts
@@ -22,11 +21,7 @@ import { isModular, testWriters, usesSandbox } from "./unit/terms.ts";
  */
 export function followsPlan(run: Run): boolean {
   if (run.started.config.shortPrompts) return true;
-  const isLarge =
-    isPartOfPlan(run.started) ||
-    specOf(run) !== undefined ||
-    run.baseTests.withoutCode !== undefined;
-  return isLarge || hasProvers(run.started);
+  return buildsLargeProgram(run) || hasProvers(run.started);
 }
 
 /** Whether the authors of unit `i` take what to build from the issue, and not from the plan. */

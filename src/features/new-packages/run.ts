@@ -86,8 +86,9 @@ function recordPreparedFiles(run: Run, event: FilesPrepared): Run {
   return findings && after !== run ? withBaseFindings(after, findings) : after;
 }
 
-export const approvedPackagesOf = ({ features }: Run): readonly PackageApproval[] =>
-  features.newPackages?.approved ?? [];
+/** A run that repairs finished work begins with the approvals of that work. */
+export const approvedPackagesOf = ({ features, started }: Run): readonly PackageApproval[] =>
+  features.newPackages?.approved ?? started.repairs?.approvedPackages ?? [];
 
 export const withApprovedPackages = (run: Run, more: readonly PackageApproval[]): Run =>
   withFeatureState(run, "newPackages", { approved: [...approvedPackagesOf(run), ...more] });

@@ -8,7 +8,7 @@ import { isKnownSystem } from "../../ci/what-counts-as-ci.ts";
 import { assert } from "../../kernel.ts";
 import { isSingle } from "../../pull-request/state.ts";
 import { suitesTouchedBy, type OtherSuite } from "../../verify/other-suites.ts";
-import type { CiRoute, Started } from "../started.ts";
+import { isPartOfPlan, type CiRoute, type Started } from "../started.ts";
 import type { Run } from "../state.ts";
 import { winnerOf, type TransitionContext } from "./state.ts";
 
@@ -123,6 +123,9 @@ export const onlyProves = (run: Run): boolean => run.baseTests.kind === "provers
 /** Whether the run, or its parent, has a plan of modules. */
 export const isModular = ({ plan, started }: Run): boolean =>
   started.parent?.interfaces !== undefined || plan.units.some((u) => u.interface ?? u.creates);
+
+export const buildsLargeProgram = (run: Run): boolean =>
+  isPartOfPlan(run.started) || specOf(run) !== undefined || run.baseTests.withoutCode !== undefined;
 
 /** A top run that starts a project, or has a specification and tests that run in the sandbox. */
 export const verifiesWhole = (run: Run): boolean =>
