@@ -4,8 +4,9 @@
 import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, it } from "vitest";
-import type { Event } from "../../src/core/run/event.ts";
+import type { CoreEvent, Event } from "../../src/core/run/event.ts";
 import { runAfter } from "../../src/engine/journal/edge.ts";
+import { featureTransitions } from "../../src/features/tables/transitions.ts";
 import { allNames, meaningOf, names, pinOf, storedEventsOf } from "./golden.ts";
 import { stories } from "./stories.ts";
 
@@ -21,8 +22,8 @@ describe("a recorded journal", () => {
   });
 });
 
-/** Every kind of event; the compiler asks for the new ones. */
-const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
+/** Every kind of event of the core; the compiler asks for the new ones. */
+const coreKinds: Readonly<Record<Exclude<CoreEvent["kind"], "started">, true>> = {
   resumed: true,
   modelsReplaced: true,
   reserved: true,
@@ -33,14 +34,9 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   baseTrying: true,
   tested: true,
   timeLimitMet: true,
-  specLoaded: true,
-  riskLearned: true,
-  applicationSought: true,
   rehearsed: true,
   observed: true,
   verified: true,
-  measured: true,
-  lineMeasured: true,
   chosen: true,
   decided: true,
   upgraded: true,
@@ -59,8 +55,6 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   lineMoved: true,
   pushed: true,
   displaced: true,
-  takenOver: true,
-  filesPrepared: true,
   opened: true,
   looked: true,
   merged: true,
@@ -81,11 +75,6 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   lineLooked: true,
   published: true,
   gatePosted: true,
-  jobsRerun: true,
-  checksRead: true,
-  findingsRead: true,
-  findingAnswered: true,
-  pullReworded: true,
   reviewsSeen: true,
   requestsEnded: true,
   remarksRead: true,
@@ -96,23 +85,12 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   messageRead: true,
   messageAnswered: true,
   faltered: true,
-  childNamed: true,
-  childStarted: true,
-  childSeen: true,
-  childTold: true,
-  childClosed: true,
-  backlogReplaced: true,
-  backlogCompared: true,
-  blockersRead: true,
-  unblocked: true,
-  partOmitted: true,
-  needsFound: true,
   edited: true,
   described: true,
-  budgetReturned: true,
-  checked: true,
   failed: true,
 };
+
+const kinds = Object.keys({ ...coreKinds, ...featureTransitions });
 
 /** Whether the run would be another one, or unreadable, with the other events. */
 function differs(events: readonly Event[], others: readonly Event[]): boolean {
@@ -126,7 +104,7 @@ function differs(events: readonly Event[], others: readonly Event[]): boolean {
 describe("the recorded journals", () => {
   const journals = names().map(storedEventsOf);
 
-  it.each(Object.keys(kinds))("have an event %s that changes its run", (kind) => {
+  it.each(kinds)("have an event %s that changes its run", (kind) => {
     const matters = journals.some((events) => {
       const others = events.filter((event) => event.kind !== kind);
       return others.length < events.length && differs(events, others);

@@ -15,7 +15,7 @@ import { riskTransitions } from "../risk/run.ts";
 import { specificationTransitions } from "../specification/run.ts";
 import type { FeatureEvent } from "./events.ts";
 
-const featureTransitions: Transitions<FeatureEvent> = {
+export const featureTransitions: Transitions<FeatureEvent> = {
   ...applicationTransitions,
   ...backlogTransitions,
   ...blockerTransitions,
