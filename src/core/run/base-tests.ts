@@ -14,7 +14,7 @@ export type BaseTests = BaseTestOutcome & {
   readonly withoutCode?: string;
 };
 
-export type BaseTestOutcome =
+type BaseTestOutcome =
   /** The tests have yet to run, or are running. */
   | {
       readonly kind: "due";

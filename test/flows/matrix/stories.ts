@@ -194,7 +194,7 @@ const edited: Story = {
     await admin.disturbCi(name, () => ({ conclusion: "failure", output: "no title" }));
     const issue = await labelled(s, people);
     const isRead = (check: string) => () =>
-      redCiOf(s.run(issue)).diagnoses.some((one) => one.check === check) === true;
+      redCiOf(s.run(issue)).diagnoses.some((one) => one.check === check);
     await people.until("the job is read", isRead("job"));
     const { pull, branch: head } = s.run(issue).units[0] ?? {};
     const place = { path: "a", start_line: 1, end_line: 1, annotation_level: "failure" };
