@@ -10,7 +10,7 @@ import type { Unit } from "../../src/core/brief/brief.ts";
 import { readRows } from "../../src/core/comparison/script-output.ts";
 import type { Cell } from "../../src/core/election/election.ts";
 import { assert } from "../../src/core/kernel.ts";
-import type { StoredEvent } from "../../src/core/run/format1/event.ts";
+import type { StoredEvent } from "../../src/migrations/format1/stored.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { harnessOf } from "../../src/engine/agents/run-examples.ts";
 import { foldJournal } from "../../src/engine/journal/fold.ts";

@@ -1,6 +1,6 @@
 // How often each red flag spoiled or marked a sample: a fold of events of either journal format.
 import type { Winner } from "../../src/core/election/outcome.ts";
-import type { StoredEvent } from "../../src/core/run/format1/event.ts";
+import type { StoredEvent } from "../../src/migrations/format1/stored.ts";
 import { modelOf } from "../../src/core/run/sample-origin.ts";
 import type { Run } from "../../src/core/run/state.ts";
 

@@ -40,9 +40,9 @@ import { applyDeliveryEvent, isDeliveryEvent } from "./delivery.ts";
 import { recordEarlySolution } from "./early-solutions.ts";
 import type { CommandEvent, CoreEvent, DeliveryEvent, Event, EventOf } from "./event.ts";
 import { clearSettledRetries, recordActionFailure, settledBy } from "./failed-action-retries.ts";
-import { isCurrent, type StoredEvent } from "./format1/event.ts";
-import { applyFormatUpgrade, readStored } from "./format1/read.ts";
-import { impliedOutcome, readFormat2 } from "./format2/read.ts";
+import { isCurrent, type StoredEvent } from "../../migrations/format1/stored.ts";
+import { applyFormatUpgrade, readStored } from "../../migrations/format1/convert.ts";
+import { impliedOutcome, readFormat2 } from "../../migrations/format2/convert.ts";
 import { replaceModels } from "./models.ts";
 import { recordPublication } from "./poll-and-status-intervals.ts";
 import {

@@ -11,7 +11,7 @@ import { leftoverActions } from "./cleanup.ts";
 import { deliveryActions, isDelivering } from "./delivery.ts";
 import { earlySolutionActions } from "./early-solutions.ts";
 import { heldUntil, journalKey } from "./failed-action-retries.ts";
-import { actionsBeforeUpgrade } from "./format1/read.ts";
+import { actionsBeforeUpgrade } from "../../migrations/format1/convert.ts";
 import { statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
 import type { Run } from "./state.ts";
 import { countBrief } from "./unit/count.ts";

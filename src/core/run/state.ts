@@ -12,7 +12,7 @@ import type { CallWait } from "../prompts/call-waits.ts";
 import type { FinalPull } from "../pull-request/state.ts";
 import type { EarlySolution, Event, EventOf, PushedResult } from "./event.ts";
 import type { BaseTests } from "./base-tests.ts";
-import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
+import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "../../migrations/format1/stored.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, SolverSpend, Spend } from "./spend.ts";
 import type { Started } from "./started.ts";
 import type { UnitState } from "./unit/state.ts";

@@ -2,7 +2,7 @@
 // events, and meets `evolve`.
 import type { Event, EventOf } from "../../core/run/event.ts";
 import { evolve } from "../../core/run/evolve.ts";
-import { isCurrent, type StoredEvent } from "../../core/run/format1/event.ts";
+import { isCurrent, type StoredEvent } from "../../migrations/format1/stored.ts";
 import { journalFormat } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { fromFormat3, type Format3Event } from "../../migrations/format3.ts";

@@ -13,7 +13,7 @@ import type { Action } from "../../../src/core/run/action.ts";
 import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import type { ElectionRef, Event, EventOf } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
-import { findingsOf } from "../../../src/core/run/format2/findings.ts";
+import { findingsOf } from "../../../src/migrations/format2/findings.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import { journalFormat, type Started } from "../../../src/core/run/started.ts";

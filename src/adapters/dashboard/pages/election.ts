@@ -18,7 +18,7 @@ import { redFlags } from "../../../core/red-flags/table.ts";
 import { capitalize, many } from "../../../core/report/numbers.ts";
 import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
-import { findingsOf, type Finding as BallotFinding } from "../../../core/run/format2/findings.ts";
+import { findingsOf, type Finding as BallotFinding } from "../../../migrations/format2/findings.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { readFindings, type Finding } from "../../../core/election/findings.ts";
 import { leadAfterExamination, leadAfterFault } from "../../../core/election/when-the-vote-ends.ts";

@@ -1,6 +1,6 @@
 // One line for an event of a stored journal, whichever format it has.
 import type { EventOf } from "../../run/event.ts";
-import type { OldSampled, StoredEvent } from "../../run/format1/event.ts";
+import type { OldSampled, StoredEvent } from "../../../migrations/format1/stored.ts";
 import type { Run } from "../../run/state.ts";
 import { flat } from "../markdown.ts";
 import { eventLine, outcomeText, unitIdOf } from "./live.ts";

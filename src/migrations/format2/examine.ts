@@ -1,6 +1,6 @@
 // From solutions to judged behaviour, as format 2 went about it.
-import type { Example } from "../../brief/brief.ts";
-import { issueText } from "../../brief/issue.ts";
+import type { Example } from "../../core/brief/brief.ts";
+import { issueText } from "../../core/brief/issue.ts";
 import {
   blockElection,
   hasRun,
@@ -11,8 +11,8 @@ import {
   type Patch,
   type Solution,
   type Suite,
-} from "../../election/election.ts";
-import type { Departure } from "../../election/outcome.ts";
+} from "../../core/election/election.ts";
+import type { Departure } from "../../core/election/outcome.ts";
 import {
   findingsOf,
   judgeFindings,

@@ -2,13 +2,14 @@
 //
 // Do not change this folder: it copies the election under which those journals were written. What
 // it imports is shared with today's runs, so a change there can also change what they mean.
-import type { Event, EventOf } from "../event.ts";
-import { journalFormat } from "../started.ts";
-import type { Run } from "../state.ts";
-import { haltUnit, startRebrief } from "../unit/attempts.ts";
-import { dutyOf, unitContext } from "../unit/terms.ts";
-import { withUnit } from "../unit/plan.ts";
-import { electionPhaseOf, winnerOf, type UnitPhase } from "../unit/state.ts";
+import { dutyOf } from "../../features/whole-program/run/closing-units.ts";
+import type { Event, EventOf } from "../../core/run/event.ts";
+import { journalFormat } from "../../core/run/started.ts";
+import type { Run } from "../../core/run/state.ts";
+import { haltUnit, startRebrief } from "../../core/run/unit/attempts.ts";
+import { unitContext } from "../../core/run/unit/terms.ts";
+import { withUnit } from "../../core/run/unit/plan.ts";
+import { electionPhaseOf, winnerOf, type UnitPhase } from "../../core/run/unit/state.ts";
 import { decideBrief } from "./briefs.ts";
 import { isMidBatch, noteAwaited } from "./decide.ts";
 import { countElection, switchesOf } from "./rules.ts";
@@ -35,10 +36,7 @@ export function impliedOutcome(before: Run, event: Event, run: Run): EventOf<"de
   const { vote } = run.started.config;
   const stamp = { kind: "decided", at: event.at } as const;
   if ((event.kind !== "answered" && event.kind !== "observed") || event.unit === null) {
-    const isNews =
-      run.briefing.election !== before.briefing.election ||
-      run.briefing.attempt !== before.briefing.attempt ||
-      before.phase.kind !== "briefing";
+    const isNews = run.briefing !== before.briefing || before.phase.kind !== "briefing";
     if (run.phase.kind !== "briefing" || !isNews) return null;
     const { attempt, election } = run.briefing;
     const outcome = decideBrief(election, vote);

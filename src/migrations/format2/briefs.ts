@@ -1,7 +1,7 @@
 // The election of a brief, as format 2 decided it.
-import type { Brief } from "../../brief/brief.ts";
-import { blockElection, type AnswerOf, type Election } from "../../election/election.ts";
-import type { BriefOutcome } from "../../election/outcome.ts";
+import type { Brief } from "../../core/brief/brief.ts";
+import { blockElection, type AnswerOf, type Election } from "../../core/election/election.ts";
+import type { BriefOutcome } from "../../core/election/outcome.ts";
 import {
   awaitTasks,
   collectAnswers,

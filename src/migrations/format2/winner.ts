@@ -1,6 +1,6 @@
 // The behaviour and the tests of a winner in format 2, and the question where there was none.
-import type { Question } from "../../brief/brief.ts";
-import { setupFor } from "../../comparison/pasteable-calls.ts";
+import type { Question } from "../../core/brief/brief.ts";
+import { setupFor } from "../../core/comparison/pasteable-calls.ts";
 import {
   blockElection,
   lintWarning,
@@ -8,9 +8,9 @@ import {
   type AnswerOf,
   type BlockedElection,
   type Election,
-} from "../../election/election.ts";
-import type { Behaviour, ChangedRow, OpenResult } from "../../election/outcome.ts";
-import { clipAround, clipText } from "../../text/clip.ts";
+} from "../../core/election/election.ts";
+import type { Behaviour, ChangedRow, OpenResult } from "../../core/election/outcome.ts";
+import { clipAround, clipText } from "../../core/text/clip.ts";
 import type { Examination } from "./examine.ts";
 import {
   isRefused,

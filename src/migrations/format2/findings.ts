@@ -9,8 +9,8 @@ import {
   type Election,
   type Mark,
   type Patch,
-} from "../../election/election.ts";
-import { digest } from "../../kernel.ts";
+} from "../../core/election/election.ts";
+import { digest } from "../../core/kernel.ts";
 import { awaitTasks, majorityOf, panelOf, pollPanel, type OpenElection } from "./samples.ts";
 
 /** Stored results, and the ids of findings, hold these words. */

@@ -10,7 +10,7 @@ import {
   type Role,
   type Seat,
   type SpoiledAnswer,
-} from "../../election/election.ts";
+} from "../../core/election/election.ts";
 
 /** A reader needs only the seats of what is awaited, and the keys of the versions to observe. */
 export interface OpenElection {

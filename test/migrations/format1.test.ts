@@ -7,8 +7,8 @@ import { storedLine } from "../../src/core/report/terminal/replay.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { fold, maintainer, plus, startedWith } from "../core/run/facts.ts";
 import type { Stage } from "../engine/stage.ts";
-import { storedEventsOf, names } from "./golden.ts";
-import { takenUp } from "./taken-up.ts";
+import { storedEventsOf, names } from "../golden/golden.ts";
+import { takenUp } from "../golden/taken-up.ts";
 
 const old = (name: string): readonly Event[] => storedEventsOf(`format1/${name}`);
 const [done, half] = [old("done"), old("half-done")];

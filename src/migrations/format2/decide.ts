@@ -1,5 +1,5 @@
 // The election of one unit, as format 2 decided it.
-import { contractQuestion } from "../../../features/contracts/model/breaches.ts";
+import { contractQuestion } from "../../features/contracts/model/breaches.ts";
 import {
   blockElection,
   observationOf,
@@ -11,15 +11,15 @@ import {
   type Patch,
   type Seat,
   type Solution,
-} from "../../election/election.ts";
+} from "../../core/election/election.ts";
 import {
   emptyCount,
   regressionFlag,
   unmetFlag,
   type Count,
   type Winner,
-} from "../../election/outcome.ts";
-import { flaggedField } from "../../red-flags/flag.ts";
+} from "../../core/election/outcome.ts";
+import { flaggedField } from "../../core/red-flags/flag.ts";
 import {
   departuresOf,
   emptyExamination,
@@ -47,7 +47,7 @@ import {
   type Standing,
   type StopRule,
   type TallyVote,
-} from "./stop-rule.ts";
+} from "../stop-rule.ts";
 import {
   behaviourOf,
   findingLine,

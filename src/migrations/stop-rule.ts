@@ -1,6 +1,6 @@
 // The tally and the stop rule by which journals of formats 1 and 2 are counted.
-import { assert, type Brand } from "../../kernel.ts";
-import type { Started } from "../started.ts";
+import { assert, type Brand } from "../core/kernel.ts";
+import type { Started } from "../core/run/started.ts";
 
 // The tally: votes per class. It depends on which votes were cast, never on their order.
 

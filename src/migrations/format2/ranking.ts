@@ -1,5 +1,5 @@
 // Which versions behaved alike in format 2, which were out, and which was the best.
-import { lintWarning, type Patch, type Solution } from "../../election/election.ts";
+import { lintWarning, type Patch, type Solution } from "../../core/election/election.ts";
 import { isRefused, type ResultFinding, type RuledFinding, type Ruling } from "./findings.ts";
 
 export interface Candidate {

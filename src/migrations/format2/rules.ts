@@ -1,25 +1,31 @@
 // The rules that a run of format 2 had for each unit, and what they made of its election.
-import { isNewCode } from "../../../features/modules/model/brief.ts";
-import { isDecidedByProver, isProofUnit } from "../../../features/proofs/run.ts";
-import { openRounds } from "../../review-comments/run/remarks.ts";
+import { isNewCode } from "../../features/modules/model/brief.ts";
+import { isDecidedByProver, isProofUnit } from "../../features/proofs/run.ts";
+import { openRounds } from "../../core/review-comments/run/remarks.ts";
 import {
+  dutyOf,
   hasLeadAuthor,
   runsScripts,
   scriptedRequirements,
   testBatches,
-} from "../../../features/whole-program/run/closing-units.ts";
-import type { Unit } from "../../brief/brief.ts";
-import { blockElection, observationOf, type Election } from "../../election/election.ts";
-import { emptyCount, type Count, type UnitOutcome, type Winner } from "../../election/outcome.ts";
-import { isTestPath } from "../../red-flags/test-and-protected-paths.ts";
-import { clipText } from "../../text/clip.ts";
-import type { Started } from "../started.ts";
-import type { Run } from "../state.ts";
-import { dutyOf, requirementsOf, usesSandbox } from "../unit/terms.ts";
+} from "../../features/whole-program/run/closing-units.ts";
+import type { Unit } from "../../core/brief/brief.ts";
+import { blockElection, observationOf, type Election } from "../../core/election/election.ts";
+import {
+  emptyCount,
+  type Count,
+  type UnitOutcome,
+  type Winner,
+} from "../../core/election/outcome.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { clipText } from "../../core/text/clip.ts";
+import type { Started } from "../../core/run/started.ts";
+import type { Run } from "../../core/run/state.ts";
+import { requirementsOf, usesSandbox } from "../../core/run/unit/terms.ts";
 import { decideRound } from "./conformance.ts";
 import { countUnit, type ElectionRules } from "./decide.ts";
 import { awaitTasks, panelOf, type OpenElection } from "./samples.ts";
-import { originOf, stopRuleOf, type StopRule } from "./stop-rule.ts";
+import { originOf, stopRuleOf, type StopRule } from "../stop-rule.ts";
 
 /** Each changed rule added one of these to `started`. A run without it kept the earlier rule. */
 interface Switches {

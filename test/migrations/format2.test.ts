@@ -5,8 +5,8 @@ import type { Event } from "../../src/core/run/event.ts";
 import { dueActionsIn } from "../../src/core/run/next.ts";
 import { electionPhaseOf, winnerOf } from "../../src/core/run/unit/state.ts";
 import { answered, code, fold, stateOf, tests } from "../core/run/facts.ts";
-import { storedEventsOf } from "./golden.ts";
-import { takenUp } from "./taken-up.ts";
+import { storedEventsOf } from "../golden/golden.ts";
+import { takenUp } from "../golden/taken-up.ts";
 
 const raised: Event = { kind: "formatRaised", at: 0, format: 4 };
 

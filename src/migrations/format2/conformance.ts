@@ -5,8 +5,8 @@ import {
   type BlockedElection,
   type Election,
   type Suite,
-} from "../../election/election.ts";
-import type { Round } from "../../election/outcome.ts";
+} from "../../core/election/election.ts";
+import type { Round } from "../../core/election/outcome.ts";
 import { isRefused, judgeFindings, type Finding } from "./findings.ts";
 import { awaitTasks, collectAnswers, type OpenElection } from "./samples.ts";
 

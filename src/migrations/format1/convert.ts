@@ -1,14 +1,19 @@
 // Folds a journal of format 1 into today's run until the event `upgraded`, and upgrades the run.
-import { issueRefusal } from "../../brief/issue.ts";
-import { defaultConfig, withCaps, type Config } from "../../config/settings.ts";
-import type { TimedAction } from "../action.ts";
-import { beginRun, stopRuleOf } from "../begin.ts";
-import { restartBriefing } from "../elected-brief.ts";
-import type { Event } from "../event.ts";
-import { emptyChoice, isOver, type Format1, type Phase, type Run } from "../state.ts";
-import { chargeUnit } from "../unit/attempts.ts";
-import { markStatusStale, startReadyUnits, withUnit, withUnitPlan } from "../unit/plan.ts";
-import { electedPhase, type UnitState } from "../unit/state.ts";
+import { issueRefusal } from "../../core/brief/issue.ts";
+import { defaultConfig, withCaps, type Config } from "../../core/config/settings.ts";
+import type { TimedAction } from "../../core/run/action.ts";
+import { beginRun, stopRuleOf } from "../../core/run/begin.ts";
+import { restartBriefing } from "../../core/run/elected-brief.ts";
+import type { Event } from "../../core/run/event.ts";
+import { emptyChoice, isOver, type Format1, type Phase, type Run } from "../../core/run/state.ts";
+import { chargeUnit } from "../../core/run/unit/attempts.ts";
+import {
+  markStatusStale,
+  startReadyUnits,
+  withUnit,
+  withUnitPlan,
+} from "../../core/run/unit/plan.ts";
+import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
 import {
   isCurrent,
   planOf,
@@ -17,7 +22,7 @@ import {
   type OldSampled,
   type OldStarted,
   type StoredEvent,
-} from "./event.ts";
+} from "./stored.ts";
 import { countPlanVotes, type OldRun } from "./plan.ts";
 import { countReplanVotes, countStepVotes, markAttemptElected, recordClassCheck } from "./units.ts";
 

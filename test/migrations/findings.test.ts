@@ -1,9 +1,9 @@
 // What the observations of versions give a ballot to judge.
 import { expect, it } from "vitest";
-import { unsteady } from "../../../src/core/comparison/script-output.ts";
-import { todayKey } from "../../../src/core/election/election.ts";
-import { findingsOf } from "../../../src/core/run/format2/findings.ts";
-import { patch } from "../run/answers.ts";
+import { unsteady } from "../../src/core/comparison/script-output.ts";
+import { todayKey } from "../../src/core/election/election.ts";
+import { findingsOf } from "../../src/migrations/format2/findings.ts";
+import { patch } from "../core/run/answers.ts";
 
 it.each([
   ["that stays needs a verdict in an example", 0, "1", "1", [{ required: true }]],

@@ -1,8 +1,7 @@
 // The elections of a run of format 1, counted again, and the requirements and plan that they chose.
 // Later events name units by index, so parts and units are split exactly as they were then.
-import { pathsOf, type Plan } from "../../brief/brief.ts";
-import { ancestorsOf, dependencyOrderOf, splitInPlace } from "../../brief/unit-graph.ts";
-import { blockRun } from "../block.ts";
+import { pathsOf, type Plan } from "../../core/brief/brief.ts";
+import { ancestorsOf, dependencyOrderOf, splitInPlace } from "../../core/brief/unit-graph.ts";
 import {
   castVote,
   emptyTally,
@@ -14,9 +13,10 @@ import {
   type Standing,
   type StopRule,
   type TallyVote,
-} from "../format2/stop-rule.ts";
-import { emptyChoice, type Format1, type OldChoice, type Run } from "../state.ts";
-import { startReadyUnits, withUnitPlan } from "../unit/plan.ts";
+} from "../stop-rule.ts";
+import { blockRun } from "../../core/run/approve-stop-retry.ts";
+import { emptyChoice, type Format1, type OldChoice, type Run } from "../../core/run/state.ts";
+import { startReadyUnits, withUnitPlan } from "../../core/run/unit/plan.ts";
 import {
   parsePlan,
   parseRequirements,
@@ -24,7 +24,7 @@ import {
   type ChoicePoll,
   type OldPlan,
   type OldVote,
-} from "./event.ts";
+} from "./stored.ts";
 
 /** A run whose journal is of format 1 so far. */
 export type OldRun = Run & { readonly format1: Format1 };
@@ -62,9 +62,7 @@ const nextPart = (plan: OldPlan): number | undefined =>
 function growPlan({ started, format1 }: OldRun, elected: OldPlan): OldPlan {
   const part = format1.round === 0 ? undefined : nextPart(format1.plan);
   const plan = part === undefined ? elected : splitPart(format1.plan, part, elected);
-  const limits: Run["started"]["config"]["limits"] & { planDepthMax?: number } =
-    started.config.limits;
-  const { unitsMax, runDepthMax, planDepthMax = 0 } = limits;
+  const { unitsMax, runDepthMax, planDepthMax = 0 } = started.config.limits;
   if (started.repository === null || (started.parent?.depth ?? 0) >= runDepthMax) return plan;
   const full = part !== undefined && plan.units.length > unitsMax;
   return {

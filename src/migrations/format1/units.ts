@@ -1,14 +1,19 @@
 // Where a unit of format 1 stands. No winner is worked out: a push shows that there was one, and
 // an event of a later attempt that the earlier one failed. Only that a unit is blocked has no event
 // of its own; that is inferred from its last votes, and any later event corrects it.
-import { emptyElection } from "../../election/election.ts";
-import { markUnitMerged } from "../../pull-request/unit-transitions.ts";
-import { stopRuleOf } from "../format2/stop-rule.ts";
-import { emptyChoice, type OldUnitProgress, type Run } from "../state.ts";
-import { restartUnit } from "../unit/attempts.ts";
-import { releaseDependents, startReadyUnits, withUnit, withUnitPlan } from "../unit/plan.ts";
-import { blockedPhase, electedPhase, type UnitPhase } from "../unit/state.ts";
-import type { ChoicePoll, OldVerified, OldVote, StepPoll, StepRef } from "./event.ts";
+import { emptyElection } from "../../core/election/election.ts";
+import { markUnitMerged } from "../../core/pull-request/unit-transitions.ts";
+import { stopRuleOf } from "../stop-rule.ts";
+import { emptyChoice, type OldUnitProgress, type Run } from "../../core/run/state.ts";
+import { restartUnit } from "../../core/run/unit/attempts.ts";
+import {
+  releaseDependents,
+  startReadyUnits,
+  withUnit,
+  withUnitPlan,
+} from "../../core/run/unit/plan.ts";
+import { blockedPhase, electedPhase, type UnitPhase } from "../../core/run/unit/state.ts";
+import type { ChoicePoll, OldVerified, OldVote, StepPoll, StepRef } from "./stored.ts";
 import {
   countChoice,
   endOf,

@@ -1,11 +1,11 @@
 // The events that only journal format 1 has, or shapes differently, and their conversion to today's
 // shapes. All other events are the same in both formats.
-import type { ParentRun } from "../../../features/child-runs/run/event.ts";
-import type { Measure, Plan, Requirement } from "../../brief/brief.ts";
-import { defaultConfig } from "../../config/settings.ts";
-import type { Instant } from "../../kernel.ts";
-import type { Event, EventOf } from "../event.ts";
-import type { Started } from "../started.ts";
+import type { ParentRun } from "../../features/child-runs/run/event.ts";
+import type { Measure, Plan, Requirement } from "../../core/brief/brief.ts";
+import { defaultConfig } from "../../core/config/settings.ts";
+import type { Instant } from "../../core/kernel.ts";
+import type { Event, EventOf } from "../../core/run/event.ts";
+import type { Started } from "../../core/run/started.ts";
 
 interface OldRequirement {
   readonly id: string;
