@@ -78,16 +78,20 @@ describe("imports", () => {
     expect(circle(merged)).toBeNull();
   });
 
-  it("keep the readers of earlier journal formats apart from today's election", () => {
-    const isReader = (file: string): boolean => /^src\/core\/run\/format\d\//.test(file);
-    // One folds stored journals, and the other shows their elections.
-    const users = ["src/core/run/evolve.ts", "src/adapters/dashboard/pages/election.ts"];
-    const rules = /\/core\/election\/(?!election\.ts|outcome\.ts)|\/unit\/count\.ts/;
+  it("let the migrations import no rule that may still change", () => {
+    // Besides text helpers: the defaults for settings that a journal lacks, and today's format.
+    const stable = [
+      "kernel",
+      "text/",
+      "comparison/pasteable-calls",
+      "config/settings",
+      "run/started",
+    ];
+    const allowed = ["src/migrations/", ...stable.map((start) => `src/core/${start}`)];
     const wrong = complaints(shipped, ({ file: from, imports }) =>
-      imports.flatMap(({ file }) => {
-        if (file === null || users.includes(from)) return [];
-        const isWrong = isReader(from) ? rules.test(file) : file.includes("/run/format2/");
-        return isWrong ? ` imports ${file}` : [];
+      imports.flatMap(({ file, isErased }) => {
+        const isRule = file !== null && !isErased && !allowed.some((one) => file.startsWith(one));
+        return isRule && from.startsWith("src/migrations/") ? ` imports ${file}` : [];
       }),
     );
     expect(wrong).toEqual([]);
@@ -96,16 +100,12 @@ describe("imports", () => {
   it("let only the journal's edge import the migrations, and fold stored events", () => {
     const edge = "src/engine/journal/edge.ts";
     // The others fold events that they have just made.
-    const folders = [
-      edge,
-      "src/engine/engine.ts",
-      "src/engine/requests/messages.ts",
-      "src/adapters/dashboard/fold.ts",
-    ];
+    const folders = [edge, "src/engine/engine.ts", "src/engine/requests/messages.ts"];
     const wrong = complaints(shipped, ({ file: from, imports }) =>
       imports.flatMap(({ file }) => {
         const isWrong = file?.startsWith("src/migrations/")
-          ? from !== edge && !from.startsWith("src/migrations/")
+          ? ![edge, "src/engine/journal/facts.ts"].includes(from) &&
+            !from.startsWith("src/migrations/")
           : file === "src/core/run/evolve.ts" && from.startsWith("src/") && !folders.includes(from);
         return isWrong ? ` imports ${file}` : [];
       }),

@@ -10,7 +10,7 @@ import type { Unit } from "../../src/core/brief/brief.ts";
 import { readRows } from "../../src/core/comparison/script-output.ts";
 import type { Cell } from "../../src/core/election/election.ts";
 import { assert } from "../../src/core/kernel.ts";
-import type { StoredEvent } from "../../src/migrations/format1/stored.ts";
+import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { harnessOf } from "../../src/engine/agents/run-examples.ts";
 import { foldJournal } from "../../src/engine/journal/fold.ts";
@@ -29,13 +29,13 @@ interface Evidence {
   readonly tests: readonly string[];
 }
 
-const history: { readonly event: StoredEvent; readonly run: Run }[] = [];
+const history: { readonly event: Event; readonly run: Run }[] = [];
 const journal = openReader(file);
 for (const id of journal.all())
   foldJournal(journal, id, (event, run) => history.push({ event, run }));
 journal.close();
 
-const count = (...kinds: readonly StoredEvent["kind"][]): number =>
+const count = (...kinds: readonly Event["kind"][]): number =>
   history.filter(({ event }) => kinds.includes(event.kind)).length;
 
 function evidenceOf(run: Run, index: number): readonly Evidence[] {

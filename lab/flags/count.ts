@@ -1,7 +1,6 @@
-// How often each red flag spoiled or marked a sample: a fold of events of either journal format.
+// How often each red flag spoiled or marked a sample.
 import type { Winner } from "../../src/core/election/outcome.ts";
-import type { StoredEvent } from "../../src/migrations/format1/stored.ts";
-import { modelOf } from "../../src/core/run/sample-origin.ts";
+import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 
 /** The red flags of one sample. */
@@ -23,15 +22,10 @@ export interface Flagging {
 export const noFlagging: Flagging = { samples: 0, valid: 0, flags: new Map() };
 
 /** The samples that an event of the run records. */
-export function samplesIn(event: StoredEvent, { started }: Run): readonly Flagged[] {
+export function samplesIn(event: Event, { started }: Run): readonly Flagged[] {
   const nameOf = (model: number): string => started.models[model]?.name ?? "";
-  if (event.kind === "sampled") {
-    return event.votes.map(({ n, model, spoiled = [], flags = [], warned = [] }) => ({
-      model: nameOf(model ?? modelOf(started, n)),
-      spoiled,
-      marked: [...flags, ...warned],
-    }));
-  }
+  if (event.kind === "restored" && event.change?.of === "samples")
+    return event.change.samples.map((one) => ({ ...one, model: nameOf(one.model) }));
   if (event.kind !== "answered") return [];
   const { answer, model } = event.sample;
   const spoiled = answer.kind === "spoiled" ? [answer.flag] : [];
@@ -53,7 +47,7 @@ export function withSample(known: Flagging, sample: Flagged): Flagging {
 }
 
 /** The winner that the event's unit has now, under a name for its election. */
-export function winnerAfter(event: StoredEvent, run: Run): readonly [string, Winner] | null {
+export function winnerAfter(event: Event, run: Run): readonly [string, Winner] | null {
   const index = "unit" in event && typeof event.unit === "number" ? event.unit : -1;
   const unit = run.units[index];
   const won = unit?.phase.kind === "elected" ? unit.phase.won : null;

@@ -35,7 +35,7 @@ function gathered(file: string): Gathered {
     const elections = new Map<string, { right: number; wrong: number }>();
     let hasOldVotes = false;
     const count: EventVisitor = (event, run) => {
-      hasOldVotes ||= run.format1 !== undefined;
+      hasOldVotes ||= event.kind === "restored" && event.change?.of === "samples";
       const [name, won] = winnerAfter(event, run) ?? [];
       if (name && won)
         elections.set(name, { right: won.agreed.length, wrong: won.disagreed.length });

@@ -156,15 +156,14 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   function append(loaded: LoadedRun, events: readonly Event[]): readonly Event[] | null {
     const id = loaded.run.started.run;
+    const [{ raising = [] }, at] = [loaded, events[0]?.at ?? clock.now()];
     // Older releases stop reading at this event, so it precedes all others.
-    const outdated = loaded.run.format1 ? undefined : loaded.outdated;
-    const raise = outdated ? [raiseFormat(events[0]?.at ?? clock.now())] : [];
+    const stored = loaded.raising ? [raiseFormat(at), ...events] : events;
     try {
-      const version = ports.journal.append(id, loaded.version, [...raise, ...events]);
+      const version = ports.journal.append(id, loaded.version, stored);
       if (version.ok) {
-        loaded.version = version.value;
-        if (outdated) loaded.outdated = undefined;
-        return [...raise, ...events];
+        [loaded.version, loaded.raising] = [version.value, undefined];
+        return [...raising.map((event) => Object.assign({}, event, { at })), ...events];
       }
       log.warn({ run: id }, "another process owns this run now; it is left alone");
       unload(loaded);
@@ -277,7 +276,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (!folded) return null;
     clock.notBefore(folded.run.at);
     const loaded = new LoadedRun(folded.run, folded.version, conversationsOf(id));
-    loaded.outdated = folded.outdated;
+    loaded.raising = folded.raising;
     const resumedAt = slept ? slept.resumedAt : clock.now();
     const isAdopted = adopted.delete(id);
     if (isAdopted) requestChildPolls(loaded);

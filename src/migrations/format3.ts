@@ -33,19 +33,24 @@ interface Stored {
 type StoredRequest<K extends Event["kind"]> = EventOf<K> & { readonly joins?: true };
 
 /** Each release switched its new rules on in a run's first event. Every run has them now. */
-type Switch =
-  | "worksAhead"
-  | "acceptsGuesses"
-  | "keepsResults"
-  | "gathersDoubts"
-  | "hasEditor"
-  | "keepsRequests"
-  | "solvesIndependently"
-  | "reviewsStructure";
+const switches = [
+  "keepsLarge",
+  "settlesByBallot",
+  "judgesByIssue",
+  "putsFaultsFirst",
+  "solvesIndependently",
+  "reviewsStructure",
+  "worksAhead",
+  "acceptsGuesses",
+  "keepsResults",
+  "gathersDoubts",
+  "hasEditor",
+  "keepsRequests",
+] as const;
 
-type StoredStart = Omit<Started, "format"> & { readonly [S in Switch]?: true } & {
-  readonly format: number;
-};
+type Switches = { readonly [S in (typeof switches)[number]]?: true };
+
+export type StoredStart = Omit<Started, "format"> & Switches & { readonly format: number };
 
 const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event } = {
   finalGated(stored) {
@@ -87,20 +92,14 @@ function withBudgetLimit(stored: Stored["faltered"]): Event {
 }
 
 function startOf(stored: StoredStart): Started {
-  const {
-    gathersDoubts,
-    hasEditor,
-    worksAhead: _ahead,
-    acceptsGuesses: _guesses,
-    ...most
-  } = stored;
-  const { keepsResults: _results, keepsRequests: _requests, ...rest } = most;
+  const { gathersDoubts, hasEditor, reviewsStructure } = stored;
+  const kept = Object.entries(stored).filter(([key]) => !switches.some((one) => one === key));
   return {
-    ...rest,
-    format: stored.format === 2 ? 2 : journalFormat,
+    ...(Object.fromEntries(kept) as StoredStart),
+    format: journalFormat,
     ...(!hasEditor && { numbersByRank: true }),
     ...(!gathersDoubts && { reviewsEachUnit: true }),
-    ...(stored.sandboxed && !stored.reviewsStructure && { writesReadmeFirst: true }),
+    ...(stored.sandboxed && !reviewsStructure && { writesReadmeFirst: true }),
   };
 }
 
@@ -113,6 +112,8 @@ const gateOf = (head: Sha, said: string): FinalGate => ({
 });
 
 export type Format3Event = Stored[keyof Stored] | Exclude<Event, { readonly kind: keyof Stored }>;
+
+export type Format3Of<K extends Format3Event["kind"]> = Extract<Format3Event, { readonly kind: K }>;
 
 /** Depends on nothing but the event, and leaves that untouched. */
 export function fromFormat3(stored: Format3Event): Event {

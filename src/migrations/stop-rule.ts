@@ -1,6 +1,6 @@
 // The tally and the stop rule by which journals of formats 1 and 2 are counted.
 import { assert, type Brand } from "../core/kernel.ts";
-import type { Started } from "../core/run/started.ts";
+import type { StoredStart } from "./format3.ts";
 
 // The tally: votes per class. It depends on which votes were cast, never on their order.
 
@@ -229,7 +229,7 @@ function fewestSamplesToEnd(
 }
 
 /** The stop rule of all elections of a run, frozen with its settings. */
-export function stopRuleOf(started: Pick<Started, "config" | "strata" | "models">): StopRule {
+export function stopRuleOf(started: StoredStart): StopRule {
   const { vote } = started.config;
   return {
     unanimous: vote.unanimous,
@@ -244,13 +244,16 @@ export function stopRuleOf(started: Pick<Started, "config" | "strata" | "models"
   };
 }
 
-/** The stratum and the weight of a vote. If it names no model, its number tells which. */
+/** The model, stratum and weight of a vote. If it names no model, its number tells which. */
 export function originOf(
-  { strata, models }: Pick<Started, "strata" | "models">,
+  {
+    strata,
+    models,
+  }: { readonly strata: number; readonly models: readonly { readonly weight: number }[] },
   vote: { readonly n: number; readonly model?: number },
 ) {
   const drawn = vote.n % Math.max(1, Math.min(strataMax, strata));
   const { model = drawn % models.length } = vote;
   const stratum = Math.min(drawn - (drawn % models.length) + model, strataMax - 1);
-  return { stratum, weight: models[model]?.weight ?? 1 };
+  return { model, stratum, weight: models[model]?.weight ?? 1 };
 }

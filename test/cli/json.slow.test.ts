@@ -8,7 +8,7 @@ import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { spoiled } from "../core/run/answers.ts";
 import { answered, fold, startedWith } from "../core/run/facts.ts";
-import { eventsOf } from "../golden/golden.ts";
+import { storedEventsOf } from "../golden/golden.ts";
 import { inProcess } from "./in-process.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-json-"));
@@ -100,7 +100,7 @@ it.each<[string, string[], string[]]>([
 
 it("flags counts the votes for what was elected, and says null where it cannot", async () => {
   const votes = (name: string) =>
-    printed("flags", "--journal", journalWith(name.replace("/", "-"), eventsOf(name)));
+    printed("flags", "--journal", journalWith(name.replace("/", "-"), storedEventsOf(name)));
   // Two units, each elected by two solutions that agree.
   expect(await votes("plain")).toMatchObject({ right: 4, wrong: 0 });
   // One solution lost, in an election whose unit was later elected again.

@@ -10,6 +10,7 @@ import { completion, saying } from "../adapters/models/questions.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import * as halves from "./halves.ts";
 import { inProcess } from "./in-process.ts";
+import { inFormat } from "../golden/golden.ts";
 
 const selfCheck = "@@ src/add.js new\n```\nexport const add = (a, b) => a + b;\n```";
 
@@ -58,7 +59,7 @@ async function lowerToFormat2(file: string): Promise<void> {
     older.append(
       id,
       0,
-      kept.map((one) => (one.kind === "started" ? { ...one, format: 2 } : one)),
+      kept.map((one) => (one.kind === "started" ? inFormat(2, one) : one)),
     );
   }
   await older.flush();

@@ -22,8 +22,10 @@ describe("a recorded journal", () => {
   });
 });
 
-/** Every kind of event of the core; the compiler asks for the new ones. */
-const coreKinds: Readonly<Record<Exclude<CoreEvent["kind"], "started">, true>> = {
+/** Every stored kind of the core that changes a run; the compiler asks for the new ones. */
+const coreKinds: Readonly<
+  Record<Exclude<CoreEvent["kind"], "started" | "restored" | "formatRaised">, true>
+> = {
   resumed: true,
   modelsReplaced: true,
   reserved: true,
@@ -39,8 +41,6 @@ const coreKinds: Readonly<Record<Exclude<CoreEvent["kind"], "started">, true>> =
   verified: true,
   chosen: true,
   decided: true,
-  upgraded: true,
-  formatRaised: true,
   approved: true,
   rejected: true,
   planEdited: true,
@@ -112,12 +112,12 @@ describe("the recorded journals", () => {
     expect(matters).toBe(true);
   });
 
-  it("would mean something else if a vote were counted for another version", () => {
+  it("would be noticed if a vote were counted for another version", () => {
     const other = (event: Event): Event => {
       if (event.kind !== "answered" || event.sample.answer.kind !== "code") return event;
       const answer = { ...event.sample.answer, key: "x" };
       return { ...event, sample: { ...event.sample, answer } };
     };
-    expect(meaningOf(runAfter(storedEventsOf("plain").map(other)))).not.toEqual(pinned("plain"));
+    expect(differs(storedEventsOf("plain"), storedEventsOf("plain").map(other))).toBe(true);
   });
 });

@@ -32,7 +32,12 @@ export const storedEventsOf = (name: string): readonly Event[] =>
     .split("\n")
     .flatMap((line): Event[] => (line === "" ? [] : [JSON.parse(line)]));
 
-/** The same as today's events, which `evolve` can fold. */
+/** An event with fields or a kind that only an older journal has, typed as the stores type it. */
+export const asStored = (event: object): Event => JSON.parse(JSON.stringify(event));
+
+export const inFormat = (format: number, started: Event): Event => asStored({ ...started, format });
+
+/** A journal as today's events, which `evolve` can fold. */
 export const eventsOf = (name: string): readonly Event[] => [
   ...todaysEvents([storedEventsOf(name)]),
 ];

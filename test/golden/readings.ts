@@ -3,22 +3,21 @@ import { makeFold } from "../../src/adapters/dashboard/fold.ts";
 import { digest } from "../../src/core/kernel.ts";
 import { auditFiles } from "../../src/core/report/audit.ts";
 import { statusLine } from "../../src/core/report/headline.ts";
-import { storedLine } from "../../src/core/report/terminal/replay.ts";
+import { eventLine } from "../../src/core/report/terminal/live.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { allDueActions } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { eventsOf, names } from "./golden.ts";
+import { runAfter, stepsIn } from "../../src/engine/journal/edge.ts";
+import { allNames, eventsOf, storedEventsOf } from "./golden.ts";
 
 async function readingOf(name: string) {
-  const events = eventsOf(name);
-  const runs: Run[] = [];
-  const steps = events.map((event) => {
-    const run = evolve(runs.at(-1) ?? null, event);
-    runs.push(run);
+  const events = storedEventsOf(name);
+  const steps = Array.from(stepsIn(events), ({ event, run }) => ({
+    time: "",
     // The line of a restart says what an open election waits for, by the rules of today.
-    return { time: "", line: event.kind === "resumed" ? null : storedLine(event, run) };
-  });
-  const run = runs.reduce((_, last) => last);
+    line: event.kind === "resumed" ? null : eventLine(event, run),
+  }));
+  const run = runAfter(events);
   const archive = { heads: async () => [], events: async () => events };
   const head = { run: run.started.run, version: events.length, ended: true };
   const { polls } = await makeFold(archive, 1, () => false).fold(head);
@@ -42,8 +41,9 @@ function recounts(name: string): readonly string[] {
 }
 
 export async function readings() {
-  const all = [...names(), ...names("format1").map((name) => `format1/${name}`)];
-  const stored = await Promise.all(all.map(async (name) => [name, await readingOf(name)] as const));
+  const stored = await Promise.all(
+    allNames().map(async (name) => [name, await readingOf(name)] as const),
+  );
   return {
     stored: Object.fromEntries(stored),
     recounts: ["outcomes-recorded", "overruled"].flatMap(recounts),

@@ -247,7 +247,7 @@ export const stories: Readonly<Record<string, Story>> = {
   repaired: () => played({ troubles: { "Unit u1": "regression" }, config: voting({ scripts: 1 }) }),
   "new-brief": () =>
     played({ troubles: { "Unit u1": "too hard" }, config: voting({ replan: true }) }),
-  async upgraded() {
+  async "format1-raised"() {
     const one = await takenUp([storedEventsOf("format1/half-done")]);
     await one.play();
     return one;

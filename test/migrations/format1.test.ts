@@ -3,33 +3,42 @@
 import { describe, expect, it } from "vitest";
 import { headlineOf } from "../../src/core/report/headline.ts";
 import { statusComment } from "../../src/core/report/status-comment.ts";
-import { storedLine } from "../../src/core/report/terminal/replay.ts";
+import { eventLine } from "../../src/core/report/terminal/live.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import { fold, maintainer, plus, startedWith } from "../core/run/facts.ts";
+import { raiseFormat, runAfter, stepsIn } from "../../src/engine/journal/edge.ts";
+import { maintainer, startedWith } from "../core/run/facts.ts";
 import type { Stage } from "../engine/stage.ts";
-import { storedEventsOf, names } from "../golden/golden.ts";
+import { asStored, names, storedEventsOf } from "../golden/golden.ts";
 import { takenUp } from "../golden/taken-up.ts";
 
 const old = (name: string): readonly Event[] => storedEventsOf(`format1/${name}`);
 const [done, half] = [old("done"), old("half-done")];
 
+/** The journal with other fields in its first event. */
+const begunWith = (events: readonly Event[], fields: object): readonly Event[] =>
+  events.with(0, asStored({ ...events[0], ...fields }));
+
 describe("a journal of format 1", () => {
   it.each(names("format1"))("can be replayed: %s", (name) => {
     const events = old(name);
-    const run = fold(events);
-    const told = events.flatMap(
-      (event, i) => storedLine(event, fold(events.slice(0, i + 1))) ?? [],
-    );
+    const told = [...stepsIn(events)].flatMap(({ event, run }) => eventLine(event, run) ?? []);
     expect(told.length).toBeGreaterThan(0.8 * events.length);
-    expect([...told, statusComment(run)].join("\n")).not.toMatch(/undefined|NaN/);
+    expect([...told, statusComment(runAfter(events))].join("\n")).not.toMatch(/undefined|NaN/);
   });
 
   it("keeps its settings, and gets defaults for newer ones", () => {
-    expect(fold(done).started.config.vote).toMatchObject({ unanimous: 2, ballots: 3 });
+    expect(runAfter(done).started.config.vote).toMatchObject({ unanimous: 2, ballots: 3 });
   });
 
   it("has events that a journal of today's format must not hold", () => {
-    expect(() => fold(startedWith(), done.slice(1))).toThrow("belongs to a run of format 1");
+    expect(() => runAfter([startedWith(), ...done.slice(1)])).toThrow("sampled");
+  });
+
+  it("keeps its merges if its issue is too long for a run of today, and cannot go on", () => {
+    const issue = { number: 7, title: "Title", body: "Many words. ".repeat(20_000) };
+    expect(runAfter(begunWith(done, { issue }))).toMatchObject({ merged: 2 });
+    const raised = runAfter([...begunWith(half, { issue }), raiseFormat(0)]);
+    expect(raised).toMatchObject({ merged: 1, phase: { kind: "failed" } });
   });
 });
 
@@ -46,25 +55,20 @@ const count = ({ journal, started }: Stage, kind: Event["kind"]): number =>
   [...journal.read(started.run)].flat().filter((event) => event.kind === kind).length;
 
 describe("an unfinished run of format 1", () => {
-  const replaced = ["u1-unit-u1 merged", "u2-unit-u2 closed", "u3-unit-rest merged", "final open"];
   const asPlanned = ["u1-unit-u1 merged", "u2-unit-u2 merged", "final open"];
 
-  it("keeps what is merged and replaces the rest once, wherever the process dies", async () => {
+  it("keeps what is merged and solves the rest again, wherever the process dies", async () => {
     for (let call = 0; call < 15; call += 1) {
       const one = await finished([half], { dies: (n) => (n === call ? "after" : null) });
       expect(one.run()).toMatchObject({ phase: { kind: "done" }, merged: 2 });
-      expect(pulls(one)).toEqual(replaced);
-      expect(count(one, "upgraded")).toBe(1);
-      const reasons = one.github.comments.filter(({ body }) => body.includes("quorum:upgraded"));
-      expect(reasons.map(({ issue }) => issue)).toEqual([one.github.pulls[1]?.number]);
+      expect(one.run().units[1]).toMatchObject({ attempt: 2, phase: { won: { key: "right" } } });
+      expect([pulls(one), count(one, "formatRaised")]).toEqual([asPlanned, 1]);
+      expect(one.run()).toEqual(runAfter([...one.journal.read(one.started.run)].flat()));
     }
   });
 
-  it("closes a pull request that was opened and not recorded", async () => {
-    for (let call = 0; call < 15; call += 1) {
-      const dies = (n: number) => (n === call ? "after" : null);
-      expect(pulls(await finished([half.slice(0, -1)], { dies }, [half]))).toEqual(replaced);
-    }
+  it("takes up a pull request that was opened and not recorded", async () => {
+    expect(pulls(await finished([half.slice(0, -1)], {}, [half]))).toEqual(asPlanned);
   });
 
   it.each([
@@ -79,10 +83,10 @@ describe("an unfinished run of format 1", () => {
       { votesMax: 41, samplesMax: 41 },
     ],
   ])("gets today's defaults in place of the old ones, beside %j", (set, vote) => {
-    const run = fold(half);
-    const then = { ...run.started.config.vote, lead: 5, votesMax: 40, samplesMax: 100, ...set };
-    const started = { ...run.started, config: { ...run.started.config, vote: then } };
-    expect(plus({ ...run, started }, { kind: "upgraded", at: 0 })).toMatchObject({
+    const { config } = runAfter(half).started;
+    const then = { ...config.vote, lead: 5, votesMax: 40, samplesMax: 100, ...set };
+    const events = begunWith(half, { config: { ...config, vote: then } });
+    expect(runAfter([...events, raiseFormat(0)])).toMatchObject({
       started: { config: { vote, limits: { outputTokensMax: 8000 } } },
       rule: { capVotes: vote.votesMax, samplesMax: vote.samplesMax, failuresDissent: false },
     });
@@ -90,7 +94,7 @@ describe("an unfinished run of format 1", () => {
 
   it("adopts a pull request that turns out merged", async () => {
     const one = await finished([half], {}, [done]);
-    expect([pulls(one), count(one, "called")]).toEqual([asPlanned, 0]);
+    expect([pulls(one), one.run().merged]).toEqual([asPlanned, 2]);
   });
 
   it("just closes when all units are merged", async () => {
@@ -104,17 +108,17 @@ describe("an unfinished run of format 1", () => {
     ["needs a person", old("no-agreement")],
   ])("is left as it is until a retry: %s", async (state, events) => {
     const one = await finished([events]);
-    expect([headlineOf(one.run()).state, count(one, "upgraded")]).toEqual([state, 0]);
+    expect([headlineOf(one.run()).state, count(one, "called")]).toEqual([state, 0]);
     expect(pulls(one).join()).not.toContain("closed");
     const retried = { kind: "retried", at: one.time.now(), by: maintainer } as const;
     await Promise.all([one.engine().tell(one.started.run, retried), one.play()]);
     expect(one.run().phase.kind).toBe("done");
   });
 
-  it("ends its child run, and takes back what that did not spend", async () => {
+  it("goes on with its child run", async () => {
     const one = await finished([old("parent"), old("child")]);
-    const child = one.engine().read(fold(old("child")).started.run);
-    expect([one.run().phase.kind, child?.phase.kind]).toEqual(["done", "failed"]);
+    const child = one.engine().read(runAfter(old("child")).started.run);
+    expect([one.run().phase.kind, child?.phase.kind]).toEqual(["done", "done"]);
     expect(pulls(one).filter((pull) => pull.endsWith("open"))).toEqual(["final open"]);
     expect(one.run().spend.granted.microUsd).toBe(child?.spend.spent);
     expect(one.journal.live()).toEqual([]);

@@ -3,12 +3,25 @@ import { describe, expect, it } from "vitest";
 import { sampleKey } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { dueActionsIn } from "../../src/core/run/next.ts";
-import { electionPhaseOf, winnerOf } from "../../src/core/run/unit/state.ts";
-import { answered, code, fold, stateOf, tests } from "../core/run/facts.ts";
-import { storedEventsOf } from "../golden/golden.ts";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
+import { raiseFormat, runAfter } from "../../src/engine/journal/edge.ts";
+import { spoiled } from "../core/run/answers.ts";
+import {
+  answered,
+  briefed,
+  code,
+  electByBallot,
+  lineOpened,
+  planOf,
+  startedWith,
+  stateOf,
+  unit,
+} from "../core/run/facts.ts";
+import { inFormat, storedEventsOf } from "../golden/golden.ts";
 import { takenUp } from "../golden/taken-up.ts";
 
-const raised: Event = { kind: "formatRaised", at: 0, format: 4 };
+const raised = raiseFormat(0);
+const fold = (...events: readonly (Event | readonly Event[])[]) => runAfter(events.flat());
 
 const solutionsIn = (events: readonly Event[]): readonly string[] =>
   events.flatMap((one) =>
@@ -66,21 +79,23 @@ describe("under rules that have changed since", () => {
   });
 });
 
-it.each([
-  ["without-puts-faults-first", ["review", "repair"]],
-  ["with-puts-faults-first", ["review", "repair", "review", "amend"]],
-])("keeps later judgments of an open election only under the same rules: %s", (name, kept) => {
-  const events = storedEventsOf(name);
-  const ref = { unit: 0, attempt: 1 };
-  const ballot = answered(ref, "review", 0, { kind: "review", marks: [] });
-  const run = fold(
-    events.slice(0, events.findIndex(({ kind }) => kind === "lineOpened") + 1),
-    ballot,
-    answered(ref, "repair", 0, code("better")),
-    { ...ballot, sample: { ...ballot.sample, round: 1 } },
-    answered(ref, "amend", 0, tests("corrected")),
-    raised,
-  );
-  expect(electionPhaseOf(stateOf(run, 0))?.election.samples.map(({ role }) => role)).toEqual(kept);
-  expect(run.started).not.toHaveProperty("judgesByIssue");
+it("an early run gave a unit one new brief if its winner was too large", () => {
+  const two = planOf(unit("u1"), unit("u2"));
+  const large = { flags: ["large"] };
+  const started = startedWith({ vote: { replan: true } });
+  const events = [inFormat(2, started), ...briefed(two), lineOpened, ...electByBallot(0, 1, large)];
+  const run = runAfter(events);
+  expect([stateOf(run, 0).phase.kind, run.spend.noAgreement]).toEqual(["briefing", 0]);
+  const unusable = [0, 1, 2].map((n) => answered({ unit: 0, attempt: 1 }, "brief", n, spoiled()));
+  expect(stateOf(fold(events, unusable), 0).phase).toMatchObject({ won: large });
+  const twice = fold(events, briefed(two, { unit: 0 }), electByBallot(0, 2, large));
+  expect(stateOf(twice, 0).phase).toMatchObject({ won: large });
+});
+
+it("an early run wrote its solutions again after a person's choice", () => {
+  const events = storedEventsOf("chosen-among-solutions");
+  const chosen = events.slice(0, events.findIndex(({ kind }) => kind === "chosen") + 1);
+  const again = answered({ unit: 0, attempt: 2 }, "code", 0, code("anew"));
+  expect(stateOf(fold(chosen), 0).phase).toHaveProperty("election.samples.length", 4);
+  expect(stateOf(fold(chosen, again), 0).phase).toHaveProperty("election.samples", [again.sample]);
 });

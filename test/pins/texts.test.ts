@@ -1,7 +1,7 @@
 // What people read about recorded runs, whole: on GitHub and in the terminal. `vitest -u` records
 // the files again.
 import { expect, it } from "vitest";
-import { eventsOf } from "../golden/golden.ts";
+import { storedEventsOf } from "../golden/golden.ts";
 import { textsAfterEachEvent } from "./texts.ts";
 
 /** Between them, these runs have a line of every feature in a pull request. */
@@ -28,7 +28,7 @@ const runs = [
 ];
 
 it.each(runs)("keeps the texts of the run %s", async (name) => {
-  const last = new Map(textsAfterEachEvent(eventsOf(name)).flat());
+  const last = new Map(textsAfterEachEvent(storedEventsOf(name)).flat());
   const shown = [...last].map(([title, text]) => `════ ${title}\n${text}\n`).join("\n");
   await expect(shown).toMatchFileSnapshot(`texts/${name}.txt`);
 });

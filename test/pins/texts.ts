@@ -8,8 +8,8 @@ import { statusComment } from "../../src/core/report/status-comment.ts";
 import { endingText } from "../../src/cli/ending.ts";
 import { explainRun } from "../../src/core/report/why.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import { evolve } from "../../src/core/run/evolve.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { JournalFold } from "../../src/engine/journal/edge.ts";
 import { described } from "../core/run/facts.ts";
 
 type Text = readonly [title: string, text: string];
@@ -49,6 +49,8 @@ function textsOf(run: Run, { at }: Event): readonly Text[] {
 
 /** Where the journal has no text of the editor, that has given none. */
 export function textsAfterEachEvent(events: readonly Event[]): readonly (readonly Text[])[] {
-  let run: Run | null = null;
-  return events.map((event) => textsOf(described((run = evolve(run, event))), event));
+  const fold = new JournalFold();
+  return events.map((event) =>
+    textsOf(described(fold.add(event).reduce((_, last) => last).run), event),
+  );
 }

@@ -7,7 +7,6 @@ import type { Instant } from "../../core/kernel.ts";
 import { electedText } from "../../core/report/numbers.ts";
 import { lostVoteText } from "../../core/report/terminal/live.ts";
 import type { ElectionResult, Event } from "../../core/run/event.ts";
-import { outcomeIn } from "../../core/run/evolve.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { actualSpend, type Spend } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -177,7 +176,7 @@ function notePoll(polls: Polls, { before, event, used }: Step, focus: string): v
   const index = event.unit;
   const state = index === null ? undefined : before.units[index];
   const unit = index === null ? null : before.plan.units[index]?.id;
-  if (unit === undefined || before.format1) return;
+  if (unit === undefined) return;
   const attempt = "attempt" in event ? event.attempt : (state ?? before.briefing).attempt;
   const isRebrief =
     event.kind === "answered"
@@ -205,9 +204,8 @@ function pollOf(polls: Polls, unit: string | null, attempt: number, of: Poll["of
   return poll;
 }
 
-function noteOutcome(polls: Polls, { before, event, after }: Step, focus: string): void {
-  const decided = outcomeIn(before, event);
-  if (!decided) return;
+function noteOutcome(polls: Polls, { before, event: decided, after }: Step, focus: string): void {
+  if (decided.kind !== "decided") return;
   const unit = decided.unit === null ? null : (before.plan.units[decided.unit]?.id ?? "");
   const poll = pollOf(polls, unit, decided.attempt, decided.of);
   poll.result = resultOf(decided, after);

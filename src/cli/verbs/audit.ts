@@ -5,7 +5,7 @@ import { makeFolder } from "../../adapters/make-folder.ts";
 import { digest } from "../../core/kernel.ts";
 import { auditFiles, type AuditStep } from "../../core/report/audit.ts";
 import { capitalize } from "../../core/report/numbers.ts";
-import { storedLine } from "../../core/report/terminal/replay.ts";
+import { eventLine } from "../../core/report/terminal/live.ts";
 import { parseRecord } from "../../engine/journal/archive.ts";
 import type { StoredRun } from "../../engine/journal/chain.ts";
 import {
@@ -57,7 +57,7 @@ export const verb: Verb = {
 function evidenceFiles(stored: StoredRun, hash: string | null): ReadonlyMap<string, string> {
   const [id, steps]: [StoredRun["run"], AuditStep[]] = [stored.run, []];
   const { verdict, run, unreadable } = examineStoredRun(stored, (event, after) => {
-    steps.push({ time: isoTime(event.at), line: storedLine(event, after) });
+    steps.push({ time: isoTime(event.at), line: eventLine(event, after) });
   });
   const refusal = (words: string) => new Refusal(`${words} Nothing was written.`);
   if (verdict.kind === "changed") throw refusal(changedJournalText(id, verdict));

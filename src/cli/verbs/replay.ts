@@ -6,7 +6,7 @@ import { statusLine } from "../../core/report/headline.ts";
 import { flat } from "../../core/report/markdown.ts";
 import { capitalize } from "../../core/report/numbers.ts";
 import { awaitedReviewsOf } from "../ending.ts";
-import { storedLine } from "../../core/report/terminal/replay.ts";
+import { eventLine } from "../../core/report/terminal/live.ts";
 import { parseRunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { StoredRun } from "../../engine/journal/chain.ts";
@@ -65,7 +65,7 @@ function replayRun(
   file: string,
 ): string | null {
   const { verdict, run, unreadable } = examineStoredRun(stored, (event, after) => {
-    const line = isQuiet ? null : storedLine(event, after);
+    const line = isQuiet ? null : eventLine(event, after);
     if (line !== null) console.log(`${new Date(event.at).toISOString()} ${line}`);
   });
   if (verdict.kind === "changed") return changedJournalText(stored.run, verdict);

@@ -179,7 +179,7 @@ interface Caps {
 }
 
 /** Unset caps follow the lead: room for two votes against the winner, and three failures. */
-export function withCaps<Given extends Caps>(given: Given) {
+function withCaps<Given extends Caps>(given: Given) {
   const votesMax = given.votesMax ?? Math.min(given.lead + 4, given.samplesMax ?? Infinity);
   return { ...given, votesMax, samplesMax: given.samplesMax ?? votesMax + 3 };
 }

@@ -309,7 +309,7 @@ export const observationOf = ({ observations }: Election, of: string): Observati
   observations.find((one) => one.of === of);
 
 /** Whether an observation holds the run of the suite with this key. */
-export const hasRun = ({ suites }: Observation, key: string): boolean =>
+const hasRun = ({ suites }: Observation, key: string): boolean =>
   suites.some(({ suite }) => suite === key);
 
 /**

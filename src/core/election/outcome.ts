@@ -2,7 +2,7 @@
 // renamed.
 import type { Brief, Unit } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
-import type { BlockedElection, Mark, Patch, Suite, Survey } from "./election.ts";
+import type { BlockedElection, Patch, Suite, Survey } from "./election.ts";
 import type {
   ChangedRow,
   Claim,
@@ -39,8 +39,6 @@ export interface Count {
   /** The key of the best version, even if that is out; null before any is judged. */
   readonly leader: string | null;
   readonly versions: readonly CountedVersion[];
-  /** The ballots' verdicts on what tells the versions apart. Only objections have a reason. */
-  readonly rulings: readonly Mark[];
   /** What ballots refused, a line each. */
   readonly faults: readonly string[];
 }
@@ -59,7 +57,6 @@ export const emptyCount: Count = {
   samples: 0,
   leader: null,
   versions: [],
-  rulings: [],
   faults: [],
 };
 

@@ -318,13 +318,6 @@ const table = {
     events: ["published"],
   },
   /** Closes the unmerged work of a run whose journal has format 1. */
-  upgrade: {
-    name: "Closing unmerged work from before the update",
-    key: () => "upgrade",
-    access: "write",
-    readsChildRuns: true,
-    events: ["upgraded", "childSeen", "merged", "lineMoved"],
-  },
   ...featureActions,
 } as const;
 

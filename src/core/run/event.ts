@@ -10,6 +10,7 @@ import type { MessageEvent } from "../messages/run/state.ts";
 import type { PlanAnswer } from "../open-points/model.ts";
 import type { PlanEdit } from "../plan-edits/model.ts";
 import type { RemarkEvent } from "../review-comments/run/remarks.ts";
+import type { Plan, Requirement } from "../brief/brief.ts";
 import type { Deferral } from "../ci/branch-rules.ts";
 import type { Check, CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { DrawnSample, Observation, Solution, UnitAttempt } from "../election/election.ts";
@@ -23,7 +24,7 @@ import type { Reviews } from "../pull-request/state.ts";
 import type { PartRun } from "../verify/affected-tests.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { BestResult } from "./result-evidence.ts";
-import type { BudgetAmount, BudgetLimit, SolverRef } from "./spend.ts";
+import type { BudgetAmount, BudgetLimit, SolverRef, SpendSum } from "./spend.ts";
 import type { Actor, IssueEdited, Started } from "./started.ts";
 
 /** Who sent a command, and when. */
@@ -130,8 +131,15 @@ type Fact =
   | Started
   /** A process resumed the run; the outcomes of its unfinished writes are unknown. */
   | { readonly kind: "resumed" }
-  /** A run of format 1 has closed its unmerged work, and is of format 2 from here on. */
-  | { readonly kind: "upgraded" }
+  /** No journal stores this event: src/migrations/ makes it for work done under other rules. */
+  | {
+      readonly kind: "restored";
+      readonly change?: Restoration;
+      /** What `quorum replay` prints for it. */
+      readonly says?: string;
+      /** The actions whose keys begin so have succeeded. */
+      readonly settles?: string;
+    }
   /** All later events are of this format. Releases that do not know it stop reading here. */
   | { readonly kind: "formatRaised"; readonly format: number }
   /** None of the run's models is configured any more, so it goes on with these. */
@@ -294,6 +302,34 @@ type Fact =
       /** A person ended the run by starting another. */
       readonly isReplaced?: true;
     };
+
+/** A part of the run that is taken as given. */
+export type Restoration =
+  | { readonly of: "settings"; readonly config: Started["config"] }
+  /** The units that the run has keep their places. */
+  | { readonly of: "plan"; readonly requirements: readonly Requirement[]; readonly plan: Plan }
+  | { readonly of: "phase"; readonly phase: "briefing" | "approval" | "units" | "done" }
+  | { readonly of: "block"; readonly cause: string }
+  /** Unmerged work is given up, and the rest gets a new brief. `note`: what its agents are told. */
+  | { readonly of: "briefing"; readonly note?: string }
+  | (UnitAttempt & {
+      readonly of: "unit";
+      /** A unit that is `elected` has no winner on record. */
+      readonly phase: "voting" | "elected" | "briefing" | "blocked";
+      readonly cause?: string;
+      readonly attemptsMax?: number;
+      readonly isRebriefed?: true;
+    })
+  /** Paid samples that enter no election, with the red flags that spoiled or marked each. */
+  | (SpendSum & {
+      readonly of: "samples";
+      readonly unit: number | null;
+      readonly samples: readonly {
+        readonly model: number;
+        readonly spoiled: readonly string[];
+        readonly marked: readonly string[];
+      }[];
+    });
 
 export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K }>;
 

@@ -40,11 +40,9 @@ import { applyDeliveryEvent, isDeliveryEvent } from "./delivery.ts";
 import { recordEarlySolution } from "./early-solutions.ts";
 import type { CommandEvent, CoreEvent, DeliveryEvent, Event, EventOf } from "./event.ts";
 import { clearSettledRetries, recordActionFailure, settledBy } from "./failed-action-retries.ts";
-import { isCurrent, type StoredEvent } from "../../migrations/format1/stored.ts";
-import { applyFormatUpgrade, readStored } from "../../migrations/format1/convert.ts";
-import { impliedOutcome, readFormat2 } from "../../migrations/format2/convert.ts";
 import { replaceModels } from "./models.ts";
 import { recordPublication } from "./poll-and-status-intervals.ts";
+import { applyRestored } from "./restored.ts";
 import {
   applyOutcome,
   recordCallWait,
@@ -62,17 +60,7 @@ import { markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.
  * Costs O(log units) for votes.
  */
-export const evolve = (run: Run | null, event: StoredEvent): Run =>
-  readStored(run, event, applyEvent);
-
-/** The outcome that an event records or, in a journal of format 2, brings about. */
-export function outcomeIn(before: Run, event: StoredEvent): EventOf<"decided"> | null {
-  if (event.kind === "decided") return event;
-  const mayImply = before.started.format === 2 && !before.format1 && isCurrent(event);
-  return mayImply ? impliedOutcome(before, event, routeEvent(before, event)) : null;
-}
-
-function applyEvent(run: Run | null, event: Event): Run {
+export function evolve(run: Run | null, event: Event): Run {
   if (run === null) {
     assert(event.kind === "started", `a run begins with started, not ${event.kind}`);
     if (event.repairs) return beginRepair(beginRun(event), event.repairs);
@@ -82,15 +70,14 @@ function applyEvent(run: Run | null, event: Event): Run {
   const prepared = stepsBefore.reduce((state, step) => step(state, event), run);
   const settles = isOfFeature(event) ? transitionOf(event).settles : settledBy(event);
   const before = clearSettledRetries(prepared, event, settles);
-  const applied =
-    run.started.format === 2 ? readFormat2(before, event, routeEvent) : routeEvent(before, event);
+  const applied = routeEvent(before, event);
   const after = stepsAfter.reduce((state, step) => step(state, event, before), applied);
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }
 
 /** A failed run still delivers, updates its status and leaves the queue. */
 const countsAfterFailure = (event: Event): boolean =>
-  ["published", "faltered", "mergeResumed", "messageAnswered"].includes(event.kind) ||
+  ["published", "faltered", "mergeResumed", "messageAnswered", "restored"].includes(event.kind) ||
   isDeliveryEvent(event) ||
   (isOfFeature(event) && transitionOf(event).countsAfterFailure === true);
 
@@ -127,7 +114,7 @@ const transitions: { readonly [K in OwnKind]: Apply<K> } = {
   tested: (run) => ({ ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } }),
   timeLimitMet: (run, { limitMs }) => markStatusStale({ ...run, metLimitMs: limitMs }),
   decided: applyOutcome,
-  upgraded: applyFormatUpgrade,
+  restored: applyRestored,
   resumed: (run, { at }) => forgetUnsureGates({ ...run, resumedAt: at }),
   reserved: (run, { microUsd }) => ({
     ...run,

@@ -164,7 +164,7 @@ const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
   timeLimitMet: null,
   chosen: null,
   decided: null,
-  upgraded: null,
+  restored: (key, event) => event.settles !== undefined && key.startsWith(event.settles),
   formatRaised: null,
   approved: null,
   rejected: null,

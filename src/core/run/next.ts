@@ -11,7 +11,6 @@ import { leftoverActions } from "./cleanup.ts";
 import { deliveryActions, isDelivering } from "./delivery.ts";
 import { earlySolutionActions } from "./early-solutions.ts";
 import { heldUntil, journalKey } from "./failed-action-retries.ts";
-import { actionsBeforeUpgrade } from "../../migrations/format1/convert.ts";
 import { statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
 import type { Run } from "./state.ts";
 import { countBrief } from "./unit/count.ts";
@@ -28,11 +27,10 @@ export function allDueActions(run: Run): readonly DueAction[] {
 /** The actions of one place. */
 export function dueActionsIn(run: Run, place: RunPlace): readonly DueAction[] {
   if (run.retries.has(journalKey)) return place === "run" ? onlyStatus(run) : [];
-  const usual =
+  const timed =
     place === "run"
       ? runActions(run)
       : [...unitActions(run, place), ...haltedGateActions(run, place)];
-  const timed = run.format1 ? actionsBeforeUpgrade(run, place, usual) : usual;
   return timed.map((one) => dueActionOf(run, one));
 }
 

@@ -97,8 +97,7 @@ export const journalFormat = 4;
 
 export interface Started extends FeatureTerms {
   readonly kind: "started";
-  /** The format in which the journal begins. In the state, it is today's. */
-  readonly format: 2 | typeof journalFormat;
+  readonly format: typeof journalFormat;
   readonly at: Instant;
   readonly run: RunId;
   /** Null for a run that publishes nothing: it only votes. */

@@ -12,7 +12,6 @@ import type { CallWait } from "../prompts/call-waits.ts";
 import type { FinalPull } from "../pull-request/state.ts";
 import type { EarlySolution, Event, EventOf, PushedResult } from "./event.ts";
 import type { BaseTests } from "./base-tests.ts";
-import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "../../migrations/format1/stored.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, SolverSpend, Spend } from "./spend.ts";
 import type { Started } from "./started.ts";
 import type { UnitState } from "./unit/state.ts";
@@ -149,8 +148,6 @@ interface ModelAvailability {
 /** One issue on its way from the trigger to the merge. Only `evolve` makes a new state. */
 export interface Run {
   readonly started: Started;
-  /** Present while the journal is of format 1. */
-  readonly format1?: Format1;
   readonly rule: StopRule;
   readonly phase: Phase;
   /** The latest instant that an event told; a machine's clock may have been set back since. */
@@ -335,44 +332,6 @@ export function withMergeCommit(branch: RunBranch, commit: Sha, head: Sha): RunB
   if (known) return { ...branch, foreign };
   const own = { ...branch, foreign };
   return head === commit ? withBranchHead(own, head) : withForeignHead(own, head);
-}
-
-// What the reader of format 1 keeps beside the run until the run is upgraded.
-
-/** The samples of one choice between proposals. */
-export type OldChoice = Readonly<Record<ChoicePoll["kind"], readonly OldVote[]>>;
-
-export const emptyChoice: OldChoice = { propose: [], choose: [] };
-
-/** The newest attempt and step that events of a unit have named. */
-export interface OldUnitProgress {
-  readonly attempt: number;
-  readonly step: number;
-  readonly votes: readonly OldVote[];
-  readonly runoff: readonly OldVote[];
-  readonly checks: readonly OldVerified[];
-  /** Later votes of this attempt change nothing. */
-  readonly closed: boolean;
-  /** The choice of a new plan in this attempt; null once it has ended. */
-  readonly replan: OldChoice | null;
-  /** The first attempt under the unit's present plan whose code contradicted its tests. */
-  readonly doubted: number | null;
-}
-
-export interface Format1 {
-  /** The run's own choice that is open, or was last. */
-  readonly of: ChoicePoll["of"];
-  readonly round: number;
-  readonly retry: number;
-  readonly choice: OldChoice;
-  /** The plan as far as its parts are split. */
-  readonly plan: OldPlan;
-  /** Whether a winner of a step needed more than its margin. */
-  readonly cautious: boolean;
-  /** By the unit's index. */
-  readonly progress: ReadonlyMap<number, OldUnitProgress>;
-  /** Units whose budget is used up: their samples do not count until a retry. */
-  readonly halted: readonly number[];
 }
 
 /** The child runs in progress, each with the index of its part. */

@@ -28,7 +28,6 @@ import { optionalSteps } from "./optional-steps.ts";
 import { pollPullRequest } from "./poll-pull-request.ts";
 import { dequeueUnit, mergeUnit, openUnitPull, pushUnit } from "./pull-request.ts";
 import { openBranch, openFinal, publishStatus, reopenFinal } from "./run.ts";
-import { upgradeRun } from "./upgrade.ts";
 import { testBase, verifyUnit } from "./verification.ts";
 
 const performers: { [K in ActionKind]: Performer<K> } = {
@@ -63,7 +62,6 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   closePulls,
   deleteBranches,
   publish: publishStatus,
-  upgrade: upgradeRun,
   ...featurePerformers,
 };
 

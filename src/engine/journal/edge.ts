@@ -2,11 +2,11 @@
 // events, and meets `evolve`.
 import type { Event, EventOf } from "../../core/run/event.ts";
 import { evolve } from "../../core/run/evolve.ts";
-import { isCurrent, type StoredEvent } from "../../migrations/format1/stored.ts";
 import { journalFormat } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
-import { fromFormat3, type Format3Event } from "../../migrations/format3.ts";
+import { formatNamedBy, openConversion, type StoredEvent } from "../../migrations/convert.ts";
 import type { Version } from "../ports.ts";
+import { factsOf, hasArrived } from "./facts.ts";
 
 /** One of today's events, with the run before and after it. */
 export interface FoldStep {
@@ -21,11 +21,15 @@ export class JournalFold {
   run: Run | null = null;
   /** How many stored events it has read. */
   version: Version = 0;
-  private format: number = journalFormat;
+  /** Null while the journal is of today's format. */
+  private convert: ReturnType<typeof openConversion> | null = null;
+  /** Ahead of `run` in the middle of a stored event. */
+  private latest: Run | null = null;
+  private begun: Run | null = null;
 
   /** Whether `formatRaised` has to be appended before any other event. */
   get isOutdated(): boolean {
-    return this.format < journalFormat;
+    return this.convert !== null;
   }
 
   /**
@@ -33,22 +37,33 @@ export class JournalFold {
    * @returns a step for each of today's events that it stands for.
    */
   add(stored: StoredEvent): readonly FoldStep[] {
-    const format = formatAfter(stored, this.run === null ? null : this.format);
-    const isOld = format < journalFormat && isCurrent(stored);
-    const event = isOld ? fromFormat3(stored as Format3Event) : (stored as Event);
-    const step = { before: this.run, event, run: evolve(this.run, event) };
-    [this.run, this.format] = [step.run, format];
+    const format = formatNamedBy(stored);
+    if (this.version === 0 && format !== journalFormat)
+      this.convert = openConversion(
+        stored,
+        factsOf(() => this.latest),
+      );
+    const steps = this.convert
+      ? Array.from(this.convert(stored), (event) => this.place(event))
+      : [this.fold(stored as Event)];
+    if (stored.kind === "formatRaised" && format === journalFormat) this.convert = null;
+    this.run = this.latest;
     this.version += 1;
-    return [step];
+    return steps;
   }
-}
 
-/** @param format null before the first event. Format 1 does not name itself. */
-function formatAfter(stored: StoredEvent, format: number | null): number {
-  const isNamed = stored.kind === "formatRaised" || (stored.kind === "started" && format === null);
-  const after = isNamed ? (stored.format ?? 1) : (format ?? journalFormat);
-  if (after > journalFormat) throw new Error(`a newer version wrote it, in format ${after}`);
-  return after;
+  private fold(event: Event): FoldStep {
+    const before = this.latest;
+    this.latest = evolve(before, event);
+    return { before, event, run: this.latest };
+  }
+
+  private place(event: Event): FoldStep {
+    const step = this.fold(event);
+    this.begun ??= step.run;
+    if (hasArrived(event, step.run, this.begun)) return step;
+    throw new Error(`the event ${event.kind} of an earlier format has no place in the run`);
+  }
 }
 
 export const raiseFormat = (at: number): EventOf<"formatRaised"> => ({
@@ -77,7 +92,7 @@ export function* todaysEvents(chunks: Iterable<readonly StoredEvent[]>): Generat
   for (const chunk of chunks) {
     for (const stored of chunk) {
       if (fold === undefined)
-        fold = formatAfter(stored, null) < journalFormat ? new JournalFold() : null;
+        fold = formatNamedBy(stored) === journalFormat ? null : new JournalFold();
       yield* fold?.add(stored).map(({ event }) => event) ?? [stored as Event];
     }
   }

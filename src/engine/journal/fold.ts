@@ -4,7 +4,7 @@ import type { Event } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { OutsideError, type Journal, type Version } from "../ports.ts";
-import { JournalFold } from "./edge.ts";
+import { JournalFold, raiseFormat } from "./edge.ts";
 
 export interface FoldedRun {
   /** Null for a run that the journal does not know, or whose first event cannot be read. */
@@ -15,8 +15,8 @@ export interface FoldedRun {
    * state, blocked with this message, and nothing is performed or appended for it.
    */
   readonly unreadable: string | null;
-  /** Present if the journal is of an older format: the fold that has to read `formatRaised`. */
-  readonly outdated?: JournalFold;
+  /** Present if the journal is of an older format: the events that `formatRaised` stands for. */
+  readonly raising?: readonly Event[];
 }
 
 /** Sees each of today's events with the run after it. */
@@ -35,8 +35,10 @@ export function foldJournal(
         for (const { event, run } of fold.add(stored)) visit?.(event, run);
       }
     }
-    const { run, version, isOutdated } = fold;
-    return { run, version, unreadable: null, ...(isOutdated && { outdated: fold }) };
+    const { run, version } = fold;
+    if (!fold.isOutdated) return { run, version, unreadable: null };
+    const raising = fold.add(raiseFormat(0)).map(({ event }) => event);
+    return { run, version, unreadable: null, raising };
   } catch (error) {
     if (error instanceof OutsideError && !error.lasting) throw error;
     const { run, version } = fold;

@@ -15,7 +15,6 @@ import type { SpendSum } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import { childRunId } from "../../features/child-runs/run/parent.ts";
 import { addSums, Headroom } from "../budget/reasoning-headroom.ts";
-import type { JournalFold } from "../journal/edge.ts";
 import type { Version } from "../ports.ts";
 import type { Conversations } from "./conversations.ts";
 
@@ -23,7 +22,7 @@ export class LoadedRun {
   run: Run;
   version: Version;
   /** As in `FoldedRun`, until the format is raised. */
-  outdated: JournalFold | undefined;
+  raising: readonly Event[] | undefined;
   /** Lanes of the actions in progress. */
   readonly inFlight = new Set<string>();
   /** The same actions, each with the step that its agent has reported last, as it was said. */
@@ -207,5 +206,5 @@ export function awaitsStop({ started }: Run, runs: ReadonlyMap<RunId, LoadedRun>
 }
 
 /** Whether `formatRaised` has to be recorded before the run may do anything. */
-export const mustRaiseFormat = ({ outdated, run }: LoadedRun): boolean =>
-  outdated !== undefined && !run.format1 && !isOver(run);
+export const mustRaiseFormat = ({ raising, run }: LoadedRun): boolean =>
+  raising !== undefined && !isOver(run);

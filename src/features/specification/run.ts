@@ -34,16 +34,13 @@ import {
 import { citationRule, wholeReading } from "./prompts.ts";
 import { pointersOf, specOf } from "./state.ts";
 
-/**
- * A run that has already called a model, or has a journal in the first format, goes on without one.
- */
+/** A run that has already called a model goes on without one. */
 export const mustLoadSpec = (run: Run): boolean =>
   run.phase.kind === "briefing" &&
   run.features.specification === undefined &&
   !isPartOfPlan(run.started) &&
   !run.started.backlog &&
   !run.started.followsUp &&
-  !run.format1 &&
   run.spend.calls + run.spend.samples === 0 &&
   pointersOf(run).length > 0;
 

@@ -1,7 +1,9 @@
 // The elections of a run of format 1, counted again, and the requirements and plan that they chose.
 // Later events name units by index, so parts and units are split exactly as they were then.
-import { pathsOf, type Plan } from "../../core/brief/brief.ts";
-import { ancestorsOf, dependencyOrderOf, splitInPlace } from "../../core/brief/unit-graph.ts";
+import type { Plan, Requirement, Unit } from "../../core/brief/brief.ts";
+import type { Restoration } from "../../core/run/event.ts";
+import type { Facts } from "../facts.ts";
+import type { StoredStart } from "../format3.ts";
 import {
   castVote,
   emptyTally,
@@ -14,59 +16,110 @@ import {
   type StopRule,
   type TallyVote,
 } from "../stop-rule.ts";
-import { blockRun } from "../../core/run/approve-stop-retry.ts";
-import { emptyChoice, type Format1, type OldChoice, type Run } from "../../core/run/state.ts";
-import { startReadyUnits, withUnitPlan } from "../../core/run/unit/plan.ts";
 import {
   parsePlan,
   parseRequirements,
   planOf,
   type ChoicePoll,
   type OldPlan,
+  type OldStarted,
+  type OldVerified,
   type OldVote,
 } from "./stored.ts";
 
-/** A run whose journal is of format 1 so far. */
-export type OldRun = Run & { readonly format1: Format1 };
+/** The samples of one choice between proposals. */
+type Choice = Readonly<Record<ChoicePoll["kind"], readonly OldVote[]>>;
 
-/** Counts proposals or ballots of the run's own choice; those of an earlier one change nothing. */
-export function countPlanVotes(run: OldRun, poll: ChoicePoll, votes: readonly OldVote[]): Run {
-  const { of, round, retry, choice } = run.format1;
-  const due = poll.of === of && (poll.round ?? 0) === round && (poll.retry ?? retry) === retry;
-  if (run.phase.kind !== "briefing" || !due) return run;
-  const next = (more: Partial<Format1>): Run => ({
-    ...run,
-    format1: { ...run.format1, choice: emptyChoice, ...more },
-  });
-  const result = countChoice(run, choice, poll, votes);
-  if (result.kind === "open") return next({ choice: result.choice });
-  if (result.kind === "blocked") {
-    return blockRun(next({ retry: retry + 1 }), `no agreement on the ${of}: ${result.cause}`);
-  }
-  if (of === "requirements") {
-    return { ...next({ of: "plan", retry: 0 }), requirements: parseRequirements(result.text) };
-  }
-  const plan = growPlan(run, parsePlan(result.text));
-  if (nextPart(plan) !== undefined) return next({ plan, round: round + 1 });
-  const waits = run.started.mode === "plan" || run.started.config.approval === "always";
-  const after = withUnitPlan(next({ plan, round: 0 }), planOf(plan));
-  return startReadyUnits({ ...after, phase: { kind: waits ? "approval" : "units" } });
+export const emptyChoice: Choice = { propose: [], choose: [] };
+
+/** The newest attempt and step that events of a unit have named. */
+export interface Progress {
+  readonly attempt: number;
+  readonly step: number;
+  readonly votes: readonly OldVote[];
+  readonly runoff: readonly OldVote[];
+  readonly checks: readonly OldVerified[];
+  /** Later votes of this attempt change nothing. */
+  readonly closed: boolean;
+  /** The choice of a new plan in this attempt; null once it has ended. */
+  readonly replan: Choice | null;
+  /** The first attempt under the unit's present plan whose code contradicted its tests. */
+  readonly doubted: number | null;
 }
 
-const nextPart = (plan: OldPlan): number | undefined =>
-  dependencyOrderOf(planOf(plan))?.find(
-    (i) => plan.units[i]?.part !== undefined && !plan.units[i].child,
-  );
+/** What the converter keeps while it reads a journal. */
+export interface Reading {
+  readonly first: OldStarted;
+  readonly started: StoredStart;
+  readonly facts: Facts;
+  /** The run's own choice that is open, or was last. */
+  of: ChoicePoll["of"];
+  round: number;
+  retry: number;
+  choice: Choice;
+  requirements: readonly Requirement[];
+  /** The plan with its steps, as far as its parts are split. */
+  steps: OldPlan;
+  /** The plan that the run has. */
+  plan: Plan;
+  /** By the unit's index. */
+  readonly progress: Map<number, Progress>;
+  /** Units whose budget is used up: their samples do not count until a retry. */
+  readonly halted: Set<number>;
+}
+
+/** Counts proposals or ballots of the run's own choice; those of an earlier one change nothing. */
+export function* countPlanVotes(
+  reading: Reading,
+  poll: ChoicePoll,
+  votes: readonly OldVote[],
+): Generator<Restoration> {
+  const { of, round, retry, started } = reading;
+  const due = poll.of === of && (poll.round ?? 0) === round && (poll.retry ?? retry) === retry;
+  if (reading.facts.run().phase !== "briefing" || !due) return;
+  const result = countChoice(started, reading.choice, poll, votes);
+  reading.choice = result.kind === "open" ? result.choice : emptyChoice;
+  if (result.kind === "open") return;
+  if (result.kind === "blocked") {
+    reading.retry += 1;
+    return yield { of: "block", cause: `no agreement on the ${of}: ${result.cause}` };
+  }
+  if (of === "requirements") {
+    [reading.of, reading.retry, reading.requirements] = ["plan", 0, parseRequirements(result.text)];
+    return yield { of: "plan", requirements: reading.requirements, plan: reading.plan };
+  }
+  reading.steps = growPlan(reading, parsePlan(result.text));
+  reading.round = nextPart(reading.steps) === undefined ? 0 : round + 1;
+  if (reading.round > 0) return;
+  reading.plan = planOf(reading.steps);
+  yield { of: "plan", requirements: reading.requirements, plan: reading.plan };
+  const waits = started.mode === "plan" || started.config.approval === "always";
+  yield { of: "phase", phase: waits ? "approval" : "units" };
+}
+
+/** Of the parts that are still to be split, the first in the order of their needs. */
+function nextPart({ units }: OldPlan): number | undefined {
+  const order = new Set(units.filter(({ needs }) => needs.length === 0));
+  const seen = new Set<string>();
+  // A set's loop also visits what is added to it meanwhile.
+  for (const unit of order) {
+    if (unit.part !== undefined && !unit.child) return units.indexOf(unit);
+    seen.add(unit.id);
+    for (const one of units) if (one.needs.every((id) => seen.has(id))) order.add(one);
+  }
+  return undefined;
+}
 
 /** A part that lies too deep, or whose units find no room, is left to a child run. */
-function growPlan({ started, format1 }: OldRun, elected: OldPlan): OldPlan {
-  const part = format1.round === 0 ? undefined : nextPart(format1.plan);
-  const plan = part === undefined ? elected : splitPart(format1.plan, part, elected);
-  const { unitsMax, runDepthMax, planDepthMax = 0 } = started.config.limits;
+function growPlan({ first, started, round, steps }: Reading, elected: OldPlan): OldPlan {
+  const part = round === 0 ? undefined : nextPart(steps);
+  const plan = part === undefined ? elected : splitPart(steps, part, elected);
+  const { unitsMax, runDepthMax } = started.config.limits;
+  const { planDepthMax = 0 } = first.config.limits;
   if (started.repository === null || (started.parent?.depth ?? 0) >= runDepthMax) return plan;
   const full = part !== undefined && plan.units.length > unitsMax;
   return {
-    units: (full ? format1.plan : plan).units.map((unit, i) => {
+    units: (full ? steps : plan).units.map((unit, i) => {
       const deep = unit.part !== undefined && (unit.depth ?? 0) >= planDepthMax;
       return (full ? i === part : deep) ? { ...unit, child: true } : unit;
     }),
@@ -97,21 +150,46 @@ function splitPart({ units }: OldPlan, i: number, inner: OldPlan): OldPlan {
 }
 
 /** The run's plan with the new plan of unit `i`; null where it was refused for a shared file. */
-export function replanOldUnit(run: Run, i: number, text: string): Plan | null {
+export function replanOldUnit({ plan, facts }: Reading, i: number, text: string): Plan | null {
   const { units } = planOf(parsePlan(text));
-  const old = run.plan.units[i];
+  const old = plan.units[i];
   const first = units.length === 1 ? units[0] : units.find(({ needs }) => needs.length === 0);
   if (!old || !first) return null;
   const others = units.filter((unit) => unit !== first);
   const { requirements } = others.length === 0 ? old : first;
-  const { title } = others.length === 0 || run.units[i]?.branch ? old : first;
-  const plan = splitInPlace(run.plan, i, [{ ...first, title, requirements, needs: [] }, ...others]);
-  const [ancestors, paths] = [ancestorsOf(plan) ?? [], plan.units.map(pathsOf)];
-  const beside = (a: number, b: number) => a < b && !ancestors[a]?.has(b) && !ancestors[b]?.has(a);
-  const shared = paths.some((own, a) =>
-    paths.some((other, b) => beside(a, b) && own.some((path) => other.includes(path))),
+  const { title } = others.length === 0 || facts.unit(i)?.hasBranch ? old : first;
+  const last = Math.max(...plan.units.map(({ id }) => Number(id.slice(1))));
+  const ids = new Map([
+    [first.id, old.id],
+    ...others.map(({ id }, j) => [id, `u${last + j + 1}`] as const),
+  ]);
+  const added = others.map((unit): Unit => {
+    const needs = unit.needs.flatMap((id) => ids.get(id) ?? []);
+    return { ...unit, id: ids.get(unit.id) ?? "", needs: needs.length > 0 ? needs : old.needs };
+  });
+  const known = plan.units.map((unit): Unit => ({
+    ...(unit === old ? { ...first, id: old.id, title, requirements } : unit),
+    needs: unit.needs.flatMap((id) => (id === old.id ? [...ids.values()] : [id])),
+  }));
+  const all = [...known, ...added];
+  return sharesFile(all) ? null : { units: all };
+}
+
+/** Whether two units write the same file, and neither needs the other. */
+function sharesFile(units: readonly Unit[]): boolean {
+  const needsOf = (unit: Unit): Set<Unit> => {
+    const all = new Set([unit]);
+    for (const { needs } of all) for (const one of units) if (needs.includes(one.id)) all.add(one);
+    return all;
+  };
+  const writers = Map.groupBy(
+    units.flatMap((unit) => [...unit.files, ...unit.tests].map((path) => ({ path, unit }))),
+    ({ path }) => path,
   );
-  return shared ? null : plan;
+  return [...writers.values()].some((same) => {
+    const all = same.map(({ unit }) => ({ unit, needs: needsOf(unit) }));
+    return all.some((a) => all.some((b) => !a.needs.has(b.unit) && !b.needs.has(a.unit)));
+  });
 }
 
 // Format 1 records votes but no results, so they are counted again by the run's stop rule.
@@ -127,7 +205,7 @@ export const joinVotes = (
 
 /** The standing after each vote, up to the first gap. @param failed classes that do not count. */
 export function standingsAfterEachVote(
-  { started }: Run,
+  started: StoredStart,
   rule: StopRule,
   votes: readonly OldVote[],
   failed: readonly (string | null)[] = [],
@@ -154,20 +232,20 @@ export const endOf = (all: readonly Standing[]): Standing | undefined =>
   all.find(({ kind }) => kind !== "open");
 
 type ChoiceOutcome =
-  | { readonly kind: "open"; readonly choice: OldChoice }
+  | { readonly kind: "open"; readonly choice: Choice }
   | { readonly kind: "elected"; readonly text: string }
   | { readonly kind: "blocked"; readonly cause: string };
 
 /** What a choice comes to with more proposals or ballots. */
 export function countChoice(
-  run: Run,
-  known: OldChoice,
+  started: StoredStart,
+  known: Choice,
   poll: ChoicePoll,
   votes: readonly OldVote[],
 ): ChoiceOutcome {
-  const due = isComplete(run, known.propose) ? "choose" : "propose";
+  const due = isComplete(started, known.propose) ? "choose" : "propose";
   const choice = poll.kind === due ? { ...known, [due]: joinVotes(known[due], votes) } : known;
-  if (!isComplete(run, choice.propose)) return { kind: "open", choice };
+  if (!isComplete(started, choice.propose)) return { kind: "open", choice };
   const valid = choice.propose.flatMap((vote) => vote.class ?? []);
   const elected = (name: string | undefined): ChoiceOutcome => {
     const text = choice.propose.find((one) => one.class === name && "text" in one)?.text;
@@ -175,16 +253,16 @@ export function countChoice(
     return text === undefined ? { kind: "blocked", cause } : { kind: "elected", text };
   };
   if (valid.length === 0) return { kind: "blocked", cause: "all proposals were spoiled" };
-  if (new Set(valid).size === 1 && valid.length >= stopRuleOf(run.started).unanimous)
+  if (new Set(valid).size === 1 && valid.length >= stopRuleOf(started).unanimous)
     return elected(valid[0]);
   const end = endOf(
-    standingsAfterEachVote(run, { ...stopRuleOf(run.started), discardsFrom: 0 }, choice.choose),
+    standingsAfterEachVote(started, { ...stopRuleOf(started), discardsFrom: 0 }, choice.choose),
   );
   if (end?.kind === "elected") return elected(end.class);
   return end ? { kind: "blocked", cause: "the ballots did not agree" } : { kind: "open", choice };
 }
 
-function isComplete({ started }: Run, votes: readonly OldVote[]): boolean {
+function isComplete(started: StoredStart, votes: readonly OldVote[]): boolean {
   const { proposals, discardsFrom, samplesMax } = started.config.vote;
   const most = discardsFrom > 0 ? Math.max(discardsFrom, 3 * proposals) : Infinity;
   const valid = votes.filter((vote) => vote.class !== undefined).length;

@@ -1,11 +1,9 @@
-// The events that only journal format 1 has, or shapes differently, and their conversion to today's
-// shapes. All other events are the same in both formats.
-import type { ParentRun } from "../../features/child-runs/run/event.ts";
+// The events that only journal format 1 has, and its settings, requirements and plans in the shapes
+// of format 2.
 import type { Measure, Plan, Requirement } from "../../core/brief/brief.ts";
 import { defaultConfig } from "../../core/config/settings.ts";
-import type { Instant } from "../../core/kernel.ts";
-import type { Event, EventOf } from "../../core/run/event.ts";
-import type { Started } from "../../core/run/started.ts";
+import type { Instant, Sha } from "../../core/kernel.ts";
+import type { Format3Event, StoredStart } from "../format3.ts";
 
 interface OldRequirement {
   readonly id: string;
@@ -34,15 +32,21 @@ export interface OldPlan {
   }[];
 }
 
+type Parent = NonNullable<StoredStart["parent"]>;
+
 /** Its `config` lacks the settings that were added later. */
-export interface OldStarted extends Omit<Started, "format" | "models" | "unitCosts" | "parent"> {
+export interface OldStarted extends Omit<StoredStart, "format" | "models" | "parent"> {
   readonly format?: undefined;
-  readonly models?: Started["models"];
+  readonly config: StoredStart["config"] & {
+    readonly vote: { readonly runoff?: number };
+    readonly limits: { readonly planDepthMax?: number };
+  };
+  readonly models?: StoredStart["models"];
   readonly experience?: unknown;
   /** Present where a winner needed a low estimated error besides its margin. */
   readonly cautions?: unknown;
   readonly plan?: OldPlan;
-  readonly parent?: Omit<ParentRun, "requirements"> & {
+  readonly parent?: Omit<Parent, "requirements"> & {
     readonly requirements: readonly OldRequirement[];
   };
 }
@@ -89,35 +93,37 @@ export interface OldSampled {
   readonly tokens: number;
 }
 
-/** The check of one class of a step, or with `class` null of the whole unit. */
-export interface OldVerified extends EventOf<"verified">, StepRef {
-  readonly class: string | null;
+/** The check of one class of a step. That of a whole unit has the class null, and today's shape. */
+export interface OldVerified extends StepRef {
+  readonly kind: "verified";
+  readonly at: Instant;
+  readonly class: string;
+  readonly onto: Sha;
+  readonly verdict: "passed" | "failed" | "inconclusive";
+  readonly because: string;
   /** What speaks against the unit's tests rather than against the code. */
   readonly doubt?: { readonly kind: "contradicted" | "unstable"; readonly behaviour?: string };
 }
 
-/** An event as a journal of either format holds it. */
-export type StoredEvent =
-  | Event
+export type Format1Event =
   | OldStarted
   | OldSampled
   | OldVerified
   | { readonly kind: "surveyed"; readonly at: Instant; readonly of: string }
-  | (StepRef & { readonly kind: "probed"; readonly at: Instant });
+  | (StepRef & { readonly kind: "probed"; readonly at: Instant })
+  /** The run has closed its unmerged work, and is of format 2 from here on. */
+  | { readonly kind: "upgraded"; readonly at: Instant };
 
-/** Whether today's format has such an event. */
-export const isCurrent = (event: StoredEvent): event is Event =>
-  event.kind === "started"
-    ? event.format !== undefined
-    : event.kind !== "sampled" && event.kind !== "surveyed" && event.kind !== "probed";
-
-// Settings, requirements and plans of format 1 in today's shapes.
+export const isOfFormat1 = (stored: Format3Event | Format1Event): stored is Format1Event =>
+  ["sampled", "surveyed", "probed", "upgraded"].includes(stored.kind) ||
+  (stored.kind === "started" && stored.format === undefined) ||
+  (stored.kind === "verified" && "class" in stored && stored.class !== null);
 
 /** Format 1 had no such settings. Upgraded journals were recorded under these values. */
-export const upgradedPanels = { proposals: 2, ballots: 3, testAuthors: 2, scripts: 2 } as const;
+const upgradedPanels = { proposals: 2, ballots: 3, testAuthors: 2, scripts: 2 } as const;
 
 /** The first event, with defaults for the settings that it lacks. */
-export function startedOf(old: OldStarted): Started {
+export function startedOf(old: OldStarted): StoredStart {
   const { plan: _plan, cautions: _cautions, experience: _experience, parent, ...same } = old;
   const vote = { ...defaultConfig.vote, ...upgradedPanels, ...old.config.vote };
   const limits = { ...defaultConfig.limits, ...old.config.limits };
@@ -128,6 +134,26 @@ export function startedOf(old: OldStarted): Started {
     models: old.models ?? [{ name: "", weight: 1 }],
     ...(parent && { parent: { ...parent, requirements: parent.requirements.map(requirementOf) } }),
   };
+}
+
+/**
+ * The first event with the settings under which the run goes on. A journal does not say which were
+ * set, so a value that equals its default in format 1 gets the default of format 2.
+ */
+export function upgraded(started: StoredStart): StoredStart {
+  const { vote, limits } = started.config;
+  const samplesMax = vote.samplesMax === 100 ? null : vote.samplesMax;
+  const votesMax =
+    vote.votesMax === 40 ? Math.min(vote.lead + 4, samplesMax ?? Infinity) : vote.votesMax;
+  const proposals = vote.proposals === 5 ? upgradedPanels.proposals : vote.proposals;
+  const caps = { votesMax, samplesMax: samplesMax ?? votesMax + 3 };
+  const outputTokensMax = limits.outputTokensMax === 4000 ? 8000 : limits.outputTokensMax;
+  const config = {
+    ...started.config,
+    vote: { ...vote, ...caps, proposals, failuresDissent: false },
+    limits: { ...limits, outputTokensMax },
+  };
+  return { ...started, config };
 }
 
 const requirementOf = ({ id, ears, quote, acceptance, measure }: OldRequirement): Requirement => ({

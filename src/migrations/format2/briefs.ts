@@ -1,7 +1,8 @@
 // The election of a brief, as format 2 decided it.
 import type { Brief } from "../../core/brief/brief.ts";
-import { blockElection, type AnswerOf, type Election } from "../../core/election/election.ts";
+import type { AnswerOf } from "../../core/election/election.ts";
 import type { BriefOutcome } from "../../core/election/outcome.ts";
+import { blockElection, type Election } from "./record.ts";
 import {
   awaitTasks,
   collectAnswers,

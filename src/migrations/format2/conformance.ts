@@ -1,13 +1,8 @@
 // One round of verifying a whole program, as format 2 decided it.
-import {
-  blockElection,
-  observationOf,
-  type BlockedElection,
-  type Election,
-  type Suite,
-} from "../../core/election/election.ts";
+import type { BlockedElection, Suite } from "../../core/election/election.ts";
 import type { Round } from "../../core/election/outcome.ts";
 import { isRefused, judgeFindings, type Finding } from "./findings.ts";
+import { blockElection, observationOf, type Election } from "./record.ts";
 import { awaitTasks, collectAnswers, type OpenElection } from "./samples.ts";
 
 interface RoundTerms {

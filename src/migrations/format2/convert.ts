@@ -1,98 +1,133 @@
-// Reads a journal of format 2, which records no outcomes, by deciding its elections again.
-//
-// Do not change this folder: it copies the election under which those journals were written. What
-// it imports is shared with today's runs, so a change there can also change what they mean.
-import { dutyOf } from "../../features/whole-program/run/closing-units.ts";
-import type { Event, EventOf } from "../../core/run/event.ts";
-import { journalFormat } from "../../core/run/started.ts";
-import type { Run } from "../../core/run/state.ts";
-import { haltUnit, startRebrief } from "../../core/run/unit/attempts.ts";
-import { unitContext } from "../../core/run/unit/terms.ts";
-import { withUnit } from "../../core/run/unit/plan.ts";
-import { electionPhaseOf, winnerOf, type UnitPhase } from "../../core/run/unit/state.ts";
+// Converts a journal of format 2, which records no outcomes, by deciding its elections again and
+// adding the event `decided`. This folder is a copy of the election of that time: do not change it.
+import type { BlockedElection, DrawnSample, Observation } from "../../core/election/election.ts";
+import type { Facts } from "../facts.ts";
+import type { Format3Event, Format3Of, StoredStart } from "../format3.ts";
 import { decideBrief } from "./briefs.ts";
-import { isMidBatch, noteAwaited } from "./decide.ts";
-import { countElection, switchesOf } from "./rules.ts";
+import { emptyElection, sampleAt, withEntry, type Election } from "./record.ts";
+import { countElection } from "./rules.ts";
 
-/** Today's transition for one event. */
-type Route = (run: Run, event: Event) => Run;
+type Events = Generator<Format3Event>;
 
-/** The run after an event of format 2, and after the outcome that this event brought about. */
-export function readFormat2(run: Run, event: Event, route: Route): Run {
-  if (event.kind === "formatRaised") return upgradeToFormat3(run);
-  const entered = route(withoutOutdatedSolutions(run, event, route), withTypedCause(event));
-  const decided = impliedOutcome(run, event, entered);
-  if (!decided) return entered;
-  const after = route(entered, decided);
-  if (decided.of === "brief") return after;
-  return rebriefIfLarge(entered, keepUnjudged(entered, after, decided.unit), decided.unit);
+/** The latest election of a unit, or of the run's brief. */
+interface Poll {
+  readonly name: string;
+  readonly election: Election;
+  /** Present once it has ended with a question. */
+  readonly asked?: BlockedElection;
+  /** It holds the solutions of the one before, and nothing of its own yet. */
+  readonly isInherited?: true;
 }
 
-/**
- * The event that format 3 would have recorded after this one.
- * @param run the run with the event, whose election is still open.
- */
-export function impliedOutcome(before: Run, event: Event, run: Run): EventOf<"decided"> | null {
-  const { vote } = run.started.config;
-  const stamp = { kind: "decided", at: event.at } as const;
-  if ((event.kind !== "answered" && event.kind !== "observed") || event.unit === null) {
-    const isNews = run.briefing !== before.briefing || before.phase.kind !== "briefing";
-    if (run.phase.kind !== "briefing" || !isNews) return null;
-    const { attempt, election } = run.briefing;
-    const outcome = decideBrief(election, vote);
-    return outcome.kind === "open" ? null : { ...stamp, unit: null, attempt, of: "brief", outcome };
+/** What the converter keeps while it reads a journal. */
+interface Reading {
+  started: StoredStart;
+  readonly facts: Facts;
+  /** By the unit's index; null for the run's brief. */
+  readonly polls: Map<number | null, Poll>;
+}
+
+export function openFormat2(first: StoredStart, facts: Facts) {
+  const reading: Reading = { started: first, facts, polls: new Map() };
+  return function* (stored: Format3Event): Events {
+    const before = stored.kind === "started" ? null : facts.run().phase;
+    if (stored.kind === "answered") yield* dropSolutions(reading, stored);
+    yield withTypedCause(stored);
+    if (stored.kind === "formatRaised" || facts.run().phase === "failed") return;
+    if (stored.kind === "unblocked" && before === "waiting") reading.started = stored.started;
+    if (stored.kind === "chosen") keepSolutions(reading, stored);
+    if (stored.kind === "observed") yield* enterUnit(reading, stored, stored.observation);
+    else if (stored.kind === "answered") {
+      const { unit, sample } = stored;
+      if (unit !== null) yield* enterUnit(reading, { ...stored, unit }, sample);
+      else yield* enterBrief(reading, stored);
+    } else if (before !== "briefing") yield* endBrief(reading, stored.at);
+  };
+}
+
+function* enterBrief(reading: Reading, { at, attempt, sample }: Format3Of<"answered">): Events {
+  if (sample.role === "reading" || attempt !== reading.facts.run().briefAttempt) return;
+  const [name, known] = [String(attempt), reading.polls.get(null)];
+  const election = withEntry(known?.name === name ? known.election : emptyElection, sample);
+  reading.polls.set(null, { name, election });
+  yield* endBrief(reading, at);
+}
+
+/** Samples that arrived while the run was halted count when it goes on. */
+function* endBrief({ started, facts, polls }: Reading, at: number): Events {
+  const [{ phase, briefAttempt: attempt }, poll] = [facts.run(), polls.get(null)];
+  if (phase !== "briefing" || poll?.name !== String(attempt)) return;
+  const outcome = decideBrief(poll.election, started.config.vote);
+  if (outcome.kind !== "open")
+    yield { kind: "decided", at, unit: null, attempt, of: "brief", outcome };
+}
+
+function* enterUnit(
+  { started, facts, polls }: Reading,
+  { at, unit, attempt }: { readonly at: number; readonly unit: number; readonly attempt: number },
+  entry: DrawnSample | Observation,
+): Events {
+  const state = facts.unit(unit);
+  if (state?.attempt !== attempt || state.elects === null) return;
+  // In a conformance unit, the role `brief` judges the program's structure.
+  const isReview = facts.terms(unit).duty?.kind === "conformance";
+  const role = "role" in entry ? entry.role : null;
+  const of = (role === "brief" && !isReview) || role === "approval" ? "brief" : "code";
+  if (of !== state.elects) return;
+  const [name, last] = [`${state.id} ${attempt} ${of}`, polls.get(unit)];
+  const known = last?.name === name ? last.election : emptyElection;
+  const election = withEntry(known, entry);
+  if (election === known) return;
+  polls.set(unit, { name, election });
+  const ref = { kind: "decided", at, unit, attempt } as const;
+  if (of === "brief") {
+    const outcome = decideBrief(election, started.config.vote);
+    if (outcome.kind !== "open") yield { ...ref, of, outcome };
+    return;
   }
-  const { unit, attempt } = event;
-  const [was, phase] = [before, run].map(({ units }) => electionPhaseOf(units[unit]));
-  const planned = run.plan.units[unit];
-  if (!was || !phase || !planned || was.election === phase.election) return null;
-  if (phase.kind === "briefing") {
-    const outcome = decideBrief(phase.election, vote);
-    return outcome.kind === "open" ? null : { ...stamp, unit, attempt, of: "brief", outcome };
-  }
-  const entry = event.kind === "answered" ? event.sample : event.observation;
-  if (!dutyOf(run, planned) && isMidBatch(was.election, entry, phase.election)) return null;
-  const { outcome, count } = countElection(run, unit, planned, phase.election);
-  if (outcome.kind !== "open") return { ...stamp, unit, attempt, of: "code", outcome, count };
-  noteAwaited(phase.election, outcome);
-  return null;
+  const { outcome, count } = countElection(started, facts, unit, election);
+  if (outcome.kind === "open") return;
+  if (outcome.kind === "blocked") polls.set(unit, { name, election, asked: outcome });
+  yield { ...ref, of, outcome, count };
+  if (outcome.kind !== "elected" || started.keepsLarge || facts.terms(unit).isOnlyUnit) return;
+  if (!outcome.won.flags.includes("large") || outcome.won.samples === 0) return;
+  const cause = `it changes ${outcome.won.lines} lines, too many for one unit`;
+  yield { kind: "restored", at, change: { of: "unit", unit, attempt, phase: "briefing", cause } };
 }
 
-/** The samples with which the next election began, after a person had answered the question. */
-function keepUnjudged(before: Run, run: Run, unit: number): Run {
-  const [ended, phase] = [electionPhaseOf(before.units[unit])?.election, run.units[unit]?.phase];
-  if (!ended || phase?.kind !== "blocked" || !phase.unjudged) return run;
-  const samples = ended.samples.filter(({ role }) => ["code", "tests", "script"].includes(role));
-  const unjudged = { ...phase.unjudged, election: { ...ended, samples } };
-  return withUnit(run, unit, (state) => ({ ...state, phase: { ...phase, unjudged } }));
+/** A person chose the result of a call, so the next election began with the same solutions. */
+function keepSolutions({ facts, polls }: Reading, { unit, text }: Format3Of<"chosen">): void {
+  const [poll, state] = [polls.get(unit), unit === null ? null : facts.unit(unit)];
+  const { among, question } = poll?.asked ?? {};
+  if (!poll || !among || !question || state?.elects !== "code") return;
+  const letter = /^\(?([a-z])[.)]?$/iu.exec(text.trim())?.[1]?.toLowerCase();
+  const option = letter ? letter.charCodeAt(0) - 97 : question.options.indexOf(text.trim());
+  const result = among.results[option];
+  if (result === undefined) return void polls.delete(unit);
+  const { samples, observations, chosen } = poll.election;
+  const election = {
+    samples: samples.filter(({ role }) => ["code", "tests", "script"].includes(role)),
+    observations,
+    chosen: { ...chosen, [among.row]: result },
+  };
+  polls.set(unit, { name: `${state.id} ${state.attempt} code`, election, isInherited: true });
 }
 
-function rebriefIfLarge(before: Run, run: Run, unit: number): Run {
-  if (switchesOf(run).keepsLarge) return run;
-  const state = run.units[unit];
-  const won = winnerOf(state);
-  if (!state || !won?.flags.includes("large") || won.samples === 0) return run;
-  const cause = `it changes ${won.lines} lines, too many for one unit`;
-  const was = before.units[unit]?.phase;
-  const next = startRebrief(state, cause, unitContext(run, unit));
-  const held = was?.kind === "blocked" ? haltUnit(next, was.cause, was.paused?.budget) : next;
-  return { ...run, units: run.units.with(unit, held) };
-}
-
-/** Until `chosen` had the field `keepsSolutions`, every answer was followed by new solutions. */
-function withoutOutdatedSolutions(run: Run, event: Event, route: Route): Run {
-  if (event.kind !== "chosen" || event.unit === null || "keepsSolutions" in event) return run;
-  const phase = run.units[event.unit]?.phase;
-  if (phase?.kind !== "blocked" || route(run, event).units[event.unit]?.phase === phase) return run;
-  const { unjudged: _unjudged, ...rest } = phase;
-  return withUnit(run, event.unit, (state) => ({ ...state, phase: rest }));
+/** Not every answer kept the solutions. Then one of their seats is filled a second time. */
+function* dropSolutions({ facts, polls }: Reading, stored: Format3Of<"answered">): Events {
+  const { at, unit, attempt, sample } = stored;
+  const poll = polls.get(unit);
+  if (unit === null || !poll?.isInherited || !sampleAt(poll.election, sample)) return;
+  if (facts.unit(unit)?.attempt !== attempt) return;
+  polls.delete(unit);
+  yield { kind: "restored", at, change: { of: "unit", unit, attempt, phase: "voting" } };
 }
 
 /**
  * Earlier releases stored these causes only in words. The words below are theirs, and must stay
  * when today's messages change.
  */
-function withTypedCause(event: Event): Event {
+function withTypedCause(event: Format3Event): Format3Event {
   if (event.kind === "failed" && event.because.startsWith("a new run was started in its place")) {
     return { ...event, isReplaced: true };
   }
@@ -101,39 +136,4 @@ function withTypedCause(event: Event): Event {
     /^in issue \d+: stopped by /u.test(wait.because) ? { ...wait, isStopped: true as const } : wait,
   );
   return { ...event, view: { ...event.view, needs: { ...event.view.needs, waits } } };
-}
-
-/** What is elected stays, and open elections go on under the current rules. */
-function upgradeToFormat3(run: Run): Run {
-  const {
-    keepsLarge: _large,
-    settlesByBallot: _settles,
-    judgesByIssue,
-    putsFaultsFirst,
-    ...started
-  } = switchesOf(run);
-  const units = run.units.map((state, i) => {
-    const hasSameRules =
-      (judgesByIssue && putsFaultsFirst) || run.plan.units[i]?.duty?.kind === "conformance";
-    return hasSameRules ? state : { ...state, phase: withoutLaterJudgments(state.phase) };
-  });
-  return { ...run, started: { ...started, format: journalFormat }, units };
-}
-
-/**
- * Under other rules, later rounds of ballots are about other findings, and tests are corrected for
- * another winner. Those samples would be taken for answers to questions that they never saw.
- */
-function withoutLaterJudgments(phase: UnitPhase): UnitPhase {
-  if (phase.kind === "blocked" && phase.paused) {
-    return {
-      ...phase,
-      paused: { ...phase.paused, phase: withoutLaterJudgments(phase.paused.phase) },
-    };
-  }
-  if (phase.kind !== "voting") return phase;
-  const samples = phase.election.samples.filter(
-    ({ role, round }) => role !== "amend" && (role !== "review" || round === 0),
-  );
-  return { ...phase, election: { ...phase.election, samples } };
 }

@@ -1,25 +1,12 @@
 // The election of one unit, as format 2 decided it.
-import { contractQuestion } from "../../features/contracts/model/breaches.ts";
-import {
-  blockElection,
-  observationOf,
-  sampleAt,
-  type BlockedElection,
-  type DrawnSample,
-  type Election,
-  type Observation,
-  type Patch,
-  type Seat,
-  type Solution,
+import type {
+  BlockedElection,
+  DrawnSample,
+  Patch,
+  Seat,
+  Solution,
 } from "../../core/election/election.ts";
-import {
-  emptyCount,
-  regressionFlag,
-  unmetFlag,
-  type Count,
-  type Winner,
-} from "../../core/election/outcome.ts";
-import { flaggedField } from "../../core/red-flags/flag.ts";
+import type { Count, Winner } from "../../core/election/outcome.ts";
 import {
   departuresOf,
   emptyExamination,
@@ -34,9 +21,9 @@ import {
   candidatesOf,
   disqualifyingFindings,
   dividingRows,
-  resultsIn,
   type Candidate,
 } from "./ranking.ts";
+import { blockElection, observationOf, sampleAt, type Election } from "./record.ts";
 import { awaitTasks, blockIfEnvironmentBlamed, failuresMax, type OpenElection } from "./samples.ts";
 import {
   castVote,
@@ -50,6 +37,8 @@ import {
 } from "../stop-rule.ts";
 import {
   behaviourOf,
+  contractQuestion,
+  flaggedField,
   findingLine,
   noticedChoices,
   questionOn,
@@ -59,7 +48,7 @@ import {
 
 export interface ElectionRules extends Panels {
   readonly rule: StopRule;
-  /** As in `Switches`. */
+  /** A switch, see rules.ts. */
   readonly putsFaultsFirst?: boolean;
   /** The stratum of a sample, and what its vote weighs. */
   originOf(sample: DrawnSample): { readonly stratum: number; readonly weight: number };
@@ -177,11 +166,6 @@ function countOf(
   const hasRefusal = election.samples.some(
     ({ answer }) => answer.kind === "review" && answer.marks.some(isRefused),
   );
-  const rows = Map.groupBy(resultsIn(ruled), ({ row }) => row);
-  const differences = [
-    ...[...rows.values()].filter((row) => row.length > 1).flat(),
-    ...ruled.filter(({ kind }) => kind === "case"),
-  ];
   return {
     samples: votes.length,
     leader: bestOf(candidates, rules)?.patch.key ?? null,
@@ -191,11 +175,6 @@ function countOf(
       votes: votes.filter(({ candidate }) => candidate?.class === own.class).length,
       ...(own.refused[0] && { fault: findingLine(own.refused[0]) }),
     })),
-    rulings: differences.map(({ id, verdict, objections, why }) => ({
-      finding: id,
-      verdict,
-      why: objections > 0 ? why : "",
-    })),
     faults: hasRefusal ? ruled.filter(isRefused).map(findingLine) : [],
   };
 }
@@ -204,10 +183,7 @@ function countOf(
 export function countUnit(election: Election, rules: ElectionRules) {
   let latest: Recount = { candidates: [], votes: [], ruled: [] };
   const outcome = decideUnit(election, rules, (count) => (latest = count));
-  return {
-    outcome,
-    count: outcome.kind === "open" ? emptyCount : countOf(election, latest, rules),
-  };
+  return { outcome, count: countOf(election, latest, rules) };
 }
 
 /** The election waits for a person's answer about a finding. */
@@ -337,7 +313,7 @@ function electCandidate(
   const tested = isChecked || (suite !== null && (suite.red || !observes));
   const departures = departuresOf(winner.findings, examples);
   const unrepaired = winner.refused.map(({ verdict }) =>
-    judgesByIssue && verdict === "misses" ? unmetFlag : regressionFlag,
+    judgesByIssue && verdict === "misses" ? "unmet" : "regression",
   );
   const unreached = observationOf(election, key)?.unreached;
   // Some languages keep tests in the files of the code.
@@ -375,39 +351,4 @@ function electCandidate(
   const { generation, newCases } = winner.patch;
   const asTests = newCases && { code: [], tests: edits, cases: newCases, read: false };
   return { kind: "elected", won: { ...won, ...asTests, ...(generation && { generation }) } };
-}
-
-// A shortcut that tells that an election is still open. Without it, reading a journal would spend
-// most of its time deciding elections again.
-
-/** A part of what each election waits for. */
-const awaited = new WeakMap<Election, OpenElection>();
-
-export const noteAwaited = (election: Election, result: OpenElection): void =>
-  void awaited.set(election, result);
-
-/**
- * Whether the entry leaves others of its batch outstanding: no step of an election ends before its
- * whole batch has arrived. A spoiled sample may shorten its batch, so false is returned for it.
- * @param after the election with the entry.
- */
-export function isMidBatch(
-  before: Election,
-  entry: DrawnSample | Observation,
-  after: Election,
-): boolean {
-  const { tasks, observing } = awaited.get(before) ?? awaitTasks([]);
-  if ("role" in entry) {
-    const isPeer = (one: (typeof tasks)[number]) =>
-      one.role === entry.role && one.round === entry.round;
-    const rest = tasks.filter((one) => !isPeer(one) || one.n !== entry.n);
-    if (entry.answer.kind === "spoiled" || rest.length === tasks.length) return false;
-    if (!rest.some(isPeer)) return false;
-    noteAwaited(after, awaitTasks(rest));
-    return true;
-  }
-  const rest = observing.filter((key) => key !== entry.of);
-  if (rest.length === 0 || rest.length === observing.length) return false;
-  noteAwaited(after, awaitTasks([], rest));
-  return true;
 }

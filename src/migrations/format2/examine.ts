@@ -1,17 +1,6 @@
 // From solutions to judged behaviour, as format 2 went about it.
 import type { Example } from "../../core/brief/brief.ts";
-import { issueText } from "../../core/brief/issue.ts";
-import {
-  blockElection,
-  hasRun,
-  observationOf,
-  todayKey,
-  type BlockedElection,
-  type Election,
-  type Patch,
-  type Solution,
-  type Suite,
-} from "../../core/election/election.ts";
+import type { BlockedElection, Patch, Solution, Suite } from "../../core/election/election.ts";
 import type { Departure } from "../../core/election/outcome.ts";
 import {
   findingsOf,
@@ -24,6 +13,7 @@ import {
   type Ruling,
 } from "./findings.ts";
 import { distinctPatches, markPrevailingResults } from "./ranking.ts";
+import { blockElection, hasRun, observationOf, todayKey, type Election } from "./record.ts";
 import {
   awaitTasks,
   collectAnswers,
@@ -51,10 +41,10 @@ export interface Panels {
   readonly settlesByBallot?: boolean;
   /** Those of the unit's requirements. */
   readonly examples?: readonly Example[];
-  /** As in `Switches`. */
+  /** A switch, see rules.ts. */
   readonly judgesByIssue?: boolean;
-  /** One ballot may accept the changed calls that it spells out. */
-  readonly issue?: Parameters<typeof issueText>[0];
+  /** One ballot may accept the changed calls that the issue spells out. */
+  readonly issueText: string;
 }
 
 export interface Examination {
@@ -139,7 +129,7 @@ const isWorkingResult = (result: string): boolean =>
 
 /** The size of the panel on these findings; null where a first ballot may decide alone. */
 function panelFor(all: readonly Finding[], before: Examination, panels: Panels): number | null {
-  const { ballots, issue, judgesByIssue } = panels;
+  const { ballots, issueText, judgesByIssue } = panels;
   const changed = all
     .filter((one) => one.kind === "result")
     .filter(({ today, result }) => isWorkingResult(today) && result !== today);
@@ -148,7 +138,7 @@ function panelFor(all: readonly Finding[], before: Examination, panels: Panels):
     const isFailing = changed.some(({ result }) => !isWorkingResult(result));
     if (isFailing) return panelOf(ballots === 1 ? null : ballots);
     const squeeze = (text: string): string => text.replace(/\s/gu, "").replaceAll("'", '"');
-    const words = squeeze(issue ? issueText(issue) : "");
+    const words = squeeze(issueText);
     const isExample = ({ script, input }: ResultFinding): boolean =>
       script === 0 && words.includes(squeeze(input));
     if (!changed.every(isExample)) return panelOf(ballots);

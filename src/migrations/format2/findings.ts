@@ -1,16 +1,7 @@
 // What the ballots of format 2 judged, and what their marks came to.
-import {
-  blockElection,
-  observationOf,
-  todayKey,
-  type AnswerOf,
-  type BlockedElection,
-  type Cell,
-  type Election,
-  type Mark,
-  type Patch,
-} from "../../core/election/election.ts";
+import type { AnswerOf, BlockedElection, Cell, Mark, Patch } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
+import { blockElection, observationOf, todayKey, type Election } from "./record.ts";
 import { awaitTasks, majorityOf, panelOf, pollPanel, type OpenElection } from "./samples.ts";
 
 /** Stored results, and the ids of findings, hold these words. */
@@ -41,20 +32,7 @@ type Subject =
 
 export type ResultFinding = Extract<Finding, { readonly kind: "result" }>;
 
-type IdOf = (...parts: readonly string[]) => string;
-
-const digestOf: IdOf = (...parts) => digest(JSON.stringify(parts)).slice(0, 12);
-
-interface Memo {
-  readonly ids: Map<string, string>;
-  readonly found: { readonly given: readonly unknown[]; readonly findings: readonly Finding[] }[];
-}
-
-/**
- * An election is decided from its start at each event, so reading a journal would compute the same
- * findings again and again. The key is the election's observation of today's code.
- */
-const memos = new WeakMap<object, Memo>();
+const idOf = (...parts: readonly string[]): string => digest(JSON.stringify(parts)).slice(0, 12);
 
 /** An error without what differs between versions that fail alike: frames, lines, addresses. */
 const withoutPlaces = (error: string): string =>
@@ -71,37 +49,7 @@ export function findingsOf(
   read: boolean,
   later: readonly string[] = [],
 ): readonly Finding[] {
-  const base = observationOf(election, todayKey);
-  if (!base) return computeFindings(election, versions, read, later, digestOf);
-  const memo = memos.get(base) ?? { ids: new Map<string, string>(), found: [] };
-  memos.set(base, memo);
-  const given = [
-    read,
-    later.join(),
-    ...versions.map(({ key }) => observationOf(election, key) ?? key),
-  ];
-  const known = memo.found.find(
-    (one) => one.given.length === given.length && one.given.every((part, i) => part === given[i]),
-  );
-  if (known) return known.findings;
-  const findings = computeFindings(election, versions, read, later, (...parts) => {
-    const text = JSON.stringify(parts);
-    const id = memo.ids.get(text) ?? digestOf(...parts);
-    memo.ids.set(text, id);
-    return id;
-  });
-  memo.found.push({ given, findings });
-  return findings;
-}
-
-function computeFindings(
-  election: Election,
-  versions: readonly Patch[],
-  read: boolean,
-  later: readonly string[],
-  idOf: IdOf,
-) {
-  const results = resultsOf(election, versions, idOf);
+  const results = resultsOf(election, versions);
   const cases = versions.flatMap(({ key }) =>
     (observationOf(election, key)?.suites ?? []).flatMap(({ suite, failed }) =>
       (later.includes(suite) ? [] : failed).map(({ name, error }): Finding => {
@@ -125,7 +73,7 @@ function computeFindings(
   );
 }
 
-function resultsOf(election: Election, versions: readonly Patch[], idOf: IdOf): ResultFinding[] {
+function resultsOf(election: Election, versions: readonly Patch[]): ResultFinding[] {
   const placeOf = ({ script, input }: Cell): string => `${script} ${input}`;
   const cellsOf = (key: string): ReadonlyMap<string, Cell> =>
     new Map(observationOf(election, key)?.cells.map((cell) => [placeOf(cell), cell]));

@@ -1,6 +1,7 @@
 // Which versions behaved alike in format 2, which were out, and which was the best.
-import { lintWarning, type Patch, type Solution } from "../../core/election/election.ts";
+import type { Patch, Solution } from "../../core/election/election.ts";
 import { isRefused, type ResultFinding, type RuledFinding, type Ruling } from "./findings.ts";
+import { lintWarning } from "./record.ts";
 
 export interface Candidate {
   readonly patch: Solution;

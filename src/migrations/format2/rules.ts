@@ -1,106 +1,86 @@
 // The rules that a run of format 2 had for each unit, and what they made of its election.
-import { isNewCode } from "../../features/modules/model/brief.ts";
-import { isDecidedByProver, isProofUnit } from "../../features/proofs/run.ts";
-import { openRounds } from "../../core/review-comments/run/remarks.ts";
-import {
-  dutyOf,
-  hasLeadAuthor,
-  runsScripts,
-  scriptedRequirements,
-  testBatches,
-} from "../../features/whole-program/run/closing-units.ts";
-import type { Unit } from "../../core/brief/brief.ts";
-import { blockElection, observationOf, type Election } from "../../core/election/election.ts";
-import {
-  emptyCount,
-  type Count,
-  type UnitOutcome,
-  type Winner,
-} from "../../core/election/outcome.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import type { Count, UnitOutcome, Winner } from "../../core/election/outcome.ts";
 import { clipText } from "../../core/text/clip.ts";
-import type { Started } from "../../core/run/started.ts";
-import type { Run } from "../../core/run/state.ts";
-import { requirementsOf, usesSandbox } from "../../core/run/unit/terms.ts";
+import type { Facts, UnitTerms, WholeProgram } from "../facts.ts";
+import type { StoredStart } from "../format3.ts";
+import { originOf, stopRuleOf } from "../stop-rule.ts";
 import { decideRound } from "./conformance.ts";
 import { countUnit, type ElectionRules } from "./decide.ts";
+import { blockElection, observationOf, type Election } from "./record.ts";
 import { awaitTasks, panelOf, type OpenElection } from "./samples.ts";
-import { originOf, stopRuleOf, type StopRule } from "../stop-rule.ts";
 
-/** Each changed rule added one of these to `started`. A run without it kept the earlier rule. */
-interface Switches {
-  readonly solvesIndependently?: true;
-  readonly reviewsStructure?: true;
-  /** A winner is never replaced for its size. Before, it was split once, under a new brief. */
-  readonly keepsLarge?: true;
-  /** In a large unit, ballots settle what they can. */
-  readonly settlesByBallot?: true;
-  /** They do so in any unit, two judge a changed working call, and a miss is no regression. */
-  readonly judgesByIssue?: true;
-  /** A refused result weighs more than one that ballots prefer, and their reading breaks ties. */
-  readonly putsFaultsFirst?: true;
-}
-
-export const switchesOf = ({ started }: Run): Started & Switches => started;
+// Each changed rule added a switch to `started`. A run without it kept the earlier rule.
+// - keepsLarge: A winner is never replaced for its size. Before, it was split once.
+// - settlesByBallot: In a large unit, ballots settle what they can.
+// - judgesByIssue: They do so in any unit, two judge a changed working call, and a miss is no
+//   regression.
+// - putsFaultsFirst: A refused result weighs more than one that ballots prefer, and their reading
+//   breaks ties.
+// - solvesIndependently: No tests are asked for where the test command only builds.
+// - reviewsStructure: An agent plans refactorings, and conformance tests go by document.
 
 /** Without `judgesByIssue`, only votes settled the differences up to this planned size. */
 const votedLinesMax = 150;
 
-function rulesOf(run: Run, i: number, unit: Unit): ElectionRules {
-  const { started } = run;
+function rulesOf(started: StoredStart, terms: UnitTerms, facts: Facts): ElectionRules {
   const { vote, roles, shortPrompts } = started.config;
-  const { issue, judgesByIssue, settlesByBallot, putsFaultsFirst } = switchesOf(run);
-  const observes = usesSandbox(run);
-  const areUnrunnable =
-    switchesOf(run).solvesIndependently && run.baseTests.findings?.test.isBuildOnly;
-  const isProof = isProofUnit(started, unit);
+  const { judgesByIssue, settlesByBallot, putsFaultsFirst } = started;
+  const { unit, requirements, isProof, usesSandbox: observes } = terms;
+  const run = facts.run();
+  const areUnrunnable = started.solvesIndependently && terms.isBuildOnly;
   const hasTests = unit.tests.length > 0 && !areUnrunnable && !isProof;
   const testAuthors = Math.max(vote.testAuthors, roles?.tests || shortPrompts ? 1 : 0);
-  const duty = dutyOf(run, unit)?.kind;
+  const duty = terms.duty?.kind;
   const isCompared = !duty || ["cleanup", "refactoring", "threshold"].includes(duty);
-  const requirements = requirementsOf(run, i);
   const firstWins = { unanimous: 1, lead: 1, strataMin: 1, weighted: false };
+  const isCreated = (ref: string) => unit.creates?.includes(ref.replace(/#.*$| \d+-\d+$/u, ""));
   return {
-    rule: { ...stopRuleAtStart(run), ...(isDecidedByProver(started, unit) && firstWins) },
+    rule: {
+      ...stopRuleOf({ ...started, strata: run.strata }),
+      ...(terms.isDecidedByProver && firstWins),
+    },
     testAuthors: hasTests ? testAuthors : 0,
     withTests: hasTests && testAuthors === 0,
     scripts: observes && isCompared && !isProof && !unit.onlyTests ? vote.scripts : 0,
     ballots: vote.ballots,
     observes,
-    isNew: isNewCode(unit),
+    isNew: unit.creates !== undefined && unit.files.every(isCreated),
     settlesByBallot: judgesByIssue ?? (settlesByBallot && unit.lines > votedLinesMax) ?? false,
-    ...(judgesByIssue && { judgesByIssue, issue }),
+    ...(judgesByIssue && { judgesByIssue }),
     ...(putsFaultsFirst && { putsFaultsFirst }),
+    issueText: run.issueText,
     read:
       Boolean(unit.onlyTests) ||
       unit.generate !== undefined ||
-      openRounds(run, i).length > 0 ||
+      terms.hasOpenRequests ||
       requirements.some(({ read }) => read),
     examples: duty ? [] : requirements.flatMap(({ example }) => example ?? []),
-    originOf: (sample) => originOf(started, sample),
+    originOf: (sample) => originOf(run, sample),
   };
 }
-
-/** Replaced models weigh alike, but the rule stayed that of the first ones. */
-const stopRuleAtStart = ({ started, rule }: Run): StopRule => ({
-  ...stopRuleOf(started),
-  weighted: rule.weighted ?? false,
-});
 
 interface Counted {
   readonly outcome: OpenElection | UnitOutcome;
   readonly count: Count;
 }
 
+const noCount: Count = { samples: 0, leader: null, versions: [], faults: [] };
+
 /** What the election of unit `i` waited for, or had come to. */
-export function countElection(run: Run, i: number, unit: Unit, election: Election): Counted {
-  const duty = dutyOf(run, unit);
-  if (duty?.kind === "conformance") return { outcome: roundOf(run, election), count: emptyCount };
+export function countElection(
+  started: StoredStart,
+  facts: Facts,
+  i: number,
+  election: Election,
+): Counted {
+  const terms = facts.terms(i);
+  const { duty, program } = terms;
+  if (duty?.kind === "conformance" && program)
+    return { outcome: roundOf(started, program, election), count: noCount };
   const recheck = observationOf(election, "branch/recheck");
-  if (duty?.kind === "fix" && (run.units[i]?.attempt ?? 1) > 1 && !recheck) {
-    return { outcome: awaitTasks([]), count: emptyCount };
-  }
-  const { outcome, count } = countUnit(election, rulesOf(run, i, unit));
+  if (duty?.kind === "fix" && (facts.unit(i)?.attempt ?? 1) > 1 && !recheck)
+    return { outcome: awaitTasks([]), count: noCount };
+  const { outcome, count } = countUnit(election, rulesOf(started, terms, facts));
   if (!duty) return { outcome, count };
   switch (outcome.kind) {
     case "open": {
@@ -114,7 +94,7 @@ export function countElection(run: Run, i: number, unit: Unit, election: Electio
       return { outcome: blocked, count };
     }
     case "elected": {
-      const won = { ...outcome.won, read: duty.kind === "readme" && !runsScripts(run) };
+      const won = { ...outcome.won, read: duty.kind === "readme" && !program?.runsScripts };
       return {
         outcome: duty.kind === "refactoring" ? acceptRefactoring(won) : { ...outcome, won },
         count,
@@ -123,15 +103,46 @@ export function countElection(run: Run, i: number, unit: Unit, election: Electio
   }
 }
 
-const roundOf = (run: Run, election: Election) =>
-  decideRound(election, {
-    batches: testBatches(run).length,
-    measures: scriptedRequirements(run).length,
-    ballots: panelOf(run.started.config.vote.ballots),
-    reviewsStructure: switchesOf(run).reviewsStructure === true,
-    hasLead: hasLeadAuthor(run),
-    last: run.features.wholeProgram?.last,
+function roundOf(started: StoredStart, program: WholeProgram, election: Election) {
+  const reviewsStructure = started.reviewsStructure === true;
+  const batches = countBatches(program, reviewsStructure);
+  return decideRound(election, {
+    batches,
+    measures: program.scriptedMeasures,
+    ballots: panelOf(started.config.vote.ballots),
+    reviewsStructure,
+    hasLead: reviewsStructure && batches > 1,
+    last: program.lastRound,
   });
+}
+
+type Sections = WholeProgram["sections"];
+
+/** How many agents wrote conformance tests. */
+function countBatches({ sections, batchChars }: WholeProgram, isByDocument: boolean): number {
+  const pack = (parts: readonly Sections[], sectionsMax: number): Sections[] => {
+    const groups: Sections[] = [];
+    for (const part of parts) {
+      const both = [...(groups.at(-1) ?? []), ...part];
+      const fits = both.reduce((sum, { chars }) => sum + chars, 0) <= batchChars;
+      if (groups.length > 0 && fits && both.length <= sectionsMax) groups.splice(-1, 1, both);
+      else groups.push(part);
+    }
+    return groups;
+  };
+  const documents = [...Map.groupBy(sections, ({ path }) => path).values()];
+  const topics = isByDocument ? pack(documents, Infinity) : [sections];
+  const batches = topics.flatMap((topic) =>
+    pack(
+      topic.map((one) => [one]),
+      30,
+    ),
+  );
+  return Math.max(1, batches.length);
+}
+
+const testPath =
+  /(?:^|\/)(?:(?:tests?|__tests__|specs?|testdata)\/|test_)|[._-](?:tests?|specs?)\.|Tests?\./u;
 
 /** No ballot can excuse a change of behaviour. The tests in its patch are verified with it. */
 function acceptRefactoring(won: Winner): UnitOutcome {
@@ -140,7 +151,7 @@ function acceptRefactoring(won: Winner): UnitOutcome {
     return blockElection(`it changes the result of ${clipText(changed.input, 200)}`, won.diff);
   if (won.flags.length > 0) return blockElection(`it has the red flag ${won.flags[0]}`, won.diff);
   const { code = [], tests = [] } = Object.groupBy(won.code, ({ path }) =>
-    isTestPath(path) ? "tests" : "code",
+    testPath.test(path) ? "tests" : "code",
   );
   return { kind: "elected", won: { ...won, code, tests } };
 }

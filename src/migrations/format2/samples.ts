@@ -1,16 +1,14 @@
 // Which samples of an election counted, and which it still waited for.
-import {
-  blockElection,
-  sampleAt,
-  type Answer,
-  type AnswerOf,
-  type BlockedElection,
-  type DrawnSample,
-  type Election,
-  type Role,
-  type Seat,
-  type SpoiledAnswer,
+import type {
+  Answer,
+  AnswerOf,
+  BlockedElection,
+  DrawnSample,
+  Role,
+  Seat,
+  SpoiledAnswer,
 } from "../../core/election/election.ts";
+import { blockElection, sampleAt, type Election } from "./record.ts";
 
 /** A reader needs only the seats of what is awaited, and the keys of the versions to observe. */
 export interface OpenElection {

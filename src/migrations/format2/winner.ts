@@ -1,13 +1,12 @@
 // The behaviour and the tests of a winner in format 2, and the question where there was none.
 import type { Question } from "../../core/brief/brief.ts";
 import { setupFor } from "../../core/comparison/pasteable-calls.ts";
-import {
-  blockElection,
-  lintWarning,
-  observationOf,
-  type AnswerOf,
-  type BlockedElection,
-  type Election,
+import type {
+  Answer,
+  AnswerOf,
+  Breach,
+  Patch,
+  BlockedElection,
 } from "../../core/election/election.ts";
 import type { Behaviour, ChangedRow, OpenResult } from "../../core/election/outcome.ts";
 import { clipAround, clipText } from "../../core/text/clip.ts";
@@ -20,6 +19,7 @@ import {
   type RuledFinding,
 } from "./findings.ts";
 import { resultsIn, type Candidate } from "./ranking.ts";
+import { blockElection, lintWarning, observationOf, type Election } from "./record.ts";
 import { awaitTasks, collectAnswers, type OpenElection } from "./samples.ts";
 
 /** What ballots noticed in a version, or between it and its rivals, that the issue leaves open. */
@@ -203,4 +203,41 @@ export function questionOn(
     options,
     ...(setup.length > 0 && { setup }),
   };
+}
+
+const breachCause = ({ requirement, ran }: Breach): string =>
+  `the contract of ${requirement} ${ran ? "does not hold" : "could not be run"}`;
+
+/**
+ * The question for an election in which no version is viable; null if no contract is to blame.
+ * @param areOut whether versions that meet the contracts were refused for their behaviour.
+ */
+export function contractQuestion(
+  answers: readonly Answer[],
+  cause: string,
+  areOut: boolean,
+): Question | null {
+  const last = answers.flatMap((one) => ("breaches" in one && one.breaches?.slice(-1)) || []);
+  const [most = []] = [...Map.groupBy(last, breachCause).values()].toSorted(
+    (a, b) => b.length - a.length,
+  );
+  const direct = last.find((one) => breachCause(one) === cause);
+  const breach = direct ?? (areOut && 2 * most.length > answers.length ? most[0] : undefined);
+  if (!breach) return null;
+  const { requirement, problem, ran } = breach;
+  const unmet = direct ? "No answer meets it" : "The answers that meet it fail other checks";
+  const what = ran ? `${unmet}. Counter-example:` : "It could not be run:";
+  const text =
+    `Is the contract of ${requirement} right? ${what} ${clipText(problem, 520)} ` +
+    "To correct it, answer with the whole new contract; any other words keep it.";
+  const options = ["Keep the contract and fix the code", "Remove the contract"];
+  return { text, options, contract: requirement };
+}
+
+/** The lines that raised flags in the code and its tests, at most 20 for each flag. */
+export function flaggedField(code: Patch["flagged"] = [], tests: Patch["flagged"] = []) {
+  const unique = new Map([...code, ...tests].map((one) => [JSON.stringify(one), one]));
+  const byFlag = Map.groupBy(unique.values(), ({ id }) => id);
+  const flagged = [...byFlag.values()].flatMap((same) => same.slice(0, 20));
+  return flagged.length === 0 ? {} : { flagged };
 }

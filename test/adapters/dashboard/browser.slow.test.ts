@@ -13,7 +13,7 @@ import type { Event } from "../../../src/core/run/event.ts";
 import { openServer } from "../../../src/service/http-server.ts";
 import { open } from "../../cli/quorum.ts";
 import { name, stage as service, started, statusOf, tearDown } from "../../cli/verbs/app.ts";
-import { eventsOf } from "../../golden/golden.ts";
+import { storedEventsOf } from "../../golden/golden.ts";
 import { withoutSandbox } from "../../service/quick.ts";
 import { until } from "../../until.ts";
 import { hasChromium, measure, needsChromium, useChromium } from "./chromium.ts";
@@ -46,7 +46,7 @@ const outside = /^(?:title|body|says|quote|does|diff|why|text|login|cause|fault)
 
 /** Every text of people and models gets markup and a word that is wider than a phone. */
 const poisoned = (story: string): readonly Event[] =>
-  JSON.parse(JSON.stringify(eventsOf(story)), (key, value: unknown) =>
+  JSON.parse(JSON.stringify(storedEventsOf(story)), (key, value: unknown) =>
     outside.test(key) && typeof value === "string" ? `${hostile}\u202e${"W".repeat(80)}` : value,
   );
 

@@ -7,7 +7,7 @@ import * as story from "../../core/report/story.ts";
 import { patch } from "../../core/run/answers.ts";
 import { journalOf } from "../../core/run/facts.ts";
 import { alarming, soothing } from "../../features/risk/models.ts";
-import { eventsOf, names } from "../../golden/golden.ts";
+import { storedEventsOf, names } from "../../golden/golden.ts";
 import { add, stage } from "./stage.ts";
 
 const lists = ["/", "/waiting", "/outcomes", "/spending", "/health"];
@@ -40,12 +40,11 @@ it("follows an election of an earlier release from its first answer to its winne
   const { play, path } = add(journal, "repaired");
   const at = async (version: number) => (play(version), pass(), (await get(`${path}/u1-1`)).text);
   expect(await at(17)).toMatch(/Open Waiting for 1 solution\..* A Version \w+ Written by 1 agent/);
-  expect(await at(34)).toMatch(/What tells them apart .* say\(null\) Today nothing/);
   const end = await at(40);
   expect(end).toContain("Elected 2–0");
-  expect(end).toMatch(/B Version right Elected .* A fix of another version/);
-  expect(end).toContain("By the issue's words Regression");
-  const calls = eventsOf("repaired").filter((one) => one.kind === "called" && one.unit === 0);
+  expect(end).toMatch(/B Version right Taken/);
+  expect(end).toContain("by the issue's words");
+  const calls = storedEventsOf("repaired").filter((one) => one.kind === "called" && one.unit === 0);
   expect(end).toContain(` ${calls.length} model calls`);
 });
 
@@ -53,7 +52,7 @@ it("shows the solutions that an election kept after a person's choice", async ()
   const { journal, get } = stage();
   const { play, path } = add(journal, "chosen-among-solutions");
   play();
-  expect((await get(`${path}/u1-2`)).text).toMatch(/Version right Elected/);
+  expect((await get(`${path}/u1-2`)).text).toMatch(/Version right Taken/);
 });
 
 it("lists what waits with its question, command and issue, until it is answered", async () => {
@@ -94,7 +93,7 @@ it("lists what has waited longest first, at equal risk", async () => {
   const { journal, get } = stage();
   for (const [i, hours] of [2, 3, 1].entries()) {
     const earlier = (event: Event): Event => ({ ...event, at: event.at - hours * 3_600_000 });
-    const events = eventsOf("chosen-for-unit").map(earlier);
+    const events = storedEventsOf("chosen-for-unit").map(earlier);
     add(journal, events, { issue: i + 1, title: `Waited ${hours}` }).play(33);
   }
   expect((await get("/waiting")).text).toMatch(/Waited 3 .* Waited 2 .* Waited 1 /);
@@ -107,7 +106,7 @@ it("adds up spending by repository and day, with cached tokens", async () => {
     const at = 1_700_000_000_000 + day * 86_400_000;
     return { kind: "called", at, unit: null, microUsd, ...tokens, ...more };
   };
-  const started = eventsOf("plain").slice(0, 1);
+  const started = storedEventsOf("plain").slice(0, 1);
   const lost = call(1, 700_000, { interrupted: true, cachedInputTokens: 0 });
   add(journal, [...started, call(0, 100_000), call(1, 200_000), lost]).play();
   add(journal, [...started, call(1, 1_000_000)], { id: 2, name: "other" }).play();
@@ -153,7 +152,7 @@ it("redacts secrets, and shows a damaged run beside the others", async () => {
   const { journal, get } = stage();
   registerSecrets(["dashboard-test-8f2c1a9b7d"]);
   add(journal, "plain", { title: "Key dashboard-test-8f2c1a9b7d" }).play();
-  const damaged = add(journal, eventsOf("plain").slice(1), { issue: 8 });
+  const damaged = add(journal, storedEventsOf("plain").slice(1), { issue: 8 });
   damaged.play();
   expect((await get("/")).text).toMatch(/Unreadable .* Key \[redacted\] Done/);
   expect((await get(damaged.path)).text).toContain("cannot be read to its end");
@@ -161,7 +160,7 @@ it("redacts secrets, and shows a damaged run beside the others", async () => {
 
 it("reads each event of 2,000 open and 1,500 ended runs once, and lets others run", async () => {
   const { journal, get, pass, eventsRead } = stage();
-  const story = eventsOf("approved").slice(0, 6);
+  const story = storedEventsOf("approved").slice(0, 6);
   const runs = Array.from({ length: 3500 }, (_, i) => add(journal, story, { issue: i + 1 }));
   for (const [i, { play, run }] of runs.entries()) {
     play(5);

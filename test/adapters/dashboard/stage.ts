@@ -14,7 +14,7 @@ import { runId } from "../../../src/core/run/names.ts";
 import type { Health } from "../../../src/engine/dashboard-ports.ts";
 import type { Clock, Journal } from "../../../src/engine/ports.ts";
 import type { CommitLogs } from "../../../src/features/outcomes/engine.ts";
-import { eventsOf } from "../../golden/golden.ts";
+import { storedEventsOf } from "../../golden/golden.ts";
 import { keys } from "../../keys.ts";
 
 /** An hour after the recorded journals begin. */
@@ -32,11 +32,14 @@ export function add(journal: Journal, story: string | readonly Event[], place: P
   const { id = 1, name = "hello", issue = 7, title = "Title" } = place;
   const repository = { installation: 1, id, owner: "octo", name };
   const run = runId(repository, issue, "aaaa");
-  const events = (typeof story === "string" ? eventsOf(story) : story).map((event) =>
-    event.kind === "started"
+  const told = typeof story === "string" ? storedEventsOf(story) : story;
+  const former = told[0]?.kind === "started" ? told[0].issue.number : 0;
+  const events = told.map((event): Event => {
+    if (event.kind === "chosen" && event.issue === former) return { ...event, issue };
+    return event.kind === "started"
       ? { ...event, run, repository, issue: { ...event.issue, number: issue, title } }
-      : event,
-  );
+      : event;
+  });
   let version = 0;
   const play = (to = events.length): void => {
     if (to > version) journal.append(run, version, events.slice(version, to));

@@ -11,7 +11,6 @@ import {
   childPart,
   commit,
   elect,
-  electByBallot,
   failing,
   fold,
   line,
@@ -173,15 +172,6 @@ describe("a unit's new brief", () => {
     const run = plus(start, readyUnit(0, a), looked(0, a, "red"), briefed(other, { unit: 0 }));
     expect(run.plan.units[0]).toMatchObject({ title: "Unit u1", does: "better" });
     expect(stateOf(run, 0)).toMatchObject({ branch: a, pull: 100, phase: { kind: "voting" } });
-  });
-
-  it("was asked for a winner that is too large in early journals of format 2", () => {
-    const large = { flags: ["large"] };
-    const run = plus(opened(two, { ...replan, format: 2 }), electByBallot(0, 1, large));
-    expect([stateOf(run, 0).phase.kind, run.spend.noAgreement]).toEqual(["briefing", 0]);
-    expect(stateOf(plus(run, unusable), 0).phase).toMatchObject({ won: large });
-    const twice = plus(run, briefed(two, { unit: 0 }), electByBallot(0, 2, large));
-    expect(stateOf(twice, 0).phase).toMatchObject({ won: large });
   });
 
   it("does not take another unit's requirement for one that it numbered alike", () => {

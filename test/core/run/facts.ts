@@ -99,7 +99,7 @@ export type Told = Event | readonly Event[];
 export function stepsOf(before: Run | null, event: Event): readonly (readonly [Event, Run])[] {
   const run = evolve(before, event);
   const mayDecide = ["answered", "observed", "retried", "budgetRaised", "decided"];
-  const isCounted = mayDecide.includes(event.kind) && run.started.format === journalFormat;
+  const isCounted = mayDecide.includes(event.kind);
   const due = isCounted ? allDueActions(run).map(({ action }) => action) : [];
   const result = due.find((action) => action.kind === "decide");
   return [

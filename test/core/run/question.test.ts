@@ -100,8 +100,7 @@ describe("the solutions that led to a question", () => {
     expect(after.phase).toHaveProperty("election.samples.length", 4);
   });
 
-  it("are written anew after a person's own words, and in older journals", () => {
+  it("are written anew after a person's own words", () => {
     expect(rolesAfter("Throw an error.", { keepsSolutions: true })).toEqual([]);
-    expect(rolesAfter("A")).toEqual([]);
   });
 });

@@ -7,7 +7,7 @@ import { firstEstimateOf } from "../../../src/features/cost-estimate/run/forecas
 import { modelTerms, unitCostsOf } from "../../../src/features/cost-estimate/run/past-runs.ts";
 import { compared } from "../../core/run/answers.ts";
 import * as facts from "../../core/run/facts.ts";
-import { eventsOf } from "../../golden/golden.ts";
+import { storedEventsOf } from "../../golden/golden.ts";
 
 const pastOf = (chunks: readonly (readonly Event[])[]) =>
   readPast({ read: () => chunks }, facts.startedWith().run);
@@ -45,7 +45,7 @@ const past = pastOf([events]);
 
 describe("a run that corrects the findings of a check", () => {
   it("teaches nothing about the cost of a unit", () => {
-    expect(pastOf([eventsOf("corrected-pull")])).toMatchObject([{ unitCost: null }]);
+    expect(pastOf([storedEventsOf("corrected-pull")])).toMatchObject([{ unitCost: null }]);
   });
 
   it("is not warned of what solving would cost", () => {
@@ -92,6 +92,6 @@ describe("the past", () => {
   });
 
   it("learns nothing from format 1, whose calls did other work", () => {
-    expect(pastOf([eventsOf("format1/done")])).toMatchObject([{ unitCost: null }]);
+    expect(pastOf([storedEventsOf("format1/done")])).toMatchObject([{ unitCost: null }]);
   });
 });

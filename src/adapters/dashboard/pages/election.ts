@@ -5,20 +5,15 @@ import {
   emptyElection,
   examinedPatches,
   inOrderOfSeats,
-  observationOf,
   type DrawnSample,
   type Election,
-  type Mark,
-  type Patch,
 } from "../../../core/election/election.ts";
 import type { Claim } from "../../../core/election/examination.ts";
-import { emptyCount } from "../../../core/election/outcome.ts";
 import { majorityOf, panelOf } from "../../../core/election/samples.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import { capitalize, many } from "../../../core/report/numbers.ts";
 import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
-import { findingsOf, type Finding as BallotFinding } from "../../../migrations/format2/findings.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { readFindings, type Finding } from "../../../core/election/findings.ts";
 import { leadAfterExamination, leadAfterFault } from "../../../core/election/when-the-vote-ends.ts";
@@ -31,7 +26,6 @@ import { isPollOpen, type Poll } from "../fold.ts";
 import type { Page } from "../frame.ts";
 import { markup, type Html, type HtmlValue } from "../html.ts";
 import {
-  bar,
   block,
   code,
   details,
@@ -91,14 +85,12 @@ ${facts(issueLink(context, summary), `${name}, attempt ${poll.attempt}`)}</div>`
 function marginText(run: Run, index: number, poll: Poll): [string, string] {
   if (poll.of === "brief") return approvalsNeeded(run.started.config.vote.ballots);
   const rules = index < 0 ? null : electionRulesOf(run, index);
-  const { unanimous, lead } = rules?.rule ?? run.rule;
+  const { lead } = rules?.rule ?? run.rule;
   const [patch] = examinedPatches(poll.election ?? emptyElection);
-  return isByBallots(poll)
-    ? [many(unanimous, "vote"), `or a lead of ${lead} after dissent`]
-    : [
-        `A lead of ${rules ? leadAfterExamination(patch, rules) : lead}`,
-        `${rules ? leadAfterFault(rules) : lead} after an ordinary fault`,
-      ];
+  return [
+    `A lead of ${rules ? leadAfterExamination(patch, rules) : lead}`,
+    `${rules ? leadAfterFault(rules) : lead} after an ordinary fault`,
+  ];
 }
 
 function approvalsNeeded(ballots: number | null): [string, string] {
@@ -206,23 +198,24 @@ function briefText(brief: Brief): HtmlValue {
 /** Nothing for the check of a whole program, in which no versions compete. */
 function codeSections(run: Run, index: number, poll: Poll): HtmlValue {
   if (dutyOf(run, run.plan.units[index])) return null;
-  if (isByBallots(poll)) return versionSections(poll);
   const { election = emptyElection, decided } = poll;
   const samples = election.samples.toSorted(inOrderOfSeats);
   const none = decided ? "There were none." : "None has arrived yet.";
   const isRevision =
     samples.length > 0 && samples.every(({ role }) => role === "examine" || role === "vote");
   const unsolved = isRevision ? "None was needed: one agent changes the elected patch." : none;
-  const unvoted =
-    decided?.outcome.kind === "elected"
-      ? "A small fix on which the solutions agree needs none."
-      : none;
+  const won = decided && "won" in decided.outcome ? decided.outcome.won : null;
+  const unvoted = won?.examined ? "A small fix on which the solutions agree needs none." : none;
   const notes = [
     "An agent holds the solutions against the issue, and corrects the best.",
     "Fresh agents search the patch in turn, and correct what they find.",
   ];
   return [
-    section("answers", "Solutions", list(solutionRows({ ...election, samples }), unsolved)),
+    section(
+      "answers",
+      "Solutions",
+      list(solutionRows({ ...election, samples }, won?.key), unsolved),
+    ),
     section(
       "examinations",
       "Examinations",
@@ -233,11 +226,12 @@ function codeSections(run: Run, index: number, poll: Poll): HtmlValue {
   ];
 }
 
-function solutionRows(election: Election): readonly Html[] {
+/** @param elected the key of the winner, which counts as taken where nobody examined it. */
+function solutionRows(election: Election, elected?: string): readonly Html[] {
   const solutions = election.samples.flatMap(({ role, answer }) =>
     answer.kind === "code" && role !== "examine" && role !== "vote" ? answer : [],
   );
-  const { taken, comparison } = examinedPatches(election)[0]?.examination ?? {};
+  const { taken = elected, comparison } = examinedPatches(election)[0]?.examination ?? {};
   return distinctPatches(solutions).map(({ key, lines, summary, suite, diff: text }, i) => {
     const authors = solutions.filter((one) => one.key === key).length;
     const worse = comparison?.worse.find((one) => one.key === key);
@@ -331,124 +325,4 @@ ${i < restart && facts("No longer counts: the patch was corrected since")}
 ${answer.objections.map((one) => claimText("Objection", one, ["expected", one.should]))}
 ${answer.remote.map((one) => claimText("Rare fault, not corrected", one))}</li>`;
   });
-}
-
-// Elections of earlier releases, in which ballots judged results and solutions were the votes.
-
-/** One that was open at the upgrade goes on under today's rules, and gets an examination. */
-function isByBallots({ election = emptyElection, decided }: Poll): boolean {
-  const roles = new Set(election.samples.map(({ role }) => role));
-  const isCounted = decided?.of === "code" && decided.count.versions.length > 0;
-  return !roles.has("examine") && (isCounted || roles.has("script") || roles.has("review"));
-}
-
-type Standing = ReturnType<typeof standingOf>;
-
-const rowsMax = 50;
-
-const verdicts: Readonly<Record<Mark["verdict"], Html>> = {
-  asked: pill("good", "As asked"),
-  fine: pill("plain", "Acceptable"),
-  misses: pill("bad", "Misses the issue"),
-  breaks: pill("bad", "Regression"),
-  open: pill("warn", "Divided"),
-};
-
-function versionSections(poll: Poll): HtmlValue {
-  const { election = emptyElection } = poll;
-  const standing = standingOf(poll);
-  const versions = standing.versions.map((patch) => versionRow(election, standing, patch));
-  const rows = differenceRows(election, standing);
-  const none =
-    versions.length > 1 ? "No call or test has told them apart." : "There are no rivals.";
-  const left = rows.length > rowsMax ? ` The first ${rowsMax} of ${rows.length} are shown.` : "";
-  const notes = [
-    "Versions that behave alike pool their votes.",
-    `Calls with different results, and new tests that fail.${left}`,
-  ];
-  return [
-    section("answers", "Answers", list(versions, "None has arrived yet."), notes[0]),
-    section("apart", "What tells them apart", list(rows.slice(0, rowsMax), none), notes[1]),
-  ];
-}
-
-/** The count as it was recorded. An election without an outcome has none. */
-function standingOf(poll: Poll) {
-  const { election = emptyElection, decided } = poll;
-  const ended = decided?.of === "code" ? decided : null;
-  const patches = election.samples.flatMap(({ answer }) => (answer.kind === "code" ? answer : []));
-  const winner = ended?.outcome.kind === "elected" ? ended.outcome.won.key : null;
-  return { count: ended?.count ?? emptyCount, versions: distinctPatches(patches), winner };
-}
-
-function versionMark({ versions, count, winner }: Standing, key: string): Html {
-  const isOut = count.versions.find((one) => one.key === key)?.class === null;
-  const tone = key === winner ? "good" : isOut ? "bad" : "busy";
-  return mark(tone, letterOf(versions.findIndex((one) => one.key === key)));
-}
-
-function versionRow(election: Election, standing: Standing, patch: Patch): Html {
-  const { key, lines } = patch;
-  const { count, winner, versions } = standing;
-  const own = count.versions.find((one) => one.key === key);
-  const authors = election.samples.filter(({ answer }) => "key" in answer && answer.key === key);
-  const solutions = authors.filter(({ role }) => role === "code").length;
-  const [votes, samples] = [own?.votes ?? 0, count.samples];
-  const alike = count.versions
-    .filter((one) => one !== own && one.class === own?.class)
-    .map((one) => letterOf(versions.findIndex((other) => other.key === one.key)));
-  const status = !own
-    ? pill("plain", "Not counted")
-    : own.class === null
-      ? pill("bad", "Out")
-      : key === winner && pill("good", "Elected");
-  const suites = observationOf(election, key)?.suites ?? [];
-  const passed = suites.flatMap((suite) => suite.passed).length;
-  const tests = passed + suites.flatMap(({ failed }) => failed).length;
-  const isFix = authors.some(({ role }) => role === "repair");
-  const counts = own?.class != null;
-  return markup`<li id="version-${key}"><div class="spread">
-<h3 class="beside">${versionMark(standing, key)}Version ${key.slice(-7)}</h3>${status}</div>
-${facts(
-  counts && markup`${bar(votes, samples, "good")}${votes} of ${many(samples, "vote")}`,
-  counts && alike.length > 0 && `Pooled with ${alike.join(", ")}`,
-  solutions > 0 && `Written by ${many(solutions, "agent")}`,
-  isFix && `${solutions > 0 ? "Also a" : "A"} fix of another version`,
-  tests > 0 && `${passed} of ${many(tests, "new test")} passed`,
-)}
-${own?.fault && markup`<p><b class="bad">Refused:</b> ${prose(own.fault)}</p>`}
-${details(`diff-${key}`, many(lines, "changed line"), diff(patch.diff))}</li>`;
-}
-
-function differenceRows(election: Election, standing: Standing): readonly Html[] {
-  const observed = standing.versions.filter(({ key }) => observationOf(election, key));
-  const findings = findingsOf(election, observed, false);
-  const rulings = new Map(standing.count.rulings.map((one) => [one.finding, one]));
-  const outcome = (finding: BallotFinding, shown: Html): Html => {
-    const ruling = rulings.get(finding.id);
-    const isDismissed = finding.kind === "case" && /^(?:asked|fine)$/.test(ruling?.verdict ?? "");
-    const why = ruling?.why ? prose(capitalize(ruling.why), 400) : null;
-    const verdict = ruling ? verdicts[ruling.verdict] : pill("plain", "Not judged");
-    return markup`<div class="result">
-<span class="wrap">${finding.versions.map((key) => versionMark(standing, key))}</span>
-<span>${shown}<small>${why}</small></span>
-${isDismissed ? pill("plain", "Test dismissed") : verdict}</div>`;
-  };
-  const results = findings.filter((one) => one.kind === "result");
-  const calls = [...Map.groupBy(results, ({ row }) => row)].flatMap(([id, row]) => {
-    const [first, second] = row;
-    if (!first || !second) return [];
-    const texts = [first.today, ...row.map(({ result }) => result)].map(redact);
-    const shown = (text: string): Html => code(clipAround(redact(text), texts, 240), 400);
-    return markup`<li id="call-${id}"><h3>${code(first.input, 400)}</h3>
-<div class="result"><span class="muted">Today</span><span>${shown(first.today)}</span></div>
-${row.map((one) => outcome(one, shown(one.result)))}</li>`;
-  });
-  const failing = findings.filter((one) => one.kind === "case");
-  const cases = [...Map.groupBy(failing, ({ name }) => name)].map(
-    ([name, all]) => markup`<li id="case-${all[0]?.id}">
-<h3>Failing test: ${line(name)}</h3>
-${all.map((one) => outcome(one, markup`<small>${line(one.error, 200)}</small>`))}</li>`,
-  );
-  return [...calls, ...cases];
 }

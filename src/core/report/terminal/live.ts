@@ -102,7 +102,7 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
   faltered: actionFailedLine,
   failed: ({ because }) => `failed: ${because}`,
   issueEdited: () => "the issue was edited",
-  upgraded: () => "Quorum was updated: merged units stay, and a new brief covers what is left",
+  restored: ({ says }) => says ?? null,
   callWaited: ({ cause }) => `note: model calls have had to wait for ${callWaits[cause]}`,
   timeLimitMet: ({ limitMs }) => `note: ${timeLimitText(limitMs)}`,
   modelsReplaced: (_, run) => replacedModelsText(run, (name) => name),
@@ -211,7 +211,7 @@ function mergedLine({ unit, commit }: EventOf<"merged">, run: Run): string {
   return `${unitIdOf(run, unit)} merged as ${shortSha(commit)} (${progress})`;
 }
 
-export const unitIdOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
+const unitIdOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
 
 function measuredLine(event: EventOf<"measured" | "lineMeasured">, run: Run): string {
   const list = event.found.map(({ requirement, value, because }) => {
@@ -286,7 +286,7 @@ function decidedLine(event: EventOf<"decided">, run: Run): string | null {
 }
 
 /** Where an election has left the run or its unit; empty while it is open. */
-export const outcomeText = ({ unit, attempt }: ElectionRef, run: Run): string =>
+const outcomeText = ({ unit, attempt }: ElectionRef, run: Run): string =>
   unit === null ? briefOutcome(run) : unitOutcome(run, unit, attempt);
 
 const noUnits = { answer: "an answer", holds: "holds already", question: "a question" } as const;

@@ -12,7 +12,7 @@ import { treeOf } from "../../../core/patch/trees.ts";
 import { names } from "../../../golden/golden.ts";
 import { recorded } from "./recorded.ts";
 
-it.each(names().filter((name) => recorded(name).started.format === 2))(
+it.each(names().filter((name) => recorded(name).started.format < 3))(
   "accepts a real journal, which stays the same run: %s",
   (name) => {
     const { started, events, terms } = recorded(name);

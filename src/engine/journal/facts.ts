@@ -1,0 +1,128 @@
+// What the converters of older journals may know of a run, and the check that they lose nothing.
+import { issueRefusal, issueText } from "../../core/brief/issue.ts";
+import { assert, memoizeWeakly } from "../../core/kernel.ts";
+import { isSingle } from "../../core/pull-request/state.ts";
+import { openRounds } from "../../core/review-comments/run/remarks.ts";
+import type { Event } from "../../core/run/event.ts";
+import type { IssueSnapshot } from "../../core/run/started.ts";
+import type { Run } from "../../core/run/state.ts";
+import { electionPhaseOf } from "../../core/run/unit/state.ts";
+import { dutyOf, requirementsOf, unitContext, usesSandbox } from "../../core/run/unit/terms.ts";
+import { isDecidedByProver, isProofUnit } from "../../features/proofs/run.ts";
+import { specLimits } from "../../features/specification/model/section.ts";
+import {
+  runsScripts,
+  scriptedRequirements,
+  testBatches,
+} from "../../features/whole-program/run/closing-units.ts";
+import type { Facts, UnitFacts, UnitTerms, WholeProgram } from "../../migrations/facts.ts";
+
+/** @param latest the run after the last event that was folded. */
+export function factsOf(latest: () => Run | null): Facts {
+  const now = (): Run => {
+    const run = latest();
+    assert(run !== null, "a converter asks only after the first event");
+    return run;
+  };
+  return {
+    run() {
+      const { phase, briefing, status, started } = now();
+      const { models, strata } = started;
+      const briefAttempt = briefing.attempt;
+      return {
+        phase: phase.kind,
+        briefAttempt,
+        revision: status.revision,
+        models,
+        strata,
+        ...read(started.issue),
+      };
+    },
+    unit: (i) => unitFacts(now(), i),
+    terms: (i) => unitTerms(now(), i),
+  };
+}
+
+const read = memoizeWeakly((issue: IssueSnapshot) => ({
+  issueText: issueText(issue),
+  issueRefusal: issueRefusal(issue),
+}));
+
+function unitFacts(run: Run, i: number): UnitFacts | null {
+  const [state, unit] = [run.units[i], run.plan.units[i]];
+  if (!state || !unit) return null;
+  const { attempt, attemptsMax, phase } = state;
+  const open = electionPhaseOf(state);
+  return {
+    id: unit.id,
+    attempt,
+    attemptsMax,
+    phase: phase.kind,
+    cause: phase.kind === "blocked" ? phase.cause : null,
+    elects: open && (open.kind === "briefing" ? "brief" : "code"),
+    isRebriefed: state.rebriefed,
+    hasBranch: state.branch !== null,
+    hasChildRun: state.child !== null,
+  };
+}
+
+function unitTerms(run: Run, i: number): UnitTerms {
+  const { unit } = unitContext(run, i);
+  const duty = dutyOf(run, unit);
+  return {
+    unit,
+    duty,
+    requirements: requirementsOf(run, i),
+    isOnlyUnit: isSingle(run),
+    hasOpenRequests: openRounds(run, i).length > 0,
+    usesSandbox: usesSandbox(run),
+    isBuildOnly: run.baseTests.findings?.test.isBuildOnly === true,
+    isProof: isProofUnit(run.started, unit),
+    isDecidedByProver: isDecidedByProver(run.started, unit),
+    ...(duty && { program: wholeProgram(run) }),
+  };
+}
+
+const wholeProgram = (run: Run): WholeProgram => ({
+  runsScripts: runsScripts(run),
+  scriptedMeasures: scriptedRequirements(run).length,
+  sections: testBatches(run)
+    .flat()
+    .map(({ path, text }) => ({ path, chars: text.length })),
+  batchChars: specLimits(run.started.config).batch * 0.6,
+  lastRound: run.features.wholeProgram?.last,
+});
+
+/**
+ * Whether a paid call, an answer, a push or a merge has found its place, since `evolve` ignores an
+ * event that does not fit. It may have come too late, as it did for the release that wrote it.
+ * @param run the run after the event.
+ * @param begun the run after its first event.
+ */
+export function hasArrived(event: Event, run: Run, begun: Run): boolean {
+  // A run that is refused at its start does no work, so one that has worked was not refused then.
+  if (run.phase.kind === "failed" && run.phase !== begun.phase) return true;
+  const unitAt = (i: number | null) =>
+    run.phase.kind !== "failed" && (i === null || i in run.units);
+  switch (event.kind) {
+    case "called":
+    case "answered":
+    case "opened":
+      return unitAt(event.unit);
+    case "restored":
+      return !event.change || !("unit" in event.change) || unitAt(event.change.unit);
+    case "pushed": {
+      const { attempt = 0, phase } = run.units[event.unit] ?? {};
+      const isUnelected = phase?.kind === "voting" || phase?.kind === "waiting";
+      return attempt > event.attempt || (attempt === event.attempt && !isUnelected);
+    }
+    case "merged": {
+      const state = run.units[event.unit];
+      // A merge may overtake what sent its unit back to work.
+      const isOvertaking = state?.phase.kind !== "elected" && (state?.pushedWon ?? state?.child);
+      return state?.phase.kind === "merged" || Boolean(isOvertaking);
+    }
+    default:
+      return true;
+  }
+}

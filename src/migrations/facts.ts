@@ -1,0 +1,68 @@
+// What the converters of formats 1 and 2 ask about the run so far. Those record no outcomes, and
+// what led to one may depend on commands, CI and merges, which only the fold can follow.
+import type { Requirement, Unit } from "../core/brief/brief.ts";
+import type { Round } from "../core/election/outcome.ts";
+
+/** The journal's edge answers with plain data, as of the last event that a converter yielded. */
+export interface Facts {
+  run(): RunFacts;
+  /** Null for a unit that the plan does not have. */
+  unit(index: number): UnitFacts | null;
+  /** Only for a unit that the plan has. */
+  terms(index: number): UnitTerms;
+}
+
+interface RunFacts {
+  /** Such as `briefing`, `approval` or `failed`. */
+  readonly phase: string;
+  readonly briefAttempt: number;
+  /** Of its status comment. */
+  readonly revision: number;
+  /** The issue as agents read it, and why it is too long for a run of today. */
+  readonly issueText: string;
+  readonly issueRefusal: string | null;
+  /** A run may have replaced the models that it began with. */
+  readonly models: readonly { readonly weight: number }[];
+  readonly strata: number;
+}
+
+export interface UnitFacts {
+  readonly id: string;
+  readonly attempt: number;
+  readonly attemptsMax: number;
+  /** Such as `elected`, `blocked` or `merged`. */
+  readonly phase: string;
+  /** Why it is blocked. */
+  readonly cause: string | null;
+  /** What its open election is about. */
+  readonly elects: "brief" | "code" | null;
+  readonly isRebriefed: boolean;
+  readonly hasBranch: boolean;
+  readonly hasChildRun: boolean;
+}
+
+/** What the election of a unit's code depended on in format 2, besides the run's first event. */
+export interface UnitTerms {
+  readonly unit: Unit;
+  readonly duty: Unit["duty"];
+  readonly requirements: readonly Requirement[];
+  readonly isOnlyUnit: boolean;
+  readonly hasOpenRequests: boolean;
+  readonly usesSandbox: boolean;
+  /** The test command only builds. */
+  readonly isBuildOnly: boolean;
+  readonly isProof: boolean;
+  readonly isDecidedByProver: boolean;
+  /** Present for a unit with a duty. */
+  readonly program?: WholeProgram;
+}
+
+export interface WholeProgram {
+  readonly runsScripts: boolean;
+  /** How many requirements are measured by an agent's script. */
+  readonly scriptedMeasures: number;
+  /** The sections that get conformance tests, and the characters that one agent reads at most. */
+  readonly sections: readonly { readonly path: string; readonly chars: number }[];
+  readonly batchChars: number;
+  readonly lastRound: Round | undefined;
+}
