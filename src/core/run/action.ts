@@ -214,7 +214,7 @@ const table = {
   /** Creates the run branch, or reads the head of the base branch if units go there. */
   openBranch: {
     name: "Creating the run branch",
-    key: (_: { at: Sha }) => "openLine",
+    key: (_action: { at: Sha }) => "openLine",
     access: "write",
     events: ["lineOpened"],
   },
@@ -228,7 +228,7 @@ const table = {
   /** Reads the final pull request; not during a push, whose commit it would take for a person's. */
   pollFinal: {
     name: "The next status check of the pull request",
-    key: (_: { pull: number }) => "pollFinal",
+    key: (_action: { pull: number }) => "pollFinal",
     lane: () => "final",
     access: "poll",
     events: [
@@ -252,7 +252,7 @@ const table = {
   /** Commits an amendment to the final pull request or, without a unit, the merge alone. */
   pushFinal: {
     name: "Pushing the commit",
-    key: (_: { head: Sha; merge: BaseMerge | null; unit: number | null }) => "pushFinal",
+    key: (_action: { head: Sha; merge: BaseMerge | null; unit: number | null }) => "pushFinal",
     lane: () => "final",
     access: "write",
     events: ["finalPushed", "updateRefused", "displaced", "lineMoved", "finalLooked"],
@@ -260,7 +260,7 @@ const table = {
   /** Posts the gate on the final pull request, and describes its amendments. */
   gateFinal: {
     name: "Posting the gate's check",
-    key: (_: { pull: number; gate: FinalGate }) => "gateFinal",
+    key: (_action: { pull: number; gate: FinalGate }) => "gateFinal",
     lane: () => "final",
     access: "write",
     events: ["finalGated"],
@@ -268,7 +268,7 @@ const table = {
   /** Reopens the final pull request after a retry. */
   reopenFinal: {
     name: "Reopening the pull request",
-    key: (_: { head: Sha }) => "reopenFinal",
+    key: (_action: { head: Sha }) => "reopenFinal",
     access: "write",
     events: ["finalReopened"],
   },
@@ -313,7 +313,7 @@ const table = {
   /** Creates or updates the status comment, or a pull request's check run and comment. */
   publish: {
     name: "Updating the status comment",
-    key: (_: { revision: number }) => "publish",
+    key: (_action: { revision: number }) => "publish",
     access: "write",
     events: ["published"],
   },

@@ -40,7 +40,7 @@ export const redCiActionRows = {
   /** Merges a base branch on which a check was fixed into the run branch. */
   mergeBase: {
     name: "Merging the fixed base branch",
-    key: (_: { head: Sha; base: Sha }) => "merge/base",
+    key: (_action: { head: Sha; base: Sha }) => "merge/base",
     lane: () => "merge",
     access: "write",
     events: ["lineMoved"],
