@@ -18,6 +18,7 @@ import {
   swap,
   testCase,
   votingOn,
+  heldToPlan,
   workplace,
   type Scene,
 } from "../engine/agents/workplace.ts";
@@ -43,11 +44,13 @@ const roles: Readonly<Record<string, readonly [RoleTask, Scene?]>> = {
   "brief-without-sandbox": [{ role: "brief", faults: ["It forgets negative zero."] }],
   approval: [{ role: "approval", briefs: [briefOf(workplace().run.plan)] }],
   code: [{ ...coding, withTests: true }, { benches }],
+  "code-by-plan": [{ ...coding, withTests: true }, { benches }],
   "code-without-tests": [coding],
   "code-short": [coding, { config: { shortPrompts: true } }],
   "only-tests": [coding, { unit: { onlyTests: true } }],
   tests: [{ role: "tests" }],
   examine: [examining(version, rival), { benches }],
+  "examine-by-plan": [examining(version, rival), { benches }],
   "examine-without-sandbox": [examining(version)],
   vote: [votingOn(version, { objections: [objection] }), { benches }],
   "vote-for-users": [votingOn({ ...version, lines: 41 }), { benches }],
@@ -62,7 +65,11 @@ async function firstPrompt(place: Workplace, assignment: RoleTask): Promise<Prom
 }
 
 it.each(Object.entries(roles))("keeps the prompt for %s", async (name, [assignment, scene]) => {
-  const prompt = await firstPrompt(workplace(scene), assignment);
+  const place = workplace(scene);
+  const prompt = await firstPrompt(
+    name.endsWith("-by-plan") ? heldToPlan(place) : place,
+    assignment,
+  );
   const tools = (prompt?.tools ?? []).map((tool) => JSON.stringify(tool));
   // The task of an examiner or a voter can be read whole in examine.yaml.
   const messages = ["examine", "vote"].includes(assignment.role)

@@ -18,6 +18,7 @@ import {
   testCase,
   usage,
   votingOn,
+  heldToPlan,
   workplace,
 } from "./workplace.ts";
 
@@ -138,7 +139,8 @@ describe("an agent", () => {
     const where = { ...place, run: { ...place.run, requirements } };
     for (const task of [examining(patch("a")), votingOn(patch("a"))])
       expect((await ask(where, task)).seen[0]).not.toContain("zebra");
-    expect((await ask(where, coding)).seen[0]).toContain("zebra");
+    expect((await ask(where, coding)).seen[0]).not.toContain("zebra");
+    expect((await ask(heldToPlan(where), coding)).seen[0]).toContain("zebra");
   });
 
   it("writes a brief with the test command in view", async () => {
@@ -181,7 +183,7 @@ describe("a conversation", () => {
     ["look-ups", "READ a.txt 1-400\nREAD a.txt 401-900"],
     ["long notes", `${long.slice(0, 12_000)}\nANSWER\n${swap("(x +")}`],
   ])("stays within its limit with %s", async (_, reply) => {
-    expect(longest(await ask(small, coding, reply))).toBeLessThanOrEqual(charsMax);
+    expect(longest(await ask(heldToPlan(small), coding, reply))).toBeLessThanOrEqual(charsMax);
   });
 
   const reads = Array.from({ length: 9 }, (_, i) => `READ a.txt ${i * 100 + 1}-${i * 100 + 99}`);

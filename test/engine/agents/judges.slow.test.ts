@@ -13,6 +13,7 @@ import {
   source,
   swap,
   votingOn,
+  heldToPlan,
   workplace,
 } from "./workplace.ts";
 
@@ -57,7 +58,7 @@ describe("an examiner", () => {
   });
 
   it("is told that the brief is only a reading, unless a person has approved it", async () => {
-    const place = workplace();
+    const place = heldToPlan(workplace());
     const approved = { ...place.run, started: { ...place.run.started, mode: "plan" } } as const;
     const task = examining(...versions);
     const seenIn = async (run: typeof place.run) => (await ask({ ...place, run }, task)).seen[0];

@@ -193,10 +193,14 @@ describe.skipIf(!isolates)("the try of code and tests", () => {
     expect([answer.kind, "suite" in answer, told]).toEqual(["code", false, []]);
   });
 
-  it("lets no edited test hide what the code breaks, and asks for a new brief", async () => {
+  it("lets no edited test hide what the code breaks", async () => {
     const reply = swap("Math.floor(x)") + swap("round(2.5), 2", "round(2.5), 3", suite) + away;
     const { answer } = await ask(place, solving, reply, asItIs);
-    expect(answer).toMatchObject({ kind: "spoiled", flag: "check", objects: true });
+    expect(answer).toMatchObject({
+      kind: "spoiled",
+      flag: "check",
+      cause: expect.stringContaining("existing tests fail"),
+    });
   });
 
   it("runs an edited test as it was, also where no import leads from it to the code", async () => {
@@ -214,6 +218,6 @@ export const load = (name) => eval(\`(\${fs.readFileSync(\`src/\${name}.mjs\`, "
     const reply = swap(right) + away + swap("(Math.abs(-0.5) - 0.5)", "(-0.5)", path);
     const { answer, told } = await ask(placeWith(files), solving, reply, asItIs);
     expect(told[0]).toMatch(/Existing tests fail[^]*prices/u);
-    expect(answer).toMatchObject({ kind: "spoiled", objects: true });
+    expect(answer).toMatchObject({ kind: "spoiled", cause: expect.stringContaining("prices") });
   });
 });

@@ -51,7 +51,11 @@ describe.skipIf(!isolates)("code", () => {
     const { answer } = await ask(place, coding, swap(floor), asItIs);
     expect(answer).toMatchObject({ flag: "check", cause: containing("rounds halves up") });
     const other = await ask(place, coding, swap("x"), asItIs);
-    expect(other.answer).toEqual({ ...answer, draft: containing("return x;") });
+    expect(other.answer).toEqual({
+      ...answer,
+      draft: containing("return x;"),
+      lastTry: expect.anything(),
+    });
   });
 
   it.each([

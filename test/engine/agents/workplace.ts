@@ -1,6 +1,7 @@
 // Real agents on a tiny repository, with a model whose replies a test dictates.
 import { afterAll } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { configSchema } from "../../../src/core/config/settings.ts";
 import type { Unit } from "../../../src/core/brief/brief.ts";
 import type {
   ObservationTask,
@@ -86,6 +87,13 @@ export function workplace(scene: Scene = {}): Workplace {
     tree: treeOf({ ...files, ...scene.files }),
     sandbox: scene.benches?.(run, () => {}) ?? null,
   };
+}
+
+/** Provers are one of the things that hold agents to the words of the plan. */
+export function heldToPlan({ run, ...place }: Workplace): Workplace {
+  const { provers } = configSchema.parse({ provers: { coq: {} } });
+  const started = { ...run.started, config: { ...run.started.config, provers } };
+  return { ...place, run: { ...run, started } };
 }
 
 /** Workplaces that share one real sandbox, which is closed after the test file. */

@@ -29,7 +29,11 @@ const brief: Answer = {
   },
 };
 
-async function played(terms: Play["terms"] = {}, files: Record<string, string> = {}, scripts = 0) {
+async function played(
+  terms: Play["terms"] = {},
+  files: Record<string, string> = {},
+  refactors = false,
+) {
   const prompts: Prompt[] = [];
   const { vote, limits } = stage().started.config;
   const one = stage({
@@ -40,7 +44,7 @@ async function played(terms: Play["terms"] = {}, files: Record<string, string> =
     },
     config: {
       test: "node --test --test-isolation=none test/*.test.mjs",
-      vote: { ...vote, scripts },
+      vote: { ...vote, scripts: refactors ? 1 : 0 },
       limits: { ...limits, testRuns: 1 },
     },
     ...(await realSandbox()),
@@ -52,7 +56,9 @@ async function played(terms: Play["terms"] = {}, files: Record<string, string> =
         if (action.task.role === "approval") return usual.sample(action, place, call);
         return agents.sample(action, place, async (prompt) => {
           prompts.push(prompt);
-          return { kind: "answered", text: replyTo(prompt), finish: "stop", usage };
+          const isContent = action.task.role === "brief" && !refactors;
+          const text = isContent ? "kind: holds\nreply: The structure is fine." : replyTo(prompt);
+          return { kind: "answered", text, finish: "stop", usage };
         });
       },
     }),
@@ -63,7 +69,7 @@ async function played(terms: Play["terms"] = {}, files: Record<string, string> =
 
 let reviewedRun: ReturnType<typeof played> | undefined;
 
-/** One run with a review of its structure, and two documents that together exceed a batch. */
+/** One run whose planner finds refactorings, with two documents that together exceed a batch. */
 function reviewed() {
   const issue = { number: 7, title: "Rounding", body: "Specification: spec.md, zero.md" };
   const filler = "So it is. ".repeat(500);
@@ -71,7 +77,7 @@ function reviewed() {
     "spec.md": baseFiles["spec.md"] + filler,
     "zero.md": `# The neutral element\n\n${zeroRule}\n${filler}`,
   };
-  return (reviewedRun ??= played({ issue }, documents, 1));
+  return (reviewedRun ??= played({ issue }, documents, true));
 }
 
 it.skipIf(!isolates)(
@@ -82,17 +88,19 @@ it.skipIf(!isolates)(
     expect(blockedUnits(run)).toEqual([]);
     expect(run.phase).toEqual({ kind: "done" });
     expect(run.plan.units.flatMap(({ duty }) => duty?.kind ?? []).join(" ")).toBe(
-      "conformance readme fix threshold cleanup",
+      "conformance fix threshold cleanup readme",
     );
     const files = Object.fromEntries(one.summary().files);
     expect(files["src/round.mjs"]).toContain("Math.sign");
     expect(files["README.md"]).toContain("// => 2");
-    expect(files["test/conformance_1.test.mjs"]).toContain("-2.5, -3");
+    expect(files["test/conformance_rounding_1.test.mjs"]).toContain("-2.5, -3");
     expect(files["src/spare.mjs"]).toBeUndefined();
 
     const seen = prompts
       .filter(
-        ({ about }) => about.unit?.duty?.kind === "conformance" && about.task.role !== "review",
+        ({ about }) =>
+          about.unit?.duty?.kind === "conformance" &&
+          !["review", "brief"].includes(about.task.role),
       )
       .map(({ user, turns }) => user + JSON.stringify(turns))
       .join();
