@@ -125,7 +125,7 @@ export function decisionsSection(
   }));
   const hasBoxes = isOnGitHub && !isGathered(run, i) && showsBoxes(run, i);
   const byIssue = Map.groupBy(decisions.keys(), (n) => decisions[n]?.issue);
-  // Earlier releases numbered a backlog's decisions by turns, and people answer by number.
+  // People answer by number, so decisions stand issue by issue only if their numbers do.
   const isGrouped = byIssue.size > 1 && [...byIssue.values()].flat().every((n, at) => n === at);
   const groups = isGrouped ? byIssue : new Map([[undefined, [...decisions.keys()]]]);
   const shownMin = isGrouped ? Number(!isOnGitHub) : unfoldedMin;

@@ -71,7 +71,7 @@ export interface Patch {
   /** Red flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];
   readonly warned: readonly string[];
-  /** The lines that raised them. Absent without any, and in older journals. */
+  /** The lines that raised them. Absent without any. */
   readonly flagged?: readonly FlaggedLine[];
   /** Absent in tests, and where the run asks for no documentation. */
   readonly docs?: DocsStatus;

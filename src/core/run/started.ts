@@ -176,7 +176,7 @@ export interface Started extends FeatureTerms {
   readonly models: readonly ModelTerm[];
   /** The cost per unit of finished runs with these models; absent while there is none. */
   readonly unitCosts?: readonly UnitCost[];
-  /** Absent with an answer book, and in older runs. */
+  /** Absent with an answer book. */
   readonly solutionCosts?: SolutionCosts;
   /** Random text that prompt markers and draws are made from; unknown to issue and repository. */
   readonly seed: string;

@@ -1,5 +1,5 @@
 // Reads what became of a repository's units, from its journals and its base branches. Nothing is
-// stored, so runs of earlier versions count too, and a run costs no more than before.
+// stored, so every run counts, and costs nothing extra for it.
 import type { Instant } from "../../core/kernel.ts";
 import type { DiffRow } from "../../core/patch/diff.ts";
 import { many } from "../../core/report/numbers.ts";

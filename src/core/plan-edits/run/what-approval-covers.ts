@@ -32,7 +32,7 @@ export function markBriefShown(run: Run, revision: number, at: Instant): Run {
 /** GitHub gives the time of a comment in whole seconds. */
 const secondMs = 1000;
 
-/** Notes when a brief began to wait for approval. Runs of earlier versions keep no such time. */
+/** Notes when a brief began to wait for approval. Only a run on GitHub keeps that time. */
 export function withBriefTime(after: Run, { at }: Event, before: Run): Run {
   if (after.phase.kind !== "approval" || !after.started.notifies) return after;
   const { kind } = "resume" in before.phase ? before.phase.resume : before.phase;

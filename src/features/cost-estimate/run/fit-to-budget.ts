@@ -73,7 +73,7 @@ function fitSolverIn(
   const { unit, task } = solver;
   const { ofRun, ofUnit } = limitsOf(run, key);
   const left = leftFor(run, unit, key) - reserved;
-  // `costShares` are those of agents that explore. Runs of earlier releases keep all solvers.
+  // `costShares` are those of agents that explore. A run without prices keeps all solvers.
   if (!publicCostsOf(run) || left === Infinity) return "goes on";
   const costMin = budgetShareMin * Math.min(ofRun, ofUnit);
   const own = spentBy(run, solver, task.n, key);
