@@ -386,8 +386,9 @@ it("binds the solvers of an approved plan only to the answers", async () => {
     expect(text).not.toMatch(/lookup table|HALVES|also filtered|NaN stays/u);
   }
   expect(textOf(of("examine")[0])).toMatch(/no decision.*minus zero.*\nThe plan calls.*What NaN/u);
-  // The plan's guess would become a demand.
-  expect(textOf(of("examine")[0])).not.toContain("NaN stays");
+  // The plan's guess would become a demand, so it is only one of the readings.
+  const guesses = textOf(of("examine")[0]).match(/.*NaN stays.*\n.*/gu);
+  expect(guesses).toEqual(["  2a: NaN stays NaN.\n  2b: NaN throws."]);
   expect(one.run().units[0]?.phase.kind).toBe("merged");
 });
 

@@ -179,7 +179,7 @@ it("publishes the text of a correction after a later request has changed nothing
   expect(body).toMatch(/^It has changed\./u);
 });
 
-it("passes no gate before that, if the pull request is not ready yet", async () => {
+it("publishes it too if the pull request is not ready yet, whose gate then waits", async () => {
   const steps: string[] = [];
   const waiting = new Map([
     ["opened", requestTexts.easy],
@@ -198,9 +198,10 @@ it("passes no gate before that, if the pull request is not ready yet", async () 
   await one.play(60 * minute);
   expect(one.run().remarks?.rounds).toMatchObject([
     { unit: 0, outcome: { kind: "pushed" } },
-    { unit: 0, outcome: { kind: "unchanged" } },
+    { unit: 0, outcome: { kind: "declined" } },
   ]);
-  expect(steps.slice(-4)).toEqual(["pushed", "described", "opened", "passed"]);
+  const sincePush = new Set(steps.slice(steps.lastIndexOf("pushed")));
+  expect([...sincePush]).toEqual(["pushed", "described", "opened"]);
 });
 
 it("takes a new title from the editor only after a correction", async () => {

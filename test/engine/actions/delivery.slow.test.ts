@@ -215,7 +215,7 @@ describe("the best result is a draft pull request", () => {
       Run 1/7-aaaa."
     `);
     expect(endingText(run, place)).toMatchInlineSnapshot(`
-      "Quorum: needs a person · 0 of 1 unit merged · $0.0001 of $20.00 · 21 s
+      "Quorum: needs a person · 0 of 1 unit merged · $0.0001 of $20.00 · 11 s
       11 model calls · 110 input tokens · 1 full test run
 
       u1 “Unit u1” is blocked: 4 of 4 answers failed because existing tests fail: retry delay.
