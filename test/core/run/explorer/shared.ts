@@ -5,7 +5,7 @@ import type { Event } from "../../../../src/core/run/event.ts";
 import { evolve } from "../../../../src/core/run/evolve.ts";
 import { allDueActions } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
-import { evolveAndDecide } from "../facts.ts";
+import { described, evolveAndDecide } from "../facts.ts";
 
 /** What an owner found out or did and has not recorded yet. */
 export interface Held {
@@ -79,7 +79,8 @@ export function after(run: Run, what: Held): Run {
 const asked = new WeakMap<Run, readonly DueAction[]>();
 
 /**
- * What should be running; publishing is left out, and the gate's check counts as posted.
+ * What should be running. Publishing is left out, the gate's check counts as posted, and the
+ * description as written.
  * @param run canonical.
  */
 export function due(run: Run): readonly DueAction[] {
@@ -88,7 +89,7 @@ export function due(run: Run): readonly DueAction[] {
   const posted = allDueActions(run).flatMap(({ action }) =>
     action.kind === "postGate" ? [{ ...action, kind: "gatePosted", at: 0 } as const] : [],
   );
-  const list = allDueActions(posted.reduce<Run>(evolve, run)).filter(
+  const list = allDueActions(described(posted.reduce<Run>(evolve, run))).filter(
     ({ action }) => action.kind !== "publish" && action.kind !== "postGate",
   );
   asked.set(run, list);
