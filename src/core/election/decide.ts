@@ -1,7 +1,7 @@
 // The election of a unit's code: solve, examine and correct the best solution, then hold the vote
 // on that patch. A revision begins with the correction.
-import { contractQuestion } from "../../features/contracts/model/breaches.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
+import { contractQuestion } from "./breaches.ts";
 import {
   awaitTasks,
   blockElection,

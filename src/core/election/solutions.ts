@@ -1,6 +1,6 @@
 // The first step of a unit's election: independent solutions are drawn, in batches of the fewest
 // that could be enough, and each gets tests.
-import { contractQuestion } from "../../features/contracts/model/breaches.ts";
+import { contractQuestion } from "./breaches.ts";
 import {
   awaitTasks,
   blockElection,

@@ -2,6 +2,7 @@
 // verification.
 import type { Brief } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
+import { breachCause, wasProblemAsked } from "../../core/election/breaches.ts";
 import type { Answer, Breach } from "../../core/election/election.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
@@ -20,7 +21,6 @@ import {
 } from "../../engine/verification/sandbox.ts";
 import { testVerdict } from "../../engine/verification/suite-run.ts";
 import type { Judgement } from "../../engine/verification/verify-winner.ts";
-import { breachCause, wasProblemAsked } from "./model/breaches.ts";
 import {
   assessContractToday,
   counterExampleText,

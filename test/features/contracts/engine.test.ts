@@ -1,12 +1,12 @@
 // What becomes of contracts that cannot run, with a sandbox that gives prepared results.
 import { describe, expect, it } from "vitest";
+import { contractQuestion } from "../../../src/core/election/breaches.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
 import { testVerdict } from "../../../src/engine/verification/suite-run.ts";
 import { checkAllContracts, startContracts } from "../../../src/features/contracts/engine.ts";
-import { contractQuestion } from "../../../src/features/contracts/model/breaches.ts";
 import { contractResultMark } from "../../../src/features/contracts/model/job.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import {

@@ -1,7 +1,7 @@
 // A contract about rounding, and answers that it refuses.
+import { breachCause } from "../../../src/core/election/breaches.ts";
 import type { Answer, Breach } from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { breachCause } from "../../../src/features/contracts/model/breaches.ts";
 import type { Contract } from "../../../src/features/contracts/model/contract.ts";
 import { readContract } from "../../../src/features/contracts/model/parse-and-write.ts";
 import { contractKey } from "../../../src/features/contracts/run/record.ts";

@@ -1,6 +1,7 @@
 // How people change contracts: freely before the approval, and afterwards only where work is
 // blocked. Agents never do.
 import type { Question, Requirement } from "../../../core/brief/brief.ts";
+import { contractOptions } from "../../../core/election/breaches.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
@@ -11,7 +12,6 @@ import {
   markBriefReplaced,
   withPlanning,
 } from "../../../core/plan-edits/run/what-approval-covers.ts";
-import { contractOptions } from "../model/breaches.ts";
 import { withContract } from "../model/brief.ts";
 import type { Contract } from "../model/contract.ts";
 import { whyUnsupported } from "../model/job.ts";

@@ -1,6 +1,7 @@
 // Which contracts bind a unit, what the unit remembers of them, and how many wrong answers they
 // caught.
 import type { Requirement } from "../../../core/brief/brief.ts";
+import { breachesOf } from "../../../core/election/breaches.ts";
 import type { Breach } from "../../../core/election/election.ts";
 import { digest } from "../../../core/kernel.ts";
 import type { Event } from "../../../core/run/event.ts";
@@ -8,7 +9,6 @@ import type { Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
 import { electedPhaseOf } from "../../../core/run/unit/state.ts";
 import { builtOn } from "../../modules/run.ts";
-import { breachesOf } from "../model/breaches.ts";
 import type { Contract } from "../model/contract.ts";
 import type { ContractRecord } from "../model/event.ts";
 import { contractText } from "../model/parse-and-write.ts";

@@ -1,7 +1,7 @@
 // Answers that a contract refused, and the question for a person when no answer meets one.
-import type { Question } from "../../../core/brief/brief.ts";
-import type { Answer, Breach } from "../../../core/election/election.ts";
-import { clipText } from "../../../core/text/clip.ts";
+import type { Question } from "../brief/brief.ts";
+import type { Answer, Breach } from "./election.ts";
+import { clipText } from "../text/clip.ts";
 
 /** The same for all answers that one contract refuses, whatever their failing inputs. */
 export const breachCause = ({ requirement, ran }: Breach): string =>
