@@ -29,7 +29,7 @@ const featureParts: Readonly<Record<string, string | null>> = {
 };
 
 /** The files of `features/tables/` that list the parts of a text. */
-const textTables = /^(?:description|evidence|headline|plan|replies|status)\.ts$/;
+const textTables = /^(?:description|evidence|headline|plan|replies|status|waits)\.ts$/;
 
 /** The part of a feature that each file in `features/tables` counts as. */
 const tableParts: Readonly<Record<string, string>> = {

@@ -1,5 +1,4 @@
 // What a working run is doing, in plain words that are not escaped.
-import { isUnprepared } from "../../features/new-packages/run.ts";
 import type { Task, TaskOf } from "../election/election.ts";
 import type { Instant } from "../kernel.ts";
 import { hasBecomeReady, isSingle } from "../pull-request/state.ts";
@@ -9,7 +8,7 @@ import { earlySolutionActions } from "../run/early-solutions.ts";
 import { isSettingUp, type Run } from "../run/state.ts";
 import { countBrief, countElection } from "../run/unit/count.ts";
 import { duration, many } from "./numbers.ts";
-import { unitWait } from "./waits.ts";
+import { delayOf, unitWait } from "./waits.ts";
 
 const agents = (n: number): string => (n === 1 ? "an agent is" : `${n} agents are`);
 
@@ -69,7 +68,7 @@ function stepOf(task: Task, count: number): string {
 
 /** The step that the election of unit `i` is at, as a clause; null outside one. */
 function electionStep(run: Run, i: number) {
-  if (run.units[i]?.phase.kind !== "voting" || isUnprepared(run, i)) return null;
+  if (run.units[i]?.phase.kind !== "voting" || delayOf(run, i)) return null;
   const outcome = countElection(run, i)?.outcome;
   if (outcome?.kind !== "open") return "the votes are being counted";
   const task = outcome.tasks.find(({ role }) => role === "code") ?? outcome.tasks[0];

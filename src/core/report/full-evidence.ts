@@ -3,8 +3,7 @@
 import { documentationLines } from "../conventions/report.ts";
 import { decisionEvidence } from "../decisions/report.ts";
 import { descriptionOf } from "../editor/run.ts";
-import { isDecidedByProver } from "../../features/proofs/run.ts";
-import { checkParts, runSections } from "../../features/tables/evidence.ts";
+import { checkParts, electionParts, runSections } from "../../features/tables/evidence.ts";
 import { limitationsIn } from "../summary/report.ts";
 import { wholeSetupFor } from "../comparison/pasteable-calls.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
@@ -13,17 +12,16 @@ import { shortSha } from "../kernel.ts";
 import { hasBecomeReady, isAmendment, isSingle } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
-import { requirementsOf, unitContext } from "../run/unit/terms.ts";
+import { requirementsOf } from "../run/unit/terms.ts";
 import { shortCommandText } from "../verify/usable-test-command.ts";
 import { changesMarkdown, overviewOf, rowsOf } from "./behaviour-changes.ts";
 import { decisionList, requirementLists, traceTable, unitLines } from "./brief.ts";
-import { baseTestBlocks, evidenceLines, partLines, winnersIn } from "./evidence.ts";
+import { evidenceLines, partLines, winnersIn } from "./evidence.ts";
 import { code, fenced, fitBlocks, fitLines, sentence } from "./markdown.ts";
 import { bulletList, callSentence, onGitHub } from "./medium.ts";
 import { many, scoreText } from "./numbers.ts";
 import { paragraphsOf } from "./parts.ts";
 import { examinedIn, groupByCause } from "./review-notes.ts";
-import { reviewTable } from "./unit-table.ts";
 
 /**
  * For one unit, or for the whole run. Code is shown whole or not at all.
@@ -122,8 +120,7 @@ function checkBlocks(run: Run, scope: number | undefined, only: number | undefin
   ];
   return [
     fitLines(lines, 8000).join("\n"),
-    ...(only === undefined ? [reviewTable(run, 14_000)] : earlierAttemptBlocks(run, only)),
-    ...baseTestBlocks(run),
+    ...(only === undefined ? [] : earlierAttemptBlocks(run, only)),
     ...paragraphsOf(checkParts, run, scope),
   ];
 }
@@ -154,11 +151,8 @@ const correctionLines = (run: Run): readonly string[] =>
 function voteLines(run: Run, i: number): readonly string[] {
   const won = winnerOf(run.units[i]);
   if (won === null || won.samples === 0) return [];
-  const { unit } = unitContext(run, i);
-  if (isDecidedByProver(run.started, unit)) {
-    const answers = many(won.samples, "answer");
-    return [`- The first proof that the prover and its reviewers accepted won, of ${answers}.`];
-  }
+  const unusual = paragraphsOf(electionParts, run, i);
+  if (unusual.length > 0) return unusual;
   const [solutions, { examined }] = [many(won.samples, "solution"), won];
   if (!examined) return [`- Elected ${scoreText(won)} from ${solutions}.`];
   const voted = `and fresh agents voted ${scoreText(won)} on that.`;

@@ -1,16 +1,18 @@
 // Titles and descriptions of pull requests: what a maintainer must know and decide before a merge.
-import { withPictures } from "../../features/application/report.ts";
-import { leavesPartsOpen } from "../../features/backlog/report.ts";
-import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { documentationFaults, templateAbove } from "../conventions/report.ts";
 import { conventionalTitleOf } from "../conventions/run.ts";
 import { describedCommitNote } from "../editor/report.ts";
 import { descriptionOf, latestDescriptionOf } from "../editor/run.ts";
 import { missingWorkNote } from "../final-pull-request/report.ts";
-import { branchMeasures } from "../../features/measurements/run.ts";
 import { droppedList } from "../plan-edits/report.ts";
 import { omitsPartOfIssue } from "../plan-edits/run/rejections-and-edits.ts";
-import { partsAboveReviewNotes, partsBelowReviewNotes } from "../../features/tables/description.ts";
+import {
+  keepsIssueOpen,
+  partsAboveReviewNotes,
+  partsBelowReviewNotes,
+  partsInSummary,
+  waitsForCi,
+} from "../../features/tables/description.ts";
 import { openingOf } from "../summary/report.ts";
 import type { Unit } from "../brief/brief.ts";
 import { assert } from "../kernel.ts";
@@ -18,6 +20,7 @@ import { awaitedChildDoubts, defersDoubts, gatheredDoubts } from "../pull-reques
 import { completesRun } from "../pull-request/merge-order-and-drafts.ts";
 import { flagMeanings } from "../pull-request/report.ts";
 import { finalNumberOf, isFinalProposed, isSingle } from "../pull-request/state.ts";
+import { childIssues } from "../run/child-runs.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
@@ -79,7 +82,7 @@ function describe(run: Run, opening: string, i?: number): string {
       "Questions or changes: write `/quorum` and your words.",
     forPrograms(i === undefined ? finalRecord(run) : unitRecord(run, i)),
   ];
-  const summary = withPictures(openingOf(run, scope, onGitHub), run, scope);
+  const summary = summaryOf(run, scope);
   const partsBelow = (top: string) => {
     const notes = reviewNotes(run, scope, onGitHub, [summary, ...above, ...below], top);
     return [...above, ...notes, ...below].filter((part) => part !== "");
@@ -96,6 +99,13 @@ function describe(run: Run, opening: string, i?: number): string {
   const isOpened = template.split("\n").some((line) => `${line}.` === opening);
   const rest = fitBlocks(parts.slice(isOpened ? 1 : 0), bodyBytesMax - head.length).join("\n\n");
   return (note && `${note}\n\n`) + head + rest;
+}
+
+function summaryOf(run: Run, scope: number | undefined): string {
+  const text = openingOf(run, scope, onGitHub);
+  const at = /\n\n### /u.exec(text)?.index ?? text.length;
+  const blocks = [text.slice(0, at), ...paragraphsOf(partsInSummary, run, scope)];
+  return blocks.filter(Boolean).join("\n\n") + text.slice(at);
 }
 
 /** A person may have accepted a missed target, which whoever merges must see. */
@@ -173,13 +183,10 @@ function unitRecord(run: Run, i: number): string {
 
 /**
  * A workflow token opens its draft when every unit is merged, so whoever lets CI start can read the
- * whole description. What a backlog closes, and measurements, are known only after CI.
+ * whole description.
  */
 export const isFullyDescribed = (run: Run, isDraft: boolean): boolean =>
-  !isDraft ||
-  (run.started.workflowToken !== undefined &&
-    !run.started.backlog &&
-    branchMeasures(run).length === 0);
+  !isDraft || (run.started.workflowToken !== undefined && !waitsForCi.some((waits) => waits(run)));
 
 /**
  * The pull request that merges the run branch into the base branch: `Fixes` is here, and not in
@@ -221,11 +228,10 @@ function purposeText(run: Run): string {
   const { issue, parent, followsUp } = run.started;
   if (followsUp) return `Follows up #${followsUp.pull}, for #${issue.number}.`;
   if (parent) return `Part of #${parent.issue}, all of #${issue.number}.`;
-  const isIncomplete = run.units.some(({ isMissing }) => isMissing);
-  if (leavesPartsOpen(run) || (run.started.backlog && isIncomplete))
+  if (keepsIssueOpen.some((keeps) => keeps(run)))
     return `Part of #${issue.number}, which stays open for the rest.`;
   if (run.started.backlog) return `Fixes #${issue.number}.${staysOpenText(run)}`;
-  const staysOpen = isIncomplete || omitsPartOfIssue(run);
+  const staysOpen = run.units.some(({ isMissing }) => isMissing) || omitsPartOfIssue(run);
   const closed = [...(staysOpen ? [] : [issue.number]), ...childIssues(run)];
   const fixes = `Fixes ${closed.map((number) => `#${number}`).join(", fixes ")}.`;
   if (!staysOpen) return fixes + staysOpenText(run);

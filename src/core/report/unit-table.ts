@@ -1,6 +1,4 @@
 // The units of a run as a markdown table and as a Mermaid graph; both stay within a size.
-import { isUnprepared } from "../../features/new-packages/run.ts";
-import { reviewOrder, type RankedUnit } from "../../features/risk/report.ts";
 import { finalStandingOf } from "../pull-request/record.ts";
 import {
   hasBecomeReady,
@@ -15,15 +13,20 @@ import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { ciHasReported } from "../run/unit/terms.ts";
 import { fitLines, neutral } from "./markdown.ts";
 import { many, scoreText } from "./numbers.ts";
+import { delayOf } from "./waits.ts";
 
 const graphUnitsMax = 80;
 const graphEdgesMax = 200;
 
-/** The units for a reviewer, with a heading: by risk where there is a model. */
-export function reviewTable(run: Run, charsMax: number): string {
-  const order = reviewOrder(run);
-  return `**Units**${order ? ", highest risk first" : ""}\n\n${unitTable(run, charsMax, order)}`;
+export interface RankedUnit {
+  /** Index into the plan's units. */
+  readonly unit: number;
+  readonly risk: string;
 }
+
+/** The units for a reviewer, with a heading. */
+export const reviewTable = (run: Run, order: readonly RankedUnit[] | null): string =>
+  `**Units**${order ? ", highest risk first" : ""}\n\n${unitTable(run, 14_000, order)}`;
 
 /** @param charsMax the most characters that the table may take. */
 export function unitTable(
@@ -117,7 +120,8 @@ export function unitGraph(run: Run): string {
 /** Where a unit stands, in one or two words for a table. */
 export function stageText(run: Run, i: number): string {
   const phase = run.units[i]?.phase;
-  if (isUnprepared(run, i)) return "new packages";
+  const delay = delayOf(run, i);
+  if (delay) return delay.stage;
   if (phase?.kind !== "elected" && parkedBehind(run, i) !== null) return "waiting";
   switch (phase?.kind) {
     case "blocked":

@@ -2,9 +2,8 @@
 import { childWait } from "../../features/child-runs/report/wait.ts";
 import { heldPushAsk } from "../held-pushes/report.ts";
 import { heldPushOfUnit } from "../held-pushes/run.ts";
-import { packagesWait } from "../../features/new-packages/report.ts";
-import { isUnprepared } from "../../features/new-packages/run.ts";
 import { excuseAsk } from "../../features/red-ci/report.ts";
+import { delays } from "../../features/tables/waits.ts";
 import { isOpenPull, unmetAsk } from "../review-comments/report.ts";
 import { openRounds, unmetRounds } from "../review-comments/run/remarks.ts";
 import { isChild } from "../brief/brief.ts";
@@ -48,6 +47,8 @@ export function unitName({ plan }: Run, i: number): string {
   return issue ? `Issue ${issue}` : id;
 }
 
+export const delayOf = (run: Run, i: number) => delays.find(({ holds }) => holds(run, i));
+
 /** What unit `i` waits for as the run stands. An index outside the plan waits for nothing. */
 export function unitWait(run: Run, i: number): Wait {
   const state = run.units[i];
@@ -62,7 +63,8 @@ export function unitWait(run: Run, i: number): Wait {
     case "waiting":
       return needsWait(run, i);
     case "voting": {
-      if (isUnprepared(run, i)) return packagesWait(run, i, unitWait);
+      const delay = delayOf(run, i);
+      if (delay) return delay.wait(run, i, unitWait);
       const { on, what } = unitPending(run, i);
       return wait(on, `is waiting for ${what}`);
     }

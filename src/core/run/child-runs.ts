@@ -99,3 +99,9 @@ export const isStarved = (run: Run, state: UnitState | undefined): boolean =>
   state.child?.view?.standing === "waiting" &&
   !!state.child.view.shortfall &&
   !isFundable(run, state.child);
+
+/** The issues of all child runs, those of their own children included. */
+export const childIssues = (run: Run): readonly number[] =>
+  run.units.flatMap(({ child: one, isMissing }) =>
+    one === null || isMissing ? [] : [one.issue, ...(one.view?.issues ?? [])],
+  );

@@ -44,13 +44,6 @@ function pairText({ says, before, after, isPhone }: Pictures["pairs"][number]): 
 export const pictureBlocks = (run: Run, i?: number): readonly string[] =>
   latestDescriptionOf(run, i)?.pictures?.pairs.map(pairText) ?? [];
 
-/** The pictures stand after the description's first part, which says what users can now do. */
-export function withPictures(text: string, run: Run, i: number | undefined): string {
-  const at = /\n\n### /u.exec(text)?.index ?? text.length;
-  const blocks = [text.slice(0, at), ...pictureBlocks(run, i)];
-  return blocks.filter(Boolean).join("\n\n") + text.slice(at);
-}
-
 /** Why pictures are missing, if any are. */
 function missingPictureSentences(run: Run, i: number | undefined, medium: Medium) {
   const { pairs = [], leftOut = [], because } = latestDescriptionOf(run, i)?.pictures ?? {};

@@ -137,6 +137,7 @@ export function backlogStatus(run: Run): readonly string[] {
 
 /** Whether a part stays open, so that the parent has to as well. */
 export const leavesPartsOpen = (run: Run): boolean =>
+  (!!run.started.backlog && run.units.some(({ isMissing }) => isMissing)) ||
   unfinishedParts(run).length > 0 ||
   !!run.features.backlog?.lateChanges.edited[0] ||
   allLeftOut(run).some(({ standing }) => standing !== "closed");

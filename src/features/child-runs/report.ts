@@ -12,7 +12,7 @@ import { fenced, fitLines, flat, neutral, plainIn, sentence } from "../../core/r
 import { dollars, many } from "../../core/report/numbers.ts";
 import { surprisesIn } from "../../core/report/review-notes.ts";
 import { unitWait } from "../../core/report/waits.ts";
-import { isFundable } from "../../core/run/child-runs.ts";
+import { childIssues, isFundable } from "../../core/run/child-runs.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allQuestions } from "../../core/run/question.ts";
 import { actualSpend, allInterrupted, type SpendSum } from "../../core/run/spend.ts";
@@ -34,7 +34,7 @@ import { withheldIn } from "../withheld-patches/report.ts";
 import { shortfallOf } from "./run/budget.ts";
 import type { ChildView, DroppedPull, PartRow } from "./run/event.ts";
 import { hasChildNews, partScopeOf } from "./run/parallel-parts.ts";
-import { childIssues, progressOf, topOf } from "./run/parent.ts";
+import { progressOf, topOf } from "./run/parent.ts";
 
 /** Below the length at which a run refuses its issue. */
 const textMax = 31_000;

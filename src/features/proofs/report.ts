@@ -3,8 +3,10 @@ import { hasBecomeReady, isSingle } from "../../core/pull-request/state.ts";
 import { code, fenced, fitLines, flat, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import { winnerOf } from "../../core/run/unit/state.ts";
+import { unitContext } from "../../core/run/unit/terms.ts";
 import type { ProvedTheorem, ProverResult } from "./model/verdict.ts";
-import { proverResultsOf } from "./run.ts";
+import { isDecidedByProver, proverResultsOf } from "./run.ts";
 
 const scopeCaveat =
   "A proof shows its statement about the definitions in the prover's files, and nothing more. " +
@@ -84,4 +86,10 @@ export function proofsText(run: Run): readonly string[] {
     ...otherTheoremLines(result, flat),
   ]);
   return lines.length === 0 ? [] : [[...lines, scopeCaveat].join("\n")];
+}
+
+export function firstProofLine(run: Run, i = 0): readonly string[] {
+  if (!isDecidedByProver(run.started, unitContext(run, i).unit)) return [];
+  const answers = many(winnerOf(run.units[i])?.samples ?? 0, "answer");
+  return [`- The first proof that the prover and its reviewers accepted won, of ${answers}.`];
 }

@@ -3,6 +3,7 @@ import type { Winner } from "../../core/election/outcome.ts";
 import { memoizeWeakly, unreachable } from "../../core/kernel.ts";
 import { isNewCodeRow, withNewCodeMarked } from "../../core/report/behaviour-changes.ts";
 import { many } from "../../core/report/numbers.ts";
+import type { RankedUnit } from "../../core/report/unit-table.ts";
 import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { hasManualCommits, winnerOf } from "../../core/run/unit/state.ts";
@@ -60,12 +61,6 @@ export function runPercentile(run: Run): number | null {
   const model = modelOf(run);
   const size = model && !hasParts(run) ? sizeOfRun(run) : 0;
   return model && size > 0 ? percentileOf(model, size) : null;
-}
-
-export interface RankedUnit {
-  /** Index into the plan's units. */
-  readonly unit: number;
-  readonly risk: string;
 }
 
 /** The units to read first come first: child runs, then by size. Null without a model. */

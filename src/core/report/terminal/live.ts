@@ -1,6 +1,5 @@
 // The lines that a terminal shows while a run works: one for each event, and what is in progress
 // between them. Control characters are removed from untrusted text.
-import { isChildEvent } from "../../../features/child-runs/run/parent.ts";
 import { seriesLine } from "../../editor/report.ts";
 import { finalEventLine } from "../../final-pull-request/report.ts";
 import { remarkLine } from "../../review-comments/report.ts";
@@ -47,8 +46,6 @@ export function eventLine(event: Event, run: Run): string | null {
  * gates as on GitHub, but those words would say that something has left the machine.
  */
 export function localEventLine(event: Event, run: Run): string | null {
-  // The issues of a backlog print their own lines.
-  if (run.started.backlog && isChildEvent(event)) return null;
   switch (event.kind) {
     case "pushed":
       return `${unitIdOf(run, event.unit)} committed as ${shortSha(event.head)} in the local copy`;
@@ -56,6 +53,12 @@ export function localEventLine(event: Event, run: Run): string | null {
       return `${mergedLine(event, run)} in the local copy`;
     case "resumed":
       return "the run was resumed";
+    case "childNamed":
+    case "childStarted":
+    case "childSeen":
+    case "childTold":
+      // The issues of a backlog print their own lines.
+      return run.started.backlog ? null : eventLine(event, run);
     case "lineOpened":
     case "opened":
     case "looked":

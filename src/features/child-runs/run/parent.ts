@@ -151,12 +151,6 @@ export function childClosings(run: Run): TimedAction[] {
   });
 }
 
-/** The issues of all child runs, those of their own children included. */
-export const childIssues = (run: Run): readonly number[] =>
-  run.units.flatMap(({ child: one, isMissing }) =>
-    one === null || isMissing ? [] : [one.issue, ...(one.view?.issues ?? [])],
-  );
-
 /** The id is derived from unit and attempt, so starting a child twice starts the same run. */
 export function childRunId(run: Run, unit: number, attempt: number): RunId {
   const issue = run.units[unit]?.child?.issue;
