@@ -26,7 +26,7 @@ import {
   voidedApprovalsOf,
 } from "../pull-request/state.ts";
 import { problemRemedy } from "../report/blocked.ts";
-import { code, mentionOf, plainIn, prose } from "../report/markdown.ts";
+import { code, mentionOf, plainIn, prose, titledList } from "../report/markdown.ts";
 import { many } from "../report/numbers.ts";
 import { approvalRequest } from "../report/workflow-token-notes.ts";
 import type { Run } from "../run/state.ts";
@@ -188,9 +188,7 @@ export function amendmentList(run: Run): readonly string[] {
   const lines = pushedAmendments(run).map(
     ({ unit, commit }) => `- ${nameOf(commit)}: ${amendmentText(run, unit)}`,
   );
-  return lines.length === 0
-    ? []
-    : [["**Changes since it was opened**", ...lines.slice(-20)].join("\n")];
+  return titledList("**Changes since it was opened**", lines.slice(-20), Infinity);
 }
 
 export const updateMessage = (run: Run): string =>

@@ -1,5 +1,5 @@
 // What people read about a rejected or edited brief, and about edits of the issue.
-import { fitLines, neutral, prose, sentence } from "../report/markdown.ts";
+import { neutral, prose, sentence, titledList } from "../report/markdown.ts";
 import type { CommandEvent } from "../run/event.ts";
 import type { Run } from "../run/state.ts";
 import { untrustedEditsMax } from "./run/rejections-and-edits.ts";
@@ -63,10 +63,7 @@ export function droppedList({ planning }: Run): readonly string[] {
     ...requirements.map(({ says }) => `  - ${sentence(says, 200)}`),
     ...(sections.length > 0 ? [`  - Sections ${neutral(sections.join(", "), 200)}`] : []),
   ]);
-  const shown = fitLines(lines, 1500, () => "- …");
-  return lines.length === 0
-    ? []
-    : [["**Dropped, and not part of this work**", ...shown].join("\n")];
+  return titledList("**Dropped, and not part of this work**", lines, 1500, () => "- …");
 }
 
 /** The refusal of a command about a brief that its sender could not see; null for none. */

@@ -16,9 +16,11 @@ import type { Run } from "../run/state.ts";
 import { winnerOf, type TestEvidence, type UnitState } from "../run/unit/state.ts";
 import { ciHasReported } from "../run/unit/terms.ts";
 import { clipAround, listFirst } from "../text/clip.ts";
-import { code, fitLines, folded, neutral, prose, sentence } from "./markdown.ts";
+import { code, fitLines, folded, neutral, prose, sentence, titledList } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { firstAnswer, paragraphsOf } from "./parts.ts";
+
+const andMore = (noun: string) => (left: number) => `- … and ${many(left, `more ${noun}`)}`;
 
 /** The whole brief, in about `charsMax` characters at most. */
 export function briefMarkdown(run: Run, charsMax: number): string {
@@ -29,18 +31,15 @@ export function briefMarkdown(run: Run, charsMax: number): string {
     const head = `- **${neutral(unit.id, 12)}** ${title}${serves && ` (${serves})`}`;
     return [head, ...unitLines(unit)].join("\n  ");
   });
-  const rest = (left: number): string => `- … and ${many(left, "more unit")}`;
   const notes = (run.plan.design ?? []).map(
     ({ topic, says }) => `- ${prose(topic, 80)}: ${sentence(says, 400)}`,
   );
-  const more = (left: number): string => `- … and ${many(left, "more note")}`;
-  const design =
-    notes.length === 0 ? "" : ["**Design**", ...fitLines(notes, charsMax / 5, more)].join("\n");
+  const design = titledList("**Design**", notes, charsMax / 5, andMore("note"));
   return [
     ...paragraphsOf(planParts.notes, run),
-    ...requirementLists(run, run.requirements, charsMax / 2 - design.length),
-    ...(design === "" ? [] : [design]),
-    ["**Units**", ...fitLines(units, charsMax / 2, rest)].join("\n"),
+    ...requirementLists(run, run.requirements, charsMax / 2 - design.join().length),
+    ...design,
+    ["**Units**", ...fitLines(units, charsMax / 2, andMore("unit"))].join("\n"),
   ].join("\n\n");
 }
 
@@ -71,15 +70,12 @@ export function requirementLists(
   all: readonly Requirement[],
   charsMax: number,
 ): readonly string[] {
-  const list = (title: string, kind: Requirement["kind"], room: number): string => {
+  const list = (title: string, kind: Requirement["kind"], room: number) => {
     const lines = all.filter((r) => r.kind === kind).map((r) => requirementItem(run, r));
-    const rest = (left: number): string => `- … and ${many(left, "more requirement")}`;
-    return lines.length === 0 ? "" : [`**${title}**`, ...fitLines(lines, room, rest)].join("\n");
+    return titledList(`**${title}**`, lines, room, andMore("requirement"));
   };
   const must = list("Required behavior", "must", charsMax * 0.8);
-  return [must, list("Must not change", "stays", charsMax - must.length)].filter(
-    (one) => one !== "",
-  );
+  return [...must, ...list("Must not change", "stays", charsMax - must.join().length)];
 }
 
 function requirementItem(run: Run, r: Requirement): string {

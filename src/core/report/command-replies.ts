@@ -32,10 +32,8 @@ export const checkCommands: readonly string[] = ["stopped", "retried", "budgetRa
 /** The reply to a command that does not apply to the run; null if it applies. */
 export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind === "commandRefused") return event.reply;
-  if (run.started.check) {
-    const applies = !isOver(run) && checkCommands.includes(event.kind);
-    if (!applies) return onlyCheckedReply;
-  }
+  if (run.started.check && (isOver(run) || !checkCommands.includes(event.kind)))
+    return onlyCheckedReply;
   const unseen = unseenProblem(run, event);
   if (unseen !== null) return unseen;
   if (event.kind === "approved" && event.text !== undefined) {

@@ -17,7 +17,7 @@ import { shortCommandText } from "../verify/usable-test-command.ts";
 import { changesMarkdown, overviewOf, rowsOf } from "./behaviour-changes.ts";
 import { decisionList, requirementLists, traceTable, unitLines } from "./brief.ts";
 import { evidenceLines, partLines, winnersIn } from "./evidence.ts";
-import { code, fenced, fitBlocks, fitLines, sentence } from "./markdown.ts";
+import { code, fenced, fitBlocks, fitLines, sentence, titledList } from "./markdown.ts";
 import { bulletList, callSentence, onGitHub } from "./medium.ts";
 import { many, scoreText } from "./numbers.ts";
 import { paragraphsOf } from "./parts.ts";
@@ -216,5 +216,5 @@ function exitCodeLine(run: Run, i: number, where: string): string {
 /** Why earlier attempts failed, such as a test that was elected and found wrong. */
 function earlierAttemptBlocks(run: Run, i: number): string[] {
   const lines = (run.units[i]?.evidence ?? []).map((one) => `- ${sentence(one, 500)}`);
-  return lines.length === 0 ? [] : [`**Previous attempts**\n${lines.join("\n")}`];
+  return titledList("**Previous attempts**", lines, Infinity);
 }

@@ -125,6 +125,10 @@ export function fitLines(
   return kept;
 }
 
+/** One block with the title and the lines that fit; none without lines. */
+export const titledList = (title: string, ...list: Parameters<typeof fitLines>): string[] =>
+  list[0].length === 0 ? [] : [[title, ...fitLines(...list)].join("\n")];
+
 /** Outside ASCII, UTF-8 needs up to three bytes for each code unit. */
 const bytesAtMost = (text: string): number =>
   text.length + 2 * text.replace(/\p{ASCII}+/gu, "").length;

@@ -1,5 +1,5 @@
 // The files of a change that generators wrote, for its pull request and for a terminal.
-import { code, fitLines, flat } from "../../core/report/markdown.ts";
+import { code, fitLines, flat, titledList } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 
@@ -36,6 +36,5 @@ function listFiles(
     const shown = fitLines(names, 600, (left) => `and ${left} more`).join(", ");
     return names.length === 0 ? [] : `- ${head}: ${shown}`;
   });
-  const shown = fitLines(lines, 3000);
-  return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
+  return titledList(title, lines, 3000);
 }

@@ -1,5 +1,5 @@
 // Tells people which of the things that their issue refers to reached the agents, and which not.
-import { code, fitLines, flat, neutral } from "../../core/report/markdown.ts";
+import { code, fitLines, flat, neutral, titledList } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnreadReference } from "./model/material.ts";
 
@@ -21,20 +21,15 @@ function accountOf({ started: { material, parent }, features }: Run) {
 /** Blocks for the status comment; none if the issue refers to nothing. */
 export function materialNotes(run: Run): readonly string[] {
   const { read, unread, moreUnread } = accountOf(run);
-  const names = fitLines(
-    read.map((name) => code(name)),
-    1500,
-    (left) => `and ${left} more`,
-  );
+  const codes = read.map((name) => code(name));
+  const names = fitLines(codes, 1500, (left) => `and ${left} more`);
   const lines = unread.map(({ name, because }) => `- ${code(name)}: ${neutral(because, 300)}.`);
   const rest = (left: number): string => `- … and ${left} more`;
   const all = moreUnread > 0 ? [...lines, rest(moreUnread)] : lines;
-  const shown = fitLines(all, 4000, (left) =>
-    rest(left - (all.length - lines.length) + moreUnread),
-  );
+  const restOfAll = (left: number) => rest(left - (all.length - lines.length) + moreUnread);
   return [
     ...(read.length > 0 ? [`**Read with the issue:** ${names.join(", ")}.`] : []),
-    ...(shown.length > 0 ? [["**Not read by the agents:**", ...shown].join("\n")] : []),
+    ...titledList("**Not read by the agents:**", all, 4000, restOfAll),
   ];
 }
 

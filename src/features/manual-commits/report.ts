@@ -1,7 +1,7 @@
 // The commits that people pushed to units' branches, each with its author.
 import { shortSha } from "../../core/kernel.ts";
 import { baseReadingOf } from "../../core/pull-request/state.ts";
-import { fitLines, neutral } from "../../core/report/markdown.ts";
+import { neutral, titledList } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { manualCommits } from "./run.ts";
 
@@ -23,6 +23,5 @@ export function manualCommitList(run: Run, only?: number): readonly string[] {
     if (!known.has(sha))
       lines.push(`- ${shortSha(sha)} by ${neutral(by, 60)}: ${neutral(subject, 100)}`);
   }
-  const shown = fitLines(lines, 1200);
-  return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
+  return titledList(title, lines, 1200);
 }

@@ -1,6 +1,6 @@
 // What people read about new packages. Names are parsed, so they are safe in Markdown code.
 import { no, ok } from "../../core/kernel.ts";
-import { code, fitLines, neutral } from "../../core/report/markdown.ts";
+import { code, neutral, titledList } from "../../core/report/markdown.ts";
 import { wait, type UnitWait, type Wait } from "../../core/report/parts.ts";
 import type { RunOrder } from "../../core/run/approve-stop-retry.ts";
 import type { CommandEvent } from "../../core/run/event.ts";
@@ -79,8 +79,7 @@ export function packageList(run: Run, unit?: number): readonly string[] {
       const check = advisoryChecks(run.units[i]).find((its) => its.package === formatPackage(one));
       return [`- ${code(formatPackage(one), 300)}, ${state}`, ...(check ? checkLines(check) : [])];
     });
-  const shown = fitLines(lines, 3000);
-  return lines.length === 0 ? [] : [["**New packages**", ...shown].join("\n")];
+  return titledList("**New packages**", lines, 3000);
 }
 
 function checkLines({ versions, found, unchecked }: AdvisoryCheck): readonly string[] {

@@ -10,7 +10,7 @@ import {
   isSingle,
 } from "../../core/pull-request/state.ts";
 import { readableCause } from "../../core/report/blocked.ts";
-import { fitLines, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
+import { neutral, plainIn, prose, sentence, titledList } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { topBranchOf } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -40,10 +40,7 @@ export function ciNotes(run: Run): readonly string[] {
     .rewordings.filter(({ doneAt }) => doneAt !== undefined)
     .map((one) => `- Quorum corrected the ${rewordedParts(one)} of #${one.pull} for a check.`);
   const lines = [...new Set([...attempts, ...reworded, ...flaky])];
-  if (lines.length === 0) return [];
-  return [
-    ["**CI:**", ...fitLines(lines, 2000, (left) => `- … ${many(left, "more line")}`)].join("\n"),
-  ];
+  return titledList("**CI:**", lines, 2000, (left) => `- … ${many(left, "more line")}`);
 }
 
 const ownFaultHint = "If the change is at fault, say how: `/quorum fix`.";

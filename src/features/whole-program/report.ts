@@ -1,7 +1,7 @@
 // What verifying the whole program showed, for pull requests and the terminal.
 import type { Requirement } from "../../core/brief/brief.ts";
 import type { JudgedCase } from "../../core/election/outcome.ts";
-import { fenced, fitLines, flat, folded, neutral } from "../../core/report/markdown.ts";
+import { fenced, flat, folded, neutral, titledList } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { verifiesWhole } from "../../core/run/unit/terms.ts";
@@ -41,8 +41,7 @@ function resultParagraphs(
   if (!run.features.wholeProgram) return [];
   const list = (title: string, items: readonly string[]): readonly string[] => {
     const lines = items.map((one) => `- ${safe(one, 200)}`);
-    const shown = fitLines(lines, 900);
-    return items.length === 0 ? [] : [[titled(`${title} (${items.length})`), ...shown].join("\n")];
+    return titledList(titled(`${title} (${items.length})`), lines, 900);
   };
   const { last, upheld, rejected } = run.features.wholeProgram;
   const passed = new Set(last.suites.flatMap((suite) => suite?.cases ?? []));
