@@ -28,20 +28,24 @@ const featureParts: Readonly<Record<string, string | null>> = {
   report: "report",
 };
 
-/** The files of `features/tables/` that list the parts of a text. */
-const textTables = /^(?:description|evidence|headline|plan|replies|status|waits)\.ts$/;
-
 /** The part of a feature that each file in `features/tables` counts as. */
 const tableParts: Readonly<Record<string, string>> = {
   "actions.ts": "run",
+  "description.ts": "report",
   "due-actions.ts": "run",
   "events.ts": "run",
+  "evidence.ts": "report",
   "gate.ts": "run",
+  "headline.ts": "report",
   "performers.ts": "engine",
+  "plan.ts": "report",
+  "replies.ts": "report",
   "started.ts": "run",
   "state.ts": "run",
+  "status.ts": "report",
   "steps.ts": "run",
   "transitions.ts": "run",
+  "waits.ts": "report",
 };
 
 /** Folders of core that have the parts of a feature. Their actions are in `engine/`. */
@@ -110,7 +114,6 @@ export function layerOf(file: string): Layer {
     case "engine":
       return { kind: "engine" };
     case "features":
-      if (second === "tables" && textTables.test(third)) return pure("report");
       if (second === "tables") return featureLayer(tableParts[third] ?? "");
       return featureLayer(third.replace(/\.ts$/, ""));
     case "languages":

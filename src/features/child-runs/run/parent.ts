@@ -6,7 +6,6 @@ import { assert, digest, unreachable, type Instant } from "../../../core/kernel.
 import { keyOf, type TimedAction } from "../../../core/run/action.ts";
 import { budgetLimitOf } from "../../../core/run/child-runs.ts";
 import { liftBudgetBlock } from "../../../core/run/commands.ts";
-import type { Event } from "../../../core/run/event.ts";
 import { runId, type RunId } from "../../../core/run/names.ts";
 import { addInterrupted, type SpendSum } from "../../../core/run/spend.ts";
 import { topBranchOf, type IssueSnapshot, type Started } from "../../../core/run/started.ts";
@@ -45,9 +44,6 @@ import {
   recordChildStart,
   recordChildView,
 } from "./parallel-parts.ts";
-
-export const isChildEvent = (event: Event): event is ChildEvent =>
-  Object.hasOwn(childRunTransitions, event.kind);
 
 /** The run after a fact about a child; one about another attempt changes nothing. */
 function applyChildEvent(run: Run, event: ChildEvent): Run {
