@@ -1,5 +1,5 @@
 // A database that an earlier release left, on a real server: its runs and its day ledger stay.
-import pg from "pg";
+import { Client } from "pg";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { storedRunsOf } from "../../../src/adapters/postgres/archive.ts";
 import { postgresDays } from "../../../src/adapters/postgres/daily-spending.ts";
@@ -39,7 +39,7 @@ function openRun(name: string, issue: number) {
 /** A database with the first migrations, and the rows that a release with those wrote. */
 async function leftBehind(applied: number, runs: readonly ReturnType<typeof openRun>[]) {
   const url = await postgres.create();
-  const client = new pg.Client(url);
+  const client = new Client(url);
   await client.connect();
   await client.query(
     "create schema quorum; create table quorum.migration (number integer primary key)",
