@@ -92,7 +92,7 @@ export function* todaysEvents(chunks: Iterable<readonly StoredEvent[]>): Generat
   for (const chunk of chunks) {
     for (const stored of chunk) {
       if (fold === undefined)
-        fold = formatNamedBy(stored) === journalFormat ? null : new JournalFold();
+        fold = (formatNamedBy(stored) ?? journalFormat) < journalFormat ? new JournalFold() : null;
       yield* fold?.add(stored).map(({ event }) => event) ?? [stored as Event];
     }
   }
