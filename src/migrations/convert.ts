@@ -39,6 +39,9 @@ export function openConversion(first: StoredEvent, facts: Facts) {
 
   return function* (stored: StoredEvent): Generator<Event> {
     for (const event of toFormat3(stored as OldEvent)) yield fromFormat3(event);
+    // Without an editor, a pull request was complete when it was opened.
+    if (stored.kind === "opened" && !("hasEditor" in first))
+      yield { kind: "restored", at: stored.at, change: { of: "description", unit: stored.unit } };
     if (stored.kind === "formatRaised") [format1, format2] = [null, null];
     if (stored.kind === "upgraded" && first.format === undefined)
       [format1, format2] = [null, openFormat2(upgraded(startedOf(first)), facts)];

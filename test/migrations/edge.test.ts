@@ -1,5 +1,6 @@
 // What holds for journals of every older format: nothing is lost silently, and nothing rewritten.
 import { describe, expect, it } from "vitest";
+import { headlineOf } from "../../src/core/report/headline.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { raiseFormat, runAfter } from "../../src/engine/journal/edge.ts";
 import { foldJournal } from "../../src/engine/journal/fold.ts";
@@ -82,4 +83,8 @@ describe.each(ofEachFormat)("the journal %s", (name) => {
     expect(journal[open.length]).toMatchObject({ kind: "formatRaised", format: 4 });
     expect(journal.filter(({ kind }) => kind === "formatRaised")).toHaveLength(1);
   });
+});
+
+it("a pull request that was opened without an editor still waits for its review", () => {
+  expect(headlineOf(runAfter(storedEventsOf("without-tests"))).state).toBe("needs a person");
 });

@@ -309,6 +309,8 @@ export type Restoration =
   /** The units that the run has keep their places. */
   | { readonly of: "plan"; readonly requirements: readonly Requirement[]; readonly plan: Plan }
   | { readonly of: "phase"; readonly phase: "briefing" | "approval" | "units" | "done" }
+  /** The unit's pull request keeps the description that it has, until its work changes. */
+  | { readonly of: "description"; readonly unit: number }
   | { readonly of: "block"; readonly cause: string }
   /** Unmerged work is given up, and the rest gets a new brief. `note`: what its agents are told. */
   | { readonly of: "briefing"; readonly note?: string }

@@ -1,4 +1,5 @@
 // Work that was done under other rules, and enters the run as it stands.
+import { describeAction, recordDescription } from "../editor/run.ts";
 import { emptyElection } from "../election/election.ts";
 import { blockRun } from "./block.ts";
 import { stopRuleOf } from "./begin.ts";
@@ -11,12 +12,18 @@ import { blockedPhase, electedPhase, type UnitPhase, type UnitState } from "./un
 
 type Change<Of extends Restoration["of"]> = Extract<Restoration, { readonly of: Of }>;
 
-export function applyRestored(run: Run, { change }: EventOf<"restored">): Run {
+export function applyRestored(run: Run, { at, change }: EventOf<"restored">): Run {
   if (change === undefined) return run;
+  if (change.of === "description") {
+    const due = describeAction(run, change.unit);
+    if (due?.kind !== "describe") return run;
+    const description = { work: due.work, parts: [], told: [] };
+    return recordDescription(run, { kind: "described", at, unit: due.unit, description });
+  }
   return change.of === "samples" ? addSamples(run, change) : markStatusStale(restore(run, change));
 }
 
-function restore(run: Run, change: Exclude<Restoration, Change<"samples">>): Run {
+function restore(run: Run, change: Exclude<Restoration, Change<"samples" | "description">>): Run {
   switch (change.of) {
     case "settings": {
       const started = { ...run.started, config: change.config };
