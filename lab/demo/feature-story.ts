@@ -17,7 +17,7 @@ export function featureLine(event: Event, run: Run): string | null {
   if (event.kind === "verified" && event.verdict === "passed") {
     return `Quorum runs the whole suite: ${many(event.tests, "test")} pass`;
   }
-  if (event.kind === "edited" && event.series.commits[0]) {
+  if (event.kind === "commitsOrdered" && event.series.commits[0]) {
     const { length } = event.series.commits;
     return `the editor orders the patch into ${length} commits, and Quorum tests each of them`;
   }

@@ -17,7 +17,7 @@ export function storyLine(event: Event, run: Run): string | null {
     const progress = `${run.merged} of ${run.plan.units.length}`;
     return `${run.plan.units[event.unit]?.id} is verified and merged (${progress})`;
   }
-  if (event.kind === "edited") return seriesText(event, run);
+  if (event.kind === "commitsOrdered") return seriesText(event, run);
   return ["decided", "finalPushed"].includes(event.kind)
     ? eventLine(event, run)
     : setbackLine(event, run);
@@ -26,9 +26,9 @@ export function storyLine(event: Event, run: Run): string | null {
 /** Null where nothing has gone wrong. */
 export function setbackLine(event: Event, run: Run): string | null {
   const isSetback =
-    ["callWaited", "faltered", "failed"].includes(event.kind) ||
+    ["callWaited", "actionFailed", "failed"].includes(event.kind) ||
     (event.kind === "verified" && event.verdict !== "passed") ||
-    (event.kind === "looked" && event.ci === "red");
+    (event.kind === "pullPolled" && event.ci === "red");
   return isSetback ? eventLine(event, run) : null;
 }
 
@@ -47,7 +47,7 @@ function electionText(run: Run, i: number): string | null {
   );
 }
 
-function seriesText(event: EventOf<"edited">, run: Run): string | null {
+function seriesText(event: EventOf<"commitsOrdered">, run: Run): string | null {
   const [line, { commits }] = [eventLine(event, run), event.series];
   const subjects = commits.map(({ subject }, n) => `${n + 1}. ${flat(subject)}`);
   if (commits.length === 0) return line;

@@ -94,7 +94,7 @@ async function ask(
   for (let tries = 1; ; tries += 1) {
     const sample = await model.sample(prompt, { model: 0, variant, temperature, seed: n }, stop);
     stop.throwIfAborted();
-    if (sample.kind !== "faltered") {
+    if (sample.kind !== "failed") {
       const finish = sample.kind === "answered" ? sample.finish : "filter";
       return { exercise: exercise.name, role, n, text: sample.text, finish };
     }

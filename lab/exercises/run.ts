@@ -100,7 +100,7 @@ const counted = (model: Model, meter: Meter, failed: AbortController): Model => 
   costMax: (prompt, draw) => model.costMax(prompt, draw),
   async sample(prompt, draw, ended) {
     const sample = await model.sample(prompt, draw, ended);
-    if (sample.kind !== "faltered") meter.calls += 1;
+    if (sample.kind !== "failed") meter.calls += 1;
     else if (!ended?.aborted && !sample.tooLong && sample.retryAfterMs === null) {
       failed.abort(new Refusal(`A model call failed: ${sample.because}`));
     }

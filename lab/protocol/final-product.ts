@@ -38,7 +38,7 @@ export async function takeFinal(product: Product, step: Step): Promise<string | 
   const { github, loaded } = product;
   const pull = finalPullOf(product);
   const head = tipOf(github, pull.branch);
-  product.now += loaded.run.started.pace.lookMs;
+  product.now += loaded.run.started.pace.pollMs;
   switch (step.name) {
     case "approveFinal":
       approve(pull, product.now);

@@ -57,7 +57,7 @@ export async function openProduct(terms = (started: Started) => started): Promis
     commands: new Map(),
     gates: new Map(),
   };
-  fold(product, [{ kind: "rehearsed", at: 0, because: null, tests: 1 }]);
+  fold(product, [{ kind: "baseTested", at: 0, because: null, tests: 1 }]);
   await examine(product);
   return product;
 }

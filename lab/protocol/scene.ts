@@ -52,7 +52,7 @@ export function startedOn(base: Sha): Started {
     strata: 1,
     models: [{ name: "trail", weight: 1 }],
     seed: "protocol",
-    pace: { quietMs: 1000, lookMs: 60_000, publishMs: 10_000 },
+    pace: { quietMs: 1000, pollMs: 60_000, publishMs: 10_000 },
   };
 }
 

@@ -47,7 +47,7 @@ export function viewOf(loaded: LoadedRun, github: Hub, result?: Event): State {
 
 function resultOf(event: Event): string {
   if (event.kind === "verified") return event.verdict;
-  return event.kind === "looked" ? event.ci : event.kind;
+  return event.kind === "pullPolled" ? event.ci : event.kind;
 }
 
 export const named = (place: string, values: Values) =>

@@ -163,7 +163,7 @@ export function lostCorrections(run: Run, events: readonly Event[], hub: Hub): r
         leadAfterFault(run),
       );
       found.push(...faults.map((what) => `a winner of ${run.started.run} ${what}`));
-    } else if (event.kind === "takenOver") winners.delete(event.unit);
+    } else if (event.kind === "manualCommitsRead") winners.delete(event.unit);
     else if ((event.kind === "pushed" || event.kind === "finalPushed") && event.unit !== null) {
       const won = winners.get(event.unit);
       if (won && !isDelivered(hub, event.head, won))

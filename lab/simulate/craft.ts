@@ -13,7 +13,7 @@ export interface Odds {
   readonly spoiled: number;
   /** Right in another text. */
   readonly reworded?: number;
-  readonly faltered: number;
+  readonly failed: number;
 }
 
 export const usualOdds: Odds = {
@@ -21,7 +21,7 @@ export const usualOdds: Odds = {
   hidden: 0.01,
   spoiled: 0.08,
   reworded: 0.4,
-  faltered: 0.03,
+  failed: 0.03,
 };
 
 /** The same question and number always get the same word, whoever asks and however often. */
@@ -36,9 +36,9 @@ export function simulatedModel(
     costMax: () => 10,
     async sample(prompt: Prompt): Promise<Sample> {
       await sleep(chance.between(200, 3000));
-      if (chance.chance(odds.faltered)) {
-        count("model faltered");
-        return { kind: "faltered", because: "simulated 503", retryAfterMs: null };
+      if (chance.chance(odds.failed)) {
+        count("model failed");
+        return { kind: "failed", because: "simulated 503", retryAfterMs: null };
       }
       const text = wordFor(seed, prompt, odds);
       if (text !== "right" && !prompt.turns?.length) count(`answer ${text}`);

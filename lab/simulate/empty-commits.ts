@@ -64,7 +64,7 @@ export const withFlakyCi = (agents: Agents, seed: number): Agents => ({
 export function repeatedWinners(events: readonly Event[]): readonly Event[] {
   const [patches, red] = [new Map<number | null, string>(), new Set<number | null>()];
   return events.filter((one) => {
-    if (one.kind === "looked" && one.ci === "red") red.add(one.unit);
+    if (one.kind === "pullPolled" && one.ci === "red") red.add(one.unit);
     if (one.kind !== "decided" || one.of !== "code" || one.outcome.kind !== "elected") return false;
     const { code, tests } = one.outcome.won;
     const [before, patch] = [patches.get(one.unit), JSON.stringify([code, tests])];

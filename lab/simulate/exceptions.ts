@@ -64,7 +64,7 @@ export function plantExceptions({ seed, time, count }: World) {
 /** Only planted bugs occur, and only in a step that the run cannot do without do they halt it. */
 export const costlyBugs = (events: readonly Event[]): readonly string[] =>
   events.flatMap((one) => {
-    if (one.kind !== "faltered" || !one.isBug) return [];
+    if (one.kind !== "actionFailed" || !one.isBug) return [];
     const kind = /planted in (\w+)/u.exec(one.because)?.[1];
     if (kind === undefined) return `a bug that nobody planted: ${one.because}`;
     return one.lasting && Object.hasOwn(optionalSteps, kind)

@@ -71,7 +71,7 @@ function faultsOfPass(
   const { written = "", approvedBy = [], approvedAt = [] } = pull ?? {};
   // `unreviewedFlags` checks the units that have a pull request of their own.
   const winners = winnersAt(github, head, run, isOfOnlyUnit ? 0 : (amendments?.from ?? Infinity));
-  const polls = events.flatMap((one) => (one.kind === "finalLooked" && one.found) || []);
+  const polls = events.flatMap((one) => (one.kind === "finalPolled" && one.found) || []);
   // An approval replaces evidence only if it was given once that was not to be expected any more.
   const { givenUpAt = Infinity, doubt } = pullRequestOf(run, "final");
   const isWaived = approvedAt.some((at) => at + 1000 > givenUpAt);

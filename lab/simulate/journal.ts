@@ -36,7 +36,7 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
   let isFull = false;
   let age = 0;
   let [flushes, newestFlush] = [0, 0];
-  const faltered = (): OutsideError =>
+  const failure = (): OutsideError =>
     new OutsideError("no space left on device", { outcome: "none" });
 
   function forget(run: RunId): void {
@@ -48,7 +48,7 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
 
   return {
     append(run, seen, events) {
-      if (isFull) throw faltered();
+      if (isFull) throw failure();
       const fresh: Kept = {
         chunks: [],
         version: 0,
@@ -80,7 +80,7 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
           saved: kept.conversations,
         }));
       await sync();
-      if (then !== age) throw faltered();
+      if (then !== age) throw failure();
       newestFlush = Math.max(newestFlush, number);
       for (const { kept, chunks, version, saved } of seen) {
         if (number === newestFlush) kept.safeConversations = saved;
@@ -92,7 +92,7 @@ export function memoryJournal(sync: () => Promise<void> = async () => {}): Memor
       keys: (run) => [...(runs.get(run)?.conversations.keys() ?? [])],
       load: async (run, key) => runs.get(run)?.conversations.get(key) ?? null,
       save(run, key, json) {
-        if (isFull) throw faltered();
+        if (isFull) throw failure();
         const kept = runs.get(run);
         if (!kept) return;
         const changed = new Map(kept.conversations);

@@ -188,7 +188,7 @@ function standingPasses(hub: Hub, events: readonly Event[], request: Request): r
   // A request may come before the run has heard of its own merge.
   const mergedAt = (
     passesIn(hub).find((one) => one.pull === pull && one.what === "was merged") ??
-    events.find((one) => one.kind === "finalLooked" && one.pull === pull && one.state === "merged")
+    events.find((one) => one.kind === "finalPolled" && one.pull === pull && one.state === "merged")
   )?.at;
   const [first, ...later] = events.filter(({ kind, at }) => kind === "published" && at > failedAt);
   return later.flatMap(({ at }) => {

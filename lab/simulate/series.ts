@@ -168,8 +168,8 @@ export function lostSeries(events: readonly Event[], hub: Hub): readonly string[
   return events.flatMap((push, at) => {
     if (push.kind !== "pushed") return [];
     const own = events.slice(0, at).filter((one) => "unit" in one && one.unit === push.unit);
-    if (own.some(({ kind }) => kind === "pushed" || kind === "takenOver")) return [];
-    const series = own.findLast((one) => one.kind === "edited")?.series;
+    if (own.some(({ kind }) => kind === "pushed" || kind === "manualCommitsRead")) return [];
+    const series = own.findLast((one) => one.kind === "commitsOrdered")?.series;
     const [before, after] = [push.onto, push.head].map((sha) => hub.commits.get(sha)?.tree);
     const isLarge = [...(after?.keys() ?? [])].some(
       (path) => appendixEnd.test(path) && !before?.has(path),

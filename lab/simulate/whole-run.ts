@@ -47,7 +47,7 @@ export interface Ended {
 const startMs = 1_700_000_000_000;
 const dayMs = 24 * 60 * 60_000;
 const ref = { installation: 1, id: 1, owner: "o", name: "n" };
-const pace = { quietMs: 15_000, lookMs: 60_000, publishMs: 10_000 };
+const pace = { quietMs: 15_000, pollMs: 60_000, publishMs: 10_000 };
 const silent: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
 /** Resolves when the run is over or nothing moves for a day. Deterministic in its setting. */

@@ -268,6 +268,6 @@ function committing(journal: Journal, bug: Bug | null, sleep: (ms: number) => Pr
 
 const paceOf = (bug: Bug | null): Pace => ({
   quietMs: bug === "no quiet time" ? 0 : 15_000,
-  lookMs: bug === "no sweep" ? limitMs * 2 : minute,
+  pollMs: bug === "no sweep" ? limitMs * 2 : minute,
   publishMs: 10_000,
 });

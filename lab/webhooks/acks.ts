@@ -185,7 +185,7 @@ function charged(model: Model, ledger: DayLedger): Model {
         tokens: 0,
       });
       const sample = await model.sample(prompt, draw);
-      if (reservation.kind === "reserved" && sample.kind !== "faltered") {
+      if (reservation.kind === "reserved" && sample.kind !== "failed") {
         reservation.settle({ microUsd: sample.usage.microUsd, tokens: 0 });
       }
       return sample;

@@ -59,7 +59,7 @@ export function votingRuns(clock: Clock): Pick<Ports, "repository"> & { next(): 
         strata: 1,
         models: votingAgents.models.map((name) => ({ name, weight: 1 })),
         seed: String(id),
-        pace: { quietMs: 0, lookMs: 1000, publishMs: 1000 },
+        pace: { quietMs: 0, pollMs: 1000, publishMs: 1000 },
       };
     },
   };

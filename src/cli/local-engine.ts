@@ -40,7 +40,7 @@ interface Listeners {
 }
 
 /** The tests on the base have run for a while when a local run starts. */
-const localPace: Pace = { quietMs: 400, lookMs: 1500, publishMs: 600, trialMs: 2000 };
+const localPace: Pace = { quietMs: 400, pollMs: 1500, publishMs: 600, trialMs: 2000 };
 
 /** @param own the journal, which the caller opens and closes. */
 export async function openLocalEngine(

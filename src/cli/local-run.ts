@@ -185,10 +185,10 @@ function makeEventPrinter(work: LocalWork, host: LocalHost, onIdle: (run: Run) =
     const isWhole = run.started.parent === undefined;
     // The estimate was printed when the brief was elected.
     if (event.kind === "resumed" && isWhole) said.add(estimateLines(run)[0] ?? "");
-    const found = event.kind === "rehearsed" && isWhole ? event.findings : undefined;
-    const hasProverLines = event.kind === "rehearsed" && event.provers !== undefined;
+    const found = event.kind === "baseTested" && isWhole ? event.findings : undefined;
+    const hasProverLines = event.kind === "baseTested" && event.provers !== undefined;
     const setupSpend = run.features.setupAgent?.spend;
-    if (event.kind === "rehearsed" && setupSpend) {
+    if (event.kind === "baseTested" && setupSpend) {
       work.say(`setup agent: ${setupCostText(setupSpend)}`);
     }
     if ((found || hasProverLines) && work.hasShownFindings) return;
@@ -218,7 +218,7 @@ function lineOf(event: Event, run: Run, host: LocalHost): string | null {
 /** The tree after a merge into the top run's branch, and the questions of parts as they arise. */
 function overviewLines({ kind }: Event, run: Run): readonly string[] {
   if (run.started.parent) return [];
-  if (kind === "merged" || kind === "lineOpened") return partsText(run);
+  if (kind === "merged" || kind === "branchOpened") return partsText(run);
   if (kind !== "childSeen") return [];
   return allQuestions(run).map(({ id, question }) => `${id} ${questionText(question)}`);
 }

@@ -127,7 +127,7 @@ export function paidCall(
         addCall(spent, sumOf(sample.usage));
         onSpent?.(sumOf(sample.usage));
       }
-      if (sample.kind !== "faltered") return sample;
+      if (sample.kind !== "failed") return sample;
       stop.throwIfAborted();
       if (sample.tooLong)
         throw new OutsideError(sample.because, { outcome: "none", cause: tooLong });

@@ -100,7 +100,7 @@ export function openReviews(
     renew,
     /** Other units may work for hours, so an approval is not kept waiting until all are idle. */
     watch(event: Event, run: Run): void {
-      if (event.kind === "looked" && approved.size > 0) queueMicrotask(() => renew(run));
+      if (event.kind === "pullPolled" && approved.size > 0) queueMicrotask(() => renew(run));
     },
   };
 }

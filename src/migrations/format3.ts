@@ -5,15 +5,45 @@
 import { sha, type Instant, type Sha } from "../core/kernel.ts";
 import type { FinalGate } from "../core/pull-request/posted-gate.ts";
 import type { Event, EventOf } from "../core/run/event.ts";
-import { journalFormat, type Started } from "../core/run/started.ts";
+import { journalFormat, type Pace, type Started } from "../core/run/started.ts";
+
+/** Today's kinds, by their stored names. */
+export const renamedKinds = {
+  baseTrying: "baseTrialStarted",
+  drafted: "earlySolutionWritten",
+  edited: "commitsOrdered",
+  faltered: "actionFailed",
+  finalGated: "finalGatePosted",
+  finalLooked: "finalPolled",
+  lineLooked: "branchPolled",
+  lineMeasured: "branchMeasured",
+  lineMoved: "branchMoved",
+  lineOpened: "branchOpened",
+  looked: "pullPolled",
+  rehearsed: "baseTested",
+  takenOver: "manualCommitsRead",
+  tested: "testRunStarted",
+} as const;
+
+/** The same for the first word in the key of an action. */
+const actionWords = new Map([
+  ["look", "pollPull"],
+  ["lookChild", "pollChild"],
+  ["lookLine", "pollFinal"],
+  ["measureLine", "measureBranch"],
+  ["openLine", "openBranch"],
+  ["rehearse", "testBase"],
+]);
+
+type Renamed = typeof renamedKinds;
 
 /**
- * The events whose stored shape is not today's, by their stored kind. To change one, describe what
+ * The events whose stored fields are not today's, by today's kind. To change one, describe what
  * is stored here, and add its row to `conversions`.
  */
 interface Stored {
   /** `gate` is `head:standing`, or `head:standing:changes`. */
-  readonly finalGated: Omit<EventOf<"finalGated">, "gate"> & { readonly gate: string };
+  readonly finalGatePosted: Omit<EventOf<"finalGatePosted">, "gate"> & { readonly gate: string };
   readonly finalOpened: Omit<EventOf<"finalOpened">, "gate"> & {
     readonly gated?: Sha;
     readonly standing?: string;
@@ -25,8 +55,9 @@ interface Stored {
   readonly fixRequested: StoredRequest<"fixRequested">;
   readonly messageRead: StoredRequest<"messageRead">;
   readonly remarksRead: StoredRequest<"remarksRead">;
-  readonly finalLooked: EventOf<"finalLooked"> & { readonly found?: { startsReruns?: true } };
-  readonly faltered: EventOf<"faltered">;
+  readonly finalPolled: EventOf<"finalPolled"> & { readonly found?: { startsReruns?: true } };
+  readonly actionFailed: EventOf<"actionFailed">;
+  readonly merged: Omit<EventOf<"merged">, "targetHead"> & { readonly line: Sha };
 }
 
 /** Without `joins`, a request did not share an attempt with the others that waited. */
@@ -50,10 +81,15 @@ const switches = [
 
 type Switches = { readonly [S in (typeof switches)[number]]?: true };
 
-export type StoredStart = Omit<Started, "format"> & Switches & { readonly format: number };
+export interface StoredStart extends Omit<Started, "format" | "ciRoute" | "pace">, Switches {
+  readonly format: number;
+  readonly ciRoute: "units" | "line" | "none";
+  /** An App that takes a run over from a workflow gives it its own pace, with `pollMs`. */
+  readonly pace: Omit<Pace, "pollMs"> & { readonly lookMs: number };
+}
 
 const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event } = {
-  finalGated(stored) {
+  finalGatePosted(stored) {
     const [head = "", standing = "", changes] = stored.gate.split(":");
     return { ...stored, gate: { ...gateOf(sha(head), standing), ...(changes && { changes }) } };
   },
@@ -69,34 +105,40 @@ const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event 
   fixRequested: requestOf,
   messageRead: requestOf,
   remarksRead: requestOf,
-  finalLooked: finalPollOf,
-  faltered: (stored) =>
-    withBudgetLimit(stored.key === "lookLine" ? { ...stored, key: "pollFinal" } : stored),
+  finalPolled: finalPollOf,
+  actionFailed: (stored) => withBudgetLimit({ ...stored, key: actionKeyOf(stored.key) }),
+  merged: ({ line, ...stored }) => ({ targetHead: line, ...stored }),
 };
+
+const actionKeyOf = (stored: string): string =>
+  stored.replace(/^\w+/u, (word) => actionWords.get(word) ?? word);
 
 function requestOf<T extends { readonly joins?: true }>({ joins, ...request }: T) {
   return joins ? request : { ...request, hasOwnAttempt: true as const };
 }
 
 /** Without `startsReruns`, nothing came of the re-run that a poll of CI named. */
-function finalPollOf(stored: Stored["finalLooked"]): Event {
+function finalPollOf(stored: Stored["finalPolled"]): Event {
   if (!stored.found?.ci || stored.found.startsReruns) return stored;
   const { rerun: _ignored, ...ci } = stored.found.ci;
   return { ...stored, found: { ...stored.found, ci } };
 }
 
 /** The first journals of format 2 name the run's limit only in words. */
-function withBudgetLimit(stored: Stored["faltered"]): Event {
+function withBudgetLimit(stored: Stored["actionFailed"]): Event {
   const limit = /^the run's budget of (\$?)/u.exec(stored.because);
   return limit ? { budget: limit[1] ? "runUsd" : "runTokens", ...stored } : stored;
 }
 
 function startOf(stored: StoredStart): Started {
-  const { gathersDoubts, hasEditor, reviewsStructure } = stored;
+  const { gathersDoubts, hasEditor, reviewsStructure, ciRoute } = stored;
+  const { lookMs, ...pace } = stored.pace;
   const kept = Object.entries(stored).filter(([key]) => !switches.some((one) => one === key));
   return {
     ...(Object.fromEntries(kept) as StoredStart),
     format: journalFormat,
+    ciRoute: ciRoute === "line" ? "final" : ciRoute,
+    pace: { pollMs: lookMs, ...pace },
     ...(!hasEditor && { numbersByRank: true }),
     ...(!gathersDoubts && { reviewsEachUnit: true }),
     ...(stored.sandboxed && !reviewsStructure && { writesReadmeFirst: true }),
@@ -111,12 +153,29 @@ const gateOf = (head: Sha, said: string): FinalGate => ({
   standing: standings.find((one) => one === said) ?? "unknown",
 });
 
-export type Format3Event = Stored[keyof Stored] | Exclude<Event, { readonly kind: keyof Stored }>;
+/** A stored event that has today's kind already. */
+type Unconverted = Stored[keyof Stored] | Exclude<Event, { readonly kind: keyof Stored }>;
+
+type WithOldKind = {
+  readonly [K in keyof Renamed]: Omit<
+    Extract<Unconverted, { readonly kind: Renamed[K] }>,
+    "kind"
+  > & {
+    readonly kind: K;
+  };
+}[keyof Renamed];
+
+export type Format3Event =
+  WithOldKind | Exclude<Unconverted, { readonly kind: Renamed[keyof Renamed] }>;
 
 export type Format3Of<K extends Format3Event["kind"]> = Extract<Format3Event, { readonly kind: K }>;
 
 /** Depends on nothing but the event, and leaves that untouched. */
 export function fromFormat3(stored: Format3Event): Event {
-  if (!Object.hasOwn(conversions, stored.kind)) return stored as Event;
-  return (conversions[stored.kind as keyof Stored] as (stored: Format3Event) => Event)(stored);
+  const isRenamed = Object.hasOwn(renamedKinds, stored.kind);
+  const event = isRenamed
+    ? { ...stored, kind: renamedKinds[stored.kind as keyof Renamed] }
+    : stored;
+  if (!Object.hasOwn(conversions, event.kind)) return event as Event;
+  return (conversions[event.kind as keyof Stored] as (stored: object) => Event)(event);
 }

@@ -52,7 +52,7 @@ const noSuchRun =
   "There is no such run, or its data was deleted. `/quorum run` on the issue starts a new one.";
 
 /** Waits that suit GitHub: reads may lag, and people do not need an edit every second. */
-export const githubPace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 } satisfies Pace;
+export const githubPace = { quietMs: 60_000, pollMs: 120_000, publishMs: 10_000 } satisfies Pace;
 
 function solutionCostsTerm({ ports, models }: RunsParts, names: readonly string[]) {
   const priced = names.flatMap((name) => {

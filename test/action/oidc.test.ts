@@ -149,7 +149,7 @@ it.each(both)("says why %s refuses, at the start and later, at no cost", async (
   passMinutes(11);
   failing.exchange.push(401);
   expect(await ask()).toEqual({
-    kind: "faltered",
+    kind: "failed",
     lasting: true,
     because: why,
     retryAfterMs: null,
@@ -166,7 +166,7 @@ it.each([
   failing[step].push(503, 503);
   const ask = await open(ids);
   const because = expect.stringContaining(words);
-  expect(await ask()).toEqual({ kind: "faltered", because, retryAfterMs: null });
+  expect(await ask()).toEqual({ kind: "failed", because, retryAfterMs: null });
   expect(await ask()).toMatchObject({ kind: "answered" });
 });
 

@@ -51,7 +51,7 @@ it.each([
 it("makes no model call when the lease ends while it connects", async () => {
   const { seen, send, url } = await losingLeaseAt("client:connected");
   const model = openModel(settings({ OPENAI_BASE_URL: url }), machineClock, null, undefined, send);
-  expect(await model.sample(prompt, draw)).toMatchObject({ kind: "faltered" });
+  expect(await model.sample(prompt, draw)).toMatchObject({ kind: "failed" });
   expect(seen).toEqual([]);
 });
 

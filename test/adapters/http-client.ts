@@ -24,7 +24,7 @@ for (const apiUrl of process.argv.slice(2)) {
     machineClock,
   );
   results.push(
-    sample.kind === "faltered" ? sample.because : sample.text,
+    sample.kind === "failed" ? sample.because : sample.text,
     app.ok ? app.value.name : app.error,
   );
 }

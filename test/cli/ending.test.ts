@@ -133,8 +133,8 @@ describe("the end of a run at the terminal", () => {
   it("stuck as a whole says what was kept and where to start again", () => {
     const because = "the run's budget of $20.00 is used up ($4.99 spent)";
     const key = "sample/1.1/0/3";
-    const falter = { kind: "faltered", at, key, because, outcome: "none" } as const;
-    const events = [...story.secondUnit, { ...falter, retryAfterMs: null, lasting: true }];
+    const failure = { kind: "actionFailed", at, key, because, outcome: "none" } as const;
+    const events = [...story.secondUnit, { ...failure, retryAfterMs: null, lasting: true }];
     expect(told(events)).toMatchInlineSnapshot(`
       "Quorum: needs a person · 1 of 2 units merged · $0.04 of $20.00 · 16 s
       1 model call · 1,800 input tokens · 0 full test runs
@@ -166,7 +166,7 @@ describe("the end of a run at the terminal", () => {
     const because = "the output names no tests; set the test command to one like `pytest -v`";
     const events: readonly Event[] = [
       { ...story.started, sandboxed: true },
-      { kind: "rehearsed", at, because, tests: 0 },
+      { kind: "baseTested", at, because, tests: 0 },
     ];
     expect(told(events)).toMatchInlineSnapshot(`
       "Quorum: failed · no plan yet · 1 s

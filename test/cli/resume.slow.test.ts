@@ -211,7 +211,10 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       await interrupt(2, "SIGINT", 130);
       await interrupt(3, "SIGTERM", 143);
       const kinds = factsIn(keep).facts.map(({ kind }) => kind);
-      expect(kinds.filter((kind) => /called|faltered/.test(kind))).toEqual(["called", "called"]);
+      expect(kinds.filter((kind) => /called|actionFailed/.test(kind))).toEqual([
+        "called",
+        "called",
+      ]);
     },
   );
 

@@ -43,7 +43,7 @@ it("is repeated at the first poll of the rebased unit, while other units still w
     ({ head }) => void heads.push(head),
   );
   for (const review of reviews.waiting(waiting("2"))) reviews.approve(review);
-  reviews.watch({ kind: "looked" } as Event, waiting("3"));
+  reviews.watch({ kind: "pullPolled" } as Event, waiting("3"));
   await Promise.resolve();
   expect(heads).toEqual([commit("2"), commit("3")]);
 });

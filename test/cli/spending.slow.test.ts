@@ -73,7 +73,7 @@ describe("the calls of a local check or vote", () => {
         asked.push(draw.model);
         const because = `${names[draw.model]}: down`;
         return down.includes(draw.model)
-          ? { kind: "faltered", because, retryAfterMs: null, ...(lasting && { lasting }) }
+          ? { kind: "failed", because, retryAfterMs: null, ...(lasting && { lasting }) }
           : { kind: "answered", text: "", finish: "stop", usage };
       },
     };

@@ -10,7 +10,7 @@ it("counts overlapping time once, and a job's setup as neither model nor tests",
   const answer = Promise.withResolvers<void>();
   const model = timing.model({
     costMax: () => 0,
-    sample: () => answer.promise.then(() => ({ kind: "faltered", because: "", retryAfterMs: 0 })),
+    sample: () => answer.promise.then(() => ({ kind: "failed", because: "", retryAfterMs: 0 })),
   });
   const sandbox = timing.sandbox<Sandbox>({
     run: ({ limitMs: ms }) => Promise.resolve({ kind: "finished", code: 0, output: "", ms }),

@@ -46,9 +46,9 @@ describe("an uncaught error", () => {
     expect(classifyError(new Error("outer", { cause: error }))).toEqual({ kind, said: "outer" });
   });
 
-  it("that faltered keeps its own sentence, and what is no error is a bug", () => {
-    const faltered = new OutsideError("the journal is taken", { outcome: "none" });
-    expect(classifyError(faltered)).toEqual({
+  it("that failed keeps its own sentence, and what is no error is a bug", () => {
+    const failure = new OutsideError("the journal is taken", { outcome: "none" });
+    expect(classifyError(failure)).toEqual({
       kind: "outside error",
       said: "the journal is taken",
     });

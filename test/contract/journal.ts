@@ -105,7 +105,7 @@ export function journalContract(name: string, open: () => Kept | Promise<Kept>):
 
     it("knows a repository's setup from an ended run after a restart, and no other's", async () => {
       const setup = { folder: "", inputs: "digest", failure: "It gave up" };
-      kept.journal.append(a, 0, [{ kind: "rehearsed", at: 0, because: "no", tests: 0, setup }]);
+      kept.journal.append(a, 0, [{ kind: "baseTested", at: 0, because: "no", tests: 0, setup }]);
       kept.journal.end(a);
       await kept.journal.flush();
       kept = await kept.reopened();

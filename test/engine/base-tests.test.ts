@@ -61,7 +61,7 @@ describe("the test command", () => {
     };
     const one = stage({ sandbox: () => sandbox });
     await one.play(20_000);
-    expect(one.run().retries.get("rehearse")).toMatchObject({ because: "no slot" });
+    expect(one.run().retries.get("testBase")).toMatchObject({ because: "no slot" });
     expect(one.calls).not.toContain("sample");
     free = true;
     await one.play(10 * minute);

@@ -41,7 +41,7 @@ function talking(play: Play = {}, fails: (asked: string) => boolean = () => fals
       ...inner,
       async sample(prompt, draw) {
         asked += prompt.user;
-        if (fails(asked)) return { kind: "faltered", because: "503", retryAfterMs: null };
+        if (fails(asked)) return { kind: "failed", because: "503", retryAfterMs: null };
         return inner.sample(prompt, draw);
       },
     }),

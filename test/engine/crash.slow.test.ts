@@ -102,8 +102,8 @@ describe("a run with much trouble", () => {
       ...eventful(),
       watch(event) {
         if (event.kind === "verified") told.add(`verification ${event.verdict}`);
-        if (event.kind === "looked") told.add(`CI ${event.ci}`);
-        if (event.kind === "faltered") told.add(`${event.key.split("/")[0]} ${event.outcome}`);
+        if (event.kind === "pullPolled") told.add(`CI ${event.ci}`);
+        if (event.kind === "actionFailed") told.add(`${event.key.split("/")[0]} ${event.outcome}`);
         if (event.kind === "answered") told.add(`${event.sample.role} ${event.sample.round}`);
         if (event.kind === "answered" && event.sample.role === "vote")
           told.add(event.sample.answer.kind === "code" ? "a voter corrects" : "a voter judges");

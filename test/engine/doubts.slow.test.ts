@@ -89,7 +89,7 @@ it("leaves no unit's passed gate on the heads of the early draft", async () => {
   const gates = new Map<string, string | null>();
   const one = await flagged("stub", {
     plan: planOf(unit("u1"), unit("u2", ["u1"]), unit("u3", ["u2"])),
-    terms: { ciRoute: "line" },
+    terms: { ciRoute: "final" },
     repository: (usual) => ({
       ...usual,
       check(draft) {

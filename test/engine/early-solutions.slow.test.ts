@@ -209,7 +209,7 @@ describe("the solvers of a plan's only unit", () => {
   it("are not paid again after a crash between early solution and try", async () => {
     const { one, of, events } = playing({ thinksMs: { brief: minute }, commitMs: 20 });
     await one.play(30_000);
-    expect(events.filter(({ kind }) => kind === "drafted")).toHaveLength(2);
+    expect(events.filter(({ kind }) => kind === "earlySolutionWritten")).toHaveLength(2);
     one.die();
     await one.play(10 * minute);
     expect(one.run().units[0]?.phase.kind).toBe("merged");

@@ -37,7 +37,7 @@ it("rebuilds a unit whose target has moved, and asks nothing for its old commit"
   const { one, pushed } = await waiting();
   const [i = -1] = pushed();
   const moved = evolve(one.run(), {
-    kind: "lineMoved",
+    kind: "branchMoved",
     at: one.time.now(),
     head: sha("b".repeat(40)),
   });
@@ -61,7 +61,7 @@ it("asks instead of giving up when the first job to see the wait comes hours lat
   const phase = one.run().units[i]?.phase;
   if (phase?.kind !== "elected" || !phase.status || !phase.push) throw new Error("not polled");
   const again = evolve(one.run(), { kind: "pushed", unit: i, attempt: 1, ...phase.push });
-  const seen = evolve(again, { kind: "looked", unit: i, failed: [], ...phase.status });
+  const seen = evolve(again, { kind: "pullPolled", unit: i, failed: [], ...phase.status });
   expect(asksOf(seen)).toMatchObject([{ ask: expect.stringContaining("Approve workflows") }]);
 });
 

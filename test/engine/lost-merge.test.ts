@@ -11,7 +11,7 @@ it("is adopted, although the unit's edits do not apply on top of themselves", as
       async merge(pass) {
         const done = await inner.merge(pass);
         if (!done.ok) return done;
-        const moved = { kind: "lineMoved", at: one.time.now(), head: done.value } as const;
+        const moved = { kind: "branchMoved", at: one.time.now(), head: done.value } as const;
         await one.engine().tell(one.started.run, moved);
         throw new OutsideError("the answer was lost", { outcome: "unknown" });
       },

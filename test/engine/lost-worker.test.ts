@@ -7,7 +7,7 @@ import { stage } from "./stage.ts";
 
 it("charges lost model calls and uses up no retries for them", async () => {
   const usage = { inputTokens: 10, outputTokens: 1, microUsd: 9 };
-  const lost = { kind: "faltered", because: "gone", retryAfterMs: null, usage } as const;
+  const lost = { kind: "failed", because: "gone", retryAfterMs: null, usage } as const;
   const losses = 5 * retriesMax;
   let calls = 0;
   const model = (inner: Model): Model => ({
@@ -22,5 +22,5 @@ it("charges lost model calls and uses up no retries for them", async () => {
   expect(one.run().phase.kind).toBe("done");
   expect(one.run().spend.spent).toBe(losses * 9 + (calls - losses) * 7);
   const events = [...one.journal.read(one.started.run)].flat();
-  expect(events.filter(({ kind }) => kind === "faltered")).toEqual([]);
+  expect(events.filter(({ kind }) => kind === "actionFailed")).toEqual([]);
 });

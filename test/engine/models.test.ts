@@ -66,7 +66,7 @@ describe("a run on two models", () => {
   });
 
   it("asks the other one after a sample failed twice, and records who answered", async () => {
-    const busy: Sample = { kind: "faltered", because: "503", retryAfterMs: null };
+    const busy: Sample = { kind: "failed", because: "503", retryAfterMs: null };
     const { one, asked, votes } = await playedOn((model) => (model === 1 ? busy : null));
     expect(one.run().phase.kind).toBe("done");
     expect(asked.filter((model) => model === 1).length).toBe(4);
@@ -77,7 +77,7 @@ describe("a run on two models", () => {
 
   it("leaves a model out whose key is refused, and continues with the other", async () => {
     const refused: Sample = {
-      kind: "faltered",
+      kind: "failed",
       because: "small: 401",
       retryAfterMs: null,
       lasting: true,
@@ -89,7 +89,7 @@ describe("a run on two models", () => {
 
   it("waits for a person when every model is refused", async () => {
     const because = "401";
-    const refused: Sample = { kind: "faltered", because, retryAfterMs: null, lasting: true };
+    const refused: Sample = { kind: "failed", because, retryAfterMs: null, lasting: true };
     const { one } = await playedOn(() => refused);
     expect(one.run().phase).toMatchObject({ kind: "blocked", cause: because });
   });
@@ -200,7 +200,7 @@ describe("a draw", () => {
 
   it("differs between the ballots of a check, until failures leave them all one model", () => {
     const failure = {
-      kind: "faltered",
+      kind: "actionFailed",
       at: 0,
       key: "checkPull",
       because: "",
@@ -223,7 +223,7 @@ describe("a draw", () => {
 
   it("stays with its number's model while only money is waited for", () => {
     const key = "sample/0/1/tests.0/1";
-    const waits = { kind: "faltered", at: 0, key, because: "", outcome: "none" } as const;
+    const waits = { kind: "actionFailed", at: 0, key, because: "", outcome: "none" } as const;
     const money: Event = { ...waits, retryAfterMs: null, lasting: false };
     const busy: Event = { ...money, model: 1 };
     const drawn = (...events: readonly Event[]) =>

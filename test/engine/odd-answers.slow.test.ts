@@ -102,7 +102,7 @@ describe.each(roles)("in the role %s", (role) => {
     expect(cause).toMatch(/usable|answers failed/);
     expect(statusComment(run)).toMatch(/\/quorum retry/);
     expect(one.github.pulls).toEqual([]);
-    expect(events.some((event) => event.kind === "faltered")).toBe(false);
+    expect(events.some((event) => event.kind === "actionFailed")).toBe(false);
     const own = events.flatMap((e) =>
       e.kind === "answered" && e.sample.role === role ? [e.sample.answer] : [],
     );

@@ -152,7 +152,7 @@ describe("a repository without a single file", () => {
     const { run, events } = await play(new Map(), { tests: green });
     expect(run.phase).toMatchObject({ kind: "failed" });
     expect(run.spend.samples).toBe(0);
-    expect(events.find((event) => event.kind === "rehearsed")?.because).toContain("test");
+    expect(events.find((event) => event.kind === "baseTested")?.because).toContain("test");
     expect(statusComment(run)).toContain("/quorum run");
   });
 });

@@ -66,7 +66,7 @@ it("a stop, another limit and another cause in the same words all stay", async (
   const how = { outcome: "none", retryAfterMs: null, lasting: true } as const;
   for (const event of [
     { kind: "stopped", at: 0, by },
-    { kind: "faltered", at: 0, key: "sample/0/1/code.0/9", model: 0, because, ...how },
+    { kind: "actionFailed", at: 0, key: "sample/0/1/code.0/9", model: 0, because, ...how },
   ] as const) {
     const held = evolve(run, event);
     expect(evolve(held, raise("runTokens", 999)).phase).toBe(held.phase);
@@ -88,7 +88,7 @@ it("a sample that finishes after its unit was blocked is kept", () => {
   const events = eventsOf("plain");
   const i = events.findIndex((event) => event.kind === "answered" && event.unit === 0);
   const how = { outcome: "none", retryAfterMs: null, lasting: true, budget: "unitUsd" } as const;
-  const block: Event = { kind: "faltered", at: 0, key: "k", because: "", unit: 0, ...how };
+  const block: Event = { kind: "actionFailed", at: 0, key: "k", because: "", unit: 0, ...how };
   const upTo = events.slice(0, i + 1);
   const [usual, blocked] = [fold(upTo), fold(upTo.toSpliced(i, 0, block))];
   expect(blocked && stateOf(blocked, 0).phase).toMatchObject({

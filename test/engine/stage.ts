@@ -29,7 +29,7 @@ import { countedRepository } from "./counted.ts";
 
 export const minute = 60_000;
 export const twoUnits = planOf(unit("u1"), unit("u2", ["u1"]));
-const allRight: Odds = { wrong: 0, hidden: 0, spoiled: 0, faltered: 0 };
+const allRight: Odds = { wrong: 0, hidden: 0, spoiled: 0, failed: 0 };
 
 export interface Play extends Partial<Problem> {
   /** Real work that virtual time waits for. */
@@ -294,7 +294,7 @@ function startedFor(play: Play, base: Started["base"]["head"], at: number): Star
     at,
     base: { branch: "main", head: base },
     config: { ...usual.config, test: "test", budget: defaultConfig.budget, ...play.config },
-    pace: { quietMs: 15_000, lookMs: minute, publishMs: 10_000 },
+    pace: { quietMs: 15_000, pollMs: minute, publishMs: 10_000 },
   };
 }
 

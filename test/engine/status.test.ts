@@ -164,7 +164,7 @@ it.each([
   ["drops a failure once the model replies again", true],
   ["keeps a failure while the next call has no reply", false],
 ])("%s", async (_, replies) => {
-  const busy = { kind: "faltered", because: "429", retryAfterMs: 5 * minute } as const;
+  const busy = { kind: "failed", because: "429", retryAfterMs: 5 * minute } as const;
   let calls = 0;
   const one = stage({
     model: (usual) => ({
@@ -190,7 +190,7 @@ it.each([
   ["says nothing of requests that were adjusted and sent again", 0, false],
   ["names a server's error that recurs", null, true],
 ])("%s", async (_, retryAfterMs, isShown) => {
-  const refusal = { kind: "faltered", because: "400", retryAfterMs } as const;
+  const refusal = { kind: "failed", because: "400", retryAfterMs } as const;
   let calls = 0;
   const one = stage({
     model: (usual) => ({

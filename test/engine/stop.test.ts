@@ -41,7 +41,7 @@ describe("a process that is stopped", () => {
     const days = memoryDays();
     const never = new Promise<Sample>(() => {});
     const usage = { inputTokens: 10, outputTokens: 1, microUsd: 9 };
-    const cut: Sample = { kind: "faltered", because: "stopped", retryAfterMs: null, usage };
+    const cut: Sample = { kind: "failed", because: "stopped", retryAfterMs: null, usage };
     let calls = 0;
     const model = (inner: Model): Model => ({
       ...inner,

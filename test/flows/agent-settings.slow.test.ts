@@ -29,7 +29,7 @@ async function withModels(roles: string, down?: string) {
     ...right,
     async sample(prompt, draw) {
       const asked = models[draw.model];
-      if (asked === down) return { kind: "faltered", because: "503", retryAfterMs: null };
+      if (asked === down) return { kind: "failed", because: "503", retryAfterMs: null };
       answered.add(`${prompt.about.task.role} ${asked}`);
       return await right.sample(prompt, draw);
     },
@@ -96,5 +96,5 @@ it("parts are built on a server without dependencies between issues", async () =
       return Response.json({ message: "Not Found" }, { status: 404 });
     },
   });
-  expect([refused, s.events.filter(({ kind }) => kind === "faltered")]).toEqual([1, []]);
+  expect([refused, s.events.filter(({ kind }) => kind === "actionFailed")]).toEqual([1, []]);
 });

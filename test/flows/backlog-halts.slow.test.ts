@@ -271,7 +271,7 @@ it.each(["an approval", "a repair of the base"])(
     expectIn(status, [finalExcuseAsks(run)[0]?.ask ?? ""]);
     expect([run.merged, (await b.gate())?.conclusion]).toEqual([2, null]);
     expect(
-      s.events.filter((one) => one.kind === "finalGated" && one.gate.standing === "passed"),
+      s.events.filter((one) => one.kind === "finalGatePosted" && one.gate.standing === "passed"),
     ).toEqual([]);
     await (way === "an approval"
       ? admin.review(name, "ann", run.final.number ?? 0, "APPROVE")

@@ -62,7 +62,7 @@ it("takes rules and workflows from the base, and settings from the default branc
   expect(s.run(await s.ask("Base: release/1.x")).started).toMatchObject({
     base: { branch: release, head: s.releaseHead },
     config: { budget: { runUsd: 20 } },
-    ciRoute: "line",
+    ciRoute: "final",
     rules: { base: { checks: ["test"] } },
   });
 });

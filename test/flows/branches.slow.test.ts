@@ -154,7 +154,7 @@ describe("CI", () => {
     const s = await stage({ plan: oneUnit, files: { ".github/quorum.yml": config } });
     const issue = await s.labelled();
     const { run, status } = await shown(s, issue, isUnitBlocked);
-    expect(s.events.findLast(({ kind }) => kind === "looked")).toMatchObject({
+    expect(s.events.findLast(({ kind }) => kind === "pullPolled")).toMatchObject({
       ci: "pending",
       awaited: ["nightly"],
     });

@@ -128,7 +128,7 @@ it.each(["run", "suite"] as const)("Re-run of the %s polls or retries", async (w
     await s.pass(10_000);
     expect(await suiteOn(s, gate.sha)).toBe("completed");
   };
-  const polls = () => s.events.filter((event) => event.kind === "looked").length;
+  const polls = () => s.events.filter((event) => event.kind === "pullPolled").length;
   const before = polls();
   await rerun("ann");
   expect([polls(), await replies()]).toEqual([before + 1, ""]);

@@ -23,7 +23,7 @@ async function start(s: Stage): Promise<number> {
   return await s.labelled();
 }
 
-const looks = (s: Stage) => s.events.filter((event) => event.kind === "looked");
+const looks = (s: Stage) => s.events.filter((event) => event.kind === "pullPolled");
 
 /** The first reading that found no check run missing or unfinished. */
 async function settled(s: Stage) {

@@ -164,7 +164,7 @@ it("polls a pull request that nobody touches less and less, and writes nothing",
   const from = s.events.length;
   await s.pass(24 * 60 * minute);
   const kinds = s.events.slice(from).map(({ kind }) => kind);
-  expect(new Set(kinds)).toEqual(new Set(["finalLooked"]));
+  expect(new Set(kinds)).toEqual(new Set(["finalPolled"]));
   expect(kinds.length).toBeLessThan(10);
   // The status, and the mention from when it became ready.
   expect(await s.comments(issue)).toHaveLength(2);

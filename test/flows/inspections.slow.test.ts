@@ -123,13 +123,13 @@ test("corrects a finding that reproduces, answers the other, and does so once", 
 
 test("changes nothing on a bot's word alone, and never holds the gate", long, async () => {
   const s = await ready(() => `ANSWER\nCOMMENT 1: Done as you say.\n${withoutMinusZero}`);
-  const gates = s.events.filter(({ kind }) => kind === "finalGated").length;
+  const gates = s.events.filter(({ kind }) => kind === "finalGatePosted").length;
   await s.review("Add 0 here.");
   await until("it is given up", () => s.isAtRest() && !!s.run(1).units[1]?.skipped);
   expect([await s.head(), await s.replies()]).toEqual([s.first, []]);
   const [note = "?"] = inspectionNotes(s.run(1));
   await until("a person is told", async () => !!(await s.status(1))?.body.includes(note));
-  expect(s.events.filter(({ kind }) => kind === "finalGated")).toHaveLength(gates);
+  expect(s.events.filter(({ kind }) => kind === "finalGatePosted")).toHaveLength(gates);
 });
 
 test("asks no voter where every finding is false", long, async () => {
@@ -142,7 +142,7 @@ test("asks no voter where every finding is false", long, async () => {
 
 test("leaves findings alone if the setting says so", long, async () => {
   const s = await ready(() => "ANSWER as it is", "pulls: {botFindings: false}\n");
-  const polls = () => s.events.filter(({ kind }) => kind === "finalLooked").length;
+  const polls = () => s.events.filter(({ kind }) => kind === "finalPolled").length;
   const before = polls();
   const comments = [{ path: "src/round.js", body: "This gives -2." }];
   await s.admin.reviewLines(name, "reviewer[bot]", 2, { comments });

@@ -39,7 +39,7 @@ it("merges only complete CI, keeps a manual commit, and continues after a stop",
     starting: () => laterJobs.promise,
     ci: async (job) => ({ conclusion: job.name === "lint" ? "neutral" : "success", output: "" }),
   });
-  const looks = () => s.events.filter((event) => event.kind === "looked");
+  const looks = () => s.events.filter((event) => event.kind === "pullPolled");
   const issue = await s.labelled();
   await until("only build has ended", () => looks().some((l) => l.because.includes("workflow CI")));
   const [pull] = await s.pulls();

@@ -157,7 +157,7 @@ describe.each([
     const units = isSilent ? plan.units.map(() => ["run branch", "merged"]) : [];
     expect(await pullsOf(s)).toEqual([...units, [base, "open"]]);
     if (isSilent) return;
-    expect(s.events.filter((event) => event.kind === "faltered")).toEqual([]);
+    expect(s.events.filter((event) => event.kind === "actionFailed")).toEqual([]);
   });
 
   it("an open pull request is merged into the renamed default branch", async () => {
@@ -169,7 +169,7 @@ describe.each([
       return { conclusion: "success", output: "" } as const;
     };
     const { s, admin, issue, silence, release } = await voting({ files, ci });
-    hasPolled = () => s.events.some(({ kind }) => kind === "looked");
+    hasPolled = () => s.events.some(({ kind }) => kind === "pullPolled");
     silence.on = true;
     release();
     await s.within(10_000, async () => (await s.pulls()).length > 0);

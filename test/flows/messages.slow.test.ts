@@ -152,7 +152,7 @@ it("keeps a demand until there is a pull request, whose gate waits for it", asyn
   await s.pass(10 * minute);
   expect(s.outcomes()).toEqual(["pushed"]);
   const [last = "", before = ""] = s.run(1).branch.heads;
-  const gates = s.events.flatMap((one) => (one.kind === "finalGated" ? one.gate : []));
+  const gates = s.events.flatMap((one) => (one.kind === "finalGatePosted" ? one.gate : []));
   expect(gates).not.toContainEqual({ head: before, standing: "passed" });
   expect((await s.check(last, "quorum/gate"))?.status).toBe("completed");
 });

@@ -54,7 +54,7 @@ describe("a run that needs a person", () => {
       },
     });
     await s.pass(5 * minute);
-    expect(s.events.filter(({ kind }) => kind === "faltered")).toHaveLength(1);
+    expect(s.events.filter(({ kind }) => kind === "actionFailed")).toHaveLength(1);
     expect([losses, (await s.notices()).length]).toEqual([1, 1]);
     expect(s.now().status.published?.revision).toBe(s.now().status.revision);
   });

@@ -36,7 +36,8 @@ async function proposed(scene: Scene, context: string | null) {
   return { s, ci, issue, sha, isDone: () => phase(s, issue) === "review" };
 }
 
-const reason = (s: VirtualStage) => s.events.findLast((event) => event.kind === "looked")?.because;
+const reason = (s: VirtualStage) =>
+  s.events.findLast((event) => event.kind === "pullPolled")?.because;
 const cause = (s: VirtualStage, issue: number) => blockedUnits(s.run(issue))[0]?.cause;
 const withoutWorkflows: Scene = { bare: true, files: { [config]: settings } };
 
@@ -119,7 +120,7 @@ it("polls less often while nothing changes, and still notices a lost webhook", a
   const { s, ci, sha, isDone } = await proposed({ ...withoutWorkflows, faults }, "buildkite/a");
   await ci.status(sha, "buildkite/a", "pending");
   await s.pass(60 * minute);
-  expect(s.events.filter((event) => event.kind === "looked").length).toBeLessThan(10);
+  expect(s.events.filter((event) => event.kind === "pullPolled").length).toBeLessThan(10);
   await ci.status(sha, "buildkite/a", "success");
   await s.within(17 * minute, isDone);
 });
@@ -127,7 +128,7 @@ it("polls less often while nothing changes, and still notices a lost webhook", a
 it("of the 40 events of 20 jobs, only the last costs a poll", async () => {
   const { s, ci, sha, isDone } = await proposed(withoutWorkflows, "buildkite/a");
   const jobs = Array.from({ length: 20 }, (_, n) => `buildkite/${n}`);
-  const polls = () => s.events.filter((event) => event.kind === "looked").length;
+  const polls = () => s.events.filter((event) => event.kind === "pullPolled").length;
   await s.pass(5000);
   const before = polls();
   for (const job of jobs) await ci.status(sha, job, "pending");

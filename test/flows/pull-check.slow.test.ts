@@ -196,7 +196,7 @@ it.each([
   ["after its retries", false, 10],
 ])("shows what is proved when the model fails: %s", async (_, lasting, tries) => {
   const { scene, changes } = checking(checksAll);
-  const failure = { kind: "faltered", because: "no credit", retryAfterMs: null, lasting } as const;
+  const failure = { kind: "failed", because: "no credit", retryAfterMs: null, lasting } as const;
   const s = await open({ ...scene, model: { costMax: () => 1, sample: async () => failure } });
   const { head } = await propose(s.admin, "proved");
   await s.pass(15 * minute);

@@ -45,7 +45,9 @@ async function noted(s: Mending): Promise<readonly string[]> {
 /** Waits until the status comment says why the check `test` of #2 is excused, and what to do. */
 async function excused(s: Mending, kind: "base" | "interrupted"): Promise<string> {
   const poll = () =>
-    s.run(1).final.ready ? s.run(1).final.ci : s.events.findLast((one) => one.kind === "looked");
+    s.run(1).final.ready
+      ? s.run(1).final.ci
+      : s.events.findLast((one) => one.kind === "pullPolled");
   await s.within(60 * minute, () => poll()?.excused?.kind === kind);
   const because = poll()?.because ?? "";
   expect(because).toMatch(kind === "base" ? /^test .* main\b/u : /: test /u);

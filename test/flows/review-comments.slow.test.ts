@@ -355,9 +355,9 @@ it("verifies a change for a review, also one of tests alone, but no mere note", 
   await s.admin.reviewLines(name, "ann", 2, { comments: [{ path: own.path, body: "Round it." }] });
   await shows(s, 1, listing("unchanged"));
   expect(s.prompts).toHaveLength(asked + 1);
-  expect(s.events.slice(seen).filter(({ kind }) => ["tested", "verified"].includes(kind))).toEqual(
-    [],
-  );
+  expect(
+    s.events.slice(seen).filter(({ kind }) => ["testRunStarted", "verified"].includes(kind)),
+  ).toEqual([]);
 });
 
 it("leaves a person's draft a draft when it pushes a change", async () => {

@@ -180,7 +180,7 @@ describe("into the base branch", () => {
     const { s, issue, admin } = await merging(policy);
     await s.told(issue, /At least 1 approving review.*#2\b/u);
     await admin.amendPull(name, 2, { unresolved: true });
-    const polls = () => s.events.filter((one) => one.kind === "looked").length;
+    const polls = () => s.events.filter((one) => one.kind === "pullPolled").length;
     const before = polls();
     await admin.review(name, "ann", 2, "APPROVE");
     await until("the review is seen", () => polls() > before);

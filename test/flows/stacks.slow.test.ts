@@ -70,7 +70,7 @@ it("merges an unstacked pull request once it has its base again", async () => {
   const { s, admin } = await stacked([3, 2]);
   await askedToUnstack(s, 1);
   await admin.unstack(name, 2);
-  const polls = () => s.events.filter(({ kind }) => kind === "looked").length;
+  const polls = () => s.events.filter(({ kind }) => kind === "pullPolled").length;
   const before = polls();
   await until("further polls", () => {
     s.engine.wake();

@@ -247,7 +247,7 @@ export async function stage(scene: Scene = {}): Promise<Stage> {
     log,
     pace: scene.time
       ? githubPace
-      : { quietMs: scene.quietMs ?? 2000, lookMs: 60_000, publishMs: 1000 },
+      : { quietMs: scene.quietMs ?? 2000, pollMs: 60_000, publishMs: 1000 },
     models: agents.models,
     seed: "seed",
     hasSetupAgent: scene.hasSetupAgent ?? false,

@@ -59,7 +59,7 @@ it.each<[string, (s: Stage, issue: number) => Promise<unknown>]>([
 
   await s.command("ann", issue, "/quorum retry");
   await until("a brief is elected", () => phase(s, issue) === "approval");
-  expect(s.events.filter(({ kind }) => kind === "faltered")).toEqual([]);
+  expect(s.events.filter(({ kind }) => kind === "actionFailed")).toEqual([]);
 });
 
 it.each<[string, (s: Stage, issue: number) => Promise<unknown>]>([

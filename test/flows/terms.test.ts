@@ -17,7 +17,7 @@ const parts = {
   },
   agents: { models: ["m"], sample: notAsked, observe: notAsked, flag: () => [] },
   log: { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} },
-  pace: { quietMs: 1, lookMs: 1, publishMs: 1 },
+  pace: { quietMs: 1, pollMs: 1, publishMs: 1 },
   models: ["m"],
   seed: null,
 };

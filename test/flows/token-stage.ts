@@ -64,7 +64,7 @@ export async function tokenStage(scene: TokenScene = {}) {
   const repository = () => github;
   const [journal, model] = [openJournal(":memory:"), modelOf(() => "right")];
   const ports = { clock, journal, model, sandbox: scene.sandbox ?? null, repository };
-  const pace = { quietMs: 2000, lookMs: 4000, publishMs: 500 };
+  const pace = { quietMs: 2000, pollMs: 4000, publishMs: 500 };
   const { engine, runs } = openRuns({
     ports,
     agents,

@@ -7,6 +7,7 @@ import { describe, expect, it } from "vitest";
 import type { CoreEvent, Event } from "../../src/core/run/event.ts";
 import { runAfter } from "../../src/engine/journal/edge.ts";
 import { featureTransitions } from "../../src/features/tables/transitions.ts";
+import { renamedKinds } from "../../src/migrations/format3.ts";
 import { allNames, meaningOf, names, pinOf, storedEventsOf } from "./golden.ts";
 import { stories } from "./stories.ts";
 
@@ -32,11 +33,11 @@ const coreKinds: Readonly<
   called: true,
   callWaited: true,
   answered: true,
-  drafted: true,
-  baseTrying: true,
-  tested: true,
+  earlySolutionWritten: true,
+  baseTrialStarted: true,
+  testRunStarted: true,
   timeLimitMet: true,
-  rehearsed: true,
+  baseTested: true,
   observed: true,
   verified: true,
   chosen: true,
@@ -51,17 +52,17 @@ const coreKinds: Readonly<
   budgetRaised: true,
   commandRefused: true,
   baseRenamed: true,
-  lineOpened: true,
-  lineMoved: true,
+  branchOpened: true,
+  branchMoved: true,
   pushed: true,
   displaced: true,
   opened: true,
-  looked: true,
+  pullPolled: true,
   merged: true,
   mergeDeferred: true,
   mergeResumed: true,
   finalOpened: true,
-  finalLooked: true,
+  finalPolled: true,
   finalVerified: true,
   finalPushed: true,
   updateRefused: true,
@@ -70,9 +71,9 @@ const coreKinds: Readonly<
   resultWithdrawn: true,
   pullsClosed: true,
   branchesDeleted: true,
-  finalGated: true,
+  finalGatePosted: true,
   finalReopened: true,
-  lineLooked: true,
+  branchPolled: true,
   published: true,
   gatePosted: true,
   reviewsSeen: true,
@@ -84,8 +85,8 @@ const coreKinds: Readonly<
   messageHeard: true,
   messageRead: true,
   messageAnswered: true,
-  faltered: true,
-  edited: true,
+  actionFailed: true,
+  commitsOrdered: true,
   described: true,
   failed: true,
 };
@@ -103,10 +104,11 @@ function differs(events: readonly Event[], others: readonly Event[]): boolean {
 
 describe("the recorded journals", () => {
   const journals = names().map(storedEventsOf);
+  const renamed = new Map<string, string>(Object.entries(renamedKinds));
 
   it.each(kinds)("have an event %s that changes its run", (kind) => {
     const matters = journals.some((events) => {
-      const others = events.filter((event) => event.kind !== kind);
+      const others = events.filter((event) => (renamed.get(event.kind) ?? event.kind) !== kind);
       return others.length < events.length && differs(events, others);
     });
     expect(matters).toBe(true);

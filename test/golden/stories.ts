@@ -109,10 +109,10 @@ async function withPackage(isFar: (run: Run) => boolean): Promise<Stage> {
 /** CI runs on the run branch alone, for a minute after each merge. */
 async function onLine(green: boolean): Promise<Stage> {
   const one: Stage = stage({
-    terms: { ciRoute: "line" },
+    terms: { ciRoute: "final" },
     watch(event) {
       if (event.kind !== "merged") return;
-      one.github.ci.set(event.line, { at: one.time.now() + 90_000, green });
+      one.github.ci.set(event.targetHead, { at: one.time.now() + 90_000, green });
     },
   });
   await until(one, (run) => run.phase.kind === "done" || isBlocked(run));
@@ -202,7 +202,7 @@ export const stories: Readonly<Record<string, Story>> = {
       {
         model: (model) => ({
           ...model,
-          sample: async () => ({ kind: "faltered", because: "429", retryAfterMs: 3_600_000 }),
+          sample: async () => ({ kind: "failed", because: "429", retryAfterMs: 3_600_000 }),
         }),
       },
       5000,

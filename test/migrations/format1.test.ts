@@ -31,7 +31,8 @@ describe("a journal of format 1", () => {
   });
 
   it("has events that a journal of today's format must not hold", () => {
-    expect(() => runAfter([startedWith(), ...done.slice(1)])).toThrow("sampled");
+    const votes = done.filter(({ kind }) => String(kind) === "sampled");
+    expect(() => runAfter([startedWith(), ...votes])).toThrow("sampled");
   });
 
   it("keeps its merges if its issue is too long for a run of today, and cannot go on", () => {

@@ -11,7 +11,7 @@ import {
   briefed,
   code,
   electByBallot,
-  lineOpened,
+  branchOpened,
   planOf,
   startedWith,
   stateOf,
@@ -83,7 +83,12 @@ it("an early run gave a unit one new brief if its winner was too large", () => {
   const two = planOf(unit("u1"), unit("u2"));
   const large = { flags: ["large"] };
   const started = startedWith({ vote: { replan: true } });
-  const events = [inFormat(2, started), ...briefed(two), lineOpened, ...electByBallot(0, 1, large)];
+  const events = [
+    inFormat(2, started),
+    ...briefed(two),
+    branchOpened,
+    ...electByBallot(0, 1, large),
+  ];
   const run = runAfter(events);
   expect([stateOf(run, 0).phase.kind, run.spend.noAgreement]).toEqual(["briefing", 0]);
   const unusable = [0, 1, 2].map((n) => answered({ unit: 0, attempt: 1 }, "brief", n, spoiled()));

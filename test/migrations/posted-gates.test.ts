@@ -14,7 +14,8 @@ it.each([
   [`${head}:unjudged`, { head, standing: "unknown" }],
 ])("unpacks the final gate %s", (stored, gate) => {
   const event = { kind: "finalGated", at: 1, described: 2 } as const;
-  expect(fromFormat3({ ...event, gate: stored })).toStrictEqual({ ...event, gate });
+  const today = { ...event, kind: "finalGatePosted", gate };
+  expect(fromFormat3({ ...event, gate: stored })).toStrictEqual(today);
 });
 
 it.each([
@@ -30,7 +31,7 @@ it("finds each recorded gate due before it was posted, and not afterwards", () =
   const steps = [...stepsIn(storedEventsOf("waived"))];
   // The verdict of a gate that waits may have changed while it was being posted.
   const gated = steps.filter(
-    ({ event }) => event.kind === "finalGated" && event.gate.standing !== "waiting",
+    ({ event }) => event.kind === "finalGatePosted" && event.gate.standing !== "waiting",
   );
   expect(gated.length).toBeGreaterThan(1);
   for (const { before, run } of gated) {

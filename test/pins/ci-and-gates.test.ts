@@ -8,7 +8,7 @@ import { withRedCi } from "../../src/features/red-ci/run.ts";
 import {
   commit,
   elect,
-  looked,
+  pullPolled,
   merged,
   opened,
   passed,
@@ -22,8 +22,8 @@ import { titled } from "./titled.ts";
 const [head, second] = [commit("a"), commit("b")];
 const plan = planOf({ ...unit("u1"), tests: [] }, { ...unit("u2", ["u1"]), tests: [] });
 const green = plus(opened(plan), readyUnit(0, head));
-const red = plus(green, looked(0, head, "red"));
-const opposed = plus(green, looked(0, head, "green", { changesRequestedBy: ["ann"] }));
+const red = plus(green, pullPolled(0, head, "red"));
+const opposed = plus(green, pullPolled(0, head, "green", { changesRequestedBy: ["ann"] }));
 const merge = { ...startedWith().config.merge, into: "base", approvals: 2 } as const;
 const unapproved = plus(opened(plan, { config: { merge } }), readyUnit(0, head));
 const ready = plus(

@@ -121,7 +121,7 @@ function conditions() {
     ...rulesMarkdown(begun({ ciSkipsDrafts: true })),
     ...modelNotes(begun({ config: { roles: { tests: "huge" } } })),
     ...standingOf(begun({ ciRoute: "none" })),
-    ...standingOf(plus(single(), { kind: "lineMoved", at: 0, head: null })),
+    ...standingOf(plus(single(), { kind: "branchMoved", at: 0, head: null })),
     commandRefusalOf(plan, { ...sent, kind: "budgetRaised", limit: "runUsd", amount: 0 }),
   ];
 }
@@ -168,7 +168,7 @@ function evidence() {
   const red = ["text is refused"];
   const failing = recorded("setup-agent", undefined, (event) => {
     if (event.kind === "verified") return { ...event, red };
-    if (event.kind !== "rehearsed" || !event.findings) return event;
+    if (event.kind !== "baseTested" || !event.findings) return event;
     const counts = { passed: 1, failed: 1, skipped: 0 };
     return { ...event, findings: { ...event.findings, counts, red } };
   });

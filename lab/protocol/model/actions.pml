@@ -32,7 +32,7 @@ inline doVerify() {
 
 inline doPush() {
   if
-  :: line != known -> returns(lineMoved, line)
+  :: line != known -> returns(branchMoved, line)
   :: line == known && U.manual -> returns(pushed, U.branch)
   :: else ->
     if
@@ -56,7 +56,7 @@ inline doPoll() {
 inline doMerge() {
   if
   :: G.merges && FindsMerge -> returns(merged, line)
-  :: !G.merges && line != Onto(U.head) && ExpectedBase -> returns(lineMoved, line)
+  :: !G.merges && line != Onto(U.head) && ExpectedBase -> returns(branchMoved, line)
   :: !G.merges && line == Onto(U.head) && G.tip != U.head && ExpectedHead -> somebodyPushed()
   :: else ->
     G.merges++;
@@ -71,15 +71,15 @@ inline doMerge() {
 
 inline performAction() {
   if
-  :: action == openBranch -> line = (line -> line : 1); returns(lineOpened, line)
+  :: action == openBranch -> line = (line -> line : 1); returns(branchOpened, line)
   :: action == verify -> doVerify()
   :: action == push -> doPush()
   :: action == open -> propose(G.pulls); returns(opened, 0)
   :: action == pollPull -> doPoll()
   :: action == success || action == failure || action == cancelled -> result = gatePosted
   :: action == merge -> doMerge()
-  :: (action == takeOver || action == openFinal) && line != known -> returns(lineMoved, line)
-  :: action == takeOver && line == known -> returns(takenOver, G.tip)
+  :: (action == takeOver || action == openFinal) && line != known -> returns(branchMoved, line)
+  :: action == takeOver && line == known -> returns(manualCommitsRead, G.tip)
   :: action == openFinal && line == known -> propose(finals); returns(finalOpened, 0)
   fi
 }

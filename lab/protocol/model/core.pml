@@ -76,8 +76,8 @@ inline forget() {
 
 inline evolve() {
   if
-  :: result == lineOpened -> known = about; proceed()
-  :: result == lineMoved -> known = about
+  :: result == branchOpened -> known = about; proceed()
+  :: result == branchMoved -> known = about
   :: result == passed -> U.verifiedOnto = about
   :: result == failed ->
     if :: about -> noteBranch(about) :: else fi;
@@ -90,7 +90,7 @@ inline evolve() {
   :: result == red -> nextAttempt()
   :: result == late -> enter(blocked)
   :: result == displaced -> noteBranch(about); awaitTakeover()
-  :: result == takenOver ->
+  :: result == manualCommitsRead ->
     if
     :: U.takeover == ifMoved && about == U.branch
     :: else -> U.manual = 1; noteBranch(about); U.described = 0; enter(elected)

@@ -21,7 +21,7 @@ mtype = {
   /* standings */ failed, waiting, opposed, unreviewed, passed, unknown,
   /* updates */   begun, tried,
   /* actions */   pollFinal, gateFinal, verifyFinal, pushFinal,
-  /* results */   finalLooked, finalGated, finalVerified, finalPushed, lineMoved,
+  /* results */   finalPolled, finalGatePosted, finalVerified, finalPushed, branchMoved,
   /* steps */     start, begin, perform, record, crash, restart, check, idle, stop, approveFinal,
                   oppose, dismiss, pushLine, pushBase, mergeFinal,
   /* faults */    unverified, notGreen, overruled, unapproved, untried, commitDropped
@@ -110,15 +110,15 @@ inline applyReading() {
 /* pull-request/final-transitions.ts */
 inline evolve() {
   if
-  :: result == finalLooked && seen.merged -> phase = done
-  :: result == finalLooked && !seen.merged && seen.head -> applyReading()
-  :: result == finalGated -> gated = known; gate = about
+  :: result == finalPolled && seen.merged -> phase = done
+  :: result == finalPolled && !seen.merged && seen.head -> applyReading()
+  :: result == finalGatePosted -> gated = known; gate = about
   :: result == finalVerified && phase == review && update -> update = tried
   :: result == finalVerified && phase == review && !update ->
     if :: about == passed -> verified = known :: else -> problem = 1; phase = blocked fi
   :: result == finalPushed ->
     known++; verified = known; update = 0; approved = 0; isAfterStop = 0; ci = 0
-  :: result == lineMoved -> acceptPush(seen.head, action != pollFinal)
+  :: result == branchMoved -> acceptPush(seen.head, action != pollFinal)
   :: else
   fi
 }
@@ -131,17 +131,17 @@ inline moveBranch() { tip++; tipCi = pending; wasVouched = 0; wasWaived = 0 }
 inline performAction() {
   if
   :: action == pollFinal ->
-    result = finalLooked; seen.merged = isMerged;
+    result = finalPolled; seen.merged = isMerged;
     if
     /* An update whose record was lost adds nothing of a person's. */
-    :: seen.head && !isMerged && IsLostUpdate -> result = lineMoved; seen.head = tip
+    :: seen.head && !isMerged && IsLostUpdate -> result = branchMoved; seen.head = tip
     :: seen.head && !isMerged && !IsLostUpdate ->
       seen.head = tip; seen.main = trunk; seen.checks = tipCi; seen.isLatest = 1;
       seen.approves = (approvedHead == tip); seen.opposes = opposing;
       seen.waives = (seen.approves && wasWaived)
     :: else
     fi
-  :: action == gateFinal -> result = finalGated; shown[known] = about
+  :: action == gateFinal -> result = finalGatePosted; shown[known] = about
   :: action == verifyFinal ->
     result = finalVerified; about = detail;
     if :: update -> isUpdateTried = 1 :: else -> hasPassed[known] = (detail == passed) fi
@@ -151,7 +151,7 @@ inline performAction() {
     :: tip == known || !NoForce && !ownPush ->
       require(isUpdateTried, untried); require(tip == known, commitDropped);
       moveBranch(); ownPush = tip; hasPassed[tip] = 1; result = finalPushed
-    :: else -> result = lineMoved; seen.head = tip
+    :: else -> result = branchMoved; seen.head = tip
     fi
   fi
 }

@@ -33,7 +33,7 @@ mtype = {
   /* takeover */ always, ifMoved,
   /* actions */  openBranch, sample, verify, push, open, pollPull, merge, takeOver, openFinal,
                  success, failure, cancelled, unknown, /* postGate, by its conclusion */
-  /* results */  lineOpened, lineMoved, passed, failed, pushed, opened, displaced, takenOver,
+  /* results */  branchOpened, branchMoved, passed, failed, pushed, opened, displaced, manualCommitsRead,
                  gatePosted, finalOpened, forA, forB, spoiled,
   /* steps */    start, vote, begin, perform, record, crash, restart, check, idle, approve, stop,
                  retry, pushUnit, pushLine, ciWebhook, pushWebhook, stopAgain, retryAgain,

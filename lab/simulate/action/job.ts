@@ -215,7 +215,7 @@ function opener({ scene, machine, watch, chance, exposed, throwing }: Own): JobP
 
 const abortable = (sample: ReturnType<Model["sample"]>, ended?: AbortSignal): typeof sample =>
   new Promise((resolve) => {
-    const abort = (): void => resolve({ kind: "faltered", because: "aborted", retryAfterMs: null });
+    const abort = (): void => resolve({ kind: "failed", because: "aborted", retryAfterMs: null });
     ended?.addEventListener("abort", abort);
     void sample.then(resolve).finally(() => ended?.removeEventListener("abort", abort));
   });

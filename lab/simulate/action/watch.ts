@@ -56,11 +56,11 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
     return {
       recorded(event, { started: { run, pace } }) {
         if (event.kind === "answered") answers.push({ run, event, at: time.now() });
-        if (event.kind !== "looked" && event.kind !== "lineLooked") works();
+        if (event.kind !== "pullPolled" && event.kind !== "branchPolled") works();
         // A poll that failed is retried when the next one would be due. No event tells
         // whether a check follows a new wording, so that takes a poll too.
-        if (event.kind === "faltered" || event.kind === "pullReworded")
-          workedAt = time.now() + pace.lookMs;
+        if (event.kind === "actionFailed" || event.kind === "pullReworded")
+          workedAt = time.now() + pace.pollMs;
       },
       writes: acts,
       calls(run, microUsd) {
@@ -110,7 +110,9 @@ function isStopped({ time, weather }: Scene, { commands }: Issues, { started }: 
 
 /** Whether an event brings something that a draft can hold. */
 const isResult = (one: Event): boolean =>
-  one.kind === "answered" ? one.sample.role === "code" : ["drafted", "merged"].includes(one.kind);
+  one.kind === "answered"
+    ? one.sample.role === "code"
+    : ["earlySolutionWritten", "merged"].includes(one.kind);
 
 function caused(inner: Repository, archive: Archive, scene: Scene, issues: Issues): Repository {
   const { github, flag } = scene;
@@ -145,7 +147,7 @@ function caused(inner: Repository, archive: Archive, scene: Scene, issues: Issue
       return inner.check(draft);
     },
     merge(pass) {
-      const isCause = (one: Event) => one.kind === "looked" && one.head === pass.head;
+      const isCause = (one: Event) => one.kind === "pullPolled" && one.head === pass.head;
       const pull = github.pulls.find(({ number }) => number === pass.pull);
       needs("a merge", runOf(pull?.branch ?? ""), isCause);
       return inner.merge(pass);

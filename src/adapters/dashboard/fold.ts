@@ -113,14 +113,14 @@ function noteStep(folded: FoldedRun, { before, event, run: after }: FoldStep, fo
 }
 
 function noteModel(models: FoldedRun["models"], event: Event, { started }: Run): void {
-  if (event.kind !== "answered" && event.kind !== "faltered") return;
+  if (event.kind !== "answered" && event.kind !== "actionFailed") return;
   const name = started.models[(event.kind === "answered" ? event.sample : event).model ?? -1]?.name;
   if (name === undefined) return;
   const day = dayOf(event.at);
   const key = `${day} ${name}`;
   const one = models.get(key) ?? { name, day, ...noModelCalls };
   models.set(key, one);
-  if (event.kind === "faltered") {
+  if (event.kind === "actionFailed") {
     one.failures += 1;
     one.failedAt = event.at;
   } else {

@@ -117,7 +117,7 @@ async function locateOrBlock(
     for (const { id } of runs.live(ref.id).filter((run) => run.isWorking)) {
       log.warn({ run: id, repository: `${ref.owner}/${ref.name}`, because }, "access lost");
       const failure = { key: accessKey, because, outcome, retryAfterMs, lasting };
-      await runs.tell(id, { kind: "faltered", at: clock.now(), ...failure });
+      await runs.tell(id, { kind: "actionFailed", at: clock.now(), ...failure });
     }
     return no(error);
   }

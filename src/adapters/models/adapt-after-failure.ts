@@ -107,7 +107,7 @@ const mayLackTiers = (server: ModelServer, request: WireRequest): boolean =>
 /** Changes later requests where that can help. @returns whether and when to try again. */
 function adaptTo(failure: Refusal, server: ModelServer, request: WireRequest): CallRetry {
   const { because } = failure;
-  const isBusy = failure.kind === "faltered" && failure.everybody;
+  const isBusy = failure.kind === "failed" && failure.everybody;
   if (mayHaveUserAfterTool(request) && orderWords.test(because))
     return retryWithout(["user after tool"], because, server, request);
   const shown = request.history.imageFallbacks.filter((one) => !request.without.has(one));
@@ -125,7 +125,7 @@ function adaptTo(failure: Refusal, server: ModelServer, request: WireRequest): C
     return callFailure(`${refused}; it is now ${limit}`, { retryAfterMs: 0 });
   }
   switch (failure.kind) {
-    case "faltered":
+    case "failed":
       return failure;
     case "limit refused":
       return callFailure(`the output limit was refused (${because})`, { lasting: true });
@@ -254,7 +254,7 @@ function lowerLimit(
   }
   // Where the prompt and the limit are too long together, the larger one is halved.
   const isSum =
-    failure.kind === "faltered" &&
+    failure.kind === "failed" &&
     failure.tooLong &&
     /requested|max_\w*tokens/i.test(failure.because);
   return isSum && 2 * limit > tokensGuess({ ...prompt, outputTokensMax: limit }) ? half : null;

@@ -91,11 +91,11 @@ export async function callModelServer(
   try {
     const triesFlex = usesFlex(server) && !draw.isAwaited && clock.now() >= server.flexAgainAt;
     const cheap = triesFlex ? await sendToFlex(request, sending) : null;
-    if (cheap?.sample.kind === "faltered" && !ended?.aborted) pauseFlex(flexWaits.afterFailureMs);
+    if (cheap?.sample.kind === "failed" && !ended?.aborted) pauseFlex(flexWaits.afterFailureMs);
     if (cheap) return cheap;
     const outcome = await sendRequest(request, sending);
     assert(typeof outcome !== "string", "only a request to the Flex tier can be left unsettled");
-    if (triesFlex && outcome.sample.kind !== "faltered") pauseFlex(flexWaits.afterRefusalMs);
+    if (triesFlex && outcome.sample.kind !== "failed") pauseFlex(flexWaits.afterRefusalMs);
     return outcome;
   } finally {
     releaseOthers();
@@ -198,7 +198,7 @@ interface Seen {
  */
 function withBrokenCharge(outcome: CallOutcome, seen: Seen, { prompt, server }: PendingCall) {
   const { sample } = outcome;
-  if (sample.kind !== "faltered" || !sample.usage || sample.completed) return outcome;
+  if (sample.kind !== "failed" || !sample.usage || sample.completed) return outcome;
   const inputMin = prompt.counted?.tokens ?? guessTokensIn(prompt) / 3;
   const counts = seen.counts && seen.counts.input >= inputMin ? seen.counts : null;
   const input = counts ?? inputGuess(prompt, server);
@@ -282,7 +282,7 @@ function outcomeOf(
   );
   // A model that had begun may be billed, whatever ended its answer. The counts of a broken answer
   // may be incomplete, so they can only raise the charge.
-  const isOpen = hasBegun && (counted === null || outcome.sample.kind === "faltered");
+  const isOpen = hasBegun && (counted === null || outcome.sample.kind === "failed");
   const most = isOpen ? usageUnread(prompt, server) : null;
   const [usage] = [outcome.sample.usage ?? null, most, counted]
     .filter((one) => one !== null)
@@ -418,7 +418,7 @@ export async function withinDayBudget(
   const most = sumOf(usageMax(prompt, server));
   const release = headroom.hold(server.thinking.estimate().headroom);
   const reserved = ledger && (await reserveOn(ledger, most));
-  if (reserved?.kind === "faltered") {
+  if (reserved?.kind === "failed") {
     release();
     return sampleOf(reserved);
   }

@@ -10,7 +10,7 @@ import { AnswerTooLarge, type RequestField } from "./wire.ts";
 
 /** A failed call that brought no usable answer, with whether and when to try again. */
 export interface CallRetry {
-  readonly kind: "faltered";
+  readonly kind: "failed";
   readonly because: string;
   readonly retryAfterMs: number | null;
   /** No retry helps before a person acts. */
@@ -174,7 +174,7 @@ export function failureIn(body: unknown, headers: Headers, now: Instant): ModelF
     ? Number(error.code)
     : (statusIn(error.code) ?? statusIn(`${error.type ?? ""} ${error.message}`) ?? 200);
   const failure = failureOfApiError(new APIError(status, error, undefined, headers), now);
-  return midway && failure.kind === "faltered" ? { ...failure, billed: "unknown" } : failure;
+  return midway && failure.kind === "failed" ? { ...failure, billed: "unknown" } : failure;
 }
 
 export function callFailure(
@@ -182,7 +182,7 @@ export function callFailure(
   more: Partial<Omit<CallRetry, "kind" | "because">> = {},
 ): CallRetry {
   const standard = { retryAfterMs: null, lasting: false, billed: "no", everybody: false } as const;
-  return { kind: "faltered", because, ...standard, ...more };
+  return { kind: "failed", because, ...standard, ...more };
 }
 
 const wrapped = z.tuple([inBody], z.unknown()).transform(([one]) => one.error);

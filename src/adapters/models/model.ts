@@ -89,7 +89,7 @@ export function openModel(
           return attachCount(outcome, given, server);
         }),
       );
-      if (sample.kind !== "faltered") return withSecretsRestored(sample, restore);
+      if (sample.kind !== "failed") return withSecretsRestored(sample, restore);
       const because = sample.because.replace(
         /\b[A-Z][A-Z_]+\b/g,
         (name) => server.setting.calledAs[name] ?? name,

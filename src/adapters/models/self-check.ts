@@ -115,7 +115,7 @@ async function checkModel(
     input += sample.usage?.inputTokens ?? 0;
     output += sample.usage?.outputTokens ?? 0;
     microUsd += sample.usage?.microUsd ?? 0;
-    const failed = sample.kind === "faltered";
+    const failed = sample.kind === "failed";
     const result = failed
       ? no(`the model call failed: ${sample.because}`)
       : verdictOn(sample, prompt);

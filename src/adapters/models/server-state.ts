@@ -153,11 +153,11 @@ export function blockedSampleOf({ blocked }: ModelServer, now: Instant): Sample 
   return sampleOf({ ...blocked.retry, retryAfterMs: blocked.until - now });
 }
 
-type FalteredSample = Extract<Sample, { readonly kind: "faltered" }>;
+type FailedSample = Extract<Sample, { readonly kind: "failed" }>;
 
-export function sampleOf({ because, retryAfterMs, lasting, tooLong }: CallRetry): FalteredSample {
+export function sampleOf({ because, retryAfterMs, lasting, tooLong }: CallRetry): FailedSample {
   const marks = { ...(lasting ? { lasting } : {}), ...(tooLong ? { tooLong } : {}) };
-  return { kind: "faltered", because, retryAfterMs, ...marks };
+  return { kind: "failed", because, retryAfterMs, ...marks };
 }
 
 /**

@@ -7,7 +7,7 @@ import type { Inbox } from "../../engine/inbox.ts";
 import type { Around, Watcher } from "../../engine/log.ts";
 import type { Journal, Model, Ports } from "../../engine/ports.ts";
 import { metricDefinitions, type Meter } from "./metric-definitions.ts";
-import { movedUnits, observedSandbox, outcomeOfActionError, outcomeOfSample } from "./observer.ts";
+import { movedUnits, observedSandbox, outcomeOfActionError } from "./observer.ts";
 
 /** Each event is counted by the process that appends it. */
 export function countEvents({ add }: Meter): Watcher {
@@ -181,7 +181,7 @@ function countModel({ add }: Meter, given: Model, names: readonly string[]): Mod
       const seconds = stopwatch();
       const sample = await given.sample(prompt, draw, ...rest);
       const model = names[draw.model] ?? "other";
-      add("quorum_model_calls_total", { model, outcome: outcomeOfSample(sample) });
+      add("quorum_model_calls_total", { model, outcome: sample.kind });
       add("quorum_model_call_seconds", { model }, seconds());
       countUsage(model, sample.usage);
       return sample;

@@ -2,7 +2,6 @@
 // their names for this service, a run and an outcome.
 import { hash } from "node:crypto";
 import { packageText } from "../../core/package-files.ts";
-import type { Sample } from "../../core/prompts/prompt.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { JobSignal, Sandbox, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import type { Watcher } from "../../engine/log.ts";
@@ -33,9 +32,6 @@ export const version: string = JSON.parse(packageText("package.json")).version;
 
 /** 32 hex digits. Derived from the run, so that every process arrives at the same. */
 export const traceIdOf = (run: string): string => hash("sha256", `trace ${run}`).slice(0, 32);
-
-export const outcomeOfSample = ({ kind }: Sample): string =>
-  kind === "faltered" ? "failed" : kind;
 
 export function outcomeOfActionError(error: unknown): string {
   if (error instanceof Aborted) return "aborted";

@@ -12,7 +12,6 @@ import {
   movedUnits,
   observedSandbox,
   outcomeOfActionError,
-  outcomeOfSample,
   traceIdOf,
   version,
   type Observer,
@@ -107,7 +106,7 @@ const tracedModel = (within: Within, given: Model, names: readonly string[]): Mo
     const model = names[draw.model] ?? "other";
     const of = (sample: Sample): Attributes => ({
       ...callAttributes(model, prompt, draw, sample),
-      ...outcomeOf(outcomeOfSample(sample), ["failed"]),
+      ...outcomeOf(sample.kind, ["failed"]),
       "quorum.cost_micro_usd": sample.usage?.microUsd,
     });
     return within(spanName(model), () => given.sample(prompt, draw, ...rest), of);

@@ -41,7 +41,10 @@ export function awaitsEditor(run: Run, { phase, branch }: UnitState, onto: Sha):
   return phase.series?.onto !== onto && mayBeLarge(phase.won);
 }
 
-export function recordSeries(state: UnitState, { attempt, series }: EventOf<"edited">): UnitState {
+export function recordSeries(
+  state: UnitState,
+  { attempt, series }: EventOf<"commitsOrdered">,
+): UnitState {
   if (state.phase.kind !== "elected" || attempt !== state.attempt) return state;
   return { ...state, phase: { ...state.phase, series } };
 }

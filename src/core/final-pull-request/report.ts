@@ -199,7 +199,7 @@ export const updateMessage = (run: Run): string =>
 export function finalEventLine(event: FinalPullEvent, run: Run): string | null {
   const pull = `pull request ${pullOf(run)}`;
   switch (event.kind) {
-    case "finalLooked":
+    case "finalPolled":
       return event.state === "open" ? null : `${pull} is ${event.state}`;
     case "finalVerified":
       return `${pull} with ${shortSha(event.base)}: verification ${event.verdict}`;
@@ -207,7 +207,7 @@ export function finalEventLine(event: FinalPullEvent, run: Run): string | null {
       return `${pull} is at ${shortSha(event.head)}`;
     case "updateRefused":
       return `${pull} was not updated: GitHub refused the changed workflow files`;
-    case "finalGated":
+    case "finalGatePosted":
       return null;
     case "finalReopened":
       return `${pull} reopened`;

@@ -149,7 +149,7 @@ export type Sample =
   | { readonly kind: "refused"; readonly text: string; readonly usage: Usage }
   /** The call failed or its outcome is unknown. Retried, never counted. */
   | {
-      readonly kind: "faltered";
+      readonly kind: "failed";
       readonly because: string;
       readonly retryAfterMs: number | null;
       /** True when asking again cannot help before a person acts: key, quota, too long a prompt. */

@@ -178,7 +178,7 @@ function closerOf(line: string): RegExp | null {
 }
 
 /** The result of a model call that did not fail. A failed call is made again and never read. */
-export type AnsweredSample = Exclude<Sample, { readonly kind: "faltered" }>;
+export type AnsweredSample = Exclude<Sample, { readonly kind: "failed" }>;
 
 export interface HandedAnswer {
   readonly kind: "answer";

@@ -30,7 +30,7 @@ export function deferralOf({ phase, deferred }: UnitState) {
 export function recheckAt({ started }: Run, state: UnitState): Instant {
   const deferred = deferralOf(state);
   if (!deferred || state.phase.kind !== "elected") return Infinity;
-  const at = deferred.at + Math.ceil(started.pace.lookMs / 4);
+  const at = deferred.at + Math.ceil(started.pace.pollMs / 4);
   return (state.phase.status?.at ?? 0) < at ? at : Infinity;
 }
 

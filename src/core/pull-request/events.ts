@@ -1,5 +1,5 @@
 // The events about the final pull request once it is ready. Those about a unit's pull request and
-// about the draft are in core/run/event.ts. All are stored, so they are never renamed.
+// about the draft are in core/run/event.ts.
 import type { Check, CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { FinalGate } from "./posted-gate.ts";
@@ -22,7 +22,7 @@ export interface Conflict {
 
 export type FinalPullEvent = { readonly at: Instant } & (
   | {
-      readonly kind: "finalLooked";
+      readonly kind: "finalPolled";
       readonly pull: number;
       readonly state: "open" | "closed" | "merged";
       /** The run branch's head when the poll began. */
@@ -48,6 +48,6 @@ export type FinalPullEvent = { readonly at: Instant } & (
   | { readonly kind: "finalPushed"; readonly head: Sha; readonly unit: number | null }
   /** GitHub refused the merge of `base` into `head`, because it changes a workflow file. */
   | { readonly kind: "updateRefused"; readonly head: Sha; readonly base: Sha }
-  | { readonly kind: "finalGated"; readonly gate: FinalGate; readonly described: number }
+  | { readonly kind: "finalGatePosted"; readonly gate: FinalGate; readonly described: number }
   | { readonly kind: "finalReopened"; readonly pull: number }
 );

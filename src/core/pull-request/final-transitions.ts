@@ -47,11 +47,11 @@ type Kind = FinalPullEvent["kind"];
 type Transition<K extends Kind> = (run: Run, event: EventOf<K>) => Run;
 
 const transitions: { readonly [K in Kind]: Transition<K> } = {
-  finalLooked: applyPoll,
+  finalPolled: applyPoll,
   finalVerified: applyVerification,
   finalPushed: applyPush,
   updateRefused: giveUpUpdate,
-  finalGated: (run, { gate, described }) => withReadyFinal(run, { gate, described }),
+  finalGatePosted: (run, { gate, described }) => withReadyFinal(run, { gate, described }),
   finalReopened(run, { at, pull }) {
     const after = withFinal(run, { number: pull, polled: { at: 0, since: at } });
     return markStatusStale(withReadyFinal(after, { wroteAt: at }));
@@ -74,7 +74,7 @@ export function markFinalOpened(run: Run, event: EventOf<"finalOpened">): Run {
 }
 
 /** If CI on the draft failed or did not report in time, the run is amended or blocked. */
-export function recordBranchPoll(run: Run, event: EventOf<"lineLooked">): Run {
+export function recordBranchPoll(run: Run, event: EventOf<"branchPolled">): Run {
   const { at, head, ci, because, approvedBy = [], approvedAt, changesRequestedBy = [] } = event;
   const seen = withCi(run, head, event, at, { approvedBy, approvedAt, changesRequestedBy });
   // Of an offer, its gate tells.
@@ -88,7 +88,7 @@ export function recordBranchPoll(run: Run, event: EventOf<"lineLooked">): Run {
   return before?.ci === ci && before.because === because ? seen : markStatusStale(seen);
 }
 
-function applyPoll(run: Run, { at, pull, state, from, found }: EventOf<"finalLooked">): Run {
+function applyPoll(run: Run, { at, pull, state, from, found }: EventOf<"finalPolled">): Run {
   if (state === "merged") return finishMergedRun(run, pull);
   const { phase } = run;
   const polled = { at, since: run.final.polled?.since ?? at };

@@ -126,7 +126,7 @@ function finalSteps(run: Run): Steps {
  */
 function proposalStep(run: Run, head: Sha): Action | undefined {
   const { phase, started, final } = run;
-  const carriesCi = ciRouteOf(run) === "line";
+  const carriesCi = ciRouteOf(run) === "final";
   const draft = () =>
     final.number && !isFinalClosed(run) && showsStanding(run, head)
       ? undefined
@@ -299,11 +299,11 @@ export function pollWhenWoken(i: number, { phase, pull }: UnitState): TimedActio
 }
 
 /** With GitHub's pace, the wait for a lost webhook doubles from 16 minutes to 6 hours. */
-const [looksMin, looksMax] = [8, 180];
+const [pollsMin, pollsMax] = [8, 180];
 
 function slowPollAt(run: Run, { at, since }: { at: Instant; since: Instant }): Instant {
-  const { lookMs } = run.started.pace;
-  return at + Math.min(Math.max(at - since, looksMin * lookMs), looksMax * lookMs);
+  const { pollMs } = run.started.pace;
+  return at + Math.min(Math.max(at - since, pollsMin * pollMs), pollsMax * pollMs);
 }
 
 /** A review may lift a unit's block: it asks for something else, or waives what has failed. */
@@ -317,15 +317,15 @@ export function pollOfBlocked(run: Run, unit: number, state: UnitState): TimedAc
 
 function finalPollAt(run: Run): Instant {
   const [{ polled }, ci] = [run.final, finalCiOf(run)];
-  const { lookMs } = run.started.pace;
+  const { pollMs } = run.started.pace;
   const isAwaited = isDraftGated(run) || (run.phase.kind === "review" && ci && isCiRunning(run));
   const forCi =
     !isAwaited || ci?.ci === "green" ? Infinity : ci ? nextPollAt(run, ci, ci.since) : 0;
-  if (!polled) return Math.min(forCi, run.at + looksMax * lookMs);
+  if (!polled) return Math.min(forCi, run.at + pollsMax * pollMs);
   if (polled.at === 0) return 0;
   if (polled.isClosed) return Infinity;
   // A poll may read only the state and leave CI unread. The next must not be due at once then.
-  const soonest = polled.at + Math.ceil(lookMs / 8);
+  const soonest = polled.at + Math.ceil(pollMs / 8);
   return Math.max(soonest, Math.min(slowPollAt(run, polled), forCi, updateAt(run)));
 }
 

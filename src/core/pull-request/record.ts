@@ -203,7 +203,7 @@ export const pushedAmendments = (run: Run): readonly { unit: number; commit: Sha
 /** An amendment has passed no gate, and no CI has seen it unless the draft has carried that. */
 function restsOnUnits(run: Run): boolean {
   const isAmended = pushedAmendments(run).length > 0;
-  const hasUnitCi = ciRouteOf(run) !== "line";
+  const hasUnitCi = ciRouteOf(run) !== "final";
   if (run.ci.hasSetAside || (isAmended && hasUnitCi)) return false;
   if (run.started.follows && hasUngatedWork(run)) return false;
   return run.final.ready ? keepsFirstGate(run) : hasUnitCi && run.merged >= plannedUnitCount(run);

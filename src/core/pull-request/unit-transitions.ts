@@ -42,7 +42,7 @@ export function recordUnitPush(before: UnitState, event: EventOf<"pushed">): Uni
     ({ isRepeated: true } as const);
   const push = { head: event.head, onto: event.onto, at: event.at, ...isRepeated };
   const phase = { ...state.phase, push, status: null };
-  // Older journals have a push without a `takenOver` before it, so the request is cleared here.
+  // A push may have no `manualCommitsRead` before it, so the request is cleared here.
   const { takeover: _skipped, ...rest } = state;
   return { ...rest, ...(phase.won && { pushedWon: phase.won }), branch, phase };
 }
@@ -73,7 +73,7 @@ export function displaceUnit(
  */
 function applyPoll(
   state: UnitState,
-  event: EventOf<"looked">,
+  event: EventOf<"pullPolled">,
   context: TransitionContext,
 ): UnitState {
   const { phase } = state;
@@ -135,7 +135,7 @@ export function markUnitMerged(
 }
 
 /** The status comment changes only if the CI result or the unit's phase did. */
-export function recordPullPoll(run: Run, event: EventOf<"looked">): Run {
+export function recordPullPoll(run: Run, event: EventOf<"pullPolled">): Run {
   const phase = run.units[event.unit]?.phase;
   if (phase?.kind === "blocked") {
     const polled = { at: event.at, since: phase.polled?.since ?? event.at };
@@ -180,7 +180,7 @@ export function recordUnitMerge(run: Run, event: Omit<EventOf<"merged">, "kind" 
         )
       : run;
   }
-  const branch = withMergeCommit(run.branch, event.commit, event.line);
+  const branch = withMergeCommit(run.branch, event.commit, event.targetHead);
   const after = finishUnit({ ...run, branch }, event.unit, event);
   // Its merge closes the issue, which may have stopped the run first.
   if (completesRun(run, event.unit)) return { ...after, phase: { kind: "done" } };

@@ -109,7 +109,7 @@ const featureActivity = (run: Run) => firstAnswer(activities, (row) => row(run))
 
 function closingText(run: Run): string {
   const [{ branch }, ci] = [run, finalCiOf(run)];
-  if (branch.head === null || ciRouteOf(run) !== "line" || ci?.ci === "green")
+  if (branch.head === null || ciRouteOf(run) !== "final" || ci?.ci === "green")
     return featureActivity(run) ?? "opening the final pull request";
   const seen = ci ? `: ${ci.because}` : "";
   return `waiting for CI on the run branch at ${shortSha(branch.head)}${seen}`;

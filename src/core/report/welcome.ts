@@ -63,7 +63,7 @@ function factsOf(seen: RepositoryFacts): readonly string[] {
   const source = config.test === null ? neutral(test?.source ?? "") : "the settings";
   const ci = [
     seen.ciRoute === "units" && "checks run on each of Quorum's pull requests",
-    seen.ciRoute === "line" && "checks run on the final pull request only",
+    seen.ciRoute === "final" && "checks run on the final pull request only",
     seen.otherCi.length > 0 && `reports come from ${neutral(seen.otherCi.join(", "))}`,
   ].filter((one) => typeof one === "string");
   const needs = mergeNeedsOf(rules.base).join("; ");

@@ -43,7 +43,7 @@ interface ActionRow<K extends ActionKind> {
   /** What the action does, as the subject of a sentence for people. */
   readonly name: string;
   /**
-   * Identifies the action within its run. Journals store keys, so they must not change. The type of
+   * Identifies the action within its run. Journals store the keys of failed actions. The type of
    * this function's parameter declares the action's arguments.
    */
   readonly key: (action: ActionOf<K>) => string;
@@ -73,7 +73,7 @@ const table = {
     key: (a: ElectionRef & { onto: Sha; task: Task }) => sampleKey(a, a.task),
     access: "compute",
     callsModel: true,
-    events: ["answered", "drafted"],
+    events: ["answered", "earlySolutionWritten"],
   },
   /** Runs scripts and tests on one version of a unit's code. */
   observe: {
@@ -93,17 +93,17 @@ const table = {
   /** Finds the test command, and checks that it names its tests on the base. */
   testBase: {
     name: "Running the tests on the base",
-    key: () => "rehearse",
+    key: () => "testBase",
     access: "compute",
     callsModel: true,
-    events: ["rehearsed"],
+    events: ["baseTested"],
   },
   /** Verifies the elected code and tests in the sandbox. */
   verify: {
     name: "Verification in the sandbox",
     key: (a: UnitAttempt & { onto: Sha }) => `verify/${a.unit}/${a.attempt}/${a.onto}`,
     access: "compute",
-    events: ["verified", "pushed", "merged", "displaced", "lineMoved"],
+    events: ["verified", "pushed", "merged", "displaced", "branchMoved"],
   },
   /** Orders a large, verified patch into commits, and tests each. */
   edit: {
@@ -111,7 +111,7 @@ const table = {
     key: (a: UnitAttempt & { onto: Sha }) => `edit/${a.unit}/${a.attempt}/${a.onto}`,
     access: "compute",
     callsModel: true,
-    events: ["edited", "pushed"],
+    events: ["commitsOrdered", "pushed"],
   },
   /** Describes a unit's pull request, or the final one. `work` is a digest of what it holds. */
   describe: {
@@ -127,27 +127,27 @@ const table = {
     key: (a: UnitAttempt & { onto: Sha }) => `push/${a.unit}/${a.attempt}/${a.onto}`,
     lane: () => "push",
     access: "write",
-    events: ["pushed", "merged", "displaced", "lineMoved"],
+    events: ["pushed", "merged", "displaced", "branchMoved"],
   },
   /** Opens the unit's pull request, or updates its description. */
   open: {
     name: "Opening the pull request",
     key: (a: { unit: number; head: Sha }) => `open/${a.unit}`,
     access: "write",
-    events: ["opened", "displaced", "lineMoved"],
+    events: ["opened", "displaced", "branchMoved"],
   },
   /** Reads the state, reviews and CI of the unit's pull request. */
   pollPull: {
     name: "The next CI status check",
-    key: (a: { unit: number; head: Sha }) => `look/${a.unit}/${a.head}`,
+    key: (a: { unit: number; head: Sha }) => `pollPull/${a.unit}/${a.head}`,
     access: "poll",
     events: [
-      "looked",
+      "pullPolled",
       "pushed",
       "merged",
       "mergeResumed",
       "displaced",
-      "lineMoved",
+      "branchMoved",
       "reviewsSeen",
       "requestsEnded",
     ],
@@ -166,7 +166,7 @@ const table = {
     key: (a: { unit: number; pass: Pass }) => `merge/${a.unit}/${a.pass.head}`,
     lane: () => "merge",
     access: "write",
-    events: ["merged", "mergeDeferred", "mergeResumed", "pushed", "displaced", "lineMoved"],
+    events: ["merged", "mergeDeferred", "mergeResumed", "pushed", "displaced", "branchMoved"],
   },
   /** Removes the unit's pull request from the merge queue. */
   dequeue: {
@@ -214,16 +214,16 @@ const table = {
   /** Creates the run branch, or reads the head of the base branch if units go there. */
   openBranch: {
     name: "Creating the run branch",
-    key: (_action: { at: Sha }) => "openLine",
+    key: (_action: { at: Sha }) => "openBranch",
     access: "write",
-    events: ["lineOpened"],
+    events: ["branchOpened"],
   },
   /** Opens the final pull request, or describes it anew, with its gate. */
   openFinal: {
     name: "Opening the final pull request",
     key: (a: { draft: boolean; head: Sha }) => `openFinal/${a.draft ? "draft" : "ready"}`,
     access: "write",
-    events: ["finalOpened", "lineMoved"],
+    events: ["finalOpened", "branchMoved"],
   },
   /** Reads the final pull request; not during a push, whose commit it would take for a person's. */
   pollFinal: {
@@ -232,10 +232,10 @@ const table = {
     lane: () => "final",
     access: "poll",
     events: [
-      "finalLooked",
+      "finalPolled",
       "findingsRead",
-      "lineLooked",
-      "lineMoved",
+      "branchPolled",
+      "branchMoved",
       "baseRenamed",
       "reviewsSeen",
       "requestsEnded",
@@ -255,7 +255,7 @@ const table = {
     key: (_action: { head: Sha; merge: BaseMerge | null; unit: number | null }) => "pushFinal",
     lane: () => "final",
     access: "write",
-    events: ["finalPushed", "updateRefused", "displaced", "lineMoved", "finalLooked"],
+    events: ["finalPushed", "updateRefused", "displaced", "branchMoved", "finalPolled"],
   },
   /** Posts the gate on the final pull request, and describes its amendments. */
   gateFinal: {
@@ -263,7 +263,7 @@ const table = {
     key: (_action: { pull: number; gate: FinalGate }) => "gateFinal",
     lane: () => "final",
     access: "write",
-    events: ["finalGated"],
+    events: ["finalGatePosted"],
   },
   /** Reopens the final pull request after a retry. */
   reopenFinal: {
@@ -317,7 +317,6 @@ const table = {
     access: "write",
     events: ["published"],
   },
-  /** Closes the unmerged work of a run whose journal has format 1. */
   ...featureActions,
 } as const;
 

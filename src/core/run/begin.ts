@@ -93,7 +93,7 @@ function whyUnverifiable(started: Started): string | null {
 }
 
 function noVerifierText({ ciRoute }: Started): string {
-  return ciRoute === "line"
+  return ciRoute === "final"
     ? "no check starts on pull requests into Quorum's branches, and no sandbox with a test " +
         "command verifies units. Set `test:` in .github/quorum.yml where a sandbox runs, or let " +
         "the CI workflow run on pull requests into quorum/**"

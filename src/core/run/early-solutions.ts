@@ -82,7 +82,7 @@ export function earlySolutionActions(run: Run): TimedAction[] {
 export const awaitsEarlySolution = (run: Run, { role, n }: Task): boolean =>
   role === "code" && lacksEarlySolution(run, n);
 
-export function recordEarlySolution(run: Run, event: EventOf<"drafted">): Run {
+export function recordEarlySolution(run: Run, event: EventOf<"earlySolutionWritten">): Run {
   const { attempt, n, diff, solution } = event;
   if (attempt < (run.briefing.earlySolutions?.[n]?.attempt ?? 0) || run.merged > 0) return run;
   const after = withBriefing(run, {

@@ -1,6 +1,5 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
 // Kinds and fields are stored, so a new name needs a conversion in src/migrations/.
-// In them, `line` is the run branch.
 import type { FeatureCommand, FeatureEvent, FeatureFields } from "../../features/tables/events.ts";
 import type { DecisionAnswer } from "../decisions/model.ts";
 import type { Description } from "../editor/model/description.ts";
@@ -163,12 +162,16 @@ type Fact =
       FeatureFields["answered"] & { readonly kind: "answered"; readonly sample: DrawnSample })
   /** An election has ended. Whoever reads the journal takes this outcome, and counts nothing. */
   | (ElectionResult & { readonly kind: "decided" })
-  | (EarlySolution & { readonly kind: "drafted"; readonly n: number; readonly isLeftOut?: true })
+  | (EarlySolution & {
+      readonly kind: "earlySolutionWritten";
+      readonly n: number;
+      readonly isLeftOut?: true;
+    })
   /** The base's tests take long, so agents begin. Null: they must wait for a setup agent. */
-  | { readonly kind: "baseTrying"; readonly trial: BaseTrial | null }
+  | { readonly kind: "baseTrialStarted"; readonly trial: BaseTrial | null }
   /** The test command was run on the base; `because` says why it cannot judge anything. */
-  | (FeatureFields["rehearsed"] & {
-      readonly kind: "rehearsed";
+  | (FeatureFields["baseTested"] & {
+      readonly kind: "baseTested";
       readonly because: string | null;
       readonly tests: number;
       readonly findings?: BaseTestFindings;
@@ -183,10 +186,10 @@ type Fact =
   | SandboxEvent
   /** The base branch has another name now. */
   | { readonly kind: "baseRenamed"; readonly to: string }
-  | { readonly kind: "lineOpened"; readonly head: Sha }
+  | { readonly kind: "branchOpened"; readonly head: Sha }
   /** `own`: it got the base branch's work, or other messages. `isUpdate`: that is not verified. */
   | {
-      readonly kind: "lineMoved";
+      readonly kind: "branchMoved";
       readonly head: Sha | null;
       readonly own?: true;
       readonly isUpdate?: true;
@@ -217,7 +220,7 @@ type Fact =
   /** The unit's pull request was polled. */
   | (CiReading &
       Reviews & {
-        readonly kind: "looked";
+        readonly kind: "pullPolled";
         readonly unit: number;
         readonly head: Sha;
         readonly failed: readonly Check[];
@@ -228,7 +231,7 @@ type Fact =
       readonly head: Sha;
       readonly commit: Sha;
       /** Where the target stands after it. */
-      readonly line: Sha;
+      readonly targetHead: Sha;
     }
   /** The early draft pull request from the run branch to the base, or the final one. */
   | {
@@ -243,7 +246,7 @@ type Fact =
   /** The final pull request was polled as a draft. Older journals have no reviews. */
   | (CiReading &
       Partial<Reviews> & {
-        readonly kind: "lineLooked";
+        readonly kind: "branchPolled";
         readonly head: Sha;
         readonly failed?: readonly Check[];
       })
@@ -267,7 +270,7 @@ type Fact =
     }
   /** An action failed, with an outside error or a bug. */
   | {
-      readonly kind: "faltered";
+      readonly kind: "actionFailed";
       readonly key: string;
       readonly because: string;
       readonly outcome: "none" | "unknown";
@@ -338,7 +341,7 @@ export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K
 /** What was run in the sandbox for a unit: observations and verifications. */
 type SandboxEvent =
   /** The whole test suite was started once more. */
-  | { readonly kind: "tested" }
+  | { readonly kind: "testRunStarted" }
   /** Tests were stopped at this time limit, and are run again. */
   | { readonly kind: "timeLimitMet"; readonly limitMs: number }
   /** A unit's elected code and tests were verified on a tree. */
@@ -360,7 +363,7 @@ type SandboxEvent =
         readonly missed?: true;
       })
   /** The editor has ordered the unit's patch into commits, or it stays one. */
-  | (UnitAttempt & { readonly kind: "edited"; readonly series: Series })
+  | (UnitAttempt & { readonly kind: "commitsOrdered"; readonly series: Series })
   /** The editor has described the pull request of a unit, or the final one. */
   | {
       readonly kind: "described";

@@ -77,7 +77,9 @@ export function evolve(run: Run | null, event: Event): Run {
 
 /** A failed run still delivers, updates its status and leaves the queue. */
 const countsAfterFailure = (event: Event): boolean =>
-  ["published", "faltered", "mergeResumed", "messageAnswered", "restored"].includes(event.kind) ||
+  ["published", "actionFailed", "mergeResumed", "messageAnswered", "restored"].includes(
+    event.kind,
+  ) ||
   isDeliveryEvent(event) ||
   (isOfFeature(event) && transitionOf(event).countsAfterFailure === true);
 
@@ -107,11 +109,11 @@ const transitions: { readonly [K in OwnKind]: Apply<K> } = {
   callWaited: recordCallWait,
   modelsReplaced: replaceModels,
   answered: recordSample,
-  drafted: recordEarlySolution,
+  earlySolutionWritten: recordEarlySolution,
   issueEdited: applyIssueEdit,
-  baseTrying: recordBaseTrial,
-  rehearsed: recordBaseTest,
-  tested: (run) => ({ ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } }),
+  baseTrialStarted: recordBaseTrial,
+  baseTested: recordBaseTest,
+  testRunStarted: (run) => ({ ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } }),
   timeLimitMet: (run, { limitMs }) => markStatusStale({ ...run, metLimitMs: limitMs }),
   decided: applyOutcome,
   restored: applyRestored,
@@ -120,7 +122,7 @@ const transitions: { readonly [K in OwnKind]: Apply<K> } = {
     ...run,
     spend: { ...run.spend, reserved: run.spend.reserved + microUsd },
   }),
-  faltered: (run, event) =>
+  actionFailed: (run, event) =>
     recordActionFailure(event.outcome === "unknown" ? forgetUnsureGates(run) : run, event),
   published: recordPublication,
   pullsClosed: markPullsClosed,
@@ -128,19 +130,19 @@ const transitions: { readonly [K in OwnKind]: Apply<K> } = {
   failed: failRun,
 
   baseRenamed: renameBaseBranch,
-  lineOpened: markBranchOpened,
-  lineMoved: recordBranchMove,
-  lineLooked: recordBranchPoll,
+  branchOpened: markBranchOpened,
+  branchMoved: recordBranchMove,
+  branchPolled: recordBranchPoll,
   finalOpened: markFinalOpened,
 
   observed: recordObservation,
   verified: onUnit(recordVerification),
-  edited: (run, event) => withUnit(run, event.unit, (state) => recordSeries(state, event)),
+  commitsOrdered: (run, event) => withUnit(run, event.unit, (state) => recordSeries(state, event)),
   described: recordDescription,
   pushed: onUnit(recordUnitPush),
   displaced: onUnit(displaceUnit),
   opened: onUnit(markPullOpened),
-  looked: recordPullPoll,
+  pullPolled: recordPullPoll,
   merged: recordUnitMerge,
   gatePosted: recordPostedGate,
   mergeDeferred: recordDeferral,
@@ -154,7 +156,7 @@ function failRun(run: Run, { because, isReplaced }: EventOf<"failed">): Run {
 
 // How events about the run branch change the run. Stored events call that branch `line`.
 
-function markBranchOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {
+function markBranchOpened(run: Run, { at: openedAt, head }: EventOf<"branchOpened">): Run {
   const isElsewhere = run.branch.head !== null && run.branch.head !== head;
   const branch = (isElsewhere ? withForeignHead : withBranchHead)(run.branch, head);
   return startReadyUnits(markStatusStale({ ...run, branch: { ...branch, openedAt } }));
@@ -169,7 +171,7 @@ function renameBaseBranch(run: Run, { at, to }: EventOf<"baseRenamed">): Run {
   return markStatusStale(pollFinalNow(renamed, at));
 }
 
-function recordBranchMove(run: Run, { at, head, own, isUpdate }: EventOf<"lineMoved">): Run {
+function recordBranchMove(run: Run, { at, head, own, isUpdate }: EventOf<"branchMoved">): Run {
   if (own && head !== null && hasBecomeReady(run))
     return acceptSameChange(run, head, at, !isUpdate);
   if (own && head !== null)
@@ -188,7 +190,7 @@ function recordBranchMove(run: Run, { at, head, own, isUpdate }: EventOf<"lineMo
   const unit = unitAt(run, head);
   return unit === undefined
     ? markStatusStale({ ...run, branch: withForeignHead(run.branch, head) })
-    : recordUnitMerge(run, { unit, head, commit: head, line: head });
+    : recordUnitMerge(run, { unit, head, commit: head, targetHead: head });
 }
 
 const remedyText = (run: Run): string =>

@@ -27,7 +27,7 @@ export const accessKey = "access";
 export const journalKey = "its journal";
 
 /** The run after an action failed; it waits for a person after ten in a row, or at once. */
-export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
+export function recordActionFailure(run: Run, event: EventOf<"actionFailed">): Run {
   const known = run.retries.get(event.key);
   const times = event.followsProgress ? 1 : (known?.times ?? 0) + 1;
   const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
@@ -114,17 +114,17 @@ export const settledBy = ({ kind }: CoreEvent) => settles[kind] as Settles<Event
 /** The compiler asks for the row of a new event, which would otherwise leave a failure standing. */
 const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
   answered: (key, event) => key === sampleKey(event, event.sample),
-  drafted: (key, { attempt, n }) =>
+  earlySolutionWritten: (key, { attempt, n }) =>
     key === sampleKey({ unit: null, attempt }, { role: "code", round: 0, n }),
   observed: (key, event) => key === observeKey(event, event.observation.of),
   verified: (key, event) => key === keyOf({ ...event, kind: "verify" }),
-  baseTrying: null,
-  rehearsed: (key) => key === "rehearse",
-  edited: (key, event) => key.startsWith(`edit/${event.unit}/`),
+  baseTrialStarted: null,
+  baseTested: (key) => key === "testBase",
+  commitsOrdered: (key, event) => key.startsWith(`edit/${event.unit}/`),
   described: (key, event) => key.startsWith(`describe/${event.unit ?? "final"}/`),
   pushed: (key, { unit }) => key.startsWith(`push/${unit}/`) || key.startsWith(`edit/${unit}/`),
   opened: (key, event) => key === `open/${event.unit}`,
-  looked: (key, event) => key.startsWith(`look/${event.unit}/`),
+  pullPolled: (key, event) => key.startsWith(`pollPull/${event.unit}/`),
   gatePosted: (key, event) => key.startsWith(`postGate/${event.unit}/`),
   merged: isActionOfUnit,
   displaced: isActionOfUnit,
@@ -139,11 +139,11 @@ const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
     key.startsWith("acknowledgeRemarks/") || key === keyOf({ ...event, kind: "answerRemark" }),
   messageRead: (key, event) => key === keyOf({ ...event, kind: "readMessage" }),
   messageAnswered: (key, event) => key === keyOf({ ...event, kind: "answerMessage" }),
-  lineOpened: (key) => key === "openLine",
-  lineLooked: null,
-  lineMoved: (key) => key.startsWith("merge/"),
+  branchOpened: (key) => key === "openBranch",
+  branchPolled: null,
+  branchMoved: (key) => key.startsWith("merge/"),
   finalOpened: (key) => key.startsWith("openFinal/"),
-  finalLooked: (key) => key === "pollFinal",
+  finalPolled: (key) => key === "pollFinal",
   finalVerified: (key) => key.startsWith("verifyFinal/"),
   pullsClosed: (key) => key === "closePulls",
   branchesDeleted: (key) => key === "deleteBranches",
@@ -152,7 +152,7 @@ const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
   resultWithdrawn: isDeliveryKey,
   finalPushed: (key) => key === "pushFinal",
   updateRefused: (key) => key === "pushFinal",
-  finalGated: (key) => key === "gateFinal",
+  finalGatePosted: (key) => key === "gateFinal",
   finalReopened: (key) => key === "reopenFinal",
   published: (key) => key === "publish",
   resumed: null,
@@ -160,7 +160,7 @@ const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
   reserved: null,
   called: null,
   callWaited: null,
-  tested: null,
+  testRunStarted: null,
   timeLimitMet: null,
   chosen: null,
   decided: null,
@@ -180,7 +180,7 @@ const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
   requestsEnded: null,
   fixRequested: null,
   messageHeard: null,
-  faltered: null,
+  actionFailed: null,
   failed: null,
   started: null,
 };

@@ -8,10 +8,10 @@ import { isOver, withCiHistory, type Run } from "./state.ts";
 import type { UnitState } from "./unit/state.ts";
 
 /** With GitHub's pace, a lost webhook is noticed within 16 minutes. */
-const looksMax = 8;
+const pollsMax = 8;
 
 /**
- * The wait doubles from `pace.lookMs`, and ends early when `limits.ciMinutes` runs out.
+ * The wait doubles from `pace.pollMs`, and ends early when `limits.ciMinutes` runs out.
  * @param began when the commit was pushed, or first polled.
  */
 export function nextPollAt(
@@ -19,7 +19,7 @@ export function nextPollAt(
   last: CiReading & { readonly at: Instant; readonly since?: Instant },
   began: Instant,
 ): Instant {
-  const waitMs = Math.min(Math.max(last.at - began, pace.lookMs), looksMax * pace.lookMs);
+  const waitMs = Math.min(Math.max(last.at - began, pace.pollMs), pollsMax * pace.pollMs);
   const late = (last.since ?? began) + config.limits.ciMinutes * 60_000 + 1;
   const limit = awaitsCi(last) && last.at < late ? late : Infinity;
   return last.confirmAt ?? Math.min(last.at + waitMs, limit);

@@ -1,4 +1,4 @@
-// The first event of a run: everything that is frozen when it starts. Fields are never renamed.
+// The first event of a run: everything that is frozen when it starts.
 import type { FeatureFollowUp, FeatureTerms } from "../../features/tables/started.ts";
 import type { Conventions } from "../conventions/model/titles-and-scopes.ts";
 import type { DecisionAnswer, ListedDecision } from "../decisions/model.ts";
@@ -28,8 +28,8 @@ export interface Actor {
   readonly login: string;
 }
 
-/** How CI reaches a unit's pull request; found out at the trigger from the workflows' filters. */
-export type CiRoute = "units" | "line" | "none";
+/** The pull requests that CI runs on; found out at the trigger from the workflows' filters. */
+export type CiRoute = "units" | "final" | "none";
 
 /** Waits in milliseconds; frozen with the run so that every replay waits alike. */
 export interface Pace {
@@ -39,7 +39,7 @@ export interface Pace {
    */
   readonly quietMs: number;
   /** Between two polls of CI when no webhook wakes the run. */
-  readonly lookMs: number;
+  readonly pollMs: number;
   /** Between two edits of the status comment. */
   readonly publishMs: number;
   /** How long the base's tests run before agents begin beside them. Absent: the usual time. */

@@ -279,7 +279,7 @@ export const withCiHistory = (run: Run, change: Partial<CiHistory>): Run => ({
 
 /** A failed action, remembered until it succeeds. */
 export interface Retry extends Pick<
-  EventOf<"faltered">,
+  EventOf<"actionFailed">,
   "at" | "because" | "outcome" | "retryAfterMs" | "budget" | "isBug"
 > {
   readonly times: number;

@@ -42,14 +42,14 @@ export const whereToSet = ({ workflowToken }: Started): string =>
   workflowToken ? ". For the Action, set it under `env:` in the workflow file" : "";
 
 /** Agents begin beside the base's tests, unless they have had to wait for a setup agent before. */
-export function recordBaseTrial(run: Run, { trial }: EventOf<"baseTrying">): Run {
+export function recordBaseTrial(run: Run, { trial }: EventOf<"baseTrialStarted">): Run {
   if (run.baseTests.kind !== "due" || run.baseTests.spendBeforeSetup) return run;
   const progress = trial ? { trial } : { spendBeforeSetup: ownSpendOf(run.spend) };
   return withBaseOutcome(run, { kind: "due", ...progress });
 }
 
 /** The run after its tests were tried on the base. */
-export function recordBaseTest(run: Run, event: EventOf<"rehearsed">): Run {
+export function recordBaseTest(run: Run, event: EventOf<"baseTested">): Run {
   const { findings, provers, because } = event;
   const ending = (baseTests: BaseTests): Run => markStatusStale({ ...run, baseTests });
   if (provers) return ending({ kind: "proversOnly", lines: provers });
@@ -62,7 +62,7 @@ export function recordBaseTest(run: Run, event: EventOf<"rehearsed">): Run {
 
 /** A result of the tests replaces the note that they met their time limit. */
 export function clearMetLimit(run: Run, { kind }: Event): Run {
-  const isResult = kind === "rehearsed" || kind === "verified" || kind === "finalVerified";
+  const isResult = kind === "baseTested" || kind === "verified" || kind === "finalVerified";
   if (!isResult || run.metLimitMs === undefined) return run;
   const { metLimitMs: _settled, ...rest } = run;
   return markStatusStale(rest);

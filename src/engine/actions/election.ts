@@ -75,7 +75,13 @@ export const drawSample: Performer<"sample"> = async (action, context) => {
     : ask());
   if (isEarlySolutionAction(action)) {
     return [
-      { kind: "drafted", at: ports.clock.now(), attempt, n: task.n, ...earlySolutionIn(answer) },
+      {
+        kind: "earlySolutionWritten",
+        at: ports.clock.now(),
+        attempt,
+        n: task.n,
+        ...earlySolutionIn(answer),
+      },
     ];
   }
   const sample = { role: task.role, round: task.round, n: task.n, model, answer };
@@ -96,7 +102,7 @@ function answerIfLeftOut(error: unknown): Answer {
 
 function earlySolutionIn(
   answer: Answer,
-): Pick<EventOf<"drafted">, "diff" | "solution" | "isLeftOut"> {
+): Pick<EventOf<"earlySolutionWritten">, "diff" | "solution" | "isLeftOut"> {
   if (isLeftOut({ answer })) return { diff: "", solution: null, isLeftOut: true };
   if (answer.kind !== "code")
     return { diff: ("draft" in answer && answer.draft) || "", solution: null };

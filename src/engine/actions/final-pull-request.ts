@@ -144,7 +144,7 @@ export const pushFinal: Performer<"pushFinal"> = async (action, context) => {
   const seen = pull ? await github.pull(pull) : null;
   // With another head, the merge may hold this very commit, whose push was not recorded.
   if (pull && seen?.state === "merged" && seen.head === head)
-    return [{ kind: "finalLooked", at: now(), pull, state: "merged", from: head }];
+    return [{ kind: "finalPolled", at: now(), pull, state: "merged", from: head }];
   const tree = await treeToPush(action, context);
   if (!tree.ok) {
     assert(unit !== null, "only elected edits can be refused");
@@ -172,7 +172,7 @@ export const pushFinal: Performer<"pushFinal"> = async (action, context) => {
   if (stands === null || stands === head || (mayLag && run.branch.heads.includes(stands))) {
     throw new OutsideError(`${run.branch.name} was moved or deleted`, { outcome: "none" });
   }
-  return [{ kind: "lineMoved", at: now(), head: stands }];
+  return [{ kind: "branchMoved", at: now(), head: stands }];
 };
 
 async function treeToPush(

@@ -48,7 +48,7 @@ export const gateFinal: Performer<"gateFinal"> = async ({ pull, gate }, context)
   if (isDescriptionOutdated(run, gate))
     await github.describe(pull, { ...(await pullDraft(context, "final")), draft: true });
   await showVerdict(context, "final", gate.head);
-  return [{ kind: "finalGated", at: now(), gate, described: run.merged }];
+  return [{ kind: "finalGatePosted", at: now(), gate, described: run.merged }];
 };
 
 /** People read the description with the gate, so it must tell of all that the gate has judged. */

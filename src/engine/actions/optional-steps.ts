@@ -13,7 +13,7 @@ import type { LeaveOut } from "./context.ts";
 export const optionalSteps: { readonly [K in ActionKind]?: LeaveOut<K> } = {
   edit: ({ unit, attempt, onto }, { now }, because) => {
     const series = { onto, digest: "", commits: [], because, isBug: true } as const;
-    return [{ kind: "edited", at: now(), unit, attempt, series }];
+    return [{ kind: "commitsOrdered", at: now(), unit, attempt, series }];
   },
 
   describe: ({ unit, work }, { run, now }, because) => {

@@ -21,7 +21,7 @@ export async function diagnoseDisplacement(
   unit: number,
   symptom: Symptom,
   { run, github, now }: GitHubContext,
-): Promise<EventOf<"displaced" | "lineMoved">> {
+): Promise<EventOf<"displaced" | "branchMoved">> {
   const target = await github.head(run.branch.name);
   if (target === null) return missingBranchEvent(run, now());
   const state = run.units[unit];
@@ -71,21 +71,21 @@ export async function detectBranchMove({
   run,
   github,
   now,
-}: GitHubContext): Promise<EventOf<"lineMoved"> | null> {
+}: GitHubContext): Promise<EventOf<"branchMoved"> | null> {
   const readAt = now();
   const target = await github.head(run.branch.name);
   if (target === null) return missingBranchEvent(run, now());
-  return isKnownHead(run, target, readAt) ? null : { kind: "lineMoved", at: now(), head: target };
+  return isKnownHead(run, target, readAt) ? null : { kind: "branchMoved", at: now(), head: target };
 }
 
 /**
  * GitHub shows no run branch: it is gone, unless it was opened so lately that reads may lag behind.
  */
-export function missingBranchEvent(run: Run, now: Instant): EventOf<"lineMoved"> {
+export function missingBranchEvent(run: Run, now: Instant): EventOf<"branchMoved"> {
   if (now < run.branch.openedAt + run.started.pace.quietMs) {
     throw passingError("GitHub does not show the target branch yet");
   }
-  return { kind: "lineMoved", at: now, head: null };
+  return { kind: "branchMoved", at: now, head: null };
 }
 
 /** Records a merge that a person made, or an earlier request whose response was lost. */
@@ -93,7 +93,7 @@ export async function adoptMerge(
   unit: number,
   pull: PullState,
   { run, github, now }: GitHubContext,
-): Promise<EventOf<"merged" | "lineMoved">[]> {
+): Promise<EventOf<"merged" | "branchMoved">[]> {
   const commit = pull.mergeCommit;
   if (commit === null) {
     throw passingError("GitHub does not name the merge commit yet");
@@ -104,7 +104,7 @@ export async function adoptMerge(
   if (seen !== commit && heads.includes(seen) && heads.indexOf(seen) >= heads.indexOf(commit)) {
     throw passingError("GitHub still shows an older head of the target branch");
   }
-  return [{ kind: "merged", at: now(), unit, head: pull.head, commit, line: seen }];
+  return [{ kind: "merged", at: now(), unit, head: pull.head, commit, targetHead: seen }];
 }
 
 /**

@@ -78,7 +78,7 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
   function contextOf(loaded: LoadedRun, action: Action): ActionContext {
     const [{ run }, { signal }] = [loaded, loaded.work];
     let github: Repository | undefined;
-    const tested = () => spending.charge(loaded, { kind: "tested", at: now() });
+    const tested = () => spending.charge(loaded, { kind: "testRunStarted", at: now() });
     const metLimit = (limitMs: number) =>
       spending.charge(loaded, { kind: "timeLimitMet", at: now(), limitMs });
     const sandboxUntil = (end: AbortSignal) => sandboxOf(run, tested, end, metLimit);

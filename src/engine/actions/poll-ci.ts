@@ -45,7 +45,7 @@ interface CiQuery {
 }
 
 /** With GitHub's pace, another CI system has 10 minutes to post its first check. */
-const looksForFirstReport = 5;
+const pollsForFirstReport = 5;
 
 const bySandbox = { ci: "green", because: "the sandbox gates this unit", failed: [] } as const;
 
@@ -107,7 +107,7 @@ async function readDemandedChecks(
   const { running, certain, unapproved } = upcoming;
   // Where the sandbox gates a unit, the final pull request runs these workflows.
   if (unapproved && demanded) return awaitingApproval(unapproved);
-  const soon = Math.ceil(pace.lookMs / 4);
+  const soon = Math.ceil(pace.pollMs / 4);
   // No event tells a job that GitHub has created the runs since, so it looks once more.
   if (mayBeHeld && !certain && last === null) {
     return { ...pendingReading(ciSummary(early)), confirmAt: now() + soon };
@@ -182,7 +182,7 @@ function holdForFirstReport(
   if (silent.length === 0) return otherwise();
   const awaited = silent.filter((name) => !run.ci.silent.includes(name));
   if (awaited.length === 0) return { ...otherwise(), silent };
-  const waitMs = Math.min(looksForFirstReport * pace.lookMs, config.limits.ciMinutes * 60_000);
+  const waitMs = Math.min(pollsForFirstReport * pace.pollMs, config.limits.ciMinutes * 60_000);
   const limit = `Quorum goes on without it after ${duration(waitMs)}`;
   const because = `waiting for a first report from ${awaited.join(", ")}; ${limit}`;
   const confirmAt = (last?.because === because ? last.confirmAt : undefined) ?? now() + waitMs;

@@ -114,7 +114,15 @@ async function blockedEvents(unit: number, pull: PullState, context: GitHubConte
   const { head, approvedBy, changesRequestedBy } = pull;
   const unread = { ci: "pending", because: "", failed: [] } as const;
   return [
-    { kind: "looked", at: context.now(), unit, head, approvedBy, changesRequestedBy, ...unread },
+    {
+      kind: "pullPolled",
+      at: context.now(),
+      unit,
+      head,
+      approvedBy,
+      changesRequestedBy,
+      ...unread,
+    },
     ...(pull.state === "merged" ? await adoptMerge(unit, pull, context) : []),
   ];
 }
@@ -161,7 +169,7 @@ async function unitEvents(
     ? { ci: "pending", because, failed: [], excused: { kind: "base", of: "", fixedAt } }
     : polled;
   return [
-    { kind: "looked", at: context.now(), unit: action.unit, ...read, ...ci },
+    { kind: "pullPolled", at: context.now(), unit: action.unit, ...read, ...ci },
     ...(moved ? [moved] : []),
     ...(await pollDeferral(action, context)),
   ];
@@ -200,7 +208,7 @@ async function pollDeferral(action: ActionOf<"pollPull">, context: GitHubContext
 }
 
 const stateEvent = ({ number, state }: FoundPull, { run, now }: GitHubContext) =>
-  ({ kind: "finalLooked", at: now(), pull: number, state, from: run.branch.head }) as const;
+  ({ kind: "finalPolled", at: now(), pull: number, state, from: run.branch.head }) as const;
 
 /** Null if its CI is to be read. Once it is ready, that may be on a person's commit. */
 async function changesOfFinal(
@@ -229,10 +237,10 @@ async function changesOfFinal(
   if (isOld || (await github.head(branch.name)) !== head) throw lagError(number);
   const isOwn = branch.head !== null && branch.foreign[0] !== branch.head;
   const same = isOwn && (await findSameChange(branch.head, head, started.base.branch, context));
-  const moved = { kind: "lineMoved", at: now(), head, own: true } as const;
+  const moved = { kind: "branchMoved", at: now(), head, own: true } as const;
   if (same === "reworded") return [moved];
   if (same === "updated" && final.ready) return [{ ...moved, isUpdate: true }];
-  return final.ready ? null : [{ kind: "lineMoved", at: now(), head }];
+  return final.ready ? null : [{ kind: "branchMoved", at: now(), head }];
 }
 
 /** A push of Quorum's whose response was lost would look like a person's. */
@@ -246,13 +254,13 @@ function isPushing(run: Run): boolean {
 
 async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContext): Outcome {
   const { run, github } = context;
-  const looked = stateEvent(pull, context);
+  const polled = stateEvent(pull, context);
   const { ci, ...reviews } = read;
-  if (!run.final.ready) return [looked, { kind: "lineLooked", at: looked.at, ...ci, ...reviews }];
+  if (!run.final.ready) return [polled, { kind: "branchPolled", at: polled.at, ...ci, ...reviews }];
   const { head, blocksMerge = false, stack } = pull;
   const target = await github.head(run.started.base.branch);
   // GitHub closes a pull request whose base branch is gone.
-  if (target === null) return [looked];
+  if (target === null) return [polled];
   const known = baseReadingOf(run);
   const { base, common, commits, overlaps, collides, isEmpty } =
     known?.head === head && known.base === target
@@ -268,7 +276,7 @@ async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContex
     ...(isEmpty && { isEmpty }),
   };
   return [
-    { ...looked, found: { ...read, base: { ...reading, ...oddities } } },
+    { ...polled, found: { ...read, base: { ...reading, ...oddities } } },
     ...(await pollFindings(pull.number, pull, context)),
   ];
 }

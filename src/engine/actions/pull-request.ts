@@ -162,13 +162,13 @@ export const mergeUnit: Performer<"merge", TreeContext> = async (action, context
     }
     const at = now();
     return [
-      target === null ? missingBranchEvent(run, at) : { kind: "lineMoved", at, head: target },
+      target === null ? missingBranchEvent(run, at) : { kind: "branchMoved", at, head: target },
     ];
   }
   const done = await github.merge(pass);
   if (done.ok) {
     const commit = done.value;
-    return [{ kind: "merged", at: now(), unit, head: pass.head, commit, line: commit }];
+    return [{ kind: "merged", at: now(), unit, head: pass.head, commit, targetHead: commit }];
   }
   if (typeof done.error === "object") {
     return [{ kind: "mergeDeferred", at: now(), unit, head: pass.head, ...done.error }];
@@ -176,7 +176,7 @@ export const mergeUnit: Performer<"merge", TreeContext> = async (action, context
   if (done.error === "head moved") return findMovedBranch(action, context);
   const latest = await github.head(run.branch.name);
   if (latest !== null && latest !== pass.onto && !run.branch.heads.includes(latest)) {
-    return [{ kind: "lineMoved", at: now(), head: latest }];
+    return [{ kind: "branchMoved", at: now(), head: latest }];
   }
   const because = "pull closed";
   const what =
@@ -196,12 +196,13 @@ async function findMovedBranch(
   const { unit, pass } = action;
   const events = await pollPullRequest({ kind: "pollPull", unit, head: pass.head }, context);
   const changes = events.filter(
-    (one) => one.kind !== "looked" && one.kind !== "reviewsSeen" && one.kind !== "requestsEnded",
+    (one) =>
+      one.kind !== "pullPolled" && one.kind !== "reviewsSeen" && one.kind !== "requestsEnded",
   );
   if (changes.length > 0) return changes;
   const target = await github.head(run.branch.name);
   if (target === null || !run.branch.heads.includes(target)) {
-    return [{ kind: "lineMoved", at: now(), head: target }];
+    return [{ kind: "branchMoved", at: now(), head: target }];
   }
   const message = "GitHub refused the merge because a head moved, and does not show yet which";
   throw passingError(message);

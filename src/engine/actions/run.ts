@@ -33,13 +33,13 @@ export const openBranch: Performer<"openBranch", TreeContext> = async (action, c
     // GitHub may not show a parent's latest merge yet.
     const head = run.started.parent ? action.at : await github.head(base.branch);
     if (head === null) throw branchGoneError(base.branch);
-    return [{ kind: "lineOpened", at: now(), head }];
+    return [{ kind: "branchOpened", at: now(), head }];
   }
   const made = await github.createBranch(run.branch.name, await branchStartOf(action.at, context));
-  if (made.ok) return [{ kind: "lineOpened", at: now(), head: made.value }];
+  if (made.ok) return [{ kind: "branchOpened", at: now(), head: made.value }];
   const head = await github.head(run.branch.name);
   if (head === null) throw branchGoneError(run.branch.name);
-  return [{ kind: "lineOpened", at: now(), head }];
+  return [{ kind: "branchOpened", at: now(), head }];
 };
 
 const workflowFilesOf = (tree: Tree): Tree =>

@@ -77,7 +77,7 @@ export const testBase: Performer<"testBase"> = async (action, context) => {
   // Where CI may verify alone, it can still run the tests.
   const result = hasCi ? searched : await orWeakerEvidence(searched, settings, sandbox.trials);
   const event = {
-    kind: "rehearsed",
+    kind: "baseTested",
     at: now(),
     tests: 0,
     ...(result.setup && { setup: result.setup }),
@@ -111,7 +111,7 @@ function watchBaseTests({ run, loaded, ports: { clock }, spending }: ActionConte
   return watchLongTrials(
     clock,
     run.started.pace.trialMs ?? trialPatienceMs,
-    (trial) => spending.charge(loaded, { kind: "baseTrying", at: clock.now(), trial }),
+    (trial) => spending.charge(loaded, { kind: "baseTrialStarted", at: clock.now(), trial }),
     baseTrialOf(run) !== undefined,
   );
 }
@@ -183,7 +183,7 @@ export const measureBranch: Performer<"measureBranch"> = async ({ head }, contex
     known.some((one) => one.requirement === requirement);
   const missing = branchMeasures(run).filter((one) => !isKnown(one));
   const found = [...known, ...(await takeReadings(tree, missing, context))];
-  return [{ kind: "lineMeasured", at: now(), head, found }];
+  return [{ kind: "branchMeasured", at: now(), head, found }];
 };
 
 async function judgeUnit(

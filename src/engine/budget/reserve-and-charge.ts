@@ -61,11 +61,11 @@ export async function callModel(
     const sample = await ports.model.sample(prompt, draw, signal, onWait);
     if (sample.usage) {
       taken = sumOf(sample.usage);
-      const interrupted = sample.kind === "faltered" && !sample.completed;
+      const interrupted = sample.kind === "failed" && !sample.completed;
       const usage = { ...sample.usage, ...(interrupted && { interrupted }) };
       spending.charge(loaded, { kind: "called", at: ports.clock.now(), unit, ...usage, ...marks });
     }
-    if (sample.kind !== "faltered") return sample;
+    if (sample.kind !== "failed") return sample;
     signal.throwIfAborted();
     if (sample.isWorkerLost) throw new Aborted();
     const { because, retryAfterMs, lasting = false } = sample;

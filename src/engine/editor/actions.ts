@@ -67,7 +67,7 @@ export const editUnit: Performer<"edit"> = async (action, context) => {
   const because = planned.ok ? "no part of it passed the tests by itself" : planned.error;
   const why = isLarge && commits.length === 0 && { because: clipText(redact(because), 300) };
   const series = { onto, digest: digestOfLines(patch), commits, ...why };
-  return [{ kind: "edited", at: context.now(), unit, attempt, series }];
+  return [{ kind: "commitsOrdered", at: context.now(), unit, attempt, series }];
 };
 
 const timeLimitMs = ({ baseTests: { findings } }: Run): number =>

@@ -37,7 +37,7 @@ export function failureEvent(
   error: unknown,
   at: Instant,
   log: Log,
-): EventOf<"faltered"> {
+): EventOf<"actionFailed"> {
   const [id, key] = [run.started.run, action ? keyOf(action) : journalKey];
   if (action && error instanceof OutsideError) {
     log.warn({ run: id, key, because: error.message, outcome: error.outcome }, "an action failed");
@@ -46,7 +46,7 @@ export function failureEvent(
   const stack = error instanceof Error ? error.stack : "";
   log.error({ run: id, key, because: causeOf(error), stack }, "a bug");
   return {
-    kind: "faltered",
+    kind: "actionFailed",
     at,
     key,
     because: bugText(action ? actions[action.kind].name : "Reading the run's journal", error),
@@ -58,9 +58,9 @@ export function failureEvent(
   };
 }
 
-function outsideFailure(key: string, error: OutsideError, at: Instant): EventOf<"faltered"> {
+function outsideFailure(key: string, error: OutsideError, at: Instant): EventOf<"actionFailed"> {
   const { message: because, outcome, retryAfterMs, lasting, model, unit, budget } = error;
-  const event = { kind: "faltered", at, key, because, outcome, retryAfterMs, lasting } as const;
+  const event = { kind: "actionFailed", at, key, because, outcome, retryAfterMs, lasting } as const;
   return {
     ...event,
     ...(model === null ? {} : { model }),

@@ -129,14 +129,15 @@ export function workAt({ run, inFlight, noted, pollAt }: LoadedRun, now: Instant
  */
 export function markDirty(loaded: LoadedRun, event: Event, before: Run): void {
   // A failed poll is still wanted.
-  if (event.kind === "faltered" && isPoll(loaded.run, event.key)) loaded.pollAt.set(event.key, 0);
+  if (event.kind === "actionFailed" && isPoll(loaded.run, event.key))
+    loaded.pollAt.set(event.key, 0);
   if (hasUnshownProgress(loaded.run) && !hasUnshownProgress(before)) loaded.dirty.add("run");
   if (event.kind === "called") {
     const tokens = event.inputTokens + event.outputTokens;
     addPromised(loaded, event.unit, { microUsd: -event.microUsd, tokens: -tokens });
   } else if (event.kind === "answered" && loaded.run.status.revision === before.status.revision) {
     loaded.dirty.add(event.unit ?? "run");
-  } else if (event.kind !== "tested") loaded.allDirty = true;
+  } else if (event.kind !== "testRunStarted") loaded.allDirty = true;
 }
 
 const isPoll = (run: Run, key: string): boolean =>
@@ -144,7 +145,7 @@ const isPoll = (run: Run, key: string): boolean =>
 
 /** Whether a parent should see the change in its child now, and not only at its next poll. */
 export function concernsParent(event: Event, before: Run, after: Run): boolean {
-  if (event.kind === "faltered" && event.budget) return true;
+  if (event.kind === "actionFailed" && event.budget) return true;
   if (event.kind === "childSeen" && event.view.shortfall) return true;
   if (before.phase.kind !== after.phase.kind || before.merged !== after.merged) return true;
   const takesTurns = after.started.parent?.isBacklog;

@@ -11,9 +11,9 @@ const burstMax = 30;
  * With GitHub's pace, polls are 30 s apart. That is two polls for each unit that the write limit
  * allows, and keeps a flood of events within a third of an installation's 5,000 requests an hour.
  */
-const pollsPerLook = 4;
+const wakesPerPoll = 4;
 /** With GitHub's pace, a poll waits 2 s for the rest of a burst. */
-const settlesPerLook = 60;
+const settlesPerPoll = 60;
 
 /**
  * A burst of webhooks shares one poll, and each repository has a limited rate of polls.
@@ -24,11 +24,11 @@ export function openWakes(): (loaded: LoadedRun, news: GitHubNews, now: Instant)
   const paidAt = new Map<number, Instant>();
 
   const nextPollAt = ({ run: { started } }: LoadedRun, now: Instant): Instant => {
-    const [repository, { lookMs }] = [started.repository?.id ?? 0, started.pace];
-    const gapMs = lookMs / pollsPerLook;
+    const [repository, { pollMs }] = [started.repository?.id ?? 0, started.pace];
+    const gapMs = pollMs / wakesPerPoll;
     const paid = Math.max(paidAt.get(repository) ?? now, now) + gapMs;
     paidAt.set(repository, paid);
-    return Math.ceil(Math.max(now + lookMs / settlesPerLook, paid - burstMax * gapMs));
+    return Math.ceil(Math.max(now + pollMs / settlesPerPoll, paid - burstMax * gapMs));
   };
 
   return (loaded, news, now) => {

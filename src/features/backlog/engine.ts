@@ -92,7 +92,7 @@ export async function steerPart(unit: number, child: Run, context: ActionContext
   if (because === undefined) {
     const { head } = branch;
     const isBehind = head && child.branch.head && !child.branch.heads.includes(head);
-    if (isSingle(child) && isBehind) await runs.tell(id, { kind: "lineMoved", at, head });
+    if (isSingle(child) && isBehind) await runs.tell(id, { kind: "branchMoved", at, head });
   } else if (!isClosing(child)) {
     await runs.tell(id, { kind: "stopped", at, by: started.by, because, closesPulls: true });
   } else if (hasClosedPulls(child)) {
@@ -162,7 +162,7 @@ async function takeBackBudget(unit: number, child: Run, { run, runs, now }: Acti
 /** Each poll of an open final pull request also reads its backlog. */
 export const pollFinalWithBacklog: Performer<"pollFinal"> = async (action, context) => {
   const events = await pollPullRequest(action, context);
-  const isOpen = events.some((one) => one.kind === "finalLooked" && one.state === "open");
+  const isOpen = events.some((one) => one.kind === "finalPolled" && one.state === "open");
   const isListed = isOpen && context.run.started.backlog;
   return [...events, ...(isListed ? await compareBacklog(action, context) : [])];
 };

@@ -18,6 +18,6 @@ export const checkActionRows = {
     key: () => "checkPull",
     access: "compute",
     callsModel: true,
-    events: ["rehearsed", "checked"],
+    events: ["baseTested", "checked"],
   },
 } as const;

@@ -38,9 +38,9 @@ export const readManualCommits: Performer<"takeOver"> = async (action, context) 
   const { unit, attempt } = action;
   const state = run.units[unit];
   if (!state) return [];
-  const taken = async (head: Sha | null): Promise<EventOf<"takenOver">> => {
+  const taken = async (head: Sha | null): Promise<EventOf<"manualCommitsRead">> => {
     const manual = head && (await manualChangeAt(head, action, context));
-    return { kind: "takenOver", at: now(), unit, attempt, head, manual };
+    return { kind: "manualCommitsRead", at: now(), unit, attempt, head, manual };
   };
   const pull = state.pull === null ? null : await github.pull(state.pull);
   if (pull?.state === "merged") {

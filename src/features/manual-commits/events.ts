@@ -5,7 +5,7 @@ import type { ManualChange } from "./model.ts";
 
 /** After a retry, the unit continues from where its branch stands. */
 export interface ManualCommitsRead {
-  readonly kind: "takenOver";
+  readonly kind: "manualCommitsRead";
   readonly at: Instant;
   readonly unit: number;
   readonly attempt: number;
@@ -21,6 +21,6 @@ export const manualCommitActionRows = {
     name: "Reading the manual commits",
     key: (a: UnitAttempt & { onto: Sha }) => `takeOver/${a.unit}/${a.attempt}/${a.onto}`,
     access: "read",
-    events: ["takenOver", "merged", "lineMoved"],
+    events: ["manualCommitsRead", "merged", "branchMoved"],
   },
 } as const;

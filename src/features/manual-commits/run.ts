@@ -42,5 +42,5 @@ function adoptManualCommits(
 }
 
 export const manualCommitTransitions: Transitions<ManualCommitsRead> = {
-  takenOver: { apply: onUnit(adoptManualCommits), settles: isActionOfUnit },
+  manualCommitsRead: { apply: onUnit(adoptManualCommits), settles: isActionOfUnit },
 };

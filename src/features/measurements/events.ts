@@ -16,7 +16,7 @@ export type MeasurementEvent = { readonly at: Instant } &
       })
     /** The same on the finished run branch, before it is proposed to the base branch. */
     | {
-        readonly kind: "lineMeasured";
+        readonly kind: "branchMeasured";
         readonly head: Sha;
         readonly found: readonly MeasureReading[];
       }
@@ -33,8 +33,8 @@ export const measurementActionRows = {
   /** Runs them for all requirements on the finished run branch. */
   measureBranch: {
     name: "Measuring the run branch in the sandbox",
-    key: (a: { head: Sha }) => `measureLine/${a.head}`,
+    key: (a: { head: Sha }) => `measureBranch/${a.head}`,
     access: "compute",
-    events: ["lineMeasured", "lineMoved"],
+    events: ["branchMeasured", "branchMoved"],
   },
 } as const;

@@ -233,7 +233,7 @@ export function waiveThresholds(run: Run, by: string): Run {
  * Blocks the run if the finished branch misses a threshold. An older or repeated measurement is
  * ignored, so that a waiver stays valid.
  */
-function recordBranchMeasurement(run: Run, { head, found }: EventOf<"lineMeasured">): Run {
+function recordBranchMeasurement(run: Run, { head, found }: EventOf<"branchMeasured">): Run {
   if (head !== run.branch.head || head === run.features.measurements?.head) return run;
   const after = markStatusStale(withBranchReadings(run, head, found));
   const missed = missedOnBranch(after);
@@ -247,7 +247,7 @@ export const measurementTransitions: Transitions<MeasurementEvent> = {
     apply: onUnit(recordMeasurements),
     settles: (key, event) => key === keyOf({ ...event, kind: "measure" }),
   },
-  lineMeasured: {
+  branchMeasured: {
     apply: recordBranchMeasurement,
     settles: (key, event) => key === keyOf({ ...event, kind: "measureBranch" }),
   },

@@ -43,6 +43,6 @@ export const redCiActionRows = {
     key: (_action: { head: Sha; base: Sha }) => "merge/base",
     lane: () => "merge",
     access: "write",
-    events: ["lineMoved"],
+    events: ["branchMoved"],
   },
 } as const;

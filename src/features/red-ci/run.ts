@@ -32,7 +32,7 @@ export const hasRerunsLeft = (run: Run, failures: number): boolean =>
 
 /** Notes what a poll's reading of CI asks Quorum to do. */
 export function withCiRemedies(run: Run, event: Event): Run {
-  const found = event.kind === "finalLooked" ? event.found : undefined;
+  const found = event.kind === "finalPolled" ? event.found : undefined;
   const reading = "ci" in event ? event : found?.ci && { ...found.ci, head: found.head };
   if (!reading) return run;
   const [{ reword }, { rewordings }] = [reading, redCiOf(run)];

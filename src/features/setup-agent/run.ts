@@ -4,7 +4,7 @@ import { ownSpendOf, type CallsSpend } from "../../core/run/spend.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
 
 export function recordSetup(run: Run, event: Event, before: Run): Run {
-  if (event.kind !== "rehearsed" || !event.setup) return run;
+  if (event.kind !== "baseTested" || !event.setup) return run;
   const spend = setupSpendOf(before);
   return withFeatureState(run, "setupAgent", { setup: event.setup, ...(spend && { spend }) });
 }

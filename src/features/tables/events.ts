@@ -40,7 +40,7 @@ export interface FeatureFields {
     /** Present if its agent did not get all of the images. */
     readonly unseenImages?: UnseenImages;
   };
-  readonly rehearsed: {
+  readonly baseTested: {
     /** The result of a setup agent that applies, paid for by this run or an earlier one. */
     readonly setup?: Setup;
   };

@@ -47,7 +47,7 @@ function asker(task: RoleTask, more = {}, asked: Partial<Prompt> = {}, seed = 1)
   const prompt = { about, system: "s", user: "u", outputTokensMax: 500, ...asked };
   return async (n: number) => {
     const sample = await model.sample(prompt, { model: 0, variant: 0, temperature: 0, seed: n });
-    if (sample.kind === "faltered") throw new Error(sample.because);
+    if (sample.kind === "failed") throw new Error(sample.because);
     return sample;
   };
 }

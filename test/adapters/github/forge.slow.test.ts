@@ -116,9 +116,9 @@ describe("a unit", () => {
   it("goes from line to merge, and every step done twice is done once", async () => {
     const { repository, base, forge, writes } = await stage();
     if (base === null) throw new Error("no base");
-    const { openLine, commit, merge } = steps(repository, base);
-    expect(value(await openLine())).toBe(base);
-    expect(value(await openLine())).toBe(base);
+    const { openBranch, commit, merge } = steps(repository, base);
+    expect(value(await openBranch())).toBe(base);
+    expect(value(await openBranch())).toBe(base);
     const head = value(await commit());
     expect(value(await commit())).toBe(head);
     const pull = value(await repository.propose(draft));
@@ -153,8 +153,8 @@ describe("a unit", () => {
     };
     const { repository, base, forge, fetch } = await stage(faults);
     if (base === null) throw new Error("no base");
-    const { openLine, commit, merge } = steps(repository, base);
-    value(await insist(openLine));
+    const { openBranch, commit, merge } = steps(repository, base);
+    value(await insist(openBranch));
     value(await insist(commit));
     const pull = value(await insist(() => repository.propose(draft)));
     const marker = "<!-- quorum:status x -->";
@@ -175,8 +175,8 @@ describe("a unit", () => {
   it("is not merged over what a person pushed to its line or its branch", async () => {
     const { repository, base, forge } = await stage();
     if (base === null) throw new Error("no base");
-    const { openLine, commit, merge } = steps(repository, base);
-    value(await openLine());
+    const { openBranch, commit, merge } = steps(repository, base);
+    value(await openBranch());
     value(await commit());
     const pull = value(await repository.propose(draft));
     const order = { branch: line, message: "By hand" };
@@ -189,8 +189,8 @@ describe("a unit", () => {
   it("that came to nothing is closed with one comment, however often that is asked", async () => {
     const { repository, base } = await stage();
     if (base === null) throw new Error("no base");
-    const { openLine, commit } = steps(repository, base);
-    value(await openLine());
+    const { openBranch, commit } = steps(repository, base);
+    value(await openBranch());
     value(await commit());
     const pull = value(await repository.propose(draft));
     const marker = "<!-- quorum:dropped 1 -->";
@@ -205,8 +205,8 @@ describe("a unit", () => {
   it("carries the gate's check, which is no evidence, beside CI's, which is", async () => {
     const { repository, base } = await stage();
     if (base === null) throw new Error("no base");
-    const { openLine, commit } = steps(repository, base);
-    value(await openLine());
+    const { openBranch, commit } = steps(repository, base);
+    value(await openBranch());
     const head = value(await commit());
     const check = {
       head,
@@ -225,8 +225,8 @@ describe("a unit", () => {
   it("and its line become one final pull request, first a draft", async () => {
     const { repository, base, forge } = await stage();
     if (base === null) throw new Error("no base");
-    const { openLine, commit, merge } = steps(repository, base);
-    value(await openLine());
+    const { openBranch, commit, merge } = steps(repository, base);
+    value(await openBranch());
     value(await commit());
     value(await merge(value(await repository.propose(draft))));
     const last = { head: line, base: "main", title: "All", body: "B", draft: true };
@@ -240,7 +240,7 @@ describe("a unit", () => {
   it("that changes nothing is refused with GitHub's words", async () => {
     const { repository, base } = await stage();
     if (base === null) throw new Error("no base");
-    value(await steps(repository, base).openLine());
+    value(await steps(repository, base).openBranch());
     value(await repository.createBranch(unit, base));
     const want = { ok: false, error: { kind: "refused" } };
     expect(await repository.propose(draft)).toMatchObject(want);

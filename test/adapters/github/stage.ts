@@ -174,10 +174,10 @@ export const steps = (repository: Repository, base: Sha) => {
       passFor(pull, head, { target: line, onto: base, title: "Add b" }),
     );
   };
-  return { openLine: () => repository.createBranch(line, base), commit, merge };
+  return { openBranch: () => repository.createBranch(line, base), commit, merge };
 };
 
-/** Does a step again until it no longer falters, as the engine does. */
+/** Does a step again until it no longer fails, as the engine does. */
 export async function insist<T>(job: () => Promise<T>): Promise<T> {
   for (let tries = 0; tries < 5; tries += 1) {
     try {
@@ -186,7 +186,7 @@ export async function insist<T>(job: () => Promise<T>): Promise<T> {
       if (!(error instanceof OutsideError) || error.lasting) throw error;
     }
   }
-  throw new Error("it falters for ever");
+  throw new Error("it fails for ever");
 }
 
 /** What a result holds. Throws when it is an error. */

@@ -20,5 +20,5 @@ export const started: Started = {
   strata: 2,
   models: [{ name: "model", weight: 1 }],
   seed: "seed",
-  pace: { quietMs: 1, lookMs: 1, publishMs: 1 },
+  pace: { quietMs: 1, pollMs: 1, publishMs: 1 },
 };

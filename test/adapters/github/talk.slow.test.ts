@@ -285,7 +285,7 @@ describe("reviews", () => {
     expect(await read([blocks, approves])).toEqual(want);
   });
 
-  it("falter when a permission cannot be asked for", async () => {
+  it("fail when a permission cannot be asked for", async () => {
     nock(host).get(`${R}/collaborators/u1/permission`).times(3).reply(502, "");
     await expect(read([review(1, 1, "APPROVED")])).rejects.toMatchObject({ name: "OutsideError" });
   });

@@ -134,7 +134,7 @@ export function fakeRuns(): FakeRuns {
       strata: 2,
       models: [{ name: "model", weight: 1 }],
       seed: "seed",
-      pace: { quietMs: 1, lookMs: 1, publishMs: 1 },
+      pace: { quietMs: 1, pollMs: 1, publishMs: 1 },
     }),
     start(one) {
       if (started.some((other) => other.run === one.run)) return Promise.resolve("exists");

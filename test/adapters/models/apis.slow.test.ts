@@ -88,7 +88,7 @@ describe.each([
     const sample = await ask();
     expect(sample).not.toHaveProperty("lasting");
     expect(sample).toMatchObject({
-      kind: "faltered",
+      kind: "failed",
       because: expect.stringContaining(words),
       retryAfterMs: null,
       usage: expect.objectContaining({ outputTokens: model.usageMax?.(full, how).outputTokens }),

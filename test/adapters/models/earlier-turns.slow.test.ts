@@ -46,7 +46,7 @@ function talkTo(rule: Rule, env: Record<string, string> = {}) {
       for (const end = accepted.length + count; accepted.length < end;) {
         const asked = { ...prompt, tools, turns: talk.turns, ...changed };
         const sample = await talk.model.sample(asked, { ...draw, effort: "medium" });
-        if (sample.kind === "faltered" && sample.lasting) throw new Error(sample.because);
+        if (sample.kind === "failed" && sample.lasting) throw new Error(sample.because);
         if (refused.length >= 10) throw new Error("The engine gives up.");
         if (sample.kind !== "answered") continue;
         const result = `result ${accepted.length} ${"x".repeat(100)}`;

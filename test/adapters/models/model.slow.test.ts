@@ -105,7 +105,7 @@ describe("a chat completion", () => {
   ])("that is %s is no answer: tried again, never counted", async (_, body, headers) => {
     nock(host).post(path).reply(200, body, headers);
     const sample = await model().sample(prompt, draw);
-    expect(sample).toMatchObject({ kind: "faltered", retryAfterMs: null });
+    expect(sample).toMatchObject({ kind: "failed", retryAfterMs: null });
     expect(sample).not.toHaveProperty("lasting");
   });
 
@@ -142,9 +142,9 @@ describe("an error status", () => {
     [529, refusal("overloaded", "overloaded"), {}, { retryAfterMs: null }],
   ])("%i is recorded with its wait, or as lasting", async (status, body, more, expected) => {
     const sample = await sampleFor(status, body, { ...json, ...more });
-    expect(sample).toMatchObject({ kind: "faltered", ...expected });
+    expect(sample).toMatchObject({ kind: "failed", ...expected });
     if (!("lasting" in expected)) expect(sample).not.toHaveProperty("lasting");
-    const because = sample.kind === "faltered" ? sample.because : "";
+    const because = sample.kind === "failed" ? sample.because : "";
     expect(because).toContain(String(status));
     expect(because.length).toBeLessThan(420);
     expect(because).not.toContain(key);
@@ -165,7 +165,7 @@ describe("a server that refuses a field", () => {
   ])("is asked without it from the next call on: %j", async (body, field) => {
     const own = model();
     nock(host).post(path).reply(400, body, json);
-    expect(await own.sample(prompt, draw)).toMatchObject({ kind: "faltered", retryAfterMs: 0 });
+    expect(await own.sample(prompt, draw)).toMatchObject({ kind: "failed", retryAfterMs: 0 });
     let sent: unknown = null;
     nock(host)
       .post(path, (later: unknown) => {
@@ -185,7 +185,7 @@ describe("a server that refuses a field", () => {
     nock(host)
       .post(path, (body: Record<string, unknown>) => body["max_completion_tokens"] === 100)
       .reply(400, other, json);
-    expect(await own.sample(prompt, draw)).toMatchObject({ kind: "faltered", lasting: true });
+    expect(await own.sample(prompt, draw)).toMatchObject({ kind: "failed", lasting: true });
   });
 });
 
@@ -196,7 +196,7 @@ describe("a server that refuses the key", () => {
     await own.sample(prompt, draw);
     own.clock.advance(59_000);
     const left = await own.sample(prompt, draw);
-    expect(left).toMatchObject({ kind: "faltered", lasting: true, retryAfterMs: 1000 });
+    expect(left).toMatchObject({ kind: "failed", lasting: true, retryAfterMs: 1000 });
     own.clock.advance(1000);
     nock(host)
       .post(path)
@@ -259,7 +259,7 @@ describe("a compatible server", () => {
   it("may break off an answer with an error, at a cost", async () => {
     const choice = { ...saying("h", "error"), error: { message: "Gone", code: 502 } };
     const sample = await sampleFor(200, completion(choice));
-    expect(sample).toMatchObject({ kind: "faltered", usage: { outputTokens: 100 } });
+    expect(sample).toMatchObject({ kind: "failed", usage: { outputTokens: 100 } });
   });
 
   it.each([

@@ -182,7 +182,7 @@ describe("calls at two servers", () => {
     listen("api.anthropic.com", status, refusal, { "retry-after": "600" });
     listen("api.openai.com", 200, completion(saying("Done.")));
     const ask = open({ QUORUM_MODEL_API: "chat" });
-    expect(await ask(1)).toMatchObject({ kind: "faltered" });
+    expect(await ask(1)).toMatchObject({ kind: "failed" });
     expect(await ask(0)).toMatchObject({ kind: "answered", text: "Done." });
   });
 });

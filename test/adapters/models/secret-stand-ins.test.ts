@@ -25,7 +25,7 @@ async function ask(given: Partial<Prompt>, answer: (user: string) => string) {
     });
   const model = openModel(settings(), machineClock, null);
   const sample = await model.sample({ ...prompt, ...given }, draw);
-  return { seen, text: sample.kind === "faltered" ? sample.because : sample.text };
+  return { seen, text: sample.kind === "failed" ? sample.because : sample.text };
 }
 
 it.each([...shaped, ["the key in use", key, key.slice(3)] as const])(

@@ -73,15 +73,15 @@ describe("selfCheck", () => {
   });
 
   it("says why a server could not be asked, and asks it once", async () => {
-    const away = modelOf(() => ({ kind: "faltered", because: "ECONNREFUSED", retryAfterMs: null }));
+    const away = modelOf(() => ({ kind: "failed", because: "ECONNREFUSED", retryAfterMs: null }));
     const error = "the model call failed: ECONNREFUSED";
     expect(await selfCheck(away)).toEqual({ ok: false, error });
     expect(away.asked).toBe(1);
   });
 
-  const down = (): Sample => ({ kind: "faltered", because: "503", retryAfterMs: null });
+  const down = (): Sample => ({ kind: "failed", because: "503", retryAfterMs: null });
   const refused = (): Sample => ({
-    kind: "faltered",
+    kind: "failed",
     because: "401",
     retryAfterMs: null,
     lasting: true,
@@ -107,7 +107,7 @@ describe("selfCheck", () => {
   });
 
   it("asks again when the server only refused a field, but not for ever", async () => {
-    const picky = (): Sample => ({ kind: "faltered", because: "no seed", retryAfterMs: 0 });
+    const picky = (): Sample => ({ kind: "failed", because: "no seed", retryAfterMs: 0 });
     const model = modelOf(picky, picky, obedient);
     expect(await selfCheck(model)).toMatchObject({ ok: true });
     expect(model.asked).toBe(3);
@@ -120,7 +120,7 @@ describe("selfCheck", () => {
     [33_000, true],
     [3_600_000, false],
   ])("outlasts a rate limit of %i ms: %s", async (retryAfterMs, ok) => {
-    const limited = (): Sample => ({ kind: "faltered", because: "429", retryAfterMs });
+    const limited = (): Sample => ({ kind: "failed", because: "429", retryAfterMs });
     expect(await selfCheck(modelOf(limited, obedient))).toMatchObject({ ok });
   });
 

@@ -42,7 +42,7 @@ function serving(...responses: readonly { status: number; body: unknown }[]) {
 describe("built, not recorded", () => {
   it.each(refusedFields)("%s refuses a field with %i", async (_, status, body, field) => {
     const { ask, sent } = serving({ status, body });
-    expect(await ask()).toMatchObject({ kind: "faltered", retryAfterMs: 0 });
+    expect(await ask()).toMatchObject({ kind: "failed", retryAfterMs: 0 });
     expect(await ask()).toMatchObject({ text: "ok" });
     expect(sent[0]).toHaveProperty(field);
     expect(sent[1]).not.toHaveProperty(field);
@@ -53,7 +53,7 @@ describe("built, not recorded", () => {
     async (_, status, body) => {
       const { ask, sent } = serving({ status, body }, fine);
       const shown = { ...prompt, images: [picture] };
-      expect(await ask(shown)).toMatchObject({ kind: "faltered", retryAfterMs: 0 });
+      expect(await ask(shown)).toMatchObject({ kind: "failed", retryAfterMs: 0 });
       expect(await ask(shown)).toMatchObject({ text: "ok", imagesLeftOut: true });
       const other = { ...prompt, images: [{ ...picture, base64: "AAAA" }] };
       expect(await ask(other)).not.toHaveProperty("imagesLeftOut");
@@ -66,7 +66,7 @@ describe("built, not recorded", () => {
   it.each(refusedLimits)("%s refuses the output limit with %i", async (_, status, body, limit) => {
     const { ask, sent } = serving({ status, body });
     const raised = { ...prompt, outputTokensMax: 32_000 };
-    expect(await ask(raised)).toMatchObject({ kind: "faltered", retryAfterMs: 0 });
+    expect(await ask(raised)).toMatchObject({ kind: "failed", retryAfterMs: 0 });
     await ask(raised);
     expect(sent[1]).toHaveProperty("max_tokens", limit);
   });
@@ -74,7 +74,7 @@ describe("built, not recorded", () => {
   it.each(rateLimits)("%s limits the rate with %i", async (_, status, body, retryAfterMs) => {
     const sample = await serving({ status, body }).ask();
     expect(sample).toEqual({
-      kind: "faltered",
+      kind: "failed",
       because: expect.any(String),
       retryAfterMs,
       isBusy: true,

@@ -59,7 +59,7 @@ describe("the day's budget", () => {
     const stop = new AbortController();
     const calls = [model.sample(prompt, draw), model.sample(prompt, draw, stop.signal)];
     stop.abort();
-    expect(await Promise.race(calls)).toMatchObject({ kind: "faltered" });
+    expect(await Promise.race(calls)).toMatchObject({ kind: "failed" });
     await Promise.all(calls);
     expect(bill.calls).toBe(1);
   });

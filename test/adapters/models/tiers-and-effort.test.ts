@@ -104,7 +104,7 @@ it.each([400, 403, 404, 500])(
     const { ask, tiers } = serving((body) =>
       body.service_tier ? refusal(status, "Unknown parameter: 'service_tier'.") : servedAt(),
     );
-    expect(await ask()).toMatchObject({ kind: "faltered", retryAfterMs: 0 });
+    expect(await ask()).toMatchObject({ kind: "failed", retryAfterMs: 0 });
     expect(await ask()).toMatchObject(costing(standardPrice));
     expect(tiers()).toEqual(["flex", "default", "none"]);
   },
@@ -306,7 +306,7 @@ it("charges only the counted input for an overload before any output", async () 
   const overload = { type: "error", error: { type: "overloaded_error", message: "Overloaded" } };
   const { ask } = serving(() => streamOf([start, overload]), { QUORUM_MODEL_API: "anthropic" });
   const usage = { inputTokens: 100_000, outputTokens: 0, microUsd: 200_000 };
-  expect(await ask({}, large)).toMatchObject({ kind: "faltered", usage });
+  expect(await ask({}, large)).toMatchObject({ kind: "failed", usage });
 });
 
 it.each([
@@ -315,5 +315,5 @@ it.each([
   [[0, 2], 16_100],
 ])("charges a stream that breaks after the events %j %i of output", async (sent, outputTokens) => {
   const { ask } = serving(() => streamOf(responseEvents.filter((_, n) => sent.includes(n))));
-  expect(await ask({}, large)).toMatchObject({ kind: "faltered", usage: { outputTokens } });
+  expect(await ask({}, large)).toMatchObject({ kind: "failed", usage: { outputTokens } });
 });

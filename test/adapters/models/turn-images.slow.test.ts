@@ -35,7 +35,7 @@ function serving(
   async function ask(turns: readonly Turn[], more: Partial<Prompt> = {}) {
     for (;;) {
       const sample = await model.sample({ ...prompt, tools, turns, ...more }, draw);
-      if (sample.kind !== "faltered" || sample.lasting || refused.length > 9) return sample;
+      if (sample.kind !== "failed" || sample.lasting || refused.length > 9) return sample;
     }
   }
   return { accepted, refused, ask };

@@ -53,7 +53,7 @@ describe("a model server", () => {
     const model = openModel(at(url), clock, null);
     const sample = await model.sample(prompt, draw);
     expect(sample).toMatchObject({
-      kind: "faltered",
+      kind: "failed",
       because: "small: no answer within 600 s (QUORUM_MODEL_TIMEOUT_SECONDS)",
       usage: { microUsd: unreadMicroUsd },
     });
@@ -69,7 +69,7 @@ describe("a model server", () => {
     const ask = () => model.sample(prompt, draw, ended.signal);
     const because = "small: Quorum was stopped before an answer came";
     expect(await ask()).toMatchObject({
-      kind: "faltered",
+      kind: "failed",
       because,
       usage: { microUsd: unreadMicroUsd },
     });
@@ -85,7 +85,7 @@ describe("a model server", () => {
     });
     const sample = await openModel(at(url), clock, null).sample(prompt, draw);
     expect(sample).toMatchObject({
-      kind: "faltered",
+      kind: "failed",
       because: "small: no answer within 600 s (QUORUM_MODEL_TIMEOUT_SECONDS)",
     });
   });
@@ -104,7 +104,7 @@ describe("a model server", () => {
     const model = openModel(at(url), clock, null);
     for (const _ of [1, 2]) {
       const sample = await model.sample(prompt, draw);
-      expect(sample).toMatchObject({ kind: "faltered", retryAfterMs: null });
+      expect(sample).toMatchObject({ kind: "failed", retryAfterMs: null });
       expect(sample).not.toHaveProperty("lasting");
     }
     expect(calls).toBe(2);
@@ -132,7 +132,7 @@ describe("a model server", () => {
     server?.close();
     const sample = await openModel(at(url), manualClock(), null).sample(prompt, draw);
     const because: unknown = expect.stringContaining("ECONNREFUSED");
-    expect(sample).toMatchObject({ kind: "faltered", because });
+    expect(sample).toMatchObject({ kind: "failed", because });
     expect(sample.usage).toBeUndefined();
   });
 
@@ -200,7 +200,7 @@ describe("a streamed answer", () => {
   it.each([
     [{}, 599, { kind: "answered" }],
     [{}, 600, { because: "small: no answer within 600 s (QUORUM_MODEL_TIMEOUT_SECONDS)" }],
-    [{ QUORUM_MODEL_TIMEOUT_SECONDS: "600" }, 599, { kind: "faltered" }],
+    [{ QUORUM_MODEL_TIMEOUT_SECONDS: "600" }, 599, { kind: "failed" }],
   ])("with %j and a pause of %i s after its start gives %j", async (env, seconds, expected) => {
     const { open, model, clock } = await streaming(env);
     const [sample] = ["a", "b"].map((own) => model.sample(question(own), draw));
@@ -236,7 +236,7 @@ describe("the day's tokens", () => {
     const spent = account.today("microUsd");
     expect(spent).toBeGreaterThan(0);
     expect(await model.sample(prompt, draw)).toMatchObject({
-      kind: "faltered",
+      kind: "failed",
       because: expect.stringContaining("(QUORUM_DAY_TOKENS)"),
       retryAfterMs: 12 * 3_600_000,
     });
@@ -270,7 +270,7 @@ describe("the day's money", () => {
 
   it("that does not reach stops the call and says until when", async () => {
     const { sample, calls, spent } = await spend(50, good);
-    expect(sample).toMatchObject({ kind: "faltered", retryAfterMs: 12 * 3_600_000 });
+    expect(sample).toMatchObject({ kind: "failed", retryAfterMs: 12 * 3_600_000 });
     expect([calls, spent]).toEqual([0, 0]);
   });
 
@@ -289,7 +289,7 @@ describe("the day's money", () => {
       openModel(at(url), clock, accountOf(days, url, {})).sample(prompt, draw);
     const fails = () => Promise.reject(full);
     const unreserved = await drawnFrom({ ...memoryDays(), reserve: fails });
-    expect(unreserved).toMatchObject({ kind: "faltered", because: "the disk is full" });
+    expect(unreserved).toMatchObject({ kind: "failed", because: "the disk is full" });
     const unsettled = await drawnFrom({ ...memoryDays(), add: fails });
     expect(unsettled).toMatchObject({ kind: "answered", text: "ok" });
   });

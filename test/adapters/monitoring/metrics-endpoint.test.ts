@@ -32,7 +32,7 @@ async function played(play: Play) {
 
 describe("a run", () => {
   it("is counted as its journal tells it", async () => {
-    const odds = { wrong: 0, hidden: 0, spoiled: 0.2, faltered: 0.1 };
+    const odds = { wrong: 0, hidden: 0, spoiled: 0.2, failed: 0.1 };
     const { s, text, events } = await played({ odds });
     const { spend, merged } = s.run();
     const count = (kind: Event["kind"]) => events.filter((one) => one.kind === kind).length;
@@ -44,7 +44,7 @@ describe("a run", () => {
       [sumOf(text, "quorum_unit_transitions_total", { phase: "merged" }), merged],
       [sumOf(text, "quorum_verifications_total", { verdict: "passed" }), count("verified")],
       [sumOf(text, "quorum_gate_decisions_total", { conclusion: "success" }), count("gatePosted")],
-      [sumOf(text, "quorum_actions_total", { outcome: "retried" }), count("faltered")],
+      [sumOf(text, "quorum_actions_total", { outcome: "retried" }), count("actionFailed")],
       [sumOf(text, "quorum_model_tokens_total"), spend.tokens],
       [Math.round(1e6 * sumOf(text, "quorum_model_cost_dollars_total")), spend.spent],
     ];

@@ -82,7 +82,7 @@ describe("npm start", () => {
       const calls = facts.filter(({ kind }) => kind === "called");
       expect(model.calls).toEqual({ received: 1, aborted: 1 });
       expect(calls).toHaveLength(1);
-      expect(facts.filter(({ kind }) => kind === "faltered")).toEqual([]);
+      expect(facts.filter(({ kind }) => kind === "actionFailed")).toEqual([]);
 
       const next = started(env);
       await next.listens;

@@ -8,7 +8,7 @@ import { claim, decision } from "../run/answers.ts";
 import {
   commit,
   elect,
-  looked,
+  pullPolled,
   maintainer,
   opened,
   patch,
@@ -33,7 +33,7 @@ export const even = decision("Ties go to even.", { others: ["They go up."] });
 export function propose(run: Run, i: number, found: Partial<Examination>): Run {
   const head = commit(String(i + 2));
   const push = pushed(i, head, run.branch.head ?? undefined);
-  return plus(run, elect(i, 1, {}, found), push, pulled(i), looked(i, head, "green"));
+  return plus(run, elect(i, 1, {}, found), push, pulled(i), pullPolled(i, head, "green"));
 }
 
 export const single = (

@@ -12,7 +12,7 @@ import { decision } from "../run/answers.ts";
 import {
   answered,
   commit,
-  looked,
+  pullPolled,
   maintainer,
   merged,
   next,
@@ -90,7 +90,7 @@ describe("an answer", () => {
     const passes = (run: Run) =>
       next(run, 0).some((one) => one.kind === "postGate" && one.conclusion === "success");
     const revised = plus(working, revision(working, 0), pulled(0));
-    const green = plus(revised, looked(0, commit("f"), "green"));
+    const green = plus(revised, pullPolled(0, commit("f"), "green"));
     expect([single(), working, revised, green].map(passes)).toEqual([true, false, false, true]);
   });
 

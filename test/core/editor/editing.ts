@@ -65,7 +65,7 @@ export function editing(answers: readonly string[], play: Play = {}, role = "edi
         if (prompt.about.task.role !== role || sample.kind !== "answered") return sample;
         prompts.push(prompt);
         if (answers[prompt.turns?.length ?? 0] === outage)
-          return { kind: "faltered", because: outage, retryAfterMs: null, lasting: true };
+          return { kind: "failed", because: outage, retryAfterMs: null, lasting: true };
         return {
           ...sample,
           text: `ANSWER\n${answers[prompt.turns?.length ?? 0] ?? answers.at(-1)}`,

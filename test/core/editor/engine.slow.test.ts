@@ -14,7 +14,7 @@ async function played(answers: readonly string[], play: Play = {}) {
   const one = editing(answers, { watch: (event) => void events.push(event), ...play });
   await one.play(120 * minute);
   expect(one.run().merged).toBe(1);
-  return { ...one, series: events.findLast((event) => event.kind === "edited")?.series };
+  return { ...one, series: events.findLast((event) => event.kind === "commitsOrdered")?.series };
 }
 
 it("pushes the editor's commits, and lists them in the description", async () => {
@@ -72,7 +72,7 @@ it("delivers one commit if the budget does not cover the editor", async () => {
 });
 
 it.each([true, false])("delivers one commit if the model fails; lasting: %j", async (lasting) => {
-  const failure = { kind: "faltered", because: "it is down", retryAfterMs: null, lasting } as const;
+  const failure = { kind: "failed", because: "it is down", retryAfterMs: null, lasting } as const;
   const one = await played([], {
     model: (usual) => ({
       ...usual,

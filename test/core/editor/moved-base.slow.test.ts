@@ -50,7 +50,8 @@ function overtaken(theirs: Record<string, string>, play: Play = {}, later = inOr
   const answers = [inOrder];
   const one = editing(answers, {
     watch({ kind }) {
-      if (kind !== "edited" || standsAt(one.github, "main") !== one.started.base.head) return;
+      if (kind !== "commitsOrdered" || standsAt(one.github, "main") !== one.started.base.head)
+        return;
       pushOnto(one, "main", theirs);
       answers[0] = later;
     },

@@ -25,12 +25,12 @@ const gateDue = (run: Run): string | null =>
     one.kind === "gateFinal" ? one.gate.standing : [],
   )[0] ?? null;
 
-const ready = runAfter((one) => one.kind === "finalLooked" && one.found !== undefined);
-const passed = runAfter((one) => one.kind === "finalGated" && one.gate.standing === "passed");
+const ready = runAfter((one) => one.kind === "finalPolled" && one.found !== undefined);
+const passed = runAfter((one) => one.kind === "finalGatePosted" && one.gate.standing === "passed");
 const sent = { at: passed.at, by: { id: 1, login: "ann" }, key: "comment:9" };
 
 it("a poll starts a re-run", () => {
-  const poll = events.filter((one) => one.kind === "finalLooked").find(({ found }) => found);
+  const poll = events.filter((one) => one.kind === "finalPolled").find(({ found }) => found);
   assert(poll?.found);
   const rerun = { checks: ["test"], attempts: [{ id: 7, attempt: 1 }] };
   const ci = { ci: "pending", because: "test failed", failed: [], rerun } as const;
@@ -51,7 +51,7 @@ it("the gate passes again when the requested change is pushed and green", () => 
   const run = all
     .slice(
       0,
-      all.findLastIndex(({ kind }) => kind === "finalGated"),
+      all.findLastIndex(({ kind }) => kind === "finalGatePosted"),
     )
     .filter(({ kind }) => kind !== "messageHeard" && kind !== "messageAnswered")
     .map((one): Event =>

@@ -46,17 +46,17 @@ type Choice = typeof choice extends fc.Arbitrary<infer T> ? T : never;
 /** What people do, what polls find, and the results of the actions that are due. */
 function eventsFor(run: Run, { what, ci, verdict, head, base }: Choice): readonly Event[] {
   const at = run.at + 3_600_000;
-  const looked = { kind: "finalLooked", at, pull: 10, from: run.branch.head } as const;
+  const pullPolled = { kind: "finalPolled", at, pull: 10, from: run.branch.head } as const;
   if (what === 0) return [{ kind: "stopped", at, by: maintainer }];
   if (what === 1) return [{ kind: "retried", at, by: maintainer }];
-  if (what === 2) return [{ ...looked, state: "closed" }];
+  if (what === 2) return [{ ...pullPolled, state: "closed" }];
   if (what <= 5) {
     const now = what === 3 ? head : (run.branch.head ?? head);
     const common = commit("1");
     const reading = { head: now, base, common, commits: [], overlaps: true, blocksMerge: true };
     const reviews = { approvedBy: [], changesRequestedBy: [] };
     const found = { head: now, base: reading, ci: { ci, because: "", failed: [] }, ...reviews };
-    return [{ ...looked, state: "open", found }];
+    return [{ ...pullPolled, state: "open", found }];
   }
   const results = allDueActions(run).flatMap(({ action }): readonly FinalPullEvent[] => {
     if (action.kind === "reopenFinal") return [{ kind: "finalReopened", at, pull: 10 }];
@@ -82,7 +82,7 @@ it("pushes only while it works, has one amendment at most, and ends with the mer
       expect(due.includes("pollFinal") || due.includes("reopenFinal")).toBe(true);
     }
     const end = plus(run, {
-      kind: "finalLooked",
+      kind: "finalPolled",
       at: run.at,
       pull: 10,
       state: "merged",
@@ -101,7 +101,7 @@ function polled(run: Run, ci: "green" | "red", approvedBy: readonly string[] = [
   const base = { head, base: common, common, commits: [], overlaps: false, blocksMerge: false };
   const reading = { ci, because: "test", failed: [] };
   const found = { head, base, ci: reading, approvedBy, changesRequestedBy: [] };
-  return plus(run, { kind: "finalLooked", at: 2, pull: 10, state: "open", from: head, found });
+  return plus(run, { kind: "finalPolled", at: 2, pull: 10, state: "open", from: head, found });
 }
 
 const amending = startAmendment(ready, { title: "Rename it", asks: "Rename it.", byPerson: true });
@@ -184,7 +184,7 @@ it("holds the gate when the resolution of a conflict leaves a file as the base h
 it("verifies the whole pull request after an amendment on an unverified commit", () => {
   const dueAfter = (run: Run) =>
     allDueActions(polled(amendedTo(run), "green")).map(({ action }) => action.kind);
-  const moved = plus(amending, { kind: "lineMoved", at: 2, head: commit("4") });
+  const moved = plus(amending, { kind: "branchMoved", at: 2, head: commit("4") });
   expect(dueAfter(moved)).toContain("verifyFinal");
   expect(dueAfter(amending)).not.toContain("verifyFinal");
 });

@@ -21,11 +21,11 @@ const gated = (i: number, head: typeof line, onto: typeof line) => [
   merged(i, head, head),
 ];
 const half = plus(opened(planOf(unit("u1"), unit("u2", ["u1"]))), gated(0, first, line));
-const movedTo = (head: typeof line | null): Told => ({ kind: "lineMoved", at: 0, head });
+const movedTo = (head: typeof line | null): Told => ({ kind: "branchMoved", at: 0, head });
 const restoredAt = (head: typeof line): readonly Told[] => [
   movedTo(null),
   { kind: "retried", at: 0, by: { id: 1, login: "ann" } },
-  { kind: "lineOpened", at: 0, head },
+  { kind: "branchOpened", at: 0, head },
 ];
 const last = gated(1, second, first);
 

@@ -21,7 +21,7 @@ const working = opened(plan);
 const states: readonly (readonly [string, Run])[] = [
   ["briefing", fold(startedWith({ mode: "plan" }))],
   ["at work", working],
-  ["blocked", plus(working, { kind: "lineMoved", at: 0, head: null })],
+  ["blocked", plus(working, { kind: "branchMoved", at: 0, head: null })],
   ["stopped", plus(working, order("stopped"))],
   ["failed", plus(working, { kind: "failed", at: 0, because: "a bug" })],
 ];

@@ -97,8 +97,8 @@ it("says what failed", () => {
   const failed = [
     { name: "test", app: "ci", url: null, status: "completed", conclusion: "failure", summary: "" },
   ] as const;
-  const looked = { ...story.looked(0, story.commit("b"), "red", ""), failed };
-  const red = story.told([...story.inReview, looked]);
+  const pullPolled = { ...story.pullPolled(0, story.commit("b"), "red", ""), failed };
+  const red = story.told([...story.inReview, pullPolled]);
   const { evidence = [], ciEvidence = [] } = red.units[0] ?? {};
   const repaired = { ...elected("All.", 10, { evidence, ciEvidence }), ci: red.ci };
   expect(commitMessage(repaired, 0)).toBe(

@@ -101,7 +101,7 @@ function retitled(title: string, words: string): Run {
   return story.told([
     story.started,
     ...facts.briefed(facts.briefOf({ units }, requirements)),
-    story.lineOpened,
+    story.branchOpened,
     ...story.judged(0, [[title, words, `${title}!`, "asked"]]),
     ...story.proposed,
   ]);
@@ -160,7 +160,7 @@ describe("the final pull request", () => {
 });
 
 describe("the gate's check", () => {
-  const green = story.looked(0, story.commit("b"), "green", "test succeeded");
+  const green = story.pullPolled(0, story.commit("b"), "green", "test succeeded");
   const cases: readonly (readonly [string, readonly Event[], string])[] = [
     ["waits for CI", story.inReview, "Waiting: CI on the exact head"],
     ["passes", [...story.inReview, green], "Passed: 3 conditions met, votes 2–0"],

@@ -197,9 +197,9 @@ function large(many: number, title: string, words: string): Run {
     },
     ...facts.briefed(facts.briefOf({ units }, requirements)),
     {
-      kind: "faltered",
+      kind: "actionFailed",
       at,
-      key: "openLine",
+      key: "openBranch",
       because: words.repeat(9000),
       outcome: "none",
       retryAfterMs: null,
@@ -210,9 +210,9 @@ function large(many: number, title: string, words: string): Run {
 
 describe("the headline", () => {
   const stuck: Event = {
-    kind: "faltered",
+    kind: "actionFailed",
     at,
-    key: "openLine",
+    key: "openBranch",
     because: "Resource not accessible by integration",
     outcome: "none",
     retryAfterMs: null,

@@ -40,7 +40,7 @@ export const started: Started = {
   sandboxed: false,
   strata: 1,
   seed: "seed",
-  pace: { quietMs: 5000, lookMs: 10_000, publishMs: 1000 },
+  pace: { quietMs: 5000, pollMs: 10_000, publishMs: 1000 },
 };
 
 export const requirements: readonly Requirement[] = [
@@ -117,17 +117,17 @@ export const failing = (draft = "-old\n+new"): readonly Event[] =>
     }),
   );
 
-export const lineOpened: Event = { kind: "lineOpened", at, head: commit("a") };
+export const branchOpened: Event = { kind: "branchOpened", at, head: commit("a") };
 
-export function looked(
+export function pullPolled(
   unit: number,
   head: Sha,
   ci: "green" | "pending" | "red",
   because: string,
-): EventOf<"looked"> {
+): EventOf<"pullPolled"> {
   const none: readonly string[] = [];
   return {
-    kind: "looked",
+    kind: "pullPolled",
     at,
     unit,
     head,
@@ -146,13 +146,13 @@ export const briefed: readonly Event[] = [
 ];
 
 /** From the trigger to units under way. */
-export const planned: readonly Event[] = [started, ...briefed, lineOpened];
+export const planned: readonly Event[] = [started, ...briefed, branchOpened];
 
 /** The same for a run of one unit. */
 export const single: readonly Event[] = [
   started,
   ...facts.briefed(facts.briefOf(facts.planOf(first), requirements.slice(0, 1))),
-  lineOpened,
+  branchOpened,
 ];
 
 /** The run asks before any work starts. */
@@ -185,10 +185,10 @@ export const divided: readonly Event[] = [
 export const proposed: readonly Event[] = [
   { kind: "pushed", at, unit: 0, attempt: 1, head: commit("b"), onto: commit("a") },
   { kind: "opened", at, unit: 0, pull: 12 },
-  looked(0, commit("b"), "pending", "no check named test yet"),
+  pullPolled(0, commit("b"), "pending", "no check named test yet"),
 ];
 
-export const green = looked(0, commit("b"), "green", "test succeeded");
+export const green = pullPolled(0, commit("b"), "green", "test succeeded");
 
 export const inReview: readonly Event[] = [...planned, ...judged(0), ...proposed];
 
@@ -211,7 +211,7 @@ const second = judged(1, [
 export const secondUnit: readonly Event[] = [
   ...inReview,
   green,
-  { kind: "merged", at, unit: 0, head: commit("b"), commit: commit("c"), line: commit("c") },
+  { kind: "merged", at, unit: 0, head: commit("b"), commit: commit("c"), targetHead: commit("c") },
   ...second.slice(0, 1),
 ];
 
@@ -219,11 +219,11 @@ export const secondUnit: readonly Event[] = [
 export const finished: readonly Event[] = [
   ...secondUnit,
   ...second.slice(1),
-  { kind: "tested", at },
+  { kind: "testRunStarted", at },
   { kind: "pushed", at, unit: 1, attempt: 1, head: commit("d"), onto: commit("c") },
   { kind: "opened", at, unit: 1, pull: 13 },
-  looked(1, commit("d"), "green", "test succeeded"),
-  { kind: "merged", at, unit: 1, head: commit("d"), commit: commit("e"), line: commit("e") },
+  pullPolled(1, commit("d"), "green", "test succeeded"),
+  { kind: "merged", at, unit: 1, head: commit("d"), commit: commit("e"), targetHead: commit("e") },
   { kind: "finalOpened", at, pull: 14, draft: false },
 ];
 

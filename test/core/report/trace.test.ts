@@ -88,7 +88,7 @@ describe("the table from requirement to result", () => {
           measured(value),
           facts.pushed(0, head),
           facts.pulled(0),
-          facts.looked(0, head, "green"),
+          facts.pullPolled(0, head, "green"),
         ]),
       );
     expect(open(12)).toContain("R3 (read, not run) R3 holds. Review #100, then approve");

@@ -86,7 +86,7 @@ describe("an explanation", () => {
     const events: readonly Event[] = [
       ...story.inReview.slice(0, -2),
       {
-        kind: "faltered",
+        kind: "actionFailed",
         at,
         key: "open/0",
         because: "GitHub answered 503",
@@ -108,7 +108,7 @@ describe("an explanation", () => {
   });
 
   it("of a review that asks for changes says what the reviewer can do", () => {
-    const green = story.looked(0, story.commit("b"), "green", "test succeeded");
+    const green = story.pullPolled(0, story.commit("b"), "green", "test succeeded");
     const blocked: Event = { ...green, changesRequestedBy: ["mona"] };
     expect(why([...story.inReview, blocked])).toMatchInlineSnapshot(`
       "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $20.00 · 13 s
@@ -123,9 +123,9 @@ describe("an explanation", () => {
   });
 
   const failure: Event = {
-    kind: "faltered",
+    kind: "actionFailed",
     at,
-    key: "openLine",
+    key: "openBranch",
     because: "Resource not accessible by integration",
     outcome: "none",
     retryAfterMs: null,

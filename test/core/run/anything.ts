@@ -83,14 +83,14 @@ const key = fc.constantFrom(
   "push/0/1/x",
   "publish",
   "sample/0/1/code.0/0",
-  "openLine",
+  "openBranch",
 );
 const failed = fc.constant([]);
 const people = fc.subarray(["ann"]);
 const reason = fc.constantFrom("stale", "branch moved", "branch gone", "pull closed");
 const verdict = fc.constantFrom("passed", "failed", "inconclusive");
 
-const falter = {
+const failure = {
   at,
   key,
   because,
@@ -167,7 +167,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       own: fc.constantFrom({ names: ["t"], runs: 3 }, undefined),
     }),
   },
-  record("edited", {
+  record("commitsOrdered", {
     at,
     unit: place,
     attempt,
@@ -190,7 +190,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     tree: fc.constantFrom("t", undefined),
     found: readings,
   }),
-  record("lineMeasured", { at, head, found: readings }),
+  record("branchMeasured", { at, head, found: readings }),
   { weight: 3, arbitrary: record("pushed", { at, unit: place, attempt, head, onto: head }) },
   {
     weight: 2,
@@ -204,7 +204,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   },
   {
     weight: 3,
-    arbitrary: record("looked", {
+    arbitrary: record("pullPolled", {
       ...reading,
       at,
       unit: place,
@@ -217,7 +217,10 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       approvedAt: at,
     }),
   },
-  { weight: 2, arbitrary: record("merged", { at, unit: place, head, commit: head, line: head }) },
+  {
+    weight: 2,
+    arbitrary: record("merged", { at, unit: place, head, commit: head, targetHead: head }),
+  },
   record("displaced", {
     at,
     unit: place,
@@ -227,7 +230,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     isByBot: fc.option(fc.constant(true as const), { nil: undefined }),
     head: fc.option(head),
   }),
-  record("takenOver", {
+  record("manualCommitsRead", {
     at,
     unit: place,
     attempt,
@@ -242,14 +245,14 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     conclusion: fc.constant("success"),
     asks: because,
   }),
-  { weight: 2, arbitrary: record("lineOpened", { at, head }) },
-  record("lineMoved", {
+  { weight: 2, arbitrary: record("branchOpened", { at, head }) },
+  record("branchMoved", {
     at,
     head: fc.option(head),
     own: fc.constant(undefined),
     isUpdate: fc.constant(undefined),
   }),
-  record("lineLooked", {
+  record("branchPolled", {
     ...reading,
     at,
     head,
@@ -274,12 +277,12 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     progress: fc.option(n, { nil: undefined }),
     comment: n,
   }),
-  fc.record<EventOf<"faltered">>(
-    { kind: fc.constant("faltered"), ...falter, model: fc.nat(1), unit: place },
+  fc.record<EventOf<"actionFailed">>(
+    { kind: fc.constant("actionFailed"), ...failure, model: fc.nat(1), unit: place },
     { requiredKeys: ["kind", "at", "key", "because", "outcome", "retryAfterMs", "lasting"] },
   ),
   record("resumed", { at }),
-  record("rehearsed", {
+  record("baseTested", {
     withoutCode: fc.constantFrom(undefined, true),
     mayAnswer: fc.constantFrom(undefined, true),
     at,
@@ -289,7 +292,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     setup: fc.constantFrom(undefined, { folder: "", inputs: "0", failure: "It gave up" }),
     provers: fc.constantFrom(undefined, ["prover: Coq"]),
   }),
-  record("tested", { at }),
+  record("testRunStarted", { at }),
   record("timeLimitMet", { at, limitMs: fc.constant(120_000) }),
   record("called", {
     at,

@@ -11,35 +11,35 @@ const one = planOf(unit("u1"));
 const keys = (run: Run): string[] => allDueActions(run).map((due) => due.key);
 
 describe("a run that verifies in a sandbox", () => {
-  const rehearsed = { kind: "rehearsed", at: 0, because: null, tests: 3 } as const;
+  const baseTested = { kind: "baseTested", at: 0, because: null, tests: 3 } as const;
 
   it("runs the test command on the base before briefs are proposed", () => {
     const run = fold(startedWith(sandboxed));
-    expect(keys(run)).toEqual(["rehearse", "publish"]);
-    expect(keys(plus(run, rehearsed))).toContain("sample/run/1/brief.0/0");
-    expect(keys(plus(run, rehearsed))).not.toContain("rehearse");
+    expect(keys(run)).toEqual(["testBase", "publish"]);
+    expect(keys(plus(run, baseTested))).toContain("sample/run/1/brief.0/0");
+    expect(keys(plus(run, baseTested))).not.toContain("testBase");
   });
 
   it("ends with the reason when the command names no tests", () => {
-    const run = plus(fold(startedWith(sandboxed)), { ...rehearsed, because: "no names" });
+    const run = plus(fold(startedWith(sandboxed)), { ...baseTested, because: "no names" });
     expect(run.phase).toEqual({ kind: "failed", because: "no names" });
     expect(keys(run)).toEqual(["publish"]);
   });
 
   it("continues when it was begun before the base was tested", () => {
-    expect(keys(opened(one, sandboxed))).not.toContain("rehearse");
+    expect(keys(opened(one, sandboxed))).not.toContain("testBase");
     expect(keys(opened(one, sandboxed))).toContain("sample/0/1/code.0/0");
   });
 
   it("does not test the base where no sandbox stands behind it", () => {
-    expect(keys(fold(startedWith()))).not.toContain("rehearse");
-    expect(keys(fold(startedWith({ ...sandboxed, repository: null })))).not.toContain("rehearse");
+    expect(keys(fold(startedWith()))).not.toContain("testBase");
+    expect(keys(fold(startedWith({ ...sandboxed, repository: null })))).not.toContain("testBase");
   });
 });
 
 describe("a run without a configured test command", () => {
   const detecting = { sandboxed: true, detectsTests: true, ciRoute: "units" } as const;
-  const none = { kind: "rehearsed", at: 0, because: "none was found", tests: 0 } as const;
+  const none = { kind: "baseTested", at: 0, because: "none was found", tests: 0 } as const;
 
   it("uses and shows the detected one", () => {
     const build = { command: "make", source: "Makefile" };
@@ -60,7 +60,7 @@ describe("a run without a configured test command", () => {
 
   it.each([
     [{ pushUnverified: false }, /QUORUM_PUSH_UNVERIFIED=1/],
-    [{ ciRoute: "line" }, /^none was found$/],
+    [{ ciRoute: "final" }, /^none was found$/],
     [{ ciRoute: "none" }, /^none was found$/],
   ] as const)("fails instead with %j", (terms, because) => {
     const run = plus(fold(startedWith({ ...detecting, ...terms })), none);

@@ -14,8 +14,8 @@ import {
   failing,
   fold,
   line,
-  lineOpened,
-  looked,
+  branchOpened,
+  pullPolled,
   maintainer,
   merged,
   opened,
@@ -51,7 +51,7 @@ describe("the brief of a run", () => {
     (settings) => {
       const run = fold(startedWith(settings), briefed(two));
       expect(keys(run)).toEqual([]);
-      expect(keys(plus(run, { kind: "approved", ...by }))).toEqual(["openLine"]);
+      expect(keys(plus(run, { kind: "approved", ...by }))).toEqual(["openBranch"]);
     },
   );
 
@@ -75,7 +75,7 @@ describe("the brief of a run", () => {
   it("that arrives while the run is stopped counts after a retry", () => {
     const run = fold(startedWith(), { kind: "stopped", ...by }, briefed(two));
     expect(run.phase.kind).toBe("stopped");
-    expect(keys(plus(run, { kind: "retried", ...by }))).toEqual(["openLine"]);
+    expect(keys(plus(run, { kind: "retried", ...by }))).toEqual(["openBranch"]);
   });
 });
 
@@ -101,12 +101,12 @@ describe("a run of one unit", () => {
 
   it("waits for CI that runs only on pull requests to the base branch", () => {
     const run = plus(
-      opened(one, { ...sandboxed, ciRoute: "line" }),
+      opened(one, { ...sandboxed, ciRoute: "final" }),
       readyUnit(0, a),
       verified(0, "passed"),
     );
     expect(verdictOf(run, 0).kind).toBe("open");
-    expect(verdictOf(plus(run, looked(0, a, "pending")), 0).kind).toBe("waiting");
+    expect(verdictOf(plus(run, pullPolled(0, a, "pending")), 0).kind).toBe("waiting");
   });
 
   it.each([
@@ -127,8 +127,8 @@ describe("a run of one unit", () => {
       final: { isOfOnlyUnit: false },
       branch: { name: "quorum/7-aaaa" },
     });
-    expect(keys(run)).toEqual(["openLine"]);
-    expect(keys(plus(run, lineOpened))).toEqual([`push/0/2/${line}`]);
+    expect(keys(run)).toEqual(["openBranch"]);
+    expect(keys(plus(run, branchOpened))).toEqual([`push/0/2/${line}`]);
   });
 });
 
@@ -169,7 +169,7 @@ describe("a unit's new brief", () => {
   it("follows the last failed attempt, and keeps the title that names the branch", () => {
     const start = opened(two, { ...replan, limits: { attemptsMax: 1 } });
     const other = planOf({ ...unit("u1"), title: "Other", does: "better" });
-    const run = plus(start, readyUnit(0, a), looked(0, a, "red"), briefed(other, { unit: 0 }));
+    const run = plus(start, readyUnit(0, a), pullPolled(0, a, "red"), briefed(other, { unit: 0 }));
     expect(run.plan.units[0]).toMatchObject({ title: "Unit u1", does: "better" });
     expect(stateOf(run, 0)).toMatchObject({ branch: a, pull: 100, phase: { kind: "voting" } });
   });

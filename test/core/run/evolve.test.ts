@@ -18,8 +18,8 @@ import {
   failing,
   fold,
   line,
-  lineOpened,
-  looked,
+  branchOpened,
+  pullPolled,
   maintainer,
   merged,
   opened,
@@ -43,7 +43,7 @@ const starts = [
   fold(startedWith()),
   fold(startedWith(), briefed(plan)),
   opened(plan, sandboxed),
-  plus(opened(plan, { ciRoute: "line", ...sandboxed }), elect(0)),
+  plus(opened(plan, { ciRoute: "final", ...sandboxed }), elect(0)),
   plus(opened(plan, { vote: { replan: true } }), failing(0)),
   plus(opened(planOf(unit("u1"))), readyUnit(0, commit("2"))),
   opened(plan, { ciRoute: "none" }),
@@ -105,7 +105,7 @@ describe("the fold", () => {
   });
 
   it("begins with started and takes no second one", () => {
-    expect(() => evolve(null, lineOpened)).toThrow(/begins with started/);
+    expect(() => evolve(null, branchOpened)).toThrow(/begins with started/);
     const run = opened(plan);
     expect(evolve(run, startedWith({ seed: "other" }))).toBe(run);
   });
@@ -121,7 +121,7 @@ describe("the fold", () => {
 
   it("refuses a run that nothing could verify, with what the person can do", () => {
     const none = fold(startedWith({ ciRoute: "none" }));
-    const early = fold(startedWith({ ciRoute: "line" }));
+    const early = fold(startedWith({ ciRoute: "final" }));
     const words = ["or add a workflow", "let the CI workflow run on pull requests"];
     for (const [i, run] of [none, early].entries()) {
       expect(run.phase.kind === "failed" && run.phase.because).toContain(words[i]);
@@ -130,7 +130,7 @@ describe("the fold", () => {
     }
   });
 
-  it.each(["none", "line"] as const)("names the variable that CI alone needs: %s", (ciRoute) => {
+  it.each(["none", "final"] as const)("names the variable that CI alone needs: %s", (ciRoute) => {
     const said = (terms: object) => JSON.stringify(fold(startedWith({ ciRoute, ...terms })).phase);
     expect(said({ pushUnverified: false })).toContain("QUORUM_PUSH_UNVERIFIED=1");
     expect(said({ pushUnverified: false, workflowToken: true })).toContain("under `env:`");
@@ -174,11 +174,11 @@ describe("a person's orders", () => {
 });
 
 describe("outside errors", () => {
-  const falter = (
+  const failure = (
     key: string,
-    more: Partial<Extract<Event, { kind: "faltered" }>> = {},
+    more: Partial<Extract<Event, { kind: "actionFailed" }>> = {},
   ): Event => ({
-    kind: "faltered",
+    kind: "actionFailed",
     at: 0,
     key,
     because: "502",
@@ -189,14 +189,14 @@ describe("outside errors", () => {
   });
 
   it("that only a person can end stops the run at once", () => {
-    const run = plus(opened(plan), falter("openLine", { lasting: true, because: "archived" }));
+    const run = plus(opened(plan), failure("openBranch", { lasting: true, because: "archived" }));
     expect(run.phase).toMatchObject({ kind: "blocked", cause: "archived" });
   });
 
   it("ten times stops the run, and a retry forgets the ten", () => {
-    const nine = plus(opened(plan), ...Array.from({ length: 9 }, () => falter("openLine")));
+    const nine = plus(opened(plan), ...Array.from({ length: 9 }, () => failure("openBranch")));
     expect(nine.phase.kind).toBe("units");
-    const ten = plus(nine, falter("openLine"));
+    const ten = plus(nine, failure("openBranch"));
     expect(ten.phase).toMatchObject({ kind: "blocked", cause: "gave up after 10 tries: 502" });
     const again = plus(ten, { kind: "retried", at: 1, by: maintainer });
     expect(again).toMatchObject({ phase: { kind: "units" } });
@@ -204,7 +204,7 @@ describe("outside errors", () => {
   });
 
   it("is forgotten when the action goes through", () => {
-    const run = plus(opened(plan), elect(0), falter(`push/0/1/${line}`));
+    const run = plus(opened(plan), elect(0), failure(`push/0/1/${line}`));
     expect(run.retries.size).toBe(1);
     const head = commit("a");
     const done = plus(run, { kind: "pushed", at: 0, unit: 0, attempt: 1, head, onto: line });
@@ -213,12 +213,12 @@ describe("outside errors", () => {
   });
 
   it("counts only failures in a row", () => {
-    const key = `look/0/${commit("a")}`;
+    const key = `pollPull/0/${commit("a")}`;
     const out = plus(opened(plan), elect(0), pushed(0, commit("a")), pulled(0));
-    const nine = Array.from({ length: 9 }, () => falter(key));
-    const seen = looked(0, commit("a"), "pending");
+    const nine = Array.from({ length: 9 }, () => failure(key));
+    const seen = pullPolled(0, commit("a"), "pending");
     expect(plus(out, ...nine, seen, ...nine).phase.kind).toBe("units");
-    expect(plus(out, ...nine, falter(key)).phase.kind).toBe("blocked");
+    expect(plus(out, ...nine, failure(key)).phase.kind).toBe("blocked");
   });
 
   const a = commit("a");
@@ -228,23 +228,23 @@ describe("outside errors", () => {
     [electByBallot(1), ["observe/1/1/today", "observe/1/1/right"]],
     [briefed(plan), ["sample/run/1/brief.0/0", "sample/run/1/approval.0/0"]],
     [verified(1, "inconclusive"), [`verify/1/1/${line}`]],
-    [{ kind: "rehearsed", at: 0, because: null, tests: 3 }, ["rehearse"]],
+    [{ kind: "baseTested", at: 0, because: null, tests: 3 }, ["testBase"]],
     [pushed(1, a), [`push/1/1/${line}`, `push/1/2/${a}`]],
     [pulled(1), ["open/1"]],
-    [looked(1, a, "green"), [`look/1/${a}`]],
+    [pullPolled(1, a, "green"), [`pollPull/1/${a}`]],
     [
       { kind: "gatePosted", at: 0, unit: 1, head: a, conclusion: "success" },
       [`postGate/1/${a}/success`],
     ],
-    [merged(1, a, a), [`merge/1/${a}`, `look/1/${a}`, "open/1", "sample/1/1/code.0/0"]],
-    [lineOpened, ["openLine"]],
-    [{ kind: "lineMoved", at: 0, head: a }, [`merge/1/${a}`]],
+    [merged(1, a, a), [`merge/1/${a}`, `pollPull/1/${a}`, "open/1", "sample/1/1/code.0/0"]],
+    [branchOpened, ["openBranch"]],
+    [{ kind: "branchMoved", at: 0, head: a }, [`merge/1/${a}`]],
     [{ kind: "finalOpened", at: 0, pull: 9, draft: true }, ["openFinal/draft"]],
     [{ kind: "published", at: 0, revision: 1, comment: 1 }, ["publish"]],
   ];
   it.each(settled)("is forgotten by what settles it, and nothing else is: %#", (event, keys) => {
-    const others = ["sample/11/1/code.0/0", `push/11/1/${line}`, "open/11", `look/11/${a}`];
-    const run = plus(opened(plan), ...[...keys, ...others].map((key) => falter(key)));
+    const others = ["sample/11/1/code.0/0", `push/11/1/${line}`, "open/11", `pollPull/11/${a}`];
+    const run = plus(opened(plan), ...[...keys, ...others].map((key) => failure(key)));
     expect([...run.retries.keys()]).toEqual([...keys, ...others]);
     expect([...plus(run, event).retries.keys()]).toEqual(others);
   });

@@ -84,7 +84,7 @@ export function startedWith(settings: Settings = {}): Started {
     strata: 1,
     models: [{ name: "model", weight: 1 }],
     seed: "seed",
-    pace: { quietMs: 60_000, lookMs: 30_000, publishMs: 10_000 },
+    pace: { quietMs: 60_000, pollMs: 30_000, publishMs: 10_000 },
     ...rest,
   };
 }
@@ -140,7 +140,7 @@ export const described = (run: Run): Run =>
 export function opened(plan: Plan, settings: Settings = {}, asked?: readonly Requirement[]): Run {
   const started = startedWith(settings);
   const brief = briefOf(plan, started.parent ? [] : asked);
-  return fold(started, briefed(brief, started.config.vote), lineOpened);
+  return fold(started, briefed(brief, started.config.vote), branchOpened);
 }
 
 export function stateOf(run: Run, i: number): UnitState {
@@ -249,7 +249,7 @@ export const called = (unit: number | null, microUsd: number, tokens = 0): Event
   outputTokens: 0,
 });
 
-export const lineOpened: Event = { kind: "lineOpened", at: 0, head: line };
+export const branchOpened: Event = { kind: "branchOpened", at: 0, head: line };
 
 export const pushed = (i: number, head: Sha, onto: Sha = line, attempt = 1): Event => ({
   kind: "pushed",
@@ -262,15 +262,15 @@ export const pushed = (i: number, head: Sha, onto: Sha = line, attempt = 1): Eve
 
 export const pulled = (i: number): Event => ({ kind: "opened", at: 0, unit: i, pull: 100 + i });
 
-export function looked(
+export function pullPolled(
   i: number,
   head: Sha,
   ci: "green" | "red" | "pending",
-  more: Partial<EventOf<"looked">> = {},
-): EventOf<"looked"> {
+  more: Partial<EventOf<"pullPolled">> = {},
+): EventOf<"pullPolled"> {
   const people = { changesRequestedBy: [], approvedBy: [] };
   const failed = ci === "red" ? [{ ...check, conclusion: "failure" }] : [];
-  return { kind: "looked", at: 0, unit: i, head, ci, because: ci, failed, ...people, ...more };
+  return { kind: "pullPolled", at: 0, unit: i, head, ci, because: ci, failed, ...people, ...more };
 }
 
 const check = { name: "test", app: "ci", status: "completed", url: null, summary: "boom" } as const;
@@ -297,7 +297,7 @@ export const merged = (i: number, head: Sha, commitAt: Sha): Event => ({
   unit: i,
   head,
   commit: commitAt,
-  line: commitAt,
+  targetHead: commitAt,
 });
 
 export const passed = (i: number, head: Sha): Event => ({
@@ -313,7 +313,7 @@ export const readyUnit = (i: number, head: Sha, onto: Sha = line): readonly Even
   ...elect(i),
   pushed(i, head, onto),
   pulled(i),
-  looked(i, head, "green"),
+  pullPolled(i, head, "green"),
 ];
 
 /** Actions whose time has come. */

@@ -8,8 +8,8 @@ import {
   commit,
   elect,
   evolveAndDecide,
-  lineOpened,
-  looked,
+  branchOpened,
+  pullPolled,
   planOf,
   pulled,
   pushed,
@@ -26,17 +26,17 @@ function* story(rounds: number): Generator<Event> {
   const head = commit("a");
   yield startedWith({ limits: { attemptsMax: 1e9 } });
   yield* briefed(plan);
-  yield lineOpened;
+  yield branchOpened;
   for (let attempt = 1; attempt <= rounds; attempt += 1) {
     for (let i = 0; i < units; i += 1) {
       const key = `sample/${i}/${attempt}/code.0/0`;
       const because = { because: "503", outcome: "none", retryAfterMs: null } as const;
-      yield { kind: "faltered", at: attempt, key, ...because, lasting: false };
+      yield { kind: "actionFailed", at: attempt, key, ...because, lasting: false };
       for (const event of election) yield Object.assign({}, event, { unit: i, attempt });
       yield pushed(i, head, undefined, attempt);
       if (attempt === 1) yield pulled(i);
-      yield looked(i, head, "pending");
-      yield looked(i, head, "red");
+      yield pullPolled(i, head, "pending");
+      yield pullPolled(i, head, "red");
     }
   }
 }

@@ -12,7 +12,7 @@ import {
   commit,
   elect,
   line,
-  looked,
+  pullPolled,
   maintainer,
   merged,
   next,
@@ -35,12 +35,12 @@ const keys = (run: Run): string[] => allDueActions(described(run)).map((due) => 
 const dueOf = (run: Run, key: string): Instant | undefined =>
   allDueActions(run).find((due) => due.key === key)?.due;
 
-const falter = (
+const failure = (
   key: string,
   at: Instant,
-  more: Partial<Extract<Event, { kind: "faltered" }>> = {},
+  more: Partial<Extract<Event, { kind: "actionFailed" }>> = {},
 ): Event => ({
-  kind: "faltered",
+  kind: "actionFailed",
   at,
   key,
   because: "502",
@@ -62,13 +62,13 @@ describe("an action that failed", () => {
   it("waits as long as it was asked to, and the quiet time when its outcome is unknown", () => {
     const push = `push/0/1/${line}`;
     const run = plus(opened(one), elect(0));
-    expect(dueOf(plus(run, falter(push, 500)), push)).toBe(1500);
-    expect(dueOf(plus(run, falter(push, 500, { retryAfterMs: 9000 })), push)).toBe(9500);
-    expect(dueOf(plus(run, falter(push, 500, { outcome: "unknown" })), push)).toBe(60_500);
+    expect(dueOf(plus(run, failure(push, 500)), push)).toBe(1500);
+    expect(dueOf(plus(run, failure(push, 500, { retryAfterMs: 9000 })), push)).toBe(9500);
+    expect(dueOf(plus(run, failure(push, 500, { outcome: "unknown" })), push)).toBe(60_500);
   });
 
   it("waits for a call or a retry where only somebody else can help", () => {
-    const run = plus(opened(one), falter("publish", 0, { lasting: true }));
+    const run = plus(opened(one), failure("publish", 0, { lasting: true }));
     expect(run.phase.kind).toBe("blocked");
     expect(allDueActions(run).map((d) => [d.key, d.due])).toEqual([["publish", Infinity]]);
     expect(next(run, 1e15)).toEqual([]);
@@ -78,7 +78,7 @@ describe("an action that failed", () => {
   });
 
   it("holds nothing else back", () => {
-    const run = plus(opened(one), falter("sample/0/1/code.0/0", 0));
+    const run = plus(opened(one), failure("sample/0/1/code.0/0", 0));
     expect(dueOf(run, "sample/0/1/code.0/0")).toBe(1000);
     expect(dueOf(run, "sample/0/1/code.0/1")).toBe(0);
     expect(next(run, 500).map(keyOf)).not.toContain("sample/0/1/code.0/0");
@@ -100,7 +100,7 @@ describe("after a process took the run up again", () => {
     const voting = plus(opened(one), resumed);
     expect(dueOf(voting, "sample/0/1/code.0/0")).toBe(0);
     const out = plus(opened(one), elect(0), pushed(0, a), pulled(0), resumed);
-    expect(dueOf(out, `look/0/${a}`)).toBe(0);
+    expect(dueOf(out, `pollPull/0/${a}`)).toBe(0);
   });
 });
 
@@ -115,7 +115,7 @@ describe("merges", () => {
   });
 
   it("count a run branch that stands at a unit's head as its merge", () => {
-    const after = plus(ready, { kind: "lineMoved", at: 0, head: a });
+    const after = plus(ready, { kind: "branchMoved", at: 0, head: a });
     expect([after.merged, after.branch.foreign]).toEqual([1, []]);
   });
 
@@ -129,12 +129,12 @@ describe("merges", () => {
       .filter((due) => due.action.kind === "merge")
       .map((due) => laneOf(due.action, due.key));
     expect(lanes).toEqual(["merge"]);
-    expect(laneOf({ kind: "pollPull", unit: 0, head: a }, "look/0")).toBe("look/0");
+    expect(laneOf({ kind: "pollPull", unit: 0, head: a }, "pollPull/0")).toBe("pollPull/0");
   });
 
   it("are all held while the outcome of one is unknown", () => {
-    const held = plus(ready, falter(`merge/0/${a}`, 100, { outcome: "unknown" }));
-    const request = plus(held, looked(0, a, "green", { changesRequestedBy: ["ann"] }));
+    const held = plus(ready, failure(`merge/0/${a}`, 100, { outcome: "unknown" }));
+    const request = plus(held, pullPolled(0, a, "green", { changesRequestedBy: ["ann"] }));
     expect(nextToMerge(request)).toBe(1);
     expect(dueOf(request, `merge/1/${b}`)).toBe(60_100);
   });
@@ -143,7 +143,7 @@ describe("merges", () => {
     const after = plus(ready, merged(0, a, c));
     expect(keys(after)).toContain(`push/1/1/${c}`);
     expect(keys(after).some((k) => k.startsWith("merge"))).toBe(false);
-    const rebuilt = plus(after, pushed(1, d, c), looked(1, d, "green"), passed(1, d));
+    const rebuilt = plus(after, pushed(1, d, c), pullPolled(1, d, "green"), passed(1, d));
     expect(keys(rebuilt)).toContain(`merge/1/${d}`);
   });
 
@@ -160,7 +160,7 @@ describe("merges", () => {
       verified(i, "passed"),
       pushed(i, head),
       pulled(i),
-      looked(i, head, "green"),
+      pullPolled(i, head, "green"),
     ];
     const after = plus(opened(two, sandboxed), ...green(0, a), ...green(1, b), merged(0, a, c));
     expect(keys(after)).toContain(`verify/1/1/${c}`);
@@ -170,7 +170,7 @@ describe("merges", () => {
   });
 
   it("do not take the run branch back when an older one is told after a newer", () => {
-    const newer = plus(ready, merged(0, a, c), { kind: "lineMoved", at: 0, head: d });
+    const newer = plus(ready, merged(0, a, c), { kind: "branchMoved", at: 0, head: d });
     const late = plus(newer, merged(1, b, c));
     expect(late.merged).toBe(2);
     expect(late.branch.head).toBe(d);
@@ -185,7 +185,7 @@ describe("open pull requests", () => {
 
   it("are pushed in plan order, each when the one before it is merged", () => {
     expect(pushes(run)).toEqual([`push/0/1/${line}`]);
-    const states = [[pushed(0, a)], [pushed(0, a), pulled(0), looked(0, a, "green")]];
+    const states = [[pushed(0, a)], [pushed(0, a), pulled(0), pullPolled(0, a, "green")]];
     for (const events of states) expect(pushes(plus(run, events))).toEqual([]);
     expect(pushes(plus(run, pushed(0, a), pulled(0), merged(0, a, c)))).toEqual([`push/1/1/${c}`]);
   });
@@ -194,7 +194,7 @@ describe("open pull requests", () => {
     const disputed = (i: number, head: typeof a) => [
       pushed(i, head),
       pulled(i),
-      looked(i, head, "green", { changesRequestedBy: ["ann"] }),
+      pullPolled(i, head, "green", { changesRequestedBy: ["ann"] }),
     ];
     expect(pushes(plus(run, disputed(0, a)))).toEqual([`push/1/1/${line}`]);
     expect(pushes(plus(run, disputed(0, a), disputed(1, b)))).toEqual([]);
@@ -202,7 +202,7 @@ describe("open pull requests", () => {
 });
 
 describe("a description", () => {
-  const failed = plus(opened(one), elect(0), pushed(0, a), pulled(0), looked(0, a, "red"));
+  const failed = plus(opened(one), elect(0), pushed(0, a), pulled(0), pullPolled(0, a, "red"));
   const writtenFor = (attempt: number): Event => ({
     kind: "opened",
     at: 0,
@@ -222,18 +222,18 @@ describe("looks at CI", () => {
   const out = plus(opened(one), elect(0), pushed(0, a), pulled(0));
 
   it("come at once, then at the run's own pace", () => {
-    expect(dueOf(out, `look/0/${a}`)).toBe(0);
-    const seen = plus(out, looked(0, a, "pending", { at: 1000 }));
-    expect(dueOf(seen, `look/0/${a}`)).toBe(31_000);
+    expect(dueOf(out, `pollPull/0/${a}`)).toBe(0);
+    const seen = plus(out, pullPolled(0, a, "pending", { at: 1000 }));
+    expect(dueOf(seen, `pollPull/0/${a}`)).toBe(31_000);
   });
 
   it("are followed by the gate's verdict on that head, posted once", () => {
-    const seen = plus(out, looked(0, a, "green"));
+    const seen = plus(out, pullPolled(0, a, "green"));
     const key = `postGate/0/${a}/success`;
     expect(keys(seen)).toContain(key);
     const posted: Event = { kind: "gatePosted", at: 0, unit: 0, head: a, conclusion: "success" };
     expect(keys(plus(seen, posted))).not.toContain(key);
-    const asked = plus(out, looked(0, a, "green", { changesRequestedBy: ["ann"] }));
+    const asked = plus(out, pullPolled(0, a, "green", { changesRequestedBy: ["ann"] }));
     expect(keys(asked)).toContain(`postGate/0/${a}/action_required`);
   });
 });
@@ -244,10 +244,10 @@ describe("where CI runs on no unit", () => {
     verified(i, "passed", { onto }),
     pushed(i, head, onto),
     pulled(i),
-    looked(i, head, "green"),
+    pullPolled(i, head, "green"),
   ];
   const two = planOf(unit("u1"), unit("u2", ["u1"]));
-  const early = opened(two, { ciRoute: "line", ...sandboxed });
+  const early = opened(two, { ciRoute: "final", ...sandboxed });
   const firstIn = plus(early, ...green(0, a), merged(0, a, b));
 
   it("an early draft carries it once something is merged", () => {
@@ -271,7 +271,7 @@ describe("where CI runs on no unit", () => {
     expect(all.phase.kind).toBe("closing");
     expect(keys(all)).toContain("pollFinal");
     const look = (ci: "green" | "pending" | "red", head = d): Event => {
-      return { kind: "lineLooked", at: 1000, head, ci, because: ci };
+      return { kind: "branchPolled", at: 1000, head, ci, because: ci };
     };
     expect(keys(plus(all, look("green", b)))).not.toContain("openFinal/ready");
     expect(dueOf(plus(all, look("pending")), "pollFinal")).toBe(31_000);

@@ -84,7 +84,7 @@ describe("a run whose models weigh differently", () => {
   it("leaves a model out that a person must see to, and stops when none is left", () => {
     const out = (model: number) =>
       ({
-        kind: "faltered",
+        kind: "actionFailed",
         at: 0,
         key: "sample/0/1/code.0/0",
         because: "bad key",

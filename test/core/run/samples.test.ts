@@ -42,7 +42,7 @@ const failure = { at: 0, key: "sample", because: "no money", retryAfterMs: null,
 
 it.each<Event>([
   { kind: "stopped", at: 0, by: maintainer },
-  { kind: "faltered", ...failure, outcome: "none", unit: 0, budget: "unitUsd" },
+  { kind: "actionFailed", ...failure, outcome: "none", unit: 0, budget: "unitUsd" },
 ])("is decided by samples that arrive after the event $kind", (halt) => {
   const run = [halt, ...elect(0)].reduce(evolve, begun);
   expect(stateOf(evolve(run, outcomeDueIn(run)), 0).phase.kind).toBe("elected");
@@ -64,6 +64,6 @@ it("keeps the loss of access as the cause, when a request that was under way is 
   const refusals = [
     { key: "access", because: "the app was removed" },
     { key: "publish", because: "the app lacks a permission" },
-  ].map((one): Event => ({ kind: "faltered", ...failure, outcome: "none", ...one }));
+  ].map((one): Event => ({ kind: "actionFailed", ...failure, outcome: "none", ...one }));
   expect(refusals.reduce(evolve, begun).phase).toMatchObject({ cause: "the app was removed" });
 });

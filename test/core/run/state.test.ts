@@ -10,7 +10,7 @@ import {
   elect,
   fold,
   line,
-  lineOpened,
+  branchOpened,
   maintainer,
   merged,
   next,
@@ -31,12 +31,12 @@ const dueOf = (run: Run, key: string): Instant | undefined =>
 describe("the run branch", () => {
   it("is opened first, and nothing is drawn before it stands", () => {
     const run = fold(startedWith(), briefed(one));
-    expect(keys(run)).toEqual(["openLine", "publish"]);
-    expect(keys(plus(run, lineOpened))).toContain("sample/0/1/code.0/0");
+    expect(keys(run)).toEqual(["openBranch", "publish"]);
+    expect(keys(plus(run, branchOpened))).toContain("sample/0/1/code.0/0");
   });
 
   it("that is gone stops the run; a retry opens it again where it stood", () => {
-    const gone = plus(opened(one), elect(0), { kind: "lineMoved", at: 0, head: null });
+    const gone = plus(opened(one), elect(0), { kind: "branchMoved", at: 0, head: null });
     expect(keys(gone)).toEqual([expect.stringMatching(/^deliver\/push/u)]);
     const again = plus(gone, { kind: "retried", at: 1, by: maintainer });
     const [action] = next(again, 1e9).filter((x) => x.kind === "openBranch");
@@ -48,10 +48,10 @@ describe("the run branch", () => {
     const two = opened(planOf(unit("u1"), unit("u2")));
     const closing = plus(two, elect(0), elect(1), merged(0, a, a), merged(1, a, b));
     expect(keys(closing)).toContain("openFinal/ready");
-    const gone = plus(closing, { kind: "lineMoved", at: 0, head: null });
+    const gone = plus(closing, { kind: "branchMoved", at: 0, head: null });
     const again = plus(gone, { kind: "retried", at: 1, by: maintainer });
-    expect(keys(again)).toEqual(["openLine", "publish"]);
-    const back = plus(again, { kind: "lineOpened", at: 2, head: b });
+    expect(keys(again)).toEqual(["openBranch", "publish"]);
+    const back = plus(again, { kind: "branchOpened", at: 2, head: b });
     expect(keys(back)).toContain("openFinal/ready");
   });
 

@@ -5,7 +5,7 @@ import { pushOnto } from "../pushing.ts";
 import { minute, stage } from "../stage.ts";
 
 it("reads CI on the fix, not on the commit that failed, after a retry", async () => {
-  const one = stage({ terms: { ciRoute: "line" }, green: () => false });
+  const one = stage({ terms: { ciRoute: "final" }, green: () => false });
   await one.play(20 * minute);
   expect(one.run().phase).toMatchObject({ cause: expect.stringContaining("CI is red on the run") });
   const fix = pushOnto(one, one.run().branch.name);

@@ -54,7 +54,7 @@ describe("a run branch that GitHub does not show", () => {
 
   it("is lost once it was opened long enough ago", async () => {
     expect(await mergedWithoutLine(60_000)).toEqual([
-      { kind: "lineMoved", at: 60_000, head: null },
+      { kind: "branchMoved", at: 60_000, head: null },
     ]);
   });
 });

@@ -35,7 +35,7 @@ async function played(
       sample(prompt, draw) {
         asked += 1;
         if (lost === undefined) return inner.sample(prompt, draw);
-        return Promise.resolve({ kind: "faltered", because: "", retryAfterMs: null, usage: lost });
+        return Promise.resolve({ kind: "failed", because: "", retryAfterMs: null, usage: lost });
       },
     }),
   });
@@ -122,7 +122,7 @@ describe("a repository's budget of a day", () => {
     const [one, asked] = await played({ repositoryDayUsd: (3 + 7 + 10) / 1e6 }, days);
     expect(asked).toBe(2);
     expect(days.read(today)).toBe(3 + 7 + 7);
-    const because = [...one.run().retries.values()].map((falter) => falter.because);
+    const because = [...one.run().retries.values()].map((failure) => failure.because);
     expect(because).toContain(
       "today's budget of this repository, $0.00, is used up ($0.00 spent or promised to other " +
         "runs); it resets at 00:00 UTC, or raise budget.repositoryDayUsd in " +
@@ -142,7 +142,7 @@ describe("a repository's budget of a day", () => {
     expect(asked).toBe(2);
     expect(days.read(today)).toBe(5 + 11 + 11);
     expect(days.read("2023-11-14 repository 1")).toBe(0);
-    const because = [...one.run().retries.values()].map((falter) => falter.because);
+    const because = [...one.run().retries.values()].map((failure) => failure.because);
     expect(because).toContain(
       "today's budget of this repository, 94 tokens, is used up (27 tokens spent or promised to " +
         "other runs); it resets at 00:00 UTC, or raise budget.repositoryDayTokens in " +

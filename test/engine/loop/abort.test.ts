@@ -9,7 +9,7 @@ import { inner, parted } from "../../features/child-runs/parted.ts";
 import { minute, stage, type Stage } from "../stage.ts";
 
 const killed: SandboxOutcome = { kind: "unavailable", because: "aborted" };
-const cut: Sample = { kind: "faltered", because: "aborted", retryAfterMs: null };
+const cut: Sample = { kind: "failed", because: "aborted", retryAfterMs: null };
 
 const onAbort = <T>(signal: JobSignal | undefined, value: T): Promise<T> =>
   new Promise((resolve) => signal?.addEventListener("abort", () => resolve(value)));
@@ -21,7 +21,7 @@ const failures = ({ journal }: Stage) =>
   journal
     .all()
     .flatMap((id) => [...journal.read(id)].flat())
-    .filter((e) => e.kind === "faltered" || (e.kind === "verified" && e.verdict !== "passed"));
+    .filter((e) => e.kind === "actionFailed" || (e.kind === "verified" && e.verdict !== "passed"));
 
 it.each([1, 2, 3])("a stop aborts sandbox job %d, and an instant retry repeats it", async (n) => {
   let jobs = 0;

@@ -109,7 +109,7 @@ it("hears of CI on a dormant run's pull request at once", async () => {
     repository: (inner) => ({ ...inner, checks: async () => [] }),
   });
   await one.play(30 * minute);
-  const polls = () => kinds(one).filter((kind) => kind === "looked").length;
+  const polls = () => kinds(one).filter((kind) => kind === "pullPolled").length;
   const [before, pull] = [polls(), one.github.pulls[0]?.number ?? 0];
   expect(one.engine().live()).toEqual([]);
   one.engine().wake({ repositoryId: 1 }, { pull });

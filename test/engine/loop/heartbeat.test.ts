@@ -46,7 +46,7 @@ it("shows a model's words without secrets, terminal codes or line breaks", async
 });
 
 it("shows a wait for a busy server as work, and falls silent when the run is stopped", async () => {
-  const busy = { kind: "faltered", because: "429", retryAfterMs: 60 * minute } as const;
+  const busy = { kind: "failed", because: "429", retryAfterMs: 60 * minute } as const;
   const one = stage({ model: (inner) => ({ ...inner, sample: async () => busy }) });
   await one.play(5 * minute);
   expect(activitiesOf(one)).toEqual(["brief proposal 1: waits to try again after 429"]);

@@ -134,7 +134,7 @@ it("asks for a higher budget without starting further issues", async () => {
 
 it("opens no pull request if no issue needs a change", async () => {
   const one = backlogStage({
-    terms: { ciRoute: "line" },
+    terms: { ciRoute: "final" },
     agents: (usual) => ({
       ...usual,
       async sample({ task }) {

@@ -17,7 +17,7 @@ import {
   childPart,
   commit,
   line,
-  looked,
+  pullPolled,
   maintainer,
   merged,
   next,
@@ -112,9 +112,9 @@ describe("a child run", () => {
     expect(keys(ready())).toEqual(["openChild/1/1"]);
     expect(keys(plus(ready(), named))).toEqual(["startChild/1/1"]);
     const run = underWay();
-    expect(keys(run)).toEqual(["lookChild/1/1"]);
-    expect(next(run, 0).map(keyOf)).not.toContain("lookChild/1/1");
-    expect(next(run, 30_000).map(keyOf)).toContain("lookChild/1/1");
+    expect(keys(run)).toEqual(["pollChild/1/1"]);
+    expect(next(run, 0).map(keyOf)).not.toContain("pollChild/1/1");
+    expect(next(run, 30_000).map(keyOf)).toContain("pollChild/1/1");
   });
 
   it("has everything frozen by its parent, and a run branch that goes into its parent's", () => {
@@ -134,7 +134,7 @@ describe("a child run", () => {
     expect(child.seed).not.toBe(run.started.seed);
     expect(child.parent?.depth).toBe(1);
     expect(
-      childStart({ ...run, started: { ...run.started, ciRoute: "line" } }, 1, text, 7),
+      childStart({ ...run, started: { ...run.started, ciRoute: "final" } }, 1, text, 7),
     ).toMatchObject({ ciRoute: "none" });
   });
 
@@ -160,19 +160,19 @@ describe("a child run", () => {
       phase: { kind: "elected", push: { head: a, onto: b } },
       pull: 20,
     });
-    const green = plus(run, looked(1, a, "green"), passed(1, a));
+    const green = plus(run, pullPolled(1, a, "green"), passed(1, a));
     expect(next(green, 0).map(keyOf)).toContain(`merge/1/${a}`);
     expect(stateOf(plus(green, merged(1, a, commit("c"))), 3).phase.kind).toBe("voting");
   });
 
   it("whose branch somebody else pushed to is not merged before a person approves it", () => {
-    const run = plus(underWay(), seen({ ...done.view, touched: true }), looked(1, a, "green"));
+    const run = plus(underWay(), seen({ ...done.view, touched: true }), pullPolled(1, a, "green"));
     expect(next(run, 0).map(keyOf)).not.toContain(`merge/1/${a}`);
     expect(unitWait(run, 1)).toMatchObject({
       on: "person",
       words: expect.stringContaining("somebody else pushed to the child run's branch"),
     });
-    const approved = plus(run, looked(1, a, "green", { approvedBy: ["ann"] }), passed(1, a));
+    const approved = plus(run, pullPolled(1, a, "green", { approvedBy: ["ann"] }), passed(1, a));
     expect(next(approved, 0).map(keyOf)).toContain(`merge/1/${a}`);
   });
 
@@ -184,11 +184,18 @@ describe("a child run", () => {
 
   it("has a touched run branch where a head is none of its own merges", () => {
     const child = plus(opened(plan), ...readyUnit(0, a));
-    const moved = plus(child, { kind: "lineMoved", at: 0, head: b });
+    const moved = plus(child, { kind: "branchMoved", at: 0, head: b });
     expect(childView(moved).touched).toBe(true);
     // It was the unit's merge, whose answer was lost: seen first, adopted then.
     expect(childView(plus(moved, merged(0, a, b))).touched).toBe(false);
-    const beyond: Event = { kind: "merged", at: 0, unit: 0, head: a, commit: b, line: commit("c") };
+    const beyond: Event = {
+      kind: "merged",
+      at: 0,
+      unit: 0,
+      head: a,
+      commit: b,
+      targetHead: commit("c"),
+    };
     expect(childView(plus(child, beyond)).touched).toBe(true);
   });
 
@@ -207,8 +214,8 @@ describe("a child run", () => {
     const knows = plus(stopped, told("stopped"));
     expect(keys(knows)).toEqual([]);
     const again = plus(knows, { kind: "retried", at: 0, by });
-    expect(keys(again)).toEqual(["tellChild/1/1/retried", "lookChild/1/1"]);
-    expect(keys(plus(again, told("retried")))).toEqual(["lookChild/1/1"]);
+    expect(keys(again)).toEqual(["tellChild/1/1/retried", "pollChild/1/1"]);
+    expect(keys(plus(again, told("retried")))).toEqual(["pollChild/1/1"]);
     const over = plus(knows, { kind: "failed", at: 0, because: "x" });
     expect(keys(over)).toEqual(["tellChild/1/1/failed"]);
     expect(keys(plus(over, told("failed")))).toEqual([]);
@@ -240,12 +247,12 @@ describe("a child run", () => {
   });
 
   it("on which CI is red is built again when asked, and given up the second time", () => {
-    const red = plus(underWay(), done, looked(1, a, "red"));
+    const red = plus(underWay(), done, pullPolled(1, a, "red"));
     expect(stateOf(red, 1)).toMatchObject({ phase: { kind: "blocked" }, child: { spent: false } });
     const again = plus(red, { kind: "retried", at: 0, by: maintainer });
     expect(stateOf(again, 1).phase).toMatchObject({ kind: "elected", push: null });
     const pushed = { kind: "pushed", at: 0, unit: 1, attempt: 1, head: line, onto: b } as const;
-    const twice = plus(again, pushed, looked(1, line, "red"));
+    const twice = plus(again, pushed, pullPolled(1, line, "red"));
     expect(stateOf(twice, 1)).toMatchObject({ phase: { kind: "blocked" }, child: { spent: true } });
     const fresh = plus(twice, { kind: "retried", at: 0, by: maintainer });
     expect(stateOf(fresh, 1)).toMatchObject({ attempt: 2, child: null, pull: null });

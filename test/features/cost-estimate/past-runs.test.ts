@@ -22,7 +22,7 @@ const unmerged = facts
     facts.startedWith({ models: names.map((name) => ({ name, weight: 1 })) }),
     called(null, 1000),
     ...facts.briefed(planOf(unit("u1"), unit("u2"))),
-    facts.lineOpened,
+    facts.branchOpened,
     ...[0, 0, 0, 1].map((i) => called(i, 10)),
     ...["wrong", "right", "right", "right"].map((key, n) => {
       const sample = {

@@ -18,7 +18,7 @@ import {
   called,
   elect,
   fold,
-  lineOpened,
+  branchOpened,
   plus,
   startedWith,
 } from "../../core/run/facts.ts";
@@ -130,7 +130,7 @@ describe("the estimate", () => {
     const { config } = startedWith();
     const run = after({ config: { ...config, budget: { ...config.budget, runUsd: 1 } } });
     const warns = (...units: number[]) =>
-      estimateLines(plus(run, lineOpened, ...units.flatMap((i) => elect(i))))
+      estimateLines(plus(run, branchOpened, ...units.flatMap((i) => elect(i))))
         .join()
         .includes("warning");
     expect([warns(0), warns(0, 1)]).toEqual([true, false]);

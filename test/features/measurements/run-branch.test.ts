@@ -16,8 +16,8 @@ import {
   elect,
   fold,
   line,
-  lineOpened,
-  looked,
+  branchOpened,
+  pullPolled,
   maintainer,
   merged,
   planOf,
@@ -47,27 +47,27 @@ function closing(
   const found = [{ requirement: "R1", value, because: value === null ? "it printed nothing" : "" }];
   return fold(
     startedWith({ sandboxed: true, config: settings, ...more }),
-    { kind: "rehearsed", at: 0, because: null, tests: 3 },
+    { kind: "baseTested", at: 0, because: null, tests: 3 },
     briefed(briefOf(plan, more.parent ? [] : [fast, requirement("R2")])),
-    lineOpened,
+    branchOpened,
     elect(0),
     verified(0, "passed"),
     { kind: "measured", at: 0, unit: 0, attempt: 1, onto: line, tree: "t", found },
     pushed(0, first),
     pulled(0),
-    looked(0, first, "green", { approvedBy }),
+    pullPolled(0, first, "green", { approvedBy }),
     merged(0, first, second),
     elect(1),
     verified(1, "passed", { onto: second }),
     pushed(1, first, second),
     pulled(1),
-    looked(1, first, "green"),
+    pullPolled(1, first, "green"),
     merged(1, first, end),
   );
 }
 
 const onLine = (value: number | null, head = end): Event => ({
-  kind: "lineMeasured",
+  kind: "branchMeasured",
   at: 0,
   head,
   found: [{ requirement: "R1", value, because: value === null ? "it printed nothing" : "" }],
@@ -80,10 +80,10 @@ const place = `the run branch at ${end.slice(0, 12)}`;
 
 describe("the finished run branch", () => {
   it("is measured where it stands, before the final pull request", () => {
-    expect(due(closing(12))).toEqual([`measureLine/${end}`]);
+    expect(due(closing(12))).toEqual([`measureBranch/${end}`]);
     expect(due(plus(closing(12), onLine(200)))).toEqual(["openFinal/ready"]);
-    const late = plus(closing(12), onLine(12), { kind: "lineMoved", at: 0, head: moved });
-    expect(due(late)).toEqual([`measureLine/${moved}`]);
+    const late = plus(closing(12), onLine(12), { kind: "branchMoved", at: 0, head: moved });
+    expect(due(late)).toEqual([`measureBranch/${moved}`]);
   });
 
   const parent = {
@@ -134,12 +134,12 @@ describe("a threshold that the finished run branch misses", () => {
   it("is asked about once, and not for an older head", () => {
     const passed = plus(run, approved);
     expect(plus(passed, onLine(312))).toBe(passed);
-    const ahead = plus(closing(12), { kind: "lineMoved", at: 0, head: moved });
+    const ahead = plus(closing(12), { kind: "branchMoved", at: 0, head: moved });
     expect(plus(ahead, onLine(312))).toBe(ahead);
   });
 
   it("is missed where nothing was measured", () => {
-    const none = plus(closing(12), { kind: "lineMeasured", at: 0, head: end, found: [] });
+    const none = plus(closing(12), { kind: "branchMeasured", at: 0, head: end, found: [] });
     expect(none.phase).toMatchObject({ cause: expect.stringContaining("it was not measured") });
   });
 
@@ -148,14 +148,14 @@ describe("a threshold that the finished run branch misses", () => {
     const passed = plus(run, approved);
     expect(due(passed)).toEqual(["openFinal/ready"]);
     expect(finalPull(passed).body).toContain("on the run branch, maintainer accepted it");
-    expect(due(plus(passed, { kind: "lineMoved", at: 0, head: moved }))).toEqual([
-      `measureLine/${moved}`,
+    expect(due(plus(passed, { kind: "branchMoved", at: 0, head: moved }))).toEqual([
+      `measureBranch/${moved}`,
     ]);
   });
 
   it("is measured again on a retry, and a better number continues", () => {
     const again = plus(run, retried);
-    expect(due(again)).toEqual([`measureLine/${end}`]);
+    expect(due(again)).toEqual([`measureBranch/${end}`]);
     expect(whyInapplicable(again, "approved")).not.toBeNull();
     expect(due(plus(again, onLine(20)))).toEqual(["openFinal/ready"]);
     expect(plus(again, onLine(312)).phase.kind).toBe("blocked");
@@ -163,8 +163,8 @@ describe("a threshold that the finished run branch misses", () => {
 
   it("stays to be weighed when the run was stopped meanwhile", () => {
     const stopped: Event = { kind: "stopped", at: 0, by: maintainer };
-    expect(due(plus(closing(12), stopped, onLine(312), retried))).toEqual([`measureLine/${end}`]);
-    expect(due(plus(run, stopped, retried))).toEqual([`measureLine/${end}`]);
+    expect(due(plus(closing(12), stopped, onLine(312), retried))).toEqual([`measureBranch/${end}`]);
+    expect(due(plus(run, stopped, retried))).toEqual([`measureBranch/${end}`]);
   });
 
   it("asks again only where it is worse than what a person waived with its unit", () => {

@@ -17,8 +17,8 @@ import {
   elect,
   fold,
   line,
-  lineOpened,
-  looked,
+  branchOpened,
+  pullPolled,
   merged,
   planOf,
   plus,
@@ -44,9 +44,9 @@ const plan = planOf(unit("u1"), unit("u2"));
 function under(asked: Requirement, config: Partial<Config> = { measures }): Run {
   return fold(
     startedWith({ sandboxed: true, config: { ...sandboxed.config, ...config } }),
-    { kind: "rehearsed", at: 0, because: null, tests: 3 },
+    { kind: "baseTested", at: 0, because: null, tests: 3 },
     briefed(briefOf(plan, [asked])),
-    lineOpened,
+    branchOpened,
   );
 }
 
@@ -55,7 +55,7 @@ const won = (i: number): readonly Event[] => [...elect(i), verified(i, "passed")
 const opened = (i: number, at: typeof head, onto: typeof head): readonly Event[] => [
   pushed(i, at, onto),
   pulled(i),
-  looked(i, at, "green"),
+  pullPolled(i, at, "green"),
 ];
 const reading = (value: number | null, onto = second, because = ""): Event => ({
   kind: "measured",
@@ -93,7 +93,7 @@ describe("a measure", () => {
 
   it("is taken anew after the run branch has moved, and never held against another tree", () => {
     const moved = plus(run, reading(200), ...opened(1, third, second), {
-      kind: "lineMoved",
+      kind: "branchMoved",
       at: 0,
       head: commit("d"),
     });
@@ -104,7 +104,7 @@ describe("a measure", () => {
 
   const gateAt = (event: Event, approvedBy: readonly string[] = []) =>
     verdictOf(
-      plus(run, event, ...opened(1, third, second), looked(1, third, "green", { approvedBy })),
+      plus(run, event, ...opened(1, third, second), pullPolled(1, third, "green", { approvedBy })),
       1,
     );
 
@@ -150,9 +150,9 @@ describe("a result other than the brief's example", () => {
   const holdsGate = (more: Partial<Departure>) => {
     const run = fold(
       startedWith(sandboxed),
-      { kind: "rehearsed", at: 0, because: null, tests: 3 },
+      { kind: "baseTested", at: 0, because: null, tests: 3 },
       briefed(briefOf(plan, [accepted("test")])),
-      lineOpened,
+      branchOpened,
       elect(0),
     );
     const departures = [{ ...departure, expected: "throws Error: at 7", ...more }];
@@ -194,12 +194,12 @@ describe("an inspection", () => {
       detail: expect.stringContaining("R1 (read, not run) R1 holds."),
     });
     expect(keys(run)).toContain(`postGate/1/${third}/action_required`);
-    const approved = plus(run, looked(1, third, "green", { approvedBy: ["ann"] }));
+    const approved = plus(run, pullPolled(1, third, "green", { approvedBy: ["ann"] }));
     expect(verdictOf(approved, 1).kind).toBe("open");
   });
 
   it("does not keep a stale unit from being rebuilt where it will be looked at", () => {
-    const moved = plus(run, { kind: "lineMoved", at: 0, head: commit("d") });
+    const moved = plus(run, { kind: "branchMoved", at: 0, head: commit("d") });
     expect(keys(moved)).toEqual([`verify/1/1/${commit("d")}`]);
   });
 

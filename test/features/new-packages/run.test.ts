@@ -12,8 +12,8 @@ import {
   briefed,
   commit,
   line,
-  lineOpened,
-  looked,
+  branchOpened,
+  pullPolled,
   maintainer,
   merged,
   next,
@@ -53,9 +53,9 @@ it("waits for every name, even in auto mode, while other units continue", () => 
 
 it("takes the approval of a brief for its packages only if it names them", () => {
   const run = opened(planOf(adding("u1", "a")), { mode: "plan" });
-  const unnamed = plus(run, { kind: "approved", ...sent }, lineOpened);
+  const unnamed = plus(run, { kind: "approved", ...sent }, branchOpened);
   expect([due(unnamed), headlineOf(unnamed).state]).toEqual([[], "needs a person"]);
-  expect(due(plus(run, approve("a"), lineOpened))).toEqual(["prepareFiles 0"]);
+  expect(due(plus(run, approve("a"), branchOpened))).toEqual(["prepareFiles 0"]);
 });
 
 it("refuses commands without a name or with another one", () => {
@@ -79,7 +79,7 @@ it("prepares the second unit on the commit that merged the first", () => {
 
 it("prepares again for another attempt, without another approval", () => {
   const run = plus(two(), approve("a"), prepared(0), readyUnit(0, commit("2")));
-  expect(due(plus(run, looked(0, commit("2"), "red")))).toEqual(["prepareFiles 0"]);
+  expect(due(plus(run, pullPolled(0, commit("2"), "red")))).toEqual(["prepareFiles 0"]);
 });
 
 it("writes a new brief after a rejection, with the reason", () => {

@@ -24,7 +24,7 @@ import {
   briefed,
   fold,
   line,
-  lineOpened,
+  branchOpened,
   maintainer,
   next,
   planOf,
@@ -42,7 +42,7 @@ function setupOf(text: string) {
 
 const empty = (ciRoute: "none" | "units" = "none") =>
   fold(startedWith({ sandboxed: true, detectsTests: true, ciRoute, vote: { replan: true } }), {
-    kind: "rehearsed",
+    kind: "baseTested",
     at: 0,
     tests: 0,
     because: "no command",
@@ -105,12 +105,12 @@ it("waits, even in auto mode, for one approval that names the starter and every 
     expect(plus(run, partial).phase.kind).toBe("approval");
   }
   expect(commandRefusalOf(run, approve("javascript", "left"))).toBeNull();
-  const due = next(plus(run, approve("javascript", "left"), lineOpened), 0);
+  const due = next(plus(run, approve("javascript", "left"), branchOpened), 0);
   expect(due.filter((one) => "unit" in one)).toMatchObject([{ kind: "prepareFiles" }]);
 });
 
 it("verifies the setup with the recorded command, and asks no model if it fails", () => {
-  const run = plus(proposed("go a"), approve("go"), lineOpened);
+  const run = plus(proposed("go a"), approve("go"), branchOpened);
   const event = {
     kind: "filesPrepared",
     at: 0,

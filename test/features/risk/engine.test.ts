@@ -32,8 +32,8 @@ const reading = (landed: PastReader["landed"]): Play => ({
 
 describe.each<[string, Play, string]>([
   ["merges", {}, "merged"],
-  ["is divided", { odds: { wrong: 0.4, hidden: 0.2, spoiled: 0.1, faltered: 0 } }, "answered"],
-  ["has red CI", { green: () => false }, "looked"],
+  ["is divided", { odds: { wrong: 0.4, hidden: 0.2, spoiled: 0.1, failed: 0 } }, "answered"],
+  ["has red CI", { green: () => false }, "pullPolled"],
   ["waits for an approval", { terms: { mode: "plan" } }, "published"],
   ["merges into the base branch", { config: { merge: { into: "base" } } }, "gatePosted"],
 ])("a run that %s", (_, play, kind) => {

@@ -39,7 +39,9 @@ async function slowCi(s: VirtualStage, holds: (unit: number) => boolean) {
       ? ci.check(head, "build", isDone ? "success" : undefined)
       : ci.status(head, "test", isDone ? "success" : "pending");
   const work = async (): Promise<void> => {
-    const polls = s.events.filter((one) => one.kind === "looked" || one.kind === "lineLooked");
+    const polls = s.events.filter(
+      (one) => one.kind === "pullPolled" || one.kind === "branchPolled",
+    );
     const held = new Set(
       polls.flatMap((one) => ("unit" in one && holds(one.unit) ? one.head : [])),
     );

@@ -110,7 +110,7 @@ const interrupted: Story = {
     await admin.closePull(name, "ann", pull);
     await admin.renameDefaultBranch(name, "trunk");
     await command(s, people, issue, "retry");
-    await people.until("the commit is taken over", () => count(s, "takenOver") > 0);
+    await people.until("the commit is taken over", () => count(s, "manualCommitsRead") > 0);
     people.holds = () => false;
     for (const index of [1, 2]) {
       const waits = () =>

@@ -42,7 +42,7 @@ describe("the demo of one feature", () => {
     const journal = openJournal(/--journal (.+)$/mu.exec(output)?.[1] ?? "");
     const events = journal.all().flatMap((run) => [...journal.read(run)].flat());
     journal.close();
-    expect(events.filter(({ kind }) => kind === "drafted")).toHaveLength(1);
+    expect(events.filter(({ kind }) => kind === "earlySolutionWritten")).toHaveLength(1);
   });
 
   it("tells the solution, the corrected fault and the votes as the manual shows them", () => {

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { noFlagging, samplesIn, withSample } from "../../../lab/flags/count.ts";
 import { todaysEvents } from "../../../src/engine/journal/edge.ts";
 import { code, spoiled } from "../../core/run/answers.ts";
-import { answered, fold, lineOpened, startedWith } from "../../core/run/facts.ts";
+import { answered, fold, branchOpened, startedWith } from "../../core/run/facts.ts";
 import { asStored, storedEventsOf } from "../../golden/golden.ts";
 
 const models = ["big", "small"].map((name) => ({ name, weight: 1 }));
@@ -17,7 +17,7 @@ it("counts how often each flag spoiled or marked a sample", () => {
     code("a"),
   ];
   const events = answers.map((one, n) => answered({ unit: 0, attempt: 1 }, "code", n, one));
-  const samples = [lineOpened, ...events].flatMap((event) => samplesIn(event, run));
+  const samples = [branchOpened, ...events].flatMap((event) => samplesIn(event, run));
   const flags = new Map([
     ["stub", { spoiled: 1, marked: 1 }],
     ["large", { spoiled: 0, marked: 1 }],

@@ -18,7 +18,7 @@ async function play(own: Partial<Scenario>) {
   const watch: Scenario["watch"] = (event, run) => {
     if (event.kind === "published") comments.add(statusComment(run));
     if (event.kind === "started") lines.push(...estimateLines(run));
-    if (event.kind === "faltered") failures.push(event.because);
+    if (event.kind === "actionFailed") failures.push(event.because);
   };
   const usual = { api: "responses", tokensPerMinute: 1e7, atLimit: "announces" } as const;
   const ended = await runWithProvider({ ...usual, workload, budgetUsd: 20, watch, ...own }, syntax);

@@ -47,7 +47,7 @@ const kinds = [
   "editor tells all facts",
   "editor writes no description",
   "measure missed",
-  "model faltered",
+  "model failed",
   "person approved",
   "person asked for a change",
   "person asked again",

@@ -223,7 +223,7 @@ const withSaveFirst = (threads: Threads, lease: JobSession["lease"]): Threads =>
   writeInThread: (reply) => lease.flush().then(() => threads.writeInThread(reply)),
 });
 
-const notStarted = { kind: "faltered", because: "the job ended", retryAfterMs: null } as const;
+const notStarted = { kind: "failed", because: "the job ended", retryAfterMs: null } as const;
 
 type Job = ReturnType<typeof assembleJob>;
 

@@ -66,7 +66,7 @@ export async function pause({ clock, ended }: TriggerContext, ms: number): Promi
   if (ended?.aborted) throw new OutsideError("Quorum is stopping.", { outcome: "none" });
 }
 
-const looksMax = 30;
+const pollsMax = 30;
 
 /**
  * The runs of an issue, newest first. An answer may overtake the news of a merge, so a run whose
@@ -89,8 +89,8 @@ export async function readCurrentRuns(
     return await read();
   context.replying?.();
   runs.wake({ repositoryId: repository.id, issue });
-  for (let looks = 0; looks < looksMax; looks += 1) {
-    await pause(context, Math.ceil(open.started.pace.quietMs / looksMax));
+  for (let looks = 0; looks < pollsMax; looks += 1) {
+    await pause(context, Math.ceil(open.started.pace.quietMs / pollsMax));
     const all = await read();
     if (all.some((run) => run.started.run === open.started.run && isOver(run))) return all;
   }

@@ -24,7 +24,7 @@ import { ageMsMax, type TriggerContext } from "./start.ts";
 type Ticked = Extract<WebhookOutcome, { readonly kind: "ticked" }>;
 
 /** With GitHub's pace, ticks count once their editor has paused for 30 seconds. */
-const pauseLooks = 0.25;
+const pausePolls = 0.25;
 /** The time of an edit in its webhook and in the history may differ by this much. */
 const sameMs = 2000;
 
@@ -42,7 +42,7 @@ export async function handleTicks(
   const { place, pull } = ticked;
   const run = await retryUntilLoaded(() => context.runs.read(ticked.run));
   if (!run) return "no run";
-  const pauseMs = Math.ceil(pauseLooks * run.started.pace.lookMs);
+  const pauseMs = Math.ceil(pausePolls * run.started.pace.pollMs);
   let [seen, all] = ["", await readSeries(context, ticked, pauseMs)];
   if (all.length === 0) return "no tick by somebody with write access";
   context.replying?.();

@@ -59,7 +59,7 @@ function routeOf(all: readonly Triggers[], config: Config, branches: Branches): 
   const target = targetOf(config, branches);
   if (all.some((on) => pushStarts(on, branches.unit) || pullStarts(on, target))) return "units";
   const late = all.some((on) => pushStarts(on, branches.line) || pullStarts(on, branches.base));
-  return late ? "line" : "none";
+  return late ? "final" : "none";
 }
 
 /** Whether a merge into the run branch brings code to a workflow that has not run it as a unit. */

@@ -21,8 +21,8 @@ interface ModelResponse {
   readonly learned: ServerKnowledge | undefined;
 }
 
-const falteredSample = (because: string) =>
-  ({ kind: "faltered", because, retryAfterMs: null }) as const;
+const failedSample = (because: string) =>
+  ({ kind: "failed", because, retryAfterMs: null }) as const;
 
 /** Prices and estimates are the local client's, which learns what the performers have learned. */
 export function queuedModel({ db, member }: QueueWorker, ask: AskWorker, local: Model): Model {
@@ -49,19 +49,19 @@ export function queuedModel({ db, member }: QueueWorker, ask: AskWorker, local: 
       const again = !member.lost.aborted && ({ isWorkerLost: true } as const);
       switch (answer.kind) {
         case "withdrawn":
-          return falteredSample("Quorum was stopped before the model was asked");
+          return failedSample("Quorum was stopped before the model was asked");
         case "failed":
-          return { ...falteredSample(`the model call failed: ${answer.because}`), usage: most };
+          return { ...failedSample(`the model call failed: ${answer.because}`), usage: most };
         case "lost":
           return {
-            ...falteredSample("the worker that made the model call is gone"),
+            ...failedSample("the worker that made the model call is gone"),
             usage: most,
             ...again,
           };
         case "done": {
           const { sample, learned } = answer.value;
           if (learned) local.learned?.(draw, learned);
-          const isCutOff = answer.isInterrupted && sample.kind === "faltered";
+          const isCutOff = answer.isInterrupted && sample.kind === "failed";
           return isCutOff ? { ...sample, ...again } : sample;
         }
       }

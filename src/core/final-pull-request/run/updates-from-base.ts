@@ -5,9 +5,9 @@ import { finalCiOf } from "../../pull-request/state.ts";
 import type { Run } from "../../run/state.ts";
 
 /** With GitHub's pace: the base is still for 1 minute, or has been moving for 10. */
-const [settleLooks, burstLooks] = [0.5, 5];
+const [settlePolls, burstPolls] = [0.5, 5];
 /** With GitHub's pace: the time between two updates doubles from 1 hour to 1 day. */
-const [gapLooks, gapLooksMax] = [30, 720];
+const [gapPolls, gapLooksMax] = [30, 720];
 
 /** When to merge the base branch in next; Infinity if no update is wanted. */
 export function updateAt(run: Run): Instant {
@@ -16,8 +16,8 @@ export function updateAt(run: Run): Instant {
   const { base, updates } = ready;
   const settled = settledAt(run);
   if (base.blocksMerge || updates === null || fixesCi(run)) return settled;
-  const looks = Math.min(gapLooks * 2 ** (updates.times - 1), gapLooksMax);
-  return Math.max(settled, updates.at + looks * started.pace.lookMs);
+  const looks = Math.min(gapPolls * 2 ** (updates.times - 1), gapLooksMax);
+  return Math.max(settled, updates.at + looks * started.pace.pollMs);
 }
 
 /** Whether the base branch is being merged in, or soon will be. */
@@ -27,7 +27,7 @@ export const isUpdating = (run: Run): boolean => !!run.final.ready?.update || is
 export function settledAt({ final: { ready }, started: { pace } }: Run): Instant {
   if (!ready?.base) return Infinity;
   const { movedAt, since } = ready.base;
-  return Math.ceil(Math.min(movedAt + settleLooks * pace.lookMs, since + burstLooks * pace.lookMs));
+  return Math.ceil(Math.min(movedAt + settlePolls * pace.pollMs, since + burstPolls * pace.pollMs));
 }
 
 function isUpdateWanted(run: Run): boolean {

@@ -59,11 +59,11 @@ export function localEventLine(event: Event, run: Run): string | null {
     case "childTold":
       // The issues of a backlog print their own lines.
       return run.started.backlog ? null : eventLine(event, run);
-    case "lineOpened":
+    case "branchOpened":
     case "opened":
-    case "looked":
+    case "pullPolled":
     case "gatePosted":
-    case "lineLooked":
+    case "branchPolled":
     case "finalOpened":
     case "resultProposed":
     case "childClosed":
@@ -96,13 +96,13 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
     `run ${run}: “${issue.title}” on ${base.branch} at ${shortSha(base.head)}`,
   answered: answeredLine,
   decided: decidedLine,
-  drafted: earlySolutionLine,
+  earlySolutionWritten: earlySolutionLine,
   observed: observedLine,
   specLoaded: ({ spec }) => spec && `specification: ${spec.paths.join(", ")}`,
-  baseTrying: ({ trial }) =>
+  baseTrialStarted: ({ trial }) =>
     trial ? "agents begin while the base is tested" : "agents wait for a setup agent",
-  rehearsed: baseTestedLine,
-  faltered: actionFailedLine,
+  baseTested: baseTestedLine,
+  actionFailed: actionFailedLine,
   failed: ({ because }) => `failed: ${because}`,
   issueEdited: () => "the issue was edited",
   restored: ({ says }) => says ?? null,
@@ -113,13 +113,13 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
 
   filesPrepared: ofUnit(preparedText),
   verified: ofUnit(({ verdict, because }) => `verification ${verdict}: ${because}`),
-  edited: ({ unit, series }, run) => seriesLine(unitIdOf(run, unit), series),
+  commitsOrdered: ({ unit, series }, run) => seriesLine(unitIdOf(run, unit), series),
   measured: measuredLine,
   pushed: ofUnit(({ head, onto }) => `pushed ${shortSha(head)} onto ${shortSha(onto)}`),
   displaced: ofUnit(({ because, detail }) => `cannot continue (${because}): ${detail}`),
-  takenOver: ofUnit(({ head }) => `resumes from ${head ? shortSha(head) : "scratch"}`),
+  manualCommitsRead: ofUnit(({ head }) => `resumes from ${head ? shortSha(head) : "scratch"}`),
   opened: ofUnit(({ pull }) => `pull request #${pull} opened`),
-  looked: ofUnit(pullPolledText),
+  pullPolled: ofUnit(pullPolledText),
   gatePosted: ofUnit(({ head, conclusion }) => `gate on ${shortSha(head)}: ${conclusion}`),
   merged: mergedLine,
   mergeDeferred: ofUnit(({ because }) => `is not merged yet: ${because}`),
@@ -134,14 +134,14 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
   ),
 
   baseRenamed: ({ to }) => `the base branch was renamed to ${to}`,
-  lineOpened: ({ head }, { branch }) => `branch ${branch.name} is at ${shortSha(head)}`,
-  lineMoved: ({ head }, { branch }) =>
+  branchOpened: ({ head }, { branch }) => `branch ${branch.name} is at ${shortSha(head)}`,
+  branchMoved: ({ head }, { branch }) =>
     head === null
       ? `branch ${branch.name} is gone`
       : `branch ${branch.name} was moved to ${shortSha(head)} by somebody else`,
-  lineLooked: ({ head, ci, because }) =>
+  branchPolled: ({ head, ci, because }) =>
     `CI on the run branch at ${shortSha(head)}: ${ci} (${because})`,
-  lineMeasured: measuredLine,
+  branchMeasured: measuredLine,
   finalOpened: ({ draft, pull }) => `${draft ? "draft" : "final"} pull request #${pull} opened`,
   resultProposed: ({ pull }) => `the best result so far is in draft pull request #${pull}`,
 
@@ -164,7 +164,7 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
 
   commandRefused: null,
   called: null,
-  tested: null,
+  testRunStarted: null,
   reserved: null,
   messageRead: null,
   messageAnswered: null,
@@ -188,7 +188,7 @@ function preparedText({ because, files }: EventOf<"filesPrepared">): string {
 export const noCodeText =
   "the repository has no code; a plan can propose a new project for your approval";
 
-function baseTestedLine({ because, tests, findings }: EventOf<"rehearsed">, run: Run): string {
+function baseTestedLine({ because, tests, findings }: EventOf<"baseTested">, run: Run): string {
   if (findings) return `tests on the base: ${resultText(findings)}`;
   const base = run.baseTests;
   if (base.kind === "proversOnly") return base.lines.join("; ");
@@ -200,7 +200,10 @@ function baseTestedLine({ because, tests, findings }: EventOf<"rehearsed">, run:
   return `the test command reports ${many(tests, "test")} on the base`;
 }
 
-function actionFailedLine({ key, because, retryAfterMs }: EventOf<"faltered">, run: Run): string {
+function actionFailedLine(
+  { key, because, retryAfterMs }: EventOf<"actionFailed">,
+  run: Run,
+): string {
   const retry = run.retries.get(key);
   if (retry?.lasting) return `error: ${because}`;
   // Each process finds out anew what a server refuses, and then asks without it at once.
@@ -216,7 +219,7 @@ function mergedLine({ unit, commit }: EventOf<"merged">, run: Run): string {
 
 const unitIdOf = (run: Run, i: number): string => run.plan.units[i]?.id ?? `unit ${i}`;
 
-function measuredLine(event: EventOf<"measured" | "lineMeasured">, run: Run): string {
+function measuredLine(event: EventOf<"measured" | "branchMeasured">, run: Run): string {
   const list = event.found.map(({ requirement, value, because }) => {
     const metric = run.requirements.find((r) => r.id === requirement)?.measure?.metric ?? "";
     return `${requirement} ${metric} ${value ?? because}`;
@@ -228,7 +231,7 @@ function measuredLine(event: EventOf<"measured" | "lineMeasured">, run: Run): st
   return `${where} measured: ${list.join(", ") || "nothing"}`;
 }
 
-function pullPolledText(event: EventOf<"looked">): string {
+function pullPolledText(event: EventOf<"pullPolled">): string {
   const people = [
     ...event.changesRequestedBy.map((login) => `${login} requested changes`),
     ...event.approvedBy.map((login) => `${login} approved`),
@@ -252,7 +255,12 @@ function answeredLine(event: EventOf<"answered">, run: Run): string {
   return electionLine(event, run, `${name}: ${flat(answerSummary(answer), 160)}`);
 }
 
-function earlySolutionLine({ n, diff, solution, isLeftOut }: EventOf<"drafted">): string {
+function earlySolutionLine({
+  n,
+  diff,
+  solution,
+  isLeftOut,
+}: EventOf<"earlySolutionWritten">): string {
   if (isLeftOut) return `solution ${n + 1}: set aside, because the budget is short`;
   const size = solution ? `, ${many(solution.lines, "changed line")}` : "";
   return `solution ${n + 1}: ${diff === "" ? "nothing written yet" : `written${size}`}`;

@@ -21,7 +21,7 @@ import {
 import { endRequests } from "./request-states.ts";
 
 /** With GitHub's pace: reviews are read after 1 minute without another, or after 5 in all. */
-const [quietLooks, gatherLooks] = [0.5, 2.5];
+const [quietPolls, gatherPolls] = [0.5, 2.5];
 
 const noRemarks: Remarks = { seen: [], gathering: [], rounds: [] };
 const eventKinds = [
@@ -168,10 +168,10 @@ export function queueFixRequest(run: Run, event: EventOf<"fixRequested">): Run {
 export function remarkActions(run: Run): TimedAction[] {
   const { remarks, phase, started } = run;
   if (!remarks || phase.kind === "failed") return [];
-  const { lookMs } = started.pace;
+  const { pollMs } = started.pace;
   // A request that a merge overtook is still read, and then declined.
   const reads = remarks.gathering.map(({ pull, since, at }): TimedAction => {
-    const due = Math.min(at + quietLooks * lookMs, since + gatherLooks * lookMs);
+    const due = Math.min(at + quietPolls * pollMs, since + gatherPolls * pollMs);
     return [{ kind: "readRemarks", pull }, isOver(run) ? 0 : Math.ceil(due)];
   });
   // What a stop has overtaken is still read, so that it holds the gate as a request.

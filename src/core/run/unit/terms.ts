@@ -67,7 +67,7 @@ export const usesSandbox = (run: Run): boolean =>
 /** With a workflow's token each CI run costs a person's click, so a sandbox gates units alone. */
 export function ciRouteOf(run: Run): CiRoute {
   const { ciRoute, workflowToken } = run.started;
-  return ciRoute === "units" && workflowToken?.ciAtEnd && usesSandbox(run) ? "line" : ciRoute;
+  return ciRoute === "units" && workflowToken?.ciAtEnd && usesSandbox(run) ? "final" : ciRoute;
 }
 
 /** Each verification ran the suite with all earlier units, so the largest stands for the run. */
@@ -91,7 +91,7 @@ export const ciHasReported = (run: Run): boolean =>
 
 /** Whether a workflow runs on units' pull requests; a single unit's goes to the base branch. */
 export const runsWorkflows = (run: Run): boolean =>
-  ciRouteOf(run) === "units" || (isSingle(run) && ciRouteOf(run) === "line");
+  ciRouteOf(run) === "units" || (isSingle(run) && ciRouteOf(run) === "final");
 
 /** The suites in other languages that unit `i` touches, or any unit. The sandbox runs none. */
 export function unrunSuitesOf(run: Run, i?: number): readonly OtherSuite[] {
@@ -112,7 +112,7 @@ export const ciRunsTheRest = (run: Run): boolean => ciRuns(run, run.baseTests.fi
 export function ciRuns(run: Run, tests?: { readonly isInWorkflows: boolean }): boolean {
   const { otherCi, config } = run.started;
   const route = ciRouteOf(run);
-  const starts = route === "units" || (route === "line" && config.merge.into !== "base");
+  const starts = route === "units" || (route === "final" && config.merge.into !== "base");
   if (starts && tests?.isInWorkflows) return true;
   return otherCi?.some((name) => isKnownSystem(name) && !run.ci.silent.includes(name)) ?? false;
 }

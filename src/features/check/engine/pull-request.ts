@@ -116,7 +116,7 @@ function recordedSetup(action: ActionOf<"checkPull">, context: ActionContext) {
 }
 
 const setupEvent = (setup: Setup, { now }: ActionContext) =>
-  ({ kind: "rehearsed", at: now(), because: null, tests: 0, setup }) as const;
+  ({ kind: "baseTested", at: now(), because: null, tests: 0, setup }) as const;
 
 /** All checks of a pull request share one comment. */
 const marker = "<!-- quorum:check -->";

@@ -252,7 +252,7 @@ export const childRunActionRows = {
     key: (a: UnitAttempt) => `openChild/${a.unit}/${a.attempt}`,
     access: "write",
     readsChildRuns: true,
-    events: ["childNamed", "partOmitted", "lineMoved"],
+    events: ["childNamed", "partOmitted", "branchMoved"],
   },
   /** Starts the child run from the run branch. */
   startChild: {
@@ -267,7 +267,7 @@ export const childRunActionRows = {
   /** Passes on raised budgets and commands, and reads the child run's state. */
   pollChild: {
     name: "The next status check of the child run",
-    key: (a: UnitAttempt) => `lookChild/${a.unit}/${a.attempt}`,
+    key: (a: UnitAttempt) => `pollChild/${a.unit}/${a.attempt}`,
     access: "poll",
     flush: true,
     readsChildRuns: true,

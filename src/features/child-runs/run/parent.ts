@@ -132,7 +132,7 @@ export function childActions(run: Run, unit: number, state: UnitState): TimedAct
   return partsAhead(run, unit).length === 0 ? [[{ kind: "openChild", unit, attempt }, 0]] : [];
 }
 
-const pollAt = (run: Run, seenAt: Instant): Instant => seenAt + run.started.pace.lookMs;
+const pollAt = (run: Run, seenAt: Instant): Instant => seenAt + run.started.pace.pollMs;
 
 /** Closes the pull requests that failed child runs left behind. */
 export function childClosings(run: Run): TimedAction[] {
@@ -213,7 +213,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
       merge: { into: "line" },
     },
     // CI that runs on the parent's run branch alone runs nowhere on the child's.
-    ciRoute: ciRouteOf(run) === "line" ? "none" : started.ciRoute,
+    ciRoute: ciRouteOf(run) === "final" ? "none" : started.ciRoute,
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),
     sandboxed: usesSandbox(run) || (!!backlog && run.baseTests.withoutCode !== undefined),
@@ -278,7 +278,7 @@ export const childRunTransitions: Transitions<ChildEvent> = {
   },
   childSeen: {
     ...ofAnyChildEvent,
-    settles: (key, event) => key.startsWith(`lookChild/${event.unit}/`),
+    settles: (key, event) => key.startsWith(`pollChild/${event.unit}/`),
   },
   childTold: {
     ...ofAnyChildEvent,

@@ -108,7 +108,7 @@ function extendTrail(trails: Map<string, Trail>, before: Run, event: Event, afte
   if (pushedWon && pushedWon !== trail.pushed.at(-1)) trail.pushed.push(pushedWon);
   trail.asked ||= phase.kind === "blocked" && !phase.paused;
   trail.isUpdate ||= isAmendment(before, i) && amendedMergeOf(before) !== undefined;
-  if (event.kind === "looked" && event.ci === "red" && was?.kind === "elected") {
+  if (event.kind === "pullPolled" && event.ci === "red" && was?.kind === "elected") {
     trail.red ??= was.push?.head === event.head ? was.won : null;
   }
   const { follows, parent, config } = after.started;

@@ -212,18 +212,18 @@ async function triageFormalities(
 ): Promise<PolledCi> {
   const { run, github, now } = context;
   const { pull } = red;
-  const { lookMs } = run.started.pace;
+  const { pollMs } = run.started.pace;
   const earlier = redCiOf(run).rewordings.filter((one) => one.pull === pull);
   const failures = digest(JSON.stringify([red.head, of, failed.map(({ summary }) => summary)]));
   const made = earlier.find((one) => one.of === failures);
   const correcting = (reword: Rewording): PolledCi => ({
     ...pendingCi(`${namesOf(failed)} ${ends}, so Quorum corrects the ${rewordedParts(reword)}`),
-    confirmAt: (reword.doneAt ?? now()) + lookMs,
+    confirmAt: (reword.doneAt ?? now()) + pollMs,
     reword,
   });
   const read = failed.flatMap((one) => diagnosisOf(run, red.head, one) ?? []);
   const ends = failed.some(hasFailed) ? "failed" : "waits";
-  if (made && now() < (made.doneAt ?? Infinity) + lookMs) return correcting(made);
+  if (made && now() < (made.doneAt ?? Infinity) + pollMs) return correcting(made);
   if (
     !made &&
     read.some(({ cure }) => cure === "wording") &&
@@ -294,7 +294,7 @@ async function planRerun(failed: Checks, { head, last }: RedHead, context: GitHu
   const all = await jobs.workflowRuns(head);
   const runs = all.filter(({ suite }) => failed.some((one) => one.suite === suite));
   const said = namesOf(failed);
-  const confirmAt = now() + Math.ceil(run.started.pace.lookMs / 4);
+  const confirmAt = now() + Math.ceil(run.started.pace.pollMs / 4);
   if (!failed.every((one) => runs.some(({ suite }) => suite === one.suite))) {
     // The list may lag behind the checks, so it is read once more.
     const because = `${said} failed; looking for its workflow run`;

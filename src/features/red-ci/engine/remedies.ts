@@ -55,7 +55,7 @@ export const mergeBase: Performer<"mergeBase"> = async ({ head, base }, context)
         },
         context,
       );
-  if (pushed?.ok) return [{ kind: "lineMoved", at: now(), head: pushed.value, own: true }];
+  if (pushed?.ok) return [{ kind: "branchMoved", at: now(), head: pushed.value, own: true }];
   const moved = await detectBranchMove(context);
   if (moved) return [moved];
   const message =

@@ -53,7 +53,7 @@ function readSetup(journal: Pick<Journal, "read">, run: RunId): Setup | null | u
       if (event.kind === "started" && event.imported) return null;
       if (event.kind === "started" && (isPartOfPlan(event) || event.inheritedTest))
         return parseSetup(event.inheritedSetup);
-      if (event.kind === "rehearsed") return parseSetup(event.setup);
+      if (event.kind === "baseTested") return parseSetup(event.setup);
       if (event.kind === "checked") return null;
     }
     return undefined;

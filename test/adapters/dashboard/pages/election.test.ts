@@ -7,7 +7,7 @@ import { claim, decision, objects, fault } from "../../../core/run/answers.ts";
 import {
   briefed,
   journalOf,
-  lineOpened,
+  branchOpened,
   planOf,
   startedWith,
   unit,
@@ -20,7 +20,7 @@ function pageOf(world: World, arrived = Infinity) {
   const steps = journalOf([
     startedWith({ vote: defaultConfig.vote }),
     ...briefed(planOf(unit("u1"))),
-    lineOpened,
+    branchOpened,
     ...samples.map((sample): Event => ({ kind: "answered", at: 0, unit: 0, attempt: 1, sample })),
   ]);
   const { journal, get } = stage();

@@ -169,7 +169,7 @@ it("hears a comment that started no job once, and before the approval that follo
   await s.admin.comment(name, "ann", issue, "/quorum approve");
   await s.job();
   await s.job(schedule);
-  const order = ["messageHeard", "messageRead", "lineOpened"];
+  const order = ["messageHeard", "messageRead", "branchOpened"];
   expect(kinds(s).filter((kind) => order.includes(kind))).toEqual(order);
   const replies = (await s.comments(issue)).filter(({ body }) => body.includes("quorum:read"));
   expect(replies).toHaveLength(1);

@@ -91,7 +91,7 @@ export async function jobStage(scene: Scene = {}, memory?: ReturnType<typeof ope
         calls.push({ at: clock.now(), job });
         const aborted = new Promise((resolve) => ended?.addEventListener("abort", resolve));
         await Promise.race([wait(clock, callMs), aborted]);
-        if (ended?.aborted) return { kind: "faltered", because: "aborted", retryAfterMs: null };
+        if (ended?.aborted) return { kind: "failed", because: "aborted", retryAfterMs: null };
         const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
         return { kind: "answered", text: "right", finish: "stop", usage };
       },

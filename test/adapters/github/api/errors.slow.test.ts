@@ -114,10 +114,10 @@ describe("what a failed write says", () => {
   ];
   it.each(table)("%s", async (_name, status, body, headers, want) => {
     const scope = nock(host).post(`${R}/git/refs`).reply(status, body, headers);
-    const falter = await retryOf(bench().api.call(write));
-    const { outcome, lasting, retryAfterMs } = falter;
+    const failure = await retryOf(bench().api.call(write));
+    const { outcome, lasting, retryAfterMs } = failure;
     expect({ outcome, lasting, retryAfterMs }).toEqual(want);
-    expect(falter.message).toMatch(/^While creating a branch, GitHub .+\. /);
+    expect(failure.message).toMatch(/^While creating a branch, GitHub .+\. /);
     expect(scope.isDone()).toBe(true);
   });
 
@@ -185,9 +185,9 @@ describe("what is tried again", () => {
 
   it("a token that stays invalid needs a person", async () => {
     nock(host).post(`${R}/git/refs`).times(3).reply(401, words);
-    const falter = await retryOf(bench().api.call(write));
-    expect(falter.lasting).toBe(true);
-    expect(falter.message).toContain("its key was revoked");
+    const failure = await retryOf(bench().api.call(write));
+    expect(failure.lasting).toBe(true);
+    expect(failure.message).toContain("its key was revoked");
   });
 });
 

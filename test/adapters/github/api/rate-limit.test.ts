@@ -57,15 +57,17 @@ describe("the write rate limit", () => {
     expect(clock.now() - before).toBeLessThanOrEqual(60_000);
   });
 
-  it("falters with the time to wait when the hour is used up", async () => {
+  it("fails with the time to wait when the hour is used up", async () => {
     const clock = standingClock();
     const pacing = { ...defaultPacing, spacingMs: 0, writesPerMinuteMax: 99, writesPerHourMax: 3 };
     const rateLimit = makeRateLimit(clock, pacing);
     for (let n = 0; n < 3; n += 1) await rateLimit.write(() => Promise.resolve());
     clock.move(1_000_000);
-    const falter: unknown = await rateLimit.write(() => Promise.resolve()).catch((e: unknown) => e);
-    expect(falter).toBeInstanceOf(OutsideError);
-    expect(falter).toMatchObject({ outcome: "none", lasting: false, retryAfterMs: 2_600_000 });
+    const failure: unknown = await rateLimit
+      .write(() => Promise.resolve())
+      .catch((e: unknown) => e);
+    expect(failure).toBeInstanceOf(OutsideError);
+    expect(failure).toMatchObject({ outcome: "none", lasting: false, retryAfterMs: 2_600_000 });
     clock.move(2_600_000);
     await rateLimit.write(() => Promise.resolve());
     expect(rateLimit.figures().writes).toBe(4);

@@ -65,7 +65,7 @@ describe("tokens", () => {
     expect(asked).toHaveLength(2);
   });
 
-  it("that GitHub refuses are told as a lasting falter", async () => {
+  it("that GitHub refuses are told as a lasting failure", async () => {
     nock(host).post("/app/installations/5/access_tokens").reply(403, { message: "suspended" });
     await expect(bench().api.call(look("read"))).rejects.toMatchObject({ lasting: true });
   });

@@ -81,7 +81,7 @@ describe("a branch", () => {
     expect(await makeRefs(bench().api).head(branch)).toBeNull();
   });
 
-  it("in a repository that is gone is a lasting falter, not a missing branch", async () => {
+  it("in a repository that is gone is a lasting failure, not a missing branch", async () => {
     stands(undefined);
     nock(host).get(R).reply(404, {});
     await expect(makeRefs(bench().api).head(branch)).rejects.toMatchObject({ lasting: true });
@@ -114,7 +114,7 @@ describe("a branch", () => {
     expect(await create()).toEqual({ ok: true, value: a });
   });
 
-  it("that a rule forbids is a lasting falter with GitHub's words", async () => {
+  it("that a rule forbids is a lasting failure with GitHub's words", async () => {
     for (const _ of [1, 2]) {
       stands(undefined);
       nock(host).get(R).reply(200, {});
@@ -218,14 +218,14 @@ describe("a commit", () => {
     expect(await makeRefs(bench().api).commit(draft())).toEqual({ ok: false, error: "moved" });
   });
 
-  it("whose last answer is lost falters as unknown", async () => {
+  it("whose last answer is lost fails as unknown", async () => {
     stands(b);
     writes();
     nock(host).patch(/refs/).replyWithError("socket hang up");
-    const falter: unknown = await makeRefs(bench().api)
+    const failure: unknown = await makeRefs(bench().api)
       .commit(draft())
       .catch((e: unknown) => e);
-    expect(falter).toBeInstanceOf(OutsideError);
-    expect(falter).toMatchObject({ outcome: "unknown", lasting: false });
+    expect(failure).toBeInstanceOf(OutsideError);
+    expect(failure).toMatchObject({ outcome: "unknown", lasting: false });
   });
 });

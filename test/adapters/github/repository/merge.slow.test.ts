@@ -89,7 +89,7 @@ describe("merging", () => {
     [405, "At least 1 approving review is required", true, "`/quorum retry`"],
     [422, "Changes must be made through the merge queue", true, "Satisfy the"],
     [405, "Required status check quorum/gate is expected", false, "retries automatically"],
-  ])("falters on %i %s in GitHub's words", async (status, message, lasting, words) => {
+  ])("fails on %i %s in GitHub's words", async (status, message, lasting, words) => {
     looks();
     puts(status, message);
     const pullRequest = { closed: false, isInMergeQueue: false, mergeStateStatus: "CLEAN" };
@@ -111,7 +111,7 @@ describe("merging", () => {
     expect(await merges().merge(pass())).toEqual({ ok: true, value: merge });
   });
 
-  it("whose answer is lost falters as unknown and is not sent again", async () => {
+  it("whose answer is lost fails as unknown and is not sent again", async () => {
     looks();
     puts(502, "");
     await expect(merges().merge(pass())).rejects.toMatchObject({ outcome: "unknown" });

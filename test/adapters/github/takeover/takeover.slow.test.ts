@@ -83,7 +83,7 @@ it("continues a run that waits for CI without any event, in the job's pull reque
   await expectDone(s, issue, [true, true, false]);
   const authors = (await s.pulls()).map(({ user }) => user.login);
   expect(authors).toEqual([jobs, "quorum[bot]", "quorum[bot]"]);
-  expect(app.events.filter(({ kind }) => kind === "takenOver")).toEqual([]);
+  expect(app.events.filter(({ kind }) => kind === "manualCommitsRead")).toEqual([]);
   expect(app.logged).toEqual([]);
 });
 

@@ -197,7 +197,7 @@ describe("what stands in the way becomes one comment", () => {
     ).toHaveLength(2);
   });
 
-  it("but a passing falter is tried again instead", async () => {
+  it("but a passing failure is tried again instead", async () => {
     const { said, hear } = stage("write", { tree: () => Promise.reject(unreachable) });
     await expect(hear("issues", labelBody("quorum"))).rejects.toBe(unreachable);
     expect(said()).toEqual([]);

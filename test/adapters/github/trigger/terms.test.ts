@@ -58,7 +58,7 @@ it.each([
   ["{push: {branches: [main]}}", "none", 0],
   ["{push: {tags: ['v*']}}", "none", 0],
   ["[push, pull_request]", "units", 0],
-  ["{push: null, pull_request: {branches: [main]}}", "line", 0],
+  ["{push: null, pull_request: {branches: [main]}}", "final", 0],
 ])("on %s has the route %s, and %i workflows that never start", (on, route, count) => {
   const { ciRoute, workflowToken } = read({ on: [on] });
   expect([ciRoute, workflowToken?.unstarted.length]).toEqual([route, count]);

@@ -30,18 +30,18 @@ describe("the way to CI", () => {
     ["{pull_request: null}", "units"],
     ["{pull_request: {types: [opened]}}", "units"],
     ["{pull_request: {types: [labeled]}}", "none"],
-    ["{pull_request: {branches: [main]}}", "line"],
-    ["{pull_request: {branches: main}}", "line"],
+    ["{pull_request: {branches: [main]}}", "final"],
+    ["{pull_request: {branches: main}}", "final"],
     ["{pull_request: {branches: ['**']}}", "units"],
-    ["{pull_request: {branches: ['*']}}", "line"],
+    ["{pull_request: {branches: ['*']}}", "final"],
     ["{pull_request: {branches: ['quorum/**']}}", "units"],
-    ["{pull_request: {branches: ['**', '!quorum/**']}}", "line"],
-    ["{pull_request: {branches-ignore: ['quorum/**']}}", "line"],
+    ["{pull_request: {branches: ['**', '!quorum/**']}}", "final"],
+    ["{pull_request: {branches-ignore: ['quorum/**']}}", "final"],
     ["{pull_request: {branches-ignore: ['**']}}", "none"],
-    ["{pull_request: {branches: [main], paths: ['docs/**']}}", "line"],
+    ["{pull_request: {branches: [main], paths: ['docs/**']}}", "final"],
     ["{push: {branches: [main]}}", "none"],
     ["{push: {branches: [quorum/7-*]}}", "units"],
-    ["{push: {branches: ['quorum/7-abcd']}}", "line"],
+    ["{push: {branches: ['quorum/7-abcd']}}", "final"],
     ["{push: {tags: ['v*']}}", "none"],
     ["{push: {tags-ignore: ['v*']}}", "none"],
     ["{push: {tags: ['v*'], branches: ['**']}}", "units"],
@@ -85,7 +85,7 @@ describe("the way to CI", () => {
   it("survives any text", () => {
     fc.assert(
       fc.property(fc.string({ maxLength: 300 }), (text) => {
-        expect(["units", "line", "none"]).toContain(route(text));
+        expect(["units", "final", "none"]).toContain(route(text));
       }),
       { seed: 11, numRuns: 200 },
     );

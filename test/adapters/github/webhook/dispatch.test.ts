@@ -162,11 +162,11 @@ describe("Probot", () => {
     ]);
   });
 
-  it("lets the dispatcher see why the handler faltered", async () => {
+  it("lets the dispatcher see why the handler failed", async () => {
     const clock = standingClock();
     const inbox = await filled(1, clock.now());
-    const falter = new OutsideError("gone", { outcome: "none", lasting: true });
-    const handle = makeReceiver(settings, () => Promise.reject(falter), silence);
+    const failure = new OutsideError("gone", { outcome: "none", lasting: true });
+    const handle = makeReceiver(settings, () => Promise.reject(failure), silence);
     makeDispatcher({ inbox, clock, log: silence, handle }).wake();
     for (let n = 0; n < 20 && inbox.figures().dead === 0; n += 1) await settled();
     expect(inbox.figures()).toEqual({ waiting: 0, dead: 1 });

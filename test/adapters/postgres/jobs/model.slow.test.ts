@@ -134,7 +134,7 @@ describe.skipIf(!hasPostgres)(`a queued model call${needsPostgres}`, () => {
     await until(() => expect(calls).toHaveLength(1));
     state.isCut = true;
     end.abort();
-    expect(await sample).toMatchObject({ kind: "faltered", usage: most });
+    expect(await sample).toMatchObject({ kind: "failed", usage: most });
     state.isCut = false;
     await until(() => expect(calls[0]?.signal?.aborted).toBe(true));
   });
@@ -178,7 +178,7 @@ describe.skipIf(!hasPostgres)(`jobs${needsPostgres}`, () => {
     await jobWorker(url, { sandbox: { ...second.sandbox, run }, leaseMs: 4000 });
     Object.assign(performer.db, { urgent: () => Promise.reject(new Error("cut off")) });
     expect(await outcome).toEqual(passed("first aborted: true"));
-    expect(await sample).toMatchObject({ kind: "faltered", usage: most, isWorkerLost: true });
+    expect(await sample).toMatchObject({ kind: "failed", usage: most, isWorkerLost: true });
     expect(calls[0]?.signal?.aborted).toBe(true);
     await emptied(owner.db);
   });

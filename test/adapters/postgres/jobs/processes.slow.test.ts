@@ -86,7 +86,7 @@ it.skipIf(!hasPostgres || !isolates)(
         Array.from({ length: issues }, () => ({ sandboxed: true })),
       );
       expect(of("called")).toContainEqual(expect.objectContaining({ interrupted: true }));
-      expect([...of("faltered"), ...of("resumed")]).toEqual([]);
+      expect([...of("actionFailed"), ...of("resumed")]).toEqual([]);
       expect(of("verified")).toHaveLength(issues);
       await emptied(db);
       expect(await Promise.all([owner.stop(), last.stop()])).toEqual([0, 0]);

@@ -72,7 +72,7 @@ export const answered = (text: string): Sample => ({
   finish: "stop",
   usage,
 });
-export const stopped: Sample = { kind: "faltered", because: "stopped", retryAfterMs: null, usage };
+export const stopped: Sample = { kind: "failed", because: "stopped", retryAfterMs: null, usage };
 
 export function heldModel(calls: Held<{ prompt: Prompt; draw: Draw }, Sample>[] = []) {
   const model: Model = {

@@ -66,21 +66,21 @@ it("says what a verification found, and how often a try failed", () => {
     because: "failed: adds up",
     tests: 3,
   } as const;
-  const falter = {
-    kind: "faltered",
+  const failure = {
+    kind: "actionFailed",
     at: 0,
-    key: "rehearse",
+    key: "testBase",
     because: "no slot",
     outcome: "none",
     retryAfterMs: null,
     lasting: false,
   } as const;
   const tried = (times: number) =>
-    story.told([...story.planned, ...Array.from({ length: times }, () => falter)]);
+    story.told([...story.planned, ...Array.from({ length: times }, () => failure)]);
   expect([
     eventLine(verified, run),
-    eventLine(falter, tried(1)),
-    eventLine(falter, tried(3)),
+    eventLine(failure, tried(1)),
+    eventLine(failure, tried(3)),
   ]).toEqual([
     "u1 verification failed: failed: adds up",
     "error, retrying: no slot",

@@ -38,7 +38,7 @@ export function perform(act: Act): readonly Move[] {
     case "openBranch": {
       const line = act.state.line ?? id("base");
       const change = act.state.line === null ? { line } : null;
-      return hold(act, change, [{ kind: "lineOpened", at: 0, head: line }]);
+      return hold(act, change, [{ kind: "branchOpened", at: 0, head: line }]);
     }
     case "push":
       return push({ ...act, action });
@@ -130,7 +130,7 @@ function takeOver(act: Act<Of<"takeOver">>): readonly Move[] {
   const clean = { commits: [], flags: [], warned: [], unreadable: null };
   const manual = branch?.by === "person" ? { ...clean, head: branch.head, base } : null;
   const head = branch?.head ?? null;
-  return hold(act, null, [{ kind: "takenOver", at: 0, unit, attempt, head, manual }]);
+  return hold(act, null, [{ kind: "manualCommitsRead", at: 0, unit, attempt, head, manual }]);
 }
 
 const displaced = (unit: number, attempt: number, head: Sha | null): EventOf<"displaced"> => ({
@@ -167,7 +167,7 @@ function look(act: Act<Of<"pollPull">>): readonly Move[] {
   if (!woken && !swept) return [];
   const events = seen(act, action.unit);
   const [event] = events;
-  const news = event?.kind !== "looked" || last?.head !== event.head || last.ci !== event.ci;
+  const news = event?.kind !== "pullPolled" || last?.head !== event.head || last.ci !== event.ci;
   return woken || news ? hold(act, null, events) : [];
 }
 
@@ -179,14 +179,16 @@ function seen({ state, run }: Act, unit: number): readonly Event[] {
   const pull = state.pulls.find((p) => p.unit === unit);
   if (branch && pull?.commit != null) {
     const line = state.line ?? pull.commit;
-    return [{ kind: "merged", at: 0, unit, head: branch.head, commit: pull.commit, line }];
+    return [
+      { kind: "merged", at: 0, unit, head: branch.head, commit: pull.commit, targetHead: line },
+    ];
   }
   if (head === undefined || branch?.head !== head) {
     return [displaced(unit, known?.attempt ?? 1, branch?.head ?? null)];
   }
   const ci = state.ci.includes(head) ? "green" : "pending";
   const people = { changesRequestedBy: [], approvedBy: [] };
-  return [{ kind: "looked", at: 0, unit, head, ci, because: ci, failed: [], ...people }];
+  return [{ kind: "pullPolled", at: 0, unit, head, ci, because: ci, failed: [], ...people }];
 }
 
 function merge(act: Act<Of<"merge">>): readonly Move[] {
@@ -195,7 +197,7 @@ function merge(act: Act<Of<"merge">>): readonly Move[] {
   if (!hasLooked(act)) {
     if (state.line === pass.onto) return lookFirst(act);
     if (isMerged(state, unit)) return hold(act, null, seen(act, unit));
-    return hold(act, null, [{ kind: "lineMoved", at: 0, head: state.line }]);
+    return hold(act, null, [{ kind: "branchMoved", at: 0, head: state.line }]);
   }
   const branch = state.branches[unit];
   const moved = branch?.head !== pass.head && setting.without !== "expected sha";
@@ -204,6 +206,6 @@ function merge(act: Act<Of<"merge">>): readonly Move[] {
   const commit = id(`m${unit}${head.slice(-12)}`);
   const pulls = state.pulls.map((p) => (p.unit === unit ? { ...p, commit } : p));
   const merged = [...state.merged, { unit, by, text }];
-  const events: Event[] = [{ kind: "merged", at: 0, unit, head, commit, line: commit }];
+  const events: Event[] = [{ kind: "merged", at: 0, unit, head, commit, targetHead: commit }];
   return hold(act, { pulls, merged, line: commit }, events);
 }

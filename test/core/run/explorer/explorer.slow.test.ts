@@ -15,7 +15,7 @@ function setting(without: Protection | null, budget: Budget): Setting {
   const needs = without === "dependency check" ? [] : ["u1"];
   const started = startedWith({
     vote: { unanimous: margin, lead: margin, votesMax: 5, samplesMax: 5 },
-    pace: { quietMs: 0, lookMs: 0, publishMs: 0 },
+    pace: { quietMs: 0, pollMs: 0, publishMs: 0 },
     base: { branch: "main", head: sha("62617365".padStart(40, "0")) },
   });
   const run = fold(started, briefed(planOf(unit("u1"), unit("u2", needs))));

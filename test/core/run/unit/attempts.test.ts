@@ -9,8 +9,8 @@ import {
   elect,
   failing,
   line,
-  lineOpened,
-  looked,
+  branchOpened,
+  pullPolled,
   maintainer,
   merged,
   opened,
@@ -100,7 +100,7 @@ describe("an attempt", () => {
     ...elect(0, attempt),
     pushed(0, head, line, attempt),
     ...(attempt === 1 ? [pulled(0)] : []),
-    looked(0, head, "red"),
+    pullPolled(0, head, "red"),
   ];
 
   it("that CI refuses is followed by another, with the evidence in it", () => {
@@ -135,7 +135,7 @@ describe("an attempt", () => {
 
   it("is not moved by a look at another head than the one pushed", () => {
     const run = plus(opened(one), elect(0), pushed(0, head), pulled(0));
-    expect(stateOf(plus(run, looked(0, commit("b"), "red")), 0)).toBe(stateOf(run, 0));
+    expect(stateOf(plus(run, pullPolled(0, commit("b"), "red")), 0)).toBe(stateOf(run, 0));
   });
 
   it("ends with a question when CI does not report in time", () => {
@@ -145,7 +145,8 @@ describe("an attempt", () => {
       pushed(0, head),
       pulled(0),
     );
-    const wait = (at: number) => plus(run, looked(0, head, "pending", { at, because: "waiting" }));
+    const wait = (at: number) =>
+      plus(run, pullPolled(0, head, "pending", { at, because: "waiting" }));
     expect(stateOf(wait(120_000), 0).phase.kind).toBe("elected");
     expect(cause(wait(120_001))).toMatch(/CI did not report on aaaaaaaaaaaa in time: waiting/);
   });
@@ -186,15 +187,15 @@ describe("a displaced unit", () => {
     const second = plus(run, displaced("stale"), elect(0, 2), pushed(0, commit("b"), line, 2));
     expect(keys(run)).not.toContain("open/0");
     expect(keys(second)).toContain("open/0");
-    expect(keys(second).some((key) => key.startsWith("look"))).toBe(false);
+    expect(keys(second).some((key) => key.startsWith("pollPull"))).toBe(false);
     expect(keys(plus(second, pulled(0)))).not.toContain("open/0");
   });
 
   it("looks for its pull request again once the run branch that it went with is back", () => {
-    const lost = plus(run, { kind: "lineMoved", at: 0, head: null }, retried);
-    expect(keys(lost)).toContain("openLine");
+    const lost = plus(run, { kind: "branchMoved", at: 0, head: null }, retried);
+    expect(keys(lost)).toContain("openBranch");
     expect(keys(lost)).not.toContain("open/0");
-    expect(keys(plus(lost, lineOpened))).toContain("open/0");
+    expect(keys(plus(lost, branchOpened))).toContain("open/0");
   });
 
   it("is not touched by what concerned an earlier attempt", () => {

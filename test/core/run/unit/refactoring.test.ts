@@ -11,7 +11,7 @@ it.each([
   const plan = planOf({ ...unit("u1"), duty: { kind, cases: [] } }, unit("u2", ["u1"]));
   const run = { ...opened(plan), features: { wholeProgram: {} } } as Run;
   const failure = { because: "no budget", outcome: "none", retryAfterMs: null } as const;
-  const event = { kind: "faltered", at: 1, key: "sample/0", unit: 0, lasting: true } as const;
+  const event = { kind: "actionFailed", at: 1, key: "sample/0", unit: 0, lasting: true } as const;
   const after = evolve(run, { ...event, ...failure });
   expect([0, 1].map((i) => stateOf(after, i).phase.kind)).toEqual([own, next]);
 });

@@ -32,7 +32,7 @@ it("finishes the step in which time runs out, and counts earlier processes", asy
 it("gives up on a server that keeps failing, and says why", async () => {
   const model = {
     costMax: () => 0,
-    sample: async () => ({ kind: "faltered", because: "it is down", retryAfterMs: null }) as const,
+    sample: async () => ({ kind: "failed", because: "it is down", retryAfterMs: null }) as const,
   };
   const waits: number[] = [];
   const at = (when: number, wake: () => void) => (waits.push(when), wake(), () => undefined);
