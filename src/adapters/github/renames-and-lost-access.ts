@@ -4,12 +4,13 @@ import { z } from "zod";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { accessKey } from "../../core/run/failed-action-retries.ts";
 import { isOwnBranch, type RepositoryRef } from "../../core/run/names.ts";
+import { makeSharedReads } from "../../engine/limits/queues.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import type { Clock, OutsideError, Repository } from "../../engine/ports.ts";
 import type { AsApp } from "./api/app.ts";
 import type { RepositoryAddresses } from "./api/clients.ts";
 import { Denied, retryError } from "./api/errors.ts";
-import { makeSharedReads, type Api } from "./api/request.ts";
+import type { Api } from "./api/request.ts";
 import type { Runs } from "./runs-port.ts";
 import type { RepositoryPlace } from "./webhook/payload.ts";
 

@@ -1,4 +1,5 @@
 // Money and tokens spent on each UTC day, in PostgreSQL. A failure can only count too much.
+import { openKeyedLock } from "../../engine/limits/queues.ts";
 import type { DayStore } from "../../engine/stores.ts";
 import type { Database } from "./database.ts";
 import type { Member } from "./worker-lease.ts";
@@ -15,12 +16,12 @@ const sql = {
 interface Day {
   seen: number;
   pending: number;
-  turn: Promise<unknown>;
 }
 
 /** While the database is unavailable, changes wait until the member's lease ends. */
 export function postgresDays(db: Database, member: Member): DayStore {
   const days = new Map<string, Day>();
+  const inTurn = openKeyedLock();
 
   /** @returns whether the statement found or changed the day's row. */
   async function run(text: string, key: string, ...values: number[]): Promise<boolean> {
@@ -30,7 +31,7 @@ export function postgresDays(db: Database, member: Member): DayStore {
   }
 
   function dayOf(key: string): Day {
-    const day = days.get(key) ?? { seen: 0, pending: 0, turn: Promise.resolve() };
+    const day = days.get(key) ?? { seen: 0, pending: 0 };
     days.set(key, day);
     return day;
   }
@@ -38,9 +39,7 @@ export function postgresDays(db: Database, member: Member): DayStore {
   function inOrder<T>(key: string, amount: number, change: () => Promise<T>): Promise<T> {
     const day = dayOf(key);
     day.pending += amount;
-    const done = day.turn.then(change).finally(() => (day.pending -= amount));
-    day.turn = done.catch(() => {});
-    return done;
+    return inTurn(key, change).finally(() => (day.pending -= amount));
   }
 
   return {

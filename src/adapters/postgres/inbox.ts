@@ -9,6 +9,7 @@ import {
   type IncomingDelivery,
   type QueuedDelivery,
 } from "../../engine/inbox.ts";
+import { makeSharedReads } from "../../engine/limits/queues.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
 import type { Database } from "./database.ts";
@@ -49,7 +50,7 @@ export function openInbox(parts: ShardParts, arrived: () => void): WorkerInbox {
   const [fresh, tried] = [new Set<string>(), new Set<string>()];
   let drops = 0;
 
-  const refresh = coalesceCalls(async () => {
+  async function fetchNext(): Promise<void> {
     const before = drops;
     const rows = await db.query<Fetched>(selectNext, [
       [...owned.uses.keys()],
@@ -63,7 +64,10 @@ export function openInbox(parts: ShardParts, arrived: () => void): WorkerInbox {
       queue.add(row);
     }
     if (rows.length > 0) arrived();
-  });
+  }
+  const share = makeSharedReads<void>();
+  /** A failure waits for the next call. */
+  const refresh = () => share("inbox", fetchNext).catch(() => {});
 
   const mark = (delivery: string, change: string, ...values: unknown[]): void =>
     writer.write(`update quorum.inbox set ${change} where delivery = $1`, [delivery, ...values]);
@@ -116,17 +120,6 @@ export function openInbox(parts: ShardParts, arrived: () => void): WorkerInbox {
       }
     },
   };
-}
-
-/** Calls that come while the job runs share the one after it. A failure waits for the next call. */
-function coalesceCalls(job: () => Promise<void>): () => Promise<void> {
-  let current = Promise.resolve();
-  let following: Promise<void> | null = null;
-  return () =>
-    (following ??= current.then(() => {
-      following = null;
-      return (current = job().catch(() => {}));
-    }));
 }
 
 // The part of the inbox that needs no lease: storing a delivery, and questions about all of them.

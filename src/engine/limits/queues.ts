@@ -1,4 +1,4 @@
-// Two ways to wait by key: a lock for each key, and a queue that is fair to all keys.
+// Three ways to wait by key: a lock, a read that callers share, and a queue that is fair to all.
 
 /** Work with the same key runs one at a time; work with different keys runs at once. */
 export type KeyedLock = <T>(key: string, work: () => Promise<T>) => Promise<T>;
@@ -14,6 +14,36 @@ export function openKeyedLock(): KeyedLock {
       });
     tails.set(key, tail);
     return mine;
+  };
+}
+
+type SharedRead<T> = (key: string, read: () => Promise<T>) => Promise<T>;
+
+/**
+ * Shares identical reads. Nobody gets the response to a request that began before they asked.
+ * Callers that arrive while a read is in flight share the next one, which begins when that ends.
+ * So a read after a write or a webhook is always fresh, and any number at once cost two requests.
+ */
+export function makeSharedReads<T>(): SharedRead<T> {
+  const inFlight = new Map<string, Promise<unknown>>();
+  const waiting = new Map<string, Promise<T>>();
+
+  const next = async (key: string, read: () => Promise<T>): Promise<T> => {
+    await Promise.allSettled([inFlight.get(key)]);
+    waiting.delete(key);
+    const response = read();
+    inFlight.set(key, response);
+    try {
+      return await response;
+    } finally {
+      inFlight.delete(key);
+    }
+  };
+
+  return (key, read) => {
+    const shared = waiting.get(key) ?? next(key, read);
+    waiting.set(key, shared);
+    return shared;
   };
 }
 

@@ -7,6 +7,7 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { jsonIn } from "../../../core/text/json.ts";
+import { makeSharedReads } from "../../../engine/limits/queues.ts";
 import { lastingError, OutsideError, type Clock } from "../../../engine/ports.ts";
 import { wait } from "../../../engine/wait.ts";
 import {
@@ -406,35 +407,4 @@ function replayResponse(body: string | Buffer, link: string | null, response: Re
   headers.set("content-type", "application/json");
   if (link !== null && !headers.has("link")) headers.set("link", link);
   return new Response(body, { headers });
-}
-
-// Shares identical reads. Nobody gets the response to a request that began before they asked.
-
-type SharedRead<T> = (key: string, read: () => Promise<T>) => Promise<T>;
-
-/**
- * Callers that arrive while a read is in flight share the next one, which begins when that ends.
- * So a read after a write or a webhook is always fresh, and any number at once cost two requests.
- */
-export function makeSharedReads<T>(): SharedRead<T> {
-  const inFlight = new Map<string, Promise<unknown>>();
-  const waiting = new Map<string, Promise<T>>();
-
-  const next = async (key: string, read: () => Promise<T>): Promise<T> => {
-    await Promise.allSettled([inFlight.get(key)]);
-    waiting.delete(key);
-    const response = read();
-    inFlight.set(key, response);
-    try {
-      return await response;
-    } finally {
-      inFlight.delete(key);
-    }
-  };
-
-  return (key, read) => {
-    const shared = waiting.get(key) ?? next(key, read);
-    waiting.set(key, shared);
-    return shared;
-  };
 }

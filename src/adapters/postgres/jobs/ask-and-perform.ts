@@ -2,8 +2,8 @@
 // runs only while its row names its performer.
 import { randomUUID } from "node:crypto";
 import { deserialize, serialize } from "node:v8";
-import pLimit, { type LimitFunction } from "p-limit";
 import type { JobSignal } from "../../../core/verify/sandbox-port.ts";
+import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import {
@@ -192,7 +192,7 @@ export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
   const { db, member } = queue;
   const open = new Map<string, OpenJob>();
   /** One send at a time for each repository keeps the fair queue exact and connections free. */
-  const lines = new Map<string, LimitFunction>();
+  const inTurn = openKeyedLock();
   let hasRows = false;
 
   async function collect(): Promise<void> {
@@ -224,10 +224,7 @@ export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
     fields: Omit<NewJob, "request">,
     request: unknown,
   ): Promise<void> {
-    const key = `${fields.queue} ${fields.repository}`;
-    const line = lines.get(key) ?? pLimit(1);
-    lines.set(key, line);
-    await line(() =>
+    await inTurn(`${fields.queue} ${fields.repository}`, () =>
       member.persist(async () => {
         if (!open.has(fields.id)) return;
         job.stage = "sending";
@@ -236,7 +233,6 @@ export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
         loop.wake();
       }),
     ).catch((error: unknown) => job.settle({ kind: "failed", because: causeOf(error) }));
-    if (line.activeCount + line.pendingCount === 0) lines.delete(key);
   }
 
   const ask: AskWorker = (fields, request, signal) =>

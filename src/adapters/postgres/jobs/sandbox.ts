@@ -76,7 +76,7 @@ export function queuedSandbox(
   const trees = openTreeSender(place);
   const preparations = new LRUCache<string, string>({ max: preparationsMax });
   /** The worker that has each workspace's folder. */
-  const holders = new Map<string, string>();
+  const holders = new LRUCache<string, string>({ max: holdersMax });
   const withLock = openKeyedLock();
 
   const packProject = async (project: SandboxProject): Promise<PackedProject> => ({
@@ -152,8 +152,6 @@ export function queuedSandbox(
     const response = await perform<SandboxOutcome>(project, pack, signal, holder);
     if (response.kind !== "done") return response;
     if (name !== null && response.worker !== undefined) holders.set(name, response.worker);
-    const [oldest = ""] = holders.keys();
-    if (holders.size > holdersMax) holders.delete(oldest);
     return response.value;
   }
 

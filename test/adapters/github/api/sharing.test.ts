@@ -1,6 +1,6 @@
 // Identical reads share a request, but never one that began before them.
 import { expect, it } from "vitest";
-import { makeSharedReads } from "../../../../src/adapters/github/api/request.ts";
+import { makeSharedReads } from "../../../../src/engine/limits/queues.ts";
 import { until } from "../../../until.ts";
 
 function reading() {
