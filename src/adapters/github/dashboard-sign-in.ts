@@ -5,7 +5,7 @@ import type { SignIn } from "../../engine/dashboard-ports.ts";
 import { lastingError, OutsideError } from "../../engine/ports.ts";
 import { httpFetch } from "../http.ts";
 import { rateLimitMs, readFailure, shortMessage } from "./api/errors.ts";
-import { makeOctokit, sendInTime } from "./api/request.ts";
+import { makeOctokit, perPage, sendInTime } from "./api/request.ts";
 import { gitUrl } from "./repository/git-protocol.ts";
 
 interface Client {
@@ -13,7 +13,6 @@ interface Client {
   readonly secret: string;
 }
 
-const perPage = 100;
 const idsShape = z.array(z.object({ id: z.int() })).transform((all) => all.map(({ id }) => id));
 const grantShape = z.object({ access_token: z.string().optional(), error: z.string().optional() });
 

@@ -45,6 +45,7 @@ const remedy =
   "GitHub received an error and will be asked to redeliver; if the disk is full, free up space: " +
   "Quorum resumes automatically";
 
+const signatureForm = /^sha256=[0-9a-f]{64}$/;
 const headersShape = z.object({
   "x-github-delivery": z.string().regex(/^[A-Za-z0-9-]{1,100}$/),
   "x-github-event": z.string().regex(/^[a-z0-9_]{1,60}$/),
@@ -99,13 +100,12 @@ async function receiveDelivery(
 ): Promise<202 | 400 | 401 | 413> {
   if (Number(request.headers["content-length"] ?? 0) > bodyBytesMax) return 413;
   const signature = request.headers["x-hub-signature-256"];
-  const given = typeof signature === "string" ? signature : undefined;
   // A body of up to 25 MB is not even read without a well-formed signature.
-  if (given === undefined || !/^sha256=[0-9a-f]{64}$/.test(given)) return 401;
+  if (typeof signature !== "string" || !signatureForm.test(signature)) return 401;
   const raw = await readBody(request);
   if (raw === "too large") return 413;
   if (raw === "broken off") return 400;
-  if (!isSigned(raw, given, parts.secrets)) return 401;
+  if (!isSigned(raw, signature, parts.secrets)) return 401;
   const headers = headersShape.safeParse(request.headers);
   const payload = raw.toString("utf8");
   const body = parseObject(payload);
@@ -163,12 +163,8 @@ function refuseAndClose(response: ServerResponse, status: keyof typeof responseT
  * @param header the X-Hub-Signature-256 header, `sha256=` and 64 hex digits.
  * Source: GitHub docs, "Validating webhook deliveries".
  */
-export function isSigned(
-  body: Uint8Array,
-  header: string | undefined,
-  secrets: readonly string[],
-): boolean {
-  if (header === undefined || !/^sha256=[0-9a-f]{64}$/.test(header)) return false;
+export function isSigned(body: Uint8Array, header: string, secrets: readonly string[]): boolean {
+  if (!signatureForm.test(header)) return false;
   const given = Buffer.from(header.slice("sha256=".length), "hex");
   let signed = false;
   for (const secret of secrets) {

@@ -6,9 +6,10 @@ import { startsRunIn } from "../../../core/command/parse.ts";
 import { digest, type Instant } from "../../../core/kernel.ts";
 import { issueOf, runOfBranch } from "../../../core/run/names.ts";
 import { boxMarker } from "../../../core/decisions/run/boxes.ts";
-import type { Api } from "../api/request.ts";
+import { perPage, readPages, type Api } from "../api/request.ts";
 import { writtenText } from "../api/written-text.ts";
 import { readPullNow, type GraphqlClient } from "../repository/pull-record.ts";
+import { listIssueEvents } from "../repository/related-issues.ts";
 import { concernsQuorum } from "../trigger/message.ts";
 import { answerMarker } from "../trigger/reply.ts";
 import { readWebhook } from "../webhook/parse.ts";
@@ -257,7 +258,7 @@ export async function readLastEdit({ api, graph }: Pick<Parts, "api" | "graph">,
     shape: z.object({ issue: z.object({ lastEditedAt: z.string().nullable() }) }),
   });
   if (!edited.ok) return null;
-  const renamed = (await readEvents(api, 0, number)).findLast(({ event }) => event === "renamed");
+  const renamed = (await readRenames(api, number)).at(-1);
   return Math.max(renamed?.at ?? 0, Date.parse(edited.value.issue.lastEditedAt ?? "") || 0);
 }
 
@@ -325,16 +326,21 @@ const readComments = (api: Api, on: "issues" | "pulls", since: Instant): Promise
     (one) => (on === "issues" ? Date.parse(one.updated_at) : one.at),
   );
 
-/** Like readComments. @param issue only this one's events, which then lack `issue`. */
-export async function readEvents(api: Api, since: Instant, issue?: number): Promise<IssueEvent[]> {
-  const call = { phase: "read", doing: "reading new labels", shape: z.array(eventShape) } as const;
-  if (issue === undefined) {
-    const route = "GET /repos/{owner}/{repo}/issues/events";
-    return await readNewest(since, (page) => api.want({ ...call, route, parameters: page }));
-  }
-  const route = "GET /repos/{owner}/{repo}/issues/{issue_number}/events";
-  const all = await api.list({ ...call, route, parameters: { issue_number: issue } });
-  return all.filter(({ at }) => at >= since);
+/** Like readComments. */
+const readEvents = (api: Api, since: Instant): Promise<IssueEvent[]> =>
+  readNewest(since, (page) =>
+    api.want({
+      route: "GET /repos/{owner}/{repo}/issues/events",
+      doing: "reading new labels",
+      parameters: page,
+      shape: z.array(eventShape),
+    }),
+  );
+
+/** The changes of an issue's title, oldest first. Throws OutsideError. */
+export async function readRenames(api: Api, issue: number): Promise<IssueEvent[]> {
+  const events = await listIssueEvents(api, issue, "reading new labels", eventShape);
+  return events.filter(({ event }) => event === "renamed");
 }
 
 // The pull requests whose boxes may have been ticked. The job of a tick waits for the one that is
@@ -401,7 +407,7 @@ const itemOf = (
 // Reads the recent end of a list that a job polls. GitHub builds a page even to answer with 304,
 // so the usual poll asks for a short one.
 
-const [shortPage, fullPage, pagesMax] = [20, 100, 30];
+const shortPage = 20;
 
 /** Oldest first; at most the newest 3,000. @param read gives a page of the list, newest first. */
 async function readNewest<T extends { readonly at: Instant }>(
@@ -413,10 +419,5 @@ async function readNewest<T extends { readonly at: Instant }>(
     (await read({ per_page: size, page })).filter((one) => timeOf(one) >= since);
   const newest = await readRecent(shortPage, 1);
   if (newest.length < shortPage) return newest.toReversed();
-  const all: T[] = [];
-  for (let page = 1; page <= pagesMax; page += 1) {
-    all.push(...(await readRecent(fullPage, page)));
-    if (all.length < page * fullPage) break;
-  }
-  return all.toReversed();
+  return (await readPages((page) => readRecent(perPage, page))).toReversed();
 }

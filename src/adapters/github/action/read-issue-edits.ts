@@ -12,7 +12,7 @@ import type { GraphqlClient } from "../repository/pull-record.ts";
 import { handleIssueEdit } from "../trigger/edited-issue.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import type { IssueNow, RepositoryPlace } from "../webhook/payload.ts";
-import { readEvents } from "./read-commands-and-labels.ts";
+import { readRenames } from "./read-commands-and-labels.ts";
 
 interface Parts {
   readonly api: Api;
@@ -62,7 +62,7 @@ export async function findTrustedEditor(
 /** Newest first. Null stands for renames that GitHub does not show. */
 async function readRenamers({ api }: Parts, number: number, before: string, now: string) {
   if (before === now) return [];
-  const renames = (await readEvents(api, 0, number)).filter(({ event }) => event === "renamed");
+  const renames = await readRenames(api, number);
   const first = renames.findLastIndex(({ rename }) => rename?.from === before);
   if (first < 0 || renames.at(-1)?.rename?.to !== now) return [null];
   return renames

@@ -17,7 +17,7 @@ import {
   toOutsideError,
 } from "./errors.ts";
 import * as answers from "./responses.ts";
-import { sendInTime } from "./request.ts";
+import { perPage, readPages, sendInTime } from "./request.ts";
 import {
   phasePermissions,
   repositoryShape,
@@ -75,19 +75,11 @@ function missingPermissionsText(granted: Readonly<Record<string, string>>): stri
   return missing.map((one) => one.join("=")).join(", ");
 }
 
-export const perPage = 100;
-const pagesMax = 30;
-
-type Send = <T>(
-  route: string,
-  authorization: string,
-  parameters: object,
-  shape: z.ZodType<T>,
-) => Promise<{ readonly data: T; readonly link: string }>;
+type Send = ReturnType<typeof makeSend>;
 
 const makeSend =
-  (octokit: Octokit, clock: Clock): Send =>
-  async (route, authorization, parameters, shape) => {
+  (octokit: Octokit, clock: Clock) =>
+  async <T>(route: string, authorization: string, parameters: object, shape: z.ZodType<T>) => {
     const doing = `asking for ${route}`;
     try {
       const headers = { authorization };
@@ -101,16 +93,6 @@ const makeSend =
       throw toOutsideError(readFailure(error), doing, false, clock.now());
     }
   };
-
-export async function readPages<T>(read: (page: number) => Promise<readonly T[]>): Promise<T[]> {
-  const all: T[] = [];
-  for (let page = 1; page <= pagesMax; page += 1) {
-    const items = await read(page);
-    all.push(...items);
-    if (items.length < perPage) break;
-  }
-  return all;
-}
 
 /** Only the cursor is taken from a Link header, so the app's token goes to no other address. */
 function nextCursor(link: string): string | null {

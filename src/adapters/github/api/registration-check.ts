@@ -7,9 +7,8 @@ import { httpFetch } from "../../http.ts";
 import { accountName, isAmong, ownerShape, type Accounts } from "../accounts.ts";
 import { events, permissions as manifestPermissions } from "../app-manifest.ts";
 import type { GithubSettings } from "../settings.ts";
-import { perPage, readPages } from "./app.ts";
 import { readFailure } from "./errors.ts";
-import { makeOctokit, sendInTime } from "./request.ts";
+import { makeOctokit, perPage, readPages, sendInTime } from "./request.ts";
 import { makeTokens } from "./tokens.ts";
 
 /**

@@ -85,7 +85,7 @@ export interface Api {
   listIfPermitted<T>(call: PlainCall<readonly T[]>): Promise<readonly T[]>;
 }
 
-const perPage = 100;
+export const perPage = 100;
 const pagesMax = 30;
 const triesMax = 3;
 /** How long GitHub may take to accept a new token everywhere. */
@@ -332,6 +332,17 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
     wait: (ms) => wait(clock, ms),
     isShortOfWrites: () => rateLimit.isShort(),
   };
+}
+
+/** The pages of a list up to the first that is not full, but at most 30. */
+export async function readPages<T>(read: (page: number) => Promise<readonly T[]>): Promise<T[]> {
+  const all: T[] = [];
+  for (let page = 1; page <= pagesMax; page += 1) {
+    const items = await read(page);
+    all.push(...items);
+    if (items.length < perPage) break;
+  }
+  return all;
 }
 
 async function readAllPages<T>(call: Api["call"], one: Call<readonly T[]>): Promise<readonly T[]> {

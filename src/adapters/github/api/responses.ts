@@ -57,15 +57,14 @@ export const pulls = z.array(pull);
 
 export const merged = z.object({ sha: shaText, merged: z.boolean() });
 
-export const reviews = z.array(
-  z.object({
-    id: z.number(),
-    user,
-    state: z.string(),
-    commit_id: z.string().nullable(),
-    body: writtenText.nullish(),
-  }),
-);
+export const review = z.object({
+  id: z.number(),
+  user,
+  state: z.string(),
+  commit_id: z.string().nullable(),
+  body: writtenText.nullish(),
+  submitted_at: z.string().nullish(),
+});
 
 const checkRun = z.object({
   id: z.number(),

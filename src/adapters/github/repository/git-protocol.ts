@@ -294,7 +294,7 @@ export interface ListedFile {
 }
 
 /** Linux's PATH_MAX: git cannot check out a longer path. */
-const pathCharsMax = 4096;
+export const pathCharsMax = 4096;
 /** A few tree objects that repeat each other can describe billions of entries. */
 const entriesPerFileMax = 20;
 

@@ -19,6 +19,7 @@ import {
   gitFetch,
   modeOfBits,
   objectNotSentError,
+  pathCharsMax,
   treeEntriesOf,
   type GitPack,
 } from "./git-protocol.ts";
@@ -125,7 +126,6 @@ type PackedCommit = NonNullable<ReturnType<typeof parseCommit>>;
 
 /** A few tree objects that repeat each other can describe billions of entries. */
 const entriesMax = 3_000_000;
-const pathCharsMax = 4096;
 const filesMax = 200_000;
 
 /** Null if the pack lacks it. Source: Pro Git, "Git Objects". */
@@ -199,7 +199,7 @@ const commitsShape = z.array(
   }),
 );
 
-/** @param url the repository's web address. */
+/** A run starts also where GitHub refuses to answer. @param url the repository's web address. */
 export function makeHistory(
   api: Api,
   identity: () => Promise<BotIdentity>,
@@ -207,15 +207,14 @@ export function makeHistory(
 ): Required<Pick<Repository, "history" | "author">> {
   return {
     async history(head) {
-      const found = await unlessRefused(
-        [],
-        api.want({
+      const found = await api
+        .want({
           route: "GET /repos/{owner}/{repo}/commits",
           doing: "reading the history of the base branch",
           parameters: { sha: head, per_page: historyMax },
           shape: commitsShape,
-        }),
-      );
+        })
+        .catch(ifLasting(() => []));
       return found.map(({ commit: { message, author }, parents }) => ({
         message,
         author: author?.name ?? "",
@@ -224,20 +223,15 @@ export function makeHistory(
     },
     async author() {
       const { login } = await identity();
-      const account = await unlessRefused(
-        null,
-        api.want({
+      const account = await api
+        .want({
           route: "GET /users/{username}",
           doing: "reading Quorum's own account",
           parameters: { username: login },
           shape: z.object({ id: z.number() }),
-        }),
-      );
+        })
+        .catch(ifLasting(() => null));
       return account && noreplyAddress({ id: account.id, login }, url);
     },
   };
 }
-
-/** A run starts also where GitHub refuses to answer. */
-const unlessRefused = <T, Else>(otherwise: Else, answer: Promise<T>): Promise<T | Else> =>
-  answer.catch(ifLasting(() => otherwise));

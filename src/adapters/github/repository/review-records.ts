@@ -11,7 +11,7 @@ export const listReviews = (api: Api, pull: number) =>
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews",
     doing: `reading the reviews of pull request #${pull}`,
     parameters: { pull_number: pull },
-    shape: z.array(answers.reviews.element.extend({ submitted_at: z.string().nullish() })),
+    shape: z.array(answers.review),
   });
 
 const postShape = z.object({

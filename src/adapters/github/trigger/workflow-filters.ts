@@ -66,14 +66,11 @@ function routeOf(all: readonly Triggers[], config: Config, branches: Branches): 
 export const startsAfterMerge = (tree: Tree, { base, line, unit }: Branches): boolean =>
   [...workflowsOf(tree).values()].some((on) => {
     if (pushStarts(on, unit)) return false;
-    const pulls = ["pull_request", "pull_request_target"].flatMap(
-      (one) => filtersOf(on, one) ?? [],
-    );
     const startsLater = (read: Filters): boolean =>
       passesBranchFilter(read, line)
         ? (read.types?.includes("closed") ?? false)
         : passesBranchFilter(read, base);
-    return pushStarts(on, line) || pulls.some(startsLater);
+    return pushStarts(on, line) || pullFiltersOf(on).some(startsLater);
   });
 
 /** The paths of the workflows that name secrets, and start on a run's code before its review. */
@@ -98,10 +95,9 @@ export function workflowsWithSecrets(tree: Tree, branches: Branches): readonly s
 const followedShape = z.object({ workflow_run: z.object({ workflows: nameList }) });
 
 function startsBeforeReview(on: Triggers, { base, line, unit }: Branches): boolean {
-  const pulls = ["pull_request", "pull_request_target"].flatMap((one) => filtersOf(on, one) ?? []);
   const opens = ["opened", "synchronize", "reopened", "ready_for_review"];
   const startsOn = (branch: string, events: readonly string[]): boolean =>
-    pulls.some(
+    pullFiltersOf(on).some(
       (read) =>
         passesBranchFilter(read, branch) &&
         (read.types ?? opens).some((one) => events.includes(one)),
@@ -194,6 +190,9 @@ function filtersOf(on: Triggers, event: string): Filters | undefined {
   if (!Object.hasOwn(on, event)) return undefined;
   return filters.safeParse(on[event] ?? {}).data;
 }
+
+const pullFiltersOf = (on: Triggers): readonly Filters[] =>
+  ["pull_request", "pull_request_target"].flatMap((event) => filtersOf(on, event) ?? []);
 
 function passesBranchFilter(read: Filters, branch: string): boolean {
   if (read.branches !== undefined) return admitsBranch(read.branches, branch);
