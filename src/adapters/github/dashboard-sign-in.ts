@@ -2,7 +2,7 @@
 // Source: GitHub docs, "Generating a user access token for a GitHub App".
 import { z } from "zod";
 import type { SignIn } from "../../engine/dashboard-ports.ts";
-import { lastingError, OutsideError } from "../../engine/ports.ts";
+import { lastingError, passingError } from "../../engine/ports.ts";
 import { httpFetch } from "../http.ts";
 import { rateLimitMs, readFailure, shortMessage } from "./api/errors.ts";
 import { makeOctokit, perPage, sendInTime } from "./api/request.ts";
@@ -87,5 +87,5 @@ function throwSignInError(error: unknown): never {
   const { status, code } = readFailure(error);
   const what =
     status === null ? `gave no usable response (${code ?? "unknown"})` : `answered ${status}`;
-  throw new OutsideError(`GitHub ${what}`, { outcome: "none" });
+  throw passingError(`GitHub ${what}`);
 }

@@ -11,6 +11,7 @@ import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
 import {
   OutsideError,
+  passingError,
   type Clock,
   type Journal,
   type Model,
@@ -116,7 +117,7 @@ export async function runJob(parts: JobParts): Promise<JobEnding> {
     if (!dispatched.ok) ending = dispatched.error;
   }
   const { failures } = job.requests;
-  if (failures.length > 0) throw new OutsideError(failures.join("\n"), { outcome: "none" });
+  if (failures.length > 0) throw passingError(failures.join("\n"));
   return ending;
 }
 

@@ -8,7 +8,7 @@ import type {
   Limits,
   RateWindow,
 } from "../../../engine/limits/rates-and-pauses.ts";
-import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import { OutsideError, passingError, type Clock } from "../../../engine/ports.ts";
 import { wait } from "../../../engine/wait.ts";
 
 export type Pacing = Readonly<typeof defaultPacing>;
@@ -65,7 +65,7 @@ export function makeRateLimit(
     async write<T>(job: () => Promise<T>, repository?: number): Promise<T> {
       const entry = await limit.enter({ repository });
       if (entry.kind === "tooFar") throw rateLimitError(entry.waitMs);
-      if (entry.kind === "ended") throw new OutsideError(entry.because, { outcome: "none" });
+      if (entry.kind === "ended") throw passingError(entry.because);
       writes += 1;
       try {
         return await job();
@@ -107,7 +107,7 @@ export const allowanceRule = (window: RateWindow): LimitRule => ({
 /** Counts one write. @returns false if the allowance is used up. Throws OutsideError. */
 export async function spendAllowance(limit: Limit, repository: number): Promise<boolean> {
   const entry = await limit.enter({ repository });
-  if (entry.kind === "ended") throw new OutsideError(entry.because, { outcome: "none" });
+  if (entry.kind === "ended") throw passingError(entry.because);
   if (entry.kind === "slot") entry.leave();
   return entry.kind === "slot";
 }

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { ok, type Instant, type Result } from "../../../core/kernel.ts";
 import { issueOf, runOfBranch } from "../../../core/run/names.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { passingError } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import { isWrittenBy, listIssueComments, type BotIdentity } from "./comments.ts";
@@ -95,7 +95,7 @@ export function makeThreads(
     async linkedPulls(issue) {
       const found = await listClosingPulls(api, graph, issue);
       if (found.ok) return found.value;
-      throw new OutsideError(`GitHub does not say what closed #${issue}`, { outcome: "none" });
+      throw passingError(`GitHub does not say what closed #${issue}`);
     },
     async ownPulls(issue) {
       const doing = `looking for open pull requests for #${issue}`;

@@ -10,11 +10,11 @@ import { plain } from "../../../core/report/markdown.ts";
 import { isOwnBranch, requireOwnBranch } from "../../../core/run/names.ts";
 import {
   lastingError,
-  OutsideError,
   passingError,
+  type OutsideError,
   type Repository,
 } from "../../../engine/ports.ts";
-import { shortMessage } from "../api/errors.ts";
+import { retryError, shortMessage } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import { fastForward, readHead } from "./branches-and-pushes.ts";
@@ -93,7 +93,7 @@ async function findEarlyResult(
   if (pull.merged_at === null) return null;
   const commit = await readMergeCommit(api, pull);
   if (commit !== null) return ok(commit);
-  throw new OutsideError("GitHub does not name the merge commit yet", { outcome: "none" });
+  throw passingError("GitHub does not name the merge commit yet");
 }
 
 async function mergeByAllowedMethod(
@@ -212,14 +212,9 @@ const lagMessage = /not mergeable|required status check/i;
 
 /** For a refusal although GitHub does not show the pull request as blocked. */
 function unmergeableError(pull: number, words: string): OutsideError {
-  const lasting = !lagMessage.test(words);
-  return new OutsideError(
-    `GitHub does not merge pull request #${pull} (${words}). ` +
-      (lasting
-        ? "Satisfy the repository's rules, then comment `/quorum retry`."
-        : "Quorum retries automatically."),
-    { outcome: "none", lasting },
-  );
+  const what = `GitHub does not merge pull request #${pull} (${words}).`;
+  if (lagMessage.test(words)) return retryError(what);
+  return lastingError(`${what} Satisfy the repository's rules, then comment \`/quorum retry\`.`);
 }
 
 /** The number in `fix(#7): …` or `[#7] …` closes nothing, so it stays whole. */

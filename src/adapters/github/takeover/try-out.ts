@@ -6,7 +6,7 @@ import { dirname, extname, join } from "node:path";
 import { packageFile } from "../../../core/package-files.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../../core/tree.ts";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { passingError } from "../../../engine/ports.ts";
 import type { RunEvents } from "./validate-runs.ts";
 
 /** @returns for each run why it cannot be folded, or null. Throws OutsideError. */
@@ -43,9 +43,7 @@ async function tryOutInOneJob(
   const [ready, ...lines] = "output" in outcome ? outcome.output.split("\n").slice(0, -1) : [];
   if (ready === "ready") return lines.map((line) => line || null);
   const because = "because" in outcome ? outcome.because : "Its program did not start.";
-  throw new OutsideError(`The sandbox could not check the journal. ${because}`, {
-    outcome: "none",
-  });
+  throw passingError(`The sandbox could not check the journal. ${because}`);
 }
 
 const program = packageFile("src/adapters/github/takeover/try-out-program.ts");

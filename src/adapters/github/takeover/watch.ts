@@ -5,7 +5,7 @@ import type { Instant, Sha } from "../../../core/kernel.ts";
 import { isOwnBranch, type RepositoryRef } from "../../../core/run/names.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
-import { ifLasting, OutsideError } from "../../../engine/ports.ts";
+import { ifLasting, OutsideError, passingError } from "../../../engine/ports.ts";
 import { journalRef } from "../action/journal-ref.ts";
 import { readRefs } from "../repository/git-push.ts";
 import { Denied } from "../api/errors.ts";
@@ -143,7 +143,7 @@ function makeSettler(parts: TakeoverParts) {
     const known = all.get(id) ?? {};
     all.set(id, known);
     const job = turns(String(id), async () => {
-      if (isOver) throw new OutsideError("The App is stopping.", { outcome: "none" });
+      if (isOver) throw passingError("The App is stopping.");
       const standing = await inspectRepository(
         { ...parts, place, known, inTurn, isOver: () => isOver },
         need,

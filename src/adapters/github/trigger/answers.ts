@@ -6,7 +6,7 @@ import type { EventOf } from "../../../core/run/event.ts";
 import { issueOf, type RunId } from "../../../core/run/names.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { passingError } from "../../../engine/ports.ts";
 import { wait } from "../../../engine/wait.ts";
 import { announceFollowUp } from "../../../core/decisions/report/understood.ts";
 import {
@@ -63,7 +63,7 @@ const stopFor = ({ at, by, key }: EventOf<"chosen">): EventOf<"stopped"> => ({
 /** Throws OutsideError when the process or job ends first, which leaves the work to the next. */
 export async function pause({ clock, ended }: TriggerContext, ms: number): Promise<void> {
   if (!ended?.aborted) await wait(clock, ms, ended);
-  if (ended?.aborted) throw new OutsideError("Quorum is stopping.", { outcome: "none" });
+  if (ended?.aborted) throw passingError("Quorum is stopping.");
 }
 
 const pollsMax = 30;
@@ -94,5 +94,5 @@ export async function readCurrentRuns(
     const all = await read();
     if (all.some((run) => run.started.run === open.started.run && isOver(run))) return all;
   }
-  throw new OutsideError(`The run has not seen the merge of #${pull} yet.`, { outcome: "none" });
+  throw passingError(`The run has not seen the merge of #${pull} yet.`);
 }

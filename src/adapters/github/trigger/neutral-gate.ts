@@ -20,6 +20,7 @@ import type { Limit } from "../../../engine/limits/rates-and-pauses.ts";
 import type { Log } from "../../../engine/log.ts";
 import {
   OutsideError,
+  passingError,
   type CheckDraft,
   type Clock,
   type Repository,
@@ -73,7 +74,7 @@ export function makeNeutralGates(parts: GateParts, limits = localLimits(parts.cl
       if (check) await parts.repository(ref).checkOnce({ ...check, head });
       const draft = copyResult(own, gateName, pull);
       if (!draft && isJudgedByLiveRun(parts, pull)) {
-        throw new OutsideError("GitHub does not show the unit's gate yet", { outcome: "none" });
+        throw passingError("GitHub does not show the unit's gate yet");
       }
       if (!draft && !(await isRequired(ref, pull.base, 0))) return "no gate required";
       const gate = draft ?? unjudgedGateOf(parts, { ...pull, head });

@@ -18,7 +18,7 @@ import {
 import { journalFormat, type Actor, type Started } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
-import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
+import { passingError, type CheckDraft } from "../../../engine/ports.ts";
 import type { CheckedPull } from "../../../features/check/model.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import { atLeast } from "../api/user-access.ts";
@@ -110,7 +110,7 @@ export function makePullChecks(
       const pull = await readPullNow(context.api(place.repository), number);
       const isBehind = hint && pull.head !== hint.head && pull.updatedAt <= hint.updatedAt;
       if (isBehind && context.clock.now() < hint.updatedAt + lagMs) {
-        throw new OutsideError(`GitHub still shows an older #${number}.`, { outcome: "none" });
+        throw passingError(`GitHub still shows an older #${number}.`);
       }
       const last = await readLastCheck(context, place, number);
       const isCurrent =

@@ -8,7 +8,7 @@ import {
 import { mayBeMisplaced, misplacedNotes, settingsPaths } from "../../../core/config/file.ts";
 import { settingsReport } from "../../../core/report/settings.ts";
 import { isOwnBranch, type RepositoryRef } from "../../../core/run/names.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { passingError } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import { settingsCheck, type OwnChecks } from "../repository/ci-and-own-checks.ts";
 import { readSharedFiles, readSmallFiles } from "../repository/tree.ts";
@@ -62,9 +62,7 @@ export async function checkSettings(parts: Parts, pull: OpenPullHead, number: nu
     const files = await atHead(paths);
     const listed = changed.filter((one) => stemOf(one) === stem && one.status !== "removed");
     if (listed.some(({ filename }) => !files.has(filename))) {
-      throw new OutsideError(`GitHub does not show the settings of #${number} yet`, {
-        outcome: "none",
-      });
+      throw passingError(`GitHub does not show the settings of #${number} yet`);
     }
     results.push(await resolveSettings(files, shared, paths));
   }
