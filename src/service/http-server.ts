@@ -43,7 +43,6 @@ export async function openServer(
           clearTimeout(late);
           resolve();
         });
-        server.closeIdleConnections();
       }),
   };
 }

@@ -189,16 +189,14 @@ function countModel({ add }: Meter, given: Model, names: readonly string[]): Mod
   };
 }
 
-function countSandbox({ add }: Meter, given: Sandbox): Sandbox {
-  async function count<T>(kind: string, work: () => Promise<T>, of: (result: T) => string) {
+const countSandbox = ({ add }: Meter, given: Sandbox): Sandbox =>
+  observedSandbox(given, async (kind, work, of) => {
     const seconds = stopwatch();
     const result = await work();
     add("quorum_sandbox_jobs_total", { kind, outcome: of(result) });
     add("quorum_sandbox_job_seconds", { kind }, seconds());
     return result;
-  }
-  return observedSandbox(given, count);
-}
+  });
 
 function countJournal({ add }: Meter, given: Journal): Journal {
   const failed = (error: unknown): never => {

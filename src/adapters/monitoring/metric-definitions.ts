@@ -127,23 +127,21 @@ type Table = typeof metricDefinitions;
 type Labels = Readonly<Record<string, string>>;
 type LabelsOf<N extends keyof Table> = Readonly<Record<keyof Table[N]["labels"], string>>;
 
-export interface Meter {
-  /**
-   * Adds to a counter or a gauge, or observes a value in a histogram. A label's value that the
-   * table does not list becomes `other`.
-   */
-  readonly add: <N extends keyof Table>(name: N, labels: LabelsOf<N>, value?: number) => void;
-  /** Clears the gauges, lets `fill` add to them, and returns all metrics in the text format. */
-  text(fill: () => void): Promise<string>;
-}
+export type Meter = ReturnType<typeof openMeter>;
 
-export function openMeter(): Meter {
+export function openMeter() {
   const registry = new Registry();
   const rows = Object.entries<MetricRow>(metricDefinitions);
   const metrics = new Map(rows.map(([name, row]) => [name, createMetric(name, row, registry)]));
   return {
-    add: (name, labels, value = 1) => metrics.get(name)?.add(labels, value),
-    async text(fill) {
+    /**
+     * Adds to a counter or a gauge, or observes a value in a histogram. A label's value that the
+     * table does not list becomes `other`.
+     */
+    add: <N extends keyof Table>(name: N, labels: LabelsOf<N>, value = 1): void =>
+      metrics.get(name)?.add(labels, value),
+    /** Clears the gauges, lets `fill` add to them, and returns all metrics in the text format. */
+    async text(fill: () => void) {
       // Node's metrics start timers, which a process that nobody scrapes does not need.
       if (!registry.getSingleMetric("nodejs_version_info")) {
         collectDefaultMetrics({ register: registry });

@@ -7,12 +7,7 @@ import { parseSnapshot, takeSnapshot, type RunSnapshot } from "../../core/run/sn
 import { parseRecord } from "../../engine/journal/archive.ts";
 import { chainStart, recordHash, type StoredRecord } from "../../engine/journal/chain.ts";
 import { foldJournal, NotLoaded } from "../../engine/journal/fold.ts";
-import {
-  lastingError,
-  OutsideError,
-  type ConversationStore,
-  type Journal,
-} from "../../engine/ports.ts";
+import { lastingError, type ConversationStore, type Journal } from "../../engine/ports.ts";
 import { redactedEvent } from "../../engine/secrets.ts";
 import type { Database, Query } from "./database.ts";
 import { shardOf, shards } from "./schema.ts";
@@ -164,8 +159,6 @@ export function openJournal(parts: ShardParts): Journal & ShardedStore {
 }
 
 function* parseAllRecords({ id, version }: Entry, records: readonly RecordRow[], database: string) {
-  const damaged = (what: string): OutsideError =>
-    lastingError(`the journal in ${database} is damaged: ${what}. Restore it from a backup`);
   let count = 0;
   for (const record of records) {
     const events = parseRecord(record.body);
@@ -174,7 +167,8 @@ function* parseAllRecords({ id, version }: Entry, records: readonly RecordRow[],
     yield events;
   }
   if (count !== version) {
-    throw damaged(`of ${version} events of the run ${id} only ${count} are there`);
+    const what = `of ${version} events of the run ${id} only ${count} are there`;
+    throw lastingError(`the journal in ${database} is damaged: ${what}. Restore it from a backup`);
   }
 }
 

@@ -7,14 +7,7 @@ import type { Member } from "./worker-lease.ts";
 /** Writes many rows with few statements. */
 type Statement<Row> = (query: Query, rows: readonly Row[]) => Promise<unknown>;
 
-export interface Writer {
-  /** @returns a function that queues one row for the statement. */
-  table<Row>(statement: Statement<Row>): (row: Row, bytes?: number) => void;
-  /** Queues a single statement. */
-  write(sql: string, values: readonly unknown[]): void;
-  /** Resolves when all that was queued is committed. Rejects once the lease is lost. */
-  flush(): Promise<void>;
-}
+export type Writer = Awaited<ReturnType<typeof openWriter>>;
 
 interface Batch {
   /** The rows of each table, in the order of each table's first row. */
@@ -32,7 +25,7 @@ const batchBytesMax = 8_000_000;
  * The row in quorum.writer counts the batches. It tells whether a commit with an unknown outcome
  * happened, and its lock keeps the worker from being deleted in the middle of one.
  */
-export async function openWriter(db: Database, member: Member, log: Log): Promise<Writer> {
+export async function openWriter(db: Database, member: Member, log: Log) {
   const create = "insert into quorum.writer values ($1, 0) on conflict do nothing";
   await member.persist(() => db.query(create, [member.id]));
   const waiting: Batch[] = [];
@@ -83,8 +76,12 @@ export async function openWriter(db: Database, member: Member, log: Log): Promis
   }
 
   return {
-    table: (statement) => tableOf(open, statement),
-    write: (sql, values) => void open().parts.set({}, (query) => query(sql, values)),
+    /** @returns a function that queues one row for the statement. */
+    table: <Row>(statement: Statement<Row>) => tableOf(open, statement),
+    /** Queues a single statement. */
+    write: (sql: string, values: readonly unknown[]): void =>
+      void open().parts.set({}, (query) => query(sql, values)),
+    /** Resolves when all that was queued is committed. Rejects once the lease is lost. */
     flush() {
       // One batch takes the writes of this turn of the event loop.
       if (waiting.length > 0) setImmediate(() => void send());

@@ -11,19 +11,18 @@ import * as answers from "../api/responses.ts";
 const descriptionCharsMax = 140;
 
 /**
- * Throws OutsideError, but does nothing where the workflow lacks `statuses: write`.
- * @param isNewest whether the draft is of the commit's newest check run of that name.
+ * @returns a function that throws OutsideError, but does nothing where the workflow lacks
+ *   `statuses: write`. `isNewest` says whether the draft is of the commit's newest check run of
+ *   that name.
  */
-type RepeatAsStatus = (draft: CheckDraft, isNewest: () => Promise<boolean>) => Promise<void>;
-
 export function makeStatusRepeater(
   api: Api,
   listStatuses: (head: Sha) => Promise<readonly answers.Status[]>,
-): RepeatAsStatus {
+) {
   /** What this job knows of each status, which a read may not show yet. */
   const known = new LRUCache<string, string>({ max: 500 });
   let isPermitted = true;
-  return async (draft, isNewest) => {
+  return async (draft: CheckDraft, isNewest: () => Promise<boolean>): Promise<void> => {
     const { head, name: context } = draft;
     const status = { state: stateOf(draft), description: descriptionOf(draft) };
     const [key, wanted] = [`${head} ${context}`, JSON.stringify(status)];

@@ -15,20 +15,7 @@ import { redactedEvent, redactWritten } from "../../../engine/secrets.ts";
 import type { RefSnapshot } from "../repository/git-push.ts";
 import { journalRef, startOverText, type JournalRef } from "./journal-ref.ts";
 
-/**
- * Each save adds one file to a run's folder, `runs/<repository>/<number>.<run>/`: `<events before
- * it>.jsonl`, and `ended` when the run is over.
- */
-export interface RunFiles {
-  /** `all` and `read` know only the runs that were loaded. */
-  readonly journal: Omit<Journal, "flush">;
-  /** Loads the matching runs, and the parents and children of live ones. Throws OutsideError. */
-  load(wanted: (run: RunId, about: { ended: boolean; newer: number }) => boolean): Promise<void>;
-  /** The files for what was appended since the last call, by path; null removes one. */
-  takeUnsaved(): Map<string, string | null>;
-  /** Whether events are unsaved. Conversations cause no save, and go with the next one. */
-  hasUnsaved(): boolean;
-}
+export type RunFiles = ReturnType<typeof openRunFiles>;
 
 interface KeptRun {
   readonly folder: string;
@@ -42,16 +29,23 @@ interface KeptRun {
   ended: "no" | "unsaved" | "saved";
 }
 
+/**
+ * Each save adds one file to a run's folder, `runs/<repository>/<number>.<run>/`: `<events before
+ * it>.jsonl`, and `ended` when the run is over.
+ */
 export function openRunFiles(
   ref: Pick<JournalRef, "read">,
   snapshot: RefSnapshot | null,
   repository: number,
-): RunFiles {
+) {
   const runs = indexRuns(snapshot, repository);
   const unsaved = new Set<KeptRun>();
   const conversations = openConversationFiles(ref, snapshot, (id) => runs.get(id)?.ended === "no");
   const journal = journalOver(runs, unsaved, repository);
-  const load: RunFiles["load"] = async (wanted) => {
+  /** Loads the matching runs, and the parents and children of live ones. Throws OutsideError. */
+  const load = async (
+    wanted: (run: RunId, about: { ended: boolean; newer: number }) => boolean,
+  ): Promise<void> => {
     const missing = [...runs]
       .filter(([id, { ended }], i) =>
         wanted(id, { ended: ended !== "no", newer: runs.size - 1 - i }),
@@ -64,16 +58,19 @@ export function openRunFiles(
     await load((id) => related.has(issueOf(id)));
   };
   return {
+    /** `all` and `read` know only the runs that were loaded. */
     journal: {
       ...journal,
       conversations: conversations.store,
-      end(run) {
+      end(run: RunId) {
         journal.end(run);
         conversations.removeAll(run);
       },
     },
     load,
+    /** Whether events are unsaved. Conversations cause no save, and go with the next one. */
     hasUnsaved: () => unsaved.size > 0,
+    /** The files for what was appended since the last call, by path; null removes one. */
     takeUnsaved() {
       const files = conversations.takeUnsaved();
       for (const kept of unsaved) {
@@ -125,7 +122,7 @@ function journalOver(runs: Map<RunId, KeptRun>, unsaved: Set<KeptRun>, repositor
       kept.ended = "unsaved";
       unsaved.add(kept);
     },
-  } satisfies Omit<RunFiles["journal"], "conversations">;
+  } satisfies Omit<Journal, "flush" | "conversations">;
 }
 
 const unloadedRun = (folder: string): KeptRun => ({

@@ -1,19 +1,12 @@
 // The reviews of a pull request: the latest decision of each person who may decide here.
 import { digest, type Sha } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
-import type { PullState } from "../../../engine/ports.ts";
 import { isBareSummary, isCourtesy } from "../../../core/review-comments/model/thanks-and-lgtm.ts";
 import type { Api } from "../api/request.ts";
 import { hasWriteAccess } from "../api/user-access.ts";
 import { listComments, listReviews } from "./review-records.ts";
 
-export type ReviewReader = (
-  pull: number,
-  head: Sha,
-  hasComments: boolean,
-) => Promise<
-  Pick<PullState, "changesRequestedBy" | "approvedBy" | "approvedAt" | "reviews" | "botReview">
->;
+export type ReviewReader = ReturnType<typeof makeReviews>;
 
 interface LatestReview {
   readonly id: number;
@@ -27,7 +20,7 @@ interface LatestReview {
  * Reviews of people without write access count neither way: on a public repository anybody may
  * review. A bot's request for changes blocks, its approval does not count.
  */
-export function makeReviews(api: Api): ReviewReader {
+export function makeReviews(api: Api) {
   /** Approvals that did not count. Asking again at every poll would let anybody cost requests. */
   const refused = new Set<number>();
   const counts = async ({ id, by }: LatestReview): Promise<boolean> => {
@@ -37,7 +30,7 @@ export function makeReviews(api: Api): ReviewReader {
     refused.add(id);
     return false;
   };
-  return async (pull, head, hasComments) => {
+  return async (pull: number, head: Sha, hasComments: boolean) => {
     const reviews = await listReviews(api, pull);
     const latest = new Map<number, LatestReview>();
     for (const { id, user, state, commit_id: commit } of reviews.toSorted((a, b) => a.id - b.id)) {

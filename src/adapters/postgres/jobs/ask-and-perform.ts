@@ -101,20 +101,15 @@ export function serveQueue<Request>(queue: Queue, performer: Performer<Request>,
   };
 }
 
-/** Repeats a step when it is woken and at intervals, one at a time, while the lease holds. */
-interface Loop {
-  /** The step begins once more after this call. */
-  readonly wake: () => void;
-  /** Resolves when the last step has ended. */
-  stop(): Promise<void>;
-}
-
-/** @param payloads the notifications that wake it. */
+/**
+ * Repeats a step when it is woken and at intervals, one at a time, while the lease holds.
+ * @param payloads the notifications that wake it.
+ */
 export function openLoop(
   { db, member, log }: QueueWorker,
   { everyMs, payloads = [] }: { readonly everyMs: number; readonly payloads?: readonly string[] },
   step: () => Promise<void>,
-): Loop {
+) {
   let running: Promise<void> | null = null;
   let [isWoken, isStopped] = [false, false];
 
@@ -123,6 +118,7 @@ export function openLoop(
     log[isOutage ? "debug" : "error"]({ because: causeOf(error) }, "the job queue failed");
   }
 
+  /** The step begins once more after this call. */
   function wake(): void {
     isWoken = running !== null;
     if (isWoken || isStopped) return;
@@ -140,6 +136,7 @@ export function openLoop(
     if (payload === null || payloads.includes(payload)) wake();
   });
 
+  /** Resolves when the last step has ended. */
   async function stop(): Promise<void> {
     isStopped = true;
     clearInterval(timer);
@@ -259,7 +256,7 @@ export function openAsking(queue: Queue, pollMs: number, abortMs: number) {
     });
 
   member.lost.addEventListener("abort", () => open.forEach(giveUp));
-  return { ask, stop: () => loop.stop() };
+  return { ask, stop: loop.stop };
 }
 
 const giveUp = (job: OpenJob): void =>
