@@ -2,7 +2,7 @@
 // sentences. Every number, call and result in it comes from the run's events.
 import type { Answer } from "../../src/core/election/election.ts";
 import type { Fault } from "../../src/core/election/examination.ts";
-import { blockingIn } from "../../src/core/election/findings.ts";
+import { blockingIn, correctedIn } from "../../src/core/election/findings.ts";
 import { many } from "../../src/core/report/numbers.ts";
 import { answerSummary } from "../../src/core/report/terminal/live.ts";
 import type { Event, EventOf } from "../../src/core/run/event.ts";
@@ -57,7 +57,7 @@ function voteText(answer: Answer): string {
 
 /** Null for an agent who has corrected nothing. */
 function findingText(agent: string, answer: Answer): string | null {
-  const faults = answer.kind === "code" ? (answer.examination?.faults ?? []) : [];
+  const faults = answer.kind === "code" ? correctedIn(answer.examination) : [];
   if (faults.length === 0) return null;
   const what = faults[1] ? `${faults.length} faults, corrects them` : "a fault, corrects it";
   const found = `${agent} finds ${what}, and adds a test`;

@@ -1,5 +1,6 @@
 // The few events that tell the demo's story. `quorum replay` shows all of them.
 import { flat } from "../../src/core/report/markdown.ts";
+import { correctedIn } from "../../src/core/election/findings.ts";
 import { eventLine } from "../../src/core/report/terminal/live.ts";
 import { electedText, many } from "../../src/core/report/numbers.ts";
 import { hasLostVote } from "../../src/core/election/outcome.ts";
@@ -43,7 +44,7 @@ function electionText(run: Run, i: number): string | null {
   if (isFollowUp(run, i)) return `${name}: ${electedText(won)}`;
   return withDetails(
     `${name}: ${many(won.samples, "solution")}, one ${electedText(won)}`,
-    (won.examined?.faults ?? []).map(({ says }) => `corrected first: ${flat(says)}`),
+    correctedIn(won.examined).map(({ says }) => `corrected first: ${flat(says)}`),
   );
 }
 

@@ -1,6 +1,6 @@
 // Simulated examiners and voters. They share the misreadings of those whom they judge.
 import type { Review, Solution } from "../../src/core/election/election.ts";
-import type { Comparison, Examination } from "../../src/core/election/examination.ts";
+import type { Comparison, Examination, Finding } from "../../src/core/election/examination.ts";
 import { withStatus } from "../../src/core/election/findings.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { failures, fixed, objectsTo, tried, type Agent } from "./agent.ts";
@@ -76,19 +76,22 @@ export function examine(
   const examination: Examination = {
     taken: taken.key,
     isCorrected: key !== taken.key,
-    faults: shown.map((input) => ({
-      ...claimOn(input, resultOf(results, input)),
-      before: resultOf(before, input),
-    })),
-    hasUnshownFault: false,
-    remote: [],
-    dismissed: [...new Set([...objections.map(({ says }) => says), ...found])]
-      .filter((input) => !shown.includes(input))
-      .map((input) => ({
+    findings: [
+      ...[...new Set([...objections.map(({ says }) => says), ...found])]
+        .filter((input) => !shown.includes(input))
+        .map((input): Finding => ({
+          ...claimOn(input, resultOf(results, input)),
+          should: "",
+          isRegression: !demands.includes(input),
+          status: "blocking",
+        })),
+      ...shown.map((input): Finding => ({
         ...claimOn(input, resultOf(results, input)),
-        should: "",
-        isRegression: !demands.includes(input),
+        before: resultOf(before, input),
+        status: "corrected",
       })),
+    ],
+    hasUnshownFault: false,
     decisions: [],
     probes: [],
     comparison: compare(results, all, seen),

@@ -1,6 +1,7 @@
 // Voters who correct a patch, and the checks that each correction is seen, recorded and delivered.
 // The checks count the journal's answers themselves, and use none of the election's rules.
 import type { DrawnSample, Solution } from "../../src/core/election/election.ts";
+import { correctedIn } from "../../src/core/election/findings.ts";
 import type { Claim } from "../../src/core/election/examination.ts";
 import { hasLostVote, type Winner } from "../../src/core/election/outcome.ts";
 import type { Sha } from "../../src/core/kernel.ts";
@@ -51,7 +52,7 @@ function withDecisionsRunAgain(patch: Solution): Solution {
   const { examination } = patch;
   if (!examination) return patch;
   const decisions = examination.decisions.map((one) => {
-    const fault = examination.faults.find(({ call }) => call?.input === one.call?.input);
+    const fault = correctedIn(examination).find(({ call }) => call?.input === one.call?.input);
     return fault && one.call?.result === fault.before ? { ...one, call: fault.call } : one;
   });
   return { ...patch, examination: { ...examination, decisions } };
@@ -69,8 +70,8 @@ function correct(patch: Solution, n: number, isRare: boolean): Solution {
   });
   const call = { input: `say(${n})`, setup: [], script: "probe", result: key };
   const fault = { says: `Case ${n} is missed.`, quote: "right", call, before };
-  const faults = [{ ...fault, ...(isRare && { isRare }) }];
-  const corrected = { ...examination, taken: before, isCorrected: true, faults, dismissed: [] };
+  const findings = [{ ...fault, ...(isRare && { isRare }), status: "corrected" } as const];
+  const corrected = { ...examination, taken: before, isCorrected: true, findings };
   return { ...patch, key, edits, diff: `+${key}`, examination: corrected };
 }
 
@@ -105,7 +106,7 @@ function hasLastCorrection(patch: Solution, run: Run, unit: number): boolean {
 /** @param votes the usable ones of its election, in their order. */
 function faultsOfWinner(won: Winner, votes: readonly DrawnSample[], lead: number): string[] {
   const faultsIn = ({ answer }: DrawnSample) =>
-    (answer.kind === "code" && answer.examination?.faults) || [];
+    answer.kind === "code" ? correctedIn(answer.examination) : [];
   const objects = ({ answer }: DrawnSample) => answer.kind === "vote" && !!answer.objections[0];
   const last = votes.findLastIndex(isCorrection);
   const patch = votes[last]?.answer;
@@ -121,7 +122,7 @@ function faultsOfWinner(won: Winner, votes: readonly DrawnSample[], lead: number
     (won.examined?.decisions ?? []).some((one) => one.call?.input === call?.input);
   const staysOpen = ({ answer }: DrawnSample) =>
     answer.kind === "vote" && !answer.objections.every(isDecided);
-  const recorded = won.examined?.faults.map(({ call }) => call?.input) ?? [];
+  const recorded = correctedIn(won.examined).map(({ call }) => call?.input);
   const isHeld = hasLostVote(won);
   const faults = {
     "lacks the last correction of its voters":

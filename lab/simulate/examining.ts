@@ -1,5 +1,6 @@
 // Simulated examiners and voters. A patch is one word, and a call prints the word of a file.
 import type { Patch, Review, Solution } from "../../src/core/election/election.ts";
+import { asBlocking } from "../../src/core/election/findings.ts";
 import type { Call, Decision, Objection, Vote } from "../../src/core/election/examination.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
@@ -105,10 +106,10 @@ export function examine(task: Review, examiner: Examiner): Solution {
     isCorrected: correctsCode || wrongTests !== null || revisedLines !== undefined,
     ...(revisedLines !== undefined && { revisedLines }),
     ...(task.purpose === "compare" && taken.lines > 40 && ({ isDeep: true } as const)),
-    faults: correctsCode ? [{ ...faultIn(patch), before: taken.key }] : [],
+    findings: correctsCode
+      ? [{ ...faultIn(patch), before: taken.key, status: "corrected" } as const]
+      : task.objections.map(asBlocking),
     hasUnshownFault: false,
-    remote: [],
-    dismissed: correctsCode ? [] : task.objections,
     decisions: known.length === 0 && examiner.isAmbiguous ? [decision] : known,
     probes: ["probe"],
     comparison: {
@@ -130,7 +131,7 @@ export function examine(task: Review, examiner: Examiner): Solution {
 export const leaveUnchanged = (task: Review, known: readonly Decision[]): Solution =>
   examine(task, { overlooks: true, isAmbiguous: false, known, revisedLines: 0 });
 
-export const approval: Vote = { kind: "vote", objections: [], remote: [] };
+export const approval: Vote = { kind: "vote", objections: [], rare: [] };
 
 /** The vote of one who finds a fault, or believes so, and fails to correct it. */
 export function objectTo(patch: Patch): Vote {

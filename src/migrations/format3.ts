@@ -6,6 +6,7 @@ import { sha, type Instant, type Sha } from "../core/kernel.ts";
 import type { FinalGate } from "../core/pull-request/posted-gate.ts";
 import type { Event, EventOf } from "../core/run/event.ts";
 import { journalFormat, type Pace, type Started } from "../core/run/started.ts";
+import { answerOf, winnerOf } from "./findings.ts";
 
 /** Today's kinds, by their stored names. */
 export const renamedKinds = {
@@ -57,6 +58,9 @@ interface Stored {
   readonly remarksRead: StoredRequest<"remarksRead">;
   readonly finalPolled: EventOf<"finalPolled"> & { readonly found?: { startsReruns?: true } };
   readonly actionFailed: EventOf<"actionFailed">;
+  /** findings.ts describes how these two store findings. */
+  readonly answered: EventOf<"answered">;
+  readonly decided: EventOf<"decided">;
   readonly merged: Omit<EventOf<"merged">, "targetHead"> & { readonly line: Sha };
 }
 
@@ -107,10 +111,18 @@ const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event 
   remarksRead: requestOf,
   finalPolled: finalPollOf,
   actionFailed: (stored) => withBudgetLimit({ ...stored, key: actionKeyOf(stored.key) }),
+  answered: ({ sample, ...stored }) => ({
+    ...stored,
+    sample: { ...sample, answer: answerOf(sample.answer) },
+  }),
+  decided: (stored) =>
+    stored.of === "code" && stored.outcome.kind === "elected"
+      ? { ...stored, outcome: { ...stored.outcome, won: winnerOf(stored.outcome.won) } }
+      : stored,
   merged: ({ line, ...stored }) => ({ targetHead: line, ...stored }),
 };
 
-const actionKeyOf = (stored: string): string =>
+export const actionKeyOf = (stored: string): string =>
   stored.replace(/^\w+/u, (word) => actionWords.get(word) ?? word);
 
 function requestOf<T extends { readonly joins?: true }>({ joins, ...request }: T) {
@@ -131,7 +143,7 @@ function withBudgetLimit(stored: Stored["actionFailed"]): Event {
 }
 
 function startOf(stored: StoredStart): Started {
-  const { gathersDoubts, hasEditor, reviewsStructure, ciRoute } = stored;
+  const { gathersDoubts, hasEditor, reviewsStructure, ciRoute, repairs } = stored;
   const { lookMs, ...pace } = stored.pace;
   const kept = Object.entries(stored).filter(([key]) => !switches.some((one) => one === key));
   return {
@@ -139,6 +151,7 @@ function startOf(stored: StoredStart): Started {
     format: journalFormat,
     ciRoute: ciRoute === "line" ? "final" : ciRoute,
     pace: { pollMs: lookMs, ...pace },
+    ...(repairs && { repairs: { ...repairs, won: winnerOf(repairs.won) } }),
     ...(!hasEditor && { numbersByRank: true }),
     ...(!gathersDoubts && { reviewsEachUnit: true }),
     ...(stored.sandboxed && !reviewsStructure && { writesReadmeFirst: true }),

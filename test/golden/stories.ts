@@ -148,7 +148,7 @@ export const stories: Readonly<Record<string, Story>> = {
           if (task.role !== "vote" || !task.patch.examination) return answer;
           const tasks = [claim("A word is said.", "say()", "right")];
           const surprises = [{ ...fault("No word is refused.", "say(0)"), isRare: true } as const];
-          const found = { isCorrected: false, faults: [], tasks, surprises };
+          const found = { isCorrected: false, findings: [], tasks, surprises };
           return {
             ...task.patch,
             kind: "code",

@@ -15,7 +15,7 @@ import {
   type SpoiledAnswer,
 } from "./election.ts";
 import { claimLine, type Vote } from "./examination.ts";
-import { addExamination, readFindings, withStatus } from "./findings.ts";
+import { addExamination, correctedIn, withStatus } from "./findings.ts";
 import { emptyCount, type Count, type UnitOutcome, type Winner } from "./outcome.ts";
 import {
   examinersMax,
@@ -150,7 +150,7 @@ function isSmallAndAgreed(patch: Solution, versions: readonly Solution[]): boole
   const areAlike = versions.length === 1 || (changed.length > 0 && differences === 0);
   const listed = versions.flatMap(({ limitations = [] }) => limitations);
   const leavesDoubt =
-    withStatus(readFindings(patch.examination), "blocking", "doubted").length > 0 ||
+    withStatus(patch.examination.findings, "blocking", "doubted").length > 0 ||
     (patch.handover?.marks ?? []).length > 0 ||
     patch.limitations?.some((one) => !listed.includes(one));
   const foundNothing = !isCorrected && !hasUnshownFault && !leavesDoubt && departures.length === 0;
@@ -164,7 +164,7 @@ function isSmallAndAgreed(patch: Solution, versions: readonly Solution[]): boole
 /** What is known before the vote. A revision adds to what was found in its patch. */
 function beforeVote(patch: Solution, { revises }: VotingRules): ExaminedPatch {
   const earlier = revises?.won?.examined;
-  const known = readFindings(earlier).filter(({ status }) => status !== "blocking");
+  const known = (earlier?.findings ?? []).filter(({ status }) => status !== "blocking");
   const { examination } = patch;
   return { patch, findings: examination ? addExamination(known, examination, earlier) : known };
 }
@@ -217,7 +217,7 @@ export function decideUnchanged(election: Election, patch: Solution, rules: Voti
 /** What the election waits for or has come to, and how it stands as the journal keeps that. */
 export function countUnit(election: Election, rules: ElectionRules) {
   const patches = examinedPatches(election);
-  const faults = patches.flatMap(({ examination }) => examination?.faults ?? []);
+  const faults = patches.flatMap(({ examination }) => correctedIn(examination));
   const count: Count = {
     ...emptyCount,
     samples: solverSamples(election).length,

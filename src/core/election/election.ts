@@ -6,8 +6,8 @@ import type { Brief, MeasureReading, Question } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { Generation } from "../patch/generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";
-import type { Examination, Handover, Objection, Vote } from "./examination.ts";
-import { withStatus, type Finding } from "./findings.ts";
+import type { Examination, Finding, Handover, Objection, Vote } from "./examination.ts";
+import { asBlocking, withStatus } from "./findings.ts";
 
 /** What a sample is asked for. */
 export type Role =
@@ -421,7 +421,7 @@ export const beginsRevision = ({ purpose }: Review): boolean =>
 /** The open findings that an agent is shown, in the order of the numbers by which it names them. */
 export function numberedFindings(review: Review): readonly Finding[] {
   const others = withStatus(review.findings ?? [], "doubted", "rare", "excused");
-  const blocking = review.objections.map((one) => ({ ...one, status: "blocking" }) as const);
+  const blocking = review.objections.map(asBlocking);
   // The blocking ones are a corrector's only job.
   return isVote(review) ? [...blocking, ...others] : blocking;
 }

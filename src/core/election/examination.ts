@@ -1,5 +1,4 @@
-// What examiners and voters report, after Quorum has run their calls. Fields are stored, so they
-// are never renamed.
+// What examiners and voters report, after Quorum has run their calls. Journals store it.
 import { clipText } from "../text/clip.ts";
 
 /** A call that Quorum has run. */
@@ -29,15 +28,20 @@ export interface Objection extends Claim {
   readonly isRegression: boolean;
 }
 
-/** The findings of an answer or a winner, as stored. findings.ts gives each its status. */
-export interface StoredFindings {
-  /** Corrected. */
-  readonly faults: readonly Fault[];
-  /** Blocking: all so far whose calls still give the same result. */
-  readonly dismissed: readonly Objection[];
-  /** Doubted with `isMarked`, old with `isOld`, and otherwise rare. */
-  readonly remote: readonly (Claim & { readonly isMarked?: true; readonly isOld?: true })[];
-}
+/** What is known to be wrong with a patch, or was. */
+export type Finding =
+  /** Quorum has run its call before and after the correction. */
+  | (Fault & { readonly status: "corrected" })
+  /** An ordinary fault or a regression that is still there. It holds the gate. */
+  | (Objection & { readonly status: "blocking" })
+  /** A blocking fault that one agent calls a decision or unavoidable. Another must agree. */
+  | (Objection & { readonly status: "excused" })
+  /** No real user would meet it within a year. It is listed, and buys no work. */
+  | (Claim & { readonly status: "rare" })
+  /** An agent has marked the result as wrong or doubtful, and no other has judged it. */
+  | (Claim & { readonly status: "doubted" })
+  /** Today's code gives the same result, so it is no fault of the patch. */
+  | (Claim & { readonly status: "old" });
 
 /** What an agent passes to the next one, even if its answer is spoiled. */
 export interface Handover {
@@ -128,11 +132,13 @@ export interface Comparison {
 }
 
 /** One agent's work on a patch: the first examination, a vote, or a revision. */
-export interface Examination extends StoredFindings {
+export interface Examination {
   /** The key of the version that it started from. */
   readonly taken: string;
   /** It changed that version's code or tests. */
   readonly isCorrected: boolean;
+  /** Those that still block, and all others that this agent has reported. */
+  readonly findings: readonly Finding[];
   /** It is a first examination, which has searched the code deeply. */
   readonly isDeep?: true;
   /** In a revision: the lines of code and tests that it changed. */
@@ -169,7 +175,7 @@ export interface Vote {
   readonly kind: "vote";
   /** Its blocking findings, and its rare ones. */
   readonly objections: readonly Objection[];
-  readonly remote: readonly Claim[];
+  readonly rare: readonly Claim[];
   readonly handover?: Handover;
   readonly limitations?: readonly string[];
   /** From an examiner who may not correct the patch. */

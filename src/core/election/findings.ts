@@ -1,5 +1,5 @@
 // What is known to be wrong with a patch, or was. Each finding is a claim about one call, and has
-// one status. Journals store findings in three lists with older names, which this file translates.
+// one status.
 import {
   bareClaim,
   distinctClaims,
@@ -7,25 +7,10 @@ import {
   withoutClaims,
   type Claim,
   type Examination,
-  type Fault,
+  type Finding,
   type Objection,
-  type StoredFindings,
   type Vote,
 } from "./examination.ts";
-
-export type Finding =
-  /** Quorum has run its call before and after the correction. */
-  | (Fault & { readonly status: "corrected" })
-  /** An ordinary fault or a regression that is still there. It holds the gate. */
-  | (Objection & { readonly status: "blocking" })
-  /** A blocking fault that one agent calls a decision or unavoidable. Another must agree. */
-  | (Objection & { readonly status: "excused" })
-  /** No real user would meet it within a year. It is listed, and buys no work. */
-  | (Claim & { readonly status: "rare" })
-  /** An agent has marked the result as wrong or doubtful, and no other has judged it. */
-  | (Claim & { readonly status: "doubted" })
-  /** Today's code gives the same result, so it is no fault of the patch. */
-  | (Claim & { readonly status: "old" });
 
 type Status = Finding["status"];
 
@@ -34,42 +19,37 @@ export const withStatus = <S extends Status>(findings: readonly Finding[], ...st
     statuses.some((status) => status === one.status),
   );
 
+export const asBlocking = (fault: Objection): Finding => ({ ...fault, status: "blocking" });
+
 export const asDoubt = (claim: Claim): Finding => ({ ...bareClaim(claim), status: "doubted" });
 
-/** Earlier releases could store one call in two lists. The worse status then holds. */
-export function readFindings(stored: Partial<StoredFindings> = {}): readonly Finding[] {
-  const { dismissed = [], faults = [], remote = [] } = stored;
-  return distinctClaims<Finding>([
-    ...dismissed.map((one) => ({ ...one, status: "blocking" }) as const),
-    ...remote.map((one): Finding => {
-      const status = one.isOld ? "old" : one.isMarked ? "doubted" : "rare";
-      return { ...bareClaim(one), status };
-    }),
-    ...faults.map((one) => ({ ...one, status: "corrected" }) as const),
+/** What an examination or a winner has found. */
+type Found = Pick<Examination, "findings"> | undefined;
+
+/** The faults that hold the gate. */
+export const blockingIn = (found: Found) => withStatus(found?.findings ?? [], "blocking");
+
+export const correctedIn = (found: Found) => withStatus(found?.findings ?? [], "corrected");
+
+export const findingsOfVote = ({ objections, rare }: Vote): readonly Finding[] =>
+  distinctClaims<Finding>([
+    ...objections.map(asBlocking),
+    ...rare.map((one): Finding => ({ ...bareClaim(one), status: "rare" })),
   ]);
-}
 
-/** The faults of an examination or a winner that hold the gate. */
-export const blockingIn = (stored?: Partial<StoredFindings>): readonly Objection[] =>
-  stored?.dismissed ?? [];
-
-export const readVote = ({ objections, remote }: Vote): readonly Finding[] =>
-  readFindings({ dismissed: objections, remote });
-
-const withoutStatus = <F extends Finding>({ status: _status, ...claim }: F) => claim;
-
-/** An excuse that nobody has agreed with leaves the fault blocking. */
-export function storeFindings(findings: readonly Finding[]): StoredFindings {
-  return {
-    faults: withStatus(findings, "corrected").map(withoutStatus),
-    dismissed: withStatus(findings, "blocking", "excused").map(withoutStatus),
-    remote: withStatus(findings, "rare", "doubted", "old").map(({ status, ...claim }) => ({
-      ...claim,
-      ...(status === "doubted" && { isMarked: true }),
-      ...(status === "old" && { isOld: true }),
+/**
+ * The findings of a finished answer or election, the worst first, and one for each call. An excuse
+ * that nobody has agreed with leaves the fault blocking.
+ */
+export const settleFindings = (findings: readonly Finding[]): readonly Finding[] =>
+  distinctClaims<Finding>([
+    ...withStatus(findings, "blocking", "excused").map(asBlocking),
+    ...withStatus(findings, "rare", "doubted", "old").map((one) => ({
+      ...bareClaim(one),
+      status: one.status,
     })),
-  };
-}
+    ...withStatus(findings, "corrected"),
+  ]);
 
 /** A voter is shown every excuse and every unconfirmed result, and accepts it unless it objects. */
 export const acceptByVote = (findings: readonly Finding[]): readonly Finding[] =>
@@ -134,5 +114,5 @@ export function addExamination(
       one.status === "corrected" ||
       (one.status !== "blocking" && !withdrawn.some((other) => isSameClaim(one, other))),
   );
-  return addFindings(kept, readFindings(examination)).flatMap(restate);
+  return addFindings(kept, examination.findings).flatMap(restate);
 }

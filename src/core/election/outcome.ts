@@ -1,5 +1,4 @@
-// What an election has come to, as the journal records it. Fields are stored, so they are never
-// renamed.
+// What an election has come to, as the journal records it.
 import type { Brief, Unit } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { BlockedElection, Patch, Suite, Survey } from "./election.ts";
@@ -8,8 +7,8 @@ import type {
   Claim,
   Decision,
   Departure,
+  Finding,
   Overruling,
-  StoredFindings,
   Surprise,
 } from "./examination.ts";
 
@@ -119,7 +118,9 @@ export interface Winner extends Behaviour, FromPatch {
   readonly flags: readonly string[];
   readonly warned: readonly string[];
   /** Absent in the winners of earlier releases, whose votes are solutions that behaved alike. */
-  readonly examined?: Omit<StoredFindings, "dismissed"> & {
+  readonly examined?: {
+    /** A revision runs the calls of the blocking ones again. */
+    readonly findings: readonly Finding[];
     /** False where no agent gave a usable examination. */
     readonly isComplete: boolean;
     /** False for a small fix on which all agreed. Its votes are then its solutions. */
@@ -136,8 +137,6 @@ export interface Winner extends Behaviour, FromPatch {
     readonly minor?: readonly Decision[];
     readonly overruled?: readonly Overruling[];
     readonly probes: readonly string[];
-    /** Absent without any. A revision runs their calls again. */
-    readonly dismissed?: StoredFindings["dismissed"];
   };
 }
 

@@ -2,8 +2,7 @@
 // change. These rules say what it starts from, what it must remember, and how much voting it needs.
 import { definedFields } from "../kernel.ts";
 import { sampleAt, type Election, type Solution } from "./election.ts";
-import { distinctClaims } from "./examination.ts";
-import { readFindings, type Finding } from "./findings.ts";
+import { distinctClaims, type Finding } from "./examination.ts";
 import { hasLostVote, type Winner } from "./outcome.ts";
 
 export interface Revision {
@@ -70,7 +69,7 @@ export const isSmallRevision = (revision: Revision, patch: Solution): boolean =>
 
 /** What earlier elections have corrected and left in the work that a revision changes. */
 export const pastFindings = ({ merged = [], won }: Revision): readonly Finding[] =>
-  distinctClaims([...merged, won].toReversed().flatMap((one) => readFindings(one?.examined)));
+  distinctClaims([...merged, won].toReversed().flatMap((one) => one?.examined?.findings ?? []));
 
 /** An attempt starts from the earlier edits, so a file that it did not touch has the same edits. */
 export function pathsChanged(before: Winner | null, after: Winner): readonly string[] {

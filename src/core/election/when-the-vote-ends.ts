@@ -13,15 +13,15 @@ import {
   type Solution,
   type TaskOf,
 } from "./election.ts";
-import { withoutClaims, type Claim } from "./examination.ts";
+import { withoutClaims, type Claim, type Finding } from "./examination.ts";
 import {
   acceptByVote,
   addExamination,
   addFindings,
   addMarks,
-  readVote,
+  correctedIn,
+  findingsOfVote,
   withStatus,
-  type Finding,
 } from "./findings.ts";
 import {
   isSmallRevision,
@@ -168,7 +168,7 @@ function applyAnswer({ patch, findings }: ExaminedPatch, answer: Answer): Examin
   const limitations = [...(patch.limitations ?? []), ...(answer.limitations ?? [])];
   return {
     patch: answer.limitations ? { ...patch, limitations: distinctSentences(limitations) } : patch,
-    findings: addFindings(findings, readVote(answer)),
+    findings: addFindings(findings, findingsOfVote(answer)),
   };
 }
 
@@ -189,7 +189,7 @@ function countSeat(turn: Turn): Partial<Poll> {
 /** An ordinary fault starts the count again. A rare one does not, and a corrector has no vote. */
 function countApproval(turn: Turn, rules: VoteRules): Partial<Poll> {
   const { role, answer, before } = turn;
-  const corrected = (answer.kind === "code" && answer.examination?.faults) || [];
+  const corrected = answer.kind === "code" ? correctedIn(answer.examination) : [];
   const startsAgain = role !== "vote" || corrected.some(({ isRare }) => !isRare);
   if (!startsAgain && !objects(turn)) return { approvals: before.approvals + 1 };
   const isSearched = role === "vote" || before.searches > 0;

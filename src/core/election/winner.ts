@@ -3,7 +3,7 @@ import { definedFields } from "../kernel.ts";
 import { flaggedField } from "../red-flags/flag.ts";
 import { examinedPatches, type Election } from "./election.ts";
 import { claimLine, isWorthShowing, type Decision } from "./examination.ts";
-import { storeFindings, withStatus } from "./findings.ts";
+import { blockingIn, settleFindings, withStatus } from "./findings.ts";
 import { regressionFlag, unmetFlag, unsettledFlag, type Winner } from "./outcome.ts";
 import type { Revision } from "./revision.ts";
 import { isLeftOut, solverSamples } from "./solutions.ts";
@@ -100,7 +100,7 @@ function reportOf(
   rules: WinnerRules,
 ) {
   const { patch } = found;
-  const { faults, dismissed: objections, remote } = storeFindings(found.findings);
+  const findings = settleFindings(found.findings);
   const revised = rules.revises?.won;
   // Without an examination, nobody has run their calls on this patch.
   const unchecked = (rules.listed ?? []).map((one): Decision => ({
@@ -126,17 +126,15 @@ function reportOf(
     );
   return {
     repaired: revised?.repaired === true || all.some(({ isCorrected }) => isCorrected),
-    objections: objections.map(claimLine),
+    objections: blockingIn({ findings }).map(claimLine),
     examined: {
       isComplete,
       isVotedOn,
-      faults,
-      remote,
+      findings,
       decisions: decisions.filter(isWorthShowing),
       ...(minor[0] && { minor }),
       probes,
       ...definedFields({ overruled, surprises, tasks, pictured, usedPage }),
-      ...(objections[0] && { dismissed: objections }),
     },
   };
 }

@@ -11,7 +11,7 @@ import { stopsWorking } from "../comparison/given-probe.ts";
 import { callKey, explainsItself, type CallWithSetup } from "../comparison/pasteable-calls.ts";
 import { isWorkingResult, notReached, reportsError } from "../comparison/script-output.ts";
 import { claimLine, type ChangedRow, type Claim, type Surprise } from "../election/examination.ts";
-import { readFindings, withStatus } from "../election/findings.ts";
+import { blockingIn, withStatus } from "../election/findings.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { digest } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
@@ -35,7 +35,7 @@ import { capitalize, many } from "./numbers.ts";
 /** What examiners and voters found in unit `i`, or in the whole run. */
 export function examinedIn(run: Run, i?: number) {
   const all = winnersIn(run, i).flatMap((won) => won.examined ?? []);
-  const findings = all.flatMap((one) => readFindings(one));
+  const findings = all.flatMap((one) => one.findings);
   return {
     decisions: listedDecisions(run, i),
     surprises: surprisesIn(run, i),
@@ -289,7 +289,7 @@ function claimSentence(medium: Medium, { says, call, before }: Claim & { before?
 export function objectionsIn(run: Run, i: number | undefined, medium: Medium): readonly string[] {
   const { disputed = [], objections = [] } = overviewOf(run, i) ?? {};
   const obscure = winnersIn(run, i)
-    .flatMap((won) => won.examined?.dismissed ?? [])
+    .flatMap((won) => blockingIn(won.examined))
     .filter(({ call }) => call && !standsAlone(call));
   const readable = (line: string) => obscure.find((one) => claimLine(one) === line)?.says ?? line;
   return [

@@ -5,7 +5,9 @@ import { evolve } from "../../core/run/evolve.ts";
 import { journalFormat } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { formatNamedBy, openConversion, type StoredEvent } from "../../migrations/convert.ts";
-import type { Version } from "../ports.ts";
+import { conversationOf } from "../../migrations/findings.ts";
+import { actionKeyOf } from "../../migrations/format3.ts";
+import type { ConversationStore, Version } from "../ports.ts";
 import { factsOf, hasArrived } from "./facts.ts";
 
 /** One of today's events, with the run before and after it. */
@@ -96,4 +98,20 @@ export function* todaysEvents(chunks: Iterable<readonly StoredEvent[]>): Generat
       yield* fold?.add(stored).map(({ event }) => event) ?? [stored as Event];
     }
   }
+}
+
+/** The store of one run's conversations, with today's keys and answers. Call `keys` first. */
+export function todaysConversations(store: ConversationStore): ConversationStore {
+  let storedKeys = new Map<string, string>();
+  return {
+    keys(run) {
+      storedKeys = new Map(store.keys(run).map((stored) => [actionKeyOf(stored), stored]));
+      return [...storedKeys.keys()];
+    },
+    async load(run, key) {
+      const json = await store.load(run, storedKeys.get(key) ?? key);
+      return json && conversationOf(json);
+    },
+    save: (run, key, json) => store.save(run, storedKeys.get(key) ?? key, json),
+  };
 }

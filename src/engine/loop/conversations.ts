@@ -8,6 +8,7 @@ import type { Event } from "../../core/run/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allDueActions } from "../../core/run/next.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
+import { todaysConversations } from "../journal/edge.ts";
 import { causeOf, type Log } from "../log.ts";
 import { OutsideError, type ConversationStore } from "../ports.ts";
 import { holdsOwnSecret } from "../secrets.ts";
@@ -24,7 +25,8 @@ export type Conversations = ReturnType<typeof openConversations>;
 /** A longer conversation is continued by this process only. */
 const storedCharsMax = 4_000_000;
 
-export function openConversations(store: ConversationStore, id: RunId, log: Log) {
+export function openConversations(stored: ConversationStore, id: RunId, log: Log) {
+  const store = todaysConversations(stored);
   /** The newest text of each, in case the store fails; null where only the store has it. */
   const known = new Map<string, string | null>();
   let [isOpen, hasWarned] = [true, false];

@@ -2,6 +2,7 @@
 import { readdirSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
 import { heldBackFailures, wrongUnits } from "../../../lab/demo/heldback.ts";
+import { correctedIn } from "../../../src/core/election/findings.ts";
 import { openBook } from "../../../src/adapters/answer-book/model.ts";
 import { differingPaths, treeAfter } from "../../../src/adapters/answer-book/patches.ts";
 import { listedDecisions } from "../../../src/core/decisions/run/listed.ts";
@@ -87,7 +88,7 @@ describe("a run on the sample", () => {
   });
 
   it("corrects the misreading that all agents share", () => {
-    expect(won(2)?.examined?.faults).toMatchObject([{ before: '["Oslo", "Rome", ""]' }]);
+    expect(correctedIn(won(2)?.examined)).toMatchObject([{ before: '["Oslo", "Rome", ""]' }]);
   });
 
   it("ignores the result that differs from run to run", () => {
@@ -96,7 +97,7 @@ describe("a run on the sample", () => {
 
   it("corrects the regression that all agents share, and keeps it as a test", () => {
     expect(won(4)).toMatchObject({ repaired: true, flags: [] });
-    expect(won(4)?.examined?.faults[0]?.before).toContain("throws TypeError");
+    expect(correctedIn(won(4)?.examined)[0]?.before).toContain("throws TypeError");
     expect(textIn(ended.line, "test/render.test.js")).toContain("[[7]]");
   });
 

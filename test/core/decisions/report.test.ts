@@ -6,14 +6,16 @@ import { countUnfoldedWords, onGitHub } from "../../../src/core/report/medium.ts
 import { reviewNotes, reviewNotesText } from "../../../src/core/report/review-notes.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { overruleHint } from "../../../src/core/decisions/report.ts";
-import { claim, fault } from "../run/answers.ts";
+import { claim, fault, having } from "../run/answers.ts";
 import { plus } from "../run/facts.ts";
 import { choose, even, minute, revision, single } from "./facts.ts";
 
 const found = single({
   decisions: [minute],
-  faults: [fault("An empty text crashed", 'parse("")', "NaN")],
-  remote: [claim("Huge numbers overflow.", 'parse("1e999s")', "Infinity")],
+  findings: [
+    { ...claim("Huge numbers overflow.", 'parse("1e999s")', "Infinity"), status: "rare" },
+    { ...fault("An empty text crashed", 'parse("")', "NaN"), status: "corrected" },
+  ],
 });
 
 const notesOf = (run: Run): string => reviewNotes(run, undefined, onGitHub, []).join("\n\n");
@@ -114,8 +116,13 @@ function filledWith(text: string, setup: readonly string[] = []) {
     }));
   return single({
     decisions: claims("d").map((one) => ({ ...one, others: [text, text], isDisputed: false })),
-    faults: claims("f").map((one) => ({ ...one, before: `throws ${text}` })),
-    remote: claims("r"),
+    findings: [
+      ...having("rare", claims("r")),
+      ...having(
+        "corrected",
+        claims("f").map((one) => ({ ...one, before: `throws ${text}` })),
+      ),
+    ],
     surprises: claims("s").map((one) => ({ ...one, before: text })),
   });
 }

@@ -9,7 +9,7 @@ import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
 import { readDescription } from "../../../src/core/editor/model/description.ts";
 import { describeAction, recordDescription } from "../../../src/core/editor/run.ts";
-import { claim, fault } from "../run/answers.ts";
+import { claim, fault, having } from "../run/answers.ts";
 import { single } from "../decisions/facts.ts";
 
 function withFindings(found: Partial<Winner["examined"]>, changed: Winner["changed"] = []): Run {
@@ -32,7 +32,7 @@ const bodyOf = (run: Run): string => unitPull(run, 0).body;
 const bugsIn = (text: string) => text.match(/Bug \d+/gu) ?? [];
 
 const bugs = Array.from({ length: 12 }, (_, n) => claim(`Bug ${n + 1}.`, `g(${n + 1})`));
-const withOldBugs = withFindings({ remote: bugs.map((one) => ({ ...one, isOld: true })) });
+const withOldBugs = withFindings({ findings: having("old", bugs) });
 
 it.each([
   ["keep: F5", ["Bug 5"]],
@@ -50,12 +50,14 @@ it("has each cause once in the full evidence, with all its calls", () => {
 });
 
 it("counts the patch's own rare faults, even if the editor keeps none", () => {
-  const body = bodyOf(described(withFindings({ remote: bugs }), "It is new.\nkeep: none"));
+  const body = bodyOf(
+    described(withFindings({ findings: having("rare", bugs) }), "It is new.\nkeep: none"),
+  );
   expect([body.includes("12 rare faults not corrected"), bugsIn(body)]).toEqual([true, []]);
 });
 
 it("names a few rare faults, because a fold that only counts them says nothing", () => {
-  const run = withFindings({ remote: bugs.slice(0, 2) });
+  const run = withFindings({ findings: having("rare", bugs.slice(0, 2)) });
   expect(bugsIn(bodyOf(described(run, "It is new.\nkeep: none")))).toEqual(["Bug 1", "Bug 2"]);
 });
 
@@ -64,12 +66,16 @@ const comma = { ...fault("A comma split a tag.", 'tag("a,b")', "2"), isRare: tru
 const tasks = [claim("Tag a bill.", 'tag("food")', "1"), claim("Remove a tag.", "untag()")];
 
 it("gives the editor today's result of a rare fault beside the new one", () => {
-  const run = withFindings({ remote: [claim("It breaks.", "f()", "2")] }, [row("f()")]);
+  const run = withFindings({ findings: [{ ...claim("It breaks.", "f()", "2"), status: "rare" }] }, [
+    row("f()"),
+  ]);
   expect(factsIn(run)).toMatchObject([{ kind: "rare", call: { before: "1", after: "2" } }]);
 });
 
 it("takes no example from a corrected rare fault", () => {
-  const run = withFindings({ faults: [comma], tasks: [comma] }, [row('tag("a,b")')]);
+  const run = withFindings({ findings: [{ ...comma, status: "corrected" }], tasks: [comma] }, [
+    row('tag("a,b")'),
+  ]);
   expect([factsIn(run), bodyOf(run).includes("a,b")]).toEqual([[], false]);
 });
 

@@ -8,6 +8,7 @@ import {
   code,
   compared,
   examined,
+  having,
   objects,
   spoiled,
   tests,
@@ -50,8 +51,14 @@ describe("a small fix", () => {
     ["the examiner corrected it", { found: { isCorrected: true } }],
     ["no row was compared", { found: { isUncompared: true } }],
     ["a claimed fault did not show", { found: { hasUnshownFault: true } }],
-    ["the examiner left a doubt", { found: { remote: [{ ...claim("Odd."), isMarked: true }] } }],
-    ["the examiner left a fault", { found: { dismissed: objects("Odd.").objections } }],
+    [
+      "the examiner left a doubt",
+      { found: { findings: [{ ...claim("Odd."), status: "doubted" }] } },
+    ],
+    [
+      "the examiner left a fault",
+      { found: { findings: having("blocking", objects("Odd.").objections) } },
+    ],
     [
       "the examiner stated a limitation",
       {
@@ -66,7 +73,7 @@ describe("a small fix", () => {
   });
 
   it("needs no vote for a rare fault, which is listed", () => {
-    const world = { code: ["new"], found: { remote: [claim("Rare.")] } };
+    const world = { code: ["new"], found: { findings: having("rare", [claim("Rare.")]) } };
     expect(winner(world).examined).toMatchObject({ isVotedOn: false, ...world.found });
   });
 
@@ -173,10 +180,14 @@ describe("a winner", () => {
     const [huge, tiny] = [claim("Huge.", "f(1e99)"), claim("Tiny.", "f(1e-99)")];
     const won = winner({
       code: ["new side"],
-      found: { remote: [huge] },
-      answer: ({ role }) => (role === "vote" ? { ...approves, remote: [tiny, huge] } : undefined),
+      found: { findings: [{ ...huge, status: "rare" }] },
+      answer: ({ role }) => (role === "vote" ? { ...approves, rare: [tiny, huge] } : undefined),
     });
-    expect(won).toMatchObject({ votes: 2, flags: [], examined: { remote: [huge, tiny] } });
+    expect(won).toMatchObject({
+      votes: 2,
+      flags: [],
+      examined: { findings: having("rare", [huge, tiny]) },
+    });
   });
 
   it("counts as read where its tests pass without it, whatever calls show", () => {

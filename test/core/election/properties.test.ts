@@ -2,6 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decideUnit } from "../../../src/core/election/decide.ts";
+import { correctedIn } from "../../../src/core/election/findings.ts";
 import { recordElectionEntry } from "../../../src/core/election/election.ts";
 import { objects, spoiled } from "../run/answers.ts";
 import { play, rules, type World } from "./world.ts";
@@ -89,7 +90,7 @@ describe("every election", () => {
         const last = usable.findLastIndex(
           ({ role, answer }) =>
             role !== "vote" ||
-            (answer.kind === "code" && answer.examination?.faults[0]) ||
+            (answer.kind === "code" && correctedIn(answer.examination)[0]) ||
             (answer.kind === "vote" && answer.objections[0]),
         );
         if (flags.length > 0) return;

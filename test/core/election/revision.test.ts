@@ -1,6 +1,7 @@
 // The election that changes an elected patch: one corrector, and a vote in proportion.
 import { describe, expect, it } from "vitest";
 import type { Task } from "../../../src/core/election/election.ts";
+import { blockingIn } from "../../../src/core/election/findings.ts";
 import type { Revision } from "../../../src/core/election/revision.ts";
 import { code, decision, examined, tests } from "../run/answers.ts";
 import { play, rolesIn, spoiling, winner, type World } from "./world.ts";
@@ -27,7 +28,7 @@ describe("a revision", () => {
         key: "other",
         samples: 2,
         tests: won.tests,
-        examined: { faults: [{ before: "crash" }] },
+        examined: { findings: [{ before: "crash", status: "corrected" }] },
       });
     },
   );
@@ -80,7 +81,7 @@ describe("a revision", () => {
   });
 
   it("keeps the flag of a lost vote while its objection stands", () => {
-    const found = { dismissed: lost.examined?.dismissed ?? [] };
+    const found = { findings: blockingIn(lost.examined) };
     expect(winner(revising({ won: lost }, { found })).flags).toEqual(["regression"]);
     expect(winner(revising({ won: lost })).flags).toEqual([]);
   });
@@ -93,7 +94,7 @@ describe("a revision", () => {
   it("goes to solvers after two correctors have failed", () => {
     const world = revising({}, { repair: "-no form" });
     expect(rolesIn(world)).toBe("examine examine code code examine");
-    expect(winner(world)).toMatchObject({ key: "new", examined: { faults: [] } });
+    expect(winner(world)).toMatchObject({ key: "new", examined: { findings: [] } });
   });
 
   it("keeps the listed decisions even if nobody examines the new solutions", () => {

@@ -12,6 +12,7 @@ import {
   decision,
   examined,
   fault,
+  having,
   objects,
   spoiled,
   tests,
@@ -25,20 +26,26 @@ const correcting =
   (patch, n) =>
     examined(
       { ...patch, key: `${patch.key}+` },
-      { isCorrected: true, faults: [{ ...fault(`Fault ${n}.`, `f(${n})`), ...more }] },
+      {
+        isCorrected: true,
+        findings: [{ ...fault(`Fault ${n}.`, `f(${n})`), ...more, status: "corrected" }],
+      },
     );
 const [ordinary, rare] = [correcting(), correcting({ isRare: true })];
 const threeRare: Voter = (patch) =>
   examined(patch, {
     isCorrected: true,
-    faults: [1, 2, 3].map((n) => ({ ...fault(`Fault ${n}.`, `f(${n})`), isRare: true })),
+    findings: having(
+      "corrected",
+      [1, 2, 3].map((n) => ({ ...fault(`Fault ${n}.`, `f(${n})`), isRare: true })),
+    ),
   });
 const reporting =
   (found: Partial<Examination>): Voter =>
   (patch) =>
     examined(patch, found);
 const odd = objects("Odd.");
-const mark = { ...claim("It should be 2.", "f(2)"), isMarked: true } as const;
+const mark = { ...claim("It should be 2.", "f(2)"), status: "doubted" } as const;
 const broken = objects("Broken.", { isRegression: true });
 
 /** These voters come first, and all later ones approve. */
@@ -127,34 +134,34 @@ describe("a voter's correction", () => {
 
   it("is not called corrected once another agent shows that its call is still wrong", () => {
     const { examined: report } = winner(voting([ordinary, () => odd]));
-    expect(report).toMatchObject({ faults: [], dismissed: odd.objections });
+    expect(report).toMatchObject({ findings: having("blocking", odd.objections) });
   });
 
   it("is no longer listed once another voter has undone it as a decision", () => {
     const undone = decision("It throws.", claim("It throws.", "f(0)", "throws TypeError"));
     const { examined: report } = winner(voting([ordinary, reporting({ decisions: [undone] })]));
-    expect(report).toMatchObject({ faults: [], decisions: [undone] });
+    expect(report).toMatchObject({ findings: [], decisions: [undone] });
   });
 });
 
 describe("what an agent lists and leaves", () => {
-  const remote = [claim("Huge.", "f(1e99)")];
+  const huge = having("rare", [claim("Huge.", "f(1e99)")]);
 
   it.each<[string, Voter]>([
-    ["a rare fault", reporting({ remote })],
+    ["a rare fault", reporting({ findings: huge })],
     ["a marked result", () => ({ ...approves, handover: { marks: [mark], setup: "" } })],
     ["a limitation", (patch) => examined({ ...patch, limitations: ["No weeks."] })],
   ])("is listed, and buys no voter, if it is %s", (_, last) => {
     const { examined: report, limitations = [], flags } = winner(voting([last]));
-    expect([...(report?.remote ?? []), ...limitations]).toHaveLength(1);
+    expect([...(report?.findings ?? []), ...limitations]).toHaveLength(1);
     expect([votesIn(voting([last])), flags]).toEqual(["S", []]);
   });
 
   it("gets one more voter if it changes what works, but not if it is an old bug", () => {
-    const old = [{ ...claim("Old."), isOld: true } as const];
+    const old = having("old", [claim("Old.")]);
     expect(votesIn(voting([reporting({ surprises: [fault("Zero.")] })]))).toBe("Sc");
-    const world = voting([reporting({ remote: old })]);
-    expect([votesIn(world), winner(world).examined?.remote]).toEqual(["S", old]);
+    const world = voting([reporting({ findings: old })]);
+    expect([votesIn(world), winner(world).examined?.findings]).toEqual(["S", old]);
   });
 
   it("reaches the next voter from a spoiled one, with the setup of its probes", () => {
@@ -164,12 +171,12 @@ describe("what an agent lists and leaves", () => {
       findings: [{ says: mark.says, status: "doubted" }],
       setup: "mock()",
     });
-    expect(winner(world).examined?.remote).toEqual([mark]);
+    expect(winner(world).examined?.findings).toEqual([mark]);
   });
 
   it("is no longer listed once another voter has lifted it", () => {
-    const world = voting([reporting({ remote: [mark] }), reporting({ lifted: [mark] })], 40);
-    expect(winner(world).examined?.remote).toEqual([]);
+    const world = voting([reporting({ findings: [mark] }), reporting({ lifted: [mark] })], 40);
+    expect(winner(world).examined?.findings).toEqual([]);
   });
 
   it("is not shown if it is a minor decision, unless the plan has that point", () => {
@@ -182,8 +189,14 @@ describe("what an agent lists and leaves", () => {
 
   it("is no longer listed once it is corrected", () => {
     const faults = [{ ...fault("Huge.", "f(1e99)"), isRare: true } as const];
-    const world = voting([reporting({ remote }), reporting({ isCorrected: true, faults })], 40);
-    expect(winner(world).examined).toMatchObject({ remote: [], faults });
+    const world = voting(
+      [
+        reporting({ findings: huge }),
+        reporting({ isCorrected: true, findings: having("corrected", faults) }),
+      ],
+      40,
+    );
+    expect(winner(world).examined).toMatchObject({ findings: having("corrected", faults) });
   });
 
   it.each([
@@ -200,12 +213,17 @@ describe("what an agent lists and leaves", () => {
   });
 
   it("holds the gate if the examiner has left it", () => {
-    const found = { dismissed: odd.objections };
+    const found = { findings: having("blocking", odd.objections) };
     expect(winner({ code: ["new"], found })).toMatchObject({ votes: 2, flags: ["unmet"] });
   });
 
   it.each([
-    ["a fault called rare", odd, { remote: [claim("Rare.")] }, ["unmet"]],
+    [
+      "a fault called rare",
+      odd,
+      { findings: [...having("blocking", odd.objections), ...having("rare", [claim("Rare.")])] },
+      ["unmet"],
+    ],
     ["a fault called a decision", odd, { decisions: [decision("Zero.")] }, []],
     ["a regression called a decision", broken, { decisions: [decision("Zero.")] }, ["regression"]],
     [
@@ -215,8 +233,9 @@ describe("what an agent lists and leaves", () => {
       [],
     ],
   ])("is settled or not by the next voter: %s", (_, vote, found, flags) => {
-    const next = reporting({ dismissed: vote.objections, ...found });
-    expect(winner(voting([() => vote, next]))).toMatchObject({ flags, examined: { remote: [] } });
+    const next = reporting({ findings: having("blocking", vote.objections), ...found });
+    const findings = flags.map(() => ({ status: "blocking" }));
+    expect(winner(voting([() => vote, next]))).toMatchObject({ flags, examined: { findings } });
   });
 });
 
@@ -284,7 +303,10 @@ it("elects no patch whose tests are still postponed", () => {
 });
 
 describe("an excuse for a fault", () => {
-  const excused = { dismissed: odd.objections, decisions: [decision("Zero stays.")] };
+  const excused = {
+    findings: having("blocking", odd.objections),
+    decisions: [decision("Zero stays.")],
+  };
 
   it("is shown to another voter, and stands if that one approves", () => {
     const world = voting([reporting(excused)]);

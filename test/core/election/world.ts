@@ -5,6 +5,7 @@ import {
   type ElectionOutcome,
   type ElectionRules,
 } from "../../../src/core/election/decide.ts";
+import { settleFindings, withStatus } from "../../../src/core/election/findings.ts";
 import {
   emptyElection,
   recordElectionEntry,
@@ -19,7 +20,7 @@ import type { Examination, Objection } from "../../../src/core/election/examinat
 import type { Winner } from "../../../src/core/election/outcome.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { electionRulesOf } from "../../../src/core/run/unit/count.ts";
-import { agreeing, approves, claim, compared, examined, tests } from "../run/answers.ts";
+import { agreeing, approves, claim, compared, examined, having, tests } from "../run/answers.ts";
 import { code, opened, planOf, sandboxed, spoiled, unit } from "../run/facts.ts";
 
 /**
@@ -76,8 +77,10 @@ function examine({ purpose, versions, objections }: TaskOf<"examine">, world: Wo
     return examined(taken, {
       ...taken.examination,
       isCorrected: false,
-      faults: [],
-      dismissed: objections,
+      findings: settleFindings([
+        ...having("blocking", objections),
+        ...withStatus(taken.examination?.findings ?? [], "rare", "doubted", "old"),
+      ]),
     });
   const repair = purpose === "compare" || !world.repair ? null : written(world.repair);
   if (repair?.kind === "spoiled") return repair;
@@ -109,7 +112,11 @@ function vote({ patch }: TaskOf<"vote">, { repair = patch.key }: World): Answer 
     .filter(({ says }) => left.every((one) => one.says !== says))
     .map((one) => ({ ...one, before: one.call?.result ?? "" }));
   const comparison = compared({ changed: changesOf(repair) });
-  const report = { isCorrected: repair !== patch.key, faults, dismissed: left, comparison };
+  const report = {
+    isCorrected: repair !== patch.key,
+    findings: [...having("blocking", left), ...having("corrected", faults)],
+    comparison,
+  };
   return examined({ ...patch, ...code(repair) }, report);
 }
 

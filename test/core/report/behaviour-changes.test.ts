@@ -11,7 +11,7 @@ import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { factsIn, reviewNotes, reviewNotesText } from "../../../src/core/report/review-notes.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
-import { claim, decision, fault } from "../run/answers.ts";
+import { claim, decision, fault, having } from "../run/answers.ts";
 
 /** A run whose units are elected with these winners. */
 function won(...winners: readonly Partial<Winner>[]): Run {
@@ -146,8 +146,7 @@ it("leaves out whole parts of evidence that is too long, and keeps what leads it
   const examined = {
     isComplete: true,
     isVotedOn: true,
-    faults,
-    remote: faults,
+    findings: having("rare", faults),
     decisions,
     probes: [],
   };
@@ -202,12 +201,12 @@ it("warns of a call that needs a helper, without showing it", () => {
     result: "0",
   };
   const objection = { ...claim("It counts no steps."), call, should: "2", isRegression: true };
-  const examined = { isComplete: true, isVotedOn: true, faults: [], remote: [], decisions: [] };
+  const examined = { isComplete: true, isVotedOn: true, findings: [], decisions: [] };
   const shown = markdown(
     won({
       changed: [{ ...row("steps(3)", "3", "throws TypeError"), setup: call.setup }],
       objections: [claimLine(objection)],
-      examined: { ...examined, probes: [], dismissed: [objection] },
+      examined: { ...examined, probes: [], findings: [{ ...objection, status: "blocking" }] },
     }),
   );
   expect(shown).toMatch(/- It counts no steps\.\n[^]*has 1 call with a new error/u);

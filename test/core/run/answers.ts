@@ -14,6 +14,7 @@ import type {
   Decision,
   Examination,
   Fault,
+  Finding,
   Objection,
   Vote,
 } from "../../../src/core/election/examination.ts";
@@ -86,7 +87,7 @@ export const spoiled = (cause = "it is malformed", flag = "format"): SpoiledAnsw
   cause,
 });
 
-export const approves: Vote = { kind: "vote", objections: [], remote: [] };
+export const approves: Vote = { kind: "vote", objections: [], rare: [] };
 
 export const claim = (says: string, input = "f(0)", result = "0"): Claim => ({
   says,
@@ -121,6 +122,12 @@ export const compared = (more: Partial<Comparison> = {}): Comparison => ({
   ...more,
 });
 
+/** Claims as findings of one status. */
+export const having = <S extends Finding["status"], C extends Claim>(
+  status: S,
+  claims: readonly C[],
+) => claims.map((one) => ({ ...one, status }));
+
 /** An examiner's answer with this version, in which it found nothing unless `more` says so. */
 export const examined = (version: Solution, more: Partial<Examination> = {}): AnswerOf<"code"> => ({
   ...version,
@@ -128,10 +135,8 @@ export const examined = (version: Solution, more: Partial<Examination> = {}): An
   examination: {
     taken: version.key,
     isCorrected: false,
-    faults: [],
+    findings: [],
     hasUnshownFault: false,
-    remote: [],
-    dismissed: [],
     decisions: [],
     probes: [],
     comparison: compared(),

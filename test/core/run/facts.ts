@@ -203,7 +203,7 @@ export function elect(
   const comparison = compared({ changed: [row] });
   const answer = examined(version, { comparison, ...found });
   // A corrector leaves what the examiner has left.
-  const rounds = found.dismissed?.[0] ? [0, 1] : [0];
+  const rounds = found.findings?.some(({ status }) => status === "blocking") ? [0, 1] : [0];
   return [
     ...[0, 1].map((n) => answered(poll, "code", n, version)),
     ...rounds.map((round) => answered(poll, "examine", 0, answer, round)),

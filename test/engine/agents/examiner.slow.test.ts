@@ -1,10 +1,11 @@
 // An examiner takes a version, probes and corrects it. Only what the sandbox confirms is kept.
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
+import { blockingIn, correctedIn } from "../../../src/core/election/findings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { examinationTexts } from "../../../src/core/prompts/examine.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { decision, examined, tests } from "../../core/run/answers.ts";
+import { decision, examined, having, tests } from "../../core/run/answers.ts";
 import { choose, single } from "../../core/decisions/facts.ts";
 import {
   append,
@@ -215,7 +216,7 @@ describe.skipIf(!isolates)("a claim", () => {
       "or: Other.",
     );
     expect(await examine(place, examining(good), first, second)).toMatchObject({
-      remote: [{ call: { result: "1" } }],
+      findings: [{ call: { result: "1" }, status: "rare" }],
       decisions: [{ call: { result: "2" } }],
     });
   });
@@ -226,7 +227,7 @@ describe.skipIf(!isolates)("a claim", () => {
     expect(await examine(place, task, answering(fault, correction), pin)).toMatchObject({
       answer: { suite: { cases: ["goes away from zero", "rounds to the nearest"] } },
       told: [containing("your own edits of src/round.mjs are undone")],
-      faults: [corrected],
+      findings: [{ ...corrected, status: "corrected" }],
       isCorrected: true,
       hasUnshownFault: false,
     });
@@ -244,7 +245,7 @@ describe.skipIf(!isolates)("a claim", () => {
     const reply = answering("fault: It is wrong.", `call: ${call}`, edits);
     expect(await examine(place, examining(faulty), reply, asItIs)).toMatchObject({
       told: [containing(`${call} gives`)],
-      faults: [],
+      findings: [],
       hasUnshownFault: true,
     });
   });
@@ -273,8 +274,10 @@ describe.skipIf(!isolates)("a claim", () => {
     });
     const task = votingOn(faulty, { objections });
     expect(await examine(place, task, correction)).toMatchObject({
-      faults: [corrected],
-      dismissed: [objections[1]],
+      findings: [
+        { ...objections[1], status: "blocking" },
+        { ...corrected, status: "corrected" },
+      ],
     });
   });
 });
@@ -283,17 +286,23 @@ describe.skipIf(!isolates)("a voter with leads", () => {
   it("meets an objection with a new crash only if that asks for an error", async () => {
     const crash = swap("x.floor.it", "Math.floor(x)");
     expect(await examine(place, correcting, crash, asItIs)).toMatchObject({
-      faults: [],
-      dismissed: [{ call: { result: containing("throws TypeError") } }],
+      findings: [{ call: { result: containing("throws TypeError") }, status: "blocking" }],
     });
     const asking = votingOn(faulty, { objections: [{ ...regression, should: "throws" }] });
-    expect((await examine(place, asking, crash, asItIs)).faults).toHaveLength(1);
+    expect(correctedIn(await examine(place, asking, crash, asItIs))).toHaveLength(1);
   });
 
   it.each([
-    ["-7", { faults: [expect.not.objectContaining({ wanted: "-7" })], dismissed: [] }],
-    ["null", { faults: [], dismissed: [{ should: "null", call: { result: "-7" } }] }],
-    ["a number near it", { faults: [{ wanted: "a number near it" }], dismissed: [] }],
+    [
+      "-7",
+      {
+        findings: [
+          expect.toSatisfy(({ status, wanted }) => status === "corrected" && wanted !== "-7"),
+        ],
+      },
+    ],
+    ["null", { findings: [{ should: "null", call: { result: "-7" }, status: "blocking" }] }],
+    ["a number near it", { findings: [{ wanted: "a number near it", status: "corrected" }] }],
   ])("changes a result to -7 that should be %s", async (should, found) => {
     const task = votingOn(faulty, { objections: [{ ...regression, should, isRegression: false }] });
     expect(await examine(place, task, swap("-7", "Math.floor(x)"), asItIs)).toMatchObject(found);
@@ -304,11 +313,10 @@ describe.skipIf(!isolates)("a voter with leads", () => {
       objections: [{ ...regression, should: "It is not floored." }],
     });
     expect(await examine(place, task, correction)).toMatchObject({
-      faults: [corrected],
-      dismissed: [],
+      findings: [{ ...corrected, status: "corrected" }],
     });
     const other = await examine(place, task, swap("-7", "Math.floor(x)"), asItIs);
-    expect(other.dismissed).toHaveLength(1);
+    expect(blockingIn(other)).toHaveLength(1);
   });
 
   it("does not warn of a rare crash that its edit has ended", async () => {
@@ -316,7 +324,7 @@ describe.skipIf(!isolates)("a voter with leads", () => {
     const claim = "fault: It crashes.\ncall: round(-1e10)\nrare: Too low.\nshould: It works.";
     const reply = answering(claim, swap(right, crashing));
     expect(await examine(place, examining(patchOf(swap(crashing))), reply)).toMatchObject({
-      faults: [{ before: containing("throws TypeError"), isRare: true }],
+      findings: [{ before: containing("throws TypeError"), isRare: true, status: "corrected" }],
       told: [],
     });
   });
@@ -340,7 +348,10 @@ describe.skipIf(!isolates)("a voter with leads", () => {
 });
 
 describe.skipIf(!isolates)("a reviser", () => {
-  const found = { decisions: [decision("Floored.", floored)], dismissed: [regression] };
+  const found = {
+    decisions: [decision("Floored.", floored)],
+    findings: having("blocking", [regression]),
+  };
   const { remarks } = choose(single(found), "1b");
   assert(remarks !== undefined, "the answer is recorded");
   const rounds = remarks.rounds.map((round) => {
@@ -355,7 +366,7 @@ describe.skipIf(!isolates)("a reviser", () => {
   it("is told of an answer that it has not carried out, and keeps old objections", async () => {
     expect(await examine(overruled, task, swap("0 > x", "x < 0"), asItIs)).toMatchObject({
       told: [expect.stringMatching(/overruled[^]*round\(-1.2\) gives -2/u)],
-      dismissed: [regression],
+      findings: [{ ...regression, status: "blocking" }],
     });
   });
 
@@ -371,7 +382,11 @@ describe("an examiner without a sandbox", () => {
   it("corrects and decides without calls", async () => {
     const reply = answering(fault, "decision: Zero keeps its sign.\nor: not", correction);
     const done = await examine(workplace(), examining(faulty, good), reply);
-    expect(done).toMatchObject({ told: [], faults: [{ call: null }], decisions: [{ call: null }] });
+    expect(done).toMatchObject({
+      told: [],
+      findings: [{ call: null, status: "corrected" }],
+      decisions: [{ call: null }],
+    });
     expect(done.prompts[0]?.tools).toBeUndefined();
   });
 
@@ -416,8 +431,7 @@ describe.skipIf(!isolates)("a surprise for today's callers", () => {
     const done = await examine(place, examining(patchOf(swap(code))), reply, asItIs);
     expect(done).toMatchObject({
       told: [containing("list each as a surprise")],
-      dismissed: [{ isRegression: true, call: { input: "round(-1.2)" } }],
-      remote: [],
+      findings: [{ isRegression: true, call: { input: "round(-1.2)" }, status: "blocking" }],
     });
     expect(done.surprises).toBeUndefined();
   });

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { Task } from "../../../src/core/election/election.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { treeOf } from "../../core/patch/trees.ts";
-import { code, examined, spoiled } from "../../core/run/answers.ts";
+import { code, examined, having, spoiled } from "../../core/run/answers.ts";
 import {
   answered,
   briefed,
@@ -43,7 +43,12 @@ it("shows a fault to the author of a new brief, and of each unit in it", async (
   const failed = plus(
     begun,
     votes(0, ["a", "a"]),
-    answered(poll, "examine", 0, examined(code("b"), { isCorrected: true, faults })),
+    answered(
+      poll,
+      "examine",
+      0,
+      examined(code("b"), { isCorrected: true, findings: having("corrected", faults) }),
+    ),
     [0, 1, 2, 3, 4, 5].map((n) => answered(poll, "vote", n, spoiled())),
   );
   const fault = /<refused in earlier solutions[^<]*It breaks: `f\(1\)` gives `crash`/u;

@@ -26,25 +26,28 @@ it.each([
   ["I cannot say.", "major"],
 ])("takes the verdict %j for a %s decision", async (verdict, weight) => {
   expect((await judge(kept, verdict)).answer).toMatchObject({
-    examination: { decisions: [{ weight }], dismissed: [] },
+    examination: { decisions: [{ weight }], findings: [] },
   });
 });
 
 it("drops a decision that repeats another", async () => {
   expect((await judge(kept, "1: same as an earlier one")).answer).toMatchObject({
-    examination: { decisions: [], dismissed: [] },
+    examination: { decisions: [], findings: [] },
   });
 });
 
 it("makes a fault of a result that no user could want", async () => {
   expect((await judge(lost, `1: ${letterOf(kept)}`)).answer).toMatchObject({
-    examination: { decisions: [], dismissed: [{ says: lost, should: kept }] },
+    examination: { decisions: [], findings: [{ says: lost, should: kept, status: "blocking" }] },
   });
 });
 
 it("makes a fault of a choice between two wrong results", async () => {
   expect((await judge(lost, "1: none. Zero is refused.")).answer).toMatchObject({
-    examination: { decisions: [], dismissed: [{ says: lost, should: "Zero is refused." }] },
+    examination: {
+      decisions: [],
+      findings: [{ says: lost, should: "Zero is refused.", status: "blocking" }],
+    },
   });
 });
 
@@ -52,7 +55,7 @@ it("keeps such a result as a decision if people know it as a point of the plan",
   expect(
     (await judge(lost, `1: ${letterOf(kept)} minor`, 100, "\npoint: 1a")).answer,
   ).toMatchObject({
-    examination: { decisions: [{ says: lost, point: "1a" }], remote: [] },
+    examination: { decisions: [{ says: lost, point: "1a" }], findings: [] },
   });
 });
 
@@ -60,8 +63,7 @@ it("makes a rare fault of such a result if it hardly matters", async () => {
   expect((await judge(lost, `1: ${letterOf(kept)} minor`)).answer).toMatchObject({
     examination: {
       decisions: [],
-      dismissed: [],
-      remote: [{ says: expect.stringContaining(kept) }],
+      findings: [{ says: expect.stringContaining(kept), status: "rare" }],
     },
   });
 });

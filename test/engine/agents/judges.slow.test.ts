@@ -1,7 +1,7 @@
 // What examiners and voters are shown.
 import { describe, expect, it } from "vitest";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { examined } from "../../core/run/answers.ts";
+import { examined, having } from "../../core/run/answers.ts";
 import { unit } from "../../core/run/facts.ts";
 import {
   ask,
@@ -96,7 +96,7 @@ it("shows a voter what was measured and left, but not what its author chose", as
   const comparison = { ...rest, changed, unreached: [`${source}:77`] };
   const patch = examined({ ...one, choices: [claim.says] }, { comparison });
   const objections = [{ ...claim, says: "Grave.", should: "", isRegression: true }];
-  const known = { objections, remote: [{ ...claim, says: "Slight." }] };
+  const known = { objections, findings: having("rare", [{ ...claim, says: "Slight." }]) };
   const [seen] = (await ask(workplace(), votingOn(patch, known))).seen;
   expect(seen).toMatch(/^<findings.*\nF1, blocking: Grave\.\n\nF2, rare: Slight\.\n<\//mu);
   expect(seen).toMatch(/round\(7\)\n {2}today: 7\n {2}now: 8[^]*round.mjs:77/u);

@@ -29,23 +29,23 @@ const search = [
   "MARK #3 It should be -3.",
 ];
 const call = { input: "round(-2.5)", result: "-2" };
-const mark = { says: "It should be -3.", call, isMarked: true } as const;
+const mark = { says: "It should be -3.", call, status: "doubted" } as const;
 const lead = { ...mark, quote: "", call: { ...call, setup: [], script: script(call.input) } };
 
 describe.skipIf(!isolates)("a marked row", () => {
   it.each([
-    ["approves", approve, { examination: { remote: [mark] }, handover: { setup } }],
+    ["approves", approve, { examination: { findings: [mark] }, handover: { setup } }],
     [
       "is spoiled",
       "I have no idea.",
       { kind: "spoiled", handover: { marks: [{ says: mark.says, call }] } },
     ],
-    ["lifts it", `${approve}\nlifted: ${mark.says}`, { examination: { remote: [mark] } }],
-    ["edits something else", swap("0 > x", "x < 0"), { examination: { remote: [mark] } }],
+    ["lifts it", `${approve}\nlifted: ${mark.says}`, { examination: { findings: [mark] } }],
+    ["edits something else", swap("0 > x", "x < 0"), { examination: { findings: [mark] } }],
     [
       "makes it crash",
       swap("x.toFixed(-1)", "Math.ceil(x)"),
-      { examination: { remote: [{ isMarked: true }] } },
+      { examination: { findings: [{ status: "doubted" }] } },
     ],
   ])("stays if its agent %s", async (_, reply, answer) => {
     expect(
@@ -55,7 +55,7 @@ describe.skipIf(!isolates)("a marked row", () => {
 
   it("is settled by a correction", async () => {
     expect((await ask(place, task, ...search, correction)).answer).toMatchObject({
-      examination: { remote: [] },
+      examination: { findings: [] },
       handover: { marks: [] },
     });
   });
@@ -63,7 +63,9 @@ describe.skipIf(!isolates)("a marked row", () => {
   it("stays if it is marked again after a wrong correction", async () => {
     const again = `EDIT\n${swap("-1", "Math.ceil(x)")}\n${probing(call.input)}MARK #4 Still wrong.`;
     expect((await ask(place, task, ...search, again, approve)).answer).toMatchObject({
-      examination: { remote: [{ says: "Still wrong.", call: { result: "-1" } }] },
+      examination: {
+        findings: [{ says: "Still wrong.", call: { result: "-1" }, status: "doubted" }],
+      },
     });
   });
 
@@ -71,24 +73,27 @@ describe.skipIf(!isolates)("a marked row", () => {
     const stored = withStore(place);
     await expect(ask(stored, task, ...search, new Error("killed"))).rejects.toThrow("killed");
     expect((await ask(stored, task, approve)).answer).toMatchObject({
-      examination: { remote: [mark] },
+      examination: { findings: [mark] },
     });
   });
 
   it("can be a line of the answer, with or without a row", async () => {
     const reply = `${approve}\nmark: #1 ${mark.says}\nmark: A million calls are slow.`;
     expect((await ask(place, task, probing(call.input), reply)).answer).toMatchObject({
-      examination: { remote: [mark, { call: null, isMarked: true }] },
+      examination: { findings: [mark, { call: null, status: "doubted" }] },
     });
   });
 
   it.each([
     ["lifted: F1 Halves may go up.", { lifted: [{ call }] }],
     ["lifted: L1 A saved conversation has this name.", { lifted: [{ call }] }],
-    ["fault: Halves go up.\ncall: F1\nquote: should be -3", { dismissed: [{ call }] }],
-    ["old: Halves go up.\ncall: F1", { remote: [{ call, isOld: true }] }],
+    [
+      "fault: Halves go up.\ncall: F1\nquote: should be -3",
+      { findings: [{ call, status: "blocking" }] },
+    ],
+    ["old: Halves go up.\ncall: F1", { findings: [{ call, status: "old" }] }],
   ])("must be settled by the next voter, as with %j", async (lines, examination) => {
-    const led = votingOn(task.patch, { remote: [lead] });
+    const led = votingOn(task.patch, { findings: [lead] });
     expect(await ask(place, led, approve, `${approve}\n${lines}`)).toMatchObject({
       told: [expect.stringContaining(`F1: ${mark.says}`)],
       answer: { examination },
@@ -105,24 +110,24 @@ describe.skipIf(!isolates)("a fault", () => {
   it("is no old bug if today's code gives another result", async () => {
     const reply = `${approve}\nsetup: ${setup}\nold: It goes up.\ncall: round(-1.7)`;
     expect((await ask(place, task, reply)).answer).toMatchObject({
-      examination: { remote: [{ isMarked: true }] },
+      examination: { findings: [{ status: "doubted" }] },
     });
   });
 
   it.each([
-    ["keeps its result", swap("0 > x", "x < 0"), 1],
-    ["has become pointless", swap("x.toFixed(-1)", "Math.ceil(x)"), 0],
-  ])("that is lifted and whose call %s is never shown as corrected", async (_, edit, length) => {
+    ["keeps its result", swap("0 > x", "x < 0"), "blocking"],
+    ["has become pointless", swap("x.toFixed(-1)", "Math.ceil(x)"), "doubted"],
+  ])("that is lifted and whose call %s is never shown as corrected", async (_, edit, status) => {
     expect((await ask(place, led, `ANSWER\nlifted: F1\n${edit}`, approve)).answer).toMatchObject({
-      examination: { faults: [], dismissed: { length }, remote: { length: 1 - length } },
+      examination: { findings: [{ status }] },
     });
   });
 
   it.each([
-    ["fault", { dismissed: [{ quote: "should be -3" }] }],
+    ["fault", { findings: [{ quote: "should be -3", status: "blocking" }] }],
     ["decision", { decisions: [{ quote: "" }] }],
   ])("lends its quote only to a fault, as a %s shows", async (kind, examination) => {
-    const quoted = votingOn(task.patch, { remote: [{ ...lead, quote: "should be -3" }] });
+    const quoted = votingOn(task.patch, { findings: [{ ...lead, quote: "should be -3" }] });
     const reply = `ANSWER\n${kind}: Halves go up.\ncall: F1\nor: They go down.`;
     expect((await ask(place, quoted, reply)).answer).toMatchObject({ examination });
   });
@@ -132,7 +137,7 @@ describe.skipIf(!isolates)("a fault", () => {
     expect(await ask(place, own, "ANSWER as it is", correction)).toMatchObject({
       told: [expect.stringContaining("F1: Halves go up.")],
       answer: {
-        examination: { faults: [{ before: "-2", call: { result: "-3" } }], dismissed: [] },
+        examination: { findings: [{ before: "-2", call: { result: "-3" }, status: "corrected" }] },
       },
     });
   });
@@ -141,7 +146,9 @@ describe.skipIf(!isolates)("a fault", () => {
     const found = (input: string) => `setup: ${setup}\nfault: ${input}\ncall: ${input}\n`;
     const first = `ANSWER\n${found("round(-2.5)")}${found("round(7)")}${correction}`;
     const { answer } = await ask(place, task, first, `ANSWER\n${found("round(-1.7)")}`);
-    expect(answer).toMatchObject({ examination: { faults: { length: 2 } } });
+    expect(answer).toMatchObject({
+      examination: { findings: [{ status: "corrected" }, { status: "corrected" }] },
+    });
   });
 
   it("that a corrector's own edit has brought is blocking, and not corrected", async () => {
@@ -150,7 +157,9 @@ describe.skipIf(!isolates)("a fault", () => {
     const edit = swap("x === 5.2 ? 6 : x < 0", "x < 0");
     expect(await ask(place, own, `ANSWER\n${lines}${edit}`, "ANSWER as it is")).toMatchObject({
       told: [expect.stringContaining("count as not corrected")],
-      answer: { examination: { faults: [], dismissed: [{ should: "5", isRegression: true }] } },
+      answer: {
+        examination: { findings: [{ should: "5", isRegression: true, status: "blocking" }] },
+      },
     });
   });
 
@@ -158,15 +167,17 @@ describe.skipIf(!isolates)("a fault", () => {
     const reply =
       "ANSWER\nfault: Still up.\ncall: F1\nrare: yes\nshould: -3\nquote: should be -3\n";
     const edit = swap("-1", "Math.ceil(x)");
-    const { answer } = await ask(place, votingOn(task.patch, { remote: [lead] }), reply + edit);
-    expect(answer).toMatchObject({ examination: { faults: [], remote: [{ says: "Still up." }] } });
+    const { answer } = await ask(place, votingOn(task.patch, { findings: [lead] }), reply + edit);
+    expect(answer).toMatchObject({
+      examination: { findings: [{ says: "Still up.", status: "rare" }] },
+    });
   });
 
   it("is rare if a comment corrects it", async () => {
     const edit = swap("  // Rounds.\n  return", "  return");
     const reply = `ANSWER\nfault: No comment.\ncall: $ grep -c // src/round.mjs\n${edit}`;
     expect((await ask(place, task, reply)).answer).toMatchObject({
-      examination: { faults: [{ isRare: true }] },
+      examination: { findings: [{ isRare: true, status: "corrected" }] },
     });
   });
 });

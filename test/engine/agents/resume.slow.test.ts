@@ -107,7 +107,10 @@ describe("after a crash", () => {
     const task = examining(patchOf(swap("x")), taken);
     expect(await askBothWays(sandboxed(), task, first, "ANSWER as it is")).toMatchObject({
       diff: expect.stringContaining(right),
-      examination: { taken: taken.key, faults: [{ before: "-2", call: { result: "-3" } }] },
+      examination: {
+        taken: taken.key,
+        findings: [{ before: "-2", call: { result: "-3" }, status: "corrected" }],
+      },
     });
   });
 
@@ -115,7 +118,7 @@ describe("after a crash", () => {
     const answer = `ANSWER\nfault: Lost.\ncall: round(2.5)\n${swap("Math.round(+x)", "+x")}`;
     const task = votingOn(patchOf(swap("+x")));
     expect(await askBothWays(sandboxed(), task, probing("round(2.5)"), answer)).toMatchObject({
-      examination: { faults: [{ before: "2.5", call: { result: "3" } }] },
+      examination: { findings: [{ before: "2.5", call: { result: "3" }, status: "corrected" }] },
     });
   });
 

@@ -1,8 +1,9 @@
 // A voter approves a patch or corrects it, and a fault counts only if Quorum can reproduce it.
 import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
+import { blockingIn, correctedIn } from "../../../src/core/election/findings.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { approves, compared, examined, tests } from "../../core/run/answers.ts";
+import { approves, compared, examined, having, tests } from "../../core/run/answers.ts";
 import {
   append,
   ask,
@@ -41,16 +42,18 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
     const { answer, told } = await ask(place, task, objecting(`${line}${halves}\n${correction}`));
     expect([told, answer]).toMatchObject([
       [],
-      { examination: { faults: [{ before: "-2", call: { result: "-3" } }], dismissed: [] } },
+      {
+        examination: { findings: [{ before: "-2", call: { result: "-3" }, status: "corrected" }] },
+      },
     ]);
-    expect(answer.kind === "code" && answer.examination?.faults[0]?.isRare).toBe(isRare);
+    expect(answer.kind === "code" && correctedIn(answer.examination)[0]?.isRare).toBe(isRare);
   });
 
   it("can edit with its shell, and then only approve", async () => {
     const edit = `SHELL\n${fenced(`sed -i 's/x < 0/0 > x/' ${source}`)}`;
     expect((await ask(place, task, edit, "ANSWER\napprove")).answer).toMatchObject({
       diff: expect.stringContaining("0 > x"),
-      examination: { isCorrected: true, faults: [] },
+      examination: { isCorrected: true, findings: [] },
     });
   });
 
@@ -83,11 +86,18 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
     const call = { input: "round(-1.7)", setup: [], script: script("round(-1.7)"), result: "-1" };
     const faults = [{ says: "It went down.", quote: "", call, before: "-2" }];
     const reply = objecting(`call: round(-1.7)\n${correction}`);
-    expect(await ask(place, votingOn(task.patch, { faults }), reply, asItIs)).toMatchObject({
+    expect(
+      await ask(
+        place,
+        votingOn(task.patch, { findings: having("corrected", faults) }),
+        reply,
+        asItIs,
+      ),
+    ).toMatchObject({
       told: [expect.stringContaining("as a decision")],
       answer: {
         examination: {
-          faults: [],
+          findings: [],
           decisions: [
             { call: { result: "-2" }, isDisputed: true, others: [expect.stringContaining("`-1`")] },
           ],
@@ -115,7 +125,9 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
   it.each([
     [
       "brings it back",
-      votingOn(task.patch, { faults: [{ ...said, call: five, before: "7" }] }),
+      votingOn(task.patch, {
+        findings: [{ ...said, call: five, before: "7", status: "corrected" }],
+      }),
       forFive("7"),
     ],
     [
@@ -137,7 +149,7 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
     const { answer } = await ask(place, given, reply, asItIs);
     const left =
       answer.kind === "code"
-        ? answer.examination?.dismissed
+        ? blockingIn(answer.examination)
         : answer.kind === "vote" && answer.objections;
     expect(left).toMatchObject([{ call: { input: "round(5)" }, isRegression: true }]);
   });
@@ -149,15 +161,17 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
     const surprise = `ANSWER\nsurprise: Five is seven.\ncall: round(5)\n${quote}\n${line}`;
     const first = objecting("call: round(5)\nshould: 5");
     expect((await ask(place, votingOn(seven), first, surprise)).answer).toMatchObject({
-      examination: { dismissed: [], remote: [], surprises: [found] },
+      examination: { findings: [], surprises: [found] },
     });
   });
 
   it("corrects a rare fault without naming it", async () => {
     const call = { input: "round(-2.5)", setup: [], script: script("round(-2.5)"), result: "-2" };
-    const led = votingOn(task.patch, { remote: [{ says: "Halves go up.", quote: "", call }] });
+    const led = votingOn(task.patch, {
+      findings: [{ says: "Halves go up.", quote: "", call, status: "rare" }],
+    });
     expect((await ask(place, led, correction)).answer).toMatchObject({
-      examination: { faults: [{ says: "Halves go up.", isRare: true }] },
+      examination: { findings: [{ says: "Halves go up.", isRare: true, status: "corrected" }] },
     });
   });
 });
@@ -167,7 +181,7 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
     const vote = objecting(`${halves}\nrare: Nobody rounds halves.\nshould: -3`);
     expect(await ask(place, task, probing("round(-1.7)"), vote)).toMatchObject({
       told: [expect.stringContaining("round(-1.7)\n  today: -2\n  A: -1")],
-      answer: { examination: { dismissed: [], remote: [{ call: { result: "-2" } }] } },
+      answer: { examination: { findings: [{ call: { result: "-2" }, status: "rare" }] } },
     });
   });
 
@@ -182,7 +196,7 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
     const call = { result: expect.stringContaining(result) };
     expect(await ask(place, task, objecting(lines), asItIs)).toMatchObject({
       told: isRegression ? [expect.stringContaining("Correct them")] : [],
-      answer: { examination: { dismissed: [{ call, isRegression }] } },
+      answer: { examination: { findings: [{ call, isRegression, status: "blocking" }] } },
     });
   });
 
@@ -208,7 +222,9 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
       task,
       objecting(`${lines.join("")}call: round(n)\n${quote}`),
     );
-    expect(answer).toMatchObject({ examination: { dismissed: [{ call: { result: "2" } }] } });
+    expect(answer).toMatchObject({
+      examination: { findings: [{ call: { result: "2" }, status: "blocking" }] },
+    });
   });
 
   it.each([
@@ -225,7 +241,12 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
       `ANSWER\napprove\nsetup: ${setup}\n${claims.join("\n")}`,
     );
     expect(answer).toMatchObject({
-      examination: { remote: [{ call: { result: "1" } }, { call: { result: "3" } }] },
+      examination: {
+        findings: [
+          { call: { result: "1" }, status: "rare" },
+          { call: { result: "3" }, status: "rare" },
+        ],
+      },
     });
   });
 
@@ -237,14 +258,14 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
 
   it("approves after a dropped objection only by saying so", async () => {
     const after = async (reply: string) => (await ask(place, task, objecting(""), reply)).answer;
-    expect(await after("ANSWER\napprove")).toMatchObject({ examination: { dismissed: [] } });
+    expect(await after("ANSWER\napprove")).toMatchObject({ examination: { findings: [] } });
     expect(await after("ANSWER as it is")).toMatchObject({ kind: "spoiled" });
   });
 });
 
 describe.skipIf(!isolates)("the voter of more than a small fix", () => {
   const rare = { says: "Huge numbers lose digits.", quote: "", call: null };
-  const large = votingOn({ ...task.patch, lines: 41 }, { remote: [rare] });
+  const large = votingOn({ ...task.patch, lines: 41 }, { findings: [{ ...rare, status: "rare" }] });
   const tasks = "TASKS\nRound a price.";
   const done = `setup: ${setup}\ntask: A price is rounded.\ncall: round(-2.5)\ntask: So is a sum.`;
 
@@ -303,7 +324,7 @@ describe.skipIf(!isolates)("a voter who checks a correction", () => {
   it("adds nothing to the patch, and only lists a rare fault", async () => {
     const reply = `ANSWER\napprove\nsetup: ${setup}\nfault: Up.\n${halves}\nrare: yes\n${correction}`;
     const { answer, prompts } = await ask(place, checking, reply);
-    expect(answer).toMatchObject({ kind: "vote", objections: [], remote: [{ says: "Up." }] });
+    expect(answer).toMatchObject({ kind: "vote", objections: [], rare: [{ says: "Up." }] });
     expect(prompts[0]?.tools?.map(({ name }) => name)).toEqual(["shell", "probe", "answer"]);
   });
 
@@ -327,7 +348,11 @@ describe.skipIf(!isolates)("a voter who checks a correction", () => {
 it("tells a voter what was wanted of a result that nobody has confirmed", async () => {
   const call = { input: "round(9)", setup: [], script: script("round(9)"), result: "-7" };
   const faults = [{ says: "It is far off.", quote: "", call, before: "0", wanted: "near nine" }];
-  const { seen } = await ask(workplace(), votingOn(task.patch, { faults }), "ANSWER\napprove");
+  const { seen } = await ask(
+    workplace(),
+    votingOn(task.patch, { findings: having("corrected", faults) }),
+    "ANSWER\napprove",
+  );
   expect(seen[0]).toContain("call: round(9)\ngives: -7\nshould: near nine");
   expect(seen[0]).not.toContain("must stay so");
 });
@@ -349,9 +374,12 @@ it.each([
   ["ANSWER\napprove", approves],
   [
     objecting("call: round(1)"),
-    { examination: { dismissed: [{ says: "It is wrong.", call: null }] } },
+    { examination: { findings: [{ says: "It is wrong.", call: null, status: "blocking" }] } },
   ],
-  ["ANSWER\n1. fault: It is wrong.", { examination: { dismissed: [{ says: "It is wrong." }] } }],
+  [
+    "ANSWER\n1. fault: It is wrong.",
+    { examination: { findings: [{ says: "It is wrong.", status: "blocking" }] } },
+  ],
   ["ANSWER\nI do not approve.", { flag: "format" }],
   ["ANSWER\napprove: no", { flag: "format" }],
 ])("reads the vote %j without a sandbox", async (reply, answer) => {
@@ -365,5 +393,5 @@ it.each([
   const lead = { says: "Halves go up.", quote: "", call: null, should: "", isRegression: false };
   const led = votingOn(task.patch, { objections: [lead] });
   const { answer } = await ask(workplace(), led, `ANSWER\n${line}${correction}`);
-  expect(answer).toMatchObject({ examination: { dismissed: { length } } });
+  expect(answer.kind === "code" && blockingIn(answer.examination)).toHaveLength(length);
 });

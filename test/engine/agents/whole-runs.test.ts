@@ -463,7 +463,7 @@ describe("a solver that has run the tests itself", () => {
 });
 
 describe("the tests beside a vote", () => {
-  const approval = { kind: "vote", objections: [], remote: [] } as const;
+  const approval = { kind: "vote", objections: [], rare: [] } as const;
 
   async function voting() {
     const { place, jobs, sandboxUntil } = repository();

@@ -9,8 +9,8 @@ import type {
   RoleTask,
   Solution,
 } from "../../../src/core/election/election.ts";
-import type { StoredFindings } from "../../../src/core/election/examination.ts";
-import { readFindings } from "../../../src/core/election/findings.ts";
+import type { Finding, Objection } from "../../../src/core/election/examination.ts";
+import { asBlocking, settleFindings } from "../../../src/core/election/findings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
@@ -119,8 +119,9 @@ export const examining = (...versions: readonly Solution[]) =>
     withTests: versions.some((one) => one.suite),
   }) as const;
 
-interface Known extends Partial<Pick<StoredFindings, "faults" | "remote">> {
-  readonly objections?: StoredFindings["dismissed"];
+interface Known {
+  readonly findings?: readonly Finding[];
+  readonly objections?: readonly Objection[];
   readonly before?: Solution;
   readonly setup?: string;
 }
@@ -134,7 +135,10 @@ export const votingOn = (version: Solution, known: Known = {}) =>
     withTests: version.suite !== undefined,
     history: {
       before: known.before ?? null,
-      findings: readFindings({ ...known, dismissed: known.objections ?? [] }),
+      findings: settleFindings([
+        ...(known.objections ?? []).map(asBlocking),
+        ...(known.findings ?? []),
+      ]),
       setup: known.setup ?? "",
     },
   }) as const;

@@ -33,10 +33,10 @@ async function examinedWith(more: object, pictures?: Pictures): Promise<Run> {
   const found = findings ? withBaseFindings(run, { ...findings, search }) : run;
   return withUnit(found, 0, (state) => {
     const won = winnerOf(state);
-    const examined = { isComplete: true, isVotedOn: true, faults: [], decisions: [], probes: [] };
+    const examined = { isComplete: true, isVotedOn: true, findings: [], decisions: [], probes: [] };
     const phase = {
       ...state.phase,
-      ...(won && { won: { ...won, examined: { ...examined, remote: [], ...more } } }),
+      ...(won && { won: { ...won, examined: { ...examined, ...more } } }),
     };
     const description = { parts: [], told: [], work: "", ...(pictures && { pictures }) };
     return { ...state, phase, description };

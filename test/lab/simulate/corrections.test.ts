@@ -22,7 +22,7 @@ const run = {
 
 function violationsAfter(votes: readonly Answer[], change: Partial<Winner>, pushed = "right") {
   const github = hub(0);
-  const examined = { faults: patch.examination?.faults };
+  const examined = { findings: patch.examination?.findings };
   const won = { code: patch.edits, tests: [], flags: [], objections: [], examined, ...change };
   const events = [
     ...votes.map((answer, n) => ({ kind: "answered", sample: { role: "vote", n, answer } })),

@@ -8,14 +8,14 @@ import {
   type DrawnSample,
   type Election,
 } from "../../../core/election/election.ts";
-import type { Claim } from "../../../core/election/examination.ts";
+import type { Claim, Finding } from "../../../core/election/examination.ts";
 import { majorityOf, panelOf } from "../../../core/election/samples.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import { capitalize, many } from "../../../core/report/numbers.ts";
 import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { readFindings, type Finding } from "../../../core/election/findings.ts";
+import { correctedIn } from "../../../core/election/findings.ts";
 import { leadAfterExamination, leadAfterFault } from "../../../core/election/when-the-vote-ends.ts";
 import { electionRulesOf } from "../../../core/run/unit/count.ts";
 import { dutyOf } from "../../../core/run/unit/terms.ts";
@@ -283,7 +283,7 @@ function examinationRow(sample: DrawnSample): readonly Html[] {
   const id = role === "vote" ? `vote-${round}-${n}` : `examination-${round}`;
   const earlier = round === 0 ? "First examination" : `After the objections of round ${round}`;
   const claims = [
-    readFindings(answer.examination).map(findingText),
+    answer.examination.findings.map(findingText),
     decisions.map((one) => [
       claimText(
         one.isOutdated
@@ -313,7 +313,8 @@ ${isCorrected && details(`${id}-diff`, many(answer.lines, "changed line"), diff(
 /** @param samples in the order of their rounds. */
 function voteRows(samples: readonly DrawnSample[]): readonly Html[] {
   const restart = samples.findLastIndex(
-    ({ answer }) => answer.kind === "code" && answer.examination?.faults.some((one) => !one.isRare),
+    ({ answer }) =>
+      answer.kind === "code" && correctedIn(answer.examination).some((one) => !one.isRare),
   );
   return samples.flatMap((sample, i) => {
     const { answer, role, round, n } = sample;
@@ -323,6 +324,6 @@ function voteRows(samples: readonly DrawnSample[]): readonly Html[] {
 <h3>${capitalize(seatName(sample))}</h3>${verdict}</div>
 ${i < restart && facts("No longer counts: the patch was corrected since")}
 ${answer.objections.map((one) => claimText("Objection", one, ["expected", one.should]))}
-${answer.remote.map((one) => claimText("Rare fault, not corrected", one))}</li>`;
+${answer.rare.map((one) => claimText("Rare fault, not corrected", one))}</li>`;
   });
 }

@@ -8,7 +8,7 @@ import { isRemarkEvent } from "../../review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/conformance-round.ts";
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
 import { isWorthShowing, type Examination } from "../../election/examination.ts";
-import { blockingIn } from "../../election/findings.ts";
+import { blockingIn, correctedIn } from "../../election/findings.ts";
 import { hasLostVote, type Winner } from "../../election/outcome.ts";
 import { leftOutFlag } from "../../election/solutions.ts";
 import { shortSha } from "../../kernel.ts";
@@ -317,7 +317,8 @@ export function lostVoteText(won: Winner): string | null {
 }
 
 function examinationSummary(examination: Examination): string {
-  const { taken, isCorrected, faults, decisions } = examination;
+  const { taken, isCorrected, decisions } = examination;
+  const faults = correctedIn(examination);
   const { length: blocking } = blockingIn(examination);
   const edited = isCorrected ? "changed" : "left as it is";
   const work = faults.length > 0 ? `${many(faults.length, "fault")} corrected` : edited;

@@ -105,5 +105,5 @@ export async function confirmVote(
       decisions.push({ ...claim, others, isDisputed: false });
   }
   const more = { ...(decisions[0] && { decisions }), ...(accepted[0] && { accepted }) };
-  return { vote: { kind: "vote", objections, remote: rare, ...more } as const, problems };
+  return { vote: { kind: "vote", objections, rare, ...more } as const, problems };
 }

@@ -13,14 +13,10 @@ import {
   withoutClaims,
   type Claim,
   type Examination,
+  type Finding,
   type Surprise,
 } from "../../../core/election/examination.ts";
-import {
-  blockingIn,
-  storeFindings,
-  withStatus,
-  type Finding,
-} from "../../../core/election/findings.ts";
+import { blockingIn, settleFindings, withStatus } from "../../../core/election/findings.ts";
 import { allEnded } from "../../verification/sandbox.ts";
 import { comparePatch, markPatch } from "./compare-patch.ts";
 import { confirmDecisions, knownDecisions } from "./confirm-decisions.ts";
@@ -265,7 +261,7 @@ function examinationOf(
   return {
     taken: submission.taken.key,
     isCorrected: submission.isCorrected,
-    ...storeFindings(findings),
+    findings: settleFindings(findings),
     ...(surprises.length > 0 && { surprises }),
     hasUnshownFault: faults.unconfirmed.length > 0,
     ...(faults.withdrawn.length > 0 && { lifted: faults.withdrawn }),

@@ -19,9 +19,10 @@ import {
   withoutClaims,
   type Call,
   type Claim,
+  type Finding,
   type Objection,
 } from "../../../core/election/examination.ts";
-import { asDoubt, withStatus, type Finding } from "../../../core/election/findings.ts";
+import { asDoubt, withStatus } from "../../../core/election/findings.ts";
 import { parsedAt } from "../../../core/patch/syntax-port.ts";
 import { canonicalOf } from "../../../core/patch/vote-key.ts";
 import { isSmallFix, type WrittenClaim } from "../../../core/prompts/examine.ts";

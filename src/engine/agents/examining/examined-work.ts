@@ -50,12 +50,7 @@ export interface ExaminedWork {
   readonly shown?: {
     readonly decisions: readonly Decision[];
     readonly examined:
-      | Partial<
-          Pick<
-            Examination,
-            "probes" | "dismissed" | "surprises" | "tasks" | "pictured" | "usedPage"
-          >
-        >
+      | Pick<Examination, "probes" | "findings" | "surprises" | "tasks" | "pictured" | "usedPage">
       | undefined;
     readonly changed: readonly ChangedRow[];
     /** A pull request lists the points of the plan already. */

@@ -10,7 +10,7 @@ import {
   type Solution,
 } from "../../../core/election/election.ts";
 import { claimKey, claimLine } from "../../../core/election/examination.ts";
-import { blockingIn, readFindings } from "../../../core/election/findings.ts";
+import { blockingIn } from "../../../core/election/findings.ts";
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { changedLines } from "../../../core/patch/diff.ts";
@@ -287,7 +287,7 @@ async function withExamination(
   const submission = { taken, patch, written: progress.written };
   const { examination, problems } = await confirmClaims(submission, session, marks);
   const { decisions, surprises = [], tasks = [] } = examination;
-  progress.confirmed = [...readFindings(examination), ...decisions, ...surprises, ...tasks].map(
+  progress.confirmed = [...examination.findings, ...decisions, ...surprises, ...tasks].map(
     ({ says }) => says,
   );
   const { notes } = taken;

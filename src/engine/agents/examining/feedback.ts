@@ -13,8 +13,9 @@ import {
   type Decision,
   type Examination,
   type Fault,
+  type Finding,
 } from "../../../core/election/examination.ts";
-import { withStatus, type Finding } from "../../../core/election/findings.ts";
+import { withStatus } from "../../../core/election/findings.ts";
 import { examinationTexts } from "../../../core/prompts/examine.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { applicationTexts } from "../../../features/application/prompts.ts";
@@ -76,7 +77,7 @@ export const reportIncompleteDecisions = (decisions: readonly Claim[]): readonly
 
 /** Calls that work today and fail with the patch, where the agent has not accounted for that. */
 export async function reportNewFailures(
-  { comparison, faults, surprises }: Examination,
+  { comparison, findings, surprises }: Examination,
   probes: readonly string[],
   { before }: AppliedSubmission,
   { task, prober, brief, shown }: ReviewSession,
@@ -93,7 +94,7 @@ export async function reportNewFailures(
     ({ input, after }) =>
       resultsBefore.some((results) => stopsWorking(results.get(input) ?? after, after)) &&
       !shown?.answers.some(({ call }) => call === input) &&
-      !faults.some(({ call }) => call?.input === input),
+      !withStatus(findings, "corrected").some(({ call }) => call?.input === input),
   );
   // A maintainer cannot read a call that uses a probe's helpers, so the first examiner explains it.
   const mustExplain = task.purpose === "compare" && brief !== undefined && !surprises;

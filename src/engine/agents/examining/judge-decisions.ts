@@ -1,13 +1,8 @@
 // A decision needs two results that a user could want. A fresh agent judges that without knowing
 // which of them the patch gives, so that no fault can pass as a decision.
 import type { Answer } from "../../../core/election/election.ts";
-import { bareClaim, type Decision } from "../../../core/election/examination.ts";
-import {
-  addFindings,
-  readFindings,
-  storeFindings,
-  type Finding,
-} from "../../../core/election/findings.ts";
+import { bareClaim, type Decision, type Finding } from "../../../core/election/examination.ts";
+import { addFindings, settleFindings } from "../../../core/election/findings.ts";
 import { smallFixLinesMax } from "../../../core/election/revision.ts";
 import { digest, no, ok } from "../../../core/kernel.ts";
 import { judgeTask } from "../../../core/prompts/prompt.ts";
@@ -68,8 +63,8 @@ export async function judgeDecisions(
     );
     return [];
   });
-  const findings = storeFindings(addFindings(readFindings(examination), faults));
-  return { ...answer, examination: { ...examination, ...findings, decisions } };
+  const findings = settleFindings(addFindings(examination.findings, faults));
+  return { ...answer, examination: { ...examination, findings, decisions } };
 }
 
 const shuffledReadings = ({ says, others }: Decision): readonly string[] =>

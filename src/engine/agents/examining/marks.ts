@@ -5,8 +5,13 @@ import { isScene } from "../../../core/comparison/harness.ts";
 import { maskStrings, statementsOf } from "../../../core/comparison/pasteable-calls.ts";
 import { matchesSteady } from "../../../core/comparison/script-output.ts";
 import type { Answer } from "../../../core/election/election.ts";
-import { bareClaim, withoutClaims, type Claim } from "../../../core/election/examination.ts";
-import { asDoubt, type Finding } from "../../../core/election/findings.ts";
+import {
+  bareClaim,
+  withoutClaims,
+  type Claim,
+  type Finding,
+} from "../../../core/election/examination.ts";
+import { asDoubt } from "../../../core/election/findings.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { ToolResult } from "../conversation.ts";

@@ -10,8 +10,12 @@ import {
   type Solution,
   type TaskOf,
 } from "../../../core/election/election.ts";
-import { withoutClaims, type ChangedRow } from "../../../core/election/examination.ts";
-import { blockingIn, readVote, withStatus, type Finding } from "../../../core/election/findings.ts";
+import {
+  withoutClaims,
+  type ChangedRow,
+  type Finding,
+} from "../../../core/election/examination.ts";
+import { blockingIn, findingsOfVote, withStatus } from "../../../core/election/findings.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import {
   angleOf,
@@ -148,7 +152,7 @@ function asVoter(
       if (isFirstWord && !hasFindings && !approves && reply.mode !== "as it is")
         return refuseEmptyVote();
       if (isFirstWord && claims.length === 0) {
-        const vote = { kind: "vote", objections: [], remote: [] } as const;
+        const vote = { kind: "vote", objections: [], rare: [] } as const;
         const { marks = [] } = handoverOf(opened.finish?.(vote) ?? vote) ?? {};
         const hasDoubts = marks.length + withStatus(numbered, "doubted").length > 0;
         // Its scenes may have taken the pull request's pictures.
@@ -177,7 +181,8 @@ function asVoter(
         numbered,
       });
       // A claim that could not be confirmed must not end in an approval.
-      const stands = vote.objections.length > 0 || (readVote(vote)[0] && problems.length === 0);
+      const stands =
+        vote.objections.length > 0 || (findingsOfVote(vote)[0] && problems.length === 0);
       return stands ? { ...checked, answer: vote } : checked;
     },
   };

@@ -1,5 +1,6 @@
 // What the corrector of a finished issue begins with, if that no longer fits the run branch.
 import type { Unit } from "../../../core/brief/brief.ts";
+import { settleFindings, withStatus } from "../../../core/election/findings.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import { askedIn } from "../../../core/review-comments/run/remarks.ts";
 import type { Repair } from "../../../core/run/started.ts";
@@ -51,7 +52,10 @@ const joinWinners = (a: Winner, b: Winner): Winner => ({
       examined: {
         ...b.examined,
         decisions: [...a.examined.decisions, ...b.examined.decisions],
-        remote: [...a.examined.remote, ...b.examined.remote],
+        findings: settleFindings([
+          ...withStatus(a.examined.findings, "rare", "doubted", "old"),
+          ...b.examined.findings,
+        ]),
       },
     }),
 });

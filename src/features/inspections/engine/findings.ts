@@ -1,5 +1,5 @@
 // Reads what review bots have found, has the corrector try it, and posts the replies.
-import { readFindings, withStatus } from "../../../core/election/findings.ts";
+import { correctedIn } from "../../../core/election/findings.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
 import { botReviewOf, finalNumberOf } from "../../../core/pull-request/state.ts";
 import { keyOf } from "../../../core/run/action.ts";
@@ -74,7 +74,7 @@ const refuseUnshownEdits =
     const checked = await check(reply);
     const { answer } = checked;
     if (answer.kind !== "code" || (answer.edits.length === 0 && !answer.suite)) return checked;
-    const faults = withStatus(readFindings(answer.examination), "corrected");
+    const faults = correctedIn(answer.examination);
     if (faults.some(({ call }) => call)) return checked;
     const problem = [checked.feedback?.problem ?? [], unshownText].flat().join("\n");
     return failTry(spoilSample("check", "no call shows what the correction is for"), problem);

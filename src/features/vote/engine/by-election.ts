@@ -3,7 +3,7 @@
 import { letterOf } from "../../../core/brief/brief.ts";
 import { unsteady } from "../../../core/comparison/script-output.ts";
 import { claimLine, type Claim } from "../../../core/election/examination.ts";
-import { blockingIn, readFindings, withStatus } from "../../../core/election/findings.ts";
+import { blockingIn, correctedIn, withStatus } from "../../../core/election/findings.ts";
 import { hasLostVote } from "../../../core/election/outcome.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../../core/verify/test-baseline.ts";
@@ -35,7 +35,7 @@ export async function resultOfElection(field: Field, elected: Elected): Promise<
   const isExcused = await findExcused(taken, elected);
   const rows = [...(await claimRows(versions, elected)), ...brokenRows(versions, isExcused)];
   const breaks = ({ broken }: Contender) => broken.some(({ name }) => !isExcused(name));
-  const isUnsolved = first.stated?.["unsolved"] && first.examination?.faults[0];
+  const isUnsolved = first.stated?.["unsolved"] && correctedIn(first.examination)[0];
   const isRefused = !!isUnsolved || versions.every(breaks);
   const keys = versions.map(({ solution }) => solution.key);
   const safer = saferThan(key, keys, rows);
@@ -112,7 +112,7 @@ function notesOnRemote(versions: readonly Contender[], { won, work, taken }: Ele
     return owners.map(({ name }) => name).join(" and ") || "the corrected form";
   }
   return Promise.all(
-    withStatus(readFindings(won.examined), "rare", "doubted", "old").map(
+    withStatus(won.examined?.findings ?? [], "rare", "doubted", "old").map(
       async (one) =>
         `${one.status === "old" ? "An old bug" : "A rare fault"} stays in ` +
         `${await ownersOf(one)}: ${claimLine(one)}`,
@@ -153,12 +153,11 @@ async function claimRows(
     };
     return [row];
   }
-  const { faults = [] } = won.examined ?? {};
   const rows = await Promise.all([
     ...(first.examination?.faultsOfRivals ?? []).map((one) =>
       rowOf(one, (text, ofTaken) => text !== ofTaken && text !== one.call?.result),
     ),
-    ...faults.map((one) => rowOf(one, (text) => text === one.before)),
+    ...correctedIn(won.examined).map((one) => rowOf(one, (text) => text === one.before)),
     ...blockingIn(won.examined).map((one) => rowOf(one, (text) => text === one.call?.result)),
   ]);
   const shown = rows

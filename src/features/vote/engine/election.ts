@@ -11,7 +11,7 @@ import {
   type TaskOf,
 } from "../../../core/election/election.ts";
 import { claimLine, withoutClaims, type Objection } from "../../../core/election/examination.ts";
-import { blockingIn } from "../../../core/election/findings.ts";
+import { blockingIn, correctedIn } from "../../../core/election/findings.ts";
 import { unsettledFlag } from "../../../core/election/outcome.ts";
 import { assert } from "../../../core/kernel.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
@@ -186,7 +186,7 @@ export function fixOf({ won, taken, last }: Elected, known: readonly Objection[]
   if (edits.length === 0 || others.length > 0 || won.flags.includes(unsettledFlag)) return null;
   const mended = taken.broken.filter(({ name }) => !last.broken.some((one) => one.name === name));
   const repairs = [
-    ...new Set(won.examined?.faults.map(({ says }) => redactShapes(says))),
+    ...new Set(correctedIn(won.examined).map(({ says }) => redactShapes(says))),
     ...(mended[0] ? [`Tests failed: ${shortList(mended.map(({ name }) => name))}.`] : []),
   ];
   const title = repairs[0] ? "Correct the faults that Quorum found" : "Add the examiner's changes";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { defaultConfig } from "../../../../src/core/config/settings.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { play, type World } from "../../../core/election/world.ts";
-import { claim, decision, objects, fault } from "../../../core/run/answers.ts";
+import { claim, decision, fault, having, objects } from "../../../core/run/answers.ts";
 import {
   briefed,
   journalOf,
@@ -76,9 +76,11 @@ it("shows the revision after a maintainer's answer", async () => {
 it("keeps the words of agents and the results of calls as text", async () => {
   const evil = "<img src=x>\u202e";
   const found = {
-    faults: [{ ...fault(evil, evil, evil), before: evil, quote: evil }],
+    findings: [
+      ...having("rare", [{ ...claim(`${evil}.`), call: null }]),
+      ...having("corrected", [{ ...fault(evil, evil, evil), before: evil, quote: evil }]),
+    ],
     decisions: [decision(evil, { others: [evil] })],
-    remote: [{ ...claim(`${evil}.`), call: null }],
   };
   const { body, text } = await pageOf({ code: ["new"], found });
   expect(text.match(/<img src=x>/g)).toHaveLength(8);
