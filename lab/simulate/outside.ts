@@ -168,7 +168,7 @@ function comment(life: Life, run: Run, at: number, { verb, text = "", pull }: Co
   const sent = { at, by: actor, key: `${verb} ${at}` };
   const about = { text, ...(pull && { pull }) };
   const events = {
-    fix: { kind: "fixRequested", ...sent, ...about, holdsGate: true },
+    fix: { kind: "fixRequested", ...sent, ...about },
     choose: choiceOf(run, at, { key: sent.key, ...about }),
     retry: { kind: "retried", ...sent },
     stop: { kind: "stopped", ...sent },

@@ -120,7 +120,7 @@ async function withHeldDraft(isPullUnreadable = () => false) {
     await one.play(60 * minute);
   }
   async function requestChange() {
-    const sent = { at: one.time.now(), by: maintainer, key: "fix", holdsGate: true } as const;
+    const sent = { at: one.time.now(), by: maintainer, key: "fix" } as const;
     void one.engine().tell(one.started.run, { kind: "fixRequested", ...sent, text: "Rename it." });
     await one.play(60 * minute);
   }

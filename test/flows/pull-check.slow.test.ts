@@ -236,8 +236,13 @@ it("amends its own pull request for a finding, which its gate does not take for 
   expect(await s.conclusion(head)).toBe("failure");
   await s.pass(20 * minute);
   expect((await s.check(head, "quorum/gate"))?.conclusion).toBe("success");
+  const asked = s.events.length;
   expect(await s.say(2, "/quorum fix 1")).toBe("Done");
   expect(s.events.find((one) => one.kind === "fixRequested")?.text).toContain("total([])");
+  await s.pass(minute);
+  expect(s.events.slice(asked)).toContainEqual(
+    expect.objectContaining({ gate: expect.objectContaining({ head, standing: "waiting" }) }),
+  );
 });
 
 it.each([false, true])(

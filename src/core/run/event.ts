@@ -72,7 +72,7 @@ type Command =
       readonly planAnswers?: readonly PlanAnswer[];
       /** A local run is done once it is verified, and takes up its work again for the answers. */
       readonly reopens?: true;
-      /** It shares no attempt with other requests that wait. */
+      /** It shares no attempt. Only a migration sets this, because the journal has each attempt. */
       readonly hasOwnAttempt?: true;
     }
   /** `pull`: where it was written; absent for the issue. */
@@ -80,8 +80,6 @@ type Command =
       readonly kind: "fixRequested";
       readonly text: string;
       readonly quoted?: MessageWords["quoted"];
-      /** The gate of a final pull request waits for it. Absent for the findings of a check. */
-      readonly holdsGate?: true;
       readonly hasOwnAttempt?: true;
       readonly pull?: number;
     }

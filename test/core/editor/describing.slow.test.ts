@@ -128,8 +128,8 @@ const correctingAnew = (usual: Agents): Agents => ({
 });
 
 function request(one: Stage, text: string): void {
-  const [at, terms] = [one.time.now(), { holdsGate: true } as const];
-  const event = { kind: "fixRequested", at, by: maintainer, key: `${at}`, text, ...terms } as const;
+  const at = one.time.now();
+  const event = { kind: "fixRequested", at, by: maintainer, key: `${at}`, text } as const;
   void one.engine().tell(one.started.run, event);
 }
 

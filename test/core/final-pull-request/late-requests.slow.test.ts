@@ -9,7 +9,7 @@ import { minute, stage } from "../../engine/stage.ts";
 import { backlogStage, firstIsUnclear } from "../../features/backlog/backlog.ts";
 import { measuring } from "../../features/measurements/measuring.ts";
 
-const request = { kind: "fixRequested", text: "Reword it.", holdsGate: true } as const;
+const request = { kind: "fixRequested", text: "Reword it." } as const;
 
 it("waits for CI on a change to a backlog's offer, which no unit's CI has seen", async () => {
   const early: string[] = [];

@@ -38,11 +38,11 @@ it("a poll starts a re-run", () => {
   expect(remedyActions(resumed)).toMatchObject([[{ kind: "rerunJobs", id: 7 }, 0]]);
 });
 
-it("`/quorum fix` takes back a passed gate, unless it is about the findings of a check", () => {
+it("`/quorum fix` takes back a passed gate, even if it has an attempt of its own", () => {
   const fix = { kind: "fixRequested", ...sent, text: "Rename it." } as const;
   for (const run of [ready, passed]) {
-    expect(gateDue(evolve(run, { ...fix, hasOwnAttempt: true }))).toBeNull();
-    expect(gateDue(evolve(run, { ...fix, holdsGate: true }))).toBe("waiting");
+    expect(gateDue(evolve(run, { ...fix, hasOwnAttempt: true }))).toBe("waiting");
+    expect(gateDue(evolve(run, fix))).toBe("waiting");
   }
 });
 
@@ -56,12 +56,12 @@ it("the gate passes again when the requested change is pushed and green", () => 
     .filter(({ kind }) => kind !== "messageHeard" && kind !== "messageAnswered")
     .map((one): Event =>
       one.kind === "messageRead"
-        ? { kind: "fixRequested", ...sent, at: one.at, text: "Rename it.", holdsGate: true }
+        ? { kind: "fixRequested", ...sent, at: one.at, text: "Rename it." }
         : one,
     )
     .reduce<Run | null>(evolve, null);
   assert(run);
-  expect(run.remarks?.rounds).toMatchObject([{ holdsGate: true, outcome: { kind: "pushed" } }]);
+  expect(run.remarks?.rounds).toMatchObject([{ outcome: { kind: "pushed" } }]);
   expect(gateDue(described(run))).toBe("passed");
 });
 

@@ -36,7 +36,7 @@ async function pushWhenReady(one: Stage, text: string): Promise<void> {
 
 async function askForChange(one: Stage): Promise<void> {
   await one.play(10 * minute);
-  const request = { kind: "fixRequested", text: "Shorten it.", holdsGate: true } as const;
+  const request = { kind: "fixRequested", text: "Shorten it." } as const;
   void one.engine().tell(one.started.run, { ...request, at: one.time.now(), by: maintainer });
   await one.play(10 * minute);
 }

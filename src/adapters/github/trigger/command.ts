@@ -429,7 +429,6 @@ async function requestFix(
       : await context.runs.tell(run, {
           ...event,
           text,
-          holdsGate: true,
           ...where,
           ...(await readQuoted(context, comment)),
         });

@@ -46,7 +46,6 @@ export async function fixFindings(
       ...sent,
       text,
       pull: number,
-      hasOwnAttempt: true,
     });
     return told.ok ? ok("") : told;
   }

@@ -58,9 +58,10 @@ export const lateDemandsOf = (run: RunWithMessages) => [
   ...(run.messages ?? [])
     .filter(({ route }) => route === "waiting" || route === "round")
     .map((one) => roundOf(run, one)),
+  // Answers that never wait in the queue reopen a unit, which has to pass a gate of its own.
   ...(run.remarks?.rounds ?? []).filter(
-    ({ holdsGate, queuedAt, pull }) =>
-      holdsGate ?? (queuedAt !== undefined && pull === finalNumberOf(run)),
+    ({ pull, queuedAt, remarks }) =>
+      pull === finalNumberOf(run) && (queuedAt !== undefined || !remarks[0]?.answers),
   ),
 ];
 

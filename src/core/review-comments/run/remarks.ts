@@ -17,8 +17,6 @@ export const remarksPerRound = 20;
 export interface AskedRound {
   readonly pull: number;
   readonly remarks: readonly Remark[];
-  /** The gate of the final pull request waits for its outcome. */
-  readonly holdsGate?: true;
   /** Absent if it has an attempt of its own, and so waits for no other request. */
   readonly queuedAt?: Instant;
   /** It was unmet once, and its authors were told so. */
@@ -71,10 +69,10 @@ export type CarriedRound = AskedRound & Answered;
 type RoundIn<State extends RemarkRound["state"]> = RemarkRound & { readonly state: State };
 
 /** Without its state. */
-export const askedIn = ({ pull, remarks, holdsGate, queuedAt, wasUnmet }: AskedRound) => ({
+export const askedIn = ({ pull, remarks, queuedAt, wasUnmet }: AskedRound) => ({
   pull,
   remarks,
-  ...definedFields({ holdsGate, queuedAt, wasUnmet }),
+  ...definedFields({ queuedAt, wasUnmet }),
 });
 
 /** By the id of a review: the digest of its words, which an edit changes. */

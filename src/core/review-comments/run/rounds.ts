@@ -133,7 +133,7 @@ export function queueRounds(
   run: Run,
   pull: number,
   given: readonly Remark[],
-  terms?: Pick<AskedRound, "holdsGate" | "queuedAt">,
+  terms?: Pick<AskedRound, "queuedAt">,
   attempt?: RoundAttempt,
 ): Run {
   const known = run.remarks ?? noRemarks;
@@ -161,8 +161,7 @@ export function queueFixRequest(run: Run, event: EventOf<"fixRequested">): Run {
   if (pull === undefined || more.length > 0) return run;
   const commandOn = event.pull ?? run.started.issue.number;
   const remark = { key: `fix ${key}`, by: by.login, text, commandOn, ...(quoted && { quoted }) };
-  const holdsGate = event.holdsGate && pull === finalNumberOf(run);
-  return queueRounds(run, pull, [remark], { ...(holdsGate && { holdsGate }), ...queuedBy(event) });
+  return queueRounds(run, pull, [remark], queuedBy(event));
 }
 
 export function remarkActions(run: Run): TimedAction[] {
