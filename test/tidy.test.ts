@@ -101,8 +101,14 @@ describe("imports", () => {
     const edge = "src/engine/journal/edge.ts";
     // The others fold events that they have just made.
     const folders = [edge, "src/engine/engine.ts", "src/engine/requests/messages.ts"];
+    // Stored data that is no journal has one reader each.
+    const readers = new Map([
+      ["src/adapters/git/copy.ts", "src/migrations/forge-state.ts"],
+      ["src/engine/agents/conversation.ts", "src/migrations/conversation.ts"],
+    ]);
     const wrong = complaints(shipped, ({ file: from, imports }) =>
       imports.flatMap(({ file }) => {
+        if (file && file === readers.get(from)) return [];
         const isWrong = file?.startsWith("src/migrations/")
           ? ![edge, "src/engine/journal/facts.ts"].includes(from) &&
             !from.startsWith("src/migrations/")

@@ -34,6 +34,7 @@ import {
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
+import { todaysMemory } from "../../migrations/conversation.ts";
 import { messagesOf } from "../budget/tokens.ts";
 import { OutsideError } from "../ports.ts";
 import { publicFingerprint } from "../tree/digest.ts";
@@ -329,7 +330,8 @@ function restoreProgress(fresh: Progress, saved: Progress | null, hasTools: bool
     (one) => one && "calls" in one && one.calls?.length,
   );
   if (hasCalls && !hasTools) return fresh;
-  for (const [name, part] of Object.entries(fresh.memory)) Object.assign(part, saved.memory[name]);
+  const memory = todaysMemory(saved.memory);
+  for (const [name, part] of Object.entries(fresh.memory)) Object.assign(part, memory[name]);
   return { ...saved, memory: fresh.memory };
 }
 

@@ -48,8 +48,8 @@ export interface KnownRow extends Pick<Call, "input" | "setup"> {
 interface RunProbe {
   readonly script: string;
   readonly inputs: readonly string[];
-  /** Those of the agent's own version. Absent in conversations that earlier releases saved. */
-  readonly results?: readonly string[];
+  /** Those of the agent's own version. */
+  readonly results: readonly string[];
 }
 
 interface ProberTerms {
@@ -138,12 +138,12 @@ export function openProber(terms: ProberTerms) {
 /** The row whose number a text begins with, as in `#12`, with the result that the agent saw. */
 export function numberedRow({ probes }: Prober["memory"], text: string): Call | undefined {
   const row = probes.flatMap(({ script, inputs, results }) =>
-    inputs.map((input, i) => ({ script, input, result: results?.[i] ?? notReached })),
+    inputs.map((input, i) => ({ script, input, result: results[i] ?? notReached })),
   )[Number(/^#(\d+)\b/u.exec(text)?.[1]) - 1];
   return row && { ...row, setup: setupFor(row.input, row.script) };
 }
 
-/** The finding that a call such as `F2` names. Earlier releases wrote `L2`. */
+/** The finding that a call such as `F2` names. `L2` names the same one. */
 const numberedFinding = (numbered: readonly Claim[], call: string): Claim | undefined =>
   numbered[Number(/^[FL](\d+)$/u.exec(call)?.[1]) - 1];
 
