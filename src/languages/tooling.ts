@@ -62,7 +62,7 @@ interface NamedVersion {
 export interface InstallOptions {
   /** The install scripts of dependencies run with the registries, without them, or not at all. */
   readonly scripts: boolean | "offline";
-  /** As in the runs of earlier releases, which installed the projects of Bun and Deno with npm. */
+  /** The projects of Bun and Deno are installed with npm. */
   readonly usesOnlyNode?: boolean;
   /** The whole repository is tested, so packages that its tests cannot reach may be left out. */
   readonly isForTop?: boolean;

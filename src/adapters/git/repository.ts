@@ -91,7 +91,7 @@ async function compareCommits(dir: string, target: Sha, head: Sha): Promise<Comp
   const log = ["log", "-z", "--reverse", "--format=%H%n%an%n%cn%n%s", `${target}..${head}`];
   const commits = splitFields(await git(dir, log)).flatMap((entry) => {
     const [id = "", writer, committer, subject = ""] = entry.split("\n");
-    // Earlier versions committed as GitHub.
+    // A commit in GitHub's name is no person's.
     const by = [writer, committer].find((name) => name !== botName && name !== "GitHub");
     if (by === undefined) return [];
     return { sha: sha(id), by: by.slice(0, 60), subject: subject.slice(0, 100) };

@@ -21,7 +21,7 @@ export interface DecisionAnswer {
   readonly answer: string;
   /** It confirms what the patch does already. */
   readonly isKept?: true;
-  /** When it was given. Absent in older journals. */
+  /** When it was given; absent where that is not known. */
   readonly at?: Instant;
 }
 

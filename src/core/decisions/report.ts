@@ -52,7 +52,7 @@ function readingText(decision: ListedDecision, medium: Medium): string {
 
 function statementOf(run: Run, decision: ListedDecision, i: number, medium: Medium): string {
   const { says, others, call, issue } = decision;
-  // Earlier releases had each other reading end with what "the call" would give.
+  // A reading that speaks of "the call" cannot be understood without it.
   const isCited = others.some((text) => /\bthe call\b/u.test(text));
   const isShown =
     call &&

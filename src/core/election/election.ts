@@ -274,8 +274,6 @@ export interface Leftover {
 export interface Election {
   readonly samples: readonly DrawnSample[];
   readonly observations: readonly Observation[];
-  /** Results that a person chose in answer to an earlier release, by their row. */
-  readonly chosen?: Readonly<Record<string, string>>;
 }
 
 export const emptyElection: Election = { samples: [], observations: [] };

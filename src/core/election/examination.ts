@@ -211,8 +211,8 @@ export interface ChangedRow {
   readonly today: string;
   readonly after: string;
   /**
-   * `asked` by the issue, or `also` changed and accepted. Only earlier releases recorded `doubted`
-   * and `refused`, for a result that some or most ballots objected to.
+   * `asked` by the issue, or `also` changed and accepted. Some ballots objected to a `doubted`
+   * result, and most to a `refused` one; only migrated winners have such rows.
    */
   readonly kind: "asked" | "also" | "doubted" | "refused";
   /** The objection, for `doubted` and `refused`. */

@@ -117,7 +117,7 @@ export interface Winner extends Behaviour, FromPatch {
   /** Flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];
   readonly warned: readonly string[];
-  /** Absent in the winners of earlier releases, whose votes are solutions that behaved alike. */
+  /** Absent where nobody examined it. Its votes are then solutions that behaved alike. */
   readonly examined?: {
     /** A revision runs the calls of the blocking ones again. */
     readonly findings: readonly Finding[];

@@ -144,8 +144,7 @@ function weaknessOfRun(run: Run): string | null {
 function weaknessOfUnit(run: Run, i: number): string | null {
   const [unit, state, test] = [run.plan.units[i], run.units[i], run.baseTests.findings?.test];
   if (state?.phase.kind !== "elected" && state?.phase.kind !== "merged") return null;
-  // The runs of earlier releases, which did not time their tests, keep their rules.
-  if (!unit || state.skipped !== undefined || !test?.time || !usesSandbox(run)) return null;
+  if (!unit || state.skipped !== undefined || !test || !usesSandbox(run)) return null;
   if ((isChild(unit) && !state.manual) || isProofUnit(run.started, unit)) return null;
   const whole = weaknessOfRun(run);
   if (whole !== null) return whole;

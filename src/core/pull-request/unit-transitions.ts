@@ -42,7 +42,7 @@ export function recordUnitPush(before: UnitState, event: EventOf<"pushed">): Uni
     ({ isRepeated: true } as const);
   const push = { head: event.head, onto: event.onto, at: event.at, ...isRepeated };
   const phase = { ...state.phase, push, status: null };
-  // A push may have no `manualCommitsRead` before it, so the request is cleared here.
+  // The branch is Quorum's again, so a request to read it is void.
   const { takeover: _skipped, ...rest } = state;
   return { ...rest, ...(phase.won && { pushedWon: phase.won }), branch, phase };
 }

@@ -114,7 +114,7 @@ interface Overview extends Required<Behaviour> {
   readonly changed: readonly ChangedRow[];
   /** Accepted calls of new code. */
   readonly added: readonly ChangedRow[];
-  /** What winners of earlier releases have in place of decisions. */
+  /** What winners without an examination have in place of decisions. */
   readonly choices: readonly string[];
   /** Sentences on what was compared. */
   readonly notes: readonly string[];
@@ -260,7 +260,7 @@ export function pickVariedRows(rows: readonly ChangedRow[], max: number): readon
   return rows.filter((row) => chosen.has(row));
 }
 
-/** The objection that an earlier release stored with a row; holds a model's words. */
+/** The objection to a disputed row; holds a model's words. */
 export const objectionTo = ({ kind, why }: ChangedRow): string =>
   `${kind === "refused" ? "Refused by most agents" : "Doubted by an agent"}${why && `: ${why}`}`;
 

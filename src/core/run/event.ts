@@ -210,7 +210,7 @@ type Fact =
       readonly kind: "opened";
       readonly unit: number;
       readonly pull: number;
-      /** The attempt that it describes. Older journals mean the one in progress. */
+      /** The attempt that it describes. Absent: the one in progress. */
       readonly attempt?: number;
       /** It is described as the one that completes a run which merges into the base branch. */
       readonly saysFixes?: true;

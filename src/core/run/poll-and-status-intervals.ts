@@ -56,7 +56,7 @@ export function publishAt(run: Run): Instant {
 export const progressOf = ({ spend }: Run): number =>
   spend.calls + spend.samples + spend.children.tokens;
 
-/** Whether agents have worked since the comment was written. Older releases kept no count. */
+/** Whether agents have worked since the comment was written, if its progress was noted. */
 export const hasUnshownProgress = (run: Run): boolean =>
   !isOver(run) && (run.status.published?.progress ?? progressOf(run)) !== progressOf(run);
 
@@ -97,7 +97,7 @@ export function recordPublication(run: Run, event: EventOf<"published">): Run {
       : run.status.published?.working && isWorking(run);
   const status = {
     ...run.status,
-    // An earlier release may have counted more changes, which must not hide the next ones.
+    // A stored revision may be ahead of the run's, and must not hide the next changes.
     revision: Math.max(run.status.revision, revision),
     ...(open && { asked: { open, count: (run.status.asked?.count ?? 0) + fresh.length } }),
     published: {

@@ -166,7 +166,7 @@ export interface Started extends FeatureTerms {
    * operator of an app did not start.
    */
   readonly pushUnverified?: boolean;
-  /** Absent in runs of earlier versions, which follow none. */
+  /** Absent where the run follows none. */
   readonly conventions?: Conventions;
   /** Sentences about settings and instruction files that do not take effect; absent for none. */
   readonly notes?: readonly string[];

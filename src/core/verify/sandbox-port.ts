@@ -91,7 +91,7 @@ export interface SandboxProject {
   readonly manifests: Tree;
   /** The folder of a monorepo's project, whose dependencies alone are installed. */
   readonly folder?: string;
-  /** Absent in the runs of earlier releases, whose jobs keep the environment that they had. */
+  /** Without one, jobs get a plain environment, and npm installs Bun's and Deno's projects. */
   readonly recipe?: Recipe;
   /** Jobs get Quorum's own Node, whichever version the repository or the host has. */
   readonly usesOwnNode?: true;

@@ -48,7 +48,7 @@ export interface TestCommand extends FoundCommand {
   readonly setAside?: readonly Path[];
   /** The suites in other languages, which it does not run. */
   readonly otherSuites?: readonly OtherSuite[];
-  /** How long it took on the base, and was allowed to. Absent in the runs of earlier releases. */
+  /** How long it took on the base, and was allowed to. Absent until a trial has timed it. */
   readonly time?: { readonly baseMs: number; readonly limitMs: number };
   /** On the base it needed more than `limits.testSeconds`, and gets more. */
   readonly isSlow?: true;

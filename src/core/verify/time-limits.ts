@@ -24,7 +24,7 @@ const writtenLimitMs = ({ testSeconds }: Limits, test?: TestCommand): number | u
 export const baseLimitMs = (limits: Limits, isDivisible: boolean, test?: TestCommand): number =>
   writtenLimitMs(limits, test) ?? (isDivisible ? 600_000 : 900_000);
 
-/** For one run of the tests on a change. Runs of earlier releases did not measure their base. */
+/** For one run of the tests on a change. Without a time of the base, a fixed limit holds. */
 export function testLimitMs(limits: Limits, test?: TestCommand): number {
   if (!test?.time) return commandLimitMs(limits) * (test?.isSlow ? slowMachineFactor : 1);
   if (test.part) return test.time.limitMs;

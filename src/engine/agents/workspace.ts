@@ -56,7 +56,7 @@ type Forbidden = (path: Path, after?: Tree) => string | null;
 interface DraftMemory {
   edits: readonly Edit[];
   refused: readonly WithheldChange[];
-  /** Conversations that earlier releases saved have this diff instead. */
+  /** Refused changes that a saved conversation holds only as a diff. */
   readonly withheld?: string | null;
   toolUses: number;
   failures: number | null;

@@ -143,7 +143,7 @@ export async function commitsOfPush(
   const state = run.units[unit];
   const commits = state ? commitsToPush(state, onto) : [];
   const patch = commits.length > 0 ? await numberPatch(unit, onto, context) : [];
-  // An earlier release may have numbered the lines differently.
+  // The series names lines by number, so it fits only the patch that it was made for.
   const isKnown = seriesOf(run, unit)?.digest === digestOfLines(patch);
   const drafts = (isKnown ? commits : []).map((commit, at) => {
     const paths = pathsWith(patch, linesOfCommit(commits, at));

@@ -134,7 +134,7 @@ export async function pollNewReviews(
 ): Promise<EventOf<"reviewsSeen">[]> {
   const { versions = {}, rounds = [], screening = [] } = run.remarks ?? {};
   const unread = reviews.filter((one) => isUnread(run, one));
-  // Earlier releases noted no versions.
+  // A review that was seen without its version gets one, so that its edits are noticed.
   const fresh = reviews.filter((one) => unread.includes(one) || one.version !== versions[one.id]);
   if (fresh.length === 0 || !github.remarks) return [];
   const known = [...rounds, ...screening].flatMap((one) => one.remarks);

@@ -6,7 +6,7 @@ import type { Transitions } from "../../core/run/transition.ts";
 import type { RiskLearned } from "./events.ts";
 import type { Risk } from "./model.ts";
 
-/** `due` until the history has been read; undefined in runs of earlier versions. */
+/** `due` until the history has been read; undefined where the run does not read it. */
 export const riskOf = (run: Run): Risk | "due" | undefined => run.features.risk ?? run.started.risk;
 
 const recordRisk = (run: Run, { risk }: EventOf<"riskLearned">): Run =>

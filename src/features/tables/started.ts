@@ -20,7 +20,7 @@ export interface FeatureTerms {
   readonly parent?: ParentRun;
   /** What the issue and those above it refer to. Absent for nothing. */
   readonly material?: Material;
-  /** `due`: the run mines the history. Absent in runs of earlier versions. */
+  /** `due`: the run mines the history. Absent where it reports no risk. */
   readonly risk?: Risk | "due";
   /** Where detection falls short, a setup agent tries. Absent with an answer book. */
   readonly hasSetupAgent?: true;

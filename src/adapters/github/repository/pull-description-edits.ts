@@ -15,7 +15,7 @@ const bodyMax = 65_536;
 
 /** The digests of the title and of each paragraph that Quorum wrote last. */
 const stamp = /\n*<!-- quorum:wrote ([\da-f ]+) -->/u;
-/** The digests of the lines that Quorum ticked itself. Earlier releases left none. */
+/** The digests of the lines that Quorum ticked itself. */
 const tickStamp = /<!-- quorum:ticked ([\da-f ]*)-->/u;
 const task = /(?<=^[ \t]*(?:[-*+]|\d+\.) +)\[([ xX])\](.*)/gmu;
 
@@ -81,7 +81,7 @@ export function mergeDescriptions(there: Description, own: Description): Descrip
   const wanted = redacted(own);
   const [title, ...written] = stamp.exec(there.body)?.[1]?.split(" ") ?? [];
   if (title === undefined) {
-    // An earlier version left no stamp. Without its summary, a person replaced the description.
+    // With neither a stamp nor Quorum's summary, the description is a person's.
     if (there.body.trim() !== "" && !there.body.includes("Machine-readable summary")) return there;
     return { title: wanted.title, body: withTicksOf(there.body, stampedBody(wanted)) };
   }

@@ -116,7 +116,7 @@ export function applyOverruling(run: Run, event: Choice): Run {
 
 /**
  * Answers that wait for a correction in progress share the next one, and one that is taken back
- * meanwhile costs nothing. Those of older journals, which have no time, keep their own rounds.
+ * meanwhile costs nothing. Those without a time keep their own rounds.
  */
 function queueAnswers(run: Run, pull: number, remark: Remark, event: Choice): Run {
   const last = run.remarks?.rounds.at(-1);

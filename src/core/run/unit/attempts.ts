@@ -228,10 +228,8 @@ export function applyChosenOption(
 ): UnitState {
   const state = retryUnit(before, context);
   const kept = before.phase.kind === "blocked" ? before.phase.unjudged : undefined;
-  const result = kept?.results[option];
-  if (state.phase.kind !== "voting" || !kept || result === undefined) return state;
-  const chosen = { ...kept.election.chosen, [kept.row]: result };
-  const phase = { ...state.phase, onto: kept.onto, election: { ...kept.election, chosen } };
+  if (state.phase.kind !== "voting" || kept?.results[option] === undefined) return state;
+  const phase = { ...state.phase, onto: kept.onto, election: kept.election };
   if (before.ahead?.attempt === before.attempt) {
     return { ...state, phase, ahead: { ...before.ahead, attempt: state.attempt } };
   }
@@ -249,8 +247,8 @@ export function chargeUnit(state: UnitState, { microUsd, tokens }: SpendSum): Un
 }
 
 /**
- * The unit's own budget is used up: it alone waits for a person, and keeps its election.
- * @param budget absent in older journals, whose later events belong to a new election.
+ * The unit alone waits for a person.
+ * @param budget the limit that it has reached. Only with one does it keep its election.
  */
 export function haltUnit(state: UnitState, cause: string, budget?: BudgetLimit): UnitState {
   if (state.phase.kind !== "voting" && state.phase.kind !== "briefing") return state;

@@ -109,7 +109,7 @@ export type UnitPhase =
   | { readonly kind: "voting"; readonly onto: Sha; readonly election: Election }
   | {
       readonly kind: "elected";
-      /** Null for the work of a child run, for a starter, and in journals of format 1. */
+      /** Null for the work of a child run, for a starter, and where no election is recorded. */
       readonly won: Winner | null;
       /** The run branch head on which the whole unit passed; null before. */
       readonly verifiedOnto: Sha | null;
