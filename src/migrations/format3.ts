@@ -62,7 +62,15 @@ interface Stored {
   readonly answered: EventOf<"answered">;
   readonly decided: EventOf<"decided">;
   readonly merged: Omit<EventOf<"merged">, "targetHead"> & { readonly line: Sha };
+  readonly branchPolled: MayLack<EventOf<"branchPolled">, keyof typeof nothingPolled>;
+  readonly childSeen: Omit<EventOf<"childSeen">, "view"> & {
+    readonly view: MayLack<EventOf<"childSeen">["view"], "progress">;
+  };
 }
+
+type MayLack<T, K extends keyof T> = Omit<T, K> & Partial<Pick<T, K>>;
+
+const nothingPolled = { failed: [], approvedBy: [], changesRequestedBy: [] };
 
 /** Without `joins`, a request did not share an attempt with the others that waited. */
 type StoredRequest<K extends Event["kind"]> = EventOf<K> & { readonly joins?: true };
@@ -85,7 +93,9 @@ const switches = [
 
 type Switches = { readonly [S in (typeof switches)[number]]?: true };
 
-export interface StoredStart extends Omit<Started, "format" | "ciRoute" | "pace">, Switches {
+export interface StoredStart
+  extends Omit<Started, "format" | "ciRoute" | "pace" | "parent">, Switches {
+  readonly parent?: MayLack<NonNullable<Started["parent"]>, "base">;
   readonly format: number;
   readonly ciRoute: "units" | "line" | "none";
   /** An App that takes a run over from a workflow gives it its own pace, with `pollMs`. */
@@ -120,6 +130,11 @@ const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event 
       ? { ...stored, outcome: { ...stored.outcome, won: winnerOf(stored.outcome.won) } }
       : stored,
   merged: ({ line, ...stored }) => ({ targetHead: line, ...stored }),
+  branchPolled: (stored) => ({ ...nothingPolled, ...stored }),
+  childSeen({ view, ...stored }) {
+    const progress = { merged: view.merged, units: view.units, unsplit: 0, microUsd: 0, tokens: 0 };
+    return { ...stored, view: { progress, ...view } };
+  },
 };
 
 export const actionKeyOf = (stored: string): string =>
@@ -147,7 +162,8 @@ function startOf(stored: StoredStart): Started {
   const { lookMs, ...pace } = stored.pace;
   const kept = Object.entries(stored).filter(([key]) => !switches.some((one) => one === key));
   return {
-    ...(Object.fromEntries(kept) as StoredStart),
+    ...(Object.fromEntries(kept) as Omit<StoredStart, "parent">),
+    ...(stored.parent && { parent: { base: stored.base.branch, ...stored.parent } }),
     format: journalFormat,
     ciRoute: ciRoute === "line" ? "final" : ciRoute,
     pace: { pollMs: lookMs, ...pace },

@@ -75,13 +75,13 @@ export function markFinalOpened(run: Run, event: EventOf<"finalOpened">): Run {
 
 /** If CI on the draft failed or did not report in time, the run is amended or blocked. */
 export function recordBranchPoll(run: Run, event: EventOf<"branchPolled">): Run {
-  const { at, head, ci, because, approvedBy = [], approvedAt, changesRequestedBy = [] } = event;
+  const { at, head, ci, because, approvedBy, approvedAt, changesRequestedBy } = event;
   const seen = withCi(run, head, event, at, { approvedBy, approvedAt, changesRequestedBy });
   // Of an offer, its gate tells.
   if (isFinalOffered(run) && run.phase.kind !== "closing") return seen;
   if (run.started.follows && (head !== run.branch.head || run.phase.kind === "units")) return run;
   const place = `the run branch at ${shortSha(head)}`;
-  if (ci === "red" && mayAmend(run)) return handleRedFinalCi(seen, because, event.failed ?? []);
+  if (ci === "red" && mayAmend(run)) return handleRedFinalCi(seen, because, event.failed);
   if (ci === "red") return blockRun(seen, `CI is red on ${place}: ${because}`);
   if (isCiLate(seen)) return blockRun(seen, `CI did not report on ${place} in time: ${because}`);
   const before = finalCiOf(run);

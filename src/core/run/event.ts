@@ -241,12 +241,12 @@ type Fact =
       /** It is no draft on GitHub, because it holds the finished issues of a halted backlog. */
       readonly isOffer?: true;
     }
-  /** The final pull request was polled as a draft. Older journals have no reviews. */
+  /** The final pull request was polled as a draft. */
   | (CiReading &
-      Partial<Reviews> & {
+      Reviews & {
         readonly kind: "branchPolled";
         readonly head: Sha;
-        readonly failed?: readonly Check[];
+        readonly failed: readonly Check[];
       })
   /** The status that people see was updated to this revision of the run. */
   | {

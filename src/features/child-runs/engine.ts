@@ -129,6 +129,7 @@ const missingChildView: ChildView = {
   microUsd: 0,
   tokens: 0,
   issues: [],
+  progress: { merged: 0, units: 0, unsplit: 0, microUsd: 0, tokens: 0 },
 };
 
 function orderOf(

@@ -249,7 +249,7 @@ function partRows(run: Run, which: "active" | "all"): readonly PartRow[] {
     if (!unit || !state || !isChild(unit)) return [];
     const { child, phase } = state;
     const view = child?.view;
-    const { merged = 0, units = 0 } = view?.progress ?? view ?? {};
+    const { merged = 0, units = 0 } = view?.progress ?? {};
     const live = view?.standing === "waiting" ? "needs you" : "working";
     const stage = phase.kind === "child" ? live : phase.kind === "elected" ? "merging" : phase.kind;
     const facts = [

@@ -110,6 +110,7 @@ const view = {
   microUsd: n,
   tokens: n,
   issues: fc.subarray([12, 13]),
+  progress: fc.record({ merged: n, units: n, unsplit: n, microUsd: n, tokens: n }),
 } as const;
 
 const aboutChildren = [

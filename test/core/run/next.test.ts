@@ -271,7 +271,8 @@ describe("where CI runs on no unit", () => {
     expect(all.phase.kind).toBe("closing");
     expect(keys(all)).toContain("pollFinal");
     const look = (ci: "green" | "pending" | "red", head = d): Event => {
-      return { kind: "branchPolled", at: 1000, head, ci, because: ci };
+      const none = { failed: [], approvedBy: [], changesRequestedBy: [] };
+      return { kind: "branchPolled", at: 1000, head, ci, because: ci, ...none };
     };
     expect(keys(plus(all, look("green", b)))).not.toContain("openFinal/ready");
     expect(dueOf(plus(all, look("pending")), "pollFinal")).toBe(31_000);

@@ -48,6 +48,7 @@ const view: ChildView = {
   microUsd: 0,
   tokens: 0,
   issues: [],
+  progress: { merged: 0, units: 2, unsplit: 0, microUsd: 0, tokens: 0 },
 };
 const about = { at: 0, unit: 1, attempt: 1 } as const;
 const promised = { microUsd: 0, tokens: 0 };

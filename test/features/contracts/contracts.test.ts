@@ -209,6 +209,7 @@ describe("when no answer meets a contract", () => {
       unit: "u1",
       title: "",
       depth: 1,
+      base: "main",
       taken: [],
     };
     const started = { ...asking.started, parent: { ...given, requirements: asked } };

@@ -92,6 +92,7 @@ describe("the finished run branch", () => {
     unit: "u1",
     title: "Part",
     depth: 1,
+    base: "main",
     taken: [],
     requirements: [fast],
   };

@@ -50,6 +50,7 @@ function later(place: Workplace, earlier = [first]): Workplace {
     unit: "u7",
     title: "",
     depth: 1,
+    base: "main",
     isBacklog: true,
     requirements: [],
     taken: [],

@@ -25,8 +25,8 @@ export interface ParentRun {
   readonly depth: number;
   /** The issue of the run that a person started, where that is not the parent's. */
   readonly root?: number;
-  /** The base branch of that run; absent in older journals. */
-  readonly base?: string;
+  /** The base branch of that run. */
+  readonly base: string;
   /** What the part serves, as the parent elected it; ids are the parent's. */
   readonly requirements: readonly Requirement[];
   /** The part's sections of the specification. */
@@ -109,8 +109,7 @@ export interface ChildView {
   readonly interrupted?: InterruptedCalls;
   /** Issues of its own children, theirs included. */
   readonly issues: readonly number[];
-  /** This and the following fields are absent in older journals. */
-  readonly progress?: TreeProgress;
+  readonly progress: TreeProgress;
   /** The first of its active parts and theirs. */
   readonly parts?: readonly PartRow[];
   readonly needs?: Needs;

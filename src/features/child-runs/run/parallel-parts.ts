@@ -93,8 +93,8 @@ export const hasChildNews = (before: ChildView | null, after: ChildView): boolea
   (after.standing !== "working" && before.because !== after.because) ||
   before.merged !== after.merged ||
   before.units !== after.units ||
-  before.progress?.merged !== after.progress?.merged ||
-  before.progress?.units !== after.progress?.units ||
+  before.progress.merged !== after.progress.merged ||
+  before.progress.units !== after.progress.units ||
   JSON.stringify(before.needs) !== JSON.stringify(after.needs);
 
 // Which parts work at the same time, and which files each may write so that they cannot conflict.

@@ -168,7 +168,7 @@ export function progressOf(run: Run): TreeProgress {
     const cost = isMerged ? (view ?? state?.spend) : view?.progress;
     sum.microUsd += cost?.microUsd ?? 0;
     sum.tokens += cost?.tokens ?? 0;
-    const inner = isChild(unit) ? (view?.progress ?? view) : { merged: +isMerged, units: 1 };
+    const inner = isChild(unit) ? view?.progress : { merged: +isMerged, units: 1 };
     if (!inner || inner.units === 0) {
       parts.pending += expectedUnits(unit);
       sum.unsplit += 1;
@@ -176,7 +176,7 @@ export function progressOf(run: Run): TreeProgress {
     }
     sum.merged += inner.merged;
     sum.units += inner.units;
-    sum.unsplit += view?.progress?.unsplit ?? 0;
+    sum.unsplit += view?.progress.unsplit ?? 0;
     if (!isChild(unit)) return;
     parts.actual += inner.units;
     parts.expected += expectedUnits(unit);
