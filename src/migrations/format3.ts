@@ -61,6 +61,8 @@ interface Stored {
   /** findings.ts describes how these two store findings. */
   readonly answered: EventOf<"answered">;
   readonly decided: EventOf<"decided">;
+  /** It says only in words that a child was stopped with its parent, and so does `childSeen`. */
+  readonly stopped: EventOf<"stopped">;
   readonly merged: Omit<EventOf<"merged">, "targetHead"> & { readonly line: Sha };
   readonly branchPolled: MayLack<EventOf<"branchPolled">, keyof typeof nothingPolled>;
   readonly childSeen: Omit<EventOf<"childSeen">, "view"> & {
@@ -129,11 +131,21 @@ const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event 
     stored.of === "code" && stored.outcome.kind === "elected"
       ? { ...stored, outcome: { ...stored.outcome, won: winnerOf(stored.outcome.won) } }
       : stored,
+  stopped: (stored) =>
+    /^the run of #\d+, which it is a part of/u.test(stored.because ?? "")
+      ? { ...stored, isWithParent: true }
+      : stored,
   merged: ({ line, ...stored }) => ({ targetHead: line, ...stored }),
   branchPolled: (stored) => ({ ...nothingPolled, ...stored }),
   childSeen({ view, ...stored }) {
     const progress = { merged: view.merged, units: view.units, unsplit: 0, microUsd: 0, tokens: 0 };
-    return { ...stored, view: { progress, ...view } };
+    const withParent = /^stopped by \S+: the run of #\d+, which it is a part of/u.test(
+      view.because,
+    );
+    return {
+      ...stored,
+      view: { progress, ...view, ...(withParent && { isStoppedWithParent: true }) },
+    };
   },
 };
 

@@ -81,3 +81,16 @@ it("continues a saved conversation under today's key, with today's findings", as
   store.save(run, "testBase", null);
   expect(saved.size).toBe(0);
 });
+
+it.each([
+  ["the run of #7, which it is a part of, was stopped, by ann", true],
+  ["its issue was closed", undefined],
+])("knows whether a child was stopped with its parent from %j", (because, isWithParent) => {
+  const stop = { kind: "stopped", because };
+  expect(convert(stop)).toEqual({ ...stop, isWithParent });
+  const view = { because: `stopped by ann: ${because}`, progress: {} };
+  expect(convert({ kind: "childSeen", view })).toEqual({
+    kind: "childSeen",
+    view: { ...view, isStoppedWithParent: isWithParent },
+  });
+});

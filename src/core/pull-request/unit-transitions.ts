@@ -101,7 +101,7 @@ function applyPoll(
   const since = isRerun || (phase.status && awaitsStart(phase.status)) ? at : phase.status?.since;
   if (awaitsCi(event) && at - (since ?? phase.push.at) > context.ciMs) {
     const cause = `CI did not report on ${shortSha(head)} in time: ${because}`;
-    return { ...state, phase: blockKeepingWinner(state, cause) };
+    return { ...state, phase: { ...blockKeepingWinner(state, cause), isCiLate: true } };
   }
   const status = { at, head, ...readingOf(event), changesRequestedBy, approvedBy };
   return { ...state, phase: { ...polled, status: { ...status, ...(since && { since }) } } };

@@ -126,8 +126,7 @@ export function draftFolds(run: Run, charsMax: number): readonly string[] {
 export function remedyOf(run: Run, i: number): string | null {
   const state = run.units[i];
   if (state?.phase.kind !== "blocked" || state.phase.paused) return null;
-  if (state.phase.cause.startsWith("CI did not report"))
-    return "Find out on its pull request why the checks do not finish.";
+  if (state.phase.isCiLate) return "Find out on its pull request why the checks do not finish.";
   const evidence = state.best?.evidence ?? (state.phase.draft === null ? null : "unknown");
   const remedy = evidence && remedies[evidence];
   // A unit with a pull request, or one that changes the final one, gets no draft.

@@ -55,7 +55,14 @@ export function applyOrder(run: Run, event: EventOf<RunOrder>): Run {
       }
       const resume = phase.kind === "blocked" ? phase.resume : phase;
       const cause = event.because ?? stoppedByCommand;
-      const stopped = { kind: "stopped", by: event.by.login, cause, resume } as const;
+      const withParent = event.isWithParent && { isWithParent: event.isWithParent };
+      const stopped = {
+        kind: "stopped",
+        by: event.by.login,
+        cause,
+        resume,
+        ...withParent,
+      } as const;
       const after = withReadyFinal(run, { stoppedAt: event.at });
       return markStatusStale(
         pollFinalNow({ ...after, phase: { ...stopped, ...closes } }, event.at),

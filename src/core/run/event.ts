@@ -56,7 +56,13 @@ type Command =
   | PlanEdit
   | FeatureCommand
   /** `because`: a cause other than a command, such as a closed issue. */
-  | { readonly kind: "stopped"; readonly because?: string; readonly closesPulls?: true }
+  | {
+      readonly kind: "stopped";
+      readonly because?: string;
+      readonly closesPulls?: true;
+      /** The run is a child, and its parent was stopped. */
+      readonly isWithParent?: true;
+    }
   | { readonly kind: "retried" }
   /** An option's letter or free text, for the question of a unit or (null) of the run. */
   | {

@@ -55,6 +55,7 @@ export type Phase =
       readonly by: string;
       readonly cause: string;
       readonly resume: LivePhase;
+      readonly isWithParent?: true;
       /** The pull request whose closing stopped it. Reopening that one resumes the run. */
       readonly closedPull?: number;
       /** Present if its issue was closed. */

@@ -1,7 +1,7 @@
 // Turns changes that others made to branches and pull requests into events.
 import { assert, shortSha, type Instant, type Sha } from "../../core/kernel.ts";
 import { branchOf } from "../../core/pull-request/record.ts";
-import { keyOf, type Action } from "../../core/run/action.ts";
+import { isActionOfUnit, keyOf, type Action } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
@@ -132,7 +132,7 @@ export async function recognizeOwnPush(
   const found = await github.compare(target, head).catch((error: unknown) => {
     // An unrelated history can never be compared, and must not block the whole run.
     const isRepeated = [...run.retries].some(
-      ([key, { times }]) => key.split("/")[1] === String(unit) && times >= 2,
+      ([key, { times }]) => isActionOfUnit(key, { unit }) && times >= 2,
     );
     if (error instanceof OutsideError && (error.lasting || isRepeated)) return null;
     throw error;

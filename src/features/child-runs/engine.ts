@@ -142,5 +142,5 @@ function orderOf(
   if (order === "retried") return { kind: order, at, by };
   if (order === "failed") return { kind: order, at, because: `${parent} is over` };
   const who = phase.kind === "stopped" ? `, by ${phase.by}` : "";
-  return { kind: order, at, by, because: `${parent} was stopped${who}` };
+  return { kind: order, at, by, because: `${parent} was stopped${who}`, isWithParent: true };
 }

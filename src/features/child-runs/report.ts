@@ -131,7 +131,7 @@ const needsMax = 5;
 /** @param run the child, as it stands. */
 export function childView(run: Run): ChildView {
   const { state, doing, merged, units } = headlineOf(run);
-  const { spend, branch } = run;
+  const { spend, branch, phase } = run;
   const budget = blockingBudget(run);
   const manual = run.units.filter(hasManualCommits);
   // A single unit is proposed straight to the parent's run branch, which others move too.
@@ -148,6 +148,7 @@ export function childView(run: Run): ChildView {
   return {
     standing: standings[state],
     because: flat(doing, 300),
+    ...(phase.kind === "stopped" && phase.isWithParent && { isStoppedWithParent: true }),
     ...(budget && { budget }),
     merged,
     units,

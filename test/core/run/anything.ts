@@ -382,6 +382,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     key: fc.option(name, { nil: undefined, freq: 2 }),
     because,
     closesPulls: fc.constantFrom(undefined, true),
+    isWithParent: fc.constantFrom(undefined, true),
   }),
   record("pullsClosed", { at, seen: fc.constant([2, 3]), closed: fc.subarray([2, 3]) }),
   {

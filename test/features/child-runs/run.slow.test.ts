@@ -148,6 +148,7 @@ describe("a child run", () => {
     await until(one, () => childOf(one).phase.kind === "stopped");
     expect(childOf(one).phase).toMatchObject({
       cause: "the run of #7, which it is a part of, was stopped, by maintainer",
+      isWithParent: true,
     });
     await tell(one, one.run(), "retried");
     await one.play();

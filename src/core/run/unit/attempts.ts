@@ -13,8 +13,8 @@ import {
   hasManualCommits,
   hasStoodInRedCi,
   winnerOf,
+  type BlockedPhase,
   type TransitionContext,
-  type UnitPhase,
   type UnitState,
 } from "./state.ts";
 
@@ -192,7 +192,7 @@ function countInconclusive(state: UnitState, { at, because }: EventOf<"verified"
 }
 
 /** The phase of an elected unit that the sandbox or CI has let down. New answers would not help. */
-export function blockKeepingWinner({ phase }: UnitState, cause: string): UnitPhase {
+export function blockKeepingWinner({ phase }: UnitState, cause: string): BlockedPhase {
   if (phase.kind !== "elected") return blockedPhase(cause);
   return { ...blockedPhase(cause), resumes: { ...phase, status: null, isResumed: true } };
 }

@@ -150,6 +150,8 @@ export type UnitPhase =
       readonly draft: string | null;
       /** Its attempts are used up, and the last one failed in CI. */
       readonly failedInCi?: true;
+      /** CI did not report in time. */
+      readonly isCiLate?: true;
       /** When its pull request was polled last, and first. */
       readonly polled?: { readonly at: Instant; readonly since: Instant };
       /** Nothing was found against its winner, so a retry continues with that. */
@@ -161,6 +163,7 @@ export type UnitPhase =
     };
 
 export type ElectedPhase = Extract<UnitPhase, { readonly kind: "elected" }>;
+export type BlockedPhase = Extract<UnitPhase, { readonly kind: "blocked" }>;
 
 /** The phase of a unit that is elected and not yet verified. */
 export const electedPhase = (won: Winner | null): ElectedPhase => ({
@@ -174,7 +177,7 @@ export const electedPhase = (won: Winner | null): ElectedPhase => ({
 });
 
 /** The phase of a unit that waits for a retry. */
-export const blockedPhase = (cause: string): Extract<UnitPhase, { readonly kind: "blocked" }> => ({
+export const blockedPhase = (cause: string): BlockedPhase => ({
   kind: "blocked",
   cause,
   question: null,

@@ -4,7 +4,7 @@ import { conclusionOn } from "../../../core/pull-request/posted-gate.ts";
 import type { IssueSnapshot } from "../../../core/run/started.ts";
 import { hasMergedWork, type Run } from "../../../core/run/state.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
-import { isStoppedWithParent, type ChildView } from "../../child-runs/run/event.ts";
+import type { ChildView } from "../../child-runs/run/event.ts";
 import type { BacklogIssue } from "../model.ts";
 
 /** Nobody has planned an issue yet, so the estimate guesses its size from its text. */
@@ -32,7 +32,7 @@ export const issueOfPart = (run: Run, i: number): IssueSnapshot | undefined =>
 
 /** Whether a child run waits for a person, for a cause that the next issue would not share. */
 export const isHaltedView = (view: ChildView | null | undefined): boolean =>
-  view?.standing === "waiting" && !view.shortfall && !isStoppedWithParent(view);
+  view?.standing === "waiting" && !view.shortfall && !view.isStoppedWithParent;
 
 function isHalted({ phase, child, gatePosted, deferred, omission }: UnitState): boolean {
   if (phase.kind === "child") return !omission && isHaltedView(child?.view);

@@ -67,6 +67,7 @@ export interface ChildView {
   readonly standing: "working" | "waiting" | "done" | "failed";
   /** Unescaped text: what it does, or why it is blocked. */
   readonly because: string;
+  readonly isStoppedWithParent?: true;
   /** The limit that blocks it or a part of it. */
   readonly budget?: BudgetLimit;
   readonly merged: number;
@@ -117,9 +118,6 @@ export interface ChildView {
   /** Present once an issue of a backlog is done. */
   readonly result?: PartResult;
 }
-
-export const isStoppedWithParent = ({ because }: ChildView): boolean =>
-  /^stopped by \S+: the run of #\d+, which it is a part of/u.test(because);
 
 /** An issue of a backlog with the edits and comments that counted at its turn. */
 type PartText = IssueWords & { readonly number: number };

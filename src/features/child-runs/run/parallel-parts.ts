@@ -13,7 +13,7 @@ import type { Run } from "../../../core/run/state.ts";
 import { giveUpChild } from "../../../core/run/unit/child.ts";
 import { electedPhase, type UnitState } from "../../../core/run/unit/state.ts";
 import { partsAtWork } from "../../backlog/run/parts.ts";
-import { isStoppedWithParent, type ChildView, type Grant, type ParentRun } from "./event.ts";
+import type { ChildView, Grant, ParentRun } from "./event.ts";
 
 /** The child's issue exists, and its share of the budget is set aside. */
 export function recordChildIssue(
@@ -60,7 +60,7 @@ export function recordChildView(
   const isUntold = state.omission && !event.knowsOmission;
   const seenAt = outbox?.length || isUntold ? 0 : at;
   // A crash may have come between the order to stop and its record.
-  const told = child.told ?? (isStoppedWithParent(view) ? "stopped" : null);
+  const told = child.told ?? (view.isStoppedWithParent ? "stopped" : null);
   const base = view.result?.base ?? child.base;
   const seen = { view, seenAt, told, grant, base, ...(outbox && { outbox }) };
   const after = { ...state, child: { ...child, ...seen } };
