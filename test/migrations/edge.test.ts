@@ -75,7 +75,7 @@ describe.each(ofEachFormat)("the journal %s", (name) => {
   });
 
   it("goes on with formatRaised before any other event", async () => {
-    const open = events.slice(0, events.findIndex(({ kind }) => String(kind) === "lineOpened") + 1);
+    const open = events.slice(0, events.map(({ kind }): string => kind).indexOf("lineOpened") + 1);
     const one = await takenUp([open]);
     await one.play();
     const journal = [...one.journal.read(id)].flat();

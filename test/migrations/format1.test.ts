@@ -31,7 +31,7 @@ describe("a journal of format 1", () => {
   });
 
   it("has events that a journal of today's format must not hold", () => {
-    const votes = done.filter(({ kind }) => String(kind) === "sampled");
+    const votes = done.filter((event) => "votes" in event);
     expect(() => runAfter([startedWith(), ...votes])).toThrow("sampled");
   });
 
