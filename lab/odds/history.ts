@@ -1,7 +1,8 @@
 // What a run would learn from the history of a checkout, mined now.
 import { machineClock } from "../../src/adapters/clock.ts";
 import { gitPast } from "../../src/adapters/git/history.ts";
-import { git, type Checkout } from "../../src/cli/checkout/checkout.ts";
+import type { Checkout } from "../../src/cli/checkout/checkout.ts";
+import { git } from "../../src/cli/checkout/git.ts";
 import { sha } from "../../src/core/kernel.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { dayOf } from "../../src/engine/stores.ts";

@@ -18,7 +18,8 @@ import { registerSecrets } from "../engine/secrets.ts";
 import { isHash } from "../features/linked-material/engine.ts";
 import { materialLimits } from "../features/linked-material/model/material.ts";
 import type { Environment } from "../service/settings.ts";
-import { git, type Checkout } from "./checkout/checkout.ts";
+import type { Checkout } from "./checkout/checkout.ts";
+import { git } from "./checkout/git.ts";
 import { githubSite, remoteOf } from "./init/remote.ts";
 
 interface Places {

@@ -15,7 +15,7 @@ import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import { OutsideError } from "../engine/ports.ts";
 import { treeDigest } from "../engine/tree/digest.ts";
 import { baseProject } from "../engine/verification/sandbox.ts";
-import { openJobOutcomes, type JobOutcomes } from "../engine/verification/job-outcomes.ts";
+import { openJobOutcomes } from "../engine/verification/job-outcomes.ts";
 import type { CheckAgent, CheckMeans, Suites } from "../features/check/engine/context.ts";
 import { modelOfConversation } from "../features/check/model.ts";
 import { hasSpentShare } from "../features/setup-agent/engine/agent.ts";
@@ -117,7 +117,7 @@ export function readTerms(
 export function openWarmth() {
   let last: { readonly key: string; readonly sandbox: OpenSandbox } | null = null;
   const knownSuites = new Map<string, Suites>();
-  const baseOutcomes: JobOutcomes = openJobOutcomes();
+  const baseOutcomes = openJobOutcomes();
   async function close(): Promise<void> {
     const { sandbox } = last ?? {};
     last = null;

@@ -47,34 +47,29 @@ export async function openLocalEngine(
   work: LocalSettings,
   repository: Ports["repository"],
   own: SqliteJournal,
-  listeners: Listeners,
+  { watch, broken }: Listeners,
 ) {
-  const { watch } = listeners;
   let failed = false;
-  const broken = (error: unknown): void => {
+  const journal = withFailureReports(own, (error) => {
     failed = true;
-    listeners.broken(error);
-  };
-  const journal = withFailureReports(own, broken);
+    broken(error);
+  });
 
   const { syntax, turns, indexes } = work.reading ?? (await openReading());
   const { model, sandbox, setups, models, seed, hasSetupAgent = false } = work;
   const ports = { clock: machineClock, journal, model, sandbox, setups, repository };
   const agents = openAgents(syntax, turns, models, indexes);
-  const log = quietAfterFailure(terminalLog("error"), () => failed);
+  const terminal = terminalLog("error");
+  const log: Log = {
+    ...terminal,
+    error(fields, message) {
+      // A journal failure is reported once, with its remedy, at the end of the command.
+      if (!failed) terminal.error(fields, message);
+    },
+  };
   const frame = { ports, agents, log, pace: localPace, models, seed, watch, hasSetupAgent };
   const { engine, runs } = openRuns({ ...frame, costs: work.costs?.read() ?? [] });
   return { engine, runs: withOverrides(runs, work) };
-}
-
-/** A journal failure is reported once, with its remedy, at the end of the command. */
-function quietAfterFailure(log: Log, failed: () => boolean): Log {
-  return {
-    ...log,
-    error(fields, message) {
-      if (!failed()) log.error(fields, message);
-    },
-  };
 }
 
 type Facade = ReturnType<typeof openRuns>["runs"];

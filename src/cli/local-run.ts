@@ -104,11 +104,9 @@ export async function workLocally(work: LocalWork, host: LocalHost) {
   const ended = awaitIdle();
   const read = (id: RunId): Run | null => opened.engine.read(id);
   const reviews = openReviews(read, host.approve, host.isApproved);
-  const show = makeEventPrinter(
-    work,
-    host,
-    (run) => void (areChildrenIdle(run, read) && ended.onIdle(run)),
-  );
+  const show = makeEventPrinter(work, host, (run) => {
+    if (areChildrenIdle(run, read)) ended.onIdle(run);
+  });
   const opened = await openLocalEngine(work, (ref) => host.repository(ref), journal, {
     watch(event, run) {
       show(event, run);

@@ -232,13 +232,6 @@ async function tellAll({ runs }: LocalApp, run: Run, events: readonly CommandEve
   }
 }
 
-/** Throws Refusal where the run does not take the amount. */
-async function raiseBudget({ runs }: LocalApp, run: Run, budget: BudgetAmount): Promise<void> {
-  const event = { kind: "budgetRaised", ...originOf(run), ...budget } as const;
-  const told = await runs.tell(run.started.run, event);
-  if (!told.ok) throw new Refusal(`--budget was not used. ${told.error}`);
-}
-
 /**
  * Resumes the run from its journal. What was blocked is retried, as by `/quorum retry`, unless the
  * run has a question: without its answer a retry would pay for the same question again.
@@ -269,7 +262,10 @@ export async function resumeLocalRun(
     return run;
   }
   const raises = budget !== null && budget.amount !== budgetOf(run)[budget.limit];
-  if (raises) await raiseBudget(app, run, budget);
+  if (raises) {
+    const told = await runs.tell(id, { kind: "budgetRaised", ...originOf(run), ...budget });
+    if (!told.ok) throw new Refusal(`--budget was not used. ${told.error}`);
+  }
   engine.resume();
   if (choice !== null && !overrules) await answerQuestion(app, run, choice);
   const decided =

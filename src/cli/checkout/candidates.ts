@@ -16,9 +16,9 @@ import { host, resultsFolder } from "../container/host.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, Refusal } from "../verb.ts";
 import { findMergeBase, readSides } from "./change.ts";
-import { git, openCheckout, requireFilesOf, type Checkout } from "./checkout.ts";
+import { openCheckout, requireFilesOf, type Checkout } from "./checkout.ts";
 import { hiddenWorkIn, worktreesOf } from "./elsewhere.ts";
-import { commitOf, gitFields, isAncestor } from "./git.ts";
+import { commitOf, git, gitFields, isAncestor } from "./git.ts";
 import { applyPatchFile } from "./patch-file.ts";
 import { hasUncommittedWork } from "./submodules.ts";
 

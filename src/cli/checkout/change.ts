@@ -10,8 +10,8 @@ import { OutsideError } from "../../engine/ports.ts";
 import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limits.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
-import { git, requireFilesOf, type Checkout } from "./checkout.ts";
-import { commitOf, gitFields, gitText, isAncestor, isShallow } from "./git.ts";
+import { requireFilesOf, type Checkout } from "./checkout.ts";
+import { commitOf, git, gitFields, gitText, isAncestor, isShallow } from "./git.ts";
 import { hasUncommittedWork, submodulesOf } from "./submodules.ts";
 import { uncommittedWork, type LeftOut } from "./uncommitted-work.ts";
 

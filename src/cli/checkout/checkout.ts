@@ -6,8 +6,6 @@ import { Refusal } from "../verb.ts";
 import { git, gitFields, gitText } from "./git.ts";
 import { hasUncommittedWork } from "./submodules.ts";
 
-export { git } from "./git.ts";
-
 export interface Checkout {
   /** The top of the checkout, absolute. */
   readonly path: string;

@@ -3,8 +3,8 @@ import { gitCommitLog } from "../../adapters/git/history.ts";
 import type { Started } from "../../core/run/started.ts";
 import type { CommitLogs } from "../../features/outcomes/engine.ts";
 import { Refusal } from "../verb.ts";
-import { git, type Checkout } from "./checkout.ts";
-import { commitOf } from "./git.ts";
+import type { Checkout } from "./checkout.ts";
+import { commitOf, git } from "./git.ts";
 
 /** Local runs call every base `main`, and start from HEAD. Throws Refusal. */
 export function commitLogsOf({ path }: Checkout): CommitLogs {

@@ -16,15 +16,12 @@ export function git(folder: string, ...args: readonly string[]): GitResult {
     Object.entries(process.env).filter(([name]) => !gitLocationVariables.includes(name)),
   );
   try {
-    const bytes = execFileSync(
-      "git",
-      ["--no-optional-locks", "-c", "core.fsmonitor=false", "-C", folder, ...args],
-      {
-        stdio: ["ignore", "pipe", "pipe"],
-        maxBuffer: bytesMax,
-        env: { ...env, EMPTY: "", LC_ALL: "C", GIT_NO_LAZY_FETCH: "1" },
-      },
-    );
+    const options = ["--no-optional-locks", "-c", "core.fsmonitor=false", "-C", folder];
+    const bytes = execFileSync("git", [...options, ...args], {
+      stdio: ["ignore", "pipe", "pipe"],
+      maxBuffer: bytesMax,
+      env: { ...env, EMPTY: "", LC_ALL: "C", GIT_NO_LAZY_FETCH: "1" },
+    });
     return { ok: true, value: bytes.toString(), bytes };
   } catch (error) {
     const spawned = error instanceof Error && Reflect.get(error, "code") === "ENOENT";

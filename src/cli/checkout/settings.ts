@@ -3,8 +3,8 @@ import { readSettings, settingsPaths } from "../../core/config/file.ts";
 import type { Config } from "../../core/config/settings.ts";
 import type { Entry } from "../../core/tree.ts";
 import { Refusal } from "../verb.ts";
-import { git, type Checkout } from "./checkout.ts";
-import { gitText } from "./git.ts";
+import type { Checkout } from "./checkout.ts";
+import { git, gitText } from "./git.ts";
 
 /** The committed settings, or the defaults. Throws Refusal when they are invalid. */
 export function settingsOf({ path, head }: Checkout): Config {

@@ -11,12 +11,12 @@ import type {
   JobSignal,
   PrepareFailure,
   Sandbox,
-  SandboxOutcome,
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import { processKey, shareJobs } from "../../engine/verification/job-outcomes.ts";
 import { trialPatienceMs, watchLongTrials } from "../../engine/verification/long-trial.ts";
 import { findVerifiers, orWeakerEvidence } from "../../engine/verification/tests-or-provers.ts";
+import { untilAborted } from "../../engine/wait.ts";
 import { openCacheFile, openLocalSetups } from "../setup-agent.ts";
 import { Refusal } from "../verb.ts";
 import type { Checkout } from "./checkout.ts";
@@ -45,10 +45,8 @@ export async function preflight(
   readonly isOpen?: true;
 }> {
   const { project, settings, notes } = await readScoped(checkout, scope, test);
-  const sideJobs = rememberSideJobs(
-    sandbox,
-    openCacheFile(checkout, ".jobs.json", { isQuiet: true }),
-  );
+  const tried = openCacheFile(checkout, ".jobs.json", { isQuiet: true });
+  const sideJobs = rememberSideJobs(sandbox, tried);
   const { recording, replaying, handOver } = openReplay(sandbox, sideJobs.sandbox);
   const long = Promise.withResolvers<null>();
   const watch = watchLongTrials(machineClock, trialPatienceMs, () => long.resolve(null));
@@ -123,10 +121,12 @@ function openReplay(sandbox: Sandbox, searching: Sandbox) {
   };
   const replaying: Sandbox = {
     ...sandbox,
-    run: (job) =>
-      recorded.delete(processKey(job))
-        ? untilAborted(during.run(job), job.signal)
-        : sandbox.run(job),
+    async run(job) {
+      if (!recorded.delete(processKey(job))) return sandbox.run(job);
+      // A run that ends does not wait for a job that was started before it.
+      const outcome = await untilAborted(during.run(job), job.signal);
+      return outcome ?? { kind: "unavailable", because: "the run has ended" };
+    },
     async prepare(project, signal) {
       const failure = failures.get(keyOf(project));
       failures.delete(keyOf(project));
@@ -134,14 +134,4 @@ function openReplay(sandbox: Sandbox, searching: Sandbox) {
     },
   };
   return { recording, replaying, handOver: () => handedOver.abort() };
-}
-
-/** A run that ends does not wait for a job that was started before it. */
-function untilAborted(outcome: Promise<SandboxOutcome>, signal: JobSignal | undefined) {
-  const ended = Promise.withResolvers<SandboxOutcome>();
-  const abort = () => ended.resolve({ kind: "unavailable", because: "the run has ended" });
-  signal?.addEventListener("abort", abort);
-  return Promise.race([outcome, ended.promise]).finally(() =>
-    signal?.removeEventListener("abort", abort),
-  );
 }

@@ -5,8 +5,8 @@ import { withTemporaryFolder } from "../../adapters/make-folder.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { Environment } from "../../service/settings.ts";
 import { commitMessages, findMergeBase } from "../checkout/change.ts";
-import { git, requireFilesOf, type Checkout } from "../checkout/checkout.ts";
-import { isShallow } from "../checkout/git.ts";
+import { requireFilesOf, type Checkout } from "../checkout/checkout.ts";
+import { git, isShallow } from "../checkout/git.ts";
 import { Refusal } from "../verb.ts";
 import { hasCommit, readCiJob, type CiJob } from "./job.ts";
 

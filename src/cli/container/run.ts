@@ -76,13 +76,8 @@ async function runInContainer(name: string, given: OptionValues, files: Files): 
   const terminals = (["stdin", "stdout", "stderr"] as const).filter((_, fd) => isatty(fd));
   const rows = process.stdout.rows ?? process.stderr.rows ?? null;
   const id = randomBytes(6).toString("hex");
-  const container = {
-    name: `quorum-${name}-${id}`,
-    image,
-    user,
-    mounts: files.mounts(),
-    addresses,
-  };
+  const mounts = files.mounts();
+  const container = { name: `quorum-${name}-${id}`, image, user, mounts, addresses };
   console.error(`running in the image ${image}, with ${engine.program}`);
   return await attach(engine, container, values["probe"] === "-", {
     kind: "start",
@@ -96,11 +91,9 @@ async function runInContainer(name: string, given: OptionValues, files: Files): 
 }
 
 export function registriesText(): string {
+  const file = process.env["QUORUM_REGISTRIES_PATH"]?.trim() ?? "";
   // There is none, or the command says what is wrong with it.
-  return orElse(
-    () => readLimited(process.env["QUORUM_REGISTRIES_PATH"]?.trim() ?? "").toString(),
-    "",
-  );
+  return orElse(() => readLimited(file).toString(), "");
 }
 
 /** Prints the container's output with the host's paths. */

@@ -18,7 +18,7 @@ import { complaintsOn, splitList } from "../../core/config/variables.ts";
 import { packageFile } from "../../core/package-files.ts";
 import { boxMarker } from "../../core/decisions/run/boxes.ts";
 import type { Environment } from "../../service/settings.ts";
-import { git } from "../checkout/checkout.ts";
+import { git } from "../checkout/git.ts";
 import { Misuse, textOf, type OptionValues } from "../verb.ts";
 import { githubSite, parseRemote, remoteOf } from "./remote.ts";
 
@@ -140,10 +140,10 @@ const isNoFork = "github.event.pull_request.head.repo.id == github.event.reposit
 
 /** The lines of a condition. Any of these starts a runner, whose job checks the event itself. */
 function conditionLines(labels: Labels, hasOtherCi: boolean, usesApp: boolean): readonly string[] {
-  const isLabel = (name: string) => `github.event.label.name == '${name.replaceAll("'", "''")}'`;
-  const hasLabel = [labels.plan, labels.auto].map(
-    (name) => `contains(github.event.issue.labels.*.name, '${name.replaceAll("'", "''")}')`,
-  );
+  const quote = (name: string) => `'${name.replaceAll("'", "''")}'`;
+  const isLabel = (name: string) => `github.event.label.name == ${quote(name)}`;
+  const carries = (name: string) => `contains(github.event.issue.labels.*.name, ${quote(name)})`;
+  const hasLabel = [labels.plan, labels.auto].map(carries);
   return joinClauses("||", [
     ...["schedule", "workflow_dispatch", "repository_dispatch"].map(isEvent),
     // Quorum's own runs for a pull request are on its branch, and their end is no news.

@@ -145,7 +145,7 @@ async function checkModels(env: Environment): Promise<readonly DoctorFinding[]> 
   const asked = openModel(settings.value, machineClock, day);
   const checked = await selfCheck(asked, settings.value.models.length);
   const names = settings.value.models.map(({ name }) => name).join(", ");
-  const warnings = await shutdownWarnings(settings.value, (i) => asked.shutdownDate(i));
+  const warnings = await shutdownWarnings(settings.value, asked);
   const images = checked.ok ? await imageLines(settings.value, asked) : [];
   const limit = dollars(settings.value.dayMicroUsdMax);
   const { dayTokensMax } = settings.value;
@@ -180,11 +180,8 @@ const imageLines = ({ models }: ModelSettings, model: Model): Promise<readonly s
     }),
   );
 
-async function shutdownWarnings(
-  { models }: ModelSettings,
-  dateOf: (index: number) => Promise<string | null>,
-): Promise<readonly string[]> {
-  const dates = await Promise.all(models.map((_, i) => dateOf(i)));
+async function shutdownWarnings({ models }: ModelSettings, model: ReturnType<typeof openModel>) {
+  const dates = await Promise.all(models.map((_, i) => model.shutdownDate(i)));
   return models.flatMap(({ name }, i) => {
     const [day] = /^\d{4}-\d\d-\d\d/.exec(dates[i] ?? "") ?? [];
     const advice = "Name another in QUORUM_MODEL before then; open runs go on with it.";

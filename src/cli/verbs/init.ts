@@ -71,11 +71,9 @@ export const verb: Verb = {
       usesApp: values["app"] === true,
       hasOtherCi: values["other-ci"] === true || otherCi.length > 0,
     };
-    const [path, before, wanted] = [
-      join(top, workflowPath),
-      readWorkflow(top),
-      renderWorkflow(options),
-    ];
+    const path = join(top, workflowPath);
+    const before = readWorkflow(top);
+    const wanted = renderWorkflow(options);
     const isUntouched = before?.replace(unpublishedAction, name.uses) === wanted;
     if (before !== null && !isUntouched && !values["force"]) {
       throw initRefusal(`${path} exists with other content. To replace it, add --force.`);
@@ -120,15 +118,13 @@ const idLines = ({ oidc }: WorkflowSetup["options"]): string =>
 function nextSteps(setup: WorkflowSetup): string {
   const { options, remote } = setup;
   const { plan } = options.labels;
-  const at = (path: string, menu: string): string =>
-    `\n   ${remote ? `${remote.site}/${remote.repository}/${path}` : menu}`;
-  const secrets = at("settings/secrets/actions/new", "Settings > Secrets and variables > Actions");
+  const at = (path: string, byHand: string): string =>
+    `\n   ${remote ? `${remote.site}/${remote.repository}/${path}` : byHand}`;
+  const menu = "Settings > Secrets and variables > Actions";
+  const secrets = at("settings/secrets/actions/new", menu);
+  const variables = at("settings/variables/actions/new", menu);
   const keys =
     countModels(options) > 1 ? "one key per model, separated by commas," : "your model's key";
-  const variables = at(
-    "settings/variables/actions/new",
-    "Settings > Secrets and variables > Actions",
-  );
   const steps = [
     options.oidc.length > 0
       ? `Add the IDs of that setup as repository variables:${variables}${idLines(options)}`

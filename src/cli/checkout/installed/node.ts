@@ -40,7 +40,7 @@ const locks = [...npmLocks, "pnpm-lock.yaml", "yarn.lock", "bun.lock", "bun.lock
 export function modulesOf(checkout: Checkout): InstalledFinding {
   const text = checkout.read("package.json");
   if (text === null) return null;
-  const manifest = parseCommitted(text, manifestShape, "package.json");
+  const manifest = parseCommitted(parseJson(text, "package.json"), manifestShape, "package.json");
   const folders = foldersOf(checkout);
   if (folders.length === 0) return null;
   if (checkout.read("yarn.lock")?.includes("\n__metadata:")) {
@@ -66,11 +66,8 @@ export function modulesOf(checkout: Checkout): InstalledFinding {
   if (lock === "pnpm-lock.yaml" && existsSync(join(folder, ".pnpm/lock.yaml"))) {
     const there = pnpmPackages(readFileSync(join(folder, ".pnpm/lock.yaml"), "utf8"));
     const missing = [...pnpmPackages(checkout.read(lock) ?? "")].filter((one) => !there.has(one));
-    return findingOf(
-      missing.map((one) => `${one} is missing`),
-      lock,
-      agrees,
-    );
+    const wrong = missing.map((one) => `${one} is missing`);
+    return findingOf(wrong, lock, agrees);
   }
   const declared = Object.entries({ ...manifest.devDependencies, ...manifest.dependencies }).filter(
     ([name]) => !(name in manifest.optionalDependencies),
@@ -108,9 +105,9 @@ function pnpmPackages(lock: string): ReadonlySet<string> {
 
 /** @returns the packages of npm's lockfile; null for one from before npm 7, which lists none. */
 function lockedBy(checkout: Checkout, lock: string): Locked | null {
-  const value: unknown = parseJson(checkout.read(lock) ?? "", lock);
+  const value = parseJson(checkout.read(lock) ?? "", lock);
   const old = typeof value === "object" && value !== null && !("packages" in value);
-  return old ? null : parseCommitted(checkout.read(lock) ?? "", lockShape, lock).packages;
+  return old ? null : parseCommitted(value, lockShape, lock).packages;
 }
 
 /** What npm wrote down of what it installed; null if it is malformed. */
@@ -147,8 +144,8 @@ function versionOf(folder: string, name: string): string | null {
   return z.looseObject({ version: z.string() }).safeParse(manifest).data?.version ?? null;
 }
 
-function parseCommitted<T>(text: string, shape: z.ZodType<T>, file: string): T {
-  const read = shape.safeParse(parseJson(text, file));
+function parseCommitted<T>(value: unknown, shape: z.ZodType<T>, file: string): T {
+  const read = shape.safeParse(value);
   if (read.success) return read.data;
   const [issue] = read.error.issues;
   const at = issue?.path.join(".") ?? "";

@@ -43,9 +43,7 @@ export function interpreterOf(checkout: Checkout, python: string): InstalledFind
   const summary = `the packages of ${python}`;
   // Its packages may be for another step, so it must also be able to run the tests.
   const lacksRunner = !there.has("pytest") && usesPytest(checkout);
-  const wrong = [
-    ...new Set([...mismatchesOf(checkout, there), ...(lacksRunner ? ["pytest is missing"] : [])]),
-  ];
+  const wrong = mismatchesOf(checkout, there, lacksRunner ? ["pytest is missing"] : []);
   if (wrong.length > 0) return mismatchFinding(python, "requirements", wrong);
   return ok({ language: "python", folder: null, python, summary, inputs });
 }
@@ -57,8 +55,8 @@ const usesPytest = (checkout: Checkout): boolean =>
       (namesTestTools.test(file) && checkout.read(file)?.includes("pytest")),
   );
 
-const mismatchesOf = (checkout: Checkout, there: Versions): readonly string[] => [
-  ...new Set([...unmetRequirements(checkout, there), ...lockMismatches(checkout, there)]),
+const mismatchesOf = (checkout: Checkout, there: Versions, more: readonly string[] = []) => [
+  ...new Set([...unmetRequirements(checkout, there), ...lockMismatches(checkout, there), ...more]),
 ];
 
 type Versions = ReadonlyMap<string, string>;
