@@ -15,7 +15,7 @@ import type { TokenCounts } from "./wire.ts";
 
 export interface PricedModel {
   readonly setting: ModelSetting;
-  readonly thinking: ThinkingLog;
+  readonly thinking: ReturnType<typeof thinkingLog>;
   /** The multiple of the standard prices at which the last reply outside Flex was billed. */
   surcharge: number;
   hasServedFlex: boolean;
@@ -119,21 +119,15 @@ const answersMax = 32;
 /** Answers also expire by age, because a model that no budget admits gives no new ones. */
 const keptMs = 15 * 60_000;
 
-interface ThinkingLog {
-  record(tokens: number): void;
-  /** Adds the answers of another log that this one lacks. @returns all, oldest first. */
-  merge(others: readonly Thought[]): readonly Thought[];
-  estimate(): Thinking;
-}
-
 /** @param priceOut millionths of a dollar for one output token. */
-export function thinkingLog(priceOut: number, clock: Clock): ThinkingLog {
+export function thinkingLog(priceOut: number, clock: Clock) {
   let answers: readonly Thought[] = [];
   return {
-    record(tokens) {
+    record(tokens: number): void {
       answers = [...answers, { at: clock.now(), tokens }].slice(-answersMax);
     },
-    merge(others) {
+    /** Adds the answers of another log that this one lacks. @returns all, oldest first. */
+    merge(others: readonly Thought[]): readonly Thought[] {
       const isNew = ({ at, tokens }: Thought): boolean =>
         !answers.some((one) => one.at === at && one.tokens === tokens);
       answers = [...answers, ...others.filter(isNew)]
@@ -141,7 +135,7 @@ export function thinkingLog(priceOut: number, clock: Clock): ThinkingLog {
         .slice(-answersMax);
       return answers;
     },
-    estimate() {
+    estimate(): Thinking {
       const since = clock.now() - keptMs;
       const recent = answers.filter((one) => one.at > since).map((one) => one.tokens);
       const [largest = 0, second = 0] = recent.toSorted((a, b) => b - a);

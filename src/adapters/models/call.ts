@@ -85,7 +85,7 @@ export async function callModelServer(
   const truncated = server.truncation.predict(prompt);
   if (truncated) return recoverFromFailure(truncated, server, request, clock.now());
   const isCached = apiOf(server) !== "chat";
-  const releaseOthers = isCached ? await server.warming.enter(request, ended, onWait) : () => {};
+  const releaseOthers = isCached ? await server.awaitCache(request, ended, onWait) : () => {};
   const sending = { ...asked, wire, patience, clock, releaseOthers };
   const pauseFlex = (ms: number) => void (server.flexAgainAt = clock.now() + ms);
   try {
@@ -174,11 +174,8 @@ async function sendRequest(
     const failure = watch.signal.aborted
       ? callFailure(String(watch.signal.reason), { billed: "unknown" })
       : failureOf(error, clock.now());
-    return withBrokenCharge(
-      recoverFromFailure(failure, server, request, clock.now()),
-      seen,
-      sending,
-    );
+    const outcome = recoverFromFailure(failure, server, request, clock.now());
+    return withBrokenCharge(outcome, seen, sending);
   } finally {
     watch.close();
   }
@@ -274,12 +271,8 @@ function outcomeOf(
     const because = `${server.setting.name}: ${truncated.because}`;
     return { sample: { ...sampleOf(truncated), because, usage, completed: true }, ...sumOf(usage) };
   }
-  const outcome = recoverFromFailure(
-    failure ?? explainUnread(received, server, request),
-    server,
-    request,
-    now,
-  );
+  const cause = failure ?? explainUnread(received, server, request);
+  const outcome = recoverFromFailure(cause, server, request, now);
   // A model that had begun may be billed, whatever ended its answer. The counts of a broken answer
   // may be incomplete, so they can only raise the charge.
   const isOpen = hasBegun && (counted === null || outcome.sample.kind === "failed");
@@ -366,30 +359,23 @@ interface PendingCall {
 interface DayBudget {
   readonly ledger: DayLedger | null;
   readonly headroom: Headroom;
+  readonly clock: Clock;
 }
 
 const stoppedText = "Quorum was stopped before an answer came";
 
 /** Waits for a slot and holds it during `work`. Its tokens return unless `work` leaves it first. */
 export async function withSlot(
-  { server, prompt, draw: { repository, slot }, ended, onWait }: PendingCall,
+  { server, prompt, draw: { repository, slot }, ended: signal, onWait }: PendingCall,
   work: (slot: Slot) => Promise<Sample>,
 ): Promise<Sample> {
   const tokens = tokensGuess(prompt) + thinkingTokensOf(prompt, server);
   const needs = allowancesNeeded(prompt);
-  const entry = await server.limit.enter({
-    repository,
-    tokens,
-    needs,
-    slot,
-    signal: ended,
-    onWait,
-  });
+  const entry = await server.limit.enter({ repository, tokens, needs, slot, signal, onWait });
   onWait?.(null);
   if (entry.kind !== "slot") {
-    return sampleOf(
-      callFailure(entry.kind === "ended" && !ended?.aborted ? entry.because : stoppedText),
-    );
+    const because = entry.kind === "ended" && !signal?.aborted ? entry.because : stoppedText;
+    return sampleOf(callFailure(because));
   }
   try {
     return await work(entry);
@@ -405,7 +391,7 @@ export async function withSlot(
 export async function withinDayBudget(
   { server, prompt, ended, onWait }: PendingCall,
   slot: Slot,
-  { ledger, headroom, clock }: DayBudget & { readonly clock: Clock },
+  { ledger, headroom, clock }: DayBudget,
   call: () => Promise<CallOutcome>,
 ): Promise<Sample> {
   const need = () => addSums(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
@@ -422,13 +408,13 @@ export async function withinDayBudget(
     release();
     return sampleOf(reserved);
   }
-  let taken = most;
+  let taken: SpendSum = { microUsd: 0, tokens: 0 };
   try {
-    const none = ended?.aborted
-      ? sampleOf(callFailure(stoppedText))
-      : blockedSampleOf(server, clock.now());
-    if (none) taken = { microUsd: 0, tokens: 0 };
-    if (none) return none;
+    if (ended?.aborted) return sampleOf(callFailure(stoppedText));
+    const blocked = blockedSampleOf(server, clock.now());
+    if (blocked) return blocked;
+    // A call that throws is charged the most that it can cost.
+    taken = most;
     const { sample, microUsd, tokens } = await call();
     taken = { microUsd, tokens };
     return sample;

@@ -14,19 +14,14 @@ const waitMsMax = 15_000;
  * Samples of one question start together. Sent at once, each would pay for writing the common
  * prefix, at more than the input price, and none would read it.
  */
-export class CacheWarming {
-  readonly #writing = new Map<string, Promise<void>>();
-  readonly #clock: Clock;
-
-  constructor(clock: Clock) {
-    this.#clock = clock;
-  }
+export function cacheWarming(clock: Clock) {
+  const writing = new Map<string, Promise<void>>();
 
   /**
    * Waits while another call writes this prefix; otherwise this call becomes the one that does.
    * @returns what to call when the server has read the prompt, and when the call ends.
    */
-  async enter(
+  return async function enter(
     { prompt, without }: WireRequest,
     ended: AbortSignal | undefined,
     onWait?: WaitListener,
@@ -36,15 +31,15 @@ export class CacheWarming {
     if (!isSeen || turns.length > 0 || sharedChars === 0) return () => {};
     if (system.length + sharedChars < sharedCharsMin) return () => {};
     const key = digest(system + user.slice(0, sharedChars));
-    const other = this.#writing.get(key);
+    const other = writing.get(key);
     const { promise, resolve } = Promise.withResolvers<void>();
     if (other === undefined) {
-      this.#writing.set(key, promise);
-      void promise.then(() => this.#writing.delete(key));
+      writing.set(key, promise);
+      void promise.then(() => writing.delete(key));
       return resolve;
     }
     const stop = (): void => resolve();
-    const cancel = this.#clock.at(this.#clock.now() + waitMsMax, stop);
+    const cancel = clock.at(clock.now() + waitMsMax, stop);
     ended?.addEventListener("abort", stop);
     onWait?.("cache");
     await Promise.race([other, promise]);
@@ -52,5 +47,5 @@ export class CacheWarming {
     cancel();
     ended?.removeEventListener("abort", stop);
     return () => {};
-  }
+  };
 }

@@ -10,10 +10,10 @@ import type { ServerKnowledge } from "../../engine/stores.ts";
 import { reasoningFactorOf, thinkingLog, type PricedModel } from "./call-cost.ts";
 import { withAcceptedTurns } from "./earlier-turns.ts";
 import type { CallRetry } from "./failure-causes.ts";
-import { CacheWarming } from "./prompt-cache.ts";
+import { cacheWarming } from "./prompt-cache.ts";
 import type { Api } from "./providers.ts";
 import type { ModelSetting } from "./settings.ts";
-import { truncationLog, type TruncationLog } from "./truncated-prompts.ts";
+import { truncationLog } from "./truncated-prompts.ts";
 import {
   imagesField,
   isContentField,
@@ -31,8 +31,8 @@ export const rememberedMax = 100;
 export interface ModelServer extends PricedModel {
   readonly access: ServerAccess;
   readonly limit: Limit;
-  readonly truncation: TruncationLog;
-  readonly warming: CacheWarming;
+  readonly truncation: ReturnType<typeof truncationLog>;
+  readonly awaitCache: ReturnType<typeof cacheWarming>;
   /** Digests of the requests that were refused once without a reason. */
   refusedOnce: readonly string[];
   /** After one answer, the fields that every request carries cannot be the cause of a refusal. */
@@ -68,7 +68,7 @@ export function serverOf(setting: ModelSetting, clock: Clock, limits: Limits): M
             },
     },
     truncation: truncationLog(clock),
-    warming: new CacheWarming(clock),
+    awaitCache: cacheWarming(clock),
     surcharge: 1,
     hasServedFlex: false,
     refusedOnce: [],

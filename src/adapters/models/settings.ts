@@ -103,27 +103,25 @@ export function parseModelSettings(
   usualTier: ModelSetting["tier"] = "standard",
 ): Result<ModelSettings, readonly string[]> {
   const { mistakes, complain } = complaintsOn(variables);
-  const one = (name: Variable, min: number, max: number, standard: number): number =>
-    readNumbers(env, name, min, max, 1, standard, complain)[0] ?? standard;
+  const one = (name: Variable, min: number, max: number): number | undefined =>
+    readNumbers(env, name, min, max, 1, complain)[0];
   const names = readNames(env, complain);
   const routes = readRoutes(env, names, complain).map((route) =>
     names.join() === "" ? withDefaultModel(route, complain) : route,
   );
-  const each = (name: Variable, min: number, max: number, standard: number): readonly number[] =>
-    readNumbers(env, name, min, max, names.length, standard, complain);
-  const ifSet = (name: Variable, min: number, max: number): readonly number[] =>
-    env[name]?.trim() ? each(name, min, max, 0) : [];
-  const [input, output, cacheRead] = (
-    ["QUORUM_PRICE_IN", "QUORUM_PRICE_OUT", "QUORUM_PRICE_CACHED"] as const
-  ).map((name) => ifSet(name, 0, 10_000));
+  const each = (name: Variable, min: number, max: number): readonly number[] =>
+    readNumbers(env, name, min, max, names.length, complain);
+  const input = each("QUORUM_PRICE_IN", 0, 10_000);
+  const output = each("QUORUM_PRICE_OUT", 0, 10_000);
+  const cacheRead = each("QUORUM_PRICE_CACHED", 0, 10_000);
   const tiers = readWords(env, "QUORUM_MODEL_TIER", serviceTiers, names.length, complain);
   const chosen = readWords(env, "QUORUM_MODEL_EFFORT", efforts, names.length, complain);
-  const concurrency = each("QUORUM_MODEL_CONCURRENCY", 1, 1000, 8);
-  const requests = ifSet("QUORUM_MODEL_REQUESTS_PER_MINUTE", 1, 1e6);
-  const tokens = ifSet("QUORUM_MODEL_TOKENS_PER_MINUTE", 1000, 1e9);
-  const seconds = one("QUORUM_MODEL_TIMEOUT_SECONDS", 1, 3600, 0);
-  const dayMicroUsdMax = one("QUORUM_DAY_USD", 0, 1e6, 25) * 1e6;
-  const dayTokensMax = one("QUORUM_DAY_TOKENS", 0, 1e12, Infinity);
+  const concurrency = each("QUORUM_MODEL_CONCURRENCY", 1, 1000);
+  const requests = each("QUORUM_MODEL_REQUESTS_PER_MINUTE", 1, 1e6);
+  const tokens = each("QUORUM_MODEL_TOKENS_PER_MINUTE", 1000, 1e9);
+  const seconds = one("QUORUM_MODEL_TIMEOUT_SECONDS", 1, 3600);
+  const dayMicroUsdMax = (one("QUORUM_DAY_USD", 0, 1e6) ?? 25) * 1e6;
+  const dayTokensMax = one("QUORUM_DAY_TOKENS", 0, 1e12) ?? null;
   // Models that share a value share its mistake.
   if (mistakes.length > 0) return no([...new Set(mistakes)]);
 
@@ -135,25 +133,25 @@ export function parseModelSettings(
     access: route.access,
     calledAs: { ...calledAs, ...variablesOf(route, env) },
     ...withSetPrices(listings[i] ?? assumedListing(route.name, isFree(route)), {
-      input: input?.[i],
-      output: output?.[i],
-      cacheRead: cacheRead?.[i],
+      input: input[i],
+      output: output[i],
+      cacheRead: cacheRead[i],
     }),
     tier: tiers[i] ?? usualTier,
     effort: chosen[i],
-    concurrency: Math.floor(concurrency[i] ?? 1),
+    concurrency: Math.floor(concurrency[i] ?? 8),
     requestsPerMinute: requests[i],
     tokensPerMinute: tokens[i],
   }));
   if (first === undefined) return no(mistakes);
-  const isPriced = Boolean(input?.length && output?.length);
+  const isPriced = input.length > 0 && output.length > 0;
   const assumed = routes.filter((route, i) => !isPriced && !isFree(route) && listings[i] === null);
   return ok({
-    deadlineMs: (seconds || 3600) * 1000,
-    silenceMs: (seconds || 600) * 1000,
+    deadlineMs: (seconds ?? 3600) * 1000,
+    silenceMs: (seconds ?? 600) * 1000,
     models: [first, ...others],
     dayMicroUsdMax,
-    dayTokensMax: dayTokensMax === Infinity ? null : dayTokensMax,
+    dayTokensMax,
     notes: [
       ...misroutedNotes(routes),
       ...assumed.map(({ name }) => assumedPriceNote(name)),
@@ -219,18 +217,17 @@ function readWords<Word extends string>(
   return Array.from({ length: count }, (_, i) => found[parts.length > 1 ? i : 0]);
 }
 
-/** One value for all, or as many as asked for. */
+/** One value for all, or as many as asked for. Empty if the variable is not set. */
 function readNumbers(
   env: Env,
   name: Variable,
   min: number,
   max: number,
   count: number,
-  standard: number,
   complain: ComplainOfSetting,
 ): readonly number[] {
   const text = env[name]?.trim();
-  if (!text) return Array.from({ length: count }, () => standard);
+  if (!text) return [];
   const parts = text.split(",");
   if (!fitsCount(name, parts, count, complain)) return [];
   const values: number[] = [];
@@ -239,10 +236,7 @@ function readNumbers(
     if (read.success) values.push(read.data);
     else complain(name, read.error.issues[0]?.message ?? "is not a number");
   }
-  const [only] = values;
-  return parts.length === 1 && only !== undefined
-    ? Array.from({ length: count }, () => only)
-    : values;
+  return parts.length > 1 ? values : values.flatMap((only) => Array<number>(count).fill(only));
 }
 
 /** The operator's daily limits. Money is counted only when a model has a price. */

@@ -22,14 +22,7 @@ function tokensMin(prompt: Prompt): number {
   return Math.floor(Math.min(0.9 * (text.match(pieces)?.length ?? 0), text.length / 5));
 }
 
-export interface TruncationLog {
-  /** The failure, if the server's count of input tokens shows a truncation; 0 is no count. */
-  check(prompt: Prompt, read: number): CallRetry | null;
-  /** The failure, if a prompt of at most this length was truncated recently. */
-  predict(prompt: Prompt): CallRetry | null;
-}
-
-export function truncationLog(clock: Clock): TruncationLog {
+export function truncationLog(clock: Clock) {
   let first: number | undefined;
   /** The server's counts for the first prompts of recent conversations. */
   const openings = new Map<string, number>();
@@ -37,7 +30,8 @@ export function truncationLog(clock: Clock): TruncationLog {
   let last:
     { readonly sent: number; readonly until: number; readonly retry: CallRetry } | undefined;
   return {
-    check(prompt, read) {
+    /** The failure, if the server's count of input tokens shows a truncation; 0 is no count. */
+    check(prompt: Prompt, read: number): CallRetry | null {
       if (read === 0) return null;
       const sent = tokensMin(prompt);
       countsVary ||= read !== (first ??= read);
@@ -59,7 +53,8 @@ export function truncationLog(clock: Clock): TruncationLog {
       // Prompts are shortened without a message, so the first case is reported as a retry.
       return isFirst ? callFailure(because, { retryAfterMs: 0 }) : retry;
     },
-    predict: (prompt) =>
+    /** The failure, if a prompt of at most this length was truncated recently. */
+    predict: (prompt: Prompt): CallRetry | null =>
       last && clock.now() < last.until && tokensMin(prompt) >= last.sent ? last.retry : null,
   };
 }

@@ -268,6 +268,4 @@ async function readText(response: Response, bytesMax: number, take: (text: strin
   }
 }
 
-export function parsedOrText(text: string): unknown {
-  return orElse((): unknown => JSON.parse(text), text);
-}
+export const parsedOrText = (text: string): unknown => orElse(() => JSON.parse(text), text);
