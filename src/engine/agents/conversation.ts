@@ -358,7 +358,7 @@ async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<Any
     !checked && isLooping(progress) ? "You are repeating yourself." : "",
     repliesNote(progress, context),
     sample.kind === "answered" && sample.isHurried ? hurryNote : "",
-    isLastChance ? `Write a line ANSWER, then:\n${assignment.asked.form}` : "",
+    isLastChance ? formReminder(talk) : "",
   ].filter((note) => note !== "");
   // An author sends the same work again, so it must still see all of it.
   const isLost = checked?.malformed && (!assignment.draft || "kind" in uses);
@@ -383,6 +383,15 @@ function turnOf(sample: AnsweredSample, reply: string, told: string[], notes: st
   const feedback = [...told.slice(calls.length), ...notes].join("\n");
   return { reply, calls, ...native, feedback };
 }
+
+/** What a turn needs beside the form: the end of the reply, its problem, and the other notes. */
+const turnCharsMin = 700;
+
+/** Feedback is never cut, so the form is repeated only where the conversation has room for it. */
+const formReminder = ({ assignment: { asked }, free }: Conversation): string =>
+  asked.form.length + turnCharsMin <= free
+    ? `Write a line ANSWER, then:\n${asked.form}`
+    : "Write a line ANSWER, then your answer in the form.";
 
 function repliesNote({ repliesLeft }: Progress, { limits }: Surroundings): string {
   if (repliesLeft === 1) return "One reply is left, and it must be the answer.";

@@ -183,7 +183,8 @@ describe("a conversation", () => {
     ["look-ups", "READ a.txt 1-400\nREAD a.txt 401-900"],
     ["long notes", `${long.slice(0, 12_000)}\nANSWER\n${swap("(x +")}`],
   ])("stays within its limit with %s", async (_, reply) => {
-    expect(longest(await ask(heldToPlan(small), coding, reply))).toBeLessThanOrEqual(charsMax);
+    for (const one of [small, heldToPlan(small)])
+      expect(longest(await ask(one, coding, reply))).toBeLessThanOrEqual(charsMax);
   });
 
   const reads = Array.from({ length: 9 }, (_, i) => `READ a.txt ${i * 100 + 1}-${i * 100 + 99}`);
