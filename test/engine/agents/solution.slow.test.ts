@@ -1,6 +1,7 @@
 // One agent writes code and tests; each half gets its own red flags, and both are tried.
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
+import { withBriefing } from "../../../src/core/run/state.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
   append,
@@ -16,6 +17,7 @@ import {
   swap,
   testCase,
   together,
+  withStore,
   workplace,
 } from "./workplace.ts";
 
@@ -201,6 +203,18 @@ describe.skipIf(!isolates)("the try of code and tests", () => {
       flag: "check",
       cause: expect.stringContaining("existing tests fail"),
     });
+  });
+
+  it("asks for a new brief if an early solver without tests of its own rewrites one", async () => {
+    const { run, ...rest } = withStore(place);
+    await rest.saved?.save("{}");
+    const head = run.branch.head ?? run.started.base.head;
+    const started = { ...run.started, sandboxed: true, base: { ...run.started.base, head } };
+    const earlySolutions = { 0: { attempt: run.briefing.attempt, diff: "", solution: null } };
+    const early = { ...rest, run: withBriefing({ ...run, started }, { earlySolutions }) };
+    const reply = swap("Math.floor(x)") + swap("round(2.5), 2", "round(2.5), 3", suite);
+    const { answer } = await ask(early, coding, reply, asItIs);
+    expect(answer).toMatchObject({ kind: "spoiled", flag: "check", objects: true });
   });
 
   it("runs an edited test as it was, also where no import leads from it to the code", async () => {
