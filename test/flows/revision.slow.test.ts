@@ -38,7 +38,7 @@ const withEdits = (start: Tree, ...answers: readonly string[]): Tree =>
 
 const solved = withEdits(
   base,
-  ...units.flatMap(({ code, tests }) => [...code, ...tests].map((one) => one.right[0]?.text ?? "")),
+  ...units.flatMap(({ code, tests }) => [code, ...tests].map((one) => one.right[0]?.text ?? "")),
 );
 const under = (folder: string) =>
   differingPaths(base, solved)

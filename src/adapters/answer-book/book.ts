@@ -35,8 +35,8 @@ export interface UnitEntry {
   readonly titles: readonly string[];
   /** Replaces the unit after it failed. */
   readonly brief: BookEntry | null;
-  /** A patch is one answer of each entry, applied in order. */
-  readonly code: readonly BookEntry[];
+  readonly code: BookEntry;
+  /** Both are empty for a unit without tests, and otherwise hold one entry. */
   readonly tests: readonly BookEntry[];
   readonly amend: readonly BookEntry[];
   readonly scripts: readonly string[];

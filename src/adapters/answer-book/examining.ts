@@ -15,23 +15,17 @@ import {
 import { editsBetween, isRightPatch, treeAfter } from "./patches.ts";
 
 /** What the agent wrote: formatters and generators add their edits after that. */
-const writtenEdits = (patch: Patch | undefined) => patch?.edits.slice(0, patch.written) ?? [];
+const writtenEdits = ({ edits, written }: Patch) => edits.slice(0, written);
 
-function isRight({ prompt }: BookQuestion, entries: readonly BookEntry[], patch?: Patch) {
+function isRight({ prompt }: BookQuestion, entries: readonly BookEntry[], patch: Patch) {
   const { tree } = prompt.about;
   return isRightPatch(entries, tree, treeAfter(tree, writtenEdits(patch)));
 }
 
 /** The book's words for what is wrong with a patch. */
 function faultOf(asking: BookQuestion, { code }: UnitEntry, patch: Patch): string {
-  const known = code.flatMap((entry, i) =>
-    entry.wrong.filter((answer) =>
-      isRight(asking, code.with(i, { ...entry, right: [answer] }), patch),
-    ),
-  );
-  return known[0]?.why
-    ? `The solution ${known[0].why}.`
-    : "A result is not what the issue asks for.";
+  const known = code.wrong.find((one) => isRight(asking, [{ ...code, right: [one] }], patch));
+  return known?.why ? `The solution ${known.why}.` : "A result is not what the issue asks for.";
 }
 
 /** The unit's scripts, until a reply has run them. One that fails is not sent again. */
@@ -51,15 +45,14 @@ function correctionOf(
   entry: UnitEntry,
 ): Result<string, string> {
   const { prompt, chance } = asking;
-  const [{ tree }, { suite }] = [prompt.about, taken];
-  const keepsCode = isRight(asking, entry.code, taken);
-  const { task } = prompt.about;
+  const [{ tree, task }, { suite }] = [prompt.about, taken];
+  const keepsCode = isRight(asking, [entry.code], taken);
   const lacksTests = taken.edits.length === 0 && "withTests" in task && task.withTests;
   const keepsTests = !suite
     ? !lacksTests
     : keepsCode && [entry.tests, entry.amend].some((one) => isRight(asking, one, suite));
   if (keepsCode && keepsTests) return ok("");
-  const redone = [...(keepsCode ? [] : entry.code), ...(keepsTests ? [] : entry.amend)];
+  const redone = [...(keepsCode ? [] : [entry.code]), ...(keepsTests ? [] : entry.amend)];
   let after = treeAfter(tree, keepsCode ? writtenEdits(taken) : []) ?? tree;
   for (const [i, one] of redone.entries()) {
     const next = treeAfter(after, pickAnswer(one, true, chance, i).text);
@@ -86,9 +79,8 @@ export function examinerReply(
   task: TaskOf<"examine">,
   unit: UnitEntry,
 ): Result<string, string> {
-  const entry =
-    task.purpose === "compare" ? { ...unit, code: unit.code.map(withOverlooked) } : unit;
-  const right = task.versions.findIndex((one) => isRight(asking, entry.code, one));
+  const entry = task.purpose === "compare" ? { ...unit, code: withOverlooked(unit.code) } : unit;
+  const right = task.versions.findIndex((one) => isRight(asking, [entry.code], one));
   const [index, isFaulty] = [Math.max(0, right), right < 0];
   const taken = task.versions[index];
   assert(taken !== undefined, "an examiner has no version");
@@ -129,7 +121,7 @@ export function voterReply(
   const hasTool = prompt.tools?.some(({ name }) => name === "tasks");
   const tasks = hasTool ? ["TASKS", "Do what the issue describes."] : [];
   const lifted = liftedLines(history?.findings.filter(({ status }) => status === "blocking") ?? []);
-  if (side !== "none" && isRight(asking, entry.code, patch) !== (side === "other"))
+  if (side !== "none" && isRight(asking, [entry.code], patch) !== (side === "other"))
     return [...tasks, approval, ...(side === "right" ? lifted : [])].join("\n");
   const correction = correctionOf(asking, patch, entry);
   const edits = correction.ok && !onlyChecks ? correction.value : "";

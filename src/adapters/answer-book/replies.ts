@@ -48,7 +48,7 @@ export function replyTo(asking: BookQuestion): Reply {
     case "tests":
       return patchReply(asking, entry.tests);
     case "code":
-      return patchReply(asking, task.withTests ? [...entry.code, ...entry.tests] : entry.code);
+      return patchReply(asking, task.withTests ? [entry.code, ...entry.tests] : [entry.code]);
     case "examine":
       return withOdds(examinerReply(asking, task, entry), book);
     case "vote":

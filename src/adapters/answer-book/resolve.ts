@@ -26,7 +26,7 @@ export function resolveBook(written: WrittenBook, report: ReportProblem): Book {
     return {
       titles,
       brief: one.brief ? entry(one.brief, "units", i, "brief") : null,
-      code: [entry(one.code, "units", i, "code")],
+      code: entry(one.code, "units", i, "code"),
       tests,
       amend: one.amend ? [entry(one.amend, "units", i, "amend")] : tests,
       scripts: one.scripts,

@@ -33,8 +33,8 @@ const written = {
 const briefText: string = written.brief.right[0].text;
 const brief = value(readBrief(briefText, []));
 const [entry] = bookOf(written).units;
-const [right = "", other = "", wrong = ""] = (entry?.code ?? [])
-  .flatMap((one) => [...one.right, ...one.wrong])
+const [right = "", other = "", wrong = ""] = [entry?.code.right, entry?.code.wrong]
+  .flatMap((answers) => answers ?? [])
   .map(({ text }) => text);
 const tree = treeOf({ "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n" });
 const code: RoleTask = { role: "code" };

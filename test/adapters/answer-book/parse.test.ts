@@ -17,7 +17,7 @@ function mistakes(text: string): readonly string[] {
 describe("reading an answer book", () => {
   it("takes the smallest book: one unit and its right answer", () => {
     const { units } = bookOf("book: 3\nunits: [{ unit: A, code: { right: [{ text: x }] } }]");
-    const code = [{ odds: { wrong: 0 }, right: [{ text: "x", weight: 1 }] }];
+    const code = { odds: { wrong: 0 }, right: [{ text: "x", weight: 1 }] };
     expect(units).toMatchObject([{ titles: ["A"], code }]);
   });
 

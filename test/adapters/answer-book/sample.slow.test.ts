@@ -13,7 +13,7 @@ const book = bookOf(read("sample/answers.yaml"));
 
 describe("the sample's answers", () => {
   it.each([0, -1])("that are right pass visible and held-back tests (text %i)", async (n) => {
-    const entries = book.units.flatMap(({ code, amend }) => [...code, ...amend]);
+    const entries = book.units.flatMap(({ code, amend }) => [code, ...amend]);
     const edits = entries.map(({ right }) => right.at(n)?.text).join("\n");
     const tree = treeAfter(sample.tree, edits) ?? sample.tree;
     expect([...(await heldBackFailures(tree, plain))]).toEqual([]);
@@ -22,7 +22,7 @@ describe("the sample's answers", () => {
 
   it.each([0, -1])("that overrule the decisions fit the right ones (text %i)", async (n) => {
     const edits = book.units.flatMap(({ code, amend, decisions = [] }) => [
-      ...[...code, ...amend].map(({ right }) => right.at(n)?.text),
+      ...[code, ...amend].map(({ right }) => right.at(n)?.text),
       ...decisions.map(({ overruled }) => overruled),
     ]);
     const tree = treeAfter(sample.tree, edits.join("\n")) ?? sample.tree;
@@ -33,7 +33,7 @@ describe("the sample's answers", () => {
   it("that are wrong fail held-back tests", async () => {
     const passing: string[] = [];
     let before = sample.tree;
-    for (const { right, wrong } of book.units.flatMap(({ code }) => code)) {
+    for (const { right, wrong } of book.units.map(({ code }) => code)) {
       for (const tree of wrong.flatMap(({ text }) => treeAfter(before, text) ?? [])) {
         const files = differingPaths(before, tree);
         if ((await heldBackFailures(tree, plain, files)).size === 0) passing.push(...files);
@@ -50,7 +50,7 @@ describe("the sample's answers", () => {
   it("that are wrong are merged as readily once the book calls them right", async () => {
     const units = book.units.map((unit) => ({
       ...unit,
-      code: unit.code.map((one) => ({ ...one, right: one.wrong.slice(0, 1), wrong: one.right })),
+      code: { ...unit.code, right: unit.code.wrong.slice(0, 1), wrong: unit.code.right },
     }));
     const { run, line } = await play({ ...book, units }, { ...sample, ...unchecked });
     const wrong = wrongUnits(run, await heldBackFailures(line ?? sample.tree, plain));
