@@ -22,7 +22,7 @@ import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath, type Tree } from "../../core/tree.ts";
 import type { ActionContext, Performer, TreeContext } from "./context.ts";
-import { OutsideError, WorkflowRefused } from "../ports.ts";
+import { passingError, WorkflowRefused } from "../ports.ts";
 import { changesBetween, type MergedTree } from "../tree/merge.ts";
 import { withFiles } from "../tree/trees.ts";
 import { judgeWithinLimit, type Judgement } from "../verification/verify-winner.ts";
@@ -63,7 +63,7 @@ export const verifyFinal: Performer<"verifyFinal"> = async (action, context) => 
   if (!usesSandbox(run)) return passed("no sandbox");
   const { verdict, because, provers } = await verifyFinalTree(merged.tree, merge.base, context);
   if (verdict === "inconclusive" && (run.retries.get(keyOf(action))?.times ?? 0) < repeatsMax) {
-    throw new OutsideError(because, { outcome: "none" });
+    throw passingError(because);
   }
   // A person can accept a doubt about tests, but a head without a prover's report must fail.
   const isUnproved = hasProvers(run.started) && !provers && merge.base === merge.common;
@@ -170,7 +170,7 @@ export const pushFinal: Performer<"pushFinal"> = async (action, context) => {
   const stands = await github.head(run.branch.name);
   const mayLag = now() < (run.final.ready?.wroteAt ?? 0) + run.started.pace.quietMs;
   if (stands === null || stands === head || (mayLag && run.branch.heads.includes(stands))) {
-    throw new OutsideError(`${run.branch.name} was moved or deleted`, { outcome: "none" });
+    throw passingError(`${run.branch.name} was moved or deleted`);
   }
   return [{ kind: "branchMoved", at: now(), head: stands }];
 };

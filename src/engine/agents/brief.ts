@@ -1,7 +1,11 @@
 // The assignments of proposing a brief and of approving briefs: for a run, a part, or a unit that
 // failed. A proposed brief is tried on today's code.
 import { codePathsOf, pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
-import { briefMistakes, type BriefBounds } from "../../core/brief/checks-before-ballot.ts";
+import {
+  briefMistakes,
+  type BriefBounds,
+  type ChangeBrief,
+} from "../../core/brief/checks-before-ballot.ts";
 import {
   commandIn,
   contractMistakes,
@@ -351,8 +355,6 @@ function situationSections(context: AgentContext): readonly Section[] {
     ],
   ];
 }
-
-type ChangeBrief = Extract<Brief, { readonly kind: "change" }>;
 
 /**
  * Runs examples and contracts on today's code, and checks that the outdated tests exist.

@@ -12,7 +12,7 @@ import type { ActionContext, GitHubContext, Performer } from "../actions/context
 import { replaceMissingModels } from "../actions/election.ts";
 import { askWithoutBlocking } from "../actions/reading.ts";
 import { liveStatusOf } from "../loop/live-status.ts";
-import { OutsideError } from "../ports.ts";
+import { OutsideError, passingError } from "../ports.ts";
 import { redact } from "../secrets.ts";
 import { changesNothing } from "../../core/decisions/model.ts";
 import { listedDecisions } from "../../core/decisions/run/listed.ts";
@@ -150,7 +150,7 @@ export const answerMessage: Performer<"answerMessage", GitHubContext> = async (
   } catch (error) {
     if (!(error instanceof OutsideError && error.lasting)) throw error;
     // A locked conversation is no reason to block the run, but one stray refusal is not final.
-    if (!run.retries.has(keyOf(action))) throw new OutsideError(error.message, { outcome: "none" });
+    if (!run.retries.has(keyOf(action))) throw passingError(error.message);
   }
   return [{ kind: "messageAnswered", at: now(), nth, cause }];
 };

@@ -8,7 +8,7 @@ import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import type { GitHubContext, Performer } from "../actions/context.ts";
 import type { AgentAssignment, UnitContext } from "../agents/assignment.ts";
-import { OutsideError, type PullState, type SubmittedReview } from "../ports.ts";
+import { OutsideError, passingError, type PullState, type SubmittedReview } from "../ports.ts";
 import type { ListedDecision } from "../../core/decisions/model.ts";
 import { listedDecisions } from "../../core/decisions/run/listed.ts";
 import {
@@ -93,7 +93,7 @@ export const acknowledgeRemarks: Performer<"acknowledgeRemarks", GitHubContext> 
 export function retryBriefly(error: unknown, failures = 0): void {
   if (!(error instanceof OutsideError)) throw error;
   if (failures >= 2) return;
-  throw error.lasting ? new OutsideError(error.message, { outcome: "none" }) : error;
+  throw error.lasting ? passingError(error.message) : error;
 }
 
 export const answerRemark: Performer<"answerRemark", GitHubContext> = async (
