@@ -1,5 +1,5 @@
-# Quorum's image; see docs/deployment.md. BASE is any Debian image with Node 24 and npm.
-ARG BASE=docker.io/library/node:24-bookworm-slim
+# Quorum's image; see docs/deployment.md. BASE is any Debian image with Node 26 and npm.
+ARG BASE=docker.io/library/node:26-bookworm-slim
 # Any image with /bin/micromamba, which fetches toolchains and servers from conda-forge.
 ARG MICROMAMBA=docker.io/mambaorg/micromamba:2.9.0
 

@@ -336,7 +336,7 @@ describe("the lockfile", () => {
         return !(nested in lock.packages) && !(`node_modules/${name}` in lock.packages);
       }),
     );
-    expect(missing, "make the lockfile again under Node 24 with a registry that has them").toEqual(
+    expect(missing, "make the lockfile again under Node 26 with a registry that has them").toEqual(
       [],
     );
   });

@@ -1,5 +1,5 @@
 // Outgoing HTTP for all adapters: through the operator's proxy, except to this machine.
-import { Agent, EnvHttpProxyAgent, type Dispatcher } from "undici";
+import { Agent, Dispatcher1Wrapper, EnvHttpProxyAgent, type Dispatcher } from "undici";
 
 /** Callers set their own deadlines. The default would end every request after 300 seconds. */
 const noTimeouts = { headersTimeout: 0, bodyTimeout: 0 };
@@ -14,8 +14,10 @@ const fetchThrough =
   async (input, init) => {
     const url = input instanceof Request ? input.url : String(input);
     const agent = isLocal(url) ? direct : (proxied ??= proxyAgent());
+    // GitHub runs the Action on Node 24, whose `fetch` needs the wrapper.
+    const dispatcher = new Dispatcher1Wrapper(interceptor ? agent.compose(interceptor) : agent);
     // Node's types describe the dispatcher of another version of undici.
-    const route: object = { dispatcher: interceptor ? agent.compose(interceptor) : agent };
+    const route: object = { dispatcher };
     return await fetch(input, { ...init, ...route });
   };
 

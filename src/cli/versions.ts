@@ -16,9 +16,9 @@ export const programs: readonly Program[] = [
   {
     name: "node",
     command: process.execPath,
-    least: [22, 20],
+    least: [26, 0],
     because: "it runs TypeScript directly",
-    remedy: "run it through npm after `npm ci`, which installs Node 24, or install a newer one",
+    remedy: "run it through npm after `npm ci`, which installs Node 26, or install a newer one",
   },
   {
     name: "npm",

@@ -55,7 +55,7 @@ export async function openEndpoint(
   await moveAll();
   const thread = new Worker(packageFile("src/service/endpoint-thread.ts"), {
     workerData: { ...settings, hasDashboard: receiver.site !== undefined },
-    // Inherited options such as --input-type would stop it, and Node 22 warns about TypeScript.
+    // Inherited options such as --input-type would stop it.
     execArgv: ["--disable-warning=ExperimentalWarning"],
     resourceLimits: { maxYoungGenerationSizeMb: 16 },
   });

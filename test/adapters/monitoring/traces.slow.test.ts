@@ -1,7 +1,7 @@
 // Traces as a collector receives them, and the variables that turn them on.
 import { context, SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
 import { OTLPTraceExporter } from "@opentelemetry/exporter-trace-otlp-http";
-import { BasicTracerProvider, SimpleSpanProcessor } from "@opentelemetry/sdk-trace-base";
+import { SimpleSpanProcessor, TracerProvider } from "@opentelemetry/sdk-trace";
 import { describe, expect, it } from "vitest";
 import { traceIdOf } from "../../../src/adapters/monitoring/observer.ts";
 import { openExporter } from "../../../src/adapters/monitoring/otlp.ts";
@@ -96,8 +96,8 @@ describe("the exporter", () => {
     exporter.add(span);
     await exporter.close();
     const official = new OTLPTraceExporter({ url: `${theirs.url}/v1/traces` });
-    const provider = new BasicTracerProvider({
-      spanProcessors: [new SimpleSpanProcessor(official)],
+    const provider = new TracerProvider({
+      spanProcessors: [new SimpleSpanProcessor({ exporter: official })],
       idGenerator: { generateTraceId: () => ids.traceId, generateSpanId: () => ids.spanId },
     });
     const parent = { traceId: ids.traceId, spanId: ids.parentSpanId, traceFlags: 1 };

@@ -23,10 +23,9 @@ afterEach(() => {
 
 describe("a program's version", () => {
   it.each<[string, string | null, "good" | "bad", RegExp]>([
-    ["node", "v24.21.0\n", "good", /^v24\.21\.0$/],
-    ["node", "v22.20.0", "good", /./],
-    ["node", "v22.19.5", "bad", /^v22\.19\.5: 22\.20 or newer is needed/],
-    ["node", "v20.99.0", "bad", /22\.20 or newer/],
+    ["node", "v26.15.1\n", "good", /^v26\.15\.1$/],
+    ["node", "v26.0.0", "good", /./],
+    ["node", "v24.21.0", "bad", /^v24\.21\.0: 26\.0 or newer is needed/],
     ["npm", "9.9.4", "bad", /10\.0 or newer/],
     ["git", "git version 2.39.5 (Apple Git-154)", "good", /./],
     ["git", "git version 2.37.9", "bad", /2\.38 or newer is needed: demo and run/],

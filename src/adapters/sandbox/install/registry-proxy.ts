@@ -162,7 +162,9 @@ export async function openProxy(
 ): Promise<RegistryProxy> {
   const authority = await newAuthority();
   const connect = { ...verifiedTls.connect, lookup: lookUpOnce() };
-  const dispatcher = new EnvHttpProxyAgent({ ...outbound, ...verifiedTls, connect });
+  // The relay passes on the headers of HTTP/1.1.
+  const options = { ...outbound, ...verifiedTls, connect, allowH2: false };
+  const dispatcher = new EnvHttpProxyAgent(options);
   const problems = new Map<string, DownloadProblem>();
   const contexts = new Map<string, Promise<SecureContext>>();
   const tunnels = new WeakMap<Duplex, string>();
