@@ -177,6 +177,11 @@ export const needsPerson = ({ state }: GateCondition): boolean =>
 export const followsRebuild = ({ kind }: GateCondition): boolean =>
   kind === "waivable" || kind === "acceptance";
 
+export const isHeldByFeature = ({ conditions }: GateVerdict): boolean =>
+  conditions.some(
+    ({ kind, state }) => ["required", "waivable"].includes(kind) && state !== "holds",
+  );
+
 /** Requests are settled in reviews, and CI starts with a button of its own. */
 export const needsApproval = (one: GateCondition): boolean =>
   one.state === "unknown" ||

@@ -17,7 +17,7 @@ import type { UnitState } from "../run/unit/state.ts";
 import { ciRouteOf, usesSandbox } from "../run/unit/terms.ts";
 import { deferralOf, recheckAt } from "./deferred-merge.ts";
 import { gatheredDoubts } from "./doubts.ts";
-import { conclusionOf, digestOfAsks, standingOf } from "./gate.ts";
+import { conclusionOf, digestOfAsks, isHeldByFeature, standingOf } from "./gate.ts";
 import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
 import { offersFinishedParts } from "./offer.ts";
 import { conclusionOn, isSameGate } from "./posted-gate.ts";
@@ -200,7 +200,8 @@ function finalGateActions(run: Run): TimedAction[] {
   // It got its first gate when it was opened. After a retry, a gate stays until CI is read again.
   const isAsked = pull.awaits !== null || pull.unmetFor !== undefined;
   const isUnread = ci === null && ready.gate?.head === head && !isAsked;
-  const stays = verdict.kind !== "shut" && (pull.restsOnUnits || isUnread);
+  const keepsFirstGate = pull.restsOnUnits && !isHeldByFeature(verdict);
+  const stays = verdict.kind !== "shut" && (keepsFirstGate || isUnread);
   const isNews = !isSameGate(gate, ready.gate) && !stays && !awaitsFirstPoll(run);
   return isNews ? [[{ kind: "gateFinal", pull: number, gate }, 0]] : [];
 }

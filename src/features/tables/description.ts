@@ -1,5 +1,5 @@
 // The parts that features add to a pull request's description, in the order in which they appear.
-// Each gets the pull request's unit, or none for the final pull request.
+// Each gets the pull request's unit, or none for the final pull request of several units.
 import { amendmentList } from "../../core/final-pull-request/report.ts";
 import type { Part } from "../../core/report/parts.ts";
 import type { Run } from "../../core/run/state.ts";
