@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { sources } from "./source.ts";
 
 /** Tables included. Lower it when you remove an import, and never raise it. */
-const importsMax = 82;
+const importsMax = 72;
 
 it(`imports features into core at most ${importsMax} times`, () => {
   const imports = sources("src/core")
