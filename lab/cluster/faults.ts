@@ -82,7 +82,9 @@ async function awaitReady(worker: Worker, stop: AbortSignal): Promise<void> {
 /** Resolves when the worker's next such request arrives, or after the limit. */
 function next(act: "call" | "write", { name }: Worker, { cluster }: Stage, limitMs: number) {
   const arrived = Promise.withResolvers<void>();
-  const hear = (kind: string): void => void (kind === act && arrived.resolve());
+  const hear = (kind: string): void => {
+    if (kind === act) arrived.resolve();
+  };
   cluster.acts.on(name, hear);
   const waited = Promise.race([arrived.promise, setTimeout(limitMs)]);
   return waited.finally(() => cluster.acts.off(name, hear));

@@ -134,7 +134,8 @@ async function accept({ chance }: Office, { admin, notes }: Desk, thread: PullTh
   // Where GitHub offers no rebase, people squash. A conflict makes them come back later.
   for (const one of [method ?? drawn, "squash"] as const) {
     try {
-      return void (await admin.mergePull(repository, owner, number, one));
+      await admin.mergePull(repository, owner, number, one);
+      return;
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
     }

@@ -57,8 +57,12 @@ export async function startPostgres(more: readonly string[] = []): Promise<Postg
       await run("createdb", "-h", "127.0.0.1", "-p", String(port), "-Uquorum", ...from, name);
       return `postgres://quorum:${password}@127.0.0.1:${port}/${name}`;
     },
-    crash: async () => void (await crash()),
-    start: async () => void (await start()),
+    crash: async () => {
+      await crash();
+    },
+    start: async () => {
+      await start();
+    },
     async remove() {
       await crash().catch(() => {});
       rmSync(folder, { recursive: true, force: true });

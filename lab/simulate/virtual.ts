@@ -60,7 +60,10 @@ export function openVirtualTime(delivered: () => Promise<void>, start = Date.now
 function replace<T extends object>(of: T, key: keyof T, value: unknown): () => void {
   const own = Object.getOwnPropertyDescriptor(of, key);
   Object.defineProperty(of, key, { value, configurable: true, writable: true });
-  return () => void (own ? Object.defineProperty(of, key, own) : Reflect.deleteProperty(of, key));
+  return () => {
+    if (own) Object.defineProperty(of, key, own);
+    else Reflect.deleteProperty(of, key);
+  };
 }
 
 /** The response with its whole body in memory. */

@@ -200,7 +200,7 @@ function settingsWith(
   const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
   return {
     appId: 1,
-    privateKey: privateKey.export({ type: "pkcs1", format: "pem" }).toString(),
+    privateKey: privateKey.export({ type: "pkcs1", format: "pem" }),
     secret,
     secrets: [secret],
     accounts: "*",

@@ -39,7 +39,9 @@ export function votingRuns(clock: Clock): Pick<Ports, "repository"> & { next(): 
           bug: null,
           now: () => clock.now(),
           sleep: async () => {},
-          happened: ({ head }) => void (head && github.ci.set(head, { at: 0, green: true })),
+          happened: ({ head }) => {
+            if (head) github.ci.set(head, { at: 0, green: true });
+          },
         }),
       );
       const repository = { installation: 1, id, owner: "o", name: "n" };

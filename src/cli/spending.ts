@@ -110,7 +110,9 @@ export function paidCall(
   onSpent?: (cost: SpendSum) => void,
 ): CallModel {
   let draw = draws[0];
-  const onWait: WaitListener = (cause) => void (cause && onStep(callWaitStep(cause)));
+  const onWait: WaitListener = (cause) => {
+    if (cause) onStep(callWaitStep(cause));
+  };
   return async (prompt) => {
     for (let tries = 1; ; tries += 1) {
       const most = sumOf(usageMaxOf(model, prompt, draw));

@@ -178,7 +178,9 @@ async function startWorker(service: Service, db: Database, member: Member, machi
       edge.gained();
     },
     release: (wanted) => engine.release(wanted),
-    arrived: () => void (isWorking && edge.arrived()),
+    arrived: () => {
+      if (isWorking) edge.arrived();
+    },
     installation: (id, gone) => edge.installation(id, gone),
   });
   isWorking = true;

@@ -40,7 +40,9 @@ export async function openSqliteBackend(
       return { ...readBacklog(join(service.own.data, "inbox.db")), limits: uses };
     },
     hasSandbox: sandbox !== null,
-    arrived: () => void (isStarted && edge.arrived()),
+    arrived: () => {
+      if (isStarted) edge.arrived();
+    },
     runs: () => engine.snapshots(),
     isReady: () => true,
     start() {

@@ -99,7 +99,9 @@ it("keeps watching a pushed unit that gains a need from a revised interface", as
   const opened: Run[] = [];
   const { approve } = await held({
     plan,
-    watch: (event, run) => void (event.kind === "opened" && event.unit === 1 && opened.push(run)),
+    watch: (event, run) => {
+      if (event.kind === "opened" && event.unit === 1) opened.push(run);
+    },
   });
   await approve();
   const units = plan.units.with(1, unit("u2", ["u1", "u3"]));

@@ -200,7 +200,9 @@ export function stage(play: Play = {}): Stage {
       void verified.add(treeDigest(tree));
     const boxed = simulatedSandbox(random("never out of slots"), nap, faults, passed);
     const sandbox = play.sandbox?.(boxed) ?? boxed;
-    const wake = (): void => void (one.alive && engine.wake());
+    const wake = (): void => {
+      if (one.alive) engine.wake();
+    };
     const simulated = simulatedRepository({
       hub: github,
       random: chance.fork("api"),

@@ -69,7 +69,10 @@ it("continues a saved conversation under today's key, with today's findings", as
   const store = todaysConversations({
     keys: () => [...saved.keys()],
     load: async (_, key) => saved.get(key) ?? null,
-    save: (_, key, json) => void (json === null ? saved.delete(key) : saved.set(key, json)),
+    save: (_, key, json) => {
+      if (json === null) saved.delete(key);
+      else saved.set(key, json);
+    },
   });
   const { run } = startedWith();
   expect(store.keys(run)).toEqual(["testBase"]);

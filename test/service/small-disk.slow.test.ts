@@ -25,7 +25,10 @@ it.runIf(mounts)(
     const variables = { ...bare, ...env, ...quickPace, ...withoutSandbox };
     const app = spawn("unshare", command, { cwd: dir, env: variables });
     const closed = once(app, "close");
-    onTestFinished(async () => void (app.kill("SIGKILL"), await closed));
+    onTestFinished(async () => {
+      app.kill("SIGKILL");
+      await closed;
+    });
     let log = "";
     app.stdout.on("data", (text: Buffer) => (log += text.toString()));
     const says = (number: number, words: string) =>

@@ -111,7 +111,9 @@ export function openGithubEdge(
     /** The app was installed, removed, suspended or unsuspended. */
     installation,
     /** The share of this process has grown. */
-    gained: () => void (state === "started" && welcomes?.start()),
+    gained: () => {
+      if (state === "started") welcomes?.start();
+    },
     /** Processes what waits in the inbox and sweeps, now and on a timer. */
     start() {
       state = "started";

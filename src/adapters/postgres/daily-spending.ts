@@ -58,7 +58,10 @@ export function postgresDays(db: Database, member: Member): DayStore {
     add(key, microUsd) {
       const amount = Math.round(microUsd);
       return inOrder(key, amount, async () => {
-        if (amount >= 0) return void (await member.persist(() => run(sql.add, key, amount)));
+        if (amount >= 0) {
+          await member.persist(() => run(sql.add, key, amount));
+          return;
+        }
         // A repeated refund would count too little, so it is sent once, when the database answers.
         await member.persist(() => db.query("select"));
         await run(sql.add, key, amount);

@@ -145,6 +145,8 @@ function openWelcomes({ db, writer, owned }: ShardParts): WelcomeStore & Sharded
       const rows = shard === 0 ? await db.query<Row<string | null>>("table quorum.welcome") : [];
       return () => rows.forEach(({ repository, body }) => bodies.set(repository, body));
     },
-    drop: (shard) => void (shard === 0 && bodies.clear()),
+    drop: (shard) => {
+      if (shard === 0) bodies.clear();
+    },
   };
 }

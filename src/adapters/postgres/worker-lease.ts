@@ -69,7 +69,9 @@ export async function joinWorkers(
       .finally(() => (isRenewing = false));
   }, stepMs);
 
-  const check = (): void => void (holds() || end.signal.throwIfAborted());
+  const check = (): void => {
+    if (!holds()) end.signal.throwIfAborted();
+  };
   return {
     id,
     lost: end.signal,

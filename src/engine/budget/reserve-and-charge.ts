@@ -119,7 +119,11 @@ function reserveRunBudget(loaded: LoadedRun, cost: number, spending: Spending): 
  * Throws OutsideError if a call, already included in `promised`, could exceed the run's token
  * budget or a budget of its unit. The error is lasting only if no other call is in flight.
  */
-export function checkBudgets(loaded: LoadedRun, unit: number | null, call: SpendSum): void {
+export function checkBudgets(
+  loaded: Pick<LoadedRun, "run" | "promised" | "promisedOf">,
+  unit: number | null,
+  call: SpendSum,
+): void {
   const { run, promised } = loaded;
   const { runTokens, unitUsd, unitTokens } = budgetOf(run);
   const taken = run.spend.tokens + run.spend.granted.tokens;

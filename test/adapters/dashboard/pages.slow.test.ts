@@ -167,7 +167,10 @@ it("reads each event of 2,000 open and 1,500 ended runs once, and lets others ru
     if (i < 1500) journal.end(run);
   }
   let [turns, isReading] = [0, true];
-  const turn = (): void => void ((turns += 1), isReading && setImmediate(turn));
+  const turn = (): void => {
+    turns += 1;
+    if (isReading) setImmediate(turn);
+  };
   turn();
   const first = await get("/");
   isReading = false;

@@ -27,7 +27,10 @@ async function stage() {
   // Under root, sandbox jobs run as other users.
   chmodSync(folder, 0o711);
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const atEnd = (close: () => unknown) => onTestFinished(async () => void (await close()));
+  const atEnd = (close: () => unknown) =>
+    onTestFinished(async () => {
+      await close();
+    });
   const port = await freePort();
   const github = await openGithub({ folder, stop: new AbortController().signal, atEnd }, 1, port);
   const model = await openModelServer(0, () => {});

@@ -74,7 +74,7 @@ describe("a mutation", () => {
 
   it.each([
     [ready({ query: "{ viewer { colour } }" }), /Cannot query field "colour"/],
-    [ready({ variables: {} }), /"\$id" of required type/],
+    [ready({ variables: {} }), /"\$id" has invalid value/],
     [ready({}, "{ colour }"), /Cannot query field "colour"/],
     [ready({}, "{ clientMutationId }", "String!"), /expecting type "ID!"/],
     [{ query: 1 }, /no query/],

@@ -216,7 +216,9 @@ it("publishes the new text after a halt that came before it", async () => {
   let onPush = () => {};
   const one = await played(answers, {
     ...disputed,
-    watch: ({ kind }) => void (kind === "finalPushed" && onPush()),
+    watch: ({ kind }) => {
+      if (kind === "finalPushed") onPush();
+    },
   });
   const tell = (event: Event) => void one.engine().tell(one.started.run, event);
   const said = () => ({ at: one.time.now(), by: maintainer });

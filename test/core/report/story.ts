@@ -77,9 +77,8 @@ export const plan: Plan = facts.planOf(first, {
 /** The run after the events, each a second after the one before. */
 export function told(events: readonly Event[]): Run {
   let run: Run | null = null;
-  events.forEach((event, i) => {
+  for (const [i, event] of events.entries())
     run = facts.evolveAndDecide(run, { ...event, at: start + i * 1000 });
-  });
   if (run === null) throw new Error("no events");
   return run;
 }

@@ -5,7 +5,6 @@ import { openDays } from "../../../src/adapters/sqlite/daily-spending.ts";
 import type { Config } from "../../../src/core/config/settings.ts";
 import type { Usage } from "../../../src/core/prompts/prompt.ts";
 import { checkBudgets } from "../../../src/engine/budget/reserve-and-charge.ts";
-import type { LoadedRun } from "../../../src/engine/loop/loaded-run.ts";
 import type { DayStore } from "../../../src/engine/stores.ts";
 import { opened, planOf, stateOf } from "../../core/run/facts.ts";
 import { payingForCode } from "../paying.ts";
@@ -54,7 +53,7 @@ it("counts the tokens granted to child runs against the run's budget", () => {
   const call = { microUsd: 0, tokens: 10 };
   const afterGranting = (tokens: number) => () => {
     const spend = { ...run.spend, tokens: 0, granted: { microUsd: 0, tokens } };
-    checkBudgets({ run: { ...run, spend }, promised: call } as LoadedRun, null, call);
+    checkBudgets({ run: { ...run, spend }, promised: call, promisedOf: new Map() }, null, call);
   };
   expect(afterGranting(90)).not.toThrow();
   expect(afterGranting(91)).toThrow("the run's budget of 100 tokens");

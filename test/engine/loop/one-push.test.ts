@@ -27,7 +27,9 @@ it("pushes each unit once when an earlier one is elected during a push", async (
         return await repository.commit(draft);
       },
     }),
-    watch: (event) => void (event.kind === "pushed" && pushed.push(event.unit)),
+    watch: (event) => {
+      if (event.kind === "pushed") pushed.push(event.unit);
+    },
   });
   await one.play();
   expect(one.summary().merged).toBe(2);

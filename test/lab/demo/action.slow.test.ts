@@ -44,7 +44,9 @@ async function withApp() {
     ...ground,
     ...chosen,
     name: "plaintable",
-    fill: async ({ admin }, name) => void (await admin.pushDirectory(name, library, "The library")),
+    fill: async ({ admin }, name) => {
+      await admin.pushDirectory(name, library, "The library");
+    },
     issue,
     seed: "1",
     test: null,

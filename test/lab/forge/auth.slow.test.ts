@@ -52,7 +52,7 @@ describe("an app's own token", () => {
 
   it("is refused when somebody else signed it", async () => {
     const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
-    const key = privateKey.export({ type: "pkcs1", format: "pem" }).toString();
+    const key = privateKey.export({ type: "pkcs1", format: "pem" });
     const answer = await stage.as(signJwt(stage.appId, key))("GET", "/app");
     expect(answer.status).toBe(401);
     expect(text(answer.body, "message")).toMatch(/could not be decoded/);

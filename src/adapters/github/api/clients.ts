@@ -57,8 +57,10 @@ export function makeRepositoryAddresses() {
       if (installation === ref.installation || !gone.has(ref.installation)) known.set(ref.id, ref);
     },
     /** An installation was removed or suspended, or is back. */
-    markGone: (installation: number, isGone: boolean) =>
-      void (isGone ? gone.add(installation) : gone.delete(installation)),
+    markGone: (installation: number, isGone: boolean) => {
+      if (isGone) gone.add(installation);
+      else gone.delete(installation);
+    },
     /** The same repository under its newest name and installation, as far as is known. */
     current: (ref: RepositoryRef) => known.get(ref.id) ?? ref,
     /** Ids of the repositories that were last seen in an installation. */

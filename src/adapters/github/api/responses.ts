@@ -4,12 +4,10 @@ import { z } from "zod";
 import { parseSha, type Sha } from "../../../core/kernel.ts";
 import { writtenText } from "./written-text.ts";
 
-const shaText = z.string().transform((text, context): Sha => {
-  const parsed = parseSha(text);
-  if (parsed !== null) return parsed;
-  context.addIssue({ code: "custom", message: "not a sha" });
-  return z.NEVER;
-});
+const shaText = z
+  .string()
+  .transform(parseSha)
+  .pipe(z.custom<Sha>((parsed) => parsed !== null, "not a sha"));
 
 const user = z
   .object({ id: z.number(), login: z.string(), type: z.string().optional() })

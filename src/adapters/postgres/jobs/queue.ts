@@ -82,8 +82,10 @@ export async function openQueue(place: QueueWorker) {
     send: ({ id, queue, repository, request, performer }: NewJob) =>
       db.transaction(async (query) => {
         const values = [id, queue, repository, member.id, request];
-        if (performer !== undefined)
-          return void (await query(insertAssignedJob, [...values, performer]));
+        if (performer !== undefined) {
+          await query(insertAssignedJob, [...values, performer]);
+          return;
+        }
         const [row] = await query<{ turn: number }>(insertJob, values);
         if (row)
           await boss.send(queue, null, { id, priority: 0 - row.turn, db: bossDatabaseOf(query) });

@@ -6,6 +6,7 @@ const allowed = process.argv.slice(1), end = Date.now() + process.env.QUORUM_BUI
 const options = { encoding: "utf8", maxBuffer: Infinity, stdio: ["ignore", "pipe", "pipe"] };
 const search = [".", "-path", "*/node_modules/*", "-name", "package.json"];
 const files = spawnSync("find", search, options);
+const ignore = () => {};
 const packages = new Map();
 for (const file of files.stdout.split("\n").sort()) {
   const [, name] = /\/node_modules\/((?:@[^/]+\/)?[^/.][^/]*)\/package\.json$/.exec(file) || [];
@@ -14,7 +15,7 @@ for (const file of files.stdout.split("\n").sort()) {
     const copy = { ...JSON.parse(fs.readFileSync(file, "utf8")), folder: path.dirname(file) };
     packages.set(name, [...(packages.get(name) || []), copy]);
   } catch (error) {
-    void error;
+    ignore(error);
   }
 }
 
@@ -58,6 +59,6 @@ for (const file of launchers.stdout.split("\n")) {
     const start = fs.readFileSync(path.join(path.dirname(file), target)).toString("latin1", 0, 4);
     if (start === "\x7fELF") fs.writeFileSync(file, text.replace(/exec \S*node"? +/g, "exec "));
   } catch (error) {
-    void error;
+    ignore(error);
   }
 }

@@ -197,7 +197,9 @@ async function openStage(page: Page, broken: string | null) {
   };
   const given = {
     page,
-    show: async (label: string, work: () => unknown) => void (await show(label, work)),
+    show: async (label: string, work: () => unknown) => {
+      await show(label, work);
+    },
     step,
     sh: application.sh,
     phone: () => resize("phone"),

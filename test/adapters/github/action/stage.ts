@@ -58,7 +58,9 @@ export async function jobStage(scene: Scene = {}, memory?: ReturnType<typeof ope
   });
   await admin.allowActionsPulls(name);
   const emitted: JobSettings["event"][] = [];
-  forge.subscribe((event) => void (event.byWorkflowToken || emitted.push(event)));
+  forge.subscribe((event) => {
+    if (!event.byWorkflowToken) emitted.push(event);
+  });
   const [events, logged]: [Event[], string[]] = [[], []];
   /** When each model call started, and in which job. */
   const calls: { readonly at: number; readonly job: number }[] = [];

@@ -130,8 +130,12 @@ export async function installApp(s: JobStage, options: Options = {}) {
         ...inbox,
         claim: (now) => (isDead ? null : inbox.claim(now)),
         dueAt: () => (isDead ? null : inbox.dueAt()),
-        done: (...all) => void (isDead || inbox.done(...all)),
-        failed: (...all) => void (isDead || inbox.failed(...all)),
+        done: (...all) => {
+          if (!isDead) inbox.done(...all);
+        },
+        failed: (...all) => {
+          if (!isDead) inbox.failed(...all);
+        },
       },
       clock,
       log,

@@ -33,7 +33,9 @@ it.skipIf(!hasPostgres || !isolates)(
     inScope(async (scope) => {
       const [url, port] = [await postgres.create(), await freePort()];
       const [db, github] = [await connect(url), await openGithub(scope, 1, port)];
-      const onCall = (by: string) => void (by === "killed" && killed.child.kill("SIGKILL"));
+      const onCall = (by: string) => {
+        if (by === "killed") killed.child.kill("SIGKILL");
+      };
       const model = await openModelServer(0, onCall);
       scope.atEnd(model.close);
       const start = (name: string, more: Readonly<Record<string, string>>) =>
