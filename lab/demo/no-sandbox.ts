@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { agentShell } from "../../src/adapters/sandbox/bubblewrap.ts";
 import { plainEnvironment, variableRefusalOf } from "../../src/adapters/sandbox/environment.ts";
 import { openSlots } from "../../src/adapters/sandbox/job-slots.ts";
-import { withPrograms } from "../../src/adapters/sandbox/programs.ts";
+import { amaroFolder, withPrograms } from "../../src/adapters/sandbox/programs.ts";
 import { combineProvisions } from "../../src/adapters/sandbox/provision.ts";
 import { abortedOutcome, supervise } from "../../src/adapters/sandbox/supervise.ts";
 import { openWorkspaces } from "../../src/adapters/sandbox/workspaces/workspaces.ts";
@@ -73,7 +73,11 @@ async function runCommand(
   const ended = await supervise({
     program: "/bin/sh",
     args: ["-c", script, "sh", job.setup ?? "", job.command, job.workspace ? agentShell : "sh"],
-    env: { ...plainEnvironment(path, join(folder, "home"), join(folder, "tmp")), ...job.env },
+    env: {
+      ...plainEnvironment(path, join(folder, "home"), join(folder, "tmp")),
+      ...(job.programs && { QUORUM_AMARO: amaroFolder() }),
+      ...job.env,
+    },
     folder: join(folder, "tree"),
     files: [],
     reports: false,

@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
-import { libraryFiles } from "../../src/adapters/sandbox/programs.ts";
+import { amaroFolder, libraryFiles } from "../../src/adapters/sandbox/programs.ts";
 import { playwrightFolder } from "../../src/adapters/sandbox/services/browser.ts";
 import { grammarOf, languages } from "../../src/languages/table.ts";
 import { licenceText, packageOf } from "./packages.ts";
@@ -18,8 +18,10 @@ const entry = "src/action.ts";
 export async function buildBundle(root: string, bundle: string): Promise<void> {
   const modules = await bundleFrom(root, bundle, [entry]);
   const grammars = languages.map((name) => `node_modules/${grammarOf(name).wasm}`);
-  const copied = [...grammars, ...Object.keys(libraryFiles())];
+  const amaro = "node_modules/amaro";
+  const copied = [...grammars, ...Object.keys(libraryFiles()), `${amaro}/package.json`];
   for (const path of copied) cpSync(join(root, path), join(bundle, path));
+  cpSync(amaroFolder(), join(bundle, amaro, "dist"), { recursive: true });
   const playwright = "node_modules/playwright-core";
   // Its types and its viewers for people are half of it, and no session of a browser loads them.
   const filter = (path: string): boolean => !/playwright-core\/(?:types|lib\/vite)$/.test(path);

@@ -19,6 +19,8 @@ export interface SystemMounts {
   readonly node: string;
   /** npm's own package folder; null when npm lies under /usr or does not exist. */
   readonly npm: string | null;
+  /** The library with which Quorum's programs read TypeScript. */
+  readonly amaro: string;
 }
 
 /** How /w and HOME are made. */
@@ -106,6 +108,7 @@ export function bubblewrapOptions(
     ["--remount-ro", "/dev", ...tmpfs(bounds.spaceMaxMb / 2, "/tmp")],
     readOnly(system.node, insideNode),
     system.npm === null ? [] : [...readOnly(system.npm, npmAt), ...["npm", "npx"].flatMap(npmLink)],
+    readOnly(system.amaro, "/opt/libraries/node_modules/amaro"),
     storage.options,
     mounts.flatMap(({ from, at }) => readOnly(from, at)),
     ["--chdir", insideTree, "--remount-ro", "/"],

@@ -1,5 +1,5 @@
-// Adds to a job what runs beside the repository's code: a language's programs, and the library for
-// property tests.
+// Adds to a job what runs beside the repository's code: a language's programs, and the libraries
+// that they use.
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire, stripTypeScriptTypes } from "node:module";
 import { dirname, join } from "node:path";
@@ -40,6 +40,12 @@ export function withPrograms(job: SandboxJob): SandboxJob {
   const files = (job.programs ?? []).flatMap(readPrograms);
   return job.programs ? { ...job, tree: withFiles(job.tree, Object.fromEntries(files)) } : job;
 }
+
+/**
+ * The code of amaro, with which the programs read TypeScript. It has megabytes, so jobs get it as a
+ * mount. The release bundle copies it.
+ */
+export const amaroFolder = (): string => dirname(createRequire(import.meta.url).resolve("amaro"));
 
 // A job can name a property-testing library, which is supplied for repositories that have none.
 

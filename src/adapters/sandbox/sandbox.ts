@@ -17,6 +17,7 @@ import { unavailableOutcome, type SandboxMachine } from "./job.ts";
 import { withKeptOutcomes } from "./kept-outcomes.ts";
 import { limitsOf, type JobLimits } from "./memory-and-space-limits.ts";
 import { canReadChildren } from "./process-tree.ts";
+import { amaroFolder } from "./programs.ts";
 import { openProjects } from "./project-dependencies.ts";
 import type { Conda, Workshop } from "./provision.ts";
 import { archOf, seccompProgram, type Arch } from "./seccomp.ts";
@@ -111,12 +112,13 @@ export async function openSandbox(
   }
 }
 
-/** Makes Node and npm readable, and writes the seccomp programs. */
+/** Makes Node, npm and amaro readable, and writes the seccomp programs. */
 async function stageAll(stage: Stage, wanted: SandboxOptions, arch: Arch) {
   const path = wanted.node ?? process.execPath;
   const npmPath = npmFolder(path, process.env);
   const node = await stage.reachable(path);
   const npm = npmPath === null ? null : await stage.reachable(npmPath);
+  const amaro = await stage.reachable(amaroFolder());
   const seccomp = {
     usual: join(stage.folder, "seccomp"),
     recording: join(stage.folder, "seccomp-recording"),
@@ -124,7 +126,7 @@ async function stageAll(stage: Stage, wanted: SandboxOptions, arch: Arch) {
   writeFileSync(seccomp.usual, seccompProgram(arch), { mode: 0o600 });
   // On an overlay, this call reads a file without changing its access time.
   writeFileSync(seccomp.recording, seccompProgram(arch, ["copy_file_range"]), { mode: 0o600 });
-  return { system: { etc: writeEtc(stage.newFolder()), node, npm }, seccomp };
+  return { system: { etc: writeEtc(stage.newFolder()), node, npm, amaro }, seccomp };
 }
 
 function submoduleOptionsOf(wanted: SandboxOptions): SubmoduleOptions {

@@ -28,8 +28,8 @@ function nodeCrashIn(output: string): string | undefined {
     .find((trace) => {
       const thrower =
         trace.match(/^ +at .*/gmu)?.find((frame) => !libraryFile.test(frame)) ?? trace;
-      // The loader throws what is wrong with the repository's files.
-      return ownFile.test(thrower) && !thrower.includes("/loader.cjs");
+      // These two throw what is wrong with the repository's files.
+      return ownFile.test(thrower) && !/\/(?:loader|transpile)\.cjs/u.test(thrower);
     });
 }
 

@@ -91,8 +91,7 @@ export const examples: Examples = {
     const imports = `import { ${names.join(", ")} } from ${JSON.stringify(`./${path}`)};`;
     return { script: `${imports}\n${script}`, stated };
   },
-  unrunnable:
-    /(?:Reference|Syntax)Error|SCRIPT_SYNTAX|Cannot find (?:module|package)|ENOENT|fetch failed/u,
+  unrunnable: /(?:Reference|Syntax)Error|Cannot find (?:module|package)|ENOENT|fetch failed/u,
 };
 
 // Contracts run as properties of fast-check.

@@ -105,6 +105,44 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
     `);
   });
 
+  it("runs enums, namespaces and parameter properties, in sources and in itself", async () => {
+    const declarations = [
+      "enum Kind { A, B }",
+      "namespace Sizes { export const small = 2; }",
+      "class Box { constructor(readonly n: number) {} }",
+    ];
+    const sum = "new Box(Kind.B + Sizes.small).n";
+    const run = runner({
+      "a.ts": `${declarations.join("\n")}\nexport function f() { return ${sum}; }`,
+    });
+    expect(await run(declarations, ["f()", sum])).toMatchObject({
+      rows: ["f() → 3", `${sum} → 3`],
+      noise: "",
+    });
+  });
+
+  it("drops the imports of a source that only name types, and keeps the others", async () => {
+    const run = runner({
+      "a.ts": `import Shape from "absent"; import * as all from "absent"; import { Size } from "absent";
+import "./effect";
+export function f(n: Shape | all.Size | Size) { return globalThis.effect; }`,
+      "effect.ts": "globalThis.effect = 1 as number;",
+    });
+    expect(await run([], ["f()"])).toMatchObject({ rows: ["f() → 1"], noise: "" });
+  });
+
+  it("keeps the numbers of its lines where it has types", async () => {
+    const { noise } = await commonjs(["interface A {", "  n: number;", "}", "nope();"]);
+    expect(noise).toContain("script:5:1");
+  });
+
+  it("gives a source's syntax error as one", async () => {
+    const run = runner({ "a.ts": "export function f() { return (1 as number; }" });
+    expect((await run([], ["f()"])).rows).toEqual([
+      expect.stringContaining("throws SyntaxError: Expected"),
+    ]);
+  });
+
   it("keeps later rows and earlier effects after a loop, an exit and a crash", async () => {
     const calls = ["lib()", "for (;;);", "process.exit(3)", "process.abort()", "lib()"];
     expect(await commonjs([], calls)).toMatchInlineSnapshot(`

@@ -1,16 +1,14 @@
 // Module hooks that load a repository's sources as its bundler or test runner would, with no build.
 // Requiring this file registers them for the repository in the current folder.
 import type { LoadHookSync, ResolveHookSync } from "node:module";
+import type { Transpile } from "./transpile.cts";
 
-const {
-  createRequire,
-  registerHooks,
-  stripTypeScriptTypes,
-}: typeof import("node:module") = require("node:module");
+const { createRequire, registerHooks }: typeof import("node:module") = require("node:module");
 const { createHash }: typeof import("node:crypto") = require("node:crypto");
 const fs: typeof import("node:fs") = require("node:fs");
 const path: typeof import("node:path") = require("node:path");
 const { fileURLToPath, pathToFileURL }: typeof import("node:url") = require("node:url");
+const { transpileFile }: Transpile = require("./transpile.cjs");
 
 type Resolving = Parameters<ResolveHookSync>;
 type Loading = Parameters<LoadHookSync>;
@@ -141,16 +139,6 @@ function resolve(...[name, context, next]: Resolving) {
   return next(self ? root : name, context);
 }
 
-// Node keeps imports that only name types; compilers drop them.
-function withoutUnusedImports(code: string) {
-  const pattern = /^import\s+([\w$]+\s*,\s*)?\{([^}]*)\}(\s*from\s*["'].*?["'])/gm;
-  const words = new Set(code.replace(pattern, "").match(/[\p{L}\d_$]+/gu));
-  return code.replace(pattern, (_, first: string | undefined, names: string, from: string) => {
-    const used = names.split(",").filter((one) => words.has(one.trim().split(/\s+/).pop() ?? ""));
-    return used.length || first ? "import " + (first ?? "") + "{" + used.join() + "}" + from : "";
-  });
-}
-
 // Exported types become undefined exports, so that re-exports without "type" link.
 function typeExports(text: string, code: string) {
   const found = text.matchAll(/^export (?:declare )?(?:interface|type) (\w+)/gm);
@@ -206,8 +194,7 @@ function compile(
       }).code,
     ];
   }
-  const code = withoutUnusedImports(stripTypeScriptTypes(text, { mode: "transform" }));
-  return [isModule || /^(?:import|export)\b/m.test(text), code];
+  return [isModule || /^(?:import|export)\b/m.test(text), transpileFile(text, file)];
 }
 
 // Yarn's Plug'n'Play keeps packages in zip files, and patches only require() and fs for them.

@@ -2,14 +2,13 @@
 // missing fails only where it is used.
 import type { HostTest } from "./as-test.cts";
 import type { Printer } from "./printer.cts";
+import type { Transpile } from "./transpile.cts";
 
-const {
-  createRequire,
-  stripTypeScriptTypes,
-}: typeof import("node:module") = require("node:module");
+const { createRequire }: typeof import("node:module") = require("node:module");
 const { types }: typeof import("node:util") = require("node:util");
 const vm: typeof import("node:vm") = require("node:vm");
 const { errorText }: Printer = require("./printer.cjs");
+const { transpileScript }: Transpile = require("./transpile.cjs");
 const test: HostTest | undefined = Object(process).$quorumTest;
 if (!test) require("./loader.cjs");
 
@@ -105,10 +104,7 @@ function withoutTypes(text: string) {
     vm.compileFunction("async () => {" + text + "\n}");
     return text;
   } catch {}
-  try {
-    return stripTypeScriptTypes(text);
-  } catch {}
-  return stripTypeScriptTypes(text, { mode: "transform" });
+  return transpileScript(text);
 }
 
 // Binds the imports of a text in the scope, and gives the rest as a function's body.
