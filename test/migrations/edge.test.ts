@@ -1,8 +1,9 @@
 // What holds for journals of every older format: nothing is lost silently, and nothing rewritten.
 import { describe, expect, it } from "vitest";
 import { headlineOf } from "../../src/core/report/headline.ts";
+import { earlySolutionActions } from "../../src/core/run/early-solutions.ts";
 import type { Event } from "../../src/core/run/event.ts";
-import { raiseFormat, runAfter } from "../../src/engine/journal/edge.ts";
+import { raiseFormat, runAfter, stepsIn } from "../../src/engine/journal/edge.ts";
 import { foldJournal } from "../../src/engine/journal/fold.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { stage } from "../engine/stage.ts";
@@ -84,6 +85,17 @@ describe.each(ofEachFormat)("the journal %s", (name) => {
     expect(journal.filter(({ kind }) => kind === "formatRaised")).toHaveLength(1);
   });
 });
+
+it.each(["overruled", "outcomes-recorded", "solved-ahead", "settles-by-ballot"])(
+  "%s buys no early solution once a unit's solvers have answered",
+  (name) => {
+    const late = [...stepsIn(storedEventsOf(name))].filter(({ run }) =>
+      run.units.some(({ phase }) => phase.kind === "elected" || phase.kind === "blocked"),
+    );
+    expect(late).not.toEqual([]);
+    expect(late.flatMap(({ run }) => earlySolutionActions(run))).toEqual([]);
+  },
+);
 
 it("a pull request that was opened without an editor still waits for its review", () => {
   expect(headlineOf(runAfter(storedEventsOf("without-tests"))).state).toBe("needs a person");

@@ -2,10 +2,9 @@
 // writes an early solution beside it. In a plan of one unit, that agent then goes on as the unit's
 // solver of the same number; in any other plan, the solvers of that number are shown its solution.
 // It is tried only once there is a unit, so that every try has the same rules and the base's tests.
-// Journals record one as the event `drafted`.
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
 import { asksQuestion } from "../brief/issue.ts";
-import type { Seat, Task } from "../election/election.ts";
+import { sampleAt, type Seat, type Task } from "../election/election.ts";
 import { isAmendment } from "../pull-request/state.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
@@ -13,6 +12,7 @@ import { earlySolversOf } from "./number-of-solvers.ts";
 import { hasProvers } from "./started.ts";
 import { isGated, withBriefing, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
+import { electionPhaseOf, type UnitState } from "./unit/state.ts";
 import { buildsLargeProgram, isModular, testWriters, usesSandbox } from "./unit/terms.ts";
 
 /**
@@ -54,6 +54,13 @@ export const startsEarly = (run: Run): boolean =>
 export const isEarlySolutionAction = ({ unit, task }: ActionOf<"sample">): boolean =>
   unit === null && task.role === "code";
 
+/** Whether solver `n` of the unit has answered, or is not needed any more. */
+function hasSolver(state: UnitState, n: number): boolean {
+  const open = electionPhaseOf(state);
+  if (open?.kind === "voting") return !!sampleAt(open.election, { role: "code", round: 0, n });
+  return state.phase.kind !== "waiting" && state.phase.kind !== "child" && state.child === null;
+}
+
 /** Whether early solution `n` is due. */
 function lacksEarlySolution(run: Run, n: number): boolean {
   const { phase, plan, units } = run;
@@ -62,7 +69,7 @@ function lacksEarlySolution(run: Run, n: number): boolean {
   // Its author lacks the plan's packages, so it stops before its next reply.
   if (plan.units.some(({ packages }) => packages)) return false;
   const isUnderWay = phase.kind === "units" && !plan.units.every(isChild);
-  const isFirstTry = isUnderWay && units.every(({ attempt }) => attempt === 1);
+  const isFirstTry = isUnderWay && units.every((one) => one.attempt === 1 && !hasSolver(one, n));
   const isEarly = phase.kind === "briefing" ? run.branch.head === null : isFirstTry;
   // These read the whole issue, which is too slow to do after every event.
   return isEarly && writesEarlySolutions(run) && n < earlySolversOf(run);
