@@ -12,7 +12,7 @@ import {
 } from "./reader.ts";
 
 const elementsIn = (lines: readonly string[]): readonly XmlElement[] =>
-  readXmlDocuments(lines.join("\n"), /<testsuites?(?=\/?>|\s+[\w:]+\s*=)/gu).flat();
+  readXmlDocuments(lines.join("\n"), /<testsuites?(?=\s*\/?>|\s+[\w.:-]+\s*=)/gu).flat();
 
 /** An earlier attempt of a test; its result is the `failure` or `error` beside it, if any. */
 const rerun = /^(?:flaky|rerun)(?:Failure|Error)$/u;

@@ -18,15 +18,25 @@ export interface XmlElement {
 const harmlessError = /^disallowed character\.|^[^:]*(?:entity|comment|char data)/u;
 
 /**
+ * A script that writes a report may not escape. The parser would skip all tags from a lone `&` to
+ * the next `;`, so it gets a noncharacter in the place of each lone `&` or `<`.
+ */
+const masked = (xml: string): string =>
+  xml.replace(/&(?!#?\w{1,32};)/gu, "\ufdd0").replace(/<(?=[\s=\d])/gu, "\ufdd1");
+
+const unmasked = (text: string): string => text.replaceAll("\ufdd0", "&").replaceAll("\ufdd1", "<");
+
+/**
  * @param root a global pattern that finds where a document starts.
  * @returns the elements of each document, in the order in which they end, so the root is last.
  */
 export function readXmlDocuments(text: string, root: RegExp): readonly (readonly XmlElement[])[] {
   const documents: (readonly XmlElement[])[] = [];
+  const xml = masked(text);
   let reached = 0;
   for (const { index } of text.matchAll(root)) {
     if (index < reached) continue;
-    const { elements, length } = readDocument(text, index);
+    const { elements, length } = readDocument(xml, index);
     documents.push(elements);
     reached = index + length;
   }
@@ -40,7 +50,7 @@ function readDocument(text: string, offset: number) {
   const open: XmlElement[] = [];
   let isBroken = false;
   const tagStart = (): number => text.lastIndexOf("<", offset + parser.position - 1);
-  const addText = (piece: string) => open.slice(-1).forEach((one) => (one.text += piece));
+  const addText = (piece: string) => open.slice(-1).forEach((one) => (one.text += unmasked(piece)));
   // The usual handler gets an Error for each, which takes half a minute for a million of them.
   parser.fail = (message) => {
     isBroken ||= !harmlessError.test(message);
@@ -50,6 +60,7 @@ function readDocument(text: string, offset: number) {
   parser.on("cdata", addText);
   parser.on("opentag", ({ name, attributes }) => {
     const parent = open.at(-1) ?? null;
+    for (const [key, value] of Object.entries(attributes)) attributes[key] = unmasked(value);
     const element = {
       name,
       attributes,

@@ -99,6 +99,14 @@ it("believes a report with characters that XML forbids, and none that has lost a
   }
 });
 
+it("loses no test of a report whose writer does not escape", () => {
+  const first = '<testcase name="a & b"><system-out>make && [ 1 < 2 ]</system-out></testcase>';
+  const second = '<testcase name="c"><failure/><system-out>done;</system-out></testcase>';
+  const { tests, complete } = readReport(`<testsuites >\n${first}${second}</testsuites>`);
+  expect(Object.fromEntries(tests)).toEqual({ "a & b": "passed", c: "failed" });
+  expect(complete).toBe(true);
+});
+
 it("reads the output of a command that wrote no file", () => {
   expect([...run(`${tap}; : ${junitPath}.xml`).report.tests.keys()]).toEqual(["printed"]);
 });
