@@ -105,6 +105,8 @@ export function vetRun(
   if (stranger !== null) return no(stranger);
   const config = vetConfig(started.config);
   if (!config.ok) return no(`its settings are not valid (${config.error[0]})`);
+  // Only a conversion makes this event, which can replace the settings that were just checked.
+  if (rest.some(({ kind }) => kind === "restored")) return no("it has an event that no run stores");
   if (rest.some(exceedsBudget)) return no("it raises a budget beyond the maximum");
   // A run that has waited begins a second time, under the same checks.
   const others = rest.filter(({ kind }) => kind !== "unblocked");

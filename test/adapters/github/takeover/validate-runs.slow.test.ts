@@ -73,6 +73,13 @@ it("takes over a run whose settings hold retired keys", () => {
   expect(vetted.ok && vetted.value[0].config.redFlags).toEqual({ stub: "warn" });
 });
 
+it("refuses the event of a conversion, which would replace the checked settings", () => {
+  const { started, terms } = recorded("approved");
+  const change = { of: "settings", config: started.config } as const;
+  const vetted = vetRun(started.run, [started, { kind: "restored", at: 0, change }], terms);
+  expect(vetted).toEqual({ ok: false, error: "it has an event that no run stores" });
+});
+
 it("keeps the settings for checks", () => {
   const { started, terms } = recorded("approved");
   const config = { ...started.config, checks: { required: [], reruns: 0 } };
