@@ -154,7 +154,7 @@ function failRun(run: Run, { because, isReplaced }: EventOf<"failed">): Run {
   return markStatusStale({ ...run, phase });
 }
 
-// How events about the run branch change the run. Stored events call that branch `line`.
+// How events about the run branch change the run.
 
 function markBranchOpened(run: Run, { at: openedAt, head }: EventOf<"branchOpened">): Run {
   const isElsewhere = run.branch.head !== null && run.branch.head !== head;
