@@ -182,7 +182,7 @@ export function journalContract(name: string, open: () => Kept | Promise<Kept>):
         fc.record({ do: fc.constantFrom("flush", "reopen"), run: fc.nat(2), off: fc.constant(0) }),
       );
       await fc.assert(
-        fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
+        fc.property(fc.array(step, { maxLength: 25 }), async (steps) => {
           let one = await open();
           const lists = new Map<RunId, Event[]>();
           let at = 0;

@@ -42,7 +42,7 @@ function copied(tree: Tree, all: readonly Change[]): Tree {
 const listed = (tree: Tree) => [...tree].toSorted(([a], [b]) => (a < b ? -1 : 1));
 
 /** Calls the check with a tree in two layers, the copy with the same files, and their base. */
-const forAll = (check: (tree: Tree, copy: Tree, base: Tree, more: Change[]) => void): void =>
+const forAll = (check: (tree: Tree, copy: Tree, base: Tree, more: Change[]) => void) =>
   fc.assert(
     fc.property(changes, changes, changes, changes, (start, first, second, more) => {
       const base = copied(new Map(), start);
@@ -52,17 +52,17 @@ const forAll = (check: (tree: Tree, copy: Tree, base: Tree, more: Change[]) => v
     { numRuns: 500 },
   );
 
-it("has the files of a copy with the same changes", () => {
-  forAll((tree, copy) => {
+it("has the files of a copy with the same changes", async () => {
+  await forAll((tree, copy) => {
     expect([listed(tree), tree.size]).toEqual([listed(copy), copy.size]);
     const paths = names.map(pathAt);
     expect(paths.map((path) => tree.has(path))).toEqual(paths.map((path) => copy.has(path)));
   });
 });
 
-it("selects the same paths and has the same folders", () => {
+it("selects the same paths and has the same folders", async () => {
   const withX = selectPaths((_, { content }) => content === "x");
-  forAll((tree, copy) => {
+  await forAll((tree, copy) => {
     const holdsX = [...copy.keys()].filter((path) => copy.get(path)?.content === "x");
     expect(withX(tree).toSorted()).toEqual(holdsX.toSorted());
     for (const folder of ["src", "src/in", "test", "a.js", "sr"]) {
@@ -72,8 +72,8 @@ it("selects the same paths and has the same folders", () => {
   });
 });
 
-it("differs from its base at the same paths, and in its fingerprints exactly then", () => {
-  forAll((tree, copy, base) => {
+it("differs from its base at the same paths, and in its fingerprints exactly then", async () => {
+  await forAll((tree, copy, base) => {
     const differing = names.filter((name) => copy.get(pathAt(name)) !== base.get(pathAt(name)));
     for (const one of [tree, copy]) expect(pathsReplaced(base, one).toSorted()).toEqual(differing);
     for (const fingerprint of [publicFingerprint, secretFingerprint]) {
@@ -84,8 +84,8 @@ it("differs from its base at the same paths, and in its fingerprints exactly the
   });
 });
 
-it("loses exactly the deleted files when it is narrowed to some tests", () => {
-  forAll((tree, copy, _, more) => {
+it("loses exactly the deleted files when it is narrowed to some tests", async () => {
+  await forAll((tree, copy, _, more) => {
     const deletions = more.map(({ path }) => ({ path, entry: null }));
     expect(listed(withoutCases(tree, deletions))).toEqual(listed(copied(copy, deletions)));
     expect(caseFilesIn(tree).toSorted()).toEqual(caseFilesIn(copy).toSorted());

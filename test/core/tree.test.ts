@@ -47,13 +47,13 @@ describe("a path", () => {
     expect(parsePath(text)).toBeNull();
   });
 
-  it("never leaves the repository, whatever the text", () => {
+  it("never leaves the repository, whatever the text", async () => {
     const part = fc.constantFrom("..", ".", "", "a", ".git", "/", "\\", "~");
     const text = fc.oneof(
       fc.string({ unit: "binary" }),
       fc.array(part).map((p) => p.join("/")),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, (one) => {
         const parsed = parsePath(one);
         if (parsed === null) return;

@@ -7,8 +7,8 @@ const dayMs = 86_400_000;
 const told = (at: number): string => new Date(at).toISOString().slice(0, 10);
 
 describe("a UTC day", () => {
-  it("has the name that ISO 8601 gives it, whatever the instant", () => {
-    fc.assert(
+  it("has the name that ISO 8601 gives it, whatever the instant", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: Date.UTC(2500, 0, 1) }), (at) => {
         expect(dayOf(at)).toBe(told(at));
       }),

@@ -47,7 +47,7 @@ export function withPrograms(job: SandboxJob): SandboxJob {
  */
 export const amaroFolder = (): string => dirname(createRequire(import.meta.url).resolve("amaro"));
 
-// A job can name a property-testing library, which is supplied for repositories that have none.
+// A job can name a property-testing library, which is supplied because a repository may have none.
 
 export const libraryInstalls = supportedLanguages.flatMap(
   ({ properties }) => properties?.install ?? [],
@@ -68,7 +68,7 @@ export const withoutLibrary = ({ because, lasting }: PrepareFailure): Partial<Pr
 let knownLibraryFiles: Readonly<Record<string, string>> | null = null;
 
 /**
- * The CommonJS files of Quorum's own fast-check and of its one dependency, by a path that starts
+ * The files of Quorum's own fast-check and of its one dependency, by a path that starts
  * with `node_modules/`. The release bundle copies them. Throws where they are not installed.
  */
 export function libraryFiles(): Readonly<Record<string, string>> {
@@ -76,17 +76,15 @@ export function libraryFiles(): Readonly<Record<string, string>> {
   const main = createRequire(import.meta.url).resolve("fast-check");
   const random = createRequire(main).resolve("pure-rand/utils/skipN");
   knownLibraryFiles = Object.fromEntries([
-    ...filesOf("fast-check", main),
-    ...filesOf("pure-rand", random),
+    ...filesOf("fast-check", join(dirname(main), "..")),
+    ...filesOf("pure-rand", join(dirname(random), "../..")),
   ]);
   return knownLibraryFiles;
 }
 
-/** @param entry a file two folders below the top of its package. */
-function filesOf(name: string, entry: string): readonly (readonly [string, string])[] {
-  const folder = join(dirname(entry), "../..");
+function filesOf(name: string, folder: string): readonly (readonly [string, string])[] {
   return readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((path) => /\.js(?:on)?$/u.test(path) && !/node_modules|esm\/|^lib\/fast/u.test(path))
+    .filter((path) => /\.js(?:on)?$/u.test(path) && !path.includes("node_modules"))
     .map((path) => [`node_modules/${name}/${path}`, readFileSync(join(folder, path), "utf8")]);
 }
 

@@ -4,10 +4,10 @@ import { expect, it } from "vitest";
 import { editsBetween, treeAfter } from "../../../src/adapters/answer-book/patches.ts";
 import { treeOf } from "../sandbox/job.ts";
 
-it("turns any text files into any others", () => {
+it("turns any text files into any others", async () => {
   const text = fc.array(fc.constantFrom("a", "b", "", "  }", "=======")).map((l) => l.join("\n"));
   const tree = fc.dictionary(fc.constantFrom("a.js", "b.js"), text).map(treeOf);
-  fc.assert(
+  await fc.assert(
     fc.property(tree, tree, (a, b) => {
       expect(treeAfter(a, editsBetween(a, b))).toEqual(b);
     }),

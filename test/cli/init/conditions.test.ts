@@ -120,12 +120,12 @@ it.each<[string, JsonObject, boolean]>([
   expect(withOtherCi(name, event)).toBe(starts);
 });
 
-it("starts a runner for every comment that is a command", () => {
+it("starts a runner for every comment that is a command", async () => {
   const space = fc.string({ unit: fc.constantFrom(" ", "\n", "\r\n", "\t"), maxLength: 4 });
   const call = fc.constantFrom("/quorum", "/quorum stop", "/quorum\tnonsense");
   const commands = fc
     .tuple(space, call, space)
     .map((parts) => parts.join(""))
     .filter((body) => parseCommands(body).length > 0);
-  fc.assert(fc.property(commands, (body) => plain("issue_comment", comment(body))));
+  await fc.assert(fc.property(commands, (body) => plain("issue_comment", comment(body))));
 });

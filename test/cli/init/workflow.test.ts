@@ -68,10 +68,10 @@ it("passes the IDs for OIDC in place of the key, and only then may ask for a tok
   expect(parsed({}).permissions).not.toHaveProperty("id-token");
 });
 
-it("carries any writable label unchanged into the variable and the condition", () => {
+it("carries any writable label unchanged into the variable and the condition", async () => {
   const pieces = fc.constantFrom("'", '"', "\\", " #", ": ", "}}", "$", "{", "|", "\n", "\u0085");
   const unit = fc.oneof(pieces, fc.string({ unit: "binary", maxLength: 2 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, minLength: 1 }).filter(isWritable), (plan) => {
       const job = parsed({ labels: { plan, auto: "quorum:auto" } }).jobs.quorum;
       expect(job.steps[0].env).toEqual({ QUORUM_LABEL: plan });

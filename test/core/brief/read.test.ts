@@ -173,13 +173,13 @@ describe("the mistakes of a brief", () => {
     expect(mistakes("kind: holds\nreply: Done.")).toHaveLength(1);
   });
 
-  it("leave no units that could not be ordered", () => {
+  it("leave no units that could not be ordered", async () => {
     const piece = fc.oneof(
       fc.constantFrom(plain, unit("b.js")),
       fc.nat(3).map((n) => `after: ${n}`),
       fc.string(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), (pieces) => {
         const brief = read([plain, ...pieces].join("\n"));
         if (brief.kind !== "change" || briefMistakes(brief, bounds).length > 0) return;

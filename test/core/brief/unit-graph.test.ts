@@ -19,8 +19,8 @@ const planWith = (needs: readonly (readonly string[])[]) =>
   planOf(...needs.map((list, i) => unit(`u${i + 1}`, list)));
 
 describe("the graph of a plan", () => {
-  it("orders every unit behind those that it needs", () => {
-    fc.assert(
+  it("orders every unit behind those that it needs", async () => {
+    await fc.assert(
       fc.property(dags, (needs) => {
         const plan = planWith(needs);
         const order = dependencyOrderOf(plan) ?? [];

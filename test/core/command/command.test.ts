@@ -87,7 +87,7 @@ describe("a command", () => {
     expect(parseCommand(text)).toMatchObject({ kind: "unknown", near });
   });
 
-  it("is read in linear time and never throws", () => {
+  it("is read in linear time and never throws", async () => {
     const spent = processorMs(() => {
       for (const piece of [
         " ",
@@ -107,7 +107,7 @@ describe("a command", () => {
       }
     });
     expect(spent).toBeLessThan(2000);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme", maxLength: 200 }), (text) => {
         const parsed = parseCommand(text);
         if (!/q/i.test(text)) expect(parsed.kind).toBe("none");

@@ -43,7 +43,7 @@ it.each([
   expect(compareTrees(treeOf(before), treeOf(after), [path]).lines.get(path)).toEqual(lines);
 });
 
-it("gives the base when every edit is undone", () => {
+it("gives the base when every edit is undone", async () => {
   const text = fc.string({ unit: fc.constantFrom("a", "b\n", "\n", "c\r\n") });
   const property = fc.property(text, text, (before, after) => {
     const hunks = findHunks(treeOf(before), treeOf(after), path);
@@ -54,7 +54,7 @@ it("gives the base when every edit is undone", () => {
       ),
     ).toBe(before);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it("joins neighbouring lines", () => {

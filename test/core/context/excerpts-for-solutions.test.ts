@@ -77,10 +77,10 @@ it("gives a long document little room beside code, and all of it alone", () => {
   expect(codeExcerpts(["README.md"], sources, "total", 9000).length).toBeGreaterThan(5000);
 });
 
-it("shows exactly the lines that each heading names, none twice, within the size", () => {
+it("shows exactly the lines that each heading names, none twice, within the size", async () => {
   const paths = Object.keys(files).filter((path) => !path.endsWith(".ipynb"));
   const some = fc.subarray([...paths, "src/long.js 5-90", "src/long.js#step9", "src/tax.py#tax"]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       some,
       fc.nat(6000),

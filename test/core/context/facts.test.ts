@@ -27,8 +27,8 @@ describe("facts", () => {
     expect([facts.words.length, facts.defines.length, facts.uses.length]).toEqual([2, 0, 0]);
   });
 
-  it("have ascending words whose counts add up, for any text", () => {
-    fc.assert(
+  it("have ascending words whose counts add up, for any text", async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.array(fc.stringMatching(/^[a-z]{1,3}$/)), (text, more) => {
         const { words, counts, length } = wordsOf(`${text} ${more.join(" ")}`);
         expect(counts.reduce((sum, n) => sum + n, 0)).toBe(length);

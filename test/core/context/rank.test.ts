@@ -49,10 +49,10 @@ describe("rank", () => {
     expect(first(index, query)).toBe(path);
   });
 
-  it("leaves out files that share no word, and answers any query", () => {
+  it("leaves out files that share no word, and answers any query", async () => {
     expect(rankFiles(index, "quaternion")).toEqual([]);
     expect(rankFiles(indexOf([]), "anything")).toEqual([]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), (query) => {
         for (const { score } of rankFiles(index, query)) expect(score).toBeGreaterThan(0);
       }),

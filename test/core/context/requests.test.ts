@@ -73,13 +73,13 @@ describe("lookUp", () => {
     expect(count(first)).toBe(200);
   });
 
-  it("never exceeds its size", () => {
+  it("never exceeds its size", async () => {
     const odd = fc.tuple(fc.constantFrom("READ ", "FIND ", "LIST ", "SYMBOL "), fc.string());
     const request = fc.oneof(
       fc.constantFrom(...cases.map(([one]) => one)),
       odd.map((parts) => parts.join("")),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(request, { maxLength: 8 }), fc.nat(3000), (requests, charsMax) => {
         expect(lookUp(requests, shop, charsMax).length).toBeLessThanOrEqual(charsMax);
       }),

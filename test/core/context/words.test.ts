@@ -32,8 +32,8 @@ describe("eachWord", () => {
     expect(words(`a ${"x".repeat(40)} ${"y".repeat(41)}`)).toEqual(["x".repeat(40)]);
   });
 
-  it("finds spans inside any text, each a word of 2 to 40 characters", () => {
-    fc.assert(
+  it("finds spans inside any text, each a word of 2 to 40 characters", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) => {
         for (const word of words(text)) {
           expect(word.length).toBeGreaterThanOrEqual(2);

@@ -26,8 +26,8 @@ const commits = fc.array(
   { minLength: 1, maxLength: 4 },
 );
 
-it("ends with exactly the patched tree, whatever the commits name", () => {
-  fc.assert(
+it("ends with exactly the patched tree, whatever the commits name", async () => {
+  await fc.assert(
     fc.property(tree, tree, commits, (base, after, all) => {
       const last = changesWith(patchOf(base, after), linesUpToCommit(all, all.length - 1));
       expect(changesBetween(after, withChanges(base, last))).toEqual([]);

@@ -74,8 +74,8 @@ describe("the election of a brief", () => {
     expect([end.kind, tasks.map(({ role }) => role).join(" ")]).toEqual(["elected", roles]);
   });
 
-  it("never ties between equally good briefs", () => {
-    fc.assert(
+  it("never ties between equally good briefs", async () => {
+    await fc.assert(
       fc.property(panels, (vote) => {
         const ballots = Array.from({ length: vote.ballots }, () => "ABCDEF");
         expect(play([ballots], vote).end).toMatchObject({ brief: { reply: "A" } });
@@ -103,9 +103,9 @@ describe("the election of a brief", () => {
     );
   });
 
-  it("comes to the same in any order of arrival", () => {
+  it("comes to the same in any order of arrival", async () => {
     const round = fc.array(fc.constantFrom("", "-", "A", "B", "ABB", "BC"));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.tuple(round, round), panels, fc.nat(), (rounds, vote, pick) => {
         expect(play(rounds, vote, pick).end).toEqual(play(rounds, vote).end);
       }),

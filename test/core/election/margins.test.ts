@@ -58,8 +58,8 @@ describe("the split-margin rule", () => {
     expect(standingOfTally(won, rule)).toEqual({ kind: "elected", class: "A" });
   });
 
-  it("with equal margins is the paper's first-to-ahead-by-k", () => {
-    fc.assert(
+  it("with equal margins is the paper's first-to-ahead-by-k", async () => {
+    await fc.assert(
       fc.property(anySamples, fc.integer({ min: 1, max: 6 }), (samples, k) => {
         expect(winnerOf(sequentially(samples, paper(k)).standing)).toBe(aheadBy(k, samples));
       }),
@@ -67,8 +67,8 @@ describe("the split-margin rule", () => {
     );
   });
 
-  it("never counts a spoiled ballot: without them the same class wins after as many votes", () => {
-    fc.assert(
+  it("counts no spoiled ballot: without them the same class wins after as many votes", async () => {
+    await fc.assert(
       fc.property(anySamples, anyRule, (samples, rule) => {
         const roomy = { ...rule, samplesMax: 1000, strataMin: 1, discardsFrom: 0 };
         const clean = samples.filter((sample) => sample.ballot.kind === "valid");
@@ -130,8 +130,8 @@ describe("the end without a winner", () => {
     expect(after("", { ...split, samplesMax: 2 })).toMatchObject({ kind: "no agreement" });
   });
 
-  it("is declared futile only when truly nobody can be elected, and then always", () => {
-    fc.assert(
+  it("is declared futile only when truly nobody can be elected, and then always", async () => {
+    await fc.assert(
       fc.property(anySamples, anyRule, (samples, rule) => {
         const { standing: end, used } = sequentially(samples, rule);
         const before = samples.slice(0, Math.max(0, used - 1));
@@ -193,19 +193,24 @@ describe("deficit dispatch", () => {
     expect(standingOfTally(next, rule)).toMatchObject({ kind: "no agreement" });
   });
 
-  it("decides as sequential counting does, nothing in flight, whatever the latencies", () => {
-    fc.assert(
-      fc.property(anySamples, anyRule, fc.infiniteStream(fc.nat()), (samples, rule, chance) => {
-        const sequential = sequentially(samples, rule);
-        const parallel = dispatched(samples, rule, () => chance.next().value ?? 0);
-        expect(parallel).toEqual({ ...sequential, inFlight: 0 });
-      }),
+  it("decides as sequential counting does, nothing in flight, whatever the latencies", async () => {
+    await fc.assert(
+      fc.property(
+        anySamples,
+        anyRule,
+        fc.iterator(fc.nat(), { minLength: Infinity }),
+        (samples, rule, chance) => {
+          const sequential = sequentially(samples, rule);
+          const parallel = dispatched(samples, rule, () => chance.next().value ?? 0);
+          expect(parallel).toEqual({ ...sequential, inFlight: 0 });
+        },
+      ),
       { numRuns: 4000 },
     );
   });
 
-  it("asks for exactly the fewest further samples that could end the election", () => {
-    fc.assert(
+  it("asks for exactly the fewest further samples that could end the election", async () => {
+    await fc.assert(
       fc.property(anySamples, smallRule, fc.nat({ max: 8 }), (samples, rule, opened) => {
         const tally = tallyOf(samples.slice(0, opened));
         const now = standingOfTally(tally, rule);
@@ -215,8 +220,8 @@ describe("deficit dispatch", () => {
     );
   });
 
-  it("never asks for more than the cap and the samples leave room for", () => {
-    fc.assert(
+  it("never asks for more than the cap and the samples leave room for", async () => {
+    await fc.assert(
       fc.property(anySamples, anyRule, fc.nat({ max: 40 }), (samples, rule, opened) => {
         const tally = tallyOf(samples.slice(0, opened));
         const now = standingOfTally(tally, rule);

@@ -95,10 +95,10 @@ describe("the odds of a step", () => {
     expect(() => stepOdds(0.9, { unanimous: 3, lead: 2 })).toThrow("margins");
   });
 
-  it("sum to one, and mirror when right and wrong change places", () => {
+  it("sum to one, and mirror when right and wrong change places", async () => {
     const probability = fc.double({ min: 0, max: 1, noNaN: true });
     const pair = fc.tuple(fc.integer({ min: 1, max: 9 }), fc.nat({ max: 9 }));
-    fc.assert(
+    await fc.assert(
       fc.property(probability, pair, (p, [unanimous, wider]) => {
         const margins = { unanimous, lead: unanimous + wider };
         const odds = stepOdds(p, margins);

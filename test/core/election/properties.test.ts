@@ -48,8 +48,8 @@ const order = fc.array(fc.nat(9), { minLength: 1 });
 const often = { numRuns: 200 };
 
 describe("every election", () => {
-  it("comes to the same in any order of arrival, and after being stored", () => {
-    fc.assert(
+  it("comes to the same in any order of arrival, and after being stored", async () => {
+    await fc.assert(
       fc.property(unruly, order, (world, picks) => {
         const { end, election } = play(world, picks);
         expect(end).toEqual(play(world).end);
@@ -63,8 +63,8 @@ describe("every election", () => {
     );
   });
 
-  it("ends within its limits, and draws no code that it does not count", () => {
-    fc.assert(
+  it("ends within its limits, and draws no code that it does not count", async () => {
+    await fc.assert(
       fc.property(unruly, order, (world, picks) => {
         const { end, asked } = play(world, picks);
         expect(asked("code").length).toBeLessThanOrEqual(rules.rule.samplesMax);
@@ -77,8 +77,8 @@ describe("every election", () => {
     );
   });
 
-  it("is won only by a lead among the usable votes since the last ordinary fault", () => {
-    fc.assert(
+  it("is won only by a lead among the usable votes since the last ordinary fault", async () => {
+    await fc.assert(
       fc.property(unruly, (world) => {
         const { end, election } = play(world);
         if (end.kind !== "elected") return;
@@ -103,8 +103,8 @@ describe("every election", () => {
     );
   });
 
-  it("flags exactly the faults that stay, after a corrector has tried", () => {
-    fc.assert(
+  it("flags exactly the faults that stay, after a corrector has tried", async () => {
+    await fc.assert(
       fc.property(honest, (world) => {
         const { end, asked } = play(world);
         if (end.kind !== "elected") return;

@@ -48,17 +48,21 @@ describe("a tally", () => {
     }
   });
 
-  it("is the same in whatever order the ballots came", () => {
-    fc.assert(
-      fc.property(anyWeighted, fc.infiniteStream(fc.nat()), (samples, chance) => {
-        const left = samples.map((sample, n) => ({ ...sample, n }));
-        let tally = emptyTally;
-        while (left.length > 0) {
-          const [next] = left.splice((chance.next().value ?? 0) % left.length, 1);
-          if (next) tally = castVote(tally, next.n, next.stratum, next.ballot, next.weight);
-        }
-        expect(tally).toEqual(tallyOf(samples));
-      }),
+  it("is the same in whatever order the ballots came", async () => {
+    await fc.assert(
+      fc.property(
+        anyWeighted,
+        fc.iterator(fc.nat(), { minLength: Infinity }),
+        (samples, chance) => {
+          const left = samples.map((sample, n) => ({ ...sample, n }));
+          let tally = emptyTally;
+          while (left.length > 0) {
+            const [next] = left.splice((chance.next().value ?? 0) % left.length, 1);
+            if (next) tally = castVote(tally, next.n, next.stratum, next.ballot, next.weight);
+          }
+          expect(tally).toEqual(tallyOf(samples));
+        },
+      ),
     );
   });
 });

@@ -48,9 +48,9 @@ describe("votes of unequal weight", () => {
     expect(standingOfTally(heavy("A", [1]), tight)).toEqual({ kind: "open", short: 1 });
   });
 
-  it("decide as sequential counting does, nothing in flight, whatever the latencies", () => {
-    const chances = fc.infiniteStream(fc.nat());
-    fc.assert(
+  it("decide as sequential counting does, nothing in flight, whatever the latencies", async () => {
+    const chances = fc.iterator(fc.nat(), { minLength: Infinity });
+    await fc.assert(
       fc.property(anyWeighted, anyRule, chances, (samples, rule, chance) => {
         const sequential = sequentially(samples, { ...rule, weighted: true });
         const pick = (): number => chance.next().value ?? 0;
@@ -61,8 +61,8 @@ describe("votes of unequal weight", () => {
     );
   });
 
-  it("never ask for more samples than the fewest that could end the election", () => {
-    fc.assert(
+  it("never ask for more samples than the fewest that could end the election", async () => {
+    await fc.assert(
       fc.property(anyWeighted, smallRule, fc.nat({ max: 6 }), (samples, small, opened) => {
         const rule = { ...small, weighted: true };
         const tally = tallyOf(samples.slice(0, opened));
@@ -75,8 +75,8 @@ describe("votes of unequal weight", () => {
     );
   });
 
-  it("never elect a class that lacks the margin in weight", () => {
-    fc.assert(
+  it("never elect a class that lacks the margin in weight", async () => {
+    await fc.assert(
       fc.property(anyWeighted, anyRule, (samples, rule) => {
         const { standing: end, used } = sequentially(samples, { ...rule, weighted: true });
         if (end.kind !== "elected") return;
@@ -94,8 +94,8 @@ describe("votes of unequal weight", () => {
     );
   });
 
-  it("that all weigh 1 come to what unweighted ones come to", () => {
-    fc.assert(
+  it("that all weigh 1 come to what unweighted ones come to", async () => {
+    await fc.assert(
       fc.property(anySamples, anyRule, (samples, rule) => {
         const ones = samples.map((s) => ({ ...s, weight: 1 }));
         expect(sequentially(ones, rule)).toEqual(sequentially(samples, rule));

@@ -30,8 +30,8 @@ describe("the share of a model's right votes", () => {
     expect(rightShare({ right: 7, wrong: 5 })).toBeCloseTo(mean / whole, 5);
   });
 
-  it("grows with right votes and shrinks with wrong ones", () => {
-    fc.assert(
+  it("grows with right votes and shrinks with wrong ones", async () => {
+    await fc.assert(
       fc.property(fc.nat(300), fc.nat(300), (right, wrong) => {
         const share = rightShare({ right, wrong });
         expect(rightShare({ right: right + 1, wrong })).toBeGreaterThan(share);
@@ -70,9 +70,9 @@ describe("the weights of models", () => {
     ).toEqual([1, null]);
   });
 
-  it("can always be cast, and one is 1", () => {
+  it("can always be cast, and one is 1", async () => {
     const record = fc.record({ right: fc.nat(200), wrong: fc.nat(200) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(record, { minLength: 1, maxLength: 8 }), (models) => {
         const weights = weightsOf(models);
         expect(Math.max(...weights.map((w) => w ?? 0))).toBe(1);

@@ -68,7 +68,7 @@ function eventsFor(run: Run, { what, ci, verdict, head, base }: Choice): readonl
   return [...results, ...run.active.flatMap((i) => elect(i))];
 }
 
-it("pushes only while it works, has one amendment at most, and ends with the merge", () => {
+it("pushes only while it works, has one amendment at most, and ends with the merge", async () => {
   const holds = (choices: readonly Choice[]): void => {
     let run = ready;
     for (const one of choices) {
@@ -92,7 +92,9 @@ it("pushes only while it works, has one amendment at most, and ends with the mer
     expect(statusComment(end)).toContain("done ·");
   };
   expect(ready.phase.kind).toBe("review");
-  fc.assert(fc.property(fc.array(choice, { maxLength: 40, size: "max" }), holds), { numRuns: 300 });
+  await fc.assert(fc.property(fc.array(choice, { maxLength: 40, size: "max" }), holds), {
+    numRuns: 300,
+  });
 });
 
 /** A poll of the current head, which is up to date. */

@@ -24,7 +24,7 @@ const stored = (tree: Tree | string) =>
 const binary = (...bytes: number[]): Entry => ({ mode: "100644", content: Uint8Array.from(bytes) });
 const script = (content: string): Entry => ({ mode: "100755", content });
 
-it("gives exactly the other tree, also after a journal has stored the edits", () => {
+it("gives exactly the other tree, also after a journal has stored the edits", async () => {
   const unit = fc.constantFrom("a", "a\n", "b\n", "b\r\n", "\n", "\r", "\uFEFF", "#!/bin/sh\n");
   const text = fc.string({ unit, maxLength: 8 });
   const bytes = fc.uint8Array({ maxLength: 2 }).map((some) => Uint8Array.from([255, ...some]));
@@ -41,7 +41,7 @@ it("gives exactly the other tree, also after a journal has stored the edits", ()
   const property = fc.property(tree, tree, (before, after) => {
     expect(stored(applied(before, editsBetween(before, after)))).toEqual(stored(after));
   });
-  fc.assert(property, { numRuns: 4000 });
+  await fc.assert(property, { numRuns: 4000 });
 });
 
 it("still applies where a CRLF file has changed elsewhere", () => {

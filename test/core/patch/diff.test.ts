@@ -28,9 +28,9 @@ describe("a diff", () => {
     );
   });
 
-  it("holds both texts, whatever they are", () => {
+  it("holds both texts, whatever they are", async () => {
     const lines = fc.array(fc.constantFrom("a", "b", "c"));
-    fc.assert(
+    await fc.assert(
       fc.property(lines, lines, (old, now) => {
         const without = (sign: string) =>
           compareLines(old, now)

@@ -73,7 +73,7 @@ describe("reading edits", () => {
     expect(edits).toMatchObject({ value: [{ path: "a" }, { kind: "replace", path: "a" }] });
   });
 
-  it("gives back whatever edits were written", () => {
+  it("gives back whatever edits were written", async () => {
     const line = fc.constantFrom(
       "",
       " a",
@@ -90,7 +90,7 @@ describe("reading edits", () => {
       fc.record({ kind: fc.constantFrom("create", "append"), path, text }),
       fc.record({ kind: fc.constant("delete"), path }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit), (edits) => {
         expect(read(writeEdits(edits))).toEqual(edits);
       }),

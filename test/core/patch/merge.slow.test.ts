@@ -16,7 +16,7 @@ it.each([
   expect(mergeText("a\nb\nc\n", ours, theirs)).toEqual({ text, isClean });
 });
 
-it("agrees with `git merge-file` on what merges, and on the result", () => {
+it("agrees with `git merge-file` on what merges, and on the result", async () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-merge-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const edit = fc.constantFrom(...Array<string>(7).fill("="), "-", "+", "x");
@@ -39,5 +39,5 @@ it("agrees with `git merge-file` on what merges, and on the result", () => {
     expect(isClean).toBe(git.status === 0);
     if (isClean) expect(text).toBe(git.stdout);
   };
-  fc.assert(fc.property(edits, edits, agrees), { numRuns: 150 });
+  await fc.assert(fc.property(edits, edits, agrees), { numRuns: 150 });
 });

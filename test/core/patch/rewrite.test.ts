@@ -12,12 +12,12 @@ assert(path !== null, "a is a path");
 const rewritten = (from: string, to: string, onto = from) =>
   textAt(treeAfterEdits(treeOf({ a: onto }), editsForText(treeOf({ a: from }), path, to)), path);
 
-it("gives exactly the wanted text, however often lines repeat", () => {
+it("gives exactly the wanted text, however often lines repeat", async () => {
   const text = fc.string({ unit: fc.constantFrom("a", "a\n", "b\n", "\n") });
   const property = fc.property(text, text, (from, to) => {
     expect(rewritten(from, to)).toBe(to);
   });
-  fc.assert(property, { numRuns: 2000 });
+  await fc.assert(property, { numRuns: 2000 });
 });
 
 it("still applies after the file changed elsewhere", () => {

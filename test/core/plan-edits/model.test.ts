@@ -45,7 +45,7 @@ describe("an edit of a plan", () => {
     expect(shape(turned)).toEqual(["u3", "u2<u3", "u1<u3<u2"]);
   });
 
-  it("lists each unit behind what it needs, and keeps what it builds on, after any edits", () => {
+  it("lists each unit behind what it needs and keeps what it builds on, after edits", async () => {
     const start = [...chain, unit("u4", [], 1, "u1"), unit("u5"), unit("u6", ["u5", "u1"])];
     const step = fc.tuple(fc.nat(3), fc.uniqueArray(fc.nat(5), { minLength: 1, maxLength: 4 }));
     const halves = [unit("u1", [], 1, "left"), unit("u2", ["u1"], 1, "right")];
@@ -75,7 +75,7 @@ describe("an edit of a plan", () => {
           ).toEqual(named.map(({ id }) => id));
       }
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 });
 

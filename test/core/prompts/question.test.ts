@@ -34,8 +34,8 @@ describe("quoted text", () => {
     },
   );
 
-  it("is otherwise unchanged", () => {
-    fc.assert(
+  it("is otherwise unchanged", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) =>
         quoteSection(["code", text], nonce).includes(text),
       ),

@@ -57,13 +57,13 @@ it("is told for each state and order", () => {
 });
 
 describe("an order", () => {
-  it("that is said to fit changes the run, one that is not but a retry leaves it as it is", () => {
+  it("that is said to fit changes the run, one that is not but a retry leaves it be", async () => {
     const start = fc.constantFrom(
       fold(startedWith({ mode: "plan" })),
       opened(plan, { mode: "plan" }),
       working,
     );
-    fc.assert(
+    await fc.assert(
       fc.property(start, fc.array(anyEvent), fc.constantFrom(...orders), (first, events, kind) => {
         const run = plus(first, ...events);
         const after = evolve(run, order(kind));

@@ -106,7 +106,7 @@ it("says what failed", () => {
   );
 });
 
-it("stays short and harmless wherever its lines break", () => {
+it("stays short and harmless wherever its lines break", async () => {
   const piece = fc.constantFrom(
     ..."Co-authored-by: skip-checks: Quorum-Unit: @ann /approve --- End. a words \n\n".split(" "),
     "fixes #3",
@@ -115,7 +115,7 @@ it("stays short and harmless wherever its lines break", () => {
     `${"x".repeat(72)}/stop`,
   );
   const text = fc.array(piece, { maxLength: 60, size: "max" }).map((all) => all.join(" "));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (title, summary) => {
       const plan = { ...run.plan, units: run.plan.units.map((unit) => ({ ...unit, title })) };
       const message = commitMessage({ ...elected(summary), plan }, 0);

@@ -84,8 +84,8 @@ const rendered = (markdown: string): string =>
   markdown.replace(/\\([!-/:-@[-`{-~])/g, "$1").replaceAll("&#8203;", "\u200B");
 
 describe("neutral", () => {
-  it("mentions nobody, refers to nothing and links nothing", () => {
-    fc.assert(
+  it("mentions nobody, refers to nothing and links nothing", async () => {
+    await fc.assert(
       fc.property(text, (input) => {
         const seen = rendered(neutral(input));
         expect(seen).not.toMatch(mention);
@@ -96,8 +96,8 @@ describe("neutral", () => {
     );
   });
 
-  it("opens no HTML, image, link, code, table cell or block, and starts no command", () => {
-    fc.assert(
+  it("opens no HTML, image, link, code, table cell or block, and starts no command", async () => {
+    await fc.assert(
       fc.property(text, (input) => {
         const output = neutral(input);
         expect(output).not.toMatch(/[<>\n\r]/);
@@ -110,8 +110,8 @@ describe("neutral", () => {
     );
   });
 
-  it("keeps what a reader sees and is at most five times as long as what it keeps", () => {
-    fc.assert(
+  it("keeps what a reader sees and is at most five times as long as what it keeps", async () => {
+    await fc.assert(
       fc.property(text, fc.integer({ min: 1, max: 50 }), (input, max) => {
         const output = neutral(input, max);
         expect(output.length).toBeLessThanOrEqual(5 * max);
@@ -146,8 +146,8 @@ describe("plain", () => {
     expect(plainIn({ started: scanned }, words)).toBe(words);
   });
 
-  it("leaves no mention, reference, link, closing keyword or CI-skipping mark", () => {
-    fc.assert(
+  it("leaves no mention, reference, link, closing keyword or CI-skipping mark", async () => {
+    await fc.assert(
       fc.property(text, (input) => {
         const output = plain(input);
         expect(output).not.toMatch(mention);
@@ -185,8 +185,8 @@ describe("plain", () => {
 });
 
 describe("fenced", () => {
-  it("cannot be closed from inside, holds no marker, and starts no line like a command", () => {
-    fc.assert(
+  it("cannot be closed from inside, has no marker, and starts no line like a command", async () => {
+    await fc.assert(
       fc.property(text, (input) => {
         const lines = fenced(input, 500).split("\n");
         const fence = lines[0] ?? "";

@@ -15,8 +15,8 @@ const rendered = (shown: string): string =>
     .slice("<code>".length, -"</code>".length)
     .replace(/&#x(\w+);/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)));
 
-it("keeps code exact, and within its table cell", () => {
-  fc.assert(
+it("keeps code exact, and within its table cell", async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       expect(rendered(code(text))).toBe(text);
       expect(code(text)).not.toContain("|");
@@ -25,8 +25,8 @@ it("keeps code exact, and within its table cell", () => {
   expect(code("a\n\u200b")).toBe("`a↵‹U+200B›`");
 });
 
-it("leaves no mention, reference, link or tag", () => {
-  fc.assert(
+it("leaves no mention, reference, link or tag", async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       for (const shown of [code(text), prose(text), paragraphs(`- ${text}`, 2000)]) {
         const bare = shown.replace(/<\/?code>|&#8203;/g, " ");

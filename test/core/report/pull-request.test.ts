@@ -67,7 +67,7 @@ describe("a unit's pull request", () => {
     expect(body).toMatch(/^Export .*\n\nFixes #7\.\n\n/);
   });
 
-  it("closes nothing and mentions nobody, whatever the plan says", () => {
+  it("closes nothing and mentions nobody, whatever the plan says", async () => {
     const evil = fc.constantFrom(
       "fixes #3",
       "@mona",
@@ -75,7 +75,7 @@ describe("a unit's pull request", () => {
       "</details>",
       "resolve GH-9",
     );
-    fc.assert(
+    await fc.assert(
       fc.property(evil, evil, (title, words) => {
         const run = retitled(title, words);
         const { title: head, body } = unitPull(run, 0);

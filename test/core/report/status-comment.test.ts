@@ -158,10 +158,10 @@ describe("the status comment", () => {
     }
   });
 
-  it("stays within 60,000 characters whatever the run holds", () => {
+  it("stays within 60,000 characters whatever the run holds", async () => {
     const units = fc.integer({ min: 0, max: 300 });
     const nasty = fc.constantFrom("@a", "#1", "&|", "long words ", "<script>");
-    fc.assert(
+    await fc.assert(
       fc.property(units, nasty, nasty, (many, title, words) => {
         const run = large(many, title, words);
         for (const phase of [run.phase, { kind: "approval" } as const]) {

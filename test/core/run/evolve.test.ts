@@ -52,8 +52,8 @@ const starts = [
 const story = fc.tuple(fc.constantFrom(...starts), fc.array(anyEvent, { maxLength: 60 }));
 
 describe("the fold", () => {
-  it("bears any event at any time, and always knows what to do next", () => {
-    fc.assert(
+  it("bears any event at any time, and always knows what to do next", async () => {
+    await fc.assert(
       fc.property(story, ([start, events]) => {
         let run = start;
         for (const event of events) {
@@ -65,8 +65,8 @@ describe("the fold", () => {
     );
   });
 
-  it("changes no run that it was given, and comes to the same a second time", () => {
-    fc.assert(
+  it("changes no run that it was given, and comes to the same a second time", async () => {
+    await fc.assert(
       fc.property(story, ([start, events]) => {
         const runs: Run[] = [start];
         const texts = runs.map((run) => JSON.stringify(run));
@@ -82,8 +82,8 @@ describe("the fold", () => {
     );
   });
 
-  it("lets a vote that is no news change what is due in its own unit only", () => {
-    fc.assert(
+  it("lets a vote that is no news change what is due in its own unit only", async () => {
+    await fc.assert(
       fc.property(story, ([start, events]) => {
         let run = start;
         let cache = askedOfAll(run);

@@ -39,8 +39,8 @@ describe("the origin of a vote", () => {
     expect(originOf(two, { n: 3, model: 0 })).toEqual({ stratum: 2, weight: 1 });
   });
 
-  it("is the number's stratum with weight 1 where there is one model", () => {
-    fc.assert(
+  it("is the number's stratum with weight 1 where there is one model", async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 40 }), (n, strata) => {
         const stratum = n % Math.max(1, Math.min(31, strata));
         expect(originOf(startedWith({ strata }), { n, model: 0 })).toEqual({ stratum, weight: 1 });
@@ -48,8 +48,8 @@ describe("the origin of a vote", () => {
     );
   });
 
-  it("is always one that a tally holds", () => {
-    fc.assert(
+  it("is always one that a tally holds", async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 1, max: 8 }), fc.nat(7), (n, count, model) => {
         const models = Array.from({ length: count }, (_, i) => ({ name: `m${i}`, weight: 1 }));
         const terms = { strata: Math.min(31, 4 * count), models };

@@ -19,10 +19,10 @@ describe.each(shaped)("%s", (_, text, secret) => {
     }
   });
 
-  it("is redacted where ANSI codes split it", () => {
+  it("is redacted where ANSI codes split it", async () => {
     const code = fc.constantFrom("\u001b[0m", "\u001b[1;31m", "\u001b[K");
     const split = fc.tuple(fc.nat(text.length), code);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(split, { minLength: 1, maxLength: 4 }), (splits) => {
         const coloured = splits
           .toSorted(([a], [b]) => b - a)

@@ -77,8 +77,8 @@ const piece = fc.oneof(
 const nasty = fc.array(piece, { maxLength: 40 }).map((parts) => parts.join(""));
 
 describe("sanitize", () => {
-  it("leaves none of the listed code points in Latin text, whatever comes in", () => {
-    fc.assert(
+  it("leaves none of the listed code points in Latin text, whatever comes in", async () => {
+    await fc.assert(
       fc.property(nasty, (text) => {
         expect(pointsOf(sanitize(text).text).filter(isForbidden)).toEqual([]);
       }),
@@ -86,8 +86,8 @@ describe("sanitize", () => {
     );
   });
 
-  it("leaves nothing of a comment, whatever it holds", () => {
-    fc.assert(
+  it("leaves nothing of a comment, whatever it holds", async () => {
+    await fc.assert(
       fc.property(nasty, (text) => {
         expect(sanitize(`<!-- ${text.replaceAll(">", "")} -->`).text).toBe("");
       }),

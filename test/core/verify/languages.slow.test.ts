@@ -295,11 +295,11 @@ describe("what is not a whole report is not complete", () => {
     }
   });
 
-  it("any text is read without throwing, and no pattern takes long", () => {
+  it("any text is read without throwing, and no pattern takes long", async () => {
     const parts = ["ok  \tx\t0.1s\n", "=== RUN   T\n", "--- PASS: T (0.00s)\n", "running 1 test\n"];
     const more = ["test a ... ok\n", "<testsuite>", "<testcase ", "<![CDATA[", "A#b = ", "a::b "];
     const telling = constantFrom(...parts, ...more, "1 passed in 0.1s\n", '{"Action":', "  a\n");
-    assert(
+    await assert(
       property(array(oneof(telling, string()), { maxLength: 40 }), (texts) => {
         readReport(texts.join(""));
       }),

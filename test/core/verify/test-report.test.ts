@@ -91,10 +91,10 @@ describe("what is not a whole report is not complete", () => {
     }
   });
 
-  it("any text is read without throwing", () => {
+  it("any text is read without throwing", async () => {
     const lines = ["ok 1 - a\n", "1..1\n", "✔ a\n", "  ", "▶ s\n", "ℹ tests 1\n"] as const;
     const telling = constantFrom(...lines);
-    assert(
+    await assert(
       property(array(oneof(telling, string()), { maxLength: 30 }), (parts) => {
         readReport(parts.join(""));
       }),

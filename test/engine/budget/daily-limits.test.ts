@@ -11,7 +11,7 @@ describe("DayLedger", () => {
     const step = fc.record({ cost: fc.nat(60), share: fc.double({ min: 0, max: 1, noNaN: true }) });
     const many = fc.array(step, { maxLength: 120 });
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(100, 2000), many, async (limit, steps) => {
+      fc.property(fc.constantFrom(100, 2000), many, async (limit, steps) => {
         const days = memoryDays();
         const ledger = new DayLedger(days, { microUsd: limit, tokens: null }, () => 0);
         const open: { reservation: Reservation; cost: number; share: number }[] = [];

@@ -97,7 +97,7 @@ describe("a local limit", () => {
   it("lets all in, in any minute no more tokens than two minutes' worth", async () => {
     const load = fc.array(fc.integer({ min: 1, max: 1000 }), { minLength: 1, maxLength: 20 });
     await fc.assert(
-      fc.asyncProperty(load, async (tokens) => {
+      fc.property(load, async (tokens) => {
         const clock = manualClock(0);
         const limit = limitOf({ ...wide, tokensPerMinute: 1000 }, clock);
         const entered = enterAll(limit, clock, tokens);

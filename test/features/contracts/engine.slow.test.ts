@@ -1,7 +1,7 @@
 // Contracts run in the real sandbox, on tiny repositories.
 import { spawnSync } from "node:child_process";
 import { afterAll, describe, expect, it } from "vitest";
-import { libraryFiles } from "../../../src/adapters/sandbox/programs.ts";
+import manifest from "../../../package.json" with { type: "json" };
 import { assert } from "../../../src/core/kernel.ts";
 import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
 import { checkContract } from "../../../src/features/contracts/engine.ts";
@@ -156,12 +156,16 @@ describe.skipIf(!isolates)("a contract in TypeScript", { timeout: 180_000 }, () 
     );
   });
 
-  it("uses the repository's own fast-check", async () => {
-    const own = Object.entries(libraryFiles()).map(([path, text]) => [
-      path,
-      text.replace(/__version = "[\d.]+"/u, '__version = "3.99.0"'),
-    ]);
-    const files = { "a.mjs": "export const f = (n) => n;", ...Object.fromEntries(own) };
-    expect(await said(files, "f", few, "ensures: true")).toContain("fast-check 3.99.0");
-  });
+  it.each(["3.23.2", "4.10.2", "5.0.0"])(
+    "runs with Quorum's fast-check, and leaves version %s to the repository's code",
+    async (version) => {
+      const files = {
+        "a.mjs": 'import fc from "fast-check"; export const f = (n) => fc.__version;',
+        "node_modules/fast-check/index.js": `exports.__version = "${version}";`,
+      };
+      expect(await said(files, "f", few, `ensures: result === "${version}"`)).toMatch(
+        `inputs (fast-check ${manifest.dependencies["fast-check"]}, seed`,
+      );
+    },
+  );
 });

@@ -115,9 +115,9 @@ const { domain } = fc.letrec<{ domain: InputDomain }>((tie) => ({
   ),
 }));
 
-it("reads back what it prints", () => {
+it("reads back what it prints", async () => {
   const read = readContract(clean);
-  fc.assert(
+  await fc.assert(
     fc.property(domain, (one) => {
       if (!read.ok) throw new Error(read.error);
       const contract = { ...read.value, inputs: [{ name: "x", domain: one }] };

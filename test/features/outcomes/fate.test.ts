@@ -93,7 +93,7 @@ it("keeps only a few rows of a long file", () => {
   expect(rowsBetween(long, long.replace("f(500)", "g()")).length).toBeLessThan(10);
 });
 
-it("finds the same fixes in those rows as in the whole file", () => {
+it("finds the same fixes in those rows as in the whole file", async () => {
   const line = fc.constantFrom("a", "b", "c", "d", "}", "");
   const lines = (maxLength: number) => fc.array(line, { maxLength });
   const edit = fc.tuple(fc.nat(12), fc.nat(2), lines(3));
@@ -109,5 +109,5 @@ it("finds the same fixes in those rows as in the whole file", () => {
     );
     return few === whole;
   });
-  fc.assert(property, { numRuns: 3000 });
+  await fc.assert(property, { numRuns: 3000 });
 });

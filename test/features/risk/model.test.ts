@@ -53,9 +53,9 @@ it("has no model where size was telling only in the older half", () => {
   expect(risk).toMatchObject({ cause: "weak", quality: { auc: 0.5 } });
 });
 
-it("computes the AUC as the share of pairs in the right order", () => {
+it("computes the AUC as the share of pairs in the right order", async () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 6 }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, sizes, (fixed, others) => {
       const pairs = fixed.flatMap((a) => others.map((b) => (Math.sign(a - b) + 1) / 2));
       const changes = [

@@ -18,7 +18,6 @@ type Contract = Record<Lists, Condition[]> & { call: Condition };
 declare const Iterator: new () => AsyncIterable<unknown>;
 
 const { readFileSync, writeSync }: typeof import("node:fs") = require("node:fs");
-const { createRequire }: typeof import("node:module") = require("node:module");
 const { inspect, isDeepStrictEqual, types }: typeof import("node:util") = require("node:util");
 
 // These are taken before any of the repository's code can replace them.
@@ -26,13 +25,10 @@ const { key, ...run }: Run = JSON.parse(readFileSync(0, "utf8"));
 const { stringify } = JSON;
 const exit = process.exit.bind(process);
 
-const { chooseLibrary, findFailure, generator }: Generators = require("./generators.cjs");
+const { fc, findFailure, generator }: Generators = require("./generators.cjs");
 const { literal }: Printer = require("./printer.cjs");
 const { failures, root, runBody, scope, withImports, withoutTypes }: Scope = require("./scope.cjs");
 const { attempt }: Loader = require("./loader.cjs");
-const fc: typeof import("fast-check") = chooseLibrary(
-  attempt(() => createRequire(root + "/" + run.path)("fast-check")),
-);
 
 const say = (...words: unknown[]) => writeSync(3, "\n" + key + stringify(words) + "\n");
 const refuse = (cause: string, because: string) => {
@@ -160,7 +156,7 @@ async function passes(contract: Contract, values: unknown[]) {
     );
     if (!isMet) {
       say("skipped");
-      fc.pre(false);
+      throw new fc.PreconditionFailure();
     }
   }
   say("call");
@@ -189,11 +185,7 @@ async function main() {
   };
   say("library", "fast-check " + fc.__version);
   const inputs = fc.tuple(...run.inputs.map((one) => generator(one.domain)));
-  const details = await findFailure(inputs, (values) => passes(contract, values), {
-    ...run,
-    shrinks: true,
-  });
-  if (details.counterexample) throw details.errorInstance;
+  await findFailure(inputs, (values) => passes(contract, values), run);
   say("done");
 }
 

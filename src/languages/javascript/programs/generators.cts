@@ -1,7 +1,6 @@
 // Generates and shrinks inputs with fast-check, for contracts.
 import type { Arbitrary, Random } from "fast-check";
 
-type FastCheck = typeof import("fast-check");
 type Range = { min: number; max: number };
 type Numbers = Range & { edges: readonly number[] };
 export type Input = { name: string; domain: Domain };
@@ -16,13 +15,7 @@ export type Domain =
   | { kind: "record"; fields: Input[] };
 
 // This file is required before the loader, with which Yarn's Plug'n'Play would refuse the path.
-let fc: FastCheck = require("../../.quorum-library/node_modules/fast-check/lib/cjs/fast-check.js");
-
-/** Changes to the repository's own copy if that is recent enough, and returns the copy in use. */
-function chooseLibrary(own?: FastCheck): FastCheck {
-  if (own && parseInt(own.__version) >= 3) fc = own;
-  return fc;
-}
+const fc: typeof import("fast-check") = require("../../.quorum-library/node_modules/fast-check/lib/fast-check.js");
 
 // Half are short: what goes wrong with few items is seldom hit by many.
 const sized = <T,>(item: Arbitrary<T>, { min, max }: Range) =>
@@ -74,16 +67,28 @@ function generator(domain: Domain): Arbitrary<unknown> {
   return sized(character, domain).map((codes) => String.fromCodePoint(...codes));
 }
 
-/** Tries inputs until one does not pass, and shrinks that one. */
-function findFailure<T>(
+/** Tries inputs until one does not pass, and shrinks that one. Throws if there is one. */
+async function findFailure<T>(
   inputs: Arbitrary<T>,
   passes: (input: T) => Promise<boolean>,
-  { seed, inputsMax, shrinks }: { seed: number; inputsMax: number; shrinks: boolean },
+  { seed, inputsMax }: { seed: number; inputsMax: number },
 ) {
-  const options = { seed, numRuns: inputsMax, maxSkipsPerRun: 30, endOnFailure: !shrinks };
-  return fc.check(fc.asyncProperty(inputs, passes), options);
+  await fc.assert(fc.property(inputs, passes), {
+    seed,
+    numRuns: inputsMax,
+    maxSkipsPerRun: 30,
+    // The default report would also throw when too many inputs are skipped.
+    noDefaultPlugins: true,
+    plugins: [
+      () => ({
+        onAllRunsComplete({ counterexample, errorInstance }) {
+          if (counterexample) throw errorInstance;
+        },
+      }),
+    ],
+  });
 }
 
-const api = { chooseLibrary, findFailure, generator };
+const api = { fc, findFailure, generator };
 export type Generators = typeof api;
 module.exports = api;

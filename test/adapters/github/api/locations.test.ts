@@ -28,9 +28,9 @@ it("knows the newest name and installation of a repository by its id", () => {
   expect(places.under(repo.installation)).toEqual([]);
 });
 
-it("hears anything without a word", () => {
+it("hears anything without a word", async () => {
   const places = makeRepositoryAddresses();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.anything(), (payload) => {
       learnFrom(places, payload);
     }),

@@ -82,8 +82,8 @@ describe("the way to CI", () => {
     expect(ciRoute(tree, read.value, branches)).toBe("none");
   });
 
-  it("survives any text", () => {
-    fc.assert(
+  it("survives any text", async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 300 }), (text) => {
         expect(["units", "final", "none"]).toContain(route(text));
       }),
@@ -122,9 +122,9 @@ describe("a filter pattern", () => {
     expect(admitsBranch([], "a")).toBe(false);
   });
 
-  it("agrees with a plain equality where it has no special character", () => {
+  it("agrees with a plain equality where it has no special character", async () => {
     const plain = fc.string({ unit: fc.constantFrom("a", "b", "/", "-", "."), maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(plain, plain, (a, b) => matchesBranchPattern(a, b) === (a === b)),
       { seed: 1 },
     );

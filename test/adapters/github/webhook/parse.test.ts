@@ -73,12 +73,12 @@ describe("GitHub's own examples", () => {
     }
   });
 
-  it("are still read when any part of them is missing or of another type", () => {
+  it("are still read when any part of them is missing or of another type", async () => {
     const sample = examples.filter((_, n) => n % 4 === 0);
     const odd = fc.constantFrom(null, 0, "", [], {}, "\u202e", { id: "x" }, undefined);
     const names = fc.constantFrom(...sample);
     const steps = fc.array(fc.nat(), { maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(names, steps, odd, ({ name, payload }, path, value) => {
         const broken: unknown = structuredClone(payload);
         let at: unknown = broken;
