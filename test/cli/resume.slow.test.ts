@@ -116,7 +116,8 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       expect(runs).toBe(1);
       expect(facts.slice(0, before.length)).toEqual(before);
       const samples = samplesOf(facts);
-      expect(samples.length).toBeGreaterThan(5);
+      // A brief, a solution, an examination and a vote.
+      expect(samples.length).toBeGreaterThanOrEqual(4);
       expect(new Set(samples).size).toBe(samples.length);
       for (const [event, count] of Object.entries(counts))
         expect(facts.filter(({ kind }) => kind === event)).toHaveLength(count);
