@@ -1,8 +1,5 @@
 // What `.gitattributes` and `.gitignore` files say about a path. Sources: gitattributes(5) and
 // gitignore(5).
-import ignore, { type Ignore } from "ignore";
-import { memoizeWeakly } from "../kernel.ts";
-import { withoutMark } from "../text/encoding.ts";
 import { selectPaths, textAt, type Tree } from "../tree.ts";
 
 /** True for `name`, false for `-name`, a string for `name=value`. */
@@ -62,40 +59,89 @@ function stateOf(word: string): readonly [string, string | boolean | undefined] 
   return [name, sign === "!" ? undefined : (value ?? sign === "")];
 }
 
-// Path patterns, and which untracked files git ignores.
+// Path patterns. They are not compiled to one regular expression, which a repository could make
+// take exponential time. The package `ignore` takes four times as long with 5,000 rules, and keeps
+// every path for every pattern: 141 MB for 30 attributes of 40,000 files.
 
-const openRules = (): Ignore => ignore({ ignoreCase: false, allowRelativePaths: true });
+/** A test for one item, or null for any number of items. */
+type Token = ((item: string) => boolean) | null;
 
-/** @returns a test for files. Unlike in `.gitignore`, a folder's name does not match its files. */
+/** @returns a test for paths relative to the folder of the attributes file. */
 export function compilePattern(pattern: string): (path: string) => boolean {
-  const rules = openRules().add([{ pattern: pattern.replace(/^[#!]/u, "\\$&") }, "!*/"]);
-  return (path) => path !== "" && rules.ignores(path);
+  const anchored = pattern.includes("/") ? pattern.replace(/^\//, "") : `**/${pattern}`;
+  const parts = anchored
+    .replaceAll("[:space:]", " \t")
+    .replace(/\/\*\*$/, "/**/*")
+    .split("/");
+  const tokens = parts.map((part): Token => {
+    if (part === "**") return null;
+    const chars = (part.match(/\\.|\[[!^]?\]?[^\]]*\]|./gsu) ?? []).map(charToken);
+    return (name) => matches(chars, Array.from(name));
+  });
+  return (path) => matches(tokens, path.split("/"));
 }
 
-/** One line of a `.gitignore` file, for paths from the top. */
-export type IgnoreRule = Ignore;
+function charToken(text: string): Token {
+  if (text === "*") return null;
+  if (text === "?") return () => true;
+  const [, negated, set] = /^\[([!^]?)(.+)\]$/su.exec(text) ?? [];
+  const literal = text.replace(/^\\/, "");
+  if (set === undefined) return (char) => char === literal;
+  const ranges = [...set.matchAll(/\\?(.)(?:-(.))?/gsu)];
+  return (char) =>
+    ranges.some(([, from = "", to = from]) => from <= char && char <= to) === !negated;
+}
+
+/** Backtracks only to the last wildcard. */
+function matches(tokens: readonly Token[], items: readonly string[]): boolean {
+  let [next, at, wildcard, resume] = [0, 0, -1, 0];
+  while (at < items.length) {
+    const token = tokens[next];
+    if (token === null) [wildcard, resume, next] = [next, at, next + 1];
+    else if (token?.(items[at] ?? "")) [next, at] = [next + 1, at + 1];
+    else if (wildcard < 0) return false;
+    else [next, at] = [wildcard, resume + 1];
+  }
+  return tokens.slice(next).every((token) => token === null);
+}
+
+// Which untracked files git ignores.
+
+export interface IgnoreRule {
+  readonly isNegated: boolean;
+  readonly matches: (path: string, isFolder: boolean) => boolean;
+}
 
 const ignoreLineCharsMax = 1024;
 
 /** @param folder where the file lies: empty, or a path that ends with a slash. */
 export function parseIgnoreRules(text: string, folder = ""): readonly IgnoreRule[] {
-  const start = `/${folder.replace(/[\\*?[]/gu, "\\$&")}`;
-  return withoutMark(text)
-    .split(/\r?\n/u)
-    .filter((line) => line.length <= ignoreLineCharsMax && !/^(?:#|!?\/? *$)/u.test(line))
-    .map((line) => {
-      // A pattern without a slash before its end holds in all folders below.
-      const below = /\/ *[^ ]/u.test(line) ? start : `${start}**/`;
-      const pattern = folder ? line.replace(/^(!?)\/?/u, (_, sign) => sign + below) : line;
-      return openRules().add({ pattern });
-    });
+  return text.split(/\r?\n/u).flatMap((written) => {
+    if (written.length > ignoreLineCharsMax) return [];
+    const line = withoutTrailingSpaces(written.replace(/^\uFEFF/u, ""));
+    const pattern = line.replace(/^!/u, "").replace(/\/$/u, "");
+    if (pattern === "" || line.startsWith("#")) return [];
+    const test = compilePattern(pattern);
+    // Most rules fail on this test, which is much cheaper.
+    const [literal = ""] = /[\w.-]+/u.exec(pattern.replace(/\[.*/su, "")) ?? [];
+    const matches = (path: string, isFolder: boolean): boolean =>
+      (isFolder || !line.endsWith("/")) &&
+      path.includes(literal) &&
+      test(path.slice(folder.length));
+    return { isNegated: line.startsWith("!"), matches };
+  });
 }
 
-const joinRules = memoizeWeakly((rules: readonly IgnoreRule[]) => openRules().add(rules));
+function withoutTrailingSpaces(line: string): string {
+  let end = line.length;
+  while (line[end - 1] === " " && line[end - 2] !== "\\") end -= 1;
+  return line.slice(0, end);
+}
 
 /**
- * Whether git ignores the path, or a folder above it.
+ * Checks only the path itself. The caller must check its folders, because everything in an ignored
+ * folder is ignored too.
  * @param rules those of the folders above the path, from the top down.
  */
 export const isIgnored = (rules: readonly IgnoreRule[], path: string, isFolder: boolean): boolean =>
-  joinRules(rules).ignores(isFolder ? `${path}/` : path);
+  rules.findLast((rule) => rule.matches(path, isFolder))?.isNegated === false;

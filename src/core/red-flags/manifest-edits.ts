@@ -2,7 +2,6 @@
 // parsing both versions.
 import type { ManifestFormat } from "../../languages/editable-manifests.ts";
 import { entriesOf, field, foldersUpFrom, readText } from "../../languages/manifests.ts";
-import { folderOf } from "../../languages/modules.ts";
 import { isIgnored, parseIgnoreRules } from "../checkout/git-patterns.ts";
 import { memoizeByText, no, ok, type Result } from "../kernel.ts";
 import type { Path, Tree } from "../tree.ts";
@@ -87,7 +86,12 @@ function ignoredIn(tree: Tree): (path: string) => boolean {
   const rulesOfFile = memoizeByText((at) =>
     parseIgnoreRules(readText(tree, `${at}.gitignore`) ?? "", at),
   );
-  return (path) => isIgnored(rulesIn(folderOf(path)), path, false);
+  const hidesFolder = memoizeByText((folder): boolean => folder !== "" && hides(folder, true));
+  function hides(path: string, isFolder = false): boolean {
+    const folder = path.slice(0, Math.max(0, path.lastIndexOf("/")));
+    return hidesFolder(folder) || isIgnored(rulesIn(folder), path, isFolder);
+  }
+  return hides;
 }
 
 /** The text of a manifest in `after` with the editable parts of `before`; null if it has them. */

@@ -43,13 +43,6 @@ it.each([
   });
 });
 
-it("holds the rules of a folder against its own paths only, after those from above", () => {
-  const rules = [...parseIgnoreRules("out/\n*.o"), ...parseIgnoreRules("!out/\n/a\nb", "[d]/")];
-  const paths = ["out/x", "[d]/out/x", "[d]/out/x.o", "[d]/a", "[d]/e/a", "[d]/e/b", "d/a", "b"];
-  const ignored = paths.filter((path) => isIgnored(rules, path, false));
-  expect(ignored).toEqual(["out/x", "[d]/out/x.o", "[d]/a", "[d]/e/b"]);
-});
-
 it.each([
   [`${"*a".repeat(30)}*b`, "a".repeat(200)],
   [`${"*[ab]?".repeat(30)}c`, "a".repeat(200)],

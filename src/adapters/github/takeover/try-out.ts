@@ -52,7 +52,7 @@ const codeFolder = extension === ".ts" ? "src" : "dist/src";
 /** The packages that pure code may import, and those that they need. */
 export const corePackages = [
   "zod yaml smol-toml @actions/expressions re2js semver",
-  "saxes xmlchars diff ignore image-size fastest-levenshtein",
+  "saxes xmlchars diff image-size fastest-levenshtein",
 ].flatMap((line) => line.split(" "));
 
 /** The runs, and as much of Quorum as folds them. */

@@ -261,10 +261,9 @@ export async function scanFiles(
   for (let folder = open.pop(); folder !== undefined; folder = open.pop()) {
     const at = join(root, folder.path).replace(/\/$/u, "");
     restoreAccess(at);
-    const isClosed = folder.isIgnored || folder.rules.length >= rulesMax;
-    const own = isClosed ? [] : readRules(at, folder.path);
-    // Folders with the same list share one matcher, which takes long to build.
-    const rules = own.length > 0 ? [...folder.rules, ...own].slice(0, rulesMax) : folder.rules;
+    const rules = folder.isIgnored
+      ? []
+      : [...folder.rules, ...readRules(at, folder.path)].slice(0, rulesMax);
     const installed = folder.layers.flatMap((layer) => listLayer(layer, folder.path));
     const installedNames = new Set(installed.map(({ name }) => name));
     const listed = pinned(at, (it) => readdirSync(it, { withFileTypes: true, encoding: "buffer" }));
