@@ -73,7 +73,7 @@ const setOff = /^ ?(?:[,;(.!:?/]|[-–—] |(?:please|but|and|or|if|unless)\b)/i
 export const isPolite = ({ kind, numbers, words }: Phrase): boolean =>
   kind === "words" &&
   numbers.length === 0 &&
-  !/^\W{0,3}1|[？❌]|:-1:/u.test(words) &&
+  !/^\W{0,3}1/u.test(words) &&
   isCourtesy(words.replace(/\bplease\b/giu, ""));
 
 /** Keeps the length, so that own words can be cut from what was typed. */

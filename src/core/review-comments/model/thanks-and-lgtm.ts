@@ -8,11 +8,14 @@ const politeWords = wordSet([
   "now all this is that so for 1",
 ]);
 
+/** Signs of a question, code or dissent, which words miss: "-1" has the same word as "+1". */
+const asksOrObjects = /[?？❓❔`👎❌❎✖✗✘🚫⛔🛑🙅⚠🤔😕🙁☹😞😠😡]|[-−–]1|:-?\(/u;
+
 /** Also true for a comment without words. "Yes" is not among them: it may answer a question. */
 export function isCourtesy(text: string): boolean {
   const own = text.replace(/^ {0,3}>.*$/gmu, "").replace(/:(?:\+1|tada|heart|rocket|smile):/gu, "");
   const words = own.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
-  return !/[?`👎]/u.test(own) && words.every((word) => politeWords.has(word));
+  return !asksOrObjects.test(own) && words.every((word) => politeWords.has(word));
 }
 
 const holds = "no|not yet|not like this|wait|hold on|hm+";
