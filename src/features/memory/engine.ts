@@ -178,7 +178,7 @@ async function findChangedResults(
   const changed = points.map(async ({ id, call }) => {
     if (!call || !wanted.includes(call.script)) return [];
     const holdsOn = async (tree: Tree) =>
-      matchesSteady((await prober.run(call, tree, false)).result, call.result);
+      matchesSteady((await prober.run(call, tree, "once")).result, call.result);
     if ((await holdsOn(patched)) || !(await holdsOn(today))) return [];
     const now = await prober.run(call, patched);
     // A call whose code has moved shows nothing.

@@ -25,7 +25,7 @@ import { regeneratedIn } from "../../../features/generated-files/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import type { Correction } from "./confirm-faults.ts";
 import type { ExaminedWork } from "./examined-work.ts";
-import type { Prober } from "./probe-tool.ts";
+import type { Prober, Runs } from "./probe-tool.ts";
 import { findUnreached } from "./run-probes.ts";
 import { examplesScript } from "../run-examples.ts";
 
@@ -114,22 +114,22 @@ const measuresTime = ({ input, script, after }: Row): boolean =>
 /** A result that differs between two runs is left out, unless it is steady on today's code. */
 async function rowsOf(script: string, patch: Solution, comparing: Comparing): Promise<Row[]> {
   const { prober, tree, task, brief } = comparing;
-  async function resultsOn(edits: readonly Edit[], isSteady: boolean) {
-    const results = await prober.resultsOf(script, treeAfterEdits(tree, edits), isSteady);
+  async function resultsOn(edits: readonly Edit[], runs: Runs) {
+    const results = await prober.resultsOf(script, treeAfterEdits(tree, edits), runs);
     const cells = [...results].map(([input, result]) => ({ script: 1, input, result }));
     return new Map((brief?.comparable(cells) ?? cells).map((one) => [one.input, one.result]));
   }
   const versions = task.versions.length > 1 ? task.versions : [];
   const [first, now, ...others] = await Promise.all([
-    resultsOn([], false),
-    resultsOn(patch.edits, true),
-    ...versions.map(({ edits }) => resultsOn(edits, false)),
+    resultsOn([], "once"),
+    resultsOn(patch.edits, "twice"),
+    ...versions.map(({ edits }) => resultsOn(edits, "once")),
   ]);
   // Noise in today's results matters only where it could read as a change of what works.
   const mayBeNoise = [...first].some(
     ([input, result]) => now.get(input) !== result && isWorkingResult(result ?? unsteady),
   );
-  const before = mayBeNoise ? await resultsOn([], true) : first;
+  const before = mayBeNoise ? await resultsOn([], "twice") : first;
   return [...new Set([...now.keys(), ...before.keys()])].flatMap((input) => {
     const [was, after] = [before.get(input) ?? notReached, now.get(input) ?? notReached];
     if (after === unsteady && !isWorkingResult(was)) return [];
@@ -159,8 +159,12 @@ function findWorseRivals(
   });
 }
 
-/** Marks the lines that the patch's authors wrote. Call it before any probe of the patch. */
-export function markPatch(patch: Patch, { tree, syntax }: ExaminedWork, prober: Prober): void {
+/** Makes later probes of the patch report which of its authors' lines they reach. */
+export function addCoverageMarkers(
+  patch: Patch,
+  { tree, syntax }: ExaminedWork,
+  prober: Prober,
+): void {
   if (!prober.harness) return;
   const version = treeAfterEdits(tree, patch.edits);
   const written = changesBetween(tree, version)

@@ -18,7 +18,7 @@ import {
 } from "../../../core/election/examination.ts";
 import { blockingIn, settleFindings, withStatus } from "../../../core/election/findings.ts";
 import { allEnded } from "../../verification/sandbox.ts";
-import { comparePatch, markPatch } from "./compare-patch.ts";
+import { comparePatch, addCoverageMarkers } from "./compare-patch.ts";
 import { confirmDecisions, knownDecisions } from "./confirm-decisions.ts";
 import { confirmFaults, type ConfirmedFaults, type RunClaim } from "./confirm-faults.ts";
 import type { ReviewSession } from "./examined-work.ts";
@@ -47,10 +47,10 @@ import {
  * @returns the examination, and the problems that the agent is asked to put right.
  */
 export async function confirmClaims(given: Submission, session: ReviewSession, marks: Marks) {
-  // 1. Run the call of every claim on the patch.
+  // 1. Run the call of every claim on the patch. No call may run before `prepareProbes`.
   const submission = applySubmission(given, session);
   const probes = probesToRepeat(submission, session);
-  await startCalls(submission, session);
+  await prepareProbes(submission, session);
   const claims = await runClaims(submission, session);
   const sorted = sortClaims(claims, session);
 
@@ -62,6 +62,7 @@ export async function confirmClaims(given: Submission, session: ReviewSession, m
   // 3. A marked result that the agent has neither corrected nor listed becomes a doubt.
   const listed = [...faults.findings, ...sorted.decisions, ...sorted.surprises];
   const findings = [...faults.findings, ...(await marks.leftIn(submission.after, listed))];
+  marks.noteExamined();
 
   // 4. Confirm the surprises. A call that shows a blocking fault cannot be one.
   const claimed = withoutClaims(sorted.surprises, withStatus(faults.left, "blocking"));
@@ -98,10 +99,12 @@ export async function confirmClaims(given: Submission, session: ReviewSession, m
 
 // Running the calls.
 
-/** How many probes an examination keeps. Each of them runs again after every correction. */
-const probesMax = 3;
+/** An agent's latest probes are about its final code, so this many of them are compared now. */
+const ownProbesMax = 6;
+/** Fewer are stored, since each of those runs again after every correction. */
+const storedProbesMax = 3;
 
-/** The scripts of the previous examination, and the latest that this agent has run. */
+/** The scripts of the previous examination, followed by the latest that this agent has run. */
 function probesToRepeat(submission: Submission<Patch>, session: ReviewSession): readonly string[] {
   const earlier =
     previousExamination(submission, session)?.probes ??
@@ -110,14 +113,18 @@ function probesToRepeat(submission: Submission<Patch>, session: ReviewSession): 
   // Each run of a scene starts the application and a browser, so only the latest is repeated.
   const latestScene = scripts.findLast(isScene);
   const own = scripts.filter((script) => !isScene(script) || script === latestScene);
-  return [...new Set([...earlier, ...own.slice(-2 * probesMax)])];
+  return [...new Set([...earlier, ...own.slice(-ownProbesMax)])];
 }
 
+/** Earlier scripts come first and so stay, which compares each correction on the same calls. */
+const probesToStore = (repeated: readonly string[]) => repeated.slice(0, storedProbesMax);
+
 /**
- * Runs all scripts side by side, so that the steps of `confirmClaims` find their results waiting.
- * To save time, call it already while the patch is being tested.
+ * Adds the coverage markers, without which the comparison cannot tell the lines that no call has
+ * reached. Then it runs all scripts side by side, only for speed: the sandbox remembers results, so
+ * later steps find theirs waiting. It may be called early too, while the patch is being tested.
  */
-export async function startCalls(submission: Submission<Patch>, session: ReviewSession) {
+export async function prepareProbes(submission: Submission<Patch>, session: ReviewSession) {
   const { patch, written } = submission;
   const { task, prober, tree } = session;
   const openFindings = numberedFindings(task);
@@ -128,11 +135,11 @@ export async function startCalls(submission: Submission<Patch>, session: ReviewS
     ...(prober.harness ? probesToRepeat(submission, session) : []),
   ]);
   const after = codeAfter(tree, patch.edits);
-  markPatch(patch, session, prober);
+  addCoverageMarkers(patch, session, prober);
   await allEnded(
     [...scripts].flatMap((script) => [
-      prober.resultsOf(script, after),
-      prober.resultsOf(script, tree, false),
+      prober.resultsOf(script, after, "twice"),
+      prober.resultsOf(script, tree, "once"),
     ]),
   );
 }
@@ -182,15 +189,17 @@ async function confirmSurprises(
   const outdated: Claim[] = [];
   for (const claim of claimed) {
     const { call, isRare } = claim;
-    const today = call ? (await prober.run(call, tree, false)).result : "";
+    const today = call ? (await prober.run(call, tree, "once")).result : "";
     const holds = !call || (!isSlip(today) && !matchesSteady(today, call.result));
     if (holds) surprises.push({ ...bareClaim(claim), before: today, ...(isRare && { isRare }) });
   }
   for (const earlier of previousExamination(submission, session)?.surprises ?? []) {
+    // An agent can withdraw only a surprise without a call, whose key is its sentence.
     if (submission.lifted.includes(earlier.says)) continue;
+    // The new result goes on to the comparison as a claim, so it must be free of noise.
     const call =
       earlier.call && prober.canRun
-        ? await prober.run(earlier.call, submission.after)
+        ? await prober.run(earlier.call, submission.after, "twice")
         : earlier.call;
     if (call?.result === earlier.call?.result) surprises.push(earlier);
     else outdated.push({ ...earlier, call });
@@ -210,7 +219,8 @@ async function confirmTasks(
   const earlier = await allEnded(
     (previousExamination(submission, session)?.tasks ?? []).map(async (task) => {
       if (!task.call || !prober.canRun) return [task];
-      const { result } = await prober.run(task.call, submission.after, false);
+      // One run is enough, since the new result is never shown. Noise at worst drops the task.
+      const { result } = await prober.run(task.call, submission.after, "once");
       return result === task.call.result ? [task] : [];
     }),
   );
@@ -271,7 +281,7 @@ function examinationOf(
     ...(pictured && { pictured }),
     ...(usedPage && { usedPage }),
     decisions,
-    probes: probes.slice(0, probesMax),
+    probes: probesToStore(probes),
     ...(comparedCalls === 0 && mustProbe(submission, session) && { isUncompared: true }),
     comparison,
   };

@@ -74,7 +74,7 @@ async function newDecisionOf(claim: ClaimedDecision, session: ReviewSession): Pr
   const rivals = task.versions.length > 1 ? task.versions : [];
   const runs = await Promise.all(
     rivals.flatMap(({ edits }) =>
-      call ? prober.run(call, treeAfterEdits(tree, edits), false) : [],
+      call ? prober.run(call, treeAfterEdits(tree, edits), "once") : [],
     ),
   );
   const results = runs

@@ -42,7 +42,7 @@ export interface Correction {
   readonly after: Tree;
   /** The agent has changed code or tests. */
   readonly isCorrected: boolean;
-  /** The keys of the earlier findings that the agent withdraws. */
+  /** What the agent withdraws, each by its `claimKey`: its call, or without one its sentence. */
   readonly lifted: readonly string[];
   /** Today's code ignores an option that the patch brings, so no caller relies on that result. */
   usesNewOption(call: Pick<Call, "input" | "script">): boolean;
@@ -181,7 +181,7 @@ async function judgeLeftFault(
 
 /** Agents may state the right result in words, which no result equals. */
 async function isAsToday(call: Call, { prober, tree }: FaultContext): Promise<boolean> {
-  return matchesSteady((await prober.run(call, tree, false)).result, call.result);
+  return matchesSteady((await prober.run(call, tree, "once")).result, call.result);
 }
 
 /** A fault that blocked before stays so, until its call shows the correction. */
@@ -223,7 +223,7 @@ async function judgeListedFinding(listed: Claim, context: FaultContext): Promise
 async function judgeNote(claim: RunClaim, { task, prober, tree }: FaultContext): Promise<Finding> {
   // A doubt that no call shows can only be settled in words.
   const settlesDoubt = withStatus(task.findings ?? [], "doubted").some(({ call }) => !call);
-  const today = claim.call && (await prober.run(claim.call, tree, false)).result;
+  const today = claim.call && (await prober.run(claim.call, tree, "once")).result;
   const isOld =
     claim.kind === "old" &&
     (isShown(claim, prober) || (settlesDoubt && !claim.call)) &&
@@ -234,7 +234,7 @@ async function judgeNote(claim: RunClaim, { task, prober, tree }: FaultContext):
 /** A fault is corrected if its call gives another result than before. */
 async function asCorrected(claim: Claim, { prober, before, isCorrected }: FaultContext) {
   if (!isCorrected || !isShown(claim, prober)) return null;
-  const was = claim.call ? (await prober.run(claim.call, before, false)).result : "";
+  const was = claim.call ? (await prober.run(claim.call, before, "once")).result : "";
   if (matchesSteady(was, claim.call?.result)) return null;
   return { ...bareClaim(claim), before: was, status: "corrected" } as const;
 }
@@ -269,7 +269,7 @@ function mayMeet({ call, should, isRegression }: Objection, { result }: Call): b
 /** The only fault needs no call of its own, if a row of a probe shows the correction. */
 async function findCorrectedRow({ prober, before, after }: FaultContext): Promise<Call | null> {
   for (const { script } of prober.memory.probes) {
-    const was = await prober.resultsOf(script, before, false);
+    const was = await prober.resultsOf(script, before, "once");
     for (const [input, result] of await prober.resultsOf(script, after)) {
       const call = { input, result, script, setup: setupFor(input, script) };
       if (
@@ -301,8 +301,8 @@ async function findUndone(context: FaultContext) {
   const undone: (Claim & { readonly others: readonly string[] })[] = [];
   for (const { says, call: known, quote, before: wrong } of earlier) {
     if (!known || !scripts.includes(known.script)) continue;
-    const call = await prober.run(known, after, false);
-    if (call.result !== wrong || (await prober.run(known, before, false)).result === wrong)
+    const call = await prober.run(known, after, "once");
+    if (call.result !== wrong || (await prober.run(known, before, "once")).result === wrong)
       continue;
     const reading = (one: Call) => `${claimLine({ says: "One reading", quote, call: one })}.`;
     const { objection } = await confirmObjection({ says, quote, call }, known.result, context);
@@ -324,7 +324,7 @@ async function findRegressions(claims: readonly RunClaim[], context: FaultContex
     const { kind, call } = claim;
     if (kind !== "surprise" && (!["decision", "fault"].includes(kind) || !call)) continue;
     if (call && context.usesNewOption(call)) continue;
-    const today = call ? (await prober.run(call, tree, false)).result : "";
+    const today = call ? (await prober.run(call, tree, "once")).result : "";
     const worked = succeeds(today) && !reportsError(today);
     const breaks =
       kind === "surprise"

@@ -32,7 +32,7 @@ import { joinWithheld } from "../../../features/withheld-patches/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import type { AgentAssignment } from "../assignment.ts";
 import type { BesideTry } from "../solving/code.ts";
-import { confirmClaims, startCalls } from "./confirm-claims.ts";
+import { confirmClaims, prepareProbes } from "./confirm-claims.ts";
 import { knownDecisions } from "./confirm-decisions.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "../conversation.ts";
 import type { ExaminedWork, ReviewSession } from "./examined-work.ts";
@@ -78,7 +78,7 @@ export async function openExaminer(
   const progress: Progress = { taken: 0, written: { setup: [], claims: [] }, isTold: false };
   const marks = openMarks(prober);
   const beside: BesideTry = (patch) =>
-    startCalls({ taken: current().version, patch, written: progress.written }, session);
+    prepareProbes({ taken: current().version, patch, written: progress.written }, session);
   const all = await Promise.all(
     task.versions.map(async (one, i) => candidateOf(one, await openTry(one, i, beside))),
   );

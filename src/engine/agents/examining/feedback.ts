@@ -88,7 +88,7 @@ export async function reportNewFailures(
   if (failing.length === 0) return [];
   // The agent has seen its probes before its own edits, and may not know what those have broken.
   const resultsBefore = await Promise.all(
-    probes.map((script) => prober.resultsOf(script, before, false)),
+    probes.map((script) => prober.resultsOf(script, before, "once")),
   );
   const brokenByAgent = failing.filter(
     ({ input, after }) =>

@@ -66,8 +66,11 @@ export function openMarks(prober: Prober) {
         if (!isCorrected || (stopsWorking(seen, call.result) && !asksForError(mark.says)))
           left.push(asDoubt({ ...mark, call }));
       }
-      [memory.fresh, memory.untried] = [[], []];
       return left;
+    },
+    /** An examination has accounted for the marks so far, so a patch need not hand them over. */
+    noteExamined(): void {
+      [memory.fresh, memory.untried] = [[], []];
     },
     handOver(answer: Answer): Answer {
       if (answer.kind !== "code" && answer.kind !== "vote" && answer.kind !== "spoiled")

@@ -26,6 +26,12 @@ import { observeSteadily, runPatiently, type Side } from "./run-probes.ts";
 /** A call, and the script that has a row for it. */
 type Located = Omit<Call, "result">;
 
+/**
+ * How often a script runs. With `twice`, a result counts only as far as both runs agree, which
+ * leaves out noise such as times. `once` saves a job, and its result keeps the noise.
+ */
+export type Runs = "once" | "twice";
+
 interface NamedTree {
   readonly name: string;
   readonly tree: Tree;
@@ -77,11 +83,12 @@ export function openProber(terms: ProberTerms) {
     assert(sandboxFor !== null, "a call is run without a sandbox");
     return { tree, sandbox: sandboxFor(tree), marked: marks.get(secretFingerprint(tree)) };
   }
-  /** By input. With `isSteady`, a result counts only if a second run gives it too. */
-  async function resultsOf(script: string, tree: Tree, isSteady = true) {
-    const rows = isSteady
-      ? await observeSteadily(probeOf(script), sideOf(tree), sideOf(today))
-      : (await runPatiently(probeOf(script), sideOf(tree), sideOf(today))).rows;
+  /** By input. */
+  async function resultsOf(script: string, tree: Tree, runs: Runs = "twice") {
+    const rows =
+      runs === "twice"
+        ? await observeSteadily(probeOf(script), sideOf(tree), sideOf(today))
+        : (await runPatiently(probeOf(script), sideOf(tree), sideOf(today))).rows;
     return new Map(rows.map((row) => [inputOf(row), row.result ?? unsteady]));
   }
   async function runOnAll(script: string, trees: readonly NamedTree[]): Promise<ToolResult> {
@@ -126,8 +133,8 @@ export function openProber(terms: ProberTerms) {
     mark: (tree: Tree, lines: MarkedLines): void => void marks.set(secretFingerprint(tree), lines),
     probe: runOnAll,
     scene: (script: string, trees: readonly NamedTree[]) => runOnAll(asScene(script), trees),
-    async run(call: Located, tree: Tree, isSteady = true): Promise<Call> {
-      const results = await resultsOf(call.script, tree, isSteady);
+    async run(call: Located, tree: Tree, runs: Runs = "twice"): Promise<Call> {
+      const results = await resultsOf(call.script, tree, runs);
       const cited = knownIn(call.script).find(({ input }) => input === call.input);
       const names = [call.input, ...(cited ? [cited.label, cited.call] : [])];
       return { ...call, result: names.flatMap((one) => results.get(one) ?? [])[0] ?? notReached };

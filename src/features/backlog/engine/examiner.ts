@@ -58,7 +58,7 @@ const emptyResult = /^(?:prints nothing|''|""|undefined|None)$/u;
 
 async function concernsBase({ call, before }: Surprise, base: Tree, prober: Prober) {
   if (!call || !prober.canRun) return true;
-  const { result } = await prober.run(call, base, false);
+  const { result } = await prober.run(call, base, "once");
   // An earlier issue may have changed a working call too.
   const works = isWorkingResult(result) && !reportsError(result) && !emptyResult.test(result);
   return works || matchesSteady(result, before);

@@ -189,7 +189,7 @@ export async function showClaim(
   { says, quote, call }: Claim,
   work: ExaminedWork,
 ): Promise<ShownClaim> {
-  const today = call && (await work.openProber([]).run(call, work.tree, false));
+  const today = call && (await work.openProber([]).run(call, work.tree, "once"));
   const [before, after] = [today?.result ?? "", call?.result ?? ""];
   return {
     says: redactShapes(says),
