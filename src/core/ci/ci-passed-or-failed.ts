@@ -241,6 +241,10 @@ export const awaitsStart = ({ unapproved, excused, rerun, reword, unread }: CiRe
 export const awaitsCi = (reading: CiReading): boolean =>
   reading.ci === "pending" && reading.confirmAt === undefined && !awaitsStart(reading);
 
+/** A failed check with the end of its summary. `readableCause` matches this form. */
+export const failedCheckText = ({ name, conclusion, summary }: Check): string =>
+  `${name}: ${conclusion ?? ""} ${summary.slice(-600)}`;
+
 /** The logs of failed checks as agents read them; empty where none was read. */
 export const ciLogsOf = (failed: Checks): string =>
   failed.flatMap(({ name, log }) => (log ? [`Job ${name}:\n${log}`] : [])).join("\n\n");

@@ -180,6 +180,7 @@ function blockUnsolved(samples: readonly DrawnSample[]): BlockedElection {
   if (times === 0) return blockElection("the limits under `vote` leave too few votes to decide");
   const answers = samples.map(({ answer }) => answer);
   return blockElection(
+    // `readableCause` matches these words.
     `${times} of ${samples.length} answers failed because ${cause}`,
     answers.flatMap((answer) => ("draft" in answer ? answer.draft : []))[0],
     contractQuestion(answers, cause, false),

@@ -2,7 +2,13 @@
 import { noteCommits } from "../editor/run.ts";
 import { openRounds } from "../review-comments/run/remarks.ts";
 import { isChild } from "../brief/brief.ts";
-import { awaitsCi, awaitsStart, ciLogsOf, readingOf } from "../ci/ci-passed-or-failed.ts";
+import {
+  awaitsCi,
+  awaitsStart,
+  ciLogsOf,
+  failedCheckText,
+  readingOf,
+} from "../ci/ci-passed-or-failed.ts";
 import { shortSha } from "../kernel.ts";
 import type { EventOf } from "../run/event.ts";
 import { withSilentCi } from "../run/poll-and-status-intervals.ts";
@@ -79,9 +85,7 @@ function applyPoll(
   const { phase } = state;
   if (phase.kind !== "elected" || phase.push?.head !== event.head) return state;
   if (event.ci === "red") {
-    const tails = event.failed.map(
-      (c) => `${c.name}: ${c.conclusion ?? ""} ${c.summary.slice(-600)}`,
-    );
+    const tails = event.failed.map(failedCheckText);
     const cause = `CI was red on ${shortSha(event.head)}: ${tails.join(" · ")}`;
     const replaceable = isChild(context.unit) && !hasManualCommits(state);
     const isRepaired = context.unit.issue !== undefined;

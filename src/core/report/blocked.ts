@@ -1,5 +1,6 @@
 // What a person needs to unblock a run: the question that decides, the best drafts, and a remedy
-// for red CI.
+// for red CI. A draft here is always the diff of a best answer. The pull request that a halted run
+// opens with such diffs is its delivery (`run/delivery.ts`).
 import { fixablePulls } from "../review-comments/run/rounds.ts";
 import { letterOf, setupHeading, type OpenQuestion, type Question } from "../brief/brief.ts";
 import { isAmendment, isSingle, problemOf, type FinalProblem } from "../pull-request/state.ts";
@@ -49,7 +50,11 @@ export function questionBlock(run: Run, open: OpenQuestion, needsIds: boolean): 
   ].join("\n");
 }
 
-/** An option that is a call's result is code: two may differ in white space alone. */
+/**
+ * An option that is a call's result is code: two may differ in white space alone. Only journals of
+ * formats 2 and 3 have such options. Their count of agents stays in the text, because a person's
+ * choice quotes the whole option.
+ */
 function optionMarkdown(text: string): string {
   const votes = / \((?:as today; )?\d+ of \d+ agents\)$/u.exec(text);
   return votes ? `${code(text.slice(0, votes.index), 300)}${votes[0]}` : prose(text, 400);
@@ -65,14 +70,14 @@ export function questionText({ text, options, setup }: Question): string {
   ].join("\n");
 }
 
-/** Whether a pull request has the unit's best result: the run's draft, or the unit's own. */
-function isDelivered({ delivery: draft, units }: Run, i: number): boolean {
-  if (draft?.standing === "open" && draft.parts.some(({ unit }) => unit === i)) return true;
+/** Whether a pull request has the unit's best result: the run's delivery, or the unit's own. */
+function isDelivered({ delivery, units }: Run, i: number): boolean {
+  if (delivery?.standing === "open" && delivery.parts.some(({ unit }) => unit === i)) return true;
   return typeof units[i]?.pull === "number";
 }
 
-/** An answer that is on no branch. */
-interface Draft {
+/** A draft that is on no branch, with the words that introduce it. */
+interface LabelledDraft {
   /** Names its file. */
   readonly id: string;
   /** What it solves. */
@@ -81,22 +86,26 @@ interface Draft {
   readonly diff: string;
 }
 
-/** The diff that a unit was blocked with, or else that of its failed try which is held back. */
-function diffOfUnit(run: Run, i: number): string | null {
+/** The draft that a unit was blocked with, or else one from its unfinished election. */
+function draftOfUnit(run: Run, i: number): string | null {
   const own = run.units[i]?.phase;
   if (own?.kind === "blocked" && own.draft) return own.draft;
+  // A unit that its budget blocks keeps its election in `paused`.
   const phase = own?.kind === "blocked" ? own.paused?.phase : own;
-  if (phase?.kind !== "voting" || !heldBackResults(run).some(({ unit }) => unit === i)) return null;
-  const [first = null] = phase.election.samples
+  // A result that may be pushed reaches people through the delivery instead.
+  const isHeldBack =
+    phase?.kind === "voting" && heldBackResults(run).some(({ unit }) => unit === i);
+  if (!isHeldBack) return null;
+  const failedTries = phase.election.samples
     .toSorted((a, b) => a.n - b.n)
     .flatMap(({ answer }) => (answer.kind === "spoiled" && answer.lastTry && answer.draft) || []);
-  return first;
+  return failedTries[0] ?? null;
 }
 
 /** The best answer of each halted unit whose result is on no branch, or else of the whole issue. */
-export function draftsOf(run: Run): readonly Draft[] {
+export function draftsOf(run: Run): readonly LabelledDraft[] {
   const ofUnits = run.active.flatMap((i) => {
-    const diff = isDelivered(run, i) ? null : diffOfUnit(run, i);
+    const diff = isDelivered(run, i) ? null : draftOfUnit(run, i);
     const id = run.plan.units[i]?.id ?? "";
     return diff ? [{ id, name: id, standing: "not elected", diff }] : [];
   });
@@ -128,10 +137,11 @@ export function remedyOf(run: Run, i: number): string | null {
   if (state?.phase.kind !== "blocked" || state.phase.paused) return null;
   if (state.phase.isCiLate) return "Find out on its pull request why the checks do not finish.";
   const evidence = state.best?.evidence ?? (state.phase.draft === null ? null : "unknown");
-  const remedy = evidence && remedies[evidence];
-  // A unit with a pull request, or one that changes the final one, gets no draft.
-  const hasNoDraft = state.pull !== null || isAmendment(run, i);
-  return hasNoDraft && evidence !== "elected" ? null : remedy;
+  // The remedy for an elected result is about the winner. All others send the person to a delivered
+  // draft, and there is none for a unit that has a pull request or changes the final one.
+  if (evidence === "elected") return remedies.elected;
+  if (state.pull !== null || isAmendment(run, i)) return null;
+  return evidence && remedies[evidence];
 }
 
 const remedies: Readonly<Record<Evidence | "unknown", string | null>> = {
@@ -153,11 +163,17 @@ const remedies: Readonly<Record<Evidence | "unknown", string | null>> = {
 
 // Why a unit is blocked, and what helps where CI or the final pull request is the cause.
 
-/** Smooths a stored cause, which was put together from sentences and the results of checks. */
+/**
+ * Smooths a cause for people. Journals store causes and agents read them, so they are reworded only
+ * here. Each step names the function whose words it matches: change the two together.
+ */
 export const readableCause = (cause: string): string =>
   cause
+    // `blockUnsolved` continues its sentence with one that begins with a capital.
     .replace(/(?<=answers failed because )The(?:re)? /u, (word) => word.toLowerCase())
+    // `handleRedFinalCi` lists the failed checks, which the lines below it name again.
     .replace(/(?<=CI is red on #\d+ at \w+: ).*\n/u, "")
+    // `failedCheckText` writes "lint: failure ...", which becomes "lint failed: ...".
     .replace(/(?<=\S): failure (?=\S)/gu, " failed: ");
 
 /** A blocked unit's words and ask; null where the usual ones say enough. */

@@ -1,6 +1,6 @@
 // Amendments: units whose commit goes straight onto the branch of the final pull request.
 import { codePathsOf, emptyLists, highestIdNumber, type Unit } from "../../brief/brief.ts";
-import { ciLogsOf, type Check } from "../../ci/ci-passed-or-failed.ts";
+import { ciLogsOf, failedCheckText, type Check } from "../../ci/ci-passed-or-failed.ts";
 import { shortSha, type Sha } from "../../kernel.ts";
 import {
   finalNumberOf,
@@ -135,20 +135,18 @@ export function amendmentUnitOf(
 export function handleRedFinalCi(run: Run, because: string, failed: readonly Check[]): Run {
   const { head, foreign } = run.branch;
   const place = `#${finalNumberOf(run) ?? ""} at ${shortSha(head ?? "")}`;
+  // `readableCause` matches these words.
   const problem = { kind: "ci", because: `CI is red on ${place}: ${because}` } as const;
   const red = withCiHistory(run, { failed });
   if (foreign[0] === head) return haltForProblem(red, problem);
   return startAmendment(red, {
     title: "Fix the failing checks",
     asks: "The change for the issue is made, but CI fails on it. Fix the cause, and nothing else.",
-    evidence: [problem.because, ...failed.map(tailOf)].join("\n"),
+    evidence: [problem.because, ...failed.map(failedCheckText)].join("\n"),
     ciLog: ciLogsOf(failed),
     problem,
   });
 }
-
-const tailOf = ({ name, conclusion, summary }: Check): string =>
-  `${name}: ${conclusion ?? ""} ${summary.slice(-600)}`;
 
 function withProblem(run: Run, problem: Omit<FinalProblem, "head">): Run {
   const { head } = run.branch;
