@@ -54,7 +54,7 @@ export function reviewer(
     const hasBase = head !== null && ancestry(github, head).some(({ sha }) => sha === base);
     // Quorum does not update what is approved, and tries each head of the base only once.
     const isTried = runs.some(
-      (run) => run.branch.head === head && run.final.ready?.updates?.base === base,
+      (run) => run.branch.head === head && run.final.ready?.pastUpdates?.base === base,
     );
     const isCurrent = hasBase || isTried || approvedBy.length > 0;
     return isCurrent && head !== null && github.ci.get(head)?.green === true;

@@ -1,4 +1,12 @@
-// How events about the final pull request change a run that follows it.
+// How events about the final pull request change a run that follows it. Four fields say where it
+// stands:
+// - `final.stage` is what people were given: a `draft`, then perhaps an `offered` part of a halted
+//   backlog, then the `proposed` whole, and at last `merged`.
+// - `final.ready` exists once it is proposed, and holds the verified head, the updates from the
+//   base branch and the approvals. Before that, `withReadyFinal` does nothing.
+// - `final.polled` says when it was read, and whether it is closed. `at: 0` asks for a poll now.
+// - `run.phase` is what Quorum does: `closing` while it prepares the proposal, then `review`. A
+//   stop or a block keeps that phase in `resume`, and takes back neither `stage` nor `ready`.
 import {
   clearProblem,
   haltForProblem,
@@ -23,13 +31,14 @@ import { continueRun } from "../run/approve-stop-retry.ts";
 import { blockRun } from "../run/block.ts";
 import type { Event, EventOf } from "../run/event.ts";
 import { withSilentCi } from "../run/poll-and-status-intervals.ts";
-import { isOver, withBranchHead, withForeignHead, type Run } from "../run/state.ts";
+import { isOver, withBranchHead, withCiHistory, withForeignHead, type Run } from "../run/state.ts";
 import { markStatusStale, withUnit } from "../run/unit/plan.ts";
 import type { Conflict, FinalPullEvent, FinalReading } from "./events.ts";
 import { markFinalReady, pollFinalNow, resetFinalAttempts } from "./ready-for-review.ts";
 import { finalStandingOf } from "./record.ts";
 import {
   amendedMergeOf,
+  baseReadingOf,
   finalCiOf,
   finalNumberOf,
   isFinalClosed,
@@ -77,7 +86,7 @@ export function markFinalOpened(run: Run, event: EventOf<"finalOpened">): Run {
 export function recordBranchPoll(run: Run, event: EventOf<"branchPolled">): Run {
   const { at, head, ci, because, approvedBy, approvedAt, changesRequestedBy } = event;
   const seen = withCi(run, head, event, at, { approvedBy, approvedAt, changesRequestedBy });
-  // Of an offer, its gate tells.
+  // An offer's gate shows its CI. That neither amends nor blocks a run that has issues left.
   if (isFinalOffered(run) && run.phase.kind !== "closing") return seen;
   if (run.started.follows && (head !== run.branch.head || run.phase.kind === "units")) return run;
   const place = `the run branch at ${shortSha(head)}`;
@@ -145,17 +154,8 @@ function applyReading(before: Run, found: FinalReading, at: Instant): Run {
   };
   const compared = withReadyFinal(moved, { base: reading, approvedBy, approvedAt, ...requests });
   const read = found.ci ? withCi(compared, head, found.ci, at) : compared;
-  const isNews =
-    finalStandingOf(read) !== finalStandingOf(before) ||
-    base.stack !== known?.stack ||
-    base.isEmpty !== known?.isEmpty ||
-    base.queue?.refusal !== known?.queue?.refusal ||
-    base.blocksMerge !== (known?.blocksMerge ?? false) ||
-    base.commits.length !== (known?.commits.length ?? 0) ||
-    (read.final.ci?.excused && read.final.ci.because) !==
-      (before.final.ci?.excused && before.final.ci.because) ||
-    read.final.ci?.left !== before.final.ci?.left ||
-    read.final.ci?.unapproved?.length !== before.final.ci?.unapproved?.length;
+  const shown = shownInStatus(before);
+  const isNews = shownInStatus(read).some((part, i) => part !== shown[i]);
   const run = isNews ? markStatusStale(read) : read;
   if (run.phase.kind === "review" && found.ci?.ci === "red") {
     return handleRedFinalCi(run, found.ci.because, found.ci.failed);
@@ -166,28 +166,47 @@ function applyReading(before: Run, found: FinalReading, at: Instant): Run {
   });
 }
 
+/**
+ * The parts of a reading that the status comment shows; a change in one has the comment edited.
+ * When a report begins to show another part, add it here. They are compared with `!==`.
+ */
+function shownInStatus(run: Run): readonly unknown[] {
+  const [base, { ci }] = [baseReadingOf(run), run.final];
+  return [
+    finalStandingOf(run),
+    base?.stack,
+    base?.isEmpty,
+    base?.queue?.refusal,
+    base?.blocksMerge ?? false,
+    base?.commits.length ?? 0,
+    ci?.excused && ci.because,
+    ci?.left,
+    ci?.unapproved?.length,
+  ];
+}
+
 function withCi(run: Run, head: Sha, ci: CiReading, at: Instant, reviews?: Reviews): Run {
   const last = run.final.ci?.head === head ? run.final.ci : null;
   // The time that CI may take begins when a person has let it start, or has run it again.
   const since = last?.ci === "pending" && !awaitsStart(last) ? last.since : at;
   const reading = { at, since, head, ...readingOf(ci), ...reviews };
+  const noted = withFinal(withSilentCi(run, ci), { ci: reading });
   // What passed on the units no longer speaks for a head whose own check has failed.
   const hasFailed = ci.excused ?? hasUnreadFailure(ci);
-  const noted = withSilentCi(run, { ...ci, ...(hasFailed && { setsAside: true }) });
-  const after = withFinal(noted, { ci: reading });
+  const after = hasFailed ? withCiHistory(noted, { needsFinalCi: true }) : noted;
   const isFixed = run.final.problem?.kind === "ci" && ci.ci === "green";
   return isFixed ? clearProblem(after, "CI passed when it ran again") : after;
 }
+
+/** Approvals and an update in progress are for one head, so any push ends them, whoever made it. */
+const resetByPush = { update: null, approvedBy: [] } as const;
 
 /** Somebody else's commits are kept: they are verified, and later work builds on them. */
 export function acceptPushToFinal(run: Run, head: Sha, at: Instant): Run {
   if (head === run.branch.head) return run;
   const branch = withForeignHead(run.branch, head);
   const moved = withFinal({ ...run, branch }, { polled: { at: 0, since: at } });
-  const after = clearProblem(
-    withReadyFinal(moved, { update: null, approvedBy: [] }),
-    "a person pushed",
-  );
+  const after = clearProblem(withReadyFinal(moved, resetByPush), "a person pushed");
   return markStatusStale(resetFinalAttempts(after));
 }
 
@@ -200,11 +219,12 @@ export function acceptSameChange(before: Run, head: Sha, at: Instant, hasSameFil
     { polled: { at: 0, since: at }, problem: problem && { ...problem, head } },
   );
   const verified = holds && { verified: { ...ready.verified, head } };
-  const run = withReadyFinal(moved, { update: null, approvedBy: [], ...verified });
+  const run = withReadyFinal(moved, { ...resetByPush, ...verified });
   const stays = hasSameFiles && problem?.kind !== "ci";
   return markStatusStale(stays ? run : clearProblem(run, "a person pushed"));
 }
 
+/** Quorum has pushed an amendment's commit or, where `unit` is null, an update from the base. */
 function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run {
   if (head === before.branch.head && unit !== null) {
     const cleared = withFinal(before, { problem: undefined, ci: null, unchangedAt: head });
@@ -212,16 +232,16 @@ function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run
   }
   const { ready } = before.final;
   const merge = unit === null ? ready?.update : amendedMergeOf(before);
-  const times = (ready?.updates?.times ?? 0) + 1;
-  const updates = merge ? { times, at, base: merge.base } : (ready?.updates ?? null);
-  // An amendment is only compared with the head before it, which may be a person's and failing.
+  // A merge of the base is verified as a whole. An amendment is only compared with the head before
+  // it, which may be a person's and failing, so it counts as verified only if that head did.
   const known = ready?.verified;
-  const isWhole = !!merge || !known || (known.head === before.branch.head && !known.doubt);
-  const verified = isWhole ? { head } : known;
+  const isVerified = !!merge || !known || (known.head === before.branch.head && !known.doubt);
+  const verified = isVerified ? { head } : known;
   const [by = [], approved] = [ready?.approvedBy, before.branch.head];
   const voided = by.length > 0 && approved && { voided: { by, head: approved } };
-  const change = { verified, update: null, updates, approvedBy: [], ...voided, wroteAt: at };
-  const pushed = withReadyFinal({ ...before, branch: withBranchHead(before.branch, head) }, change);
+  const moved = { ...before, branch: withBranchHead(before.branch, head) };
+  const counted = merge ? countUpdate(moved, at, merge.base) : moved;
+  const pushed = withReadyFinal(counted, { ...resetByPush, verified, ...voided, wroteAt: at });
   const run = markStatusStale(
     withFinal(pushed, { problem: undefined, ...(ready && { polled: { at: 0, since: at } }) }),
   );
@@ -230,6 +250,12 @@ function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run
     markUnitMerged(state, { head, commit: head }, before.branch.head ?? undefined),
   );
   return settleAmendment(ended, unit, head);
+}
+
+/** Records an update that was pushed or given up, which delays the next one (see `updateAt`). */
+function countUpdate(run: Run, at: Instant, base: Sha): Run {
+  const times = (run.final.ready?.pastUpdates?.times ?? 0) + 1;
+  return withReadyFinal(run, { pastUpdates: { times, at, base } });
 }
 
 // What follows from verifying an update, or a person's push.
@@ -257,10 +283,9 @@ function applyVerification(run: Run, event: VerifiedEvent): Run {
   const inspecting = related && inspectMerge(run, merges, { of: "merge", head, related });
   if (inspecting) return inspecting;
   if (verdict === "passed") return withReadyFinal(run, { update: { ...merges, isVerified: true } });
-  // This head of the base is not tried again. If its own tests are broken, a fix will move it soon.
-  const updates = { times: (ready.updates?.times ?? 0) + 1, at, base };
-  if (verdict === "inconclusive") return withReadyFinal(run, { update: null, updates });
   const ended = withReadyFinal(run, { update: null });
+  // This head of the base is not tried again. If its own tests are broken, a fix will move it soon.
+  if (verdict === "inconclusive") return countUpdate(ended, at, base);
   return handleFailedUpdate(ended, merges, event);
 }
 
@@ -270,10 +295,8 @@ function giveUpUpdate(run: Run, { at, head, base }: EventOf<"updateRefused">): R
   const { ready } = run.final;
   if (!ready || head !== branch.head) return run;
   const ended = withReadyFinal(run, { update: null });
-  if (ready.update && !ready.base?.blocksMerge && !fixesCi(run)) {
-    const updates = { times: (ready.updates?.times ?? 0) + 1, at, base };
-    return withReadyFinal(ended, { updates });
-  }
+  if (ready.update && !ready.base?.blocksMerge && !fixesCi(run))
+    return countUpdate(ended, at, base);
   const because =
     `#${finalNumberOf(run) ?? ""} needs ${started.base.branch} merged into it, ` +
     "but GitHub does not let Quorum push the workflow files that changed there";

@@ -35,7 +35,7 @@ export function markFinalReady(run: Run): Run {
     verified: { head: hasUngatedWork({ ...run, branch }) ? run.started.base.head : head },
     base: null,
     update: null,
-    updates: null,
+    pastUpdates: null,
     approvedBy,
     ...(changesRequestedBy.length > 0 && { changesRequestedBy }),
     gate: null,
@@ -81,7 +81,7 @@ export const pollFinalNow = (run: Run, since: Instant): Run =>
 /** A person has acted, so attempts and updates are counted from here. */
 export function resetFinalAttempts(run: Run): Run {
   const { amendments } = run.final;
-  const reset = withReadyFinal(run, { updates: null });
+  const reset = withReadyFinal(run, { pastUpdates: null });
   return amendments ? withFinal(reset, { amendments: { ...amendments, attempts: 0 } }) : reset;
 }
 

@@ -204,7 +204,7 @@ export const pushedAmendments = (run: Run): readonly { unit: number; commit: Sha
 function restsOnUnits(run: Run): boolean {
   const isAmended = pushedAmendments(run).length > 0;
   const hasUnitCi = ciRouteOf(run) !== "final";
-  if (run.ci.hasSetAside || (isAmended && hasUnitCi)) return false;
+  if (run.ci.needsFinalCi || (isAmended && hasUnitCi)) return false;
   if (run.started.follows && hasUngatedWork(run)) return false;
   return run.final.ready ? keepsFirstGate(run) : hasUnitCi && run.merged >= plannedUnitCount(run);
 }

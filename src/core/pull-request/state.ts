@@ -106,7 +106,7 @@ interface ReadyFinal {
   /** The merge of the base branch that is in progress. */
   readonly update: (BaseMerge & { readonly isVerified: boolean }) | null;
   /** Updates since a person last acted, and the latest of them. */
-  readonly updates: { readonly times: number; readonly at: Instant; readonly base: Sha } | null;
+  readonly pastUpdates: { readonly times: number; readonly at: Instant; readonly base: Sha } | null;
   readonly approvedBy: readonly string[];
   readonly approvedAt?: Instant | undefined;
   /** When a person last stopped the run. */

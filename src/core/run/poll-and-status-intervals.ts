@@ -29,7 +29,7 @@ export function nextPollAt(
 export const withSilentCi = (run: Run, { silent = [], setsAside }: CiReading): Run =>
   withCiHistory(run, {
     silent: [...new Set([...run.ci.silent, ...silent])],
-    ...(setsAside && { hasSetAside: true }),
+    ...(setsAside && { needsFinalCi: true }),
   });
 
 // The status comment. An edit for each step would use up the installation's writes.

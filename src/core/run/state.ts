@@ -267,8 +267,8 @@ interface CiHistory {
   readonly failed: readonly Check[];
   /** CI systems that did not report in time, so that later commits do not wait for them. */
   readonly silent: readonly string[];
-  /** A check failed through no fault of the change, so the final gate reads its own CI. */
-  readonly hasSetAside?: true;
+  /** A check was set aside, or failed on the final pull request, whose gate then reads its CI. */
+  readonly needsFinalCi?: true;
   /** The names of flagged code that a person has allowed to reach CI. */
   readonly approvedPushes?: readonly string[];
 }

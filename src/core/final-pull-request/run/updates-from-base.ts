@@ -13,11 +13,11 @@ const [gapPolls, gapLooksMax] = [30, 720];
 export function updateAt(run: Run): Instant {
   const [{ started }, { ready }] = [run, run.final];
   if (!ready?.base || !isUpdateWanted(run)) return Infinity;
-  const { base, updates } = ready;
+  const { base, pastUpdates } = ready;
   const settled = settledAt(run);
-  if (base.blocksMerge || updates === null || fixesCi(run)) return settled;
-  const looks = Math.min(gapPolls * 2 ** (updates.times - 1), gapLooksMax);
-  return Math.max(settled, updates.at + looks * started.pace.pollMs);
+  if (base.blocksMerge || pastUpdates === null || fixesCi(run)) return settled;
+  const looks = Math.min(gapPolls * 2 ** (pastUpdates.times - 1), gapLooksMax);
+  return Math.max(settled, pastUpdates.at + looks * started.pace.pollMs);
 }
 
 /** Whether the base branch is being merged in, or soon will be. */
@@ -34,7 +34,7 @@ function isUpdateWanted(run: Run): boolean {
   const { started, phase, branch } = run;
   const { ready } = run.final;
   if (!ready?.base || phase.kind !== "review" || ready.update) return false;
-  const { base, updates, verified, first, approvedBy } = ready;
+  const { base, pastUpdates, verified, first, approvedBy } = ready;
   const setting = started.config.pulls?.update ?? "always";
   if (setting === "never" || started.rules?.own.linearHistory) return false;
   // A stack must stay linear, and the base of an upper member is work that nobody has approved.
@@ -45,7 +45,7 @@ function isUpdateWanted(run: Run): boolean {
   if (base.stray) return false;
   if (base.head !== branch.head || verified.head !== branch.head) return false;
   if (base.common === base.base || base.common === base.head) return false;
-  if (updates?.base === base.base) return false;
+  if (pastUpdates?.base === base.base) return false;
   if (fixesCi(run)) return true;
   // On a busy base, CI would never get to its end.
   if (branch.head !== first && isCiRunning(run) && !excuseOf(run)) return false;
