@@ -1,9 +1,8 @@
 // The engine's loop: folds the journal, starts the actions that are due and appends their events.
-import { postsGate } from "../core/pull-request/next.ts";
 import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import { evolve } from "../core/run/evolve.ts";
-import { journalKey } from "../core/run/failed-action-retries.ts";
+import { mayStateBeWrong } from "../core/run/failed-action-retries.ts";
 import type { RunId } from "../core/run/names.ts";
 import { allDueActions } from "../core/run/next.ts";
 import {
@@ -34,8 +33,10 @@ import {
   awaitsStop,
   concernsParent,
   markDirty,
+  markWoken,
   mustRaiseFormat,
   LoadedRun,
+  noteHandover,
   requestChildPoll,
   requestChildPolls,
   takeDueActions,
@@ -54,6 +55,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const ports: Ports = { days: memoryDays(), ...given, clock, journal: recovery.journal };
   const runs = new Map<RunId, LoadedRun>();
   const find = (id: RunId) => runs.get(id);
+  /** Runs whose previous owner has no write under way, until they are loaded. */
   const adopted = new Set<RunId>();
   const folds = openFolds(ports.journal, (id) => dormant.find(id) !== undefined);
   let stopping = false;
@@ -110,9 +112,9 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     queueMicrotask(() => drain(parent));
   }
 
-  /** @returns whether a poll may have become due. */
-  function hear(loaded: LoadedRun, news: GitHubNews | undefined): boolean {
-    if (!news) loaded.woken = loaded.allDirty = true;
+  /** Without news, it asks for all polls. @returns whether a poll may have become due. */
+  function requestPolls(loaded: LoadedRun, news: GitHubNews | undefined): boolean {
+    if (!news) markWoken(loaded);
     return !news || schedulePolls(loaded, news, clock.now());
   }
 
@@ -120,11 +122,11 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const isWanted = (issue: number): boolean => (scope?.issue ?? issue) === issue;
     for (const loaded of loadedIn(scope?.repositoryId)) {
       if (!isWanted(loaded.run.started.issue.number)) continue;
-      haltOnBug(loaded, () => hear(loaded, news) && launchDue(loaded));
+      haltOnBug(loaded, () => requestPolls(loaded, news) && launchDue(loaded));
     }
     for (const { id, issue, subjects } of dormant.list(scope?.repositoryId)) {
       if (!isWanted(issue) || (news && !isNewsAbout(subjects, news))) continue;
-      dormant.wake(id, (loaded) => hear(loaded, news));
+      dormant.wake(id, (loaded) => requestPolls(loaded, news));
     }
   }
 
@@ -140,7 +142,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     } catch (error) {
       const event = failureEvent(loaded.run, null, error, clock.now(), log);
       try {
-        if (!loaded.run.retries.has(journalKey)) {
+        // One such bug on record has halted the run already.
+        if (!mayStateBeWrong(loaded.run)) {
           const events = append(loaded, [event]);
           if (events === null) return;
           for (const one of events) apply(loaded, one);
@@ -149,6 +152,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
         }
         launchDue(loaded);
       } catch {
+        // The run cannot even be halted. `failureEvent` has logged the first bug, and the journal
+        // keeps the run for a later load.
         unload(loaded);
       }
     }
@@ -156,14 +161,16 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   function append(loaded: LoadedRun, events: readonly Event[]): readonly Event[] | null {
     const id = loaded.run.started.run;
-    const [{ raising = [] }, at] = [loaded, events[0]?.at ?? clock.now()];
-    // Older releases stop reading at this event, so it precedes all others.
-    const stored = loaded.raising ? [raiseFormat(at), ...events] : events;
+    const at = events[0]?.at ?? clock.now();
+    // A journal of an older format first gets `formatRaised`, where older releases stop reading.
+    // What is returned for the state is what a later fold makes of that event: `loaded.raising`.
+    const toStore = loaded.raising ? [raiseFormat(at), ...events] : events;
+    const converted = (loaded.raising ?? []).map((event) => Object.assign({}, event, { at }));
     try {
-      const version = ports.journal.append(id, loaded.version, stored);
+      const version = ports.journal.append(id, loaded.version, toStore);
       if (version.ok) {
         [loaded.version, loaded.raising] = [version.value, undefined];
-        return [...raising.map((event) => Object.assign({}, event, { at })), ...events];
+        return [...converted, ...events];
       }
       log.warn({ run: id }, "another process owns this run now; it is left alone");
       unload(loaded);
@@ -246,6 +253,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       if (action.kind === "sample") slots.release(loaded);
       if (runs.get(loaded.run.started.run) !== loaded) return;
       for (const event of events) note(loaded, event);
+      // Without an event nothing drains, so a timer looks for what is due. Its delay keeps an
+      // action that is due again at once, such as a held one, from blocking the event loop.
       if (events.length === 0 && !stopping) setTimer(loaded, clock.now() + 1);
     }
   }
@@ -267,26 +276,22 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     return run === null || because !== null ? null : { ...folded, run };
   }
 
-  /** Loads the run from the journal if needed; the outcomes of its earlier actions are unknown. */
   function loadRun(id: RunId): LoadedRun | null {
     const known = runs.get(id);
     if (known) return known;
     const folded = foldOpen(id);
-    const slept = dormant.remove(id);
+    const asDormant = dormant.remove(id);
     if (!folded) return null;
     clock.notBefore(folded.run.at);
     const loaded = new LoadedRun(folded.run, folded.version, conversationsOf(id));
     loaded.raising = folded.raising;
-    const resumedAt = slept ? slept.resumedAt : clock.now();
+    // A run that this process has itself made dormant had no other owner since, so this is null.
+    const takenOverAt = asDormant ? asDormant.resumedAt : clock.now();
     const isAdopted = adopted.delete(id);
     if (isAdopted) requestChildPolls(loaded);
     runs.set(id, loaded);
-    haltOnBug(loaded, () => {
-      // The previous owner may have posted a gate that it could not record any more.
-      const isUnsure = !isAdopted || allDueActions(loaded.run).some(postsGate);
-      if (isUnsure && resumedAt !== null) loaded.noted.push({ kind: "resumed", at: resumedAt });
-    });
-    for (const then of slept?.waiting ?? []) haltOnBug(loaded, () => then(loaded));
+    if (takenOverAt !== null) haltOnBug(loaded, () => noteHandover(loaded, takenOverAt, isAdopted));
+    for (const then of asDormant?.waiting ?? []) haltOnBug(loaded, () => then(loaded));
     return loaded;
   }
 
@@ -295,9 +300,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   function unreadable(id: RunId): string | null {
-    // After a bug, the loaded state may lack an event that the journal has.
-    const isSound = runs.get(id)?.run.retries.has(journalKey) === false;
-    return isSound ? null : folds.read(id).unreadable;
+    const run = runs.get(id)?.run;
+    return run && !mayStateBeWrong(run) ? null : folds.read(id).unreadable;
   }
 
   function resumeRun(id: RunId): void {

@@ -9,7 +9,7 @@ import { actions, isDeliveryKey, keyOf, type Action, type TimedAction } from "./
 import { bestEarlyAnswer, bestEarlySolution, bestResultOf } from "./best-result.ts";
 import { isStarved } from "./child-runs.ts";
 import type { DeliveredPart, DeliveryEvent, EarlySolution, Event } from "./event.ts";
-import { journalKey } from "./failed-action-retries.ts";
+import { mayStateBeWrong } from "./failed-action-retries.ts";
 import type { BestResult } from "./result-evidence.ts";
 import { hasMergedWork, type Delivery, type Run } from "./state.ts";
 import { countElection } from "./unit/count.ts";
@@ -123,7 +123,7 @@ function isReplaced(run: Run, { merged, parts }: Delivery): boolean {
 function dueDeliveryAction(run: Run): Action | null {
   const { delivery: draft, phase } = run;
   if (draft?.standing === "left") return null;
-  if (run.retries.has(journalKey)) return null;
+  if (mayStateBeWrong(run)) return null;
   if (phase.kind === "stopped" && phase.closing) return null;
   if (draft?.standing === "pushed") return { kind: "proposeResult" };
   const wanted = isHalted(run) ? deliverableOf(run) : null;

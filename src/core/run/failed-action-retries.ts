@@ -26,6 +26,9 @@ export const accessKey = "access";
 /** The key under which a bug outside any action is recorded. The state may then be wrong. */
 export const journalKey = "its journal";
 
+/** Whether such a bug is on record, so that the state may lack an event that the journal has. */
+export const mayStateBeWrong = (run: Run): boolean => run.retries.has(journalKey);
+
 /** The run after an action failed; it waits for a person after ten in a row, or at once. */
 export function recordActionFailure(run: Run, event: EventOf<"actionFailed">): Run {
   const known = run.retries.get(event.key);

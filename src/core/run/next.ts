@@ -10,7 +10,7 @@ import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
 import { deliveryActions, isDelivering } from "./delivery.ts";
 import { earlySolutionActions } from "./early-solutions.ts";
-import { heldUntil, journalKey } from "./failed-action-retries.ts";
+import { heldUntil, mayStateBeWrong } from "./failed-action-retries.ts";
 import { statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
 import type { Run } from "./state.ts";
 import { countBrief } from "./unit/count.ts";
@@ -26,7 +26,7 @@ export function allDueActions(run: Run): readonly DueAction[] {
 
 /** The actions of one place. */
 export function dueActionsIn(run: Run, place: RunPlace): readonly DueAction[] {
-  if (run.retries.has(journalKey)) return place === "run" ? onlyStatus(run) : [];
+  if (mayStateBeWrong(run)) return place === "run" ? onlyStatus(run) : [];
   const timed =
     place === "run"
       ? runActions(run)

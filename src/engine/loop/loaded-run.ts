@@ -1,6 +1,7 @@
 // A run that this process has loaded: its state, which of its actions are due, and how those in
 // progress are aborted.
 import type { Instant } from "../../core/kernel.ts";
+import { postsGate } from "../../core/pull-request/next.ts";
 import type { Step } from "../../core/report/activity.ts";
 import { headlineOf } from "../../core/report/headline.ts";
 import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
@@ -72,9 +73,15 @@ export function addPromised(loaded: LoadedRun, unit: number | null, more: SpendS
   else loaded.promisedOf.set(unit, sum);
 }
 
+/** Makes all polls and all refused actions due at the next `takeDueActions`. */
+export function markWoken(loaded: LoadedRun): void {
+  loaded.woken = true;
+  loaded.allDirty = true;
+}
+
 /**
  * The actions that are due and not running, and when the next one will be. A requested poll is due
- * when it was asked for, but not before its retry.
+ * when it was asked for, but not before its retry. It uses up `woken`, `allDirty` and `dirty`.
  */
 export function takeDueActions(loaded: LoadedRun, now: Instant) {
   const { run, woken } = loaded;
@@ -154,6 +161,16 @@ export function concernsParent(event: Event, before: Run, after: Run): boolean {
   if (takesTurns && headlineOf(before).state !== headlineOf(after).state) return true;
   const blocked = (run: Run) => blockedUnits(run).length;
   return event.kind === "childSeen" || blocked(before) !== blocked(after);
+}
+
+/**
+ * A run's previous owner may have left writes under way. The event `resumed` therefore holds new
+ * writes for a quiet time, and has the gates that are due posted again.
+ * @param isAdopted no write is under way, but a gate may have been posted and not recorded.
+ */
+export function noteHandover(loaded: LoadedRun, at: Instant, isAdopted: boolean): void {
+  if (isAdopted && !allDueActions(loaded.run).some(postsGate)) return;
+  loaded.noted.push({ kind: "resumed", at });
 }
 
 /** A child may have changed while its parent was not loaded. */
