@@ -9,7 +9,10 @@ import { namesWith, readableLines } from "./usable-test-command.ts";
 
 /** What the base's own tests say before a change: their statuses, and which are flaky. */
 export interface Baseline extends TestReport {
-  /** Tests whose result varies without the change, or with the load; they are not in `tests`. */
+  /**
+   * Tests that decide nothing, and are not in `tests`: their result varied between runs of the
+   * base, or `withTestsSetAside` has added them, as for one that fails only under load.
+   */
   readonly flaky: readonly string[];
   /** The exit code of the first run, if known. */
   readonly code?: number | null;
@@ -74,8 +77,9 @@ export function retiredIn(
   const absent = [...base.tests.keys()].filter((name) => !after.tests.has(name));
   const fresh = [...after.tests].filter(([name, is]) => !base.tests.has(name) && is !== "skipped");
   const arrived = Map.groupBy(fresh, ([name]) => withoutFile(name));
-  const moved = (name: string): boolean => arrived.get(withoutFile(name))?.pop() !== undefined;
-  return absent.filter((name) => isOutdated(name, outdated) || grown(name) || moved(name));
+  // Each arrival is used up, so one new test cannot excuse two absent ones of the same name.
+  const takeArrival = (name: string) => arrived.get(withoutFile(name))?.pop() !== undefined;
+  return absent.filter((name) => isOutdated(name, outdated) || grown(name) || takeArrival(name));
 }
 
 /** The passing tests that differ from these absent ones only in numbers, such as the time. */

@@ -25,7 +25,7 @@ import { gateCheckId, gateName, type RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { CheckDraft } from "../ports.ts";
 import type { ActionContext, GitHubContext, Performer } from "./context.ts";
-import { pullDraft, readPartRun } from "./pull-request.ts";
+import { pullDraft, readBacklogChild } from "./pull-request.ts";
 
 /** Posts the gate of a unit's pull request. */
 export const postGate: Performer<"postGate"> = async ({ unit, head, conclusion }, context) => {
@@ -44,7 +44,8 @@ export const postGate: Performer<"postGate"> = async ({ unit, head, conclusion }
 /** Posts the gate of the final pull request once that is ready. `openFinal` posts a draft's. */
 export const gateFinal: Performer<"gateFinal"> = async ({ pull, gate }, context) => {
   const { run, github, now } = context;
-  // `draft: true` leaves the pull request as it is: if a person has made it a draft, it stays one.
+  // `describe` never makes a draft, and with `draft: true` it ends none either. So the pull request
+  // stays ready, or stays a draft if a person has made it one.
   if (isDescriptionOutdated(run, gate))
     await github.describe(pull, { ...(await pullDraft(context, "final")), draft: true });
   await showVerdict(context, "final", gate.head);
@@ -91,7 +92,7 @@ async function evidenceOf(context: ActionContext, place: PullPlace): Promise<str
   }
   if (!run.units[place]?.child) return fullEvidence(run, place);
   // A child run of several units writes its evidence itself, into the same check (see `addressOf`).
-  const child = await readPartRun(context, place);
+  const child = await readBacklogChild(context, place);
   return child && isSingle(child) ? fullEvidence(child, 0) : null;
 }
 

@@ -89,7 +89,10 @@ async function parentsOf({ branch, manual }: UnitState, onto: Sha, { github }: G
 }
 
 /** The run of an issue of a backlog, which alone can describe its work; null for any other unit. */
-export async function readPartRun({ run, runs }: ActionContext, unit: number): Promise<Run | null> {
+export async function readBacklogChild(
+  { run, runs }: ActionContext,
+  unit: number,
+): Promise<Run | null> {
   const id = run.started.backlog && run.units[unit]?.child?.run;
   return id ? await retryUntilLoaded(() => runs.read(id)) : null;
 }
@@ -109,7 +112,7 @@ export async function pullDraft(
     const draft = !mustBeReady && (isEarly || isDraftTarget(run, base));
     return { ...(isSingle(run) ? unitPull(run, 0) : finalPull(run, isEarly)), head, base, draft };
   }
-  const part = await readPartRun(context, place);
+  const part = await readBacklogChild(context, place);
   const made = run.units[place]?.child?.view?.head ?? null;
   const child = part && (await withMissingWork(made, { ...context, run: part }));
   const ofChild = child && (isSingle(child) ? unitPull(child, 0) : finalPull(child));

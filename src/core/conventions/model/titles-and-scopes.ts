@@ -29,7 +29,10 @@ const titles = z.object({
   types: words,
   /** The known scopes or areas, the most frequent first. */
   scopes: words,
-  /** `listed`: only known scopes are valid. `always`: a title needs one. */
+  /**
+   * What a title gets if none of `scopes` fits. With `known` (a habit) and `listed` (a linter's
+   * rule) it gets no scope. With `always` it gets the name of a folder or file.
+   */
   scoping: z.enum(["known", "listed", "always"]),
   capitalized: z.boolean(),
   /** commitlint refuses any capital at the start, even that of a name. */
@@ -44,8 +47,9 @@ const changelog = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("unreleased"), path }),
 ]);
 
-/** How a title names its issue: as its scope, at its end, or else at its start. */
-const issueMarks = ["(#N)", " (#N)", "[#N] ", "#N: ", "#N ", "gh-N: ", "GH-N: "] as const;
+const marksAtStart = ["[#N] ", "#N: ", "#N ", "gh-N: ", "GH-N: "] as const;
+/** How a title names its issue: as its scope, at its end, or at its start. */
+const issueMarks = ["(#N)", " (#N)", ...marksAtStart] as const;
 type IssueMark = (typeof issueMarks)[number];
 
 /** An absent field asks for nothing. */
@@ -147,7 +151,7 @@ export function titleFormOf(
 /** A number at the end does not count: GitHub puts that of the pull request there. */
 function issueMarkOf(title: string): IssueMark | undefined {
   if (/^\w+\(#\d+\)!?:/u.test(title)) return "(#N)";
-  return issueMarks.slice(2).find((mark) => title.replace(/\d+/u, "N").startsWith(mark));
+  return marksAtStart.find((mark) => title.replace(/\d+/u, "N").startsWith(mark));
 }
 
 /** The way in which most recent commits name their issue, if they do. */
