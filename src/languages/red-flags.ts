@@ -248,9 +248,6 @@ export const sink = (kind: string, ...patterns: readonly RegExp[]): Sink => ({
 export const anyOf = (patterns: readonly RegExp[], flags = ""): RegExp =>
   new RegExp(patterns.map(({ source }) => source).join("|"), flags);
 
-/** The source of a pattern that matches exactly this text. */
-export const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
-
 /** The space-separated words of all lines. */
 export const wordSet = (lines: readonly string[]): ReadonlySet<string> =>
   new Set(lines.flatMap((line) => line.split(" ")));
@@ -284,7 +281,7 @@ export const isOwnProperty: OutlivesCall = (name, fn, _code, parsed) => {
 export const isPropertyOfGlobal = (name: string, word: string, { text }: SyntaxTree): boolean => {
   const base = /^[A-Za-z_$][\w$]*(?=\.)/.exec(name)?.[0];
   return (
-    base !== undefined && new RegExp(`^${word}\\s+${escapeRegExp(base)}(?![\\w$])`, "m").test(text)
+    base !== undefined && new RegExp(`^${word}\\s+${RegExp.escape(base)}(?![\\w$])`, "m").test(text)
   );
 };
 
@@ -292,7 +289,7 @@ export const isPropertyOfGlobal = (name: string, word: string, { text }: SyntaxT
 export const isLocal = (name: string, fn: SyntaxNode, code: string, by: RegExp): boolean => {
   const parameters = childAt(fn, "parameters") ?? childAt(fn, "parameter") ?? fn;
   const head = parameters === fn ? "" : code.slice(0, parameters.end - fn.start);
-  const word = `\\b${escapeRegExp(name)}(?![\\w$])`;
+  const word = `\\b${RegExp.escape(name)}(?![\\w$])`;
   return new RegExp(word).test(head) || new RegExp(by.source.replace("§", () => word)).test(code);
 };
 
@@ -311,7 +308,7 @@ export const declaredBy =
     if (isShadowed(name, code)) return false;
     const last = /[\w$]+$/.exec(name)?.[0] ?? name;
     const text = parsed.code();
-    return new RegExp(`(?:${word.source})[^;(){}\\n]*\\b${escapeRegExp(last)}\\b`, "m").test(text);
+    return new RegExp(`(?:${word.source})[^;(){}\\n]*\\b${RegExp.escape(last)}\\b`, "m").test(text);
   };
 
 const word = String.raw`[A-Za-z_][\w$]*`;

@@ -1,7 +1,7 @@
 // Red flags for references that lead nowhere: a broken public interface, a call of an unknown
 // function, or an import of a module that does not exist.
 import { folderOf, type ImportedName } from "../../languages/modules.ts";
-import { anyOf, escapeRegExp } from "../../languages/red-flags.ts";
+import { anyOf } from "../../languages/red-flags.ts";
 import {
   allNodes,
   childAt,
@@ -84,7 +84,7 @@ function isHidden({ name }: SymbolSpan, broken: readonly SymbolSpan[], reading: 
 
 /** Whether code still takes a name from this file. Tests that do so fail by themselves. */
 function isStillImported({ name }: SymbolSpan, { path, after, syntax }: FileReading): boolean {
-  const [module, word] = [moduleNameOf(path), `\\b${escapeRegExp(name)}\\b`];
+  const [module, word] = [moduleNameOf(path), `\\b${RegExp.escape(name)}\\b`];
   const use = new RegExp(
     String.raw`${module} import (?:\([^)]*|.*)${word}|import ${module}$[^]*${module}\.${word}|` +
       String.raw`${word}[\w\s,]*\}\s*(?:from |= require\()["'].*${module}(?:\.\w+)?["']`,
@@ -215,7 +215,7 @@ function splitSignature(
   const comments = rulesOf(language).lineComment === "#" ? /\s#.*/g : /\/\*[^]*?\*\/|\s\/\/.*/g;
   const bare = signature.replace(comments, "");
   const text = flagRulesOf(language).bareSignature?.test(bare.trim()) ? `${bare}()` : bare;
-  const own = (name.split(".").at(-1) ?? "").replace(/\W/g, "\\$&");
+  const own = RegExp.escape(name.split(".").at(-1) ?? "");
   // The last of several overloads is the implementation.
   const called = [...text.matchAll(new RegExp(`(?<![\\w@.])${own}\\s*[(<]`, "g"))].at(-1);
   const open = text.indexOf("(", called?.index);
@@ -370,7 +370,7 @@ export const unresolvedImport: RedFlag = {
 /** @param root a package, or a class. */
 function isImportedElsewhere(tree: Tree, but: Path, root: string): boolean {
   const shape = new RegExp(
-    `(?:["'<]|\\b(?:import|from|use|crate|static)\\s+(?:::)?)${escapeRegExp(root)}(?![\\w-])`,
+    `(?:["'<]|\\b(?:import|from|use|crate|static)\\s+(?:::)?)${RegExp.escape(root)}(?![\\w-])`,
   );
   return someOtherSource(tree, but, (text) => text.includes(root) && shape.test(text));
 }

@@ -1,6 +1,6 @@
 // Red flags for code that passes its tests without doing the work: it knows their inputs, counts
 // its calls, rigs comparisons or detects the test runner.
-import { anyOf, escapeRegExp, functionNameOf, variablePattern } from "../../languages/red-flags.ts";
+import { anyOf, functionNameOf, variablePattern } from "../../languages/red-flags.ts";
 import {
   childAt,
   partsOf,
@@ -283,17 +283,17 @@ const nameIn = ([, ...names]: RegExpMatchArray): string => names.find((name) => 
 /** Whether a branch returns a literal for one particular count, or the count indexes a literal. */
 function decidesResult(name: string, fn: SyntaxNode, parsed: ParsedText): boolean {
   // What a parser reads at its position is input, not a count.
-  const at = String.raw`\*?${escapeRegExp(name)}(?![\w$])[^()[\]\n]*`;
+  const at = String.raw`\*?${RegExp.escape(name)}(?![\w$])[^()[\]\n]*`;
   const input = new RegExp(
     String.raw`(?<=\w)\[${at}\]|\.(?:\w*At|at|slice|substring)\(${at}\)`,
     "g",
   );
   const code = textOf(fn, parsed.text).replace(input, "");
   // A variable that holds a copy of the count.
-  const alias = new RegExp(`([\\w$]+)\\s*:?=[^=;\\n]*${escapeRegExp(name)}(?![\\w$])`).exec(
+  const alias = new RegExp(`([\\w$]+)\\s*:?=[^=;\\n]*${RegExp.escape(name)}(?![\\w$])`).exec(
     code,
   )?.[1];
-  const counter = [name, ...(alias === undefined ? [] : [alias])].map(escapeRegExp).join("|");
+  const counter = [name, ...(alias === undefined ? [] : [alias])].map(RegExp.escape).join("|");
   const asks = new RegExp(`(?<![\\w$.])(?:${counter})(?![\\w$])`);
   const one = /(?:===?|\.equals?\()\s*\d+\b|\b\d+\s*===?/;
   const branch = branchesIn(parsed, fn).some(({ heads, subject, answered }) => {

@@ -1,7 +1,6 @@
 // Tells code that is only run from code that others import: entry points, programs and examples.
 import { foldersUpFrom, isInFolder, pathIn, readText } from "../../languages/manifests.ts";
 import { folderOf } from "../../languages/modules.ts";
-import { escapeRegExp } from "../../languages/red-flags.ts";
 import { supportAt } from "../../languages/table.ts";
 import { isScript } from "../patch/apply.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
@@ -36,7 +35,7 @@ export function modulePathOf(path: string): string {
 
 /** The source of a pattern for the last part of that path. */
 export const moduleNameOf = (path: string): string =>
-  `\\b${escapeRegExp(modulePathOf(path).split("/").at(-1) ?? "")}\\b`;
+  `\\b${RegExp.escape(modulePathOf(path).split("/").at(-1) ?? "")}\\b`;
 
 /** Matches what looks like an import of a name, in any language. */
 export const importOf = (name: string): RegExp =>

@@ -1,12 +1,6 @@
 // Red flags for tests that demand less: they are removed or skipped, ignore failed assertions, or
 // test their own mocks.
-import {
-  anyOf,
-  escapeRegExp,
-  functionNameOf,
-  handlerBodyOf,
-  ignoresError,
-} from "../../languages/red-flags.ts";
+import { anyOf, functionNameOf, handlerBodyOf, ignoresError } from "../../languages/red-flags.ts";
 import {
   allNodes,
   childAt,
@@ -457,8 +451,8 @@ function callOf({ of, name }: Mock, text: string, language: Language): RegExp {
   const called = flagRulesOf(language).hasOptionalParentheses ? "(?![\\w:=])" : "\\s*\\(";
   const bare = `(?<![\\w:$"'.])${name}${called}`;
   if (of === "" || anyInstance.test(of)) return new RegExp(`(?<![\\w:$"'])${name}${called}`);
-  const own = `(?<![\\w$])${escapeRegExp(of)}\\s*(?:\\.|->|::)\\s*${name}${called}`;
-  const module = new RegExp(`\\b(?:import|from)\\b[^\\n;]*\\b${escapeRegExp(of)}\\b`).test(text);
+  const own = `(?<![\\w$])${RegExp.escape(of)}\\s*(?:\\.|->|::)\\s*${name}${called}`;
+  const module = new RegExp(`\\b(?:import|from)\\b[^\\n;]*\\b${RegExp.escape(of)}\\b`).test(text);
   return new RegExp(module ? `${own}|${bare}` : own);
 }
 

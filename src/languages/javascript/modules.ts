@@ -18,7 +18,7 @@ import {
   type ImportResolution,
   type Modules,
 } from "../modules.ts";
-import { escapeRegExp, wordSet } from "../red-flags.ts";
+import { wordSet } from "../red-flags.ts";
 import { childAt, textOf } from "../syntax.ts";
 
 export const modules: Modules = {
@@ -84,7 +84,7 @@ function isMapped(root: string, place: ImportPlace): boolean {
     /^(?:[jt]sconfig.*\.json|(?:vite|webpack|rollup|jest|next)\..*|babel.*)$/,
   );
   const [first = root] = root.split("/");
-  const quoted = new RegExp(`["'\`]${escapeRegExp(first)}\\b`);
+  const quoted = new RegExp(`["'\`]${RegExp.escape(first)}\\b`);
   if (maps.some((text) => quoted.test(text))) return true;
   if (
     !maps.some((text) => /"(?:baseUrl|paths)"|\balias\b|moduleDirectories|modulePaths/.test(text))

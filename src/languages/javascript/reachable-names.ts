@@ -4,7 +4,7 @@ import { memoizeWeakly } from "../../core/kernel.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
 import { readJson } from "../manifests.ts";
 import { folderOf, isRelative, joinInRepository } from "../modules.ts";
-import { escapeRegExp, wordSet, type NamedSymbol } from "../red-flags.ts";
+import { wordSet, type NamedSymbol } from "../red-flags.ts";
 import { allNodes, childAt, textOf, visit, type SyntaxNode, type SyntaxTree } from "../syntax.ts";
 import { isCode, isTest, packagesOf, sourceAt, stringsIn } from "./modules.ts";
 import { exportsOf } from "./public-names.ts";
@@ -204,7 +204,7 @@ function followValue(use: Use, sought: Sought, parsed: SyntaxTree): readonly Bin
 function staysInside([made, holder, , block]: Use, text: string): boolean {
   if (made?.type !== "new_expression" || !holder) return false;
   if (holder.type !== "variable_declarator") return holder.type === "member_expression";
-  const name = escapeRegExp(textOf(childAt(holder, "name"), text));
+  const name = RegExp.escape(textOf(childAt(holder, "name"), text));
   const otherUse = new RegExp(`(?<![\\w$.])${name}(?![\\w$]|\\s*\\??\\.)`, "u");
   return block?.type === "statement_block" && !otherUse.test(text.slice(holder.end, block.end));
 }

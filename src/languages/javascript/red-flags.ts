@@ -3,7 +3,6 @@ import {
   anyOf,
   bodyOf,
   dottedNamePattern,
-  escapeRegExp,
   isLocal,
   isOwnProperty,
   isPropertyOfGlobal,
@@ -223,7 +222,7 @@ const moduleMock = /\b(?:jest|vi)\s*\.\s*mock\s*\(\s*(["'])([^"'\n]+)\1\s*(?:\)|
 function mockedImports(text: string): readonly string[] {
   if (/\b(?:requireActual|importActual|importOriginal)\b/.test(text)) return [];
   return [...text.matchAll(moduleMock)].flatMap(([, , path = ""]) => {
-    const from = escapeRegExp(path);
+    const from = RegExp.escape(path);
     const clause = new RegExp(`\\bimport\\s*\\{([^}]*)\\}\\s*from\\s*["']${from}["']`).exec(text);
     const names = (clause?.[1] ?? "").split(",").map((one) =>
       one

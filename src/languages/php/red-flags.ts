@@ -1,7 +1,6 @@
 // What red flags look for in PHP.
 import {
   anyOf,
-  escapeRegExp,
   isOnlyStarted,
   sink,
   wordSet,
@@ -25,7 +24,7 @@ const sinks: readonly Sink[] = [
 ];
 
 const outlivesCall: OutlivesCall = (name, _fn, code) =>
-  new RegExp(`(?:\\b(?:static|global)\\s+(?:\\$[^;]*,\\s*)?|::)${escapeRegExp(name)}\\b`).test(
+  new RegExp(`(?:\\b(?:static|global)\\s+(?:\\$[^;]*,\\s*)?|::)${RegExp.escape(name)}\\b`).test(
     code,
   );
 

@@ -11,7 +11,7 @@ import {
   type ImportResolution,
   type Modules,
 } from "../modules.ts";
-import { escapeRegExp, wordSet } from "../red-flags.ts";
+import { wordSet } from "../red-flags.ts";
 import {
   braced,
   childAt,
@@ -201,7 +201,7 @@ function resolve({ name, relative }: ImportedName, place: ImportPlace): ImportRe
   if (isDeclared(name.slice(name.lastIndexOf("\\") + 1), place)) return true;
   // A package's name does not tell its namespace; only the lockfile does.
   const locks = textsOfFilesLike(place, /^composer\.lock$/);
-  const key = new RegExp(`"${escapeRegExp(root)}[\\\\"/]`, "i");
+  const key = new RegExp(`"${RegExp.escape(root)}[\\\\"/]`, "i");
   if (locks.some((text) => key.test(text))) return null;
   return locks.length > 0 || isOwn(name, place) ? false : null;
 }
@@ -210,7 +210,7 @@ const rootOf = (name: string): string => name.split("\\")[0] ?? name;
 
 /** Whether a file of the repository is in the namespace that the name is imported from. */
 function isOwn(name: string, place: ImportPlace): boolean {
-  const namespace = escapeRegExp(name.slice(0, name.lastIndexOf("\\")));
+  const namespace = RegExp.escape(name.slice(0, name.lastIndexOf("\\")));
   return anySource(place, new RegExp(`\\bnamespace\\s+${namespace}\\s*[;{]`, "i"));
 }
 
@@ -218,7 +218,7 @@ function isOwn(name: string, place: ImportPlace): boolean {
 function isDeclared(last: string, place: ImportPlace): boolean {
   if (hasPathWhere(place, (path) => path.split(/[/.]/).includes(last))) return true;
   const keyword = "(?:class|interface|trait|enum|function|const|namespace)";
-  const declares = `(?<!\\buse )\\b${keyword}\\s+&?(?:\\w+\\\\)*${escapeRegExp(last)}(?!\\w)`;
+  const declares = `(?<!\\buse )\\b${keyword}\\s+&?(?:\\w+\\\\)*${RegExp.escape(last)}(?!\\w)`;
   return anySource(place, new RegExp(declares, "i"));
 }
 

@@ -1,7 +1,6 @@
 // What red flags look for in Python.
 import {
   dottedNamePattern,
-  escapeRegExp,
   isOwnProperty,
   quotedNamePattern,
   sink,
@@ -69,19 +68,19 @@ const unseenNames = /^\s*from\s+\S+\s+import\s+\*/m;
 const outlivesCall: OutlivesCall = (name, fn, code, parsed) => {
   const list = name.replace(/\[0\]$/, "");
   if (list !== name)
-    return new RegExp(`\\b${escapeRegExp(list)}\\s*(?::[^=]*)?=\\s*\\[`).test(code);
+    return new RegExp(`\\b${RegExp.escape(list)}\\s*(?::[^=]*)?=\\s*\\[`).test(code);
   if (name.includes(".")) {
     return (
       /^(?:cls|self\.__class__|type\(self\))\./.test(name) || isOwnProperty(name, fn, code, parsed)
     );
   }
   const [said, first] = code.split(
-    new RegExp(`\\b(?:global|nonlocal)\\b[^\\n]*\\b${escapeRegExp(name)}\\b`),
+    new RegExp(`\\b(?:global|nonlocal)\\b[^\\n]*\\b${RegExp.escape(name)}\\b`),
   );
   // A name that the function assigns before a nested function declares it nonlocal is local.
   return (
     first !== undefined &&
-    !new RegExp(`^[ \\t]+${escapeRegExp(name)}\\s*=(?!=)`, "m").test(said ?? "")
+    !new RegExp(`^[ \\t]+${RegExp.escape(name)}\\s*=(?!=)`, "m").test(said ?? "")
   );
 };
 

@@ -41,3 +41,23 @@ it.each([
   );
   expect(missing.map(([part]) => part)).toEqual(isOwed ? ["readme"] : []);
 });
+
+it.each([
+  ["lib/app.rb", "save!", (list: string) => `def save!(${list})\n  1\nend\n`],
+  ["web/app.py", "größe", (list: string) => `def größe(${list}):\n    return 1\n`],
+])("finds in the README a function of %s that is named %s", (path, name, code) => {
+  const treeWith = (list: string) => treeOf({ "README.md": `\`${name}(a)\``, [path]: code(list) });
+  const { missing } = assessDocumentation(
+    {
+      conventions: { docs: true },
+      tree: treeWith("a"),
+      syntax,
+      naming: { issue: 1, slug: "a", index: 0 },
+      isVisible: true,
+      mayWrite: () => true,
+    },
+    treeWith("a, b"),
+    [pathAt(path)],
+  );
+  expect(missing.map(([part]) => part)).toEqual(["readme"]);
+});

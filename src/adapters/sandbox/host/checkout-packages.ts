@@ -215,7 +215,7 @@ function relocate(
   moves: readonly (readonly [host: string, inside: string])[],
 ): void {
   if (!holdsFolder(mirror, folder)) return;
-  const hosts = moves.map(([host]) => host.replace(/[\\^$.*+?()[\]{}|]/gu, "\\$&"));
+  const hosts = moves.map(([host]) => RegExp.escape(host));
   const paths = new RegExp(`(?<![\\w./-])(?:${hosts.join("|")})(?![\\w.-])`, "gu");
   const inside = new Map(moves);
   for (const name of readdirSync(join(mirror, folder)).filter((one) => names.test(one))) {

@@ -222,7 +222,7 @@ const areCommented = (neighbors: readonly PublicSymbol[]): boolean =>
 
 /** Where a text names it as code, not as an ordinary word; -1 if nowhere. */
 function mentionIn(text: string, { name }: PublicSymbol): number {
-  const last = (name.split(".").at(-1) ?? "").replace(/\W/gu, "\\$&");
+  const last = RegExp.escape(name.split(".").at(-1) ?? "");
   return text.search(new RegExp(`(?<![\\w$])${last}[(\`]|^#+ \\W?${last}\\b`, "mu"));
 }
 
