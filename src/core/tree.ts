@@ -58,6 +58,12 @@ export function findPath(tree: Tree, text: string): Path | null {
   return other === undefined ? only : null;
 }
 
+/** The last part of a path. */
+export const fileNameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+
+/** The folder of a path with a final slash; empty at the top of the tree. */
+export const folderPrefixOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
+
 /** The bytes of a name that is not UTF-8 are lost, so a commit would write another file. */
 export const isUndecodable = (path: string): boolean => path.includes("\uFFFD");
 

@@ -1,7 +1,7 @@
 // How a language finds its imports, and helpers that look for them among the files of the tree and
 // those that the brief announces.
 import { decodeText } from "../core/text/encoding.ts";
-import { parseStoredPath, textAt, type Path, type Tree } from "../core/tree.ts";
+import { fileNameOf, parseStoredPath, textAt, type Path, type Tree } from "../core/tree.ts";
 import { pathFrom } from "./manifests.ts";
 import { childAt, textOf, type SyntaxNode } from "./syntax.ts";
 
@@ -54,7 +54,7 @@ const manifestsMax = 50;
 export function textsOfFilesLike({ tree }: ImportPlace, shape: RegExp): readonly string[] {
   const found: string[] = [];
   for (const path of tree.keys()) {
-    if (!shape.test(path.slice(path.lastIndexOf("/") + 1))) continue;
+    if (!shape.test(fileNameOf(path))) continue;
     const text = textAt(tree, path);
     if (text !== null && found.length < manifestsMax) found.push(decodeText(text));
   }

@@ -1,6 +1,6 @@
 // New packages: how a brief names them, and how a language adds them to a manifest.
 import { no, ok, type Brand, type Result } from "../core/kernel.ts";
-import { parsePath, type Path, type Tree } from "../core/tree.ts";
+import { fileNameOf, folderPrefixOf, parsePath, type Path, type Tree } from "../core/tree.ts";
 
 /** Neither can be an option, a URL, a local path or shell syntax. */
 type PackageName = Brand<string, "PackageName">;
@@ -83,13 +83,8 @@ export function parsePackage(text: string): Result<Package, string> {
 export const formatPackage = ({ name, version, dev, manifest }: Package): string =>
   `${name}${version === null ? "" : ` ${version}`}${dev ? " dev" : ""} in ${manifest}`;
 
-/** The manifest's folder with a final slash; empty at the top of the tree. */
-export const manifestFolderOf = ({ manifest }: Package): string =>
-  manifest.slice(0, manifest.lastIndexOf("/") + 1);
-
 /** The files with one of these names in the manifest's folder and above it. */
 export const filesAbove = (tree: Tree, wanted: Package, names: RegExp): readonly Path[] =>
-  [...tree.keys()].filter((path) => {
-    const cut = path.lastIndexOf("/") + 1;
-    return names.test(path.slice(cut)) && wanted.manifest.startsWith(path.slice(0, cut));
-  });
+  [...tree.keys()].filter(
+    (path) => names.test(fileNameOf(path)) && wanted.manifest.startsWith(folderPrefixOf(path)),
+  );

@@ -1,6 +1,6 @@
 // How a language's tests are found, run and read, and what its compilers keep between builds.
 import type { FailureReader, ReportReader } from "../core/test-output/reader.ts";
-import type { Tree } from "../core/tree.ts";
+import { fileNameOf, folderPrefixOf, type Tree } from "../core/tree.ts";
 import type { SyntaxTree } from "./syntax.ts";
 
 export interface Testing {
@@ -138,8 +138,7 @@ export const appendLines = (text: string, ...lines: readonly string[]): string =
 export const [anyFile, anyProgram] = ["*", "**"];
 
 /** The last part of a path or an import, without its endings. */
-export const moduleName = (path: string): string =>
-  path.slice(path.lastIndexOf("/") + 1).split(/(?<=.)\./u, 1)[0] ?? "";
+export const moduleName = (path: string): string => fileNameOf(path).split(/(?<=.)\./u, 1)[0] ?? "";
 
 /**
  * What a compiler keeps from one build for the next. Jobs on a changed tree get the base's caches,
@@ -185,7 +184,7 @@ export interface ToolCache extends Required<Pick<BuildCache, "paths" | "fill">> 
 export const foldersWith = (tree: Tree, name: RegExp): readonly string[] => [
   ...new Set(
     [...tree.keys()].flatMap((path) => {
-      const folder = path.slice(0, path.lastIndexOf("/") + 1);
+      const folder = folderPrefixOf(path);
       return name.test(path.slice(folder.length)) ? folder : [];
     }),
   ),

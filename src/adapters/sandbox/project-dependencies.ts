@@ -2,7 +2,7 @@
 import { no, ok } from "../../core/kernel.ts";
 import { readManifest } from "../../core/red-flags/manifest-edits.ts";
 import { manifestFormatOf } from "../../core/red-flags/test-and-protected-paths.ts";
-import { isSameEntry, selectPaths, type Tree } from "../../core/tree.ts";
+import { folderPrefixOf, isSameEntry, selectPaths, type Tree } from "../../core/tree.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
 import {
   dependencyRepositoriesOf,
@@ -214,7 +214,7 @@ const activationSteps = (base: Tree, tree: Tree): readonly string[] =>
     if (isSameEntry(base.get(path), tree.get(path))) return [];
     const [old, now] = [readManifest(base, path), readManifest(tree, path)];
     if (!old.ok || !now.ok) return [];
-    const folder = path.slice(0, path.lastIndexOf("/") + 1);
+    const folder = folderPrefixOf(path);
     const edit = { tree, folder, installed: old.value, edited: now.value };
     return manifestFormatOf(path)?.activate?.(edit) ?? [];
   });

@@ -2,7 +2,7 @@
 import type { Moves } from "../patch/apply.ts";
 import { pairBest } from "../patch/between.ts";
 import { linesOf } from "../patch/diff.ts";
-import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
+import { fileNameOf, textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 
 /** As in git, half of the text must stay. A file that keeps its name may keep less. */
 const [keptShareMin, sameNameBonus] = [0.5, 0.25];
@@ -10,7 +10,7 @@ const [keptShareMin, sameNameBonus] = [0.5, 0.25];
 /** Beyond so many pairs of an added and a deleted file, only those with one name are compared. */
 const pairsMax = 40_000;
 
-const nameOf = (path: Path): string => path.slice(path.lastIndexOf("/") + 1).replace(/\.\w+$/u, "");
+const nameOf = (path: Path): string => fileNameOf(path).replace(/\.\w+$/u, "");
 
 /** Pairs added files with deleted ones, the most similar first. */
 export function findMoves(base: Tree, changes: readonly Change[]): Moves {

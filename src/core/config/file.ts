@@ -3,7 +3,7 @@
 import { no, ok, type Result } from "../kernel.ts";
 import { decode, decodeText } from "../text/encoding.ts";
 import { bytesOf } from "../text/file-content.ts";
-import type { Entry } from "../tree.ts";
+import { fileNameOf, type Entry } from "../tree.ts";
 import { configBytesMax, configOfSingleLayer, parseLayer, type Layer } from "./parse.ts";
 import { configSchema, defaultConfig, type Config } from "./settings.ts";
 
@@ -84,7 +84,7 @@ const notesMax = 3;
 
 /** A file's name without folder, letter case, leading dot and the extensions that settings get. */
 export function settingsStem(path: string): string | null {
-  const name = path.slice(path.lastIndexOf("/") + 1).toLowerCase();
+  const name = fileNameOf(path).toLowerCase();
   return /^\.?(.+?)(?:\.(?:ya?ml|json|toml|txt))+\s*$/u.exec(name)?.[1] ?? null;
 }
 

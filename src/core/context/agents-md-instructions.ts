@@ -5,7 +5,7 @@ import { foldersUpFrom, readText } from "../../languages/manifests.ts";
 import { resolveLinks } from "../checkout/files.ts";
 import { listFirst } from "../text/clip.ts";
 import { blocksOf, sanitize } from "../text/sanitize.ts";
-import { selectPaths, type Tree } from "../tree.ts";
+import { fileNameOf, selectPaths, type Tree } from "../tree.ts";
 import { skillsText } from "./skills.ts";
 import { openingTokens } from "./view.ts";
 
@@ -145,7 +145,7 @@ const copilotsIn = selectPaths((path) =>
   /^\.github\/(?:copilot-instructions|instructions\/.+\.instructions)\.md$/u.test(path),
 );
 const folderOf = (path: string): string => foldersUpFrom(path)[1] ?? "";
-const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1).toLowerCase();
+const nameOf = (path: string): string => fileNameOf(path).toLowerCase();
 const isForPeople = (path: string): boolean => nameOf(path).startsWith("contributing");
 /** Where GitHub, and Claude Code for its own file, look besides the top. */
 const sideFolders = /^(?:\.github|docs|\.claude)$/iu;

@@ -6,7 +6,7 @@ import { languageOf, supportAt, supportedLanguages } from "../../languages/table
 import { largestFitting } from "../kernel.ts";
 import type { Skim, Syntax } from "../patch/syntax-port.ts";
 import { standsAlone } from "../text/sentences.ts";
-import { textAt, type Path, type Tree } from "../tree.ts";
+import { fileNameOf, textAt, type Path, type Tree } from "../tree.ts";
 import type { RepositoryIndex } from "./code-index.ts";
 
 /** A tree, and the means to read its code. */
@@ -214,7 +214,7 @@ export function rateImports(from: SkimmedFile): (path: Path) => 0 | 1 | 2 {
     if (mentioned(stemOf(path))) return 2;
     const folder = folderOf(path);
     if (own === folder) return 1;
-    return isInPackage(path) && mentioned(lastFolder(folder)) ? 2 : 0;
+    return isInPackage(path) && mentioned(fileNameOf(folder)) ? 2 : 0;
   };
 }
 
@@ -227,8 +227,6 @@ function wordsAt(text: string): (word: string) => boolean {
   const words = new Set(text.match(/[\w$-]+/g));
   return (word) => words.has(word) || (/[^\w$-]/.test(word) && standsAlone(word, text, /[\w$-]/));
 }
-
-const lastFolder = (folder: string): string => folder.slice(folder.lastIndexOf("/") + 1);
 
 /** The nearer files first: those that have more folders in common with `from`. */
 export function nearestFirst(paths: readonly Path[], from: Path): readonly Path[] {

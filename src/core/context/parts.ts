@@ -2,7 +2,7 @@
 // reference means.
 import { wordSet } from "../../languages/red-flags.ts";
 import { supportAt } from "../../languages/table.ts";
-import { findPath, resolvePath, type Path, type Tree } from "../tree.ts";
+import { fileNameOf, findPath, resolvePath, type Path, type Tree } from "../tree.ts";
 import { rankFiles, wordsOf } from "./code-index.ts";
 import {
   blockAt,
@@ -233,9 +233,8 @@ function declarationsOf(file: SourceFile, name: string): readonly LineRange[] {
 
 /** Paths by the letter pairs that they share with `wanted`; the file name counts twice. */
 export function similarPaths(wanted: string, paths: Iterable<Path>): readonly Path[] {
-  const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
-  const [whole, name] = [similarityTo(wanted), similarityTo(nameOf(wanted))];
-  return Array.from(paths, (path) => ({ path, score: whole(path) + name(nameOf(path)) }))
+  const [whole, name] = [similarityTo(wanted), similarityTo(fileNameOf(wanted))];
+  return Array.from(paths, (path) => ({ path, score: whole(path) + name(fileNameOf(path)) }))
     .sort((a, b) => b.score - a.score)
     .map(({ path }) => path);
 }

@@ -5,6 +5,7 @@ import { findUnfitCharacter, readContent, type FileContent } from "../text/file-
 import { escapeInvisible } from "../text/sanitize.ts";
 import { openPrompts } from "../text/templates.ts";
 import {
+  folderPrefixOf,
   isSameEntry,
   lineAt,
   textAt,
@@ -213,9 +214,8 @@ export const isScript = (content: Entry["content"]): boolean =>
 function modeOfNew(tree: Tree, path: Path, text: string): Mode {
   if (!isScript(text)) return "100644";
   if (/(?:^|\/)bin\/[^/.]+$/.test(path)) return "100755";
-  const folderOf = (file: string): string => file.slice(0, file.lastIndexOf("/") + 1);
   const scripts = [...tree].filter(([, { content }]) => isScript(content));
-  const beside = scripts.filter(([other]) => folderOf(other) === folderOf(path));
+  const beside = scripts.filter(([other]) => folderPrefixOf(other) === folderPrefixOf(path));
   const neighbours = beside.length > 0 ? beside : scripts;
   const executable = neighbours.filter(([, { mode }]) => mode === "100755");
   return executable.length * 2 >= neighbours.length ? "100755" : "100644";

@@ -1,6 +1,6 @@
 // The edits that turn one tree into another. They are as small as they can be, because they are
 // applied again to a base that has moved, and together with the edits of other agents.
-import { isSameEntry, textAt, type Entry, type Path, type Tree } from "../tree.ts";
+import { fileNameOf, isSameEntry, textAt, type Entry, type Path, type Tree } from "../tree.ts";
 import { applyEdits, isScript, plainText } from "./apply.ts";
 import { findReplacements, linesOf } from "./diff.ts";
 import { putEntry, type Edit } from "./edit.ts";
@@ -63,7 +63,6 @@ export function findMoves(
   const comparesLines = removed.length * added.size <= comparedPairsMax;
   const lines = (tree: Tree, path: Path) =>
     new Set(comparesLines ? linesOf(textAt(tree, path) ?? "") : []);
-  const nameOf = (path: Path) => path.slice(path.lastIndexOf("/") + 1);
   const targets = [...added].map(([to, entry]) => ({ to, entry, lines: lines(added, to) }));
   const pairs = removed.flatMap((from) => {
     const [old, oldLines] = [before.get(from), lines(before, from)];
@@ -71,7 +70,7 @@ export function findMoves(
       const isSame = isSameEntry(old, entry);
       const share = isSame ? 1 : shareInCommon(oldLines, newLines);
       if (share < 0.5) return [];
-      const keepsName = nameOf(from) === nameOf(to);
+      const keepsName = fileNameOf(from) === fileNameOf(to);
       if (entry.content === "" && !keepsName) return [];
       return [{ from, to, score: share + (isSame ? 1 : 0) + (keepsName ? 0.25 : 0) }];
     });

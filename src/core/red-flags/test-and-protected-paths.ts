@@ -5,7 +5,15 @@ import { anyOf, wordSet } from "../../languages/red-flags.ts";
 import { patternsOf, supportedLanguages } from "../../languages/table.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import type { Edit } from "../patch/edit.ts";
-import { parseStoredPath, selectPaths, textAt, type Path, type Tree } from "../tree.ts";
+import {
+  fileNameOf,
+  folderPrefixOf,
+  parseStoredPath,
+  selectPaths,
+  textAt,
+  type Path,
+  type Tree,
+} from "../tree.ts";
 
 const testFolders: readonly RegExp[] = [
   /^_{0,2}tests?_{0,2}$/i,
@@ -46,7 +54,7 @@ export function isTestPath(path: string, tree?: Tree): boolean {
 /** Memoized, because every change to a tree asks about all its paths again. */
 const readName = memoizeByText((path) => {
   const isNamedSo = isTestIn(path);
-  const name = path.slice(path.lastIndexOf("/") + 1);
+  const name = fileNameOf(path);
   const isDoubtful = /\.v$|(?:^|\/)specs?\//iu.test(path) || ambiguous.test(name);
   return { isNamedSo, mayBeSource: isNamedSo && isDoubtful };
 });
@@ -75,7 +83,7 @@ function isTestIn(path: string, tree?: Tree): boolean {
 
 /** Whether a file holds no test of its own, and source in its folder imports it. */
 function isImportedBySource(path: string, text: string, tree: Tree): boolean {
-  const folder = path.slice(0, path.lastIndexOf("/") + 1);
+  const folder = folderPrefixOf(path);
   const imports = supportedLanguages.flatMap(
     ({ testing }) => testing.importOfSource?.(path.slice(folder.length), text) ?? [],
   );
@@ -199,10 +207,10 @@ function isOnlyNamedLikeScript(path: string, tree: Tree): boolean {
   const parsed = parseStoredPath(path);
   const text = parsed && textAt(tree, parsed);
   if (text) return !/\b(?:setuptools|distutils|skbuild)\b/.test(text);
-  return paths.some((one) => one.endsWith("/__init__.py") && folder.startsWith(folderOf(one)));
+  return paths.some(
+    (one) => one.endsWith("/__init__.py") && folder.startsWith(folderPrefixOf(one)),
+  );
 }
-
-const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 
 const buildFiles = /^(?:(?:gnu)?makefile|justfile|rakefile|taskfile\.ya?ml|.+\.mk)$/;
 /** Shared fixtures, and the template that CI often copies to `.env` before it runs the tests. */
@@ -237,7 +245,7 @@ export const isPartlyEditable = (path: string, tree: Tree): boolean =>
   (/(?:^|\/)\.gitignore$/.test(path) ||
     (manifestFormatOf(path) !== undefined && hasFile(tree, path))) &&
   !isTestPath(path) &&
-  !isProtectedPath(folderOf(path));
+  !isProtectedPath(folderPrefixOf(path));
 
 /** True for what no agent may write. @param planned the files that the unit's brief names. */
 export const isOffLimits = (path: string, planned: readonly string[] = [], tree?: Tree): boolean =>

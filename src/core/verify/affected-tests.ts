@@ -11,6 +11,8 @@ import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import { doubtfulTests, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { withoutRepeatNumber } from "../test-output/reader.ts";
 import {
+  fileNameOf,
+  folderPrefixOf,
   layersOf,
   selectPaths,
   textAt,
@@ -278,7 +280,7 @@ const ownersOf = (fixture: string, files: readonly Path[]): readonly Path[] =>
   files.filter(
     (path) =>
       supportAt(path)?.testing.compiledTests?.sharesFolder &&
-      fixture.startsWith(`${path.slice(0, path.lastIndexOf("/") + 1)}testdata/`),
+      fixture.startsWith(`${folderPrefixOf(path)}testdata/`),
   );
 
 /** Looking for more tests than these costs more than it can save. */
@@ -305,7 +307,7 @@ export function deletionsToNarrow(
   const reading = wanted
     .filter((path) => !isCaseFile(path) && !isInSuite.has(path))
     .flatMap((path) => {
-      const byName = containing(path.slice(path.lastIndexOf("/") + 1));
+      const byName = containing(fileNameOf(path));
       const naming = byName.length > 0 ? byName : containing(moduleName(path));
       return [...naming, ...ownersOf(path, files)];
     });
@@ -547,7 +549,7 @@ function rankByNearness(
     for (const path of users) rarities.set(path, (rarities.get(path) ?? 0) + 1 / users.length);
   }
   const nearnessOf = (path: Path): number =>
-    8 * Number(mentions(path.slice(path.lastIndexOf("/") + 1))) +
+    8 * Number(mentions(fileNameOf(path))) +
     4 * Number(reached.has(path)) +
     2 * Number(folders.has(folderOf(path)) || areas.has(areaOf(path) ?? "")) +
     Number(mentions(textAt(tree, path) ?? "")) +

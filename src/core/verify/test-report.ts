@@ -13,7 +13,7 @@ import {
   type TestFailure,
   type TestReport,
 } from "../test-output/reader.ts";
-import type { Tree } from "../tree.ts";
+import { fileNameOf, type Tree } from "../tree.ts";
 import type { SandboxOutcome } from "./sandbox-port.ts";
 
 /** The test runners of all languages. Every output is offered to each of them. */
@@ -123,7 +123,7 @@ export function withPlantedFault(tree: Tree, command: string): Tree {
   const planted = new Map(tree);
   for (const [path, entry] of tree) {
     if (typeof entry.content !== "string" || entry.mode === "120000") continue;
-    const isNamed = words.has(path.slice(path.lastIndexOf("/") + 1));
+    const isNamed = words.has(fileNameOf(path));
     if (isNamed || isTestPath(path, tree) || isProtectedPath(path)) continue;
     planted.set(path, { ...entry, content: plantedFault });
   }

@@ -6,7 +6,7 @@ import { writtenLines, type FlaggedLine } from "../../core/red-flags/flag.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { redactShapes } from "../../core/text/redact.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
-import { textAt, type Path, type Tree } from "../../core/tree.ts";
+import { folderPrefixOf, textAt, type Path, type Tree } from "../../core/tree.ts";
 import {
   inFolder,
   inSections,
@@ -87,12 +87,11 @@ export async function applyStyle(
 function counterpartsOf(paths: readonly Path[], base: Tree): readonly Path[] {
   const found = paths.flatMap((path) => {
     if (isUtf8Text(base, path)) return path;
-    const folderOf = (one: string): string => one.slice(0, one.lastIndexOf("/") + 1);
     const ending = path.slice(path.lastIndexOf("."));
     const alike = [...base.keys()].filter(
       (one) => one.endsWith(ending) && textAt(base, one) && isUtf8Text(base, one),
     );
-    return alike.find((one) => folderOf(one) === folderOf(path)) ?? alike[0] ?? [];
+    return alike.find((one) => folderPrefixOf(one) === folderPrefixOf(path)) ?? alike[0] ?? [];
   });
   return [...new Set(found)];
 }

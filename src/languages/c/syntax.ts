@@ -1,6 +1,7 @@
 // What C and C++ syntax trees mean: vote keys, declarations, markers of coverage, imports and test
 // names.
 import { packageText } from "../../core/package-files.ts";
+import { fileNameOf } from "../../core/tree.ts";
 import {
   hasPathWhere,
   importNamed,
@@ -397,9 +398,9 @@ const buildFiles = new RegExp(
 function resolve({ name, relative }: ImportedName, place: ImportPlace): ImportResolution {
   if (generatedHeader.test(name)) return null;
   if (!relative && isStandard(name)) return true;
-  const last = name.slice(name.lastIndexOf("/") + 1);
+  const last = fileNameOf(name);
   const own = hasPathWhere(place, (path) => {
-    const file = path.slice(path.lastIndexOf("/") + 1);
+    const file = fileNameOf(path);
     return file === last || file === `${last}.in` || file === `${last}.cmake`;
   });
   if (own || relative) return own;

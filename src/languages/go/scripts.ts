@@ -1,7 +1,7 @@
 // Scripts in Go: a main package below the package under test, so that internal ones can be used.
 import { packageText } from "../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../core/text/templates.ts";
-import { parseStoredPath, textAt, type Path, type Tree } from "../../core/tree.ts";
+import { folderPrefixOf, parseStoredPath, textAt, type Path, type Tree } from "../../core/tree.ts";
 import { rowMark, withLabels, type Harness } from "../scripts.ts";
 import { helperNode, superviseScript } from "../supervisor.ts";
 
@@ -9,7 +9,6 @@ const prompts = openPrompts("src/languages/go/scripts.yaml");
 const runtime = fillTemplate(packageText("src/languages/go/templates/show.go"), { mark: rowMark });
 const builder = packageText("src/languages/go/templates/build.cjs");
 
-const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 const mainFunction = /^func main\(\)/mu;
 const header = /^(?:\s|;|\/\/.*|import\s*(?:\([^)]*\)|[\w.]*\s*"[^"]*"))*/u;
 const texts = /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`[^`]*`|\/\/.*/gu;
@@ -17,7 +16,7 @@ const declaration = /^(?:func (?:\w|\(.*?\) \w+\()|type )(?:.*\{\n[^]*?^\}|.*)/g
 
 /** The harness for scripts about a Go file; null when the file is in no module. */
 export function goHarness(path: Path, tree: Tree): Harness | null {
-  const folder = folderOf(path);
+  const folder = folderPrefixOf(path);
   const home = `${folder}quorumscript`;
   const name = importPathOf(tree, folder);
   if (name === null || parseStoredPath(`${home}/script.go`) === null) return null;
@@ -82,7 +81,7 @@ function toProgram(script: string): string {
 }
 
 function importPathOf(tree: Tree, folder: string): string | null {
-  for (let root = folder; ; root = folderOf(root.slice(0, -1))) {
+  for (let root = folder; ; root = folderPrefixOf(root.slice(0, -1))) {
     const path = parseStoredPath(`${root}go.mod`);
     const name = /^\uFEFF?module\s+"?([^\s"]+)/mu.exec((path && textAt(tree, path)) ?? "")?.[1];
     if (name !== undefined) return `${name}/${folder.slice(root.length)}`.slice(0, -1);
@@ -93,6 +92,8 @@ function importPathOf(tree: Tree, folder: string): string | null {
 /** A main package cannot be imported, so its sources are compiled with the script. */
 const commandSources = (tree: Tree, folder: string): readonly string[] =>
   [...tree.keys()]
-    .filter((path) => folderOf(path) === folder && /(?<!_test|_windows|_darwin)\.go$/u.test(path))
+    .filter(
+      (path) => folderPrefixOf(path) === folder && /(?<!_test|_windows|_darwin)\.go$/u.test(path),
+    )
     .map((path) => textAt(tree, path) ?? "")
     .filter((text) => /^package main\b/mu.test(text) && !/^\/\/.*build ignore/mu.test(text));

@@ -1,8 +1,8 @@
 // How Go modules and workspaces are installed, tested, formatted and set up.
 import { no, ok } from "../../core/kernel.ts";
-import { textAt, type Tree } from "../../core/tree.ts";
+import { folderPrefixOf, textAt, type Tree } from "../../core/tree.ts";
 import { hasFile, readText, shellWord } from "../manifests.ts";
-import { manifestFolderOf, type Packaging } from "../packages.ts";
+import type { Packaging } from "../packages.ts";
 import { fileLike, type StyleRow } from "../style.ts";
 import type { BuildCache } from "../testing.ts";
 import {
@@ -170,7 +170,7 @@ export const packaging: Packaging = {
   locked: (name) => [String.raw`^(?:require |\t)${name} v(\S+)`],
   add(tree, wanted) {
     const { name, version } = wanted;
-    const folder = manifestFolderOf(wanted);
+    const folder = folderPrefixOf(wanted.manifest);
     if (hasFile(tree, `${folder}vendor/modules.txt`)) {
       return no(`Quorum cannot update ${folder}vendor, so a person has to add modules`);
     }

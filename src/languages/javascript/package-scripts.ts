@@ -1,6 +1,7 @@
 // Follows a package script through the scripts that it calls, says what each of its commands is
 // for, and makes the test runners among them report every test.
 import { junitPath } from "../../core/test-output/junit.ts";
+import { fileNameOf } from "../../core/tree.ts";
 import { field, stringsOf } from "../manifests.ts";
 import { isSelected, matchesParts, type Workspace, type WorkspacePackage } from "./install.ts";
 
@@ -362,9 +363,7 @@ const wrappers = /^(?:nyc|c8|node|tsx|ts-node|babel-node|dotenvx?|env-cmd)$/u;
 
 /** The name of a program that may be given by its path in node_modules. */
 const programOf = (word: string): string =>
-  word.includes("node_modules/")
-    ? word.slice(word.lastIndexOf("/") + 1).replace(/\.[cm]?js$/u, "")
-    : word;
+  word.includes("node_modules/") ? fileNameOf(word).replace(/\.[cm]?js$/u, "") : word;
 
 function rewriteFor([word = "", ...args]: readonly string[]): Rewrite | undefined {
   const program = programOf(word).replace(/^(?:_|ts-)(?=mocha$)/u, "");

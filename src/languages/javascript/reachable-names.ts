@@ -1,7 +1,7 @@
 // Whether the users of a package with `exports` can reach a name of one of its files. In doubt,
 // they can.
 import { memoizeWeakly } from "../../core/kernel.ts";
-import { textAt, type Path, type Tree } from "../../core/tree.ts";
+import { fileNameOf, textAt, type Path, type Tree } from "../../core/tree.ts";
 import { readJson } from "../manifests.ts";
 import { folderOf, isRelative, joinInRepository } from "../modules.ts";
 import { wordSet, type NamedSymbol } from "../red-flags.ts";
@@ -113,7 +113,7 @@ const importersOf = (tree: Tree, path: Path, name: string): readonly Path[] =>
 /** An alias is taken for every file with its last name, and `#name` for any. */
 function mayImport(tree: Tree, importer: Path, specifier: string, path: Path): boolean {
   if (specifier.startsWith("#")) return true;
-  const last = specifier.slice(specifier.lastIndexOf("/") + 1).split(".")[0] ?? "";
+  const last = fileNameOf(specifier).split(".")[0] ?? "";
   if (last !== "index" && !path.includes(last)) return false;
   if (!isRelative(specifier)) return last !== "" && !specifier.startsWith("node:");
   const target = joinInRepository(folderOf(importer), specifier) ?? "";

@@ -2,7 +2,7 @@
 // added, how a new project starts, and which formatters and linters they use.
 import { no, ok } from "../../core/kernel.ts";
 import { junitPath } from "../../core/test-output/junit.ts";
-import type { Tree } from "../../core/tree.ts";
+import { folderPrefixOf, type Tree } from "../../core/tree.ts";
 import {
   entriesOf,
   field,
@@ -14,7 +14,7 @@ import {
   shellWord,
   stringsOf,
 } from "../manifests.ts";
-import { manifestFolderOf, type Packaging } from "../packages.ts";
+import type { Packaging } from "../packages.ts";
 import { fileLike, type StyleRow } from "../style.ts";
 import {
   npmRegistryUrl,
@@ -235,7 +235,7 @@ export const packaging: Packaging = {
     String.raw`^"?${name}@.*:\r?\n  version:? "?([\w.+-]+)`,
   ],
   add(tree, wanted) {
-    const folder = manifestFolderOf(wanted);
+    const folder = folderPrefixOf(wanted.manifest);
     if (folder !== "" && !workspaceOf(tree)?.members.some((one) => one.folder === folder)) {
       return no(`${wanted.manifest} is not in a workspace of the top package.json`);
     }

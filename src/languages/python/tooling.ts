@@ -1,15 +1,9 @@
 // The tools of Python repositories: how they are installed and tested, how a package is added, and
 // how a new project starts.
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { Tree } from "../../core/tree.ts";
+import { folderPrefixOf, type Tree } from "../../core/tree.ts";
 import { field, hasFile, readText, readToml, shellWord, stringsOf } from "../manifests.ts";
-import {
-  lockedInToml,
-  manifestFolderOf,
-  type Addition,
-  type Package,
-  type Packaging,
-} from "../packages.ts";
+import { lockedInToml, type Addition, type Package, type Packaging } from "../packages.ts";
 import { foldersWith, type BuildCache } from "../testing.ts";
 import type { Starter, Tooling } from "../tooling.ts";
 import { hasMember, planPythonInstalls, registries } from "./install.ts";
@@ -76,7 +70,7 @@ const managerCommand = (program: string): string =>
 
 function addToProject(tree: Tree, wanted: Package, lock?: string): Result<Addition, string> {
   const { name, version, dev, manifest } = wanted;
-  const [folder, project] = [manifestFolderOf(wanted), readToml(tree, manifest)];
+  const [folder, project] = [folderPrefixOf(manifest), readToml(tree, manifest)];
   if (folder !== "" && lock !== "uv.lock") return no(`tests do not use ${manifest}`);
   const spec = version === null ? name : `${name}==${version}`;
   const option = (flag: string, ...keys: readonly string[]): string | undefined =>

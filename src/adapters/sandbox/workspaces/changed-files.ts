@@ -36,6 +36,7 @@ import {
 import { orElse } from "../../../core/kernel.ts";
 import { bytesOf, readContent, storedContent } from "../../../core/text/file-content.ts";
 import {
+  folderPrefixOf,
   isUndecodable,
   parseStoredPath,
   resolvePath,
@@ -459,7 +460,7 @@ function dropCrowds(touched: readonly TouchedFile[], held: WorkspaceFiles["held"
   const tracked = foldersOf(held.keys());
   const groups = Map.groupBy(added, ({ path }) => {
     const top = topmostNew(path, tracked);
-    return top === path ? path.slice(0, path.lastIndexOf("/") + 1) || "./" : `${top}/`;
+    return top === path ? folderPrefixOf(path) || "./" : `${top}/`;
   });
   const few = touched.filter(({ path }) => held.has(path));
   let room = newFilesMax;

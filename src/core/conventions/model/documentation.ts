@@ -12,7 +12,7 @@ import {
 } from "../../red-flags/broken-references.ts";
 import { isTestPath } from "../../red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../text/clip.ts";
-import type { Path, Tree } from "../../tree.ts";
+import { folderPrefixOf, type Path, type Tree } from "../../tree.ts";
 import type { LanguageSupport } from "../../../languages/language.ts";
 import { readText } from "../../../languages/manifests.ts";
 import { folderOf } from "../../../languages/modules.ts";
@@ -233,7 +233,7 @@ const generated = /<!-- *(?:automd|typedoc|api|generated|auto-?generated|cargo-r
 function readmeOf(tree: Tree, path: string) {
   const [found] = [...tree.keys()]
     .filter((one) => /(?:^|\/)readme\.(?:md|rst)$/iu.test(one))
-    .filter((one) => path.startsWith(one.slice(0, one.lastIndexOf("/") + 1)))
+    .filter((one) => path.startsWith(folderPrefixOf(one)))
     .toSorted((a, b) => b.length - a.length);
   const text = (found && readText(tree, found)) ?? "";
   return found === undefined || generated.test(text) ? null : { path: found, text };

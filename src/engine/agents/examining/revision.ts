@@ -13,7 +13,7 @@ import { changesAssertion } from "../../../core/red-flags/weakened-tests.ts";
 import { isFollowUp } from "../../../core/run/unit/revision.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
-import type { Tree } from "../../../core/tree.ts";
+import { fileNameOf, type Tree } from "../../../core/tree.ts";
 import { regeneratedIn } from "../../../features/generated-files/model.ts";
 import { remarksText } from "../../../core/review-comments/prompts.ts";
 import { openRounds } from "../../../core/review-comments/run/remarks.ts";
@@ -113,7 +113,7 @@ function patchText(whole: Tree, cause: string, context: UnitContext): string {
   // Tools that run in a package's folder print shorter paths.
   const hasPaths = files.some(({ path }) => cause.includes(path));
   const isNamed = ({ path }: { readonly path: string }) =>
-    cause.includes(hasPaths ? path : path.slice(path.lastIndexOf("/") + 1));
+    cause.includes(hasPaths ? path : fileNameOf(path));
   const isLong = files.reduce((sum, { diff }) => sum + diff.length, 0) > wholePatchCharsMax;
   const shown = isLong && searchesItself(context) ? files.filter(isNamed) : files;
   const diffs = shown

@@ -9,6 +9,7 @@ import { isAmendment } from "../../../core/pull-request/state.ts";
 import { combineEdits } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
+import { folderPrefixOf } from "../../../core/tree.ts";
 import type { UnitContext } from "../assignment.ts";
 import type { Dialogue, ToolResult } from "../conversation.ts";
 import type { AgentDraft } from "../workspace.ts";
@@ -31,11 +32,11 @@ const pathInDiff = (part: string): string =>
 function unitsFor(path: string, units: readonly Unit[]): readonly Unit[] {
   const naming = units.filter((one) => ownsPath(pathsOf(one), path));
   if (naming.length > 0) return naming;
-  const near = units.filter((one) => pathsOf(one).map(folderOf).includes(folderOf(path)));
+  const near = units.filter((one) =>
+    pathsOf(one).map(folderPrefixOf).includes(folderPrefixOf(path)),
+  );
   return near.length > 0 ? near : units.slice(0, 1);
 }
-
-const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 
 /**
  * The early solution with this solver's number, as far as it concerns the unit. No solver sees

@@ -16,7 +16,7 @@ import { memoizeWeakly } from "../../../core/kernel.ts";
 import type { Syntax } from "../../../core/patch/syntax-port.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";
 import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
-import { textAt, type Path, type Tree } from "../../../core/tree.ts";
+import { fileNameOf, textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { testsReaching } from "../../../core/verify/affected-tests.ts";
 import { installsOf } from "../../../core/verify/dependencies.ts";
 import type {
@@ -136,7 +136,7 @@ export const nearTestsOf = memoizeWeakly((change: CheckedChange): readonly Path[
 function findReaders(data: readonly Path[], head: Tree): readonly Path[] {
   const names = data
     .filter((path) => !isProtectedPath(path) && !hasNoCallers(path, head))
-    .map((path) => path.slice(path.lastIndexOf("/") + 1))
+    .map(fileNameOf)
     .slice(0, 20);
   return [...head.keys()]
     .filter((path) => names.some((name) => supportAt(path) && textAt(head, path)?.includes(name)))

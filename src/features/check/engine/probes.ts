@@ -16,7 +16,7 @@ import { holdsKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
 import { isAuxiliary } from "../../../core/context/vendored-files.ts";
 import { firstOfEach } from "../../../core/kernel.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
-import type { Change, Path } from "../../../core/tree.ts";
+import { fileNameOf, type Change, type Path } from "../../../core/tree.ts";
 import { compareProbe } from "../../../engine/agents/examining/run-probes.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
 import { crashedText, timedOutText, type Harness } from "../../../languages/scripts.ts";
@@ -107,7 +107,7 @@ async function selectCompared(
 
 /** The top of a program that a command starts is its behaviour, and not mere loading. */
 function startsFile(command: string, path: Path, { head }: CheckContext): boolean {
-  const name = path.slice(path.lastIndexOf("/") + 1);
+  const name = fileNameOf(path);
   return (
     isProgram(path, head.tree) ||
     command.split(/\s+/u).some((word) => `/${word}`.endsWith(`/${name}`))

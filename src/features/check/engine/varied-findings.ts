@@ -3,7 +3,7 @@
 import { findDifferences, type Probe } from "../../../core/comparison/changed-and-slow-calls.ts";
 import { mentionsAny } from "../../../core/comparison/surroundings.ts";
 import { isWorkingResult, type ScriptRow } from "../../../core/comparison/script-output.ts";
-import { textAt, type Path } from "../../../core/tree.ts";
+import { folderPrefixOf, textAt, type Path } from "../../../core/tree.ts";
 import { runProbe } from "../../../engine/agents/examining/run-probes.ts";
 import { harnessFor } from "../../../core/comparison/harness.ts";
 import { writeKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
@@ -171,7 +171,7 @@ export function judgeFailure(text: string, expected: readonly string[], context:
 function isInChangedPackage(test: Path, { head, changes }: CheckContext): boolean {
   const folders = [...head.tree.keys()]
     .filter((path) => /(?:^|\/)(?:package\.json|pyproject\.toml|setup\.py)$/u.test(path))
-    .map((path) => path.slice(0, path.lastIndexOf("/") + 1))
+    .map(folderPrefixOf)
     .toSorted((a, b) => b.length - a.length);
   const packageOf = (path: Path) => folders.find((folder) => path.startsWith(folder));
   return changes.product.some(({ path }) => packageOf(path) === packageOf(test));

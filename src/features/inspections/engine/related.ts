@@ -4,7 +4,7 @@ import { diffOf } from "../../../core/patch/diff.ts";
 import type { Syntax } from "../../../core/patch/syntax-port.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../../core/text/clip.ts";
-import { textAt, type Change, type Path, type Tree } from "../../../core/tree.ts";
+import { hasFolder, textAt, type Change, type Path, type Tree } from "../../../core/tree.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { foldersUpFrom } from "../../../languages/manifests.ts";
 import { shareNumber } from "../model.ts";
@@ -56,9 +56,7 @@ function describeChange({ path }: Change, before: Tree, after: Tree, syntax: Syn
 }
 
 const existingFolderOf = (path: Path, tree: Tree): string =>
-  foldersUpFrom(path).find((folder) =>
-    [...tree.keys()].some((one) => one.startsWith(`${folder}/`)),
-  ) ?? "";
+  foldersUpFrom(path).find((folder) => hasFolder(tree, folder)) ?? "";
 
 /** The text of each function, class or member, by its bare name. */
 function definitionsAt(tree: Tree, path: Path, syntax: Syntax): ReadonlyMap<string, string> {

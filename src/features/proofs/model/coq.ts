@@ -1,7 +1,7 @@
 // The preset `coq`: which files are compiled, the job that does it, and how its report is read.
 import { packageText } from "../../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../../core/text/templates.ts";
-import { textAt, type Tree } from "../../../core/tree.ts";
+import { folderPrefixOf, textAt, type Tree } from "../../../core/tree.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import type { ProverSettings } from "../settings.ts";
 import {
@@ -87,8 +87,6 @@ interface Binding {
 
 const isProjectFile = (path: string): boolean => /(?:^|\/)_CoqProject$/u.test(path);
 
-const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
-
 const normalizePath = (path: string): string =>
   path
     .split("/")
@@ -100,9 +98,11 @@ export function coqProjectOf(tree: Tree, isSource: (path: string) => boolean) {
   const paths = [...tree.keys()].sort();
   const sources = paths.filter(isSource);
   const [settings] = paths
-    .filter((one) => isProjectFile(one) && sources.some((path) => path.startsWith(folderOf(one))))
+    .filter(
+      (one) => isProjectFile(one) && sources.some((path) => path.startsWith(folderPrefixOf(one))),
+    )
     .sort((a, b) => a.length - b.length);
-  const folder = settings ? folderOf(settings) : commonFolder(sources);
+  const folder = settings ? folderPrefixOf(settings) : commonFolder(sources);
   const { bindings, options, listed } = parseCoqProject((settings && textAt(tree, settings)) ?? "");
   const files = sources
     .filter((path) => path.startsWith(folder))
@@ -125,8 +125,9 @@ const isIn = (entry: string, file: string): boolean =>
   entry === "" || file === entry || file.startsWith(`${entry}/`);
 
 function commonFolder(paths: readonly string[]): string {
-  let folder = folderOf(paths[0] ?? "");
-  while (!paths.every((path) => path.startsWith(folder))) folder = folderOf(folder.slice(0, -1));
+  let folder = folderPrefixOf(paths[0] ?? "");
+  while (!paths.every((path) => path.startsWith(folder)))
+    folder = folderPrefixOf(folder.slice(0, -1));
   return folder;
 }
 
