@@ -35,7 +35,5 @@ export function findMoves(base: Tree, changes: readonly Change[]): Moves {
 const distinctLines = (tree: Tree, path: Path): ReadonlySet<string> =>
   new Set(linesOf(textAt(tree, path) ?? "").flatMap((line) => line.trim() || []));
 
-function keptShare(old: ReadonlySet<string>, now: ReadonlySet<string>): number {
-  const kept = [...now].filter((line) => old.has(line));
-  return kept.length / Math.max(old.size, now.size);
-}
+const keptShare = (old: ReadonlySet<string>, now: ReadonlySet<string>): number =>
+  now.intersection(old).size / Math.max(old.size, now.size);

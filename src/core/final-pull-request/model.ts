@@ -49,8 +49,7 @@ const wholeFile = (tree: Tree, path: Path): string =>
 
 export function fileStepOf(before: Tree, after: Tree, path: Path): FileStep {
   const [old, fresh] = [new Set(linesIn(before, path)), new Set(linesIn(after, path))];
-  const added = new Set([...fresh].filter((line) => !old.has(line)));
-  const removed = new Set([...old].filter((line) => !fresh.has(line)));
+  const [added, removed] = [fresh.difference(old), old.difference(fresh)];
   if (added.size + removed.size === 0) removed.add(wholeFile(before, path));
   const kind = isTestPath(path, after) ? "test" : isProse(path) ? "prose" : "code";
   return { path, kind, isNew: !before.has(path), old, added, removed };
@@ -129,7 +128,5 @@ function signsOf(file: FileStep, { tree, rewrites, earlier, later }: Surrounding
 const replaces = ({ isAmendment, files }: UnitStep, earlier: FileStep): boolean =>
   !isAmendment ||
   files.some(({ path, kind, isNew, added }) =>
-    path === earlier.path
-      ? [...added].some((line) => !earlier.removed.has(line))
-      : kind === "code" && isNew,
+    path === earlier.path ? !added.isSubsetOf(earlier.removed) : kind === "code" && isNew,
   );

@@ -380,8 +380,8 @@ function isMoved({ changes, after, oldText }: FileReading): boolean {
       .map((line) => line.trim())
       .filter((line) => /\w/.test(line));
   const kept = new Set(changes.flatMap(({ path }) => lines(textAt(after, path) ?? "")));
-  const old = [...new Set(lines(oldText))];
-  return old.filter((line) => kept.has(line)).length > old.length * halvedMin;
+  const old = new Set(lines(oldText));
+  return old.intersection(kept).size > old.size * halvedMin;
 }
 
 const countCodeChars = (code: string): number => code.replace(/\s+/g, "").length;

@@ -307,7 +307,7 @@ const readUnittestRun: ReportReader = (lines) => {
   const complete =
     verdict.test(end) &&
     !garbled &&
-    [...listed.names].every((name) => read.has(name)) &&
+    listed.names.isSubsetOf(read) &&
     counts.ran === numberIn(sum.match) &&
     counts.skipped === says("skipped") &&
     counts.expected === says("expected failures") &&

@@ -113,13 +113,12 @@ export async function buildBase(
   for (const name of ["fill", "tree-work", "home-work"]) await removeFolder(join(draft, name));
 
   const printed = built?.output ?? "";
-  const own: ReadonlyMap<string, unknown> = tree;
   const isWhole =
     isContained &&
     provision.servers === undefined &&
     printed.length <= outputCharsMax &&
     // A job cannot leave out a single file of a submodule.
-    [...rewritten].every((path) => own.has(path)) &&
+    rewritten.isSubsetOf(tree) &&
     (await specialFilesIn(output)).length === 0;
   if (!isWhole) for (const folder of [output.tree, output.home]) await removeFolder(folder);
   return {

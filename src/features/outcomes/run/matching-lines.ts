@@ -57,10 +57,7 @@ const textsOf = (rows: readonly DiffRow[] | undefined, sign: DiffRow["sign"]): S
 /** Without lines that only moved. */
 function netChangesOf(rows: readonly DiffRow[] | undefined) {
   const [added, removed] = [textsOf(rows, "+"), textsOf(rows, "-")];
-  return {
-    added: [...added].filter((text) => !removed.has(text)),
-    removed: [...removed].filter((text) => !added.has(text)),
-  };
+  return { added: added.difference(removed), removed: removed.difference(added) };
 }
 
 /** The share of the unit's changed lines that a commit makes, or undoes; 0 where it has none. */
@@ -70,16 +67,15 @@ export function shareOf(unit: Diff, commit: Diff, how: "made" | "undone"): numbe
     const { added, removed } = netChangesOf(rows);
     const [plus, minus] = [textsOf(commit.get(path), "+"), textsOf(commit.get(path), "-")];
     const [same, other] = how === "made" ? [plus, minus] : [minus, plus];
-    all += added.length + removed.length;
-    found += added.filter((text) => same.has(text)).length;
-    found += removed.filter((text) => other.has(text)).length;
+    all += added.size + removed.size;
+    found += added.intersection(same).size + removed.intersection(other).size;
   }
   return found / Math.max(1, all);
 }
 
 /** Whether the unit removed or replaced a line. */
 export const replacesLines = (unit: Diff): boolean =>
-  [...unit.values()].some((rows) => netChangesOf(rows).removed.length > 0);
+  [...unit.values()].some((rows) => netChangesOf(rows).removed.size > 0);
 
 /** Whether a commit changes or removes one of the unit's lines, or inserts right above one. */
 export const touchesUnit = (unit: Diff, commit: Diff): boolean =>
@@ -87,7 +83,7 @@ export const touchesUnit = (unit: Diff, commit: Diff): boolean =>
 
 function touchesFile(unit: readonly DiffRow[], commit: readonly DiffRow[]): boolean {
   const written = unit.filter(({ sign }) => sign !== "-");
-  const added = new Set(netChangesOf(unit).added);
+  const { added } = netChangesOf(unit);
   const places = new Set(
     written.flatMap(({ sign }, i) => (sign === "+" ? placeOf(written, i) : [])),
   );
