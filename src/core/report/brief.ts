@@ -16,6 +16,7 @@ import type { Run } from "../run/state.ts";
 import { winnerOf, type TestEvidence, type UnitState } from "../run/unit/state.ts";
 import { ciHasReported } from "../run/unit/terms.ts";
 import { clipAround, listFirst } from "../text/clip.ts";
+import { winnersIn } from "./evidence.ts";
 import { code, fitLines, folded, neutral, prose, sentence, titledList } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { firstAnswer, paragraphsOf } from "./parts.ts";
@@ -96,7 +97,7 @@ function requirementItem(run: Run, r: Requirement): string {
 function exampleLine(run: Run, { kind, example }: Requirement): readonly string[] {
   if (example === null) return [];
   const { call, today, expected } = example;
-  const winners = run.units.flatMap((state) => winnerOf(state) ?? []);
+  const winners = winnersIn(run);
   const actual = winners.flatMap((won) => won.departures ?? []).findLast((d) => d.call === call);
   const now = code(clipAround(today, [expected], 120));
   if (kind === "stays" && !actual)

@@ -1,4 +1,5 @@
 // How an elected brief enters the run: the run's own, or a new one for a unit that failed.
+import { orElse } from "../kernel.ts";
 import { withWorkToRepair } from "./repair.ts";
 import { forecastOf } from "../../features/cost-estimate/run/forecast.ts";
 import { addDesign, withRevisions } from "../../features/modules/run.ts";
@@ -118,13 +119,7 @@ export function deriveFromPlan(run: Run): Run {
 }
 
 /** A run can do without its estimate, so a bug in that must not cost the plan. */
-function forecastOrNone(run: Run): Run["forecast"] {
-  try {
-    return forecastOf(run);
-  } catch {
-    return null;
-  }
-}
+const forecastOrNone = (run: Run): Run["forecast"] => orElse(() => forecastOf(run), null);
 
 /** Drops the plan, unless work on it has begun. */
 export const withoutBrief = (run: Run): Run =>

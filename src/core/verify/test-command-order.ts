@@ -15,6 +15,7 @@ import {
 } from "../../languages/tooling.ts";
 import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";
+import { firstOfEach } from "../kernel.ts";
 import type { RecipeSettings } from "../recipe/workflows.ts";
 import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
@@ -139,8 +140,8 @@ export function testCandidates(tree: Tree, settings: TestSettings): readonly Tes
     ...builds.flatMap((build) => own.map((one) => ({ ...one, ...build }))),
     ...(testSource ? [] : withWorkflow(detected, workflow, tree, project?.path ?? "")),
   ];
-  const keys = all.map((one) => JSON.stringify([one.command, one.build?.command]));
-  return all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i).slice(0, candidatesMax);
+  const distinct = firstOfEach(all, (one) => JSON.stringify([one.command, one.build?.command]));
+  return distinct.slice(0, candidatesMax);
 }
 
 /**

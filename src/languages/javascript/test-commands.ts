@@ -1,4 +1,5 @@
 // The commands that may run a package's tests, best first, and the scripts that check it otherwise.
+import { firstOfEach } from "../../core/kernel.ts";
 import { selectPaths, textAt, type Tree } from "../../core/tree.ts";
 import { shellWord } from "../manifests.ts";
 import {
@@ -66,8 +67,7 @@ export function testCandidates(
       ? buildsFor(one).map((step) => ({ ...one, build: step }))
       : [one, ...afterPrepare(one, one.build, workspace, build)],
   );
-  const keys = all.map((one) => `${one.build?.command}\n${one.command}`);
-  const distinct = all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i);
+  const distinct = firstOfEach(all, (one) => `${one.build?.command}\n${one.command}`);
   const placed = <T extends FoundCommand>(one: T): T => (commitsPackages(tree) ? onPath(one) : one);
   return distinct.map((one) => {
     const unrun = [build, needed?.build].includes(one.build) ? one.build : null;

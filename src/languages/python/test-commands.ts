@@ -1,4 +1,5 @@
 // The commands that may run a Python repository's tests.
+import { firstOfEach } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import { hasFile, shellWord } from "../manifests.ts";
 import { fileWith } from "../style.ts";
@@ -76,9 +77,7 @@ export function testCandidates(
       .filter(({ command }) => !/test \S+\.py::/.test(command))
       .flatMap(({ command, source }) => candidate("hint", source, wordsOf(command))),
   ];
-  const distinct = all.filter(
-    (one, i) => all.findIndex(({ command }) => command === one.command) === i,
-  );
+  const distinct = firstOfEach(all, ({ command }) => command);
   if (build === null) return distinct;
   // Many packages fall back on Python where their extensions cannot be built.
   const builds = hasOptionalRust(tree) ? [null, build] : [build, null];

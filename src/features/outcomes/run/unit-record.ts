@@ -14,6 +14,7 @@ import {
 import type { Event } from "../../../core/run/event.ts";
 import { actualSpend } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { winnerOf } from "../../../core/run/unit/state.ts";
 import { parseDiff, touchesUnit, type Diff } from "./matching-lines.ts";
 
 /** Why a winner that was pushed had to change before the merge. */
@@ -151,7 +152,7 @@ const hasEdits = (commits: readonly ManualCommit[] = []): boolean =>
 /** Null for a unit that has neither a winner nor asked anybody. */
 function unitOf(run: Run, i: number, unit: Unit, trail: Trail): Omit<UnitRecord, "asked"> | null {
   const { phase, manual } = run.units[i] ?? {};
-  const last = (phase && "won" in phase ? phase.won : null) ?? trail.pushed.at(-1);
+  const last = winnerOf(run.units[i]) ?? trail.pushed.at(-1);
   const { id, title } = unit;
   const known = { id, title, mergedAt: trail.mergedAt };
   if (!last) {
