@@ -7,7 +7,7 @@ import { asksOf, headlineOf } from "../../core/report/headline.ts";
 import { flat } from "../../core/report/markdown.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
 import { ownQuestions } from "../../core/run/question.ts";
-import { actualSpend } from "../../core/run/spend.ts";
+import { totalSpendOf } from "../../core/run/spend.ts";
 import { budgetOf, isOver, type Retry, type Run } from "../../core/run/state.ts";
 import type { Archive, JournalHead } from "../../engine/journal/archive.ts";
 import type { Clock, Version } from "../../engine/ports.ts";
@@ -201,7 +201,6 @@ export function summaryOf(id: RunId, { run, isDamaged, revisedAt }: FoldedRun): 
 function stateOf(run: Run) {
   const { started, phase } = run;
   const { state, doing, merged, units } = headlineOf(run);
-  const { spent, tokens, children } = actualSpend(run.spend);
   const isLive = !isOver(run) && phase.kind !== "stopped";
   const isPaused = (i: number): boolean => "paused" in (run.units[i]?.phase ?? {});
   const failures = isLive ? [...run.retries.values()] : [];
@@ -211,8 +210,7 @@ function stateOf(run: Run) {
     state,
     merged,
     units,
-    microUsd: spent + children.microUsd,
-    tokens: tokens + children.tokens,
+    ...totalSpendOf(run.spend),
     asks: asksOf(run).slice(0, asksMax),
     questions: ownQuestions(run).slice(0, asksMax),
     failure: failures.toSorted((a, b) => b.at - a.at)[0] ?? null,

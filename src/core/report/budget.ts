@@ -10,7 +10,7 @@ import {
 } from "../run/spend.ts";
 import { takesBudget } from "../run/commands.ts";
 import { budgetOf, type Run } from "../run/state.ts";
-import { dollars, many } from "./numbers.ts";
+import { dollars, many, tokensText } from "./numbers.ts";
 
 const limitFormats = {
   runUsd: { isMoney: true, suffix: "" },
@@ -77,14 +77,14 @@ export function usageText(spend: Spend): string {
   const tokens = `${inputTokens.toLocaleString("en-US")} input tokens${cached}`;
   const own = [many(calls, "model call"), tokens, many(testRuns, "full test run")].join(" · ");
   if (children.tokens === 0) return own;
-  const inChildren = `${children.tokens.toLocaleString("en-US")} tokens in child runs`;
+  const inChildren = `${tokensText(children.tokens)} in child runs`;
   return calls === 0 ? inChildren : `${own}, and ${inChildren}`;
 }
 
 /** `, plus up to $0.30 for 2 interrupted calls`, to follow a cost; empty without such calls. */
 export function interruptedCost(spend: Spend): string {
   const { calls, microUsd, tokens } = allInterrupted(spend);
-  const most = microUsd > 0 ? dollars(microUsd) : `${tokens.toLocaleString("en-US")} tokens`;
+  const most = microUsd > 0 ? dollars(microUsd) : tokensText(tokens);
   return calls === 0 ? "" : `, plus up to ${most} for ${many(calls, "interrupted call")}`;
 }
 

@@ -12,7 +12,7 @@ import {
   plannedUnitCount,
 } from "../pull-request/state.ts";
 import { stoppedByCommand } from "../run/approve-stop-retry.ts";
-import { actualSpend } from "../run/spend.ts";
+import { totalSpendOf } from "../run/spend.ts";
 import { budgetOf, type Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import { ciRouteOf } from "../run/unit/terms.ts";
@@ -218,8 +218,7 @@ export function statusLine(run: Run, state = headlineOf(run).state): string {
   const counted =
     firstAnswer(progressCounts, (row) => row(run)) ?? `${merged} of ${many(units, "unit")} merged`;
   const progress = units === 0 ? none : counted;
-  const { spent, children } = actualSpend(run.spend);
-  const total = spent + children.microUsd;
+  const total = totalSpendOf(run.spend).microUsd;
   const spend = total > 0 ? [`${dollars(total)} of ${dollars(cap)}`] : [];
   if (run.started.wait) return state;
   if (run.phase.kind === "approval") return [state, ...spend].join(" · ");

@@ -9,6 +9,8 @@ export function dollars(microUsd: number): string {
   return `$${usd.toFixed(usd > 0 && usd < 0.01 ? 4 : 2)}`;
 }
 
+export const tokensText = (n: number): string => `${n.toLocaleString("en-US")} tokens`;
+
 /** `3 min 12 s`. @param ms milliseconds, 0 or more. */
 export function duration(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));

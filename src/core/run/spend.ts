@@ -127,6 +127,12 @@ export interface CallsSpend extends SpendSum {
   readonly calls: number;
 }
 
+/** What the finished calls of the run and of its child runs have taken. */
+export function totalSpendOf(spend: Spend): SpendSum {
+  const { spent, tokens, children } = actualSpend(spend);
+  return { microUsd: spent + children.microUsd, tokens: tokens + children.tokens };
+}
+
 /** What the run's own finished calls have taken. */
 export function ownSpendOf(spend: Spend): CallsSpend {
   const { spent: microUsd, tokens, calls } = actualSpend(spend);

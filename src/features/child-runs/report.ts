@@ -9,13 +9,13 @@ import { blockingBudget } from "../../core/report/budget.ts";
 import { canRetry } from "../../core/report/command-replies.ts";
 import { headlineOf, waitsBelow } from "../../core/report/headline.ts";
 import { fenced, fitLines, flat, neutral, plainIn, sentence } from "../../core/report/markdown.ts";
-import { dollars, many } from "../../core/report/numbers.ts";
+import { dollars, many, tokensText } from "../../core/report/numbers.ts";
 import { surprisesIn } from "../../core/report/review-notes.ts";
 import { unitWait } from "../../core/report/waits.ts";
 import { childIssues, isFundable } from "../../core/run/child-runs.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allQuestions } from "../../core/run/question.ts";
-import { actualSpend, allInterrupted, type SpendSum } from "../../core/run/spend.ts";
+import { allInterrupted, totalSpendOf } from "../../core/run/spend.ts";
 import { liveChildren, type Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { backlogProgress, backlogStatus } from "../backlog/report.ts";
@@ -271,11 +271,10 @@ function partRows(run: Run, which: "active" | "all"): readonly PartRow[] {
 
 function totalsText(run: Run): string {
   const { merged, units, unsplit, ...done } = progressOf(run);
-  const { spent, tokens, children } = actualSpend(run.spend);
-  const used: SpendSum = { microUsd: spent + children.microUsd, tokens: tokens + children.tokens };
+  const used = totalSpendOf(run.spend);
   const measure = used.microUsd > 0 ? "microUsd" : "tokens";
   const shown = (sum: number): string =>
-    measure === "microUsd" ? dollars(sum) : `${Math.round(sum).toLocaleString("en-US")} tokens`;
+    measure === "microUsd" ? dollars(sum) : tokensText(Math.round(sum));
   const briefs = run.forecast?.before[measure] ?? 0;
   const expected = Math.max(used[measure], briefs + (done[measure] / merged) * units);
   // The setup of a new project costs nothing, so it gives no rate.

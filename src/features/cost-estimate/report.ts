@@ -2,10 +2,11 @@
 import { tokensMax, usdMax } from "../../core/config/settings.ts";
 import { interruptedCost, savingsOf, usageText } from "../../core/report/budget.ts";
 import { fenced } from "../../core/report/markdown.ts";
-import { dollars, many } from "../../core/report/numbers.ts";
+import { dollars, many, tokensText } from "../../core/report/numbers.ts";
 import {
   actualSpend,
   allInterrupted,
+  totalSpendOf,
   type RunForecast,
   type SpendSum,
 } from "../../core/run/spend.ts";
@@ -14,7 +15,6 @@ import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { budgetMeasures } from "../child-runs/run/budget.ts";
 import { backlogForecastOf, firstEstimateOf, publicCostsOf } from "./run/forecast.ts";
 
-const tokensText = (n: number): string => `${n.toLocaleString("en-US")} tokens`;
 const roughTokensText = (n: number): string => tokensText(Number(n.toPrecision(2)));
 
 /** Paragraphs on a budget that may not do, and on what the run did without. */
@@ -153,10 +153,9 @@ const exactDollars = (microUsd: number): string =>
     : `$${(microUsd / 1e6).toPrecision(3)}`;
 
 function actualCostText(run: Run): string {
-  const spend = actualSpend(run.spend);
-  const { children } = spend;
-  const microUsd = spend.spent + children.microUsd;
-  const used = tokensText(spend.tokens + children.tokens);
+  const { microUsd, tokens } = totalSpendOf(run.spend);
+  const { children } = actualSpend(run.spend);
+  const used = tokensText(tokens);
   const all = microUsd > 0 ? `${exactDollars(microUsd)} for ${used}` : used;
   if (children.tokens === 0 && children.microUsd === 0) return all + interruptedCost(run.spend);
   const theirs = microUsd > 0 ? exactDollars(children.microUsd) : tokensText(children.tokens);

@@ -19,13 +19,13 @@ import { isSingle } from "../../pull-request/state.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isEarlySolutionAction } from "../../run/early-solutions.ts";
 import type { CoreEvent, ElectionRef, Event, EventOf } from "../../run/event.ts";
-import { actualSpend } from "../../run/spend.ts";
+import { totalSpendOf } from "../../run/spend.ts";
 import type { Run } from "../../run/state.ts";
 import { resultText } from "../../verify/usable-test-command.ts";
 import { budgetText } from "../budget.ts";
 import { headlineOf } from "../headline.ts";
 import { flat } from "../markdown.ts";
-import { dollars, electedText, many, scoreText } from "../numbers.ts";
+import { dollars, electedText, many, scoreText, tokensText } from "../numbers.ts";
 import { replacedModelsText, timeLimitText } from "../run-conditions.ts";
 import { sampleName } from "../waits.ts";
 
@@ -442,8 +442,6 @@ function nameOf(action: Action): string {
 
 /** `$0.12 spent`, with child runs; tokens where calls have no price. */
 export function spentText({ spend }: Run): string {
-  const { spent, tokens, children } = actualSpend(spend);
-  const [microUsd, allTokens] = [spent + children.microUsd, tokens + children.tokens];
-  if (microUsd > 0 || allTokens === 0) return `${dollars(microUsd)} spent`;
-  return `${allTokens.toLocaleString("en-US")} tokens used`;
+  const { microUsd, tokens } = totalSpendOf(spend);
+  return microUsd > 0 || tokens === 0 ? `${dollars(microUsd)} spent` : `${tokensText(tokens)} used`;
 }
