@@ -21,8 +21,6 @@ export interface SyntaxNode extends Span {
 export interface SymbolSpan {
   /** `name` or `Class.member`. */
   readonly name: string;
-  /** 0 for the first of that name in the file. */
-  readonly ordinal: number;
   readonly kind: "function" | "class" | "method" | "variable" | "type";
   /** Includes `export`, decorators and the doc comment directly above. */
   readonly start: number;

@@ -13,8 +13,7 @@ import { supportOf, type Language } from "../../languages/table.ts";
 
 /**
  * Functions, classes with their members, variables and types, in file order. Overloads of one
- * function that the language declares together are one symbol; others of one name are told apart
- * by ordinal.
+ * function that the language declares together are one symbol.
  */
 export function symbolsIn(
   language: Language,
@@ -22,17 +21,14 @@ export function symbolsIn(
   text: string,
 ): readonly SymbolSpan[] {
   const { declarations } = supportOf(language);
-  const counts = new Map<string, number>();
   const symbols: SymbolSpan[] = [];
   const add = (d: Declaration, container: string, siblings: readonly SyntaxNode[]): void => {
     const name = `${container}${d.name}`;
-    const ordinal = counts.get(name) ?? 0;
-    counts.set(name, ordinal + 1);
     const span = spanWith(declarations, d, d.among ?? siblings, text);
     const signature = text
       .slice((d.first ?? d.node).start, d.bodyStart)
       .replace(/(?<![\s=])[\s=]+$/, "");
-    symbols.push({ name, ordinal, kind: d.kind, ...span, exported: d.exported, signature });
+    symbols.push({ name, kind: d.kind, ...span, exported: d.exported, signature });
     for (const member of d.body ? declarations.within(d.body, text, d) : []) {
       add(member, `${name}.`, d.body?.children ?? []);
     }

@@ -11,7 +11,7 @@ const symbols = (text: string, language: Language = "typescript") =>
   syntax.parse(language, text)?.symbols ?? [];
 
 const shown = (text: string, language?: Language): readonly string[] =>
-  symbols(text, language).map((s) => `${s.kind} ${s.name}#${s.ordinal}${s.exported ? " out" : ""}`);
+  symbols(text, language).map((s) => `${s.kind} ${s.name}${s.exported ? " out" : ""}`);
 
 describe("languages", () => {
   it.each([
@@ -67,32 +67,28 @@ type I = 1; interface J {} enum K {} namespace L {}
 export { c };
 `;
     expect(shown(text)).toEqual([
-      "function a#0 out",
-      "function b#0",
-      "variable c#0 out",
-      "class D#0 out",
-      "method D.constructor#0 out",
-      "variable D.#e#0 out",
-      "method D.f#0 out",
-      "method D.f#1 out",
-      "method D.g#0 out",
-      "class default#0 out",
-      "type I#0",
-      "type J#0",
-      "type K#0",
-      "type L#0",
+      "function a out",
+      "function b",
+      "variable c out",
+      "class D out",
+      "method D.constructor out",
+      "variable D.#e out",
+      "method D.f out",
+      "method D.f out",
+      "method D.g out",
+      "class default out",
+      "type I",
+      "type J",
+      "type K",
+      "type L",
     ]);
   });
 
   it("are found in CommonJS too", () => {
     const text =
       "exports.a = function () {};\nmodule.exports.b = () => 1;\nC.prototype.d = function () {};";
-    expect(shown(text, "javascript")).toEqual([
-      "function a#0 out",
-      "function b#0 out",
-      "function C.d#0",
-    ]);
-    expect(shown("match.base = () => 1;", "javascript")).toEqual(["function match.base#0"]);
+    expect(shown(text, "javascript")).toEqual(["function a out", "function b out", "function C.d"]);
+    expect(shown("match.base = () => 1;", "javascript")).toEqual(["function match.base"]);
   });
 
   it("span doc comment, decorators, overloads and the closing semicolon, and nothing else", () => {

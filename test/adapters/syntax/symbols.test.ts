@@ -1,4 +1,4 @@
-// What a step can name in each language, with kind, ordinal and export.
+// What a step can name in each language, with kind and export.
 import { describe, expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import type { SymbolSpan } from "../../../src/languages/syntax.ts";
@@ -11,9 +11,7 @@ const symbols = (language: Language, text: string): readonly SymbolSpan[] =>
 
 const shown = (language: Language, text: string): string =>
   symbols(language, text)
-    .map(
-      (s) => `${s.kind} ${s.name}${s.ordinal > 0 ? `#${s.ordinal}` : ""}${s.exported ? "" : "-"}`,
-    )
+    .map((s) => `${s.kind} ${s.name}${s.exported ? "" : "-"}`)
     .join(", ");
 
 const listed: readonly (readonly [language: Language, text: string, found: string])[] = [
@@ -21,7 +19,7 @@ const listed: readonly (readonly [language: Language, text: string, found: strin
     "python",
     "X: int = 1\ndef f(): pass\n@d\nclass A(B):\n  y = 1\n  @property\n  def p(self): pass\n" +
       "  @p.setter\n  def p(self, v): pass\n  class C: pass\nif a:\n  def _g(): pass\n",
-    "variable X, function f, class A, variable A.y, method A.p, method A.p#1, class A.C, " +
+    "variable X, function f, class A, variable A.y, method A.p, method A.p, class A.C, " +
       "function _g-",
   ],
   [
@@ -36,7 +34,7 @@ const listed: readonly (readonly [language: Language, text: string, found: strin
     "const A: u8 = 1;\npub struct S { a: u8 }\nimpl<T> S<T> { pub fn m(&self) {} fn n() {} }\n" +
       "impl Tr for S { fn m(&self) {} }\npub trait Tr { fn m(&self); }\nmod tests { fn t() {} }\n" +
       "macro_rules! q { () => {} }\nenum E { X }\n",
-    "variable A-, type S, class S#1-, method S.m, method S.n-, class S#2-, method S.m#1-, " +
+    "variable A-, type S, class S-, method S.m, method S.n-, class S-, method S.m-, " +
       "class Tr, " +
       "method Tr.m, type tests-, function tests.t-, function q-, type E-",
   ],
@@ -45,7 +43,7 @@ const listed: readonly (readonly [language: Language, text: string, found: strin
     "package a;\npublic class A<T> {\n  private int x, y = 1;\n  public A(int a) {}\n" +
       "  void m() {}\n  void m(int a) {}\n  enum E { P, Q; int f() { return 1; } }\n}\n" +
       "interface I { void n(); }\nrecord R(int a) {}\n",
-    "class A, variable A.x-, variable A.y-, method A.A, method A.m-, method A.m#1-, class A.E-, " +
+    "class A, variable A.x-, variable A.y-, method A.A, method A.m-, method A.m-, class A.E-, " +
       "variable A.E.P-, variable A.E.Q-, method A.E.f-, class I-, method I.n, class R-",
   ],
   [
@@ -65,7 +63,7 @@ const listed: readonly (readonly [language: Language, text: string, found: strin
       "  ~C();\n  int m() const { return 1; }\n  int x;\n  C& operator=(const C&);\n};\n} }\n" +
       "int n::C::m(int a) { return a; }\nusing U = int;\n",
     "type n, class n.C, method n.C.C, method n.C.~C, method n.C.m, variable n.C.x, " +
-      "method n.C.operator=, function n.C.m#1, type U",
+      "method n.C.operator=, function n.C.m, type U",
   ],
   [
     "ruby",

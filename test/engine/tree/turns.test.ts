@@ -10,7 +10,7 @@ function counting(givesUp = false): { readonly syntax: Syntax; readonly read: st
   const read: string[] = [];
   const skim = (_: Language, text: string): Skim | null => {
     read.push(text);
-    const symbol = { name: text, ordinal: 0, kind: "function", start: 0, end: 1 } as const;
+    const symbol = { name: text, kind: "function", start: 0, end: 1 } as const;
     return givesUp ? null : { symbols: [{ ...symbol, exported: true, signature: text }], uses: [] };
   };
   const syntax = { languageOf: () => null, parse: () => null, skim, names: () => null };
