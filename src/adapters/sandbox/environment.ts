@@ -62,6 +62,8 @@ const ownFiles = {
 
 const copiedPatterns = [
   "{ld.so.cache,os-release,debian_version,mime.types,protocols,services,fonts/fonts.conf}",
+  // A linker that is not the system's own finds the dependencies of libraries only by these.
+  "{ld.so.conf,ld.so.conf.d/*.conf}",
   "{java*,crypto-policies/back-ends/java.config,m2.conf,maven/m2.conf,maven/logging}",
   "{php.ini,php.d,php/php.ini,php/conf.d,php/*/cli,ocamlfind.conf}",
   "{ssl/certs/ca-certificates.crt,ssl/certs/java/cacerts,pki/java/cacerts}",

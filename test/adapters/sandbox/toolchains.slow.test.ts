@@ -1,5 +1,6 @@
 // Which of the host's toolchains a repository gets, and what its jobs see of it.
-import { chmodSync } from "node:fs";
+import { execSync } from "node:child_process";
+import { chmodSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { helperNode } from "../../../src/languages/supervisor.ts";
@@ -59,4 +60,80 @@ describe.skipIf(!isolates)(`toolchains${needsBubblewrap}`, () => {
       await sandbox.close();
       expect(finished(outcome).output).toBe("sdk\n");
     }));
+});
+
+/** Installs a compiler in `home/gcc`, with a wrapper in `home/bin` and secrets beside both. */
+function installCompiler(home: string, version: string, before = ":"): void {
+  const own = `${home}/gcc/lib/gcc/x86_64-linux-gnu/99`;
+  const scripts = {
+    "bin/cc": `${before} && exec ${home}/gcc/bin/x86_64-linux-gnu-gcc "$@"`,
+    "gcc/bin/x86_64-linux-gnu-gcc": `case $1 in
+      -print-file-name=include) echo ${home}/gcc/bin/../lib/gcc/x86_64-linux-gnu/99/include;;
+      --version) echo fake ${version};;
+      *) ${home}/gcc/libexec/gcc/cc1;;
+    esac`,
+    "gcc/libexec/gcc/cc1": `cat ${own}/include/version.h ${home}/gcc/lib/libstdc++.so.6`,
+  };
+  for (const [name, script] of Object.entries(scripts)) {
+    write(home, { [name]: `#!/bin/sh\n${script}` });
+    chmodSync(join(home, name), 0o700);
+  }
+  write(own, { "include/version.h": version });
+  write(home, { "gcc/lib/libstdc++.so.6": " linked\n", "bin/deploy": "canary" });
+  write(home, { "gcc/.netrc": "canary", "gcc/etc/token": "canary", "gcc/bin/deploy": "canary" });
+}
+
+/** Runs a command for a project that asks for no toolchain. */
+async function runPlain(command: string, env = process.env) {
+  const sandbox = await opened({ env });
+  const project = projectWith(treeOf({ README: "" }));
+  const prepared = await sandbox.prepare?.(project);
+  const outcome = await sandbox.run(job(command, { project, limitMs: 60_000 }));
+  await sandbox.close();
+  return { ...finished(outcome), warnings: prepared?.ok && prepared.value.warnings };
+}
+
+describe.skipIf(!isolates)(`toolchains that no project asks for${needsBubblewrap}`, () => {
+  it("include the compiler behind the user's wrapper, read-only and without its neighbours", () =>
+    inFolder(0o700, async (home) => {
+      installCompiler(home, "99.1.0");
+      const writes = `touch ${home}/gcc/x ${home}/gcc/lib/gcc/x 2>&1 | grep -c Read-only`;
+      const command = `cc a.c; ${writes}; grep -Rs canary ${home} /opt/toolchains`;
+      const seen = await runPlain(command, { PATH: `${home}/bin` });
+      expect(seen).toMatchObject({ output: "99.1.0 linked\n2\n", warnings: [] });
+    }));
+
+  it.skipIf(!existsSync("/usr/bin/cc"))(
+    "include the system's compiler if the user's does not start",
+    () =>
+      inFolder(0o700, async (home) => {
+        installCompiler(home, "99.1.0", `[ -e ${home}/gcc/etc/token ]`);
+        const seen = await runPlain("cc -dumpversion", { PATH: `${home}/bin` });
+        expect(seen).toMatchObject({
+          output: execSync("/usr/bin/cc -dumpversion", { encoding: "utf8" }),
+          warnings: [`${home}/bin/cc does not start in the sandbox.`],
+        });
+      }),
+  );
+
+  it.skipIf(!existsSync("/usr/bin/c++"))(
+    "link C++ without a warning, and its program runs",
+    async () => {
+      const source = '#include <iostream>\nint main() { std::cout << "runs"; }';
+      const seen = await runPlain(`echo '${source}' > a.cc && c++ a.cc && ./a.out`);
+      expect(seen.output).toBe("runs");
+    },
+  );
+
+  it.for(["cc", "c++", "cmake", "mvn", "python3.15"])(
+    "include /usr/local/bin/%s",
+    async (name, { skip }) => {
+      skip(!existsSync(`/usr/local/bin/${name}`));
+      const command = `/usr/local/bin/${name} --version`;
+      const [first = ""] = execSync(command, { encoding: "utf8" }).split("\n");
+      expect((await runPlain(command, { PATH: "/usr/local/bin:/usr/bin" })).output).toContain(
+        first,
+      );
+    },
+  );
 });

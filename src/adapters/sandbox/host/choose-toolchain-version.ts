@@ -1,6 +1,6 @@
 // Chooses a repository's toolchain: the version that it names, from the host or else from
 // conda-forge; failing that, the nearest one.
-import { existsSync, globSync, lstatSync, readlinkSync, symlinkSync } from "node:fs";
+import { existsSync, globSync, lstatSync, readlinkSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import semver from "semver";
 import { ok, type Result } from "../../../core/kernel.ts";
@@ -46,6 +46,7 @@ export type CondaFetch = (
 /** The versions of Node that Quorum's own scripts run on. */
 const helperRange = "^22.20 || >=24";
 const otherPlatforms = /^openssl\/archs\/(?!linux-(?:x86_64|aarch64))/u;
+const largeFileBytes = 8 * 1024 * 1024;
 
 export interface HostNeed extends ToolchainNeed {
   /** The project has packages of its own, so it needs none that are installed globally. */
@@ -302,8 +303,7 @@ async function exposeInstallation(
   hasPackages: boolean,
   screen: SecretScreen | null,
 ): Promise<Provision> {
-  const kit = kitOf(program);
-  const { aliases = [], companions = [], system = [], parts, globals, packages, env } = kit;
+  const { aliases = [], companions = [], env } = kitOf(program);
   const links = { from: stage.newFolder(), at: `/opt/toolchains/${program}` };
   for (const name of [program, ...aliases]) symlinkSync(file, join(links.from, name));
   // A folder of the system would hide the other toolchains.
@@ -311,20 +311,31 @@ async function exposeInstallation(
   for (const name of isShared ? companions : []) {
     symlinkSync(join(dirname(file), name), join(links.from, name));
   }
-  const unneeded = hasPackages ? globals : undefined;
-  const mounts = file.startsWith("/usr/")
-    ? system.filter(existsSync).map((at) => ({ from: at, at }))
-    : await mountsOf(stage, file, parts, unneeded);
-  if (screen && packages && !file.startsWith("/usr/")) {
-    for (const part of globSync(packages, { cwd: rootOf(file) })) {
-      mounts.push(await mountScreened(stage, join(rootOf(file), part), screen, unneeded));
-    }
-  }
   return combineProvisions({
-    mounts: [links, ...mounts],
+    mounts: [links, ...(await mountInstallation(stage, program, file, hasPackages, screen))],
     path: isShared ? [links.at] : [dirname(file), links.at],
     env: env?.(rootOf(file)) ?? {},
   });
+}
+
+export async function mountInstallation(
+  stage: Stage,
+  program: string,
+  file: string,
+  hasPackages: boolean,
+  screen: SecretScreen | null,
+): Promise<readonly Mount[]> {
+  const { system = [], parts, globals, packages } = kitOf(program);
+  if (file.startsWith("/usr/")) return system.filter(existsSync).map((at) => ({ from: at, at }));
+  const [root, unneeded] = [rootOf(file), hasPackages ? globals : undefined];
+  const paths = [relative(root, file), ...globSync([...parts], { cwd: root })];
+  const mounts = await mountsOf(stage, root, paths, unneeded);
+  if (screen && packages) {
+    for (const part of globSync(packages, { cwd: root })) {
+      mounts.push(await mountScreened(stage, join(root, part), screen, unneeded));
+    }
+  }
+  return mounts;
 }
 
 async function mountScreened(stage: Stage, at: string, screen: SecretScreen, unneeded?: RegExp) {
@@ -335,18 +346,29 @@ async function mountScreened(stage: Stage, at: string, screen: SecretScreen, unn
   return { from, at };
 }
 
-/** Folders are mounted one by one; files and links by way of a folder that holds only them. */
-async function mountsOf(stage: Stage, file: string, parts: readonly string[], unneeded?: RegExp) {
-  const root = rootOf(file);
+/**
+ * Folders are mounted one by one; files and links by way of a folder that holds only them. A large
+ * file of another user is mounted too, because it cannot be linked and a copy would take long.
+ */
+export async function mountsOf(
+  stage: Stage,
+  root: string,
+  parts: readonly string[],
+  unneeded?: RegExp,
+) {
   const outline = stage.newFolder();
   const mounts: Mount[] = [{ from: outline, at: root }];
-  for (const part of new Set([relative(root, file), ...globSync([...parts], { cwd: root })])) {
+  for (const part of new Set(parts)) {
     const [at, made] = [join(root, part), join(outline, part)];
     const entry = lstatSync(at);
     makeFolders(outline, entry.isDirectory() ? part : dirname(part));
     if (entry.isDirectory()) mounts.push({ from: await stage.reachable(at, unneeded), at });
     else if (entry.isSymbolicLink()) symlinkSync(readlinkSync(at), made);
-    else linkOrCopy(at, made);
+    else if (entry.size < largeFileBytes || entry.uid === process.getuid?.()) linkOrCopy(at, made);
+    else {
+      writeFileSync(made, "");
+      mounts.push({ from: await stage.reachable(at), at });
+    }
   }
   return mounts;
 }

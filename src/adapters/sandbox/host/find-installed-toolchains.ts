@@ -2,9 +2,9 @@
 // how their installations are found on the host.
 import { execFile } from "node:child_process";
 import { globSync, readFileSync, statSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, normalize } from "node:path";
 import semver from "semver";
-import { realPathOf } from "../find-tools.ts";
+import { isExecutable, realPathOf } from "../find-tools.ts";
 import { platform } from "../micromamba.ts";
 import type { CondaRequest } from "../provision.ts";
 
@@ -217,7 +217,7 @@ const kits: Readonly<Record<string, Kit>> = {
   },
   cmake: {
     title: "CMake",
-    parts: ["bin/ctest", "share/cmake*", libraries],
+    parts: ["bin/{ctest,cpack}", "share/cmake*", libraries],
     conda: { name: "cmake", preferred: "<=3", linker: ["c-compiler", "cxx-compiler", "make"] },
   },
 };
@@ -242,6 +242,9 @@ export const rootOf = (file: string): string => dirname(dirname(file));
 /** `npm run` puts these in front of the user's PATH. */
 const addedByNpm = /\/(?:node_modules\/\.bin|node-gyp-bin)\/?$/u;
 const shim = /\/shims\/[^/]+$|\/(?:rustup|volta-shim|mise|snap)$/u;
+
+/** The host's folders that are on every job's PATH. */
+export const sharedFolders = ["/usr/local/bin", "/usr/bin"];
 
 const isAllowed = (path: string, { excluded }: ToolchainSearch): boolean =>
   !excluded.some((folder) => `${path}/`.startsWith(`${folder}/`));
@@ -278,7 +281,7 @@ export async function* installationsOf(
 function* filesOf(program: string, search: ToolchainSearch): Generator<string> {
   const { env } = search;
   const { plugins = [program], places = [], variants = [] } = kitOf(program);
-  const path = [...userPath(search), "/usr/local/bin", "/usr/bin"];
+  const path = [...userPath(search), ...sharedFolders];
   // Maven and Gradle prefer it to PATH, too.
   if (program === "java" && env["JAVA_HOME"]?.startsWith("/")) {
     yield join(env["JAVA_HOME"], "bin/java");
@@ -301,6 +304,36 @@ const globNewestFirst = (cwd: string, patterns: readonly string[]): readonly str
   globSync([...patterns], { cwd })
     .sort((a, b) => b.localeCompare(a, "en", { numeric: true }))
     .map((name) => join(cwd, name));
+
+/** The real paths of the toolchains outside /usr that links on every job's PATH lead to. */
+export function findLinkedPrograms(search: ToolchainSearch) {
+  return Object.entries(kits).flatMap(([program, { variants = [] }]) => {
+    const links = sharedFolders.flatMap((one) => [
+      join(one, program),
+      ...globNewestFirst(one, variants),
+    ]);
+    return [...new Set(links.flatMap((link) => realPathOf(link) ?? []))]
+      .filter((file) => !file.startsWith("/usr/") && !shim.test(file) && isAllowed(file, search))
+      .map((file) => ({ program, file }));
+  });
+}
+
+/**
+ * The C compiler on the user's PATH, or else the one on a job's, if it is installed outside /usr.
+ * @returns its path on PATH, which may be a wrapper, and the folder of its installation.
+ */
+export async function findCompiler(search: ToolchainSearch) {
+  const firstIn = (folders: readonly string[]) =>
+    folders.flatMap((one) => [join(one, "cc"), join(one, "gcc")]).find(isExecutable) ?? [];
+  for (const file of new Set([userPath(search), sharedFolders].flatMap(firstIn))) {
+    if (!isAllowed(realPathOf(file) ?? file, search)) continue;
+    // GCC and Clang both answer with the folder of their own headers.
+    const headers = normalize(await outputOf(file, ["-print-file-name=include"], search));
+    const [, root] = /^(\/.+)\/lib(?:64)?\/(?:gcc|clang)\//u.exec(headers) ?? [];
+    if (root && !`${root}/`.startsWith("/usr/") && isAllowed(root, search)) return { file, root };
+  }
+  return null;
+}
 
 async function resolveShim(
   program: string,

@@ -39,6 +39,7 @@ import {
   type HostNeed,
   type HostPart,
 } from "./choose-toolchain-version.ts";
+import { openDefaultToolchains } from "./default-toolchains.ts";
 
 /** The checkout of a local run or of a workflow. */
 export interface LocalCheckout {
@@ -97,6 +98,7 @@ export function openHost(
   );
   const excluded = [insideTree, insideHome, ...(local === null ? [] : [local.path])];
   const toolchains = openToolchains(stage, run, { env, excluded }, node, workflow && screen);
+  const defaultsBeside = openDefaultToolchains(stage, run, { env, excluded }, workflow && screen);
   const repositoryOf = openRepositories(stage, local?.origin ?? null);
   const staged = oncePerKey<Partial<Provision>>();
   const byOptions = new Map<string, WeakMap<Tree, CachedProvision>>();
@@ -154,6 +156,7 @@ export function openHost(
     // Packages come last on PATH, because they may bring another Python or Node with them.
     const packages = await providePackages(project.recipe?.packages ?? [], source);
     if (packages.ok) parts.unshift(packages.value);
+    parts.unshift(...(await defaultsBeside(parts)));
     for (const line of parts.flatMap((part) => [...part.lines, ...part.warnings])) tell(line);
     return {
       provision: combineProvisions(...parts.map(({ provision }) => provision), generated),
