@@ -1,8 +1,10 @@
 // Which of the host's toolchains a repository gets, and what its jobs see of it.
 import { execSync } from "node:child_process";
-import { chmodSync, existsSync } from "node:fs";
+import { chmodSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { readInstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { helperNode } from "../../../src/languages/supervisor.ts";
 import { write } from "../../cli/halves.ts";
 import { inFolder } from "./host.ts";
@@ -124,6 +126,27 @@ describe.skipIf(!isolates)(`toolchains that no project asks for${needsBubblewrap
       expect(seen.output).toBe("runs");
     },
   );
+
+  it("keep a build until the compiler has another version", () =>
+    inFolder(0o711, async (cache) => {
+      // A build that finds anything in /tmp, even a mount, is not kept.
+      const home = mkdtempSync("/var/tmp/compiler-");
+      onTestFinished(() => rmSync(home, { recursive: true }));
+      const install = readInstallSettings({ QUORUM_CACHE: cache }, null);
+      assert(install.ok, "the settings are valid");
+      const tree = treeOf({ README: "" });
+      const project = { ...projectWith(tree), recipe: { source: "the settings" } };
+      const setup = "cat /proc/sys/kernel/random/uuid >stamp";
+      const stamps: string[] = [];
+      for (const version of ["99.1.0", "99.1.0", "99.2.0"]) {
+        installCompiler(home, version);
+        const sandbox = await opened({ env: { PATH: `${home}/bin` }, install: install.value });
+        const outcome = await sandbox.run(job("cat stamp", { tree, project, setup }));
+        await sandbox.close();
+        stamps.push(finished(outcome).output);
+      }
+      expect(stamps.map((stamp) => stamp === stamps[0])).toEqual([true, true, false]);
+    }));
 
   it.for(["cc", "c++", "cmake", "mvn", "python3.15"])(
     "include /usr/local/bin/%s",
