@@ -9,7 +9,7 @@ import type { Change, Tree } from "../tree.ts";
 /** One verification: a tree, the command that judges it, and what it may use. */
 export interface SandboxJob {
   readonly tree: Tree;
-  /** Absent: the job gets no dependencies and no `.git`. */
+  /** Absent: the job gets no toolchains, no dependencies and no `.git`. */
   readonly project?: SandboxProject;
   /** Run by `/bin/sh -c` in a private copy of the tree. */
   readonly command: string;

@@ -176,7 +176,8 @@ describe.skipIf(!isolates)(`a workspace${needsBubblewrap}`, { timeout: 180_000 }
   });
 
   it.runIf(existsSync("/usr/bin/cc"))("ends paused processes if one wakes itself", async () => {
-    const agent = agentIn(sandbox, { "wake.c": waker });
+    const files = { "wake.c": waker };
+    const agent = agentIn(sandbox, files, { project: projectWith(treeOf(files)) });
     await agent.run("cc -o /tmp/wake53198 wake.c && { /tmp/wake53198 & sleep 0.2; }");
     await eventually(() => expect(processesWith("wake53198")).toEqual([]));
     expect((await agent.run("echo on")).output).toBe(
