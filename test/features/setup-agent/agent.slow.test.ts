@@ -159,7 +159,8 @@ describe.runIf(isolates)(`the setup agent${needsBubblewrap}`, { timeout: 120_000
     );
     expect(told[0]).toContain("unreachable\nunreachable");
     expect(told[1]).toContain("status 200");
-    expect(told[2]).toMatch(/^<.*\nunreachable\n/);
+    // The proxy refuses both, and without it there is no network.
+    expect(told[2]).toMatch(/^<.*\nstatus 403\nstatus 403\nunreachable\nunreachable\n/);
     for (const text of told.slice(2))
       expect(text).toMatch(new RegExp(`Blocked until .*${other.alias}`));
     expect([registry.requests.length, connections]).toEqual([1, 0]);
