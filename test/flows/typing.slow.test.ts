@@ -260,7 +260,7 @@ it("declines a quoted request once in the Action", async () => {
   const s = await jobStage({ plan: oneUnit });
   await s.labelled("quorum");
   await s.job();
-  await s.admin.comment(name, "ann", 1, ">@quorum can you check?");
+  await s.admin.comment(name, "ann", 1, ">/quorum can you check?");
   await s.job(s.last());
   await s.job(schedule);
   expect((await s.admin.comments(name, 1)).join().match(/`>`/gu)).toHaveLength(1);

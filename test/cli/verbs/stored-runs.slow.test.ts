@@ -21,7 +21,7 @@ describe.each(stores)("replay on %s", (store) => {
   it("prints the last hash, and checks it against one from outside", async () => {
     const { quorum, hashes } = await siteOf(store, [{ run: a }, { run: b }]);
     const [hash = "", other = ""] = hashes.values();
-    const intact = `The hash chain of run ${a} is intact: 67 events, last hash ${hash}.\n`;
+    const intact = `The hash chain of run ${a} is intact: 72 events, last hash ${hash}.\n`;
     const all = await quorum("replay");
     expect(all).toMatchObject({ code: 0, out: expect.stringContaining(intact) });
     expect(all.out).toMatch(/Text of 1\/7-aaaa[^]*Text of 2\/7-bbbb/);
@@ -37,7 +37,7 @@ describe.each(stores)("replay on %s", (store) => {
     [`update quorum.event set body = ' ' || body where ${ofA} and version = 30`, 30],
     [`delete from quorum.event where ${ofA} and version = 12`, 12],
     [`delete from quorum.event where ${ofA} and version > 60`, 61],
-    [`update quorum.run set version = 68 where id = '${a}'`, 68],
+    [`update quorum.run set version = 73 where id = '${a}'`, 73],
   ])("names the run and the event after: %s", async (change, event) => {
     const { quorum, sql, data } = await siteOf(store, [{ run: a }, { run: b }]);
     await sql(change);
@@ -148,12 +148,12 @@ describe.each(stores)("forget on %s", (store) => {
     expect((await quorum("forget", "--repository", "1")).out).toContain(`\n${a} ${hash}\n`);
     expect(await quorum("replay", "--run", a, "--hash", hash)).toMatchObject({
       code: 0,
-      out: expect.stringContaining(`It had 67 events, and its last hash was ${hash}.`),
+      out: expect.stringContaining(`It had 72 events, and its last hash was ${hash}.`),
     });
     expect((await quorum("forget", "--repository", "1")).out).toMatch(/^Deleted 0 runs/);
     await quorum("audit", "--run", a, "--out", out);
     expect(readdirSync(out)).toEqual(["SHA256SUMS", "chain.json", "report.md"]);
-    expect(JSON.parse(read(out, "chain.json"))).toMatchObject({ lastHash: hash, events: 67 });
+    expect(JSON.parse(read(out, "chain.json"))).toMatchObject({ lastHash: hash, events: 72 });
     if (store !== "SQLite") return;
     const texts = new Set(read(data, "journal.db").match(/Text of \S+/g));
     expect([...texts]).toEqual([`Text of ${b}`]);

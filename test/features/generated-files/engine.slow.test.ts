@@ -216,7 +216,8 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     const done = await answer({ unit: { generate: command } }, raise);
     expect(done.text("db/2.sql")).toBe("64\n");
     expect(done.seen[0]).toContain(command);
-    const broken = await answer({ unit: { generate: "echo no such table; false" } }, raise);
+    const failing = "grep -q 20 limit.txt || { echo no such table; false; }";
+    const broken = await answer({ unit: { generate: failing } }, raise);
     expect(broken.told[0]).toMatch(/fails with your edits:\nno such table/);
   });
 
