@@ -3,6 +3,8 @@
 import { describe, expect, it } from "vitest";
 import type { Role } from "../../src/core/election/election.ts";
 import type { Prompt, Sample } from "../../src/core/prompts/prompt.ts";
+import { conclusionOf } from "../../src/core/pull-request/gate.ts";
+import { verdictOf } from "../../src/core/pull-request/record.ts";
 import { statusComment } from "../../src/core/report/status-comment.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import { realAgents } from "./real.ts";
@@ -101,7 +103,9 @@ describe.each(roles)("in the role %s", (role) => {
     const cause = blocked?.kind === "blocked" ? blocked.cause : "";
     expect(cause).toMatch(/usable|answers failed/);
     expect(statusComment(run)).toMatch(/\/quorum retry/);
-    expect(one.github.pulls).toEqual([]);
+    // Whatever code exists is delivered only as a draft.
+    expect(one.github.pulls.filter(({ branch }) => !branch.endsWith(".draft"))).toEqual([]);
+    expect(one.github.passed.size).toBe(0);
     expect(events.some((event) => event.kind === "actionFailed")).toBe(false);
     const own = events.flatMap((e) =>
       e.kind === "answered" && e.sample.role === role ? [e.sample.answer] : [],
@@ -122,8 +126,9 @@ it.each(ofExaminers)(
     const one = oddAt("examine", of);
     await one.play(60 * minute);
     const won = { examined: { isComplete: false, isVotedOn: true } };
-    expect(one.run().units[0]?.phase).toMatchObject({ kind: "elected", won });
-    expect(statusComment(one.run())).toContain("no agent could examine the change");
-    expect(one.github.passed.size).toBe(0);
+    expect(one.run().units[0]?.phase).toMatchObject({ kind: "merged", won });
+    const verdict = verdictOf(one.run(), "final");
+    expect(conclusionOf(verdict)).toBe("action_required");
+    expect(JSON.stringify(verdict)).toContain("no agent could examine the change");
   },
 );

@@ -73,7 +73,11 @@ it("lists what waits by review risk", async () => {
   const { journal, get } = stage();
   for (const [i, risk] of [null, alarming, soothing].entries()) {
     const events = [...story.inReview, story.green].map((event): Event => {
-      if (event.kind === "started" && risk) return { ...event, risk };
+      if (event.kind === "started") {
+        // With this setting, the unit waits for a review of its own.
+        const config = { ...event.config, redFlags: { capability: "person" as const } };
+        return { ...event, config, ...(risk && { risk }) };
+      }
       if (event.kind !== "answered" || event.sample.answer.kind !== "code") return event;
       const answer = { ...event.sample.answer, ...patch("a", "a.js"), flags: ["capability"] };
       return { ...event, sample: { ...event.sample, answer } };

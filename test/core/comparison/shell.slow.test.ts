@@ -94,7 +94,7 @@ describe.skipIf(!isolates)("a shell script", { concurrent: true, timeout: 180_00
       "B.f(1) → [1]
       B.f(0) → throws ArithmeticException: / by zero
       B.h() → does not compile: cannot find symbol: method h()
-      B.f( → does not compile: ')' expected
+      B.f( → does not compile: ')' or ',' expected
       B b = new B(); b.g() → prints "g"
       List.of("é;", new B()) → ["é;", a.B]
       ended"
@@ -112,7 +112,7 @@ describe.skipIf(!isolates)("a shell script", { concurrent: true, timeout: 180_00
     expect(await run(files, script)).toMatchInlineSnapshot(`
       "f((int[]){1, 2}) → 1
       f(NULL) → crashed the process
-      h() → does not compile: implicit declaration of function 'h' [-Werror=implicit-function-declaration]
+      h() → does not compile: implicit declaration of function 'h' [-Wimplicit-function-declaration]
       char s[2] = ""; g(s); s → "g"
       char c; g(&c) → prints nothing
       0.5 → 0.5
