@@ -1,4 +1,6 @@
 // The secrets that this process has loaded, and their removal from every text that leaves it.
+import { hash } from "node:crypto";
+import { LRUCache } from "lru-cache";
 import {
   redactWith,
   secretSpansIn,
@@ -13,6 +15,8 @@ let known: KnownSecrets = new Map();
 const wholeForms = new Set<string>();
 /** Texts in which nothing that is known now was found, by the object that holds them. */
 let cleanTexts = new WeakMap<object, readonly string[]>();
+/** The same for what people wrote, by its digest, because each poll reads the same texts anew. */
+const cleanWritten = new LRUCache<string, true>({ max: 1000 });
 
 /** From now on these values are redacted, also in base64, in a URL and in JSON. */
 export function registerSecrets(values: readonly string[]): void {
@@ -20,6 +24,7 @@ export function registerSecrets(values: readonly string[]): void {
   const forms = secrets.flatMap(formsOf);
   known = withValues(known, forms);
   cleanTexts = new WeakMap();
+  cleanWritten.clear();
   for (const form of forms) if (form.length >= secretCharsMin) wholeForms.add(form);
 }
 
@@ -34,7 +39,13 @@ export const redact = (text: string): string => redactWith(text, known);
 export const redactLog = (text: string): string => redactWith(text, known, "log");
 
 /** For what people write, where a quoted argument of a call is an example. */
-export const redactWritten = (text: string): string => redactWith(text, known, "people");
+export function redactWritten(text: string): string {
+  const digest = hash("sha256", text, "base64");
+  if (cleanWritten.get(digest)) return text;
+  const redacted = redactWith(text, known, "people");
+  if (redacted === text) cleanWritten.set(digest, true);
+  return redacted;
+}
 
 /** @param holder as long as it lives, a text without secrets is not searched again. */
 export function locateSecrets(text: string, holder: object = {}): readonly Span[] {

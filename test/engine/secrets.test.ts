@@ -14,7 +14,7 @@ import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { causeOf } from "../../src/engine/log.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
-import { redact } from "../../src/engine/secrets.ts";
+import { redact, redactWritten, registerSecrets } from "../../src/engine/secrets.ts";
 import { openLog } from "../../src/service/log.ts";
 import { started } from "../adapters/github/started.ts";
 import { keys } from "../keys.ts";
@@ -110,5 +110,28 @@ describe("no secret of any kind", () => {
     const cutAt = (max: number) => new Error(`${"x".repeat(max - 15)} ghp_${random("cut", 36)}`);
     expect(causeOf(cutAt(500))).toMatch(/ ghp_\[redacted\]$/);
     expect(shortMessage(readFailure(cutAt(300)).message)).toMatch(/ ghp_\[redacted\]$/);
+  });
+});
+
+describe("a text that every poll reads", () => {
+  it("is searched only once", () => {
+    const msFor = (text: string): number => {
+      const start = performance.now();
+      redactWritten(text);
+      return performance.now() - start;
+    };
+    const texts = ["a", "b", "c"].map((one) => `${one} fails now and then. `.repeat(20_000));
+    const fastestRead = (): number => Math.min(...texts.map(msFor));
+    const first = fastestRead();
+    expect(Math.min(fastestRead(), fastestRead())).toBeLessThan(first / 3);
+  });
+
+  it("loses a secret that is registered later, each time", () => {
+    const value = random("later", 24);
+    const text = `It prints ${value}.`;
+    expect(redactWritten(text)).toBe(text);
+    registerSecrets([value]);
+    expect(redactWritten(text)).toBe("It prints [redacted].");
+    expect(redactWritten(text)).toBe("It prints [redacted].");
   });
 });
