@@ -5,7 +5,9 @@ import { Agent, Dispatcher1Wrapper, EnvHttpProxyAgent, type Dispatcher } from "u
 const noTimeouts = { headersTimeout: 0, bodyTimeout: 0 };
 const verified = { rejectUnauthorized: true };
 /** For agents that send credentials: NODE_TLS_REJECT_UNAUTHORIZED=0 does not apply to them. */
-export const verifiedTls = { connect: verified, requestTls: verified, proxyTls: verified };
+const verifiedTls = { connect: verified, requestTls: verified, proxyTls: verified };
+/** Plain HTTP goes through a tunnel too, so that a proxy neither caches nor rewrites it. */
+export const proxyOptions = { ...verifiedTls, proxyTunnel: true };
 const direct = new Agent({ ...noTimeouts, connect: verified });
 let proxied: EnvHttpProxyAgent | undefined;
 
@@ -73,7 +75,7 @@ const checkAtStart = (handler: Handler, check: () => void): Handler => ({
 
 function proxyAgent(): EnvHttpProxyAgent {
   try {
-    return new EnvHttpProxyAgent({ ...noTimeouts, ...verifiedTls, ...proxiesIn(process.env) });
+    return new EnvHttpProxyAgent({ ...noTimeouts, ...proxyOptions, ...proxiesIn(process.env) });
   } catch {
     // The original error can contain the proxy's password.
     throw new Error("HTTPS_PROXY or HTTP_PROXY is not a valid proxy address");

@@ -32,7 +32,7 @@ import { packageFile } from "../../../core/package-files.ts";
 import { githubUrl } from "../../../core/verify/git-sources.ts";
 import { causeOf } from "../../../engine/log.ts";
 import { shellWord } from "../../../languages/manifests.ts";
-import { verifiedTls } from "../../http.ts";
+import { proxyOptions } from "../../http.ts";
 import { insideNode } from "../bubblewrap.ts";
 import type { Workshop } from "../provision.ts";
 import { isPackageFile, type Downloads } from "./cache.ts";
@@ -161,9 +161,9 @@ export async function openProxy(
   downloads?: Downloads,
 ): Promise<RegistryProxy> {
   const authority = await newAuthority();
-  const connect = { ...verifiedTls.connect, lookup: lookUpOnce() };
+  const connect = { ...proxyOptions.connect, lookup: lookUpOnce() };
   // The relay passes on the headers of HTTP/1.1.
-  const options = { ...outbound, ...verifiedTls, connect, allowH2: false };
+  const options = { ...outbound, ...proxyOptions, connect, allowH2: false };
   const dispatcher = new EnvHttpProxyAgent(options);
   const problems = new Map<string, DownloadProblem>();
   const contexts = new Map<string, Promise<SecureContext>>();
