@@ -6,8 +6,9 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import type { Event } from "../../src/core/run/event.ts";
+import { runAfter } from "../../src/engine/journal/edge.ts";
 import { spoiled } from "../core/run/answers.ts";
-import { answered, fold, startedWith } from "../core/run/facts.ts";
+import { answered, startedWith } from "../core/run/facts.ts";
 import { storedEventsOf } from "../golden/golden.ts";
 import { inProcess } from "./in-process.ts";
 
@@ -17,7 +18,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function journalWith(name: string, events: readonly Event[]): string {
   const file = join(folder, `${name}.db`);
   const journal = openJournal(file);
-  journal.append(fold(events).started.run, 0, events);
+  journal.append(runAfter(events).started.run, 0, events);
   journal.close();
   return file;
 }

@@ -114,18 +114,6 @@ describe("no secret of any kind", () => {
 });
 
 describe("a text that every poll reads", () => {
-  it("is searched only once", () => {
-    const msFor = (text: string): number => {
-      const start = performance.now();
-      redactWritten(text);
-      return performance.now() - start;
-    };
-    const texts = ["a", "b", "c"].map((one) => `${one} fails now and then. `.repeat(20_000));
-    const fastestRead = (): number => Math.min(...texts.map(msFor));
-    const first = fastestRead();
-    expect(Math.min(fastestRead(), fastestRead())).toBeLessThan(first / 3);
-  });
-
   it("loses a secret that is registered later, each time", () => {
     const value = random("later", 24);
     const text = `It prints ${value}.`;

@@ -32,10 +32,11 @@ const waker = `#include <signal.h>
   int main(void) {
     signal(SIGCONT, ignore);
     struct sigevent event = { .sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGCONT };
-    struct itimerspec often = { { 0, 100000000 }, { 0, 100000000 } };
+    // Seldom, so that it does not wake while its own command is still ending.
+    struct itimerspec period = { { 3, 0 }, { 3, 0 } };
     timer_t timer;
     timer_create(CLOCK_MONOTONIC, &event, &timer);
-    timer_settime(timer, 0, &often, 0);
+    timer_settime(timer, 0, &period, 0);
     for (;;) usleep(1000);
   }`;
 
