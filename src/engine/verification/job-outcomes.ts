@@ -9,7 +9,7 @@ import { namesWith } from "../../core/verify/usable-test-command.ts";
 import { secretFingerprint } from "../tree/digest.ts";
 import { jobKey } from "./sandbox.ts";
 
-interface JobRequest {
+type JobRequest = {
   /** Counts the runs of the same job from 1. */
   readonly time: number;
   /** It is about a base commit, whose outcomes no number of changes pushes out. */
@@ -18,7 +18,7 @@ interface JobRequest {
   readonly isCommand?: boolean;
   /** The id of the repository that the job belongs to. */
   readonly owner?: number | null;
-}
+};
 
 interface KeptOutcome {
   readonly outcome: Promise<SandboxOutcome>;

@@ -113,7 +113,11 @@ export function makeOctokit(baseUrl: string, fetcher: typeof fetch): Octokit {
 }
 
 /** For requests that need no installation token. Throws what Octokit throws. */
-export const sendInTime = (octokit: Octokit, route: string, parameters: object) =>
+export const sendInTime = (
+  octokit: Octokit,
+  route: string,
+  parameters: object,
+): ReturnType<Octokit["request"]> =>
   octokit.request(route, { ...parameters, request: { signal: AbortSignal.timeout(timeoutMs) } });
 
 /**
