@@ -1,5 +1,6 @@
 // The promises about drafts: a halted run has delivered its solutions, and a draft is no way round
 // the gate.
+import { isAmendment } from "../../src/core/pull-request/state.ts";
 import { isDeliveryKey } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { draftBranch } from "../../src/core/run/names.ts";
@@ -64,6 +65,8 @@ export function undelivered(run: Run, events: readonly Event[], hub: Hub): reado
   const head = isOpen ? standsAt(hub, branch) : null;
   const tree = head && hub.commits.get(head)?.tree;
   return active.flatMap((unit) => {
+    // An amendment belongs to its pull request, also to one that offers a part of a backlog.
+    if (isAmendment(run, unit)) return [];
     const own = events.filter((one) => "unit" in one && one.unit === unit);
     const solutions = own.flatMap((one) =>
       one.kind === "answered" && one.sample.answer.kind === "code" ? one.sample.answer : [],

@@ -6,6 +6,7 @@ import {
   draftPull,
   replacedNote,
 } from "../../core/report/delivery.ts";
+import { keyOf } from "../../core/run/action.ts";
 import { deliverableOf, draftBaseOf, type Deliverable } from "../../core/run/delivery.ts";
 import type { DeliveredPart, PushedResult } from "../../core/run/event.ts";
 import { draftBranch } from "../../core/run/names.ts";
@@ -24,6 +25,9 @@ export const pushResult: Performer<"pushResult", TreeContext> = async (_, contex
   const left = { kind: "resultWithdrawn", isLeft: true } as const;
   if (run.delivery?.standing === "open" && run.delivery.pull !== null) {
     const { state } = await github.pull(run.delivery.pull);
+    // A withdrawal that failed may have closed it all the same.
+    if (state === "closed" && run.retries.has(keyOf({ kind: "withdrawResult" })))
+      return [{ kind: "resultWithdrawn", at: now() }];
     if (state !== "open") return [{ ...left, at: now() }];
   }
   const pushed = await commitResult(contents, context);

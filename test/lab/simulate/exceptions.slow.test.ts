@@ -20,6 +20,10 @@ it("takes a pass back while halted, and saves the journal before a plain status"
   expect((await campaign([4_000_109, 4_000_219], exceptions, () => 0)).violations).toEqual([]);
 });
 
+it("delivers a second draft after it has closed the first without knowing", async () => {
+  expect((await campaign([5_001_144, 5_001_906], exceptions, () => 0)).violations).toEqual([]);
+});
+
 it("neither repeats a lost push nor passes with an old description while halted", async () => {
   const { violations } = await actionCampaign([2_000_078, 3_000_026], exceptions, () => 0);
   expect(violations).toEqual([]);
