@@ -112,10 +112,15 @@ describe.each(roles)("in the role %s", (role) => {
     );
     const spoiled = { kind: "spoiled", cause: expect.stringMatching(/^.{1,400}$/u) };
     expect(own).toMatchObject(Array.from({ length: role === "code" ? 4 : 3 }, () => spoiled));
-    // Only a draft, which people may look at, is as long as a reply.
-    const drafts = own.map((answer) => ("draft" in answer ? (answer.draft?.length ?? 0) : 0));
-    expect(Math.max(...drafts)).toBeLessThan(8 * run.started.config.limits.outputTokensMax);
-    expect(JSON.stringify(events).length - drafts.reduce((a, b) => a + b)).toBeLessThan(100_000);
+    // Only the diff and the edits of a draft, which people may look at, are as long as a reply.
+    const kept: number[] = [];
+    const rest = JSON.stringify(events, (key, value: unknown) => {
+      if (key !== "draft" && key !== "lastTry") return value;
+      kept.push(JSON.stringify(value).length);
+      return null;
+    });
+    expect(Math.max(0, ...kept)).toBeLessThan(8 * run.started.config.limits.outputTokensMax);
+    expect(rest.length).toBeLessThan(100_000);
   });
 });
 
