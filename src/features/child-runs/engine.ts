@@ -1,6 +1,6 @@
 // A parent's actions on its child runs. A child's id is derived from its unit and attempt, so
 // repeating an action is harmless.
-import type { ActionOf } from "../../core/run/action.ts";
+import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import { budgetLimits } from "../../core/run/spend.ts";
 import { budgetOf, type Run } from "../../core/run/state.ts";
@@ -44,7 +44,9 @@ export const startChild: Performer<"startChild"> = async ({ unit, attempt }, con
     ...material,
     ...(repairs && { repairs }),
   };
-  await runs.start(started);
+  // A child that has started unrecorded may have finished, and will not call its parent again.
+  if ((await runs.start(started)) === "exists")
+    context.loaded.pollAt.set(keyOf({ kind: "pollChild", unit, attempt }), 0);
   // It may have started before, on an earlier head of the run branch.
   const { base } = runs.read(started.run)?.started ?? started;
   return [{ kind: "childStarted", at: now(), unit, attempt, run: started.run, base: base.head }];

@@ -24,6 +24,10 @@ it("delivers a second draft after it has closed the first without knowing", asyn
   expect((await campaign([5_001_144, 5_001_906], exceptions, () => 0)).violations).toEqual([]);
 });
 
+it("notices a child run that finished before its start was recorded", async () => {
+  expect((await actionCampaign([5_000_099], exceptions, () => 0)).violations).toEqual([]);
+});
+
 it("neither repeats a lost push nor passes with an old description while halted", async () => {
   const { violations } = await actionCampaign([2_000_078, 3_000_026], exceptions, () => 0);
   expect(violations).toEqual([]);
