@@ -108,10 +108,10 @@ function isStopped({ time, weather }: Scene, { commands }: Issues, { started }: 
   return last?.words === "stop" && time.now() > last.at + stopMsMax + weather.lagMs - second;
 }
 
-/** Whether an event brings something that a draft can hold. */
+/** Whether an event brings something that a draft can hold. A follow-up has no solvers. */
 const isResult = (one: Event): boolean =>
   one.kind === "answered"
-    ? one.sample.role === "code"
+    ? ["code", "examine"].includes(one.sample.role)
     : ["earlySolutionWritten", "merged"].includes(one.kind);
 
 function caused(inner: Repository, archive: Archive, scene: Scene, issues: Issues): Repository {
