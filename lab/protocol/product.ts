@@ -135,6 +135,12 @@ function happen(product: Product, { name, unit, detail }: Step): void {
 
 export function fold({ loaded }: Product, events: readonly Event[]): void {
   loaded.run = events.reduce(evolve, loaded.run);
+  // The editor is no step of the model, so it ends at once.
+  for (const { action } of allDueActions(loaded.run)) {
+    if (action.kind !== "describe") continue;
+    const description = { work: action.work, parts: [], told: [] };
+    loaded.run = evolve(loaded.run, { kind: "described", at: 0, unit: action.unit, description });
+  }
 }
 
 const isOf = (unit: number, action: Action): boolean =>

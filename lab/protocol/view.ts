@@ -63,10 +63,12 @@ export const lineOf = (run: Run, { history }: Hub): readonly Sha[] =>
 const numberIn = (line: readonly Sha[], head: Sha | null | undefined): number =>
   head ? line.indexOf(head) + 1 : 0;
 
-/** The status comment is not in the model. */
+/** The status comment and the draft of a halted run, which never passes the gate. */
+const notInModel: readonly string[] = ["publish", "pushResult"];
+
 function dueAt(run: Run, place: RunPlace): string {
   const names = dueActionsIn(run, place).flatMap(({ action, due }) =>
-    action.kind === "publish" || due === Infinity ? [] : nameOf(action),
+    notInModel.includes(action.kind) || due === Infinity ? [] : nameOf(action),
   );
   return [...new Set(names)].join("+") || "0";
 }
