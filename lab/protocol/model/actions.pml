@@ -48,8 +48,9 @@ inline doPush() {
 
 inline doPoll() {
   if
-  :: G.tip != U.head -> somebodyPushed()
-  :: else -> returns((detail == late -> late : G.ci), 0)
+  :: ofBlocked -> returns(pending, G.tip)
+  :: !ofBlocked && G.tip != U.head -> somebodyPushed()
+  :: else -> returns((detail == late -> late : G.ci), G.tip)
   fi
 }
 

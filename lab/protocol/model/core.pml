@@ -7,6 +7,7 @@ inline require(holds, otherwise) {
 /* A unit's phases carry their own data, which ends with them. */
 inline enter(next) {
   U.stage = next; U.a = 0; U.b = 0; U.spoilt = 0; U.verifiedOnto = 0; U.head = 0;
+  U.keptOnto = 0; U.keptHead = 0; U.resumed = 0;
   passedTree[u] = 0;
   if :: ExactCi -> U.status = 0 :: else fi
 }
@@ -18,6 +19,17 @@ inline noteBranch(commit) {
 inline newElection() { U.attempt++; U.described = 0; enter(voting) }
 
 inline awaitTakeover() { U.takeover = always; enter(blocked) }
+
+/* Nothing speaks against a winner for which CI is late, so a retry continues with it. */
+inline blockKeepingWinner() {
+  U.stage = blocked; U.keptOnto = U.verifiedOnto; U.keptHead = U.head;
+  U.verifiedOnto = 0; U.head = 0; U.status = 0
+}
+
+inline resumeWinner() {
+  U.stage = elected; U.verifiedOnto = U.keptOnto; U.head = U.keptHead; U.resumed = 1;
+  U.keptOnto = 0; U.keptHead = 0
+}
 
 inline nextAttempt() {
   if
@@ -43,8 +55,10 @@ inline retried() {
   if
   :: U.stage == blocked ->
     if :: !U.takeover && U.branch -> U.takeover = (U.manual -> always : ifMoved) :: else fi;
-    U.attemptsMax = U.attempt + 2;
-    newElection()
+    if
+    :: U.keptHead -> resumeWinner()
+    :: else -> U.attemptsMax = U.attempt + 2; newElection()
+    fi
   :: else
   fi;
   proceed()
@@ -86,9 +100,10 @@ inline evolve() {
     U.head = about; noteBranch(about);
     if :: ExactCi -> U.status = 0 :: else fi
   :: result == opened -> U.pull = 1; U.described = 1
-  :: result == pending || result == green -> U.status = result
+  :: result == pending || result == green ->
+    if :: U.head == about -> U.status = result; U.resumed = 0 :: else fi
   :: result == red -> nextAttempt()
-  :: result == late -> enter(blocked)
+  :: result == late -> blockKeepingWinner()
   :: result == displaced -> noteBranch(about); awaitTakeover()
   :: result == manualCommitsRead ->
     if
@@ -143,6 +158,9 @@ inline dueActionsIn() {
   u = 1; U.due = Next;
   u = 0; U.due = Next
 }
+
+/* A blocked unit's pull request is polled only when a webhook says so. */
+#define IsWatched(i) (IsLive && unit[i].stage == blocked && unit[i].pull)
 
 /* The first poll is due at once; later ones when a webhook or the timer says so. */
 #define IsReady(i) (unit[i].due != pollPull || !unit[i].status || woken[i] || Polling)

@@ -23,13 +23,14 @@ inline mayWork() {
 }
 
 inline launch() {
-  action = (runDue -> runDue : U.due);
+  ofBlocked = (detail == pollPull);
+  action = (ofBlocked -> pollPull : (runDue -> runDue : U.due));
   doer = u;
   if :: action == pollPull -> woken[u] = 0 :: else fi;
   mayWork()
 }
 
-inline dropAction() { action = 0; doer = 0; about = 0; result = 0 }
+inline dropAction() { action = 0; doer = 0; ofBlocked = 0; about = 0; result = 0 }
 
 /* Each process first chooses a step and then takes it. */
 #define May(guard, what, ofUnit, outcome) \
@@ -40,7 +41,9 @@ inline dropAction() { action = 0; doer = 0; about = 0; result = 0 }
 #define Voter        (unit[1].due == sample)
 #define MayLaunch(i) (IsIdle && unit[i].due && unit[i].due != sample && IsReady(i))
 #define IsRunning    (action && !result)
-#define AwaitsCi     (action == pollPull && github[doer].ci == pending)
+#define AwaitsCi \
+  (action == pollPull && github[doer].ci == pending && !ofBlocked && !unit[doer].resumed)
+#define Active       (unit[0].stage == merged)
 
 /* An action begins, takes effect and is recorded in three steps, so that anything can intervene. */
 proctype engine() {
@@ -53,6 +56,7 @@ proctype engine() {
       :: May(MayVote(Voter), vote, Voter, spoiled)
       :: May(IsIdle && runDue || MayLaunch(0), begin, 0, 0)
       :: May(MayLaunch(1), begin, 1, 0)
+      :: May(IsIdle && IsWatched(Active) && woken[Active], begin, Active, pollPull)
       :: May(IsRunning && action != verify, perform, doer, 0)
       :: May(IsRunning && action == verify, perform, doer, passed)
       :: May(IsRunning && action == verify, perform, doer, failed)
@@ -72,8 +76,6 @@ proctype engine() {
     }
   od
 }
-
-#define Active (unit[0].stage == merged)
 
 /* CI reports on the head of a branch sooner or later. */
 proctype checks() {
@@ -122,7 +124,8 @@ proctype world() {
         :: step == retryAgain && !CommandKeys -> retried()
         :: step == pushUnit -> hasPushed = 1; moveBranch(10 * PERSON + Onto(G.tip))
         :: step == pushLine -> hasPushed = 1; line++
-        :: U.due == pollPull && (step == pushWebhook || step == ciWebhook && G.tip == U.head) ->
+        :: (U.due == pollPull || IsWatched(u)) &&
+           (step == pushWebhook || step == ciWebhook && G.tip == U.branch) ->
           woken[u] = 1
         :: else
         fi

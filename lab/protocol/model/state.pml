@@ -61,6 +61,8 @@ typedef Unit {
   byte verifiedOnto;
   byte head;         /* phase.push */
   mtype status;      /* the last reading of CI */
+  byte keptOnto, keptHead; /* phase.resumes: the winner for which CI was late */
+  bit resumed;       /* phase.isResumed */
   byte branch;
   bit pull, described, manual;
   mtype takeover;
@@ -74,6 +76,7 @@ Unit unit[2];
 bit up = 1;
 mtype action;  /* in progress */
 bit doer;      /* its unit */
+bit ofBlocked; /* it polls a blocked unit, for reviews only */
 mtype result;  /* performed, and not yet in the journal */
 byte about;    /* the commit that the result names */
 bit woken[2];  /* a webhook asked for a poll of the unit's commit */
