@@ -100,7 +100,12 @@ describe("imports", () => {
   it("let only the journal's edge import the migrations, and fold stored events", () => {
     const edge = "src/engine/journal/edge.ts";
     // The others fold events that they have just made.
-    const folders = [edge, "src/engine/engine.ts", "src/engine/requests/messages.ts"];
+    const folders = [
+      edge,
+      "src/engine/engine.ts",
+      "src/engine/requests/messages.ts",
+      "src/features/backlog/engine.ts",
+    ];
     // Stored data that is no journal has one reader each.
     const readers = new Map([
       ["src/adapters/git/copy.ts", "src/migrations/forge-state.ts"],

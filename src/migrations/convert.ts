@@ -38,6 +38,11 @@ export function openConversion(first: StoredEvent, facts: Facts) {
   }
 
   return function* (stored: StoredEvent): Generator<Event> {
+    // A unit began without an event while one that it needs waited for a review.
+    const isPaid = stored.kind === "called" || stored.kind === "answered";
+    const unit = isPaid && "worksAhead" in first ? stored.unit : null;
+    const on = unit !== null && facts.foundation(unit);
+    if (on) yield { kind: "begunAhead", at: stored.at, unit, on };
     for (const event of toFormat3(stored as OldEvent)) yield fromFormat3(event);
     // Without an editor, a pull request was complete when it was opened.
     if (stored.kind === "opened" && !("hasEditor" in first))

@@ -1,5 +1,6 @@
-// What the converters of formats 1 and 2 ask about the run so far. Those record no outcomes, and
+// What the converters ask about the run so far. Formats 1 and 2 record no outcomes, and
 // what led to one may depend on commands, CI and merges, which only the fold can follow.
+import type { Foundation } from "../core/assembly-line/events.ts";
 import type { Requirement, Unit } from "../core/brief/brief.ts";
 import type { Round } from "../core/election/outcome.ts";
 
@@ -10,6 +11,8 @@ export interface Facts {
   unit(index: number): UnitFacts | null;
   /** Only for a unit that the plan has. */
   terms(index: number): UnitTerms;
+  /** Of a waiting unit: the pushed or elected work of what it needs. Null for any other. */
+  foundation(index: number): Foundation | null;
 }
 
 interface RunFacts {

@@ -24,6 +24,7 @@ import { pushOnto } from "../engine/pushing.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { eventfulBacklog } from "../features/backlog/backlog.ts";
 import { inner, parted, twiceRed } from "../features/child-runs/parted.ts";
+import { chain, issues, lineOfIssues, lineOfUnits } from "../core/assembly-line/line.ts";
 import { answerWith, describing, editing } from "../core/editor/editing.ts";
 import { referring } from "../features/linked-material/referring.ts";
 import { brokenLater, later, measuring } from "../features/measurements/measuring.ts";
@@ -499,6 +500,16 @@ export const stories: Readonly<Record<string, Story>> = {
   async "part-of-a-backlog"() {
     const one = await eventfulBacklog();
     return { journal: one.journal, started: one.child(one.a)?.started ?? one.started };
+  },
+  async "units-on-a-line"() {
+    const one = lineOfUnits({ plan: chain(2) });
+    await one.play();
+    return one;
+  },
+  async "issue-on-a-line"() {
+    const one = lineOfIssues({ plan: issues(2) });
+    await one.play();
+    return { journal: one.journal, started: one.child(one.b)?.started ?? one.started };
   },
   "waits-for-blocker": waitsForBlocker,
   async unblocked() {

@@ -66,6 +66,7 @@ describe("under rules that have changed since", () => {
     const versions = [...new Set(written)].map((key) => ({ key }));
     expect(dueActionsIn(run, 0)).toMatchObject([
       { key: "sample/0/1/examine.0/0", action: { task: { versions } } },
+      { key: "beginAhead/1" },
     ]);
   });
 

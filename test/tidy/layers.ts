@@ -123,7 +123,7 @@ export function layerOf(file: string): Layer {
       if (foldersWithParts.includes(second)) return featureLayer(third.replace(/\.ts$/, ""));
       // Pull requests are a part of a run, and their texts a part of its report.
       if (second === "pull-request") return pure(third === "report.ts" ? "report" : "run");
-      return pure(second);
+      return pure(second === "assembly-line" ? "run" : second);
     default:
       return { kind: "unknown" };
   }

@@ -4,7 +4,7 @@ import { heldPushOfUnit } from "../held-pushes/run.ts";
 import { closingUnits } from "../../features/whole-program/run/closing-units.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
-import { isParked } from "../run/unit/solve-ahead-of-review.ts";
+import { isParked } from "../assembly-line/waiting.ts";
 import { deferralOf } from "./deferred-merge.ts";
 import { conclusionOf, followsRebuild, type GateVerdict } from "./gate.ts";
 import { pullRequestOf, verdictOf } from "./record.ts";

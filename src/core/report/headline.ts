@@ -14,7 +14,7 @@ import {
 import { stoppedByCommand } from "../run/approve-stop-retry.ts";
 import { totalSpendOf } from "../run/spend.ts";
 import { budgetOf, type Run } from "../run/state.ts";
-import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
+import { isRunParked, parkedBehind } from "../assembly-line/waiting.ts";
 import { ciRouteOf } from "../run/unit/terms.ts";
 import { briefingActivity, startingActivity, unitsActivity } from "./activity.ts";
 import { chooseAsk } from "./blocked.ts";
@@ -59,6 +59,10 @@ export function headlineSentence(run: Run, charsMax: number): string {
 
 function stateOf(run: Run): Omit<Headline, "merged" | "units"> {
   const { phase } = run;
+  if (isRunParked(run)) {
+    const doing = `it builds on #${run.ahead?.awaits}, and goes on when that is merged`;
+    return { state: "waiting for another issue", doing };
+  }
   switch (phase.kind) {
     case "waiting":
       return waitHeadline(run);

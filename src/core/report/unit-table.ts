@@ -8,7 +8,7 @@ import {
   isSingle,
 } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
-import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
+import { parkedBehind } from "../assembly-line/waiting.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { ciHasReported } from "../run/unit/terms.ts";
 import { fitLines, neutral } from "./markdown.ts";

@@ -19,7 +19,7 @@ import { dueActionsIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
 import { countBrief, countElection } from "../run/unit/count.ts";
-import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
+import { parkedBehind } from "../assembly-line/waiting.ts";
 import {
   electedPhaseOf,
   hasManualCommits,
@@ -56,7 +56,7 @@ export function unitWait(run: Run, i: number): Wait {
   const { phase } = state;
   const need = parkedBehind(run, i);
   if (need !== null) {
-    const what = `is waiting for ${run.plan.units[need]?.id ?? ""} to be merged`;
+    const what = `is waiting for ${need} to be merged`;
     return wait("units", phase.kind === "elected" ? `has a winner, and ${what}` : what);
   }
   switch (phase.kind) {

@@ -1,5 +1,6 @@
 // The actions of a run, as a table of how each is named, identified and scheduled.
 // Performing an action twice is harmless.
+import type { Foundation } from "../assembly-line/events.ts";
 import { featureActions } from "../../features/tables/actions.ts";
 import type { ReplyCause } from "../messages/run/state.ts";
 import {
@@ -89,6 +90,21 @@ const table = {
     key: (a: ElectionResult) => `decide/${a.unit ?? "run"}/${a.attempt}/${a.of}`,
     access: "read",
     events: ["decided"],
+  },
+  /** Records that a unit begins on work that is not merged yet. */
+  beginAhead: {
+    name: "Beginning on the work before it",
+    key: (a: { unit: number; on: Foundation }) => `beginAhead/${a.unit}`,
+    access: "read",
+    events: ["begunAhead"],
+  },
+  /** Moves such a unit's election, which has so many samples, to the newest state of that work. */
+  mergeForward: {
+    name: "Taking over the corrections of earlier work",
+    key: (a: UnitAttempt & { samples: number }) => `mergeForward/${a.unit}/${a.attempt}`,
+    access: "read",
+    readsChildRuns: true,
+    events: ["mergedForward"],
   },
   /** Finds the test command, and checks that it names its tests on the base. */
   testBase: {

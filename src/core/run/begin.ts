@@ -48,6 +48,7 @@ export function beginRun(started: Started): Run {
       lost: false,
       foreign: [],
     },
+    ...(started.ahead && { ahead: started.ahead }),
     baseTests: { kind: startsWithSandbox(started) && !started.check ? "due" : "skipped" },
     final: { isOfOnlyUnit: false, stage: "draft", ci: null },
     ci: { failed: [], silent: [] },

@@ -15,7 +15,7 @@ import { hasMergedWork, type Delivery, type Run } from "./state.ts";
 import { countElection } from "./unit/count.ts";
 import { unitActions } from "./unit/next.ts";
 import { markStatusStale } from "./unit/plan.ts";
-import { isAhead } from "./unit/solve-ahead-of-review.ts";
+import { awaitsTurn, isAhead } from "../assembly-line/waiting.ts";
 import type { UnitState } from "./unit/state.ts";
 import { unitContext, usesSandbox } from "./unit/terms.ts";
 
@@ -42,6 +42,7 @@ const mayBePushed = (run: Run, result: Deliverable["results"][number]): boolean 
 
 /** The best results of the units that have no pull request, or else of the whole issue. */
 function unproposedResults(run: Run): Deliverable["results"] {
+  if (awaitsTurn(run)) return [];
   const whole = hasUnitResult(run) ? null : bestEarlySolution(run);
   return whole ? [{ ...whole, unit: null }] : resultsOfUnits(run);
 }

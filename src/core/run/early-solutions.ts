@@ -2,6 +2,7 @@
 // writes an early solution beside it. In a plan of one unit, that agent then goes on as the unit's
 // solver of the same number; in any other plan, the solvers of that number are shown its solution.
 // It is tried only once there is a unit, so that every try has the same rules and the base's tests.
+import { stackOf } from "../assembly-line/stack.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
 import { asksQuestion } from "../brief/issue.ts";
 import { sampleAt, type Seat, type Task } from "../election/election.ts";
@@ -109,7 +110,9 @@ export const continuationOf = (action: ActionOf<"sample">): ActionOf<"sample"> =
 /** Whether this solver of unit `i` is the agent that wrote an early solution, on the same files. */
 export function continuesEarlySolution(run: Run, i: number, { role, n }: Seat): boolean {
   const { attempt, phase, prepared } = run.units[i] ?? {};
-  const isSameTree = phase?.kind === "voting" && phase.onto === run.started.base.head && !prepared;
+  if (phase?.kind !== "voting" || prepared) return false;
+  const stack = stackOf(run, null);
+  const isSameTree = stack ? stack === stackOf(run, i) : phase.onto === run.started.base.head;
   const hasSolved =
     role === "code" && run.briefing.earlySolutions?.[n]?.attempt === run.briefing.attempt;
   const isSameWork =

@@ -56,6 +56,9 @@ export function endBriefing(run: Run, result: BriefOutcome): Run {
     }
     case "answer":
     case "holds":
+      // The work that it was told of may never be merged, so the issue is read again at its turn.
+      if (run.ahead?.stack)
+        return restartBriefing({ ...after, ahead: { ...run.ahead, stack: null } });
       if (run.merged > 0) return finishUnitsPhase(withUnits(after, [], []));
       return { ...withUnits(after, [], []), phase: { kind: "done" }, noChange: brief };
     case "question":

@@ -1,5 +1,6 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
 // Kinds and fields are stored, so a new name needs a conversion in src/migrations/.
+import type { LineEvent } from "../assembly-line/events.ts";
 import type { FeatureCommand, FeatureEvent, FeatureFields } from "../../features/tables/events.ts";
 import type { DecisionAnswer } from "../decisions/model.ts";
 import type { Description } from "../editor/model/description.ts";
@@ -188,6 +189,7 @@ type Fact =
     })
   | CommandEvent
   | SandboxEvent
+  | LineEvent
   /** The base branch has another name now. */
   | { readonly kind: "baseRenamed"; readonly to: string }
   | { readonly kind: "branchOpened"; readonly head: Sha }

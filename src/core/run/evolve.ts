@@ -1,4 +1,6 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
+import { beginUnitAhead, takeTurn } from "../assembly-line/begin.ts";
+import { recordForwardMerge } from "../assembly-line/merge-forward.ts";
 import { stepsAfter, stepsBefore } from "../../features/tables/steps.ts";
 import { isOfFeature, transitionOf } from "../../features/tables/transitions.ts";
 import { blockRun } from "./block.ts";
@@ -134,6 +136,10 @@ const transitions: { readonly [K in OwnKind]: Apply<K> } = {
   branchMoved: recordBranchMove,
   branchPolled: recordBranchPoll,
   finalOpened: markFinalOpened,
+
+  begunAhead: beginUnitAhead,
+  mergedForward: (run, event) => withUnit(run, event.unit, (s) => recordForwardMerge(s, event)),
+  turnCame: takeTurn,
 
   observed: recordObservation,
   verified: onUnit(recordVerification),

@@ -1,4 +1,6 @@
 // The actions that are due, computed from the run's state alone.
+import { beginningsOn } from "../assembly-line/begin.ts";
+import { isRunParked } from "../assembly-line/waiting.ts";
 import { dueInRun, givenBriefs } from "../../features/tables/due-actions.ts";
 import type { Brief } from "../brief/brief.ts";
 import { baseTrialOf } from "./base-tests.ts";
@@ -30,7 +32,7 @@ export function dueActionsIn(run: Run, place: RunPlace): readonly DueAction[] {
   const timed =
     place === "run"
       ? runActions(run)
-      : [...unitActions(run, place), ...haltedGateActions(run, place)];
+      : [...unitActions(run, place), ...haltedGateActions(run, place), ...beginningsOn(run, place)];
   return timed.map((one) => dueActionOf(run, one));
 }
 
@@ -66,13 +68,14 @@ function runActions(run: Run): TimedAction[] {
   if (unloaded) list.push([{ kind: "loadSpec" }, 0]);
   else if (untried && (["briefing", "approval"].includes(phase.kind) || opens))
     list.push([{ kind: "testBase" }, 0]);
-  const mayAsk = !unloaded && (!untried || baseTrialOf(run) !== undefined);
+  const isParked = isRunParked(run);
+  const mayAsk = !unloaded && !isParked && (!untried || baseTrialOf(run) !== undefined);
   if (phase.kind === "briefing") list.push(...briefingActions(run, mayAsk));
   if (started.repository === null) return list;
   if (mayAsk) list.push(...earlySolutionActions(run));
   for (const actionsOf of dueInRun) list.push(...actionsOf(run));
   // Units begin with the branch, and must know what was written beside the approval.
-  if (opens && !untried && !hasUnreadMessage(run))
+  if (opens && !untried && !isParked && !hasUnreadMessage(run))
     list.push([{ kind: "openBranch", at: run.branch.head ?? started.base.head }, 0]);
   list.push(...pullRequestActions(run, "final"), ...deliveryActions(run), ...leftoverActions(run));
   const dueAt = statusDueAt(run);

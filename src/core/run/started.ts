@@ -1,4 +1,5 @@
 // The first event of a run: everything that is frozen when it starts.
+import type { RunAhead } from "../assembly-line/events.ts";
 import type { FeatureFollowUp, FeatureTerms } from "../../features/tables/started.ts";
 import type { Conventions } from "../conventions/model/titles-and-scopes.ts";
 import type { DecisionAnswer, ListedDecision } from "../decisions/model.ts";
@@ -108,6 +109,8 @@ export interface Started extends FeatureTerms {
   /** Present if the run only carries out answers to the decisions of merged work. */
   readonly followsUp?: FollowUp;
   readonly repairs?: Repair;
+  /** Present if the run begins on the unmerged work of an earlier issue of its backlog. */
+  readonly ahead?: RunAhead;
   readonly by: Actor;
   readonly base: { readonly branch: string; readonly head: Sha };
   /** Absent in local runs, and in those from before a base could be chosen. */

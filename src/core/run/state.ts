@@ -1,4 +1,5 @@
 // The state of a run: what the fold of its journal says, each phase carrying only its own data.
+import type { RunAhead } from "../assembly-line/events.ts";
 import type { FeatureStates } from "../../features/tables/state.ts";
 import type { Message } from "../messages/run/state.ts";
 import type { Planning } from "../plan-edits/model.ts";
@@ -171,6 +172,8 @@ export interface Run {
   /** How many units are merged. */
   readonly merged: number;
   readonly branch: RunBranch;
+  /** Present in a child run that has begun on another issue's unmerged work. */
+  readonly ahead?: RunAhead;
   readonly final: FinalPull;
   readonly delivery?: Delivery;
   readonly branchesDeleted?: true;

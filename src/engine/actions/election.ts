@@ -54,7 +54,7 @@ export const drawSample: Performer<"sample"> = async (action, context) => {
   if (replaceMissingModels(context)) return [];
   const isVoting = unit !== null && run.units[unit]?.phase.kind === "voting";
   const files = isVoting ? preparedFiles(run, unit) : [];
-  const tree = withFiles(await trees.start(run, action.onto, unit), files);
+  const tree = withFiles(await trees.forAgents(run, action.onto, unit), files);
   const base = await baseFor(unit, { run, trees });
   const { images: shown, lost } = await images(run);
   const place = {
@@ -126,7 +126,7 @@ export const observeVersion: Performer<"observe"> = async (
   { run, agents, trees, sandbox, now },
 ) => {
   const { unit, attempt, onto } = action;
-  const tree = withFiles(await trees.start(run, onto, unit), preparedFiles(run, unit));
+  const tree = withFiles(await trees.forAgents(run, onto, unit), preparedFiles(run, unit));
   const base = await baseFor(unit, { run, trees });
   const observation = await agents.observe(action, { run, tree, ...base, sandbox });
   return [{ kind: "observed", at: now(), unit, attempt, observation }];

@@ -24,6 +24,7 @@ import type { ActionContext, ActionOutcome, Performer, Runs } from "./context.ts
 import { proposeResult, pushResult, withdrawResult } from "./delivery.ts";
 import { drawSample, observeVersion, recordOutcome } from "./election.ts";
 import { gateFinal, holdGate, postGate } from "./gate.ts";
+import { mergeForward } from "./merge-forward.ts";
 import { optionalSteps } from "./optional-steps.ts";
 import { pollPullRequest } from "./poll-pull-request.ts";
 import { dequeueUnit, mergeUnit, openUnitPull, pushUnit } from "./pull-request.ts";
@@ -34,6 +35,8 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   sample: drawSample,
   observe: observeVersion,
   decide: recordOutcome,
+  beginAhead: async ({ unit, on }, { now }) => [{ kind: "begunAhead", at: now(), unit, on }],
+  mergeForward,
   testBase,
   verify: verifyUnit,
   edit: editUnit,

@@ -1,4 +1,7 @@
 // What the converters of older journals may know of a run, and the check that they lose nothing.
+import type { Foundation } from "../../core/assembly-line/events.ts";
+import { commitAlone, foundationOn, stackAfter } from "../../core/assembly-line/foundation.ts";
+import { awaitedBy, needsOf } from "../../core/assembly-line/waiting.ts";
 import { issueRefusal, issueText } from "../../core/brief/issue.ts";
 import { assert, memoizeWeakly } from "../../core/kernel.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
@@ -40,6 +43,7 @@ export function factsOf(latest: () => Run | null): Facts {
     },
     unit: (i) => unitFacts(now(), i),
     terms: (i) => unitTerms(now(), i),
+    foundation: (i) => foundationOf(now(), i),
   };
 }
 
@@ -64,6 +68,17 @@ function unitFacts(run: Run, i: number): UnitFacts | null {
     hasBranch: state.branch !== null,
     hasChildRun: state.child !== null,
   };
+}
+
+/** A unit began on the one of its unmerged needs that was built on the others. */
+function foundationOf(run: Run, i: number): Foundation | null {
+  if (run.units[i]?.phase.kind !== "waiting") return null;
+  const unmerged = needsOf(run, i).filter((j) => run.units[j]?.phase.kind !== "merged");
+  const j = unmerged.find((one) => !unmerged.some((other) => awaitedBy(run, other).includes(one)));
+  if (j === undefined) return null;
+  const pushed = run.units[j]?.branch;
+  const stack = pushed ? commitAlone(pushed) : stackAfter(run, j);
+  return stack && foundationOn(run, j, stack);
 }
 
 function unitTerms(run: Run, i: number): UnitTerms {

@@ -150,13 +150,24 @@ export function markDirty(loaded: LoadedRun, event: Event, before: Run): void {
 const isPoll = (run: Run, key: string): boolean =>
   allDueActions(run).some((one) => one.key === key && actions[one.action.kind].access === "poll");
 
+/** After one of these, an issue of a backlog may have ended, or have a patch to build on. */
+const backlogNews: readonly Event["kind"][] = [
+  "gatePosted",
+  "pullsClosed",
+  "stopped",
+  "answered",
+  "mergedForward",
+  "decided",
+  "verified",
+];
+
 /** Whether a parent should see the change in its child now, and not only at its next poll. */
 export function concernsParent(event: Event, before: Run, after: Run): boolean {
   if (event.kind === "actionFailed" && event.budget) return true;
   if (event.kind === "childSeen" && event.view.shortfall) return true;
   if (before.phase.kind !== after.phase.kind || before.merged !== after.merged) return true;
   const takesTurns = after.started.parent?.isBacklog;
-  if (takesTurns && ["gatePosted", "pullsClosed", "stopped"].includes(event.kind)) return true;
+  if (takesTurns && backlogNews.includes(event.kind)) return true;
   if (before.status.revision === after.status.revision) return false;
   if (takesTurns && headlineOf(before).state !== headlineOf(after).state) return true;
   const blocked = (run: Run) => blockedUnits(run).length;

@@ -1,15 +1,16 @@
 // The trees that the engine works on: commits, which are read once and cached, and what a unit's
 // edits and prepared files make of them.
+import type { Stack } from "../../core/assembly-line/events.ts";
+import { stackOf } from "../../core/assembly-line/stack.ts";
 import { isChild } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/outcome.ts";
-import { assert, memoizeWeakly, no, ok, type Result, type Sha } from "../../core/kernel.ts";
-import { applyEdits } from "../../core/patch/apply.ts";
+import { memoizeWeakly, no, ok, type Result, type Sha } from "../../core/kernel.ts";
+import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { branchOf } from "../../core/pull-request/record.ts";
 import { amendedMergeOf, type BaseMerge } from "../../core/pull-request/state.ts";
 import { isDeclarativeEdit, withoutDeclarativeEdits } from "../../core/red-flags/manifest-edits.ts";
 import { combineEdits, manifestFormatOf } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { AheadBase } from "../../core/run/unit/state.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import type { ManualChange } from "../../features/manual-commits/model.ts";
 import type { PreparedFile } from "../../features/new-packages/model.ts";
@@ -29,11 +30,11 @@ export interface Trees {
   at(run: Run, commit: Sha): Promise<Tree>;
   /** The tree of the final pull request at `head`, merged with a commit of its base. */
   merged(run: Run, head: Sha, merge: BaseMerge): Promise<MergedTree>;
-  /**
-   * What a unit starts from: the tree at `onto`, or the merge that an amendment completes.
-   * @param unit whose election it is for; one that runs ahead also gets the winners that it needs.
-   */
-  start(run: Run, onto: Sha, unit?: number | null): Promise<Tree>;
+  /** What a unit starts from: the tree at `onto`, or the merge that an amendment completes. */
+  start(run: Run, onto: Sha): Promise<Tree>;
+  stacked(run: Run, stack: Stack): Promise<Tree>;
+  /** What the agents of a unit, or with null of the brief, work on: its start, or its stack. */
+  forAgents(run: Run, onto: Sha, unit: number | null): Promise<Tree>;
   /** The tree at a commit after a unit's edits, with the changes; an error when they do not fit. */
   built(run: Run, unit: number, onto: Sha): Promise<Built>;
   /** The same without manual changes: a winner's edits, or with null the child run's work. */
@@ -48,20 +49,12 @@ export interface Trees {
 /** Indexes are cached by the identity of a tree, so an amendment's samples share one. */
 const merges = new WeakMap<Tree, { readonly base: Sha; readonly merged: MergedTree }>();
 
-/** The same for the samples of a unit that runs ahead. */
-const treesAhead = new WeakMap<AheadBase, Tree>();
-
-function withWinners(start: Tree, ahead: AheadBase): Tree {
-  const tree =
-    treesAhead.get(ahead) ??
-    ahead.winners.reduce((before, edits) => {
-      const changes = applyEdits(before, edits);
-      assert(changes.ok, "a winner's edits apply to the tree that it was elected on");
-      return withChanges(before, changes.value);
-    }, start);
-  treesAhead.set(ahead, tree);
-  return tree;
-}
+/** The same for the samples of work that runs ahead. */
+const stackedTrees = memoizeWeakly((start: Tree) =>
+  memoizeWeakly(({ patches }: Stack) =>
+    patches.reduce((before, edits) => treeAfterEdits(before, edits), start),
+  ),
+);
 
 /** Keeps the last few trees; concurrent readers of one commit share one request. */
 export function openTrees(ports: Pick<Ports, "repository">): Trees {
@@ -97,12 +90,15 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
       merges.set(own, { base, merged });
       return merged;
     },
-    async start(run, onto, unit = null) {
+    async start(run, onto) {
       const merge = amendedMergeOf(run);
-      if (merge) return (await trees.merged(run, onto, merge)).tree;
-      const { ahead, attempt } = (unit === null ? undefined : run.units[unit]) ?? {};
-      const tree = await trees.at(run, onto);
-      return ahead?.onto === onto && ahead.attempt === attempt ? withWinners(tree, ahead) : tree;
+      return merge ? (await trees.merged(run, onto, merge)).tree : trees.at(run, onto);
+    },
+    stacked: async (run, stack) => stackedTrees(await trees.at(run, stack.onto))(stack),
+    forAgents(run, onto, unit) {
+      const isBriefing = unit !== null && run.units[unit]?.phase.kind === "briefing";
+      const stack = !isBriefing && stackOf(run, unit);
+      return stack ? trees.stacked(run, stack) : trees.start(run, onto);
     },
     async built(run, unit, onto) {
       const base = await trees.start(run, onto);

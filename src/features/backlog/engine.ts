@@ -1,9 +1,11 @@
 // What a parent does for the issues of a backlog, beyond what it does for any child run.
+import { awaitsTurn, isAhead, isRunParked } from "../../core/assembly-line/waiting.ts";
 import { isTrivialEdit } from "../../core/brief/issue.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { hasClosedPulls } from "../../core/run/cleanup.ts";
 import type { EventOf } from "../../core/run/event.ts";
+import { evolve } from "../../core/run/evolve.ts";
 import { isVote } from "../../core/run/names.ts";
 import type { IssueSnapshot, Started } from "../../core/run/started.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
@@ -13,13 +15,14 @@ import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { pollPullRequest } from "../../engine/actions/poll-pull-request.ts";
 import { askWithoutBlocking } from "../../engine/actions/reading.ts";
 import { childView } from "../child-runs/report.ts";
-import { keptGrantOf } from "../child-runs/run/budget.ts";
+import { hasEarlierShortfall, keptGrantOf } from "../child-runs/run/budget.ts";
 import { carriedAnswers } from "../../core/decisions/run/listed.ts";
 import { readMaterial } from "../linked-material/engine.ts";
 import { materialLimits } from "../linked-material/model/material.ts";
 import { knownIssueOf, standingDemandsOf } from "../../core/messages/run/state.ts";
 import { partName, type BacklogIssue } from "./model.ts";
 import type { Omission } from "./run/event.ts";
+import { nextOnLine } from "./run/line.ts";
 import { editsBaseTests, narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
 import { isHaltedView, issueOfPart, listedPart, nextPart } from "./run/parts.ts";
 import { resultOfPart } from "./run/result.ts";
@@ -93,6 +96,8 @@ export async function steerPart(unit: number, child: Run, context: ActionContext
     const { head } = branch;
     const isBehind = head && child.branch.head && !child.branch.heads.includes(head);
     if (isSingle(child) && isBehind) await runs.tell(id, { kind: "branchMoved", at, head });
+    const hasTurn = awaitsTurn(child) && !isAhead(loaded.run, unit);
+    if (head && hasTurn) await runs.tell(id, { kind: "turnCame", at, head });
   } else if (!isClosing(child)) {
     await runs.tell(id, { kind: "stopped", at, by: started.by, because, closesPulls: true });
   } else if (hasClosedPulls(child)) {
@@ -127,7 +132,9 @@ export async function completePartPoll(
     if (read?.ok === false) return [{ kind: "partOmitted", at, unit, omission: read.error }, seen];
   }
   if (view.standing !== "done" || !view.head || !run.branch.head) {
-    return [{ ...seen, ...(await takeBackBudget(unit, child, context)) }];
+    const told = { ...seen, ...(await takeBackBudget(unit, child, context)) };
+    const begun = nextOnLine(evolve(context.loaded.run, told), unit, child);
+    return begun ? [told, { kind: "begunAhead", at, ...begun }] : [told];
   }
   const { base } = await github.compare(run.branch.head, view.head);
   const answers = [
@@ -148,13 +155,14 @@ export async function completePartPoll(
   return [{ ...seen, view: { ...view, result, ...(doubts && { doubts }) } }];
 }
 
-/** A child has nearly the whole budget, which must not lie idle while it waits for a person. */
+/** A child's money must not lie idle while it waits, or while an earlier issue lacks it. */
 async function takeBackBudget(unit: number, child: Run, { run, runs, now }: ActionContext) {
   const id = child.started.run;
   const isWanted = nextPart(run) >= 0 || run.active.length > 1;
   const current = runs.read(id) ?? child;
-  if (!isWanted || !isHaltedView(childView(current))) return {};
-  const grant = keptGrantOf(run, unit, current, runs.loaded(id)?.promised);
+  const keepsShare = !isRunParked(current) && !hasEarlierShortfall(run, unit);
+  if (!isWanted || (keepsShare && !isHaltedView(childView(current)))) return {};
+  const grant = keptGrantOf(run, unit, current, { ...runs.loaded(id)?.promised, keepsShare });
   if (grant) await runs.tell(id, { kind: "budgetReturned", at: now(), ...grant });
   return grant && { grant };
 }

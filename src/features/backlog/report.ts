@@ -1,5 +1,6 @@
 // What people read about a backlog: its list in the plan and in the status, and what the final pull
 // request closes. Each stays short with a hundred issues.
+import { parkedBehind } from "../../core/assembly-line/waiting.ts";
 import { offersFinishedParts } from "../../core/pull-request/offer.ts";
 import {
   finalNumberOf,
@@ -14,7 +15,7 @@ import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { partName, type LeftOut } from "./model.ts";
 import { calledOffReasons } from "./run/offer.ts";
-import { listedPart, partsAtWork } from "./run/parts.ts";
+import { isHalted, listedPart } from "./run/parts.ts";
 
 /** Escapes a clause of ours, in which the numbers of issues stay links. */
 export const withIssueLinks = (clause: string): string =>
@@ -88,7 +89,7 @@ export function backlogPlan(run: Run): readonly string[] {
   );
   const caution = `**Read first:** ${foreign.join(", ")}, written by people without write access.`;
   return [
-    `**Plan: ${many(parts.length, "issue")}, one after another.** Each is planned at its turn, ` +
+    `**Plan: ${many(parts.length, "issue")}, one after another.** Each builds on the last, ` +
       "and one final pull request brings them all to you. To take one out, now or later: " +
       `\`/quorum drop #${parts.at(-1)?.issue}\`.`,
     ...listBlock("Issues", rows, 30_000),
@@ -107,15 +108,21 @@ export function backlogProgress(run: Run): string | null {
   return `${merged.length} of ${many(wanted.length, "issue")} merged`;
 }
 
+function progressText(run: Run, i: number): string {
+  const [behind, state] = [parkedBehind(run, i), run.units[i]];
+  if (behind !== null) return `goes on when ${behind} is merged`;
+  const doing = state?.phase.kind === "child" && state.child?.view?.because;
+  return doing ? `in progress (${neutral(doing, 100)})` : "in progress";
+}
+
 /** The list in the status comment. */
 export function backlogStatus(run: Run): readonly string[] {
   const parts = partsOf(run).filter(({ state }) => !state.omission);
-  const working = partsAtWork(run);
-  const halted = parts.filter(({ i }) => run.active.includes(i) && !working.includes(i));
+  const halted = parts.filter(({ i, state }) => run.active.includes(i) && isHalted(state));
   const unmerged = new Set(parts.flatMap(({ issue, state }) => (isMerged(state) ? [] : issue)));
   const rows = parts.map((part) => {
     const { i, name, state } = part;
-    const begun = halted.includes(part) ? "needs you" : "in progress";
+    const begun = halted.includes(part) ? "needs you" : progressText(run, i);
     const awaited = listedPart(run, i)?.needs.findLast((number) => unmerged.has(number));
     const waiting = awaited ? `waits for #${awaited}` : "not started";
     const open = run.active.includes(i) ? begun : waiting;

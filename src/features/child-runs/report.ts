@@ -1,5 +1,7 @@
 // What is written about child runs: a child's issue, the view that its parent gets of it, and the
 // tree of parts in the status comment.
+import { isTurnUntold } from "../backlog/run/parts.ts";
+import { awaitsTurn, isRunParked } from "../../core/assembly-line/waiting.ts";
 import { isChild } from "../../core/brief/brief.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { assert } from "../../core/kernel.ts";
@@ -140,7 +142,10 @@ export function childView(run: Run): ChildView {
   const [packages, pushes] = [awaitedPackages(run), awaitedPushNames(run)];
   const interrupted = allInterrupted(spend);
   const shortfall = shortfallOf(run);
-  const decisions = state === "done" ? listedDecisions(run) : [];
+  // The next issue of a backlog may be examined before this one is done.
+  const isDecided =
+    state === "done" || (!!run.started.parent?.isBacklog && only?.kind === "elected");
+  const decisions = isDecided ? listedDecisions(run) : [];
   const surprises = state === "done" ? surprisesIn(run) : [];
   const limitations = state === "done" ? limitationsIn(run) : [];
   const doubts = state === "done" ? gatheredDoubts(run) : [];
@@ -149,6 +154,8 @@ export function childView(run: Run): ChildView {
     standing: standings[state],
     because: flat(doing, 300),
     ...(phase.kind === "stopped" && phase.isWithParent && { isStoppedWithParent: true }),
+    ...(awaitsTurn(run) && { ahead: { isParked: isRunParked(run) } }),
+    ...(run.units.some(({ rebriefed }) => rebriefed) && { isRebriefed: true }),
     ...(budget && { budget }),
     merged,
     units,
@@ -159,7 +166,7 @@ export function childView(run: Run): ChildView {
     ...(decisions.length > 0 && { decisions }),
     ...(surprises.length > 0 && { surprises }),
     ...(limitations.length > 0 && { limitations }),
-    ...(state === "done" && memoryOfChild(run)),
+    ...(isDecided && memoryOfChild(run)),
     ...(doubts.length > 0 && { doubts }),
     ...(withheld.length > 0 && { withheld }),
     ...changedContracts(run),
@@ -221,6 +228,7 @@ export function areChildrenIdle(run: Run, read: (id: RunId) => Run | null): bool
     const child = known.run && read(known.run);
     if (!child) return true;
     if (known.view?.standing !== "waiting" || known.outbox?.length) return false;
+    if (isTurnUntold(run, i)) return false;
     if (isFundable(run, known) || hasChildNews(known.view, childView(child))) return false;
     return areChildrenIdle(child, read);
   });

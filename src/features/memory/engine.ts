@@ -27,7 +27,7 @@ import { overrulingTexts, pointLine } from "./prompts.ts";
 import { earlierIssuesOf, withAnswer } from "./run.ts";
 
 /** Reading a parent that rests replays its whole journal, so the agents of a part share that. */
-const recalled = new WeakMap<Started, { onto: Sha; issues: readonly EarlierIssue[] }>();
+const recalled = new WeakMap<Started, { code: string; issues: readonly EarlierIssue[] }>();
 
 /** @param onto the commit that the agent works on. */
 export async function recallIssues(
@@ -37,9 +37,11 @@ export async function recallIssues(
 ): Promise<readonly EarlierIssue[]> {
   if (!run.started.parent) return withLateAnswers(run);
   const known = recalled.get(run.started);
-  if (known?.onto === onto) return known.issues;
+  // Work that runs ahead finds newer code, and perhaps decisions, after each forward merge.
+  const code = `${onto} ${run.units[0]?.ahead?.samples}`;
+  if (known?.code === code) return known.issues;
   const issues = await readFromTop(run.started, onto, runs);
-  recalled.set(run.started, { onto, issues });
+  recalled.set(run.started, { code, issues });
   return issues;
 }
 
@@ -53,7 +55,8 @@ async function readFromTop({ parent, base, issue }: Started, onto: Sha, runs: Pi
   const lacked = heads.slice(0, Math.max(0, own));
   const { needs = [] } =
     top.started.backlog?.issues.find((one) => one.issue.number === issue.number) ?? {};
-  return earlierIssuesOf(top, lacked).map((one) => ({
+  const { ahead } = top.units.find(({ child }) => child?.issue === issue.number) ?? {};
+  return earlierIssuesOf(top, lacked, ahead?.units).map((one) => ({
     ...one,
     isNeeded: needs.includes(one.number),
   }));

@@ -52,13 +52,19 @@ const textOfIssue = memoizeWeakly((issue: IssueSnapshot) => issueText(issue));
 /**
  * The issues of a backlog that are done, or those that a follow-up was given.
  * @param lacked commits of the run branch that the reader's code does not have.
+ * @param builtOn the parts whose work it has, though they may not be merged.
  */
-export function earlierIssuesOf(run: Run, lacked: readonly Sha[] = []): readonly EarlierIssue[] {
+export function earlierIssuesOf(
+  run: Run,
+  lacked: readonly Sha[] = [],
+  builtOn: readonly number[] = [],
+): readonly EarlierIssue[] {
   if (!run.started.backlog) return run.started.followsUp?.earlier ?? [];
   const listed = new Map(run.started.backlog.issues.map(({ issue }) => [issue.number, issue]));
-  return standingPoints(run).flatMap(({ decisions, settled }, i) => {
+  return standingPoints(run, builtOn).flatMap(({ decisions, settled }, i) => {
     const { phase, omission, child } = run.units[i] ?? {};
-    const isDone = phase?.kind === "merged" && !lacked.includes(phase.commit);
+    const isDone =
+      builtOn.includes(i) || (phase?.kind === "merged" && !lacked.includes(phase.commit));
     const issue = child?.text ?? listed.get(run.plan.units[i]?.issue ?? 0);
     if (!issue || !isDone || (omission && !omission.isDone)) return [];
     const points = decisions.map((one) =>

@@ -8,7 +8,6 @@ import {
   type Unit,
 } from "../../core/brief/brief.ts";
 import { designText } from "../../core/brief/text.ts";
-import { ancestorsOf } from "../../core/brief/unit-graph.ts";
 import { openingTokens } from "../../core/context/view.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -31,11 +30,10 @@ function upstreamOf({ units }: Plan, unit: Unit): readonly Unit[] {
 
 /**
  * Tells whose code the agents of unit `i` find in their tree: that of merged units and, if it began
- * ahead, of all that it needs.
+ * ahead, of those that it began on.
  */
-export function builtOn({ plan, units }: Run, i: number): (j: number) => boolean {
-  const needed = units[i]?.ahead ? ancestorsOf(plan)?.[i] : undefined;
-  return (j) => units[j]?.phase.kind === "merged" || needed?.has(j) === true;
+export function builtOn({ units }: Run, i: number): (j: number) => boolean {
+  return (j) => units[j]?.phase.kind === "merged" || units[i]?.ahead?.units.includes(j) === true;
 }
 
 const omittedMax = 20;

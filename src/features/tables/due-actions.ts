@@ -9,6 +9,7 @@ import { briefToCorrect } from "../../core/run/corrected-pull.ts";
 import { briefToRepair } from "../../core/run/repair.ts";
 import type { Run } from "../../core/run/state.ts";
 import { applicationActions, awaitsApplication } from "../application/run.ts";
+import { lineActions } from "../backlog/run/line.ts";
 import { briefOfBacklog } from "../backlog/run/parts.ts";
 import { childClosings } from "../child-runs/run/parent.ts";
 import { findingActions } from "../inspections/run/bot-findings.ts";
@@ -30,6 +31,7 @@ export const dueInRun: readonly ((run: Run) => readonly TimedAction[])[] = [
   messageActions,
   riskActions,
   childClosings,
+  lineActions,
 ];
 
 /**

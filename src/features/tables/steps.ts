@@ -7,8 +7,8 @@ import { advanceRounds } from "../../core/review-comments/run/request-states.ts"
 import type { Event } from "../../core/run/event.ts";
 import { withBranchMoveTime, type Run } from "../../core/run/state.ts";
 import { clearMetLimit } from "../../core/run/test-commands.ts";
-import { withUnitsAhead } from "../../core/run/unit/solve-ahead-of-review.ts";
-import { advanceBacklog } from "../backlog/run/transitions.ts";
+import { unparkUnits } from "../../core/assembly-line/waiting.ts";
+import { advanceBacklog, pollPartsAfterMerge } from "../backlog/run/transitions.ts";
 import { recordBreaches, recordCheckedContracts } from "../contracts/run/record.ts";
 import { settleInspection } from "../inspections/run/inspection.ts";
 import { skipBlockedRefactorings } from "../layout/run.ts";
@@ -35,11 +35,12 @@ export const stepsAfter: readonly Step[] = [
   clearMetLimit,
   // Work ends, and other work begins in its place.
   advanceBacklog,
+  pollPartsAfterMerge,
   settleInspection,
   queueDemands,
   advanceRounds,
   skipBlockedRefactorings,
-  withUnitsAhead,
+  unparkUnits,
   // The run notes since when it has stood where all this has left it.
   withBriefTime,
   withBranchMoveTime,

@@ -128,7 +128,7 @@ describe("a run of one unit", () => {
       branch: { name: "quorum/7-aaaa" },
     });
     expect(keys(run)).toEqual(["openBranch"]);
-    expect(keys(plus(run, branchOpened))).toEqual([`push/0/2/${line}`]);
+    expect(keys(plus(run, branchOpened))).toEqual([`push/0/2/${line}`, "beginAhead/1"]);
   });
 });
 

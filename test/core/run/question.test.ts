@@ -91,8 +91,13 @@ describe("the solutions that led to a question", () => {
   it("are kept on their own tree where the unit ran ahead of the run branch", () => {
     const asked = fold(...events.slice(0, at));
     const [state, onto] = [stateOf(asked, 0), asked.branch.head ?? line];
-    const ahead = { attempt: state.attempt, onto, branchHead: commit("9"), winners: [] };
-    const branch = { ...asked.branch, head: ahead.branchHead };
+    const ahead = {
+      attempt: state.attempt,
+      stack: { onto, patches: [] },
+      head: commit("9"),
+      units: [],
+    };
+    const branch = { ...asked.branch, head: ahead.head };
     const run = { ...asked, branch, units: asked.units.with(0, { ...state, ahead }) };
     const answer = { ...chose(0, "A"), keepsSolutions: true } as const;
     const after = stateOf(plus(run, answer), 0);

@@ -112,14 +112,15 @@ it("merges an issue of several units that has waited with what changed in its fi
   expect(one.summary().files).toContainEqual([path, "done\n\n\n\n\ndone\n"]);
 });
 
-it("starts no second issue after a stop and a retry", async () => {
-  const active: number[] = [];
-  const one = backlogStage({ watch: (_, run) => active.push(run.active.length) });
+it("starts no issue beside an unsolved one after a stop and a retry", async () => {
+  const one = backlogStage();
   await one.play(20_000);
   await one.tell({ kind: "stopped", ...one.said() });
   await one.tell({ kind: "retried", ...one.said() });
   expect(one.violations()).toEqual([]);
-  expect(Math.max(...active)).toBe(1);
+  const [first, second] = [one.child(one.a), one.child(one.b)];
+  const start = second?.started.ahead?.stack?.patches[0]?.map(({ path }) => path);
+  expect(start).toEqual(expect.arrayContaining([...(first?.plan.units[0]?.files ?? [])]));
 });
 
 it("asks for a higher budget without starting further issues", async () => {

@@ -6,7 +6,7 @@ import { stageText } from "../../../core/report/unit-table.ts";
 import { unitWait } from "../../../core/report/waits.ts";
 import { parseRunId } from "../../../core/run/names.ts";
 import { budgetOf, type Run } from "../../../core/run/state.ts";
-import { parkedBehind } from "../../../core/run/unit/solve-ahead-of-review.ts";
+import { parkedBehind } from "../../../core/assembly-line/waiting.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { contractText } from "../../../features/contracts/model/parse-and-write.ts";
 import { repositoryNameOf, repositoryOf, type RunSummary } from "../catalog.ts";

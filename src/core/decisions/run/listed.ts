@@ -210,15 +210,18 @@ export const overrulingsIn = ({ units }: Run): readonly Overruling[] =>
     .filter(({ phase, skipped }) => phase.kind === "merged" && !skipped)
     .flatMap((state) => winnerOf(state)?.examined?.overruled ?? state.child?.view?.overruled ?? []);
 
-/** For each unit of a backlog, the decisions and settled points that still stand. */
-export function standingPoints(run: Run) {
+/**
+ * For each unit of a backlog, the decisions and settled points that still stand.
+ * @param unmerged those that count besides the merged ones.
+ */
+export function standingPoints(run: Run, unmerged: readonly number[] = []) {
   const later = Map.groupBy(overrulingsIn(run), ({ id }) => id);
   const stands = ({ id }: { readonly id: string }) =>
     !later.get(id)?.some(({ quote }) => quote !== "");
   return run.plan.units.map(({ issue = 0 }, i) => {
     const { phase, skipped, child } = run.units[i] ?? {};
     const { decisions = [], settled = [] } =
-      (phase?.kind === "merged" && !skipped && child?.view) || {};
+      ((phase?.kind === "merged" || unmerged.includes(i)) && !skipped && child?.view) || {};
     const idOf = (n: number): string => `${issue}.${n + 1}`;
     const current = decisions.map((one, n): ListedDecision & { readonly id: string } => {
       const { result, stillHolds } = later.get(idOf(n))?.at(-1) ?? {};

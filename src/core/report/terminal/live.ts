@@ -111,6 +111,10 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
   modelsReplaced: (_, run) => replacedModelsText(run, (name) => name),
   resumed: (_, run) => `the run was resumed: ${headlineOf(run).doing}`,
 
+  begunAhead: ({ unit, on }, run) =>
+    `${unitIdOf(run, unit)} begins on the work of ${unitIdOf(run, on.units[0] ?? 0)}`,
+  mergedForward: null,
+  turnCame: ({ head }) => `the work before it has ended; it goes on from ${shortSha(head)}`,
   filesPrepared: ofUnit(preparedText),
   verified: ofUnit(({ verdict, because }) => `verification ${verdict}: ${because}`),
   commitsOrdered: ({ unit, series }, run) => seriesLine(unitIdOf(run, unit), series),

@@ -1,4 +1,5 @@
 // The actions that are due for one unit until it is elected.
+import { awaitsForwardMerge } from "../../assembly-line/merge-forward.ts";
 import { childActions } from "../../../features/child-runs/run/parent.ts";
 import { dueBeforeElection } from "../../../features/tables/due-actions.ts";
 import type { Election } from "../../election/election.ts";
@@ -11,7 +12,7 @@ import { awaitsEarlySolution } from "../early-solutions.ts";
 import type { ElectionRef, ElectionResult } from "../event.ts";
 import { isOver, type Run } from "../state.ts";
 import { countBrief, countElection } from "./count.ts";
-import { isParked } from "./solve-ahead-of-review.ts";
+import { isParked } from "../../assembly-line/waiting.ts";
 import { electionPhaseOf, type UnitState } from "./state.ts";
 
 export function unitActions(run: Run, i: number): TimedAction[] {
@@ -26,14 +27,15 @@ export function unitActions(run: Run, i: number): TimedAction[] {
   // Child runs keep working while their parent is blocked.
   const isFollowed = state?.phase.kind === "child" && state.child?.run;
   if (isFollowed && run.phase.kind === "blocked") return childActions(run, i, state);
-  if (!state || run.phase.kind !== "units" || isParked(run, i)) return [];
+  if (!state || run.phase.kind !== "units") return [];
   const { phase } = state;
+  if (phase.kind === "child") return childActions(run, i, state);
+  if (isParked(run, i)) return [];
   if (state.takeover && (phase.kind === "voting" || phase.kind === "elected")) {
     const { head: onto, lost } = run.branch;
     return onto && !lost ? [[{ kind: "takeOver", unit: i, attempt: state.attempt, onto }, 0]] : [];
   }
   if (phase.kind === "voting") return votingActions(run, i, state);
-  if (phase.kind === "child") return childActions(run, i, state);
   if (phase.kind === "blocked") return pollOfBlocked(run, i, state);
   if (phase.kind === "briefing") {
     return briefActions(run, phase.election, { unit: i, attempt: state.attempt, onto: phase.onto });
@@ -72,6 +74,10 @@ function votingActions(run: Run, i: number, state: UnitState): TimedAction[] {
   for (const actionsOf of dueBeforeElection) {
     const due = actionsOf(run, i);
     if (due) return due;
+  }
+  if (awaitsForwardMerge(run, i)) {
+    const samples = phase.election.samples.length;
+    return [[{ kind: "mergeForward", unit: i, attempt, samples }, 0]];
   }
   const result = countElection(run, i)?.outcome;
   if (result?.kind !== "open") return [];

@@ -1,4 +1,5 @@
 // Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
+import { mayWorkAhead, stackOf } from "../../assembly-line/stack.ts";
 import { forgetLateChanges } from "../../../features/backlog/run/late-changes.ts";
 import { addDesign, withPartRevisions } from "../../../features/modules/run.ts";
 import { closingUnits } from "../../../features/whole-program/run/closing-units.ts";
@@ -52,9 +53,14 @@ const takesTurns = ({ plan }: Run, i: number): boolean => plan.units[i]?.issue !
 
 /** Makes a waiting unit active, with its first election on `target`. */
 export function startUnit(run: Run, i: number, target: Sha): Run {
-  const state = run.units[i];
-  if (!state) return run;
-  const units = run.units.with(i, beginUnitWork(state, unitContext(run, i), target));
+  const waiting = run.units[i];
+  if (!waiting) return run;
+  // The only unit of an issue that has begun ahead goes on with the code that its brief is about.
+  const stack = isSingle(run) && mayWorkAhead(run.plan.units[i]) && stackOf(run, null);
+  const ahead = stack && { stack, head: target, units: [], attempt: waiting.attempt };
+  const state = ahead ? { ...waiting, ahead } : waiting;
+  const onto = state.ahead?.stack.onto ?? target;
+  const units = run.units.with(i, beginUnitWork(state, unitContext(run, i), onto));
   const active = [...run.active, i].sort((a, b) => a - b);
   return { ...run, units, active };
 }

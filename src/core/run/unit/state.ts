@@ -1,4 +1,5 @@
 // The state of one unit; each phase carries only its own data.
+import type { UnitAhead } from "../../assembly-line/events.ts";
 import type { FeatureEvidence, FeatureUnitState } from "../../../features/tables/state.ts";
 import type { Description } from "../../editor/model/description.ts";
 import type { Series } from "../../editor/model/series.ts";
@@ -7,7 +8,6 @@ import type { Deferral } from "../../ci/branch-rules.ts";
 import type { Election, QuestionRow } from "../../election/election.ts";
 import type { Winner } from "../../election/outcome.ts";
 import type { Instant, Sha } from "../../kernel.ts";
-import type { Edit } from "../../patch/edit.ts";
 import type { Reviews, TimedCi } from "../../pull-request/state.ts";
 import type { Doubts } from "../../red-flags/doubts.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";
@@ -21,7 +21,7 @@ export interface UnitState extends FeatureUnitState {
   readonly attemptsMax: number;
   readonly phase: UnitPhase;
   /** Present if it began before all that it needs was merged. */
-  readonly ahead?: AheadBase;
+  readonly ahead?: UnitAhead;
   /** The best result of the phases that have ended. Read it with `bestResultOf`. */
   readonly best?: BestResult;
   /** Why earlier attempts failed, newest last, at most three; goes into the prompts. */
@@ -83,17 +83,6 @@ export interface UnitState extends FeatureUnitState {
   readonly rebriefed: boolean;
   /** Inconclusive verifications in a row, and when the last one came. */
   readonly inconclusive: { readonly times: number; readonly at: Instant } | null;
-}
-
-/** The code on which a unit's election runs while a unit that it needs waits for a review. */
-export interface AheadBase {
-  /** The attempt of that election; later ones wait for the merges. */
-  readonly attempt: number;
-  /** The commit of the unit that waits, and the run branch's head that this was built on. */
-  readonly onto: Sha;
-  readonly branchHead: Sha;
-  /** The edits of the units in between, which have no commit yet, in the order of their needs. */
-  readonly winners: readonly (readonly Edit[])[];
 }
 
 /**

@@ -21,7 +21,7 @@ const limitsMax = 20;
 export async function readBacklogSoFar({ run, runs, trees }: ActionContext) {
   const { parent } = run.started;
   const top = parent?.isBacklog ? await retryUntilLoaded(() => runs.read(parent.run)) : run;
-  if (!top?.started.backlog || top.merged === 0) return {};
+  if (!top?.started.backlog || (top.merged === 0 && !run.ahead)) return {};
   const base =
     top.baseTests.withoutCode === undefined ? await trees.at(run, top.started.base.head) : null;
   return { backlog: { base, limits: limitationsIn(top).slice(-limitsMax) } };

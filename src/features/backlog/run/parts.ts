@@ -1,4 +1,5 @@
 // The issues of a backlog as the units of its plan, and whose turn it is.
+import { awaitedBy, isAhead, isParked, needsOf } from "../../../core/assembly-line/waiting.ts";
 import { emptyLists, type Brief, type Unit } from "../../../core/brief/brief.ts";
 import { conclusionOn } from "../../../core/pull-request/posted-gate.ts";
 import type { IssueSnapshot } from "../../../core/run/started.ts";
@@ -32,36 +33,71 @@ export const issueOfPart = (run: Run, i: number): IssueSnapshot | undefined =>
 
 /** Whether a child run waits for a person, for a cause that the next issue would not share. */
 export const isHaltedView = (view: ChildView | null | undefined): boolean =>
-  view?.standing === "waiting" && !view.shortfall && !view.isStoppedWithParent;
+  view?.standing === "waiting" &&
+  !view.shortfall &&
+  !view.isStoppedWithParent &&
+  !view.ahead?.isParked;
 
-function isHalted({ phase, child, gatePosted, deferred, omission }: UnitState): boolean {
+/** Whether a part that has begun waits for a person. */
+export function isHalted({ phase, child, gatePosted, deferred, omission }: UnitState): boolean {
   if (phase.kind === "child") return !omission && isHaltedView(child?.view);
   if (phase.kind !== "elected") return true;
   const asks = conclusionOn(gatePosted, phase.push?.head) === "action_required";
   return asks || (!!deferred && !deferred.queued);
 }
 
-/** The parts that have begun, and neither have ended nor wait for a person. */
-export const partsAtWork = ({ active, units }: Run): readonly number[] =>
-  active.filter((i) => units[i] && !isHalted(units[i]));
+function isAtWork(run: Run, i: number): boolean {
+  const state = run.units[i];
+  if (!state || isHalted(state)) return false;
+  return !!state.omission || !isParked(run, i) || isStranded(run, i);
+}
+
+/** The parts that have begun, and neither have ended nor wait for a person or for their turn. */
+export const partsAtWork = (run: Run): readonly number[] =>
+  run.active.filter((i) => isAtWork(run, i));
+
+/**
+ * Whether a parked part was built on issues that have all halted, and is not known to need them.
+ * Its work may then be carried over to the run branch without theirs.
+ */
+export function isStranded(run: Run, i: number): boolean {
+  if (run.units[i]?.omission || !isParked(run, i)) return false;
+  const needs = needsOf(run, i);
+  return awaitedBy(run, i).every((j) => !needs.includes(j) && !isAtWork(run, j));
+}
+
+/** Whether the turn of a part has come, and its child run does not know that yet. */
+export function isTurnUntold(run: Run, i: number): boolean {
+  const { child, omission } = run.units[i] ?? {};
+  return child?.view?.ahead !== undefined && !omission && !isAhead(run, i);
+}
 
 /** So many halts probably have a common cause, which further issues would only pay for. */
 const haltedMax = 10;
 
-/** The part that starts when no other is at work; -1 for none. */
-export function nextPart(run: Run): number {
+export function mayStartPart(run: Run): boolean {
   // Two issues must not each set up a new project.
   const activeMax = run.baseTests.withoutCode !== undefined && !hasMergedWork(run) ? 1 : haltedMax;
-  if (run.active.length >= activeMax) return -1;
-  return run.units.findIndex(({ phase }) => phase.kind === "waiting" && phase.missing === 0);
+  return run.active.length < activeMax;
 }
 
-/** The unfinished parts that stand before part `i`, if that is an issue of a backlog. */
-export function overtakenParts({ plan, units }: Run, i: number): readonly number[] {
+/** The part that starts when no other is at work; -1 for none. */
+export const nextPart = (run: Run): number =>
+  mayStartPart(run)
+    ? run.units.findIndex(({ phase }) => phase.kind === "waiting" && phase.missing === 0)
+    : -1;
+
+/** The unfinished parts that part `i` is about to pass, if that is an issue of a backlog. */
+export function overtakenParts(run: Run, i: number): readonly number[] {
+  const { plan, units } = run;
   if (plan.units[i]?.issue === undefined) return [];
+  if (isParked(run, i)) return awaitedBy(run, i).toReversed();
+  const builtOn = units[i]?.ahead?.units ?? [];
   return units
     .slice(0, i)
-    .flatMap(({ phase, omission }, j) => (phase.kind === "merged" || omission ? [] : j));
+    .flatMap(({ phase, omission }, j) =>
+      phase.kind === "merged" || omission || builtOn.includes(j) ? [] : j,
+    );
 }
 
 /** Whether the run knows a command with named tests. If not, each issue looks for one itself. */

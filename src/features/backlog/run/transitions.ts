@@ -1,5 +1,7 @@
 // How a backlog moves: its list is replaced before the approval, and afterwards one part after the
 // other starts, and ends with a result or without one.
+import { isParked } from "../../../core/assembly-line/waiting.ts";
+import type { Event } from "../../../core/run/event.ts";
 import { isSameIssue } from "../../../core/brief/issue.ts";
 import { dependentsOf } from "../../../core/brief/unit-graph.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
@@ -13,7 +15,12 @@ import {
 } from "../../../core/pull-request/state.ts";
 import { isActionOfUnit } from "../../../core/run/action.ts";
 import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
-import { backToBriefing, withFeatureState, type Run } from "../../../core/run/state.ts";
+import {
+  backToBriefing,
+  liveChildren,
+  withFeatureState,
+  type Run,
+} from "../../../core/run/state.ts";
 import type { Transitions } from "../../../core/run/transition.ts";
 import { giveUpChild } from "../../../core/run/unit/child.ts";
 import {
@@ -33,7 +40,7 @@ import {
 import { withoutSpec } from "../../specification/state.ts";
 import { neededText, withoutParts, type Backlog } from "../model.ts";
 import type { BacklogEvent, LateChanges, Omission } from "./event.ts";
-import { listedPart, nextPart, overtakenParts, partsAtWork } from "./parts.ts";
+import { isStranded, listedPart, nextPart, overtakenParts, partsAtWork } from "./parts.ts";
 
 function recordLateChanges(run: Run, event: LateChanges & { readonly at: Instant }): Run {
   const [{ added, edited, calledOff, at }, before] = [event, run.features.backlog?.lateChanges];
@@ -110,24 +117,35 @@ export function dropParts(
   return ok(markBriefReplaced(markStatusStale(after), by.id));
 }
 
-/** The part goes back to waiting, as if people had marked these dependencies, or else starts. */
+/**
+ * The part waits, as if people had marked these dependencies. Without any, it starts, or its work
+ * is carried over to the run branch.
+ */
 function addNeeds(run: Run, i: number, named: readonly number[]): Run {
   const [{ backlog }, unit, state] = [run.started, run.plan.units[i], run.units[i]];
-  if (!backlog || !unit || state?.phase.kind !== "child" || state.child) return run;
+  if (!backlog || !unit || state?.phase.kind !== "child") return run;
+  const hasBegun = isStranded(run, i);
+  if (!hasBegun && (state.child || isParked(run, i))) return run;
   const needed = overtakenParts(run, i)
     .flatMap((j) => run.plan.units[j] ?? [])
     .filter(({ issue = 0 }) => named.includes(issue));
-  if (needed.length === 0) return withUnit(run, i, () => ({ ...state, mayOvertake: true }));
+  const { ahead, ...onBranch } = state;
+  if (needed.length === 0) {
+    const free = hasBegun && ahead ? { ...state, ahead: { ...ahead, units: [] } } : state;
+    return withUnit(run, i, () => ({ ...free, mayOvertake: true }));
+  }
   const numbers = needed.flatMap(({ issue }) => issue ?? []);
   const issues = backlog.issues.map((one) =>
     one.issue.number === unit.issue ? { ...one, needs: [...one.needs, ...numbers] } : one,
   );
   const started = { ...run.started, backlog: { ...backlog, issues } };
   const needs = [...unit.needs, ...needed.map(({ id }) => id)];
+  const plan = { ...run.plan, units: run.plan.units.with(i, { ...unit, needs }) };
+  if (hasBegun) return markStatusStale({ ...run, started, plan });
   return withUnitPlan(
     markStatusStale({ ...run, started, active: run.active.filter((j) => j !== i) }),
-    { ...run.plan, units: run.plan.units.with(i, { ...unit, needs }) },
-    run.units.with(i, { ...state, phase: { kind: "waiting", missing: needed.length } }),
+    plan,
+    run.units.with(i, { ...onBranch, phase: { kind: "waiting", missing: needed.length } }),
   );
 }
 
@@ -162,6 +180,13 @@ export function advanceBacklog(before: Run): Run {
   const next = partsAtWork(run).length > 0 ? -1 : nextPart(run);
   return next < 0 ? run : markStatusStale(startUnit(run, next, head));
 }
+
+/** After a merge there is room on the assembly line, and a poll of its end fills that. */
+export const pollPartsAfterMerge = (run: Run, _event: Event, before: Run): Run =>
+  (run.started.backlog && run.merged > before.merged ? liveChildren(run) : []).reduce(
+    (after, [i, child]) => withUnit(after, i, (s) => ({ ...s, child: { ...child, seenAt: 0 } })),
+    run,
+  );
 
 /** The finished issues were merged without the others. */
 function omitUnmerged(run: Run, i: number): Run {

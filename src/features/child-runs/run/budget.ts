@@ -1,5 +1,7 @@
 // How a run shares its budget with its child runs. It never grants more than it has left, so the
 // whole tree stays within the budget of the top run.
+import { underWayMax } from "../../../core/assembly-line/begin.ts";
+import { awaitedBy } from "../../../core/assembly-line/waiting.ts";
 import type { Config } from "../../../core/config/settings.ts";
 import { budgetLimitOf, freeOf, markChildResuming, totalOf } from "../../../core/run/child-runs.ts";
 import type { SpendSum } from "../../../core/run/spend.ts";
@@ -8,8 +10,20 @@ import { withUnit } from "../../../core/run/unit/plan.ts";
 import type { Grant, Shortfall } from "./event.ts";
 
 export const budgetMeasures = ["microUsd", "tokens"] as const;
-/** Issues take turns, so each gets all but what its parent may need to read a comment. */
-const backlogShare = 0.95;
+
+/**
+ * An issue shares what is free with those that may begin while it is under way. Their parent keeps
+ * a little to read comments.
+ */
+function backlogShareOf({ units }: Run): number {
+  const waiting = units.filter(({ phase }) => phase.kind === "waiting").length;
+  const working = units.filter(({ child }) => child?.view?.standing === "working").length;
+  return 0.95 / (1 + Math.max(0, Math.min(waiting, underWayMax - 1 - working)));
+}
+
+/** Whether an issue that part `i` builds on lacks money. That one is served first. */
+export const hasEarlierShortfall = (run: Run, i: number): boolean =>
+  awaitedBy(run, i).some((j) => run.units[j]?.child?.view?.shortfall);
 
 /**
  * The first grant of a part. Half of the unspent budget is shared by size among the unmerged units
@@ -21,7 +35,7 @@ export function firstGrantOf(run: Run, part: number, promised: SpendSum): Grant 
   );
   const share = (measure: keyof SpendSum): number => {
     const free = freeOf(run, measure, promised[measure]);
-    if (run.started.backlog) return Math.floor(free * backlogShare);
+    if (run.started.backlog) return Math.floor(free * backlogShareOf(run));
     const unspent = free + Math.max(0, run.spend.granted[measure] - run.spend.children[measure]);
     const bySize = (unspent * (sizes[part] ?? 0)) / sizes.reduce((a, b) => a + b, 0);
     return Math.floor(Math.min(free, bySize) / 2);
@@ -43,20 +57,25 @@ export function shortfallOf(run: Run): Shortfall | undefined {
 }
 
 /**
- * What a halted issue of a backlog keeps: what it has used, and an equal share of all that is left.
- * Null if it has little more than that.
+ * What an issue of a backlog keeps if it gives money back: what it has used, and with `keepsShare`
+ * an equal share of all that is left. Null if it has little more than that.
  * @param promised what its calls in flight may take.
  */
-export function keptGrantOf(run: Run, i: number, child: Run, promised?: SpendSum): Grant | null {
+export function keptGrantOf(
+  run: Run,
+  i: number,
+  child: Run,
+  { keepsShare, ...promised }: Partial<SpendSum> & { readonly keepsShare: boolean },
+): Grant | null {
   const { grant, view } = run.units[i]?.child ?? {};
   if (!grant) return null;
   const keptOf = (measure: keyof SpendSum, has: number): number => {
     const own = ({ spend }: Run) => spend[measure === "tokens" ? measure : "spent"];
-    const used = own(child) + child.spend.granted[measure] + (promised?.[measure] ?? 0);
+    const used = own(child) + child.spend.granted[measure] + (promised[measure] ?? 0);
     const others = run.spend.children[measure] - (view?.[measure] ?? 0);
     const left = Math.max(0, totalOf(run, measure) - own(run) - others - used);
-    const kept = Math.ceil(used + left / (run.units.length - run.merged));
-    return kept < 0.75 * has ? kept : has;
+    const kept = Math.ceil(used + (keepsShare ? left / (run.units.length - run.merged) : 0));
+    return kept < (keepsShare ? 0.75 : 0.99) * has ? kept : has;
   };
   const microUsd = keptOf("microUsd", grant.microUsd);
   const tokens = grant.tokens && keptOf("tokens", grant.tokens);
@@ -92,10 +111,11 @@ export function topUpGrant(run: Run, i: number, promised: SpendSum): Run {
   return withUnit(run, i, (state) => {
     const { child } = state;
     if (state.phase.kind !== "child" || !child?.view?.shortfall) return state;
+    if (hasEarlierShortfall(run, i)) return state;
     const { measure, limit } = child.view.shortfall;
     const [has, free] = [child.grant[measure], freeOf(run, measure, promised[measure])];
     if (has === null || (limit >= has && free === 0)) return state;
-    const share = run.started.backlog ? backlogShare : 1 / 64;
+    const share = run.started.backlog ? backlogShareOf(run) : 1 / 64;
     // The second term lifts a grant that began near zero in few steps.
     const more = limit < has ? 0 : Math.min(free, Math.ceil(Math.max(has / 2, free * share)));
     const grant = { ...child.grant, [measure]: has + more };

@@ -68,6 +68,10 @@ export interface ChildView {
   /** Unescaped text: what it does, or why it is blocked. */
   readonly because: string;
   readonly isStoppedWithParent?: true;
+  /** Present until it has heard that its turn has come. A parked one can do nothing before. */
+  readonly ahead?: { readonly isParked: boolean };
+  /** One of its units was given up, and got a new brief. */
+  readonly isRebriefed?: true;
   /** The limit that blocks it or a part of it. */
   readonly budget?: BudgetLimit;
   readonly merged: number;
@@ -268,7 +272,7 @@ export const childRunActionRows = {
     access: "poll",
     flush: true,
     readsChildRuns: true,
-    events: ["childSeen", "partOmitted"],
+    events: ["childSeen", "partOmitted", "begunAhead"],
   },
   /** Stops, resumes or ends the child run. An order sent during `startChild` would be lost. */
   tellChild: {

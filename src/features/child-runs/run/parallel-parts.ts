@@ -1,5 +1,6 @@
 // The transitions of a unit that a child run implements, which counts as elected once the child is
 // done, and the rules for which parts may work at the same time.
+import { stackOf } from "../../../core/assembly-line/stack.ts";
 import { isChild, ownsPath, pathsOf, type Plan, type Unit } from "../../../core/brief/brief.ts";
 import {
   ancestorsOf,
@@ -91,6 +92,7 @@ export function forgetDroppedPull(state: UnitState, { pull }: EventOf<"childClos
 export const hasChildNews = (before: ChildView | null, after: ChildView): boolean =>
   before?.standing !== after.standing ||
   (after.standing !== "working" && before.because !== after.because) ||
+  before.ahead?.isParked !== after.ahead?.isParked ||
   before.merged !== after.merged ||
   before.units !== after.units ||
   before.progress.merged !== after.progress.merged ||
@@ -108,6 +110,7 @@ const widthOf = ({ started }: Run): number =>
 /** The parts that part `i` must wait for before it becomes a child run; none if it may start. */
 export function partsAhead(run: Run, i: number): readonly number[] {
   if (run.started.backlog) {
+    if (stackOf(run, i)) return [];
     return partsAtWork(run).filter((j) => j !== i && (j < i || run.units[j]?.child));
   }
   const ahead = run.active.filter((j) => {

@@ -1,5 +1,7 @@
 // Child runs as their parent sees them. A part that is too large for the plan gets its own run and
 // a share of the budget. Its one pull request passes the parent's gate like a unit's.
+import { stackOf } from "../../../core/assembly-line/stack.ts";
+import { awaitedBy, isParked } from "../../../core/assembly-line/waiting.ts";
 import { isChild } from "../../../core/brief/brief.ts";
 import { issueText } from "../../../core/brief/issue.ts";
 import { assert, digest, unreachable, type Instant } from "../../../core/kernel.ts";
@@ -15,7 +17,12 @@ import { markStatusStale, withUnit, withUnitAndStatus } from "../../../core/run/
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import { ciRouteOf, requirementsOf, usesSandbox } from "../../../core/run/unit/terms.ts";
 import { withoutIssueTasks } from "../../backlog/model.ts";
-import { hasWorkingTests, overtakenParts } from "../../backlog/run/parts.ts";
+import {
+  hasWorkingTests,
+  isStranded,
+  isTurnUntold,
+  overtakenParts,
+} from "../../backlog/run/parts.ts";
 import { adoptResult } from "../../backlog/run/result.ts";
 import { withChildContracts } from "../../contracts/run/edits.ts";
 import { requirementForChild } from "../../contracts/run/record.ts";
@@ -124,11 +131,16 @@ function spendAfter(run: Run, before: UnitState, after: UnitState | undefined): 
 /** The actions that are due for a unit that a child run implements. */
 export function childActions(run: Run, unit: number, state: UnitState): TimedAction[] {
   const { child: known, attempt } = state;
-  if (known?.run) return [[{ kind: "pollChild", unit, attempt }, pollAt(run, known.seenAt)]];
+  const findNeeds: TimedAction = [{ kind: "findNeeds", unit, attempt }, 0];
+  if (known?.run) {
+    const from = isTurnUntold(run, unit) ? 0 : pollAt(run, known.seenAt);
+    const poll: TimedAction = [{ kind: "pollChild", unit, attempt }, from];
+    return isStranded(run, unit) ? [poll, findNeeds] : [poll];
+  }
+  if (isParked(run, unit)) return isStranded(run, unit) ? [findNeeds] : [];
   if (run.branch.head === null || run.branch.lost) return [];
   if (known !== null) return [[{ kind: "startChild", unit, attempt }, 0]];
-  if (!state.mayOvertake && overtakenParts(run, unit).length > 0)
-    return [[{ kind: "findNeeds", unit, attempt }, 0]];
+  if (!state.mayOvertake && overtakenParts(run, unit).length > 0) return [findNeeds];
   return partsAhead(run, unit).length === 0 ? [[{ kind: "openChild", unit, attempt }, 0]] : [];
 }
 
@@ -195,7 +207,9 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   const state = run.units[unit];
   const { started, branch } = run;
   assert(state?.child != null && branch.head !== null, `unit ${unit} has no child run to start`);
-  const { follows: _parentsOnly, repairs: _itsOwn, backlog, ...inherited } = started;
+  const { follows: _parentsOnly, repairs: _itsOwn, ahead: _over, backlog, ...inherited } = started;
+  const stack = stackOf(run, unit);
+  const awaits = run.plan.units[awaitedBy(run, unit)[0] ?? -1]?.issue;
   // An earlier issue of a backlog may have brought the first code or the first tests.
   const findings = backlog && !hasWorkingTests(run) ? undefined : run.baseTests.findings;
   return {
@@ -216,6 +230,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     ciRoute: ciRouteOf(run) === "final" ? "none" : started.ciRoute,
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),
+    ...(stack && awaits && { ahead: { stack, awaits } }),
     sandboxed: usesSandbox(run) || (!!backlog && run.baseTests.withoutCode !== undefined),
     ...(run.features.risk && { risk: run.features.risk }),
     ...(findings && { inheritedTest: findings.test }),

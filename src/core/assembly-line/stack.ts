@@ -1,0 +1,15 @@
+// Which agents work on code that is on no branch.
+import { isChild, type Unit } from "../brief/brief.ts";
+import type { Run } from "../run/state.ts";
+import type { Stack } from "./events.ts";
+
+/** The code of a unit's election, or with null of the run's brief; null if it is on a branch. */
+export function stackOf(run: Run, unit: number | null): Stack | null {
+  if (unit === null) return (run.merged === 0 && run.ahead?.stack) || null;
+  const { ahead, attempt } = run.units[unit] ?? {};
+  return ahead && ahead.attempt === attempt ? ahead.stack : null;
+}
+
+/** New packages, child runs and checks of the whole program need the run branch itself. */
+export const mayWorkAhead = (unit: Unit | undefined): boolean =>
+  unit !== undefined && !isChild(unit) && !unit.packages?.length && !unit.starter && !unit.duty;

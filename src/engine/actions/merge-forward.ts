@@ -1,0 +1,50 @@
+// Moves an election that runs ahead to the newest code of the work before it.
+import type { Stack } from "../../core/assembly-line/events.ts";
+import { commitAlone, editsOf, stackAfter } from "../../core/assembly-line/foundation.ts";
+import { stackOf } from "../../core/assembly-line/stack.ts";
+import { awaitedBy } from "../../core/assembly-line/waiting.ts";
+import type { Election } from "../../core/election/election.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import type { Edit } from "../../core/patch/edit.ts";
+import type { Run } from "../../core/run/state.ts";
+import { electionPhaseOf } from "../../core/run/unit/state.ts";
+import { stackAfterPart } from "../../features/backlog/run/line.ts";
+import type { ActionContext, Performer, Runs } from "./context.ts";
+
+export const mergeForward: Performer<"mergeForward"> = async (action, context) => {
+  const { unit, attempt, samples } = action;
+  const newest = newestBefore(unit, context);
+  const isNew = newest && JSON.stringify(newest) !== JSON.stringify(stackOf(context.run, unit));
+  const moved = isNew && (await fitsOn(newest, unit, context)) && { stack: newest };
+  return [{ kind: "mergedForward", at: context.now(), unit, attempt, samples, ...moved }];
+};
+
+/** Null while the work before it has no patch, as during its correction. */
+function newestBefore(unit: number, { run, runs }: ActionContext): Stack | null {
+  const parent = run.ahead && run.started.parent && runs.read(run.started.parent.run);
+  if (!parent) return newestIn(run, unit, runs);
+  const own = parent.units.findIndex(({ child }) => child?.issue === run.started.issue.number);
+  return newestIn(parent, own, runs);
+}
+
+function newestIn(run: Run, i: number, runs: Runs): Stack | null {
+  const [j] = awaitedBy(run, i);
+  if (j === undefined) return run.branch.head && commitAlone(run.branch.head);
+  // A need that was added later is not in the code that the unit began on.
+  if (!run.units[i]?.ahead?.units.includes(j)) return null;
+  const id = run.started.backlog && run.units[j]?.child?.run;
+  return id ? stackAfterPart(run, j, runs.read(id)) : stackAfter(run, j);
+}
+
+async function fitsOn(stack: Stack, unit: number, { run, trees }: ActionContext) {
+  const election = electionPhaseOf(run.units[unit])?.election;
+  const tree = await trees.stacked(run, stack);
+  return election !== undefined && patchesIn(election).every((one) => applyEdits(tree, one).ok);
+}
+
+/** Later agents may be shown any of these. */
+const patchesIn = ({ samples }: Election): readonly (readonly Edit[])[] =>
+  samples.flatMap(({ answer }) => {
+    if (answer.kind === "spoiled") return answer.tried ? [editsOf(answer.tried)] : [];
+    return answer.kind === "code" || answer.kind === "tests" ? [editsOf(answer)] : [];
+  });
