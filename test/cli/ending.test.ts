@@ -96,10 +96,12 @@ describe("the end of a run at the terminal", () => {
 
   it("with a unit that only a person may pass names the branch to look at", () => {
     const elected = story.judged(0, undefined, { flags: ["large"] });
-    const solvedAhead = facts.elect(1).map((one) => ({ ...one, at }));
+    const on = { stack: { onto: facts.line, patches: [] }, head: facts.line, units: [0] };
+    const begun = { kind: "begunAhead", unit: 1, on } as const;
+    const solvedAhead = [begun, ...facts.elect(1)].map((one) => ({ ...one, at }));
     expect(told([...plannedWithFlags, ...elected, ...story.proposed, story.green, ...solvedAhead]))
       .toMatchInlineSnapshot(`
-        "Quorum: needs a person · 0 of 2 units merged · $0.04 of $20.00 · 18 s
+        "Quorum: needs a person · 0 of 2 units merged · $0.04 of $20.00 · 19 s
         1 model call · 1,800 input tokens · 0 full test runs
 
         - Export \`keyOf(cell)\`.

@@ -503,7 +503,7 @@ export const stories: Readonly<Record<string, Story>> = {
   },
   async "units-on-a-line"() {
     const one = lineOfUnits({ plan: chain(2) });
-    await one.play();
+    await one.play(9 * minute);
     return one;
   },
   async "issue-on-a-line"() {

@@ -1,5 +1,6 @@
 // The names of formats 1 to 3 end at the edge, in journals and in saved conversations.
 import { expect, it } from "vitest";
+import { journalFormat } from "../../src/core/run/started.ts";
 import { todaysConversations } from "../../src/engine/journal/edge.ts";
 import { fromFormat3, renamedKinds } from "../../src/migrations/format3.ts";
 import { claim, fault } from "../core/run/answers.ts";
@@ -19,7 +20,11 @@ const oldName = new RegExp(
 
 const convert = (stored: object) => fromFormat3(JSON.parse(JSON.stringify(stored)));
 
-it.each(allNames())("leaves no old name in the events of %s", (name) => {
+const olderNames = allNames().filter((name) =>
+  storedEventsOf(name).some((one) => one.kind === "started" && one.format !== journalFormat),
+);
+
+it.each(olderNames)("leaves no old name in the events of %s", (name) => {
   expect(JSON.stringify(storedEventsOf(name))).toMatch(oldName);
   expect(oldName.exec(JSON.stringify(eventsOf(name)))?.[0]).toBeUndefined();
   expect(eventsOf(name).filter(({ kind }) => kind in renamedKinds)).toEqual([]);

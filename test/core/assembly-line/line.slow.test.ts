@@ -155,7 +155,7 @@ describe("a backlog", () => {
     return { one, retry: () => one.tell({ kind: "retried", ...one.said() }, first) };
   }
 
-  it("merges an issue without the halted one that it was built on, if it does not need it", async () => {
+  it("merges an issue without the halted one below it, if it does not need that", async () => {
     const { one, retry } = await halted(() => []);
     expect(one.phases()).toEqual(["child", "merged"]);
     expect(Object.keys(one.files())).not.toContain("u1/s1.txt");

@@ -51,7 +51,8 @@ it.each([
       ...inner,
       async sample(action, place, call) {
         const answer = await inner.sample(action, place, call);
-        if (answer.kind !== "code" || action.unit !== 0 || action.attempt > 1) return answer;
+        const isFirst = action.unit === 0 && action.attempt === 1 && action.task.role === "code";
+        if (answer.kind !== "code" || !isFirst) return answer;
         return { ...answer, edits: [...answer.edits, ...patch("ours", "person.md").edits] };
       },
     }),

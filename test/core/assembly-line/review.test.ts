@@ -1,20 +1,20 @@
 // Units are solved while one that they need waits for a review, and nothing of them is pushed.
 import { expect, it } from "vitest";
-import { unit } from "../../lab/simulate/plans.ts";
-import { splitInPlace } from "../../src/core/brief/unit-graph.ts";
-import { defaultConfig } from "../../src/core/config/settings.ts";
-import { headlineOf } from "../../src/core/report/headline.ts";
-import { stageText } from "../../src/core/report/unit-table.ts";
-import { unitWait } from "../../src/core/report/waits.ts";
-import { dueActionsIn } from "../../src/core/run/next.ts";
-import type { Run } from "../../src/core/run/state.ts";
-import { withUnitPlan } from "../../src/core/run/unit/plan.ts";
-import { contractsOf } from "../../src/features/contracts/run/record.ts";
-import { interfaceText } from "../../src/features/modules/model/interface.ts";
-import { interfaceSections } from "../../src/features/modules/run.ts";
-import { planOf } from "../core/run/facts.ts";
-import { contracted } from "../features/contracts/facts.ts";
-import { minute, stage, type Play } from "./stage.ts";
+import { unit } from "../../../lab/simulate/plans.ts";
+import { splitInPlace } from "../../../src/core/brief/unit-graph.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
+import { headlineOf } from "../../../src/core/report/headline.ts";
+import { stageText } from "../../../src/core/report/unit-table.ts";
+import { unitWait } from "../../../src/core/report/waits.ts";
+import { dueActionsIn } from "../../../src/core/run/next.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import { withUnitPlan } from "../../../src/core/run/unit/plan.ts";
+import { contractsOf } from "../../../src/features/contracts/run/record.ts";
+import { interfaceText } from "../../../src/features/modules/model/interface.ts";
+import { interfaceSections } from "../../../src/features/modules/run.ts";
+import { planOf } from "../run/facts.ts";
+import { contracted } from "../../features/contracts/facts.ts";
+import { minute, stage, type Play } from "../../engine/stage.ts";
 
 const hour = 60 * minute;
 const chain = planOf(unit("u1"), unit("u2", ["u1"]), unit("u3", ["u1", "u2"]));
@@ -53,7 +53,7 @@ it("solves a chain of units on each other, and buys nothing after the approval",
   expect(given.find(({ unit: i }) => i === 2)?.paths).toEqual(["u1/s1.txt", "u2/s1.txt"]);
   expect(one.run().units.slice(1)).toMatchObject([{ branch: null }, { branch: null }]);
   expect(headlineOf(one.run()).state).toBe("needs a person");
-  expect(unitWait(one.run(), 2).words).toBe("has a winner, and is waiting for u1 to be merged");
+  expect(unitWait(one.run(), 2).words).toBe("has a winner, and is waiting for u2 to be merged");
   const samples = given.length;
   await approve();
   expect(one.run()).toMatchObject({ phase: { kind: "done" }, merged: 3 });
@@ -76,9 +76,10 @@ it("does not begin a unit whose needs no one tree holds", async () => {
   expect(phases()).toEqual(["elected", "elected", "elected", "waiting"]);
 });
 
-it("builds nothing on a unit whose CI is red", async () => {
-  const { given } = await held({ green: () => false });
-  expect(given.filter(({ unit: i }) => i === 1)).toEqual([]);
+it("pushes nothing that was built on a unit whose CI is red", async () => {
+  const { one, phases } = await held({ green: () => false });
+  expect(phases()).toEqual(["blocked", "elected", "elected"]);
+  expect(one.run().units.slice(1)).toMatchObject([{ branch: null }, { branch: null }]);
 });
 
 it("writes the new brief of a unit that failed only after the merges, on their code", async () => {
