@@ -1,4 +1,5 @@
 // How long work that has begun ahead waits for its turn.
+import { awaitsEditor } from "../editor/run/series.ts";
 import { emptyElection } from "../election/election.ts";
 import { isSingle } from "../pull-request/state.ts";
 import type { Event } from "../run/event.ts";
@@ -29,11 +30,13 @@ export const isAhead = (run: Run, i: number): boolean =>
 /** Whether a unit has done what it can before its turn. */
 export function isParked(run: Run, i: number): boolean {
   const state = run.units[i];
-  return state !== undefined && !hasWorkAhead(state) && isAhead(run, i);
+  return state !== undefined && !hasWorkAhead(run, state) && isAhead(run, i);
 }
 
-function hasWorkAhead({ phase, attempt, ahead, child }: UnitState): boolean {
+function hasWorkAhead(run: Run, state: UnitState): boolean {
+  const { phase, attempt, ahead, child } = state;
   if (attempt !== ahead?.attempt) return false;
+  if (phase.kind === "elected") return awaitsEditor(run, state, null);
   return phase.kind === "child" ? !child?.view?.ahead?.isParked : phase.kind === "voting";
 }
 

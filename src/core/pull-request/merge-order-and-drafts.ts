@@ -4,7 +4,7 @@ import { heldPushOfUnit } from "../held-pushes/run.ts";
 import { closingUnits } from "../../features/whole-program/run/closing-units.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
-import { isParked } from "../assembly-line/waiting.ts";
+import { isAhead } from "../assembly-line/waiting.ts";
 import { deferralOf } from "./deferred-merge.ts";
 import { conclusionOf, followsRebuild, type GateVerdict } from "./gate.ts";
 import { pullRequestOf, verdictOf } from "./record.ts";
@@ -23,7 +23,7 @@ export function unitHoldingPushes(run: Run): number | null {
 export function mayOpenPull(run: Run, i: number): boolean {
   const elected = run.active.flatMap((j) => {
     const phase = run.units[j]?.phase;
-    const isSetAside = isParked(run, j) || heldPushOfUnit(run, j);
+    const isSetAside = isAhead(run, j) || heldPushOfUnit(run, j);
     return phase?.kind === "elected" && !isSetAside ? [{ j, phase }] : [];
   });
   const queue = elected.filter(({ phase }) => phase.push === null);

@@ -2,7 +2,8 @@
 // opened, and then it is polled and gated until it is merged. A unit's is rebuilt when its target
 // moves, and Quorum merges it. The final one has its target merged in, and people merge it.
 import { hasUncheckedContract } from "../../features/contracts/run/record.ts";
-import { awaitsEditor, describeAction } from "../editor/run.ts";
+import { describeAction } from "../editor/run.ts";
+import { awaitsEditor } from "../editor/run/series.ts";
 import { isCiRunning, settledAt, updateAt } from "../final-pull-request/run/updates-from-base.ts";
 import { heldPushOfUnit } from "../held-pushes/run.ts";
 import { isBranchUnmeasured, measuredBarsOf } from "../../features/measurements/run.ts";
@@ -95,8 +96,13 @@ function unitSteps(run: Run, unit: number): Steps {
   const isStale = push !== null && push.onto !== onto && !deferralOf(state)?.queued;
   if (push === null || (isStale && (nextToMerge(run) === unit || verifiedOnto === onto))) {
     if (push === null && !mayOpenPull(run, unit)) return before();
-    const kind = awaitsEditor(run, state, onto) ? "edit" : "push";
-    return isUnverified ? verify : before(measure ?? { kind, unit, attempt, onto });
+    if (!awaitsEditor(run, state, onto))
+      return isUnverified ? verify : before(measure ?? { kind: "push", unit, attempt, onto });
+    // Few winners fail their verification, so the editor does not wait for it. A measurement needs
+    // an idle machine.
+    const edit: TimedAction = [{ kind: "edit", unit, attempt, onto }, 0];
+    if (isUnverified) return { ...verify, first: [...(verify.first ?? []), edit] };
+    return before(measure ?? edit[0]);
   }
   // The work of a child run arrives pushed, without a report on the whole of it.
   const lacksReport = hasProvers(run.started) && proof === null;

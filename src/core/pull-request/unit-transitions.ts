@@ -1,5 +1,5 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
-import { noteCommits } from "../editor/run.ts";
+import { noteCommits } from "../editor/run/series.ts";
 import { openRounds } from "../review-comments/run/remarks.ts";
 import { isChild } from "../brief/brief.ts";
 import {

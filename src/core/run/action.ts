@@ -121,10 +121,10 @@ const table = {
     access: "compute",
     events: ["verified", "pushed", "merged", "displaced", "branchMoved"],
   },
-  /** Orders a large, verified patch into commits, and tests each. */
+  /** Orders a large, elected patch into commits, and tests each. Without `onto`, on its stack. */
   edit: {
     name: "Ordering the change into commits",
-    key: (a: UnitAttempt & { onto: Sha }) => `edit/${a.unit}/${a.attempt}/${a.onto}`,
+    key: (a: UnitAttempt & { onto: Sha | null }) => `edit/${a.unit}/${a.attempt}`,
     access: "compute",
     callsModel: true,
     events: ["commitsOrdered", "pushed"],

@@ -6,7 +6,8 @@ import { isOfFeature, transitionOf } from "../../features/tables/transitions.ts"
 import { blockRun } from "./block.ts";
 import { beginRepair } from "./repair.ts";
 import { beginFollowUp } from "../decisions/run/follow-up.ts";
-import { recordDescription, recordSeries } from "../editor/run.ts";
+import { recordDescription } from "../editor/run.ts";
+import { recordSeries } from "../editor/run/series.ts";
 import type { MessageEvent } from "../messages/run/state.ts";
 import { applyMessageEvent, isMessageEvent } from "../messages/run/transitions.ts";
 import { applyIssueEdit } from "../plan-edits/run/rejections-and-edits.ts";

@@ -35,7 +35,11 @@ export const ifGivenUp =
   <T>(run: Run, action: AgentAction, leaveOut: (because: string) => T) =>
   (error: unknown): T => {
     if (!(error instanceof OutsideError)) throw error;
-    const mayPass = !error.lasting && (error.retryAfterMs ?? 0) <= waitMsMax;
-    if (mayPass && (run.retries.get(keyOf(action))?.times ?? 0) < retriesMax) throw error;
-    return leaveOut(error.message);
+    const { message, lasting, retryAfterMs, budget } = error;
+    if ((run.retries.get(keyOf(action))?.times ?? 0) >= retriesMax) return leaveOut(message);
+    // A child run has only a share of the budget, and its parent adds to that if it can.
+    if (run.started.parent && (budget === "runUsd" || budget === "runTokens"))
+      throw new OutsideError(message, { outcome: "none", budget });
+    if (!lasting && (retryAfterMs ?? 0) <= waitMsMax) throw error;
+    return leaveOut(message);
   };

@@ -1,13 +1,14 @@
-// Orders a verified patch into commits, and makes their drafts. Whatever fails, the patch is
+// Orders an elected patch into commits, and makes their drafts. Whatever fails, the patch is
 // still delivered, as one commit.
-import { no, ok, type Result, type Sha } from "../../core/kernel.ts";
+import { stackOf } from "../../core/assembly-line/stack.ts";
+import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { isMarkedGenerated } from "../../core/patch/generated-files.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { clipText } from "../../core/text/clip.ts";
-import { withChanges } from "../../core/tree.ts";
+import { withChanges, type Tree } from "../../core/tree.ts";
 import type { ActionContext, Performer, TreeContext } from "../actions/context.ts";
 import { replaceMissingModels } from "../actions/election.ts";
 import { findUnrecordedPush } from "../actions/outside-changes.ts";
@@ -34,12 +35,22 @@ import {
   type Series,
   type TestStep,
 } from "../../core/editor/model/series.ts";
-import { commitsToPush } from "../../core/editor/run.ts";
+import { commitsToPush } from "../../core/editor/run/series.ts";
 import { explainFailedStep, testSeries } from "./test-steps.ts";
 
-async function numberPatch(unit: number, onto: Sha, { run, trees }: TreeContext) {
-  const built = await trees.built(run, unit, onto);
-  const base = await trees.start(run, onto);
+function baseOf(unit: number, onto: Sha | null, { run, trees }: TreeContext): Promise<Tree> {
+  if (onto !== null) return trees.start(run, onto);
+  const stack = stackOf(run, unit);
+  assert(stack !== null, `unit ${unit} is ahead`);
+  return trees.stacked(run, stack);
+}
+
+async function numberPatch(unit: number, onto: Sha | null, context: TreeContext) {
+  const { run, trees } = context;
+  const base = await baseOf(unit, onto, context);
+  const built = await (onto === null
+    ? trees.elected(run, unit, winnerOf(run.units[unit]), base)
+    : trees.built(run, unit, onto));
   const changes = built.ok ? built.value.changes : [];
   const generated = [
     ...changes.map(({ path }) => path).filter((path) => isMarkedGenerated(base, path)),
@@ -92,10 +103,11 @@ async function planSeries(
       return because ? no(because) : ok((await testSeries(patch, commits, test)).commits);
     }
     const editing = { unit, patch, test, isLate: () => late.signal.aborted };
+    const tree = await baseOf(unit, onto, context);
     return await askWithoutBlocking(
       action,
       context,
-      (...at) => agents.edit?.(editing, ...at),
+      (place, call) => agents.edit?.(editing, { ...place, tree }, call),
       onto,
     );
   } finally {
@@ -107,11 +119,12 @@ async function planSeries(
 async function openStepTests(
   { unit, onto }: ActionOf<"edit">,
   late: AbortSignal,
-  { run, trees, agents, signal, sandboxUntil, ports, now }: ActionContext,
+  context: ActionContext,
 ): Promise<TestStep> {
+  const { run, agents, signal, sandboxUntil, ports, now } = context;
   const bench = {
     run,
-    tree: await trees.start(run, onto),
+    tree: await baseOf(unit, onto, context),
     affected: agents.affected?.bind(agents),
     outdated: [run.plan.units[unit], winnerOf(run.units[unit])].flatMap(
       (one) => one?.outdated ?? [],

@@ -51,8 +51,11 @@ const needingA = (usual: Sandbox): Sandbox => ({
   },
 });
 
-/** @param answers the editor's to the question of this role, in order. The last is repeated. */
-export function editing(answers: readonly string[], play: Play = {}, role = "edit") {
+/**
+ * @param answers the editor's to the question of this role, in order. The last is repeated.
+ * @param costMax what each of these calls reserves, in millionths of a dollar.
+ */
+export function editing(answers: readonly string[], play: Play = {}, role = "edit", costMax = 10) {
   const prompts: Prompt[] = [];
   const one = stage({
     plan: planOf({ ...unit("u1"), files }),
@@ -60,6 +63,8 @@ export function editing(answers: readonly string[], play: Play = {}, role = "edi
     sandbox: needingA,
     model: (usual) => ({
       ...usual,
+      costMax: (prompt, draw) =>
+        prompt.about.task.role === role ? costMax : usual.costMax(prompt, draw),
       async sample(prompt, ...rest) {
         const sample = await usual.sample(prompt, ...rest);
         if (prompt.about.task.role !== role || sample.kind !== "answered") return sample;

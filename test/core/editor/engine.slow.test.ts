@@ -1,10 +1,14 @@
 // The editor in a run: a large patch arrives as tested commits, or else as one.
 import { expect, it } from "vitest";
+import { backlogOf, fileParts } from "../../../lab/simulate/backlog.ts";
+import { hub } from "../../../lab/simulate/hub.ts";
+import { unit } from "../../../lab/simulate/plans.ts";
 import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { minute, type Play } from "../../engine/stage.ts";
-import { answerWith, editing, filesByCommit, outage } from "./editing.ts";
+import { planOf } from "../run/facts.ts";
+import { answerWith, editing, enlarged, files, filesByCommit, outage } from "./editing.ts";
 
 const inOrder = answerWith("1-250", "251-500", "501-751");
 const bFirst = answerWith("251-500", "1-250", "501-751");
@@ -26,6 +30,48 @@ it("pushes the editor's commits, and lists them in the description", async () =>
   expect(commitMessage(one.run(), 0, step)).toMatch(
     /^Add part 1, fixes # 3\n\nAsk @ octo\.\n\nQuorum-Run: \S+\nQuorum-Unit: u1$/u,
   );
+});
+
+it("orders the commits beside the verification", async () => {
+  const steps: string[] = [];
+  await played([inOrder], {
+    async around(_, { kind }, perform) {
+      steps.push(`${kind} begins`);
+      return await perform().finally(() => steps.push(`${kind} ends`));
+    },
+  });
+  expect(steps).toContain("edit begins");
+  expect(steps.indexOf("edit begins")).toBeLessThan(steps.indexOf("verify ends"));
+});
+
+it("orders the commits of a unit that waits for its turn, and does not ask again", async () => {
+  const { promise: examined, resolve } = Promise.withResolvers<void>();
+  const one = editing([inOrder], {
+    plan: planOf(unit("u1"), { ...unit("u2", ["u1"]), files }),
+    agents: (usual) => ({
+      ...enlarged(usual),
+      async sample(action, ...rest) {
+        if (action.unit === 0 && action.task.role === "examine") await examined;
+        return (action.unit === 1 ? enlarged(usual) : usual).sample(action, ...rest);
+      },
+    }),
+  });
+  await one.play(5 * minute);
+  expect([one.run().merged, one.prompts.length]).toEqual([0, 1]);
+  resolve();
+  await one.play(120 * minute);
+  expect(one.prompts).toHaveLength(1);
+  expect(filesByCommit(one, one.run().units[1]?.branch).slice(-3)).toEqual(["a", "a b", "a b c"]);
+});
+
+it("gives an issue of a backlog more money for its editor, if the parent has some", async () => {
+  const listed = hub(0);
+  const plan = planOf({ ...unit("u1"), files }, unit("u2"), unit("u3"));
+  const [first] = fileParts(listed, 7, plan);
+  const one = editing([inOrder], { plan, terms: backlogOf(listed, 7) }, "edit", 10e6);
+  one.github.issues.push(...listed.issues);
+  await one.play(120 * minute);
+  expect(one.child(first?.number ?? 0)?.units[0]?.subjects).toHaveLength(3);
 });
 
 it("tells the editor once which commit fails", async () => {

@@ -18,8 +18,8 @@ export interface PlannedCommit {
 
 /** Journals store it. */
 export interface Series {
-  /** The commit on which its steps were tested. */
-  readonly onto: Sha;
+  /** The commit on which its steps were tested; null for the stack of a unit that is ahead. */
+  readonly onto: Sha | null;
   /** The digest of the lines that its numbers mean. */
   readonly digest: string;
   /** None where the patch stays one commit. */

@@ -12,7 +12,7 @@ import { awaitsEarlySolution } from "../early-solutions.ts";
 import type { ElectionRef, ElectionResult } from "../event.ts";
 import { isOver, type Run } from "../state.ts";
 import { countBrief, countElection } from "./count.ts";
-import { isParked } from "../../assembly-line/waiting.ts";
+import { isAhead, isParked } from "../../assembly-line/waiting.ts";
 import { electionPhaseOf, type UnitState } from "./state.ts";
 
 export function unitActions(run: Run, i: number): TimedAction[] {
@@ -31,6 +31,8 @@ export function unitActions(run: Run, i: number): TimedAction[] {
   const { phase } = state;
   if (phase.kind === "child") return childActions(run, i, state);
   if (isParked(run, i)) return [];
+  if (phase.kind === "elected" && isAhead(run, i))
+    return [[{ kind: "edit", unit: i, attempt: state.attempt, onto: null }, 0]];
   if (state.takeover && (phase.kind === "voting" || phase.kind === "elected")) {
     const { head: onto, lost } = run.branch;
     return onto && !lost ? [[{ kind: "takeOver", unit: i, attempt: state.attempt, onto }, 0]] : [];
