@@ -1,13 +1,11 @@
 // What agents are told about the build, and where tests are missing, nameless or long.
 import { openPrompts } from "../text/templates.ts";
 import type { TestCommand } from "../verify/test-command-order.ts";
+import { longSuiteMs } from "../verify/time-limits.ts";
 import { shortCommandText } from "../verify/usable-test-command.ts";
 import type { Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/weak-evidence.yaml");
-
-/** An agent that runs a longer suite in its shell wastes more time than it can gain. */
-const longMs = 60_000;
 
 /**
  * @param suiteMs the time limit of one run of the tests.
@@ -55,7 +53,7 @@ const setAsideNote = ({ setAside }: TestCommand): readonly string[] =>
   setAside ? [prompts("setAside", { files: setAside.join(", ") })] : [];
 
 function durationNote({ part, time, isBuildOnly }: TestCommand): readonly string[] {
-  if (!time || isBuildOnly || (!part && time.baseMs <= longMs)) return [];
+  if (!time || isBuildOnly || (!part && time.baseMs <= longSuiteMs)) return [];
   if (part?.printsTooMuch) return [prompts("loudSuite")];
   const takes = part
     ? `more than ${secondsText(time.limitMs)}`

@@ -283,6 +283,25 @@ const ownersOf = (fixture: string, files: readonly Path[]): readonly Path[] =>
       fixture.startsWith(`${folderPrefixOf(path)}testdata/`),
   );
 
+/** @returns a function that gives the files which have a text, before or after the change. */
+const openSearch = ({ base, tree }: Omit<ChangedTree, "changed">, files: readonly Path[]) =>
+  memoizeByText((text) =>
+    files.filter((path) => [tree, base].some((one) => textAt(one, path)?.includes(text))),
+  );
+
+const fixturesAmong = (paths: readonly string[], suite: ReadonlySet<string>) =>
+  paths.filter((path) => !isCaseFile(path) && !suite.has(path));
+
+function readersOf(
+  fixture: string,
+  files: readonly Path[],
+  containing: ReturnType<typeof openSearch>,
+): readonly Path[] {
+  const byName = containing(fileNameOf(fixture));
+  const naming = byName.length > 0 ? byName : containing(moduleName(fixture));
+  return [...naming, ...ownersOf(fixture, files)];
+}
+
 /** Looking for more tests than these costs more than it can save. */
 const namedMax = 500;
 
@@ -301,16 +320,10 @@ export function deletionsToNarrow(
   if (testNames.length > namedMax) return [];
   const files = suiteFilesIn(tree);
   const [isWanted, isInSuite] = [new Set(wanted), new Set<string>(files)];
-  const containing = memoizeByText((text) =>
-    files.filter((path) => [tree, base].some((one) => textAt(one, path)?.includes(text))),
+  const containing = openSearch({ base, tree }, files);
+  const reading = fixturesAmong(wanted, isInSuite).flatMap((one) =>
+    readersOf(one, files, containing),
   );
-  const reading = wanted
-    .filter((path) => !isCaseFile(path) && !isInSuite.has(path))
-    .flatMap((path) => {
-      const byName = containing(fileNameOf(path));
-      const naming = byName.length > 0 ? byName : containing(moduleName(path));
-      return [...naming, ...ownersOf(path, files)];
-    });
   // Any part of a name may be computed, so the one that the fewest files have is believed.
   const holding = testNames.map((name) =>
     partsOfTestName(name)
@@ -428,7 +441,10 @@ export interface TimedSuite {
   readonly folder?: string | undefined;
   /** Of its tests on the base. Where they start with a file, they show how much that file runs. */
   readonly names?: readonly string[];
-  /** The change edits a fixture or helper, which the whole suite will see only as edited. */
+  /**
+   * The change edits a fixture or helper, which the whole suite will see only as edited. So more
+   * files are chosen than an agent could wait for in a long suite.
+   */
   readonly editsFixture?: boolean;
   /** So many changes are tested in the time of one. */
   readonly sharedBy?: number;
@@ -437,7 +453,7 @@ export interface TimedSuite {
 /** Tests that take this long are worth running in every try. */
 const tryMs = 5000;
 /** Agents wait for each try. */
-const tryMsMax = 20_000;
+export const tryMsMax = 20_000;
 const [tryShareMin, tryShareMax] = [1 / 5, 1 / 2];
 /** A part of a quick suite with so few files would take as long as all of it. */
 const undividedFilesMax = 4;
@@ -452,8 +468,9 @@ const undividedFilesMax = 4;
 export function testsNear(
   change: ChangedTree,
   affected: readonly string[] | null,
-  { baseMs, folder, names = [], editsFixture, sharedBy = 1 }: TimedSuite,
+  suite: TimedSuite,
 ): readonly string[] | null {
+  const { baseMs, folder, editsFixture } = suite;
   if (baseMs === undefined) return affected;
   const { tree } = change;
   const all = suiteFilesIn(tree, folder);
@@ -463,6 +480,20 @@ export function testsNear(
   const ranked = rankByNearness(change, all, affected)
     .filter(({ path, nearness }) => (reached ? reached.has(path) : nearness > 0))
     .map(({ path }) => path);
+  return fitIntoTry(tree, editsFixture ? ranked : inChangedPackages(ranked, change), suite);
+}
+
+/**
+ * The first of the ranked test files that a try has time for.
+ * @param given those that run in any case, and use up some of that time.
+ */
+export function fitIntoTry(
+  tree: Tree,
+  ranked: readonly Path[],
+  { baseMs = 0, folder, names = [], editsFixture, sharedBy = 1 }: TimedSuite,
+  given: readonly Path[] = [],
+): readonly Path[] {
+  const all = suiteFilesIn(tree, folder);
   const allChars = charsIn(tree, all);
   const inside = folder ? `${folder}/` : "";
   const byFile = Map.groupBy(names, (name) => inside + name.split(/::| > /u, 1).join());
@@ -476,12 +507,34 @@ export function testsNear(
   const charsMax = (editsFixture ? share : Math.min(share, tryMsMax / baseMs)) * allChars;
   // A file whose cases can be left out costs nothing where it stays only for its helpers.
   const inseparable = all.filter((path) => !supportAt(path)?.testing.cases);
-  return firstThatFit(
-    editsFixture ? ranked : inChangedPackages(ranked, change),
-    [],
-    { all: inseparable, tree, charsMax: charsMax / sharedBy },
-    sizeOf,
+  const room = given.reduce((left, path) => left - sizeOf(path), charsMax / sharedBy);
+  return firstThatFit(ranked, given, { all: inseparable, tree, charsMax: room }, sizeOf);
+}
+
+/**
+ * The wanted test files, and in place of each fixture or helper the nearest of those that read it.
+ * All readers of a helper can be the whole suite. Where no file would stay, the nearest ones do.
+ */
+export function withNearestReaders(
+  change: ChangedTree,
+  wanted: readonly string[],
+  suite: TimedSuite,
+): readonly Path[] {
+  const all = suiteFilesIn(change.tree);
+  const [own, containing] = [all.filter((one) => wanted.includes(one)), openSearch(change, all)];
+  const readers = new Set(
+    fixturesAmong(wanted, new Set(all)).flatMap((fixture) => {
+      // A test that makes a case of each file in a folder names only that folder.
+      const byFolder = folderOf(fixture).split("/").slice(1).toReversed().map(containing);
+      return [readersOf(fixture, all, containing), ...byFolder].find((one) => one[0]) ?? [];
+    }),
   );
+  if (readers.size === 0 && own.length > 0) return own;
+  const ranked = rankByNearness(change, all, null).map(({ path }) => path);
+  const among = readers.size > 0 ? readers : new Set(suiteFilesIn(change.tree, suite.folder));
+  const candidates = ranked.filter((path) => among.has(path));
+  // They run with the new code and without it.
+  return [...own, ...fitIntoTry(change.tree, candidates, { ...suite, sharedBy: 2 }, own)];
 }
 
 /**

@@ -117,6 +117,10 @@ export function casesOf(
   };
 }
 
+/** Whether a runner reports this name as failed only as the group of a test that fails. */
+export const isFailedGroup = (group: string, failed: readonly string[]): boolean =>
+  failed.some((name) => name.startsWith(`${group} > `) || name.startsWith(`${group}/`));
+
 const noise = [
   /^\s*(?:[✓✔√] |ok \d|$)/u,
   ...supportedLanguages.flatMap((one) => one.testing.noise ?? []),

@@ -13,6 +13,16 @@ export const slowerMax = 4;
 /** New tests may add more to a quick suite than any multiple of its time. */
 const testMsMin = 120_000;
 
+/** What a part of a suite that exceeds its limit should take at most. */
+export const partLimitMs = (suiteMs: number): number => Math.min(100_000, suiteMs / 3);
+
+/** No agent waits for a suite that takes longer, if it can be run in parts. */
+export const longSuiteMs = 60_000;
+
+/** A suite that exceeds its limit is never run whole, and does not count. */
+export const isLongSuite = (test?: TestCommand): boolean =>
+  !test?.part && (test?.time?.baseMs ?? 0) > longSuiteMs;
+
 /** For an agent's shell, generators, measures, formatters and linters. */
 export const commandLimitMs = ({ testSeconds = 300 }: Limits): number => testSeconds * 1000;
 

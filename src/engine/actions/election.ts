@@ -33,6 +33,7 @@ import { preparedFiles } from "../../features/new-packages/run.ts";
 import { readPullPage } from "../../features/pull-page/engine.ts";
 import type { CallModel } from "../agents/agents.ts";
 import { drawFor } from "../agents/draws.ts";
+import { movesCode } from "../agents/solving/test-runs-in-tries.ts";
 import { LeftOut, openPaidCalls } from "../budget/paid-calls.ts";
 import { openKeyedLock, type KeyedLock } from "../limits/queues.ts";
 import { reportWaits } from "../limits/wait-reports.ts";
@@ -249,6 +250,9 @@ async function runVerificationJobs(
     tree,
     prepared: changes.value.filter(({ path }) => isBuildFile(path)),
     elected: { paths, names: patch.newCases ?? patch.suite?.cases ?? [] },
+    authored: movesCode(run.plan.units[unit], patch.edits)
+      ? []
+      : patch.suite?.edits.map(({ path }) => path),
     outdated: [run.plan.units[unit], patch.suite ?? patch].flatMap((one) => one?.outdated ?? []),
     runs: run.started.config.limits.testRuns,
     script: script && { ...script, run: sandbox.step },

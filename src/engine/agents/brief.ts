@@ -90,7 +90,7 @@ import {
 import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { runProbe } from "./examining/run-probes.ts";
 import { examplesScript, harnessOf } from "./run-examples.ts";
-import { checksSectionOf, reportOf } from "./solving/test-runs-in-tries.ts";
+import { checksSectionOf, baseReportIfQuick } from "./solving/test-runs-in-tries.ts";
 import { offLimitsSection } from "./working-conditions.ts";
 
 const prompts = openPrompts("src/engine/agents/brief.yaml");
@@ -438,7 +438,9 @@ async function doubtOutdatedTests(
     return [];
   const outdated = units.flatMap((unit) => unit.outdated);
   if (sandbox === null || outdated.length === 0) return [];
-  const names = [...(await reportOf(sandbox, tree)).tests.keys()];
+  const report = await baseReportIfQuick({ run, tree, sandbox });
+  if (report === null) return [];
+  const names = [...report.tests.keys()];
   return outdated
     .filter((one) => !names.some((name) => isOutdated(name, [one])))
     .map((one) => {

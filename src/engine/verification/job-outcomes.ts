@@ -23,6 +23,8 @@ type JobRequest = {
 interface KeptOutcome {
   readonly outcome: Promise<SandboxOutcome>;
   readonly owner: JobRequest["owner"];
+  /** Present once the job has ended. */
+  ended?: SandboxOutcome;
   chars: number;
 }
 
@@ -71,6 +73,7 @@ export function openJobOutcomes() {
   function keep(key: string, kept: KeptOutcome): KeptOutcome {
     const ended = (outcome: SandboxOutcome): void => {
       if (outcome.kind === "unavailable") return drop(key, kept);
+      kept.ended = outcome;
       kept.chars = outcome.output.length + (outcome.file?.length ?? 0);
       trim(bases, basesMax);
       trim(changes, changesMax);
@@ -96,6 +99,9 @@ export function openJobOutcomes() {
       shelf.set(key, kept);
       return kept.outcome;
     },
+    /** The outcome that `once` would give at once for the first run on a base. */
+    known: (job: SandboxJob): SandboxOutcome | null =>
+      (find(`1 ${processKey(job)}`) ?? find(keyOnAnyCommit(job)))?.ended ?? null,
     /** Lets the first run of the suite on a change serve a later run that starts from that tree. */
     async passOn(change: SandboxJob, base: SandboxJob): Promise<void> {
       const key = keyOnAnyCommit(change);

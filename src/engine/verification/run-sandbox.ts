@@ -29,6 +29,7 @@ import { withoutMachineFaults } from "./machine-faults.ts";
 import {
   baseProject,
   isAlone,
+  isPart,
   noSandboxError,
   withoutInstall,
   type RunSandbox,
@@ -36,8 +37,6 @@ import {
   type TrialSandbox,
 } from "./sandbox.ts";
 import type { ScriptCheck } from "./test-script.ts";
-
-const isPart = (scope: TestScope): boolean => scope === "part" || scope === "part alone";
 
 interface JobUse {
   /** The id of the repository that the job belongs to. */
@@ -158,6 +157,15 @@ export function openRunSandboxes(
       signal,
       ...(projectOf && { project: await projectOf(run, tree) }),
     });
+    const testJob = async (text: string, tree: Tree, scope: TestScope): Promise<SandboxJob> => ({
+      ...(await shared(withoutSetAside(isPart(scope) ? tree : withSampledSuite(tree, run), test))),
+      command: text,
+      printsReport: true,
+      limitMs: test?.time?.limitMs ?? testMs,
+      // If the suite is too long, no run of the whole follows to show a broken build.
+      ...(scope === "part" && !test?.part && { buildsOnDemand: true }),
+      ...(isAlone(scope) && { isExclusive: true }),
+    });
     const application = applicationOf(run);
     const probe: SceneSite["run"] = (job, time) =>
       runOnce({ ...job, signal }, time, { ...of("part"), isCommand: true });
@@ -166,15 +174,7 @@ export function openRunSandboxes(
       async tests(tree, time, scope = "change", base, stop) {
         if (command === null) throw noSandboxError();
         const jobOn = async (one: Tree) => ({
-          ...(await shared(
-            withoutSetAside(isPart(scope) ? one : withSampledSuite(one, run), test),
-          )),
-          command,
-          printsReport: true,
-          limitMs: test?.time?.limitMs ?? testMs,
-          // If the suite is too long, no run of the whole follows to show a broken build.
-          ...(scope === "part" && !test?.part && { buildsOnDemand: true }),
-          ...(isAlone(scope) && { isExclusive: true }),
+          ...(await testJob(command, one, scope)),
           ...(stop && { signal: signal ? AbortSignal.any([signal, stop]) : stop }),
         });
         const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
@@ -183,6 +183,11 @@ export function openRunSandboxes(
         const outcome = await (suite ? runFairly(suite, time, use) : runOnce(job, time, use));
         if (suite && scope === "change" && time === 1) await outcomes.passOn(job, suite.base);
         return byExitCode ? { ...outcome, byExitCode } : outcome;
+      },
+      async knownTests(base) {
+        const outcome =
+          command === null ? null : outcomes.known(await testJob(command, base, "base"));
+        return outcome && test?.byExitCode ? { ...outcome, byExitCode: true } : outcome;
       },
       async command({ isUnbuilt, isScene, ...job }, time, isPatient) {
         if (isScene) {

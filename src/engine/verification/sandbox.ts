@@ -15,11 +15,16 @@ import { treeDigest } from "../tree/digest.ts";
 
 /**
  * The whole suite on a commit or on a change of it, or a part of the suite on either. A run that is
- * `alone` takes no shortcut, and no other job runs beside it.
+ * `built` skips no build. One that is `alone` takes no shortcut, and no other job runs beside it.
  */
-export type TestScope = "base" | "change" | "part" | "whole alone" | "part alone";
+export type TestScope = "base" | "change" | "part" | "part built" | "whole alone" | "part alone";
+export const isPart = (scope: TestScope): boolean => scope.startsWith("part");
 export const isAlone = (scope: TestScope): boolean =>
   scope === "whole alone" || scope === "part alone";
+
+/** The same kind of run, without some test files. */
+export const asPart = (scope: TestScope = "part"): TestScope =>
+  isPart(scope) ? scope : isAlone(scope) ? "part alone" : "part";
 
 export type EndedOutcome = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
 
@@ -39,6 +44,8 @@ export interface RunSandbox {
     base?: Tree,
     stop?: AbortSignal,
   ): Promise<TestOutcome>;
+  /** The outcome of the whole suite on a commit, if this process has it. It starts no job. */
+  knownTests?(base: Tree): Promise<TestOutcome | null>;
   /**
    * A command of Quorum's own: a script's, or a type check.
    * @param job `isUnbuilt` says whether it runs without the detected build step. Otherwise, it is
@@ -78,11 +85,11 @@ export interface TrialSandbox extends Sandbox {
 /** The sandbox whose tests run without these files, on the base and on a change alike. */
 export const withoutFiles = (sandbox: RunSandbox, deletions: readonly Change[]): RunSandbox => ({
   ...sandbox,
-  tests: (tree, time, scope = "part", base, stop) =>
+  tests: (tree, time, scope, base, stop) =>
     sandbox.tests(
       withChanges(tree, deletions),
       time,
-      isAlone(scope) ? "part alone" : "part",
+      asPart(scope),
       base && withChanges(base, deletions),
       stop,
     ),

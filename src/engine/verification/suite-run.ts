@@ -7,7 +7,7 @@ import type { ReportWithCode } from "../../core/verify/forged-reports.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { limitText } from "../../core/verify/usable-test-command.ts";
-import { isAlone, type TestOutcome, type TestScope } from "./sandbox.ts";
+import { asPart, type TestOutcome, type TestScope } from "./sandbox.ts";
 import type { ScriptCheck } from "./test-script.ts";
 
 export interface Candidate {
@@ -18,6 +18,8 @@ export interface Candidate {
   readonly tree: Tree;
   /** Paths that the unit's test author wrote, and names of new tests that must run. */
   readonly elected: { readonly paths: readonly Path[]; readonly names: readonly string[] };
+  /** The elected paths without which its code has to pass the existing tests too. */
+  readonly authored?: readonly Path[] | undefined;
   /** Existing tests that the brief lets the elected ones replace. */
   readonly outdated: readonly string[];
   /** How often its own tests must pass before they are trusted; at least 1. */
@@ -58,8 +60,7 @@ export const testsWithout = (
 ): RunTests | null =>
   deletions.length === 0
     ? null
-    : (tree, time, scope = "part") =>
-        tests(withoutCases(tree, deletions), time, isAlone(scope) ? "part alone" : "part");
+    : (tree, time, scope) => tests(withoutCases(tree, deletions), time, asPart(scope));
 
 export interface SuiteRun {
   readonly kind: "ran";

@@ -35,7 +35,12 @@ import {
   type TestSettings,
 } from "../../core/verify/test-command-order.ts";
 import { withPlantedFault } from "../../core/verify/test-report.ts";
-import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time-limits.ts";
+import {
+  baseLimitMs,
+  commandLimitMs,
+  partLimitMs,
+  testLimitMs,
+} from "../../core/verify/time-limits.ts";
 import {
   causeIn,
   countsSoFar,
@@ -111,8 +116,6 @@ const nothingPrepared: PreparedNotes = { lines: [], warnings: [] };
 const limitsMax = 2;
 /** A suite that took longer is not run again only to see whether a few red tests turn green. */
 const repeatMsMax = 60_000;
-/** What a part of a long suite should take at most. */
-const partMsMax = 100_000;
 
 /** Runs each candidate once on the base and calls no model. Rejects only if the sandbox does. */
 export async function inspectBase(
@@ -392,7 +395,7 @@ async function tryPart(whole: Trial, search: Search): Promise<Trial | FailedInsp
   const trial = await tryCommand({ ...whole.test, part }, search);
   if ("kind" in trial || trial.problem !== null) return trial;
   if (!hasPassingTests(trial)) return null;
-  const partMs = Math.min(partMsMax, jobOf(whole.test, search).limitMs / 3);
+  const partMs = partLimitMs(jobOf(whole.test, search).limitMs);
   const partOutput = part.printsTooMuch ? whole.outcome.output.length / 4 : Infinity;
   const fitting = (chars: number, { outcome: { ms, output } }: Trial): number =>
     chars * Math.min(partMs / Math.max(1, ms), partOutput / Math.max(1, output.length));

@@ -1,4 +1,5 @@
 // Verifies a change: runs the tests on the base and on the change, and compares results by name.
+import { without } from "../../core/kernel.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { hasProvers } from "../../core/run/started.ts";
@@ -11,7 +12,10 @@ import {
   partFor,
   partRunOf,
   slowCases,
+  suiteFilesIn,
   testsNear,
+  tryMsMax,
+  withNearestReaders,
   withoutCases,
   type Omission,
   type SuitePart,
@@ -26,6 +30,8 @@ import {
   baselineOf,
   casesOf,
   errorsOf,
+  isFailedGroup,
+  isOutdated,
   retiredIn,
   tailOf,
   withTestsSetAside,
@@ -38,7 +44,8 @@ import {
   restoreProtectedFiles,
   seesFailure,
 } from "../../core/verify/forged-reports.ts";
-import { exitCodeRunner } from "../../core/verify/test-report.ts";
+import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
+import { isLongSuite, partLimitMs } from "../../core/verify/time-limits.ts";
 import { namesWith } from "../../core/verify/usable-test-command.ts";
 import {
   firstCitingTests,
@@ -260,20 +267,23 @@ function refuseProtectedFiles(
 /**
  * The tests near a change, where the whole suite is too long; null where the whole suite runs.
  * @param affected test files; null where any may be.
+ * @param limitMs how long they may take, if that is less than a verification allows.
  */
 export function partOf(
   { baseTests: { findings }, started }: Run,
   { base, tree }: TreeChange,
   affected: readonly string[] | null,
   required: readonly Path[] = [],
+  limitMs = Infinity,
 ): SuitePart | null {
   if (!findings?.test.part) return null;
   const changed = [...changesBetween(base, tree).map(({ path }) => path), ...required];
-  const { command, part } = findings.test;
+  const { command, part, time } = findings.test;
+  const share = Math.min(1, limitMs / partLimitMs(time?.limitMs ?? Infinity));
   return partFor({ base, tree, changed }, affected, {
     command,
     folder: started.project?.path,
-    ...part,
+    charsMax: share * part.charsMax,
   });
 }
 
@@ -294,7 +304,10 @@ export async function judgeWithinLimit(
   if (part === null) {
     const near = (await testsNearIn(run, candidate, affected, sandbox)) ?? undefined;
     const judged = await judgeCandidate({ ...candidate, narrow, near }, testsOn(sandbox, base));
-    const files = judged.verdict === "passed" && run.baseTests.findings?.test.setAside;
+    if (judged.verdict !== "passed") return judged;
+    const hidden = await findHiddenFailure(run, candidate, affected, sandbox);
+    if (hidden) return hidden;
+    const files = run.baseTests.findings?.test.setAside;
     return files ? { ...judged, red: [...files, ...(judged.red ?? [])] } : judged;
   }
   const tests = testsOn(withoutFiles(sandbox, part.deletions), base);
@@ -302,33 +315,96 @@ export async function judgeWithinLimit(
   return judged.verdict === "passed" ? { ...judged, part: partRunOf(part) } : judged;
 }
 
+/**
+ * The whole suite sees a fixture or helper only as edited, which could hide what the code breaks.
+ * So the nearer tests also run without their author's edits. In a short suite, the tries do that.
+ * @returns null if they pass, or if no fixture is edited.
+ */
+async function findHiddenFailure(
+  run: Run,
+  { base, tree: edited, authored = [], outdated }: Candidate,
+  affected: readonly string[] | null,
+  sandbox: RunSandbox,
+): Promise<Judgement | null> {
+  const files = suiteFilesIn(base);
+  const fixtures = authored.filter((path) => base.has(path) && !files.includes(path));
+  if (fixtures.length === 0 || !isLongSuite(run.baseTests.findings?.test)) return null;
+  const originals = authored.map((path) => ({ path, entry: base.get(path) ?? null }));
+  const [tree, tests] = [withChanges(edited, originals), testsOn(sandbox, base)];
+  const change = withChangedPaths({ base, tree });
+  const suite = { ...(await timedSuiteOf(run, sandbox, base)), editsFixture: true };
+  const near = testsNear(change, affected, suite) ?? [];
+  const narrow = narrowingOf(run, change);
+  const all = testsWithout(
+    tests,
+    narrow([...withNearestReaders(change, fixtures, suite), ...near], []),
+  );
+  // The tries of a suite that cannot be divided have run all of it.
+  if (all === null) return null;
+  const [before, after] = [await runSuite(tests, base, 1), await runSuite(all, tree, 1)];
+  if (before.kind !== "ran") return testVerdict("inconclusive", before.because, 0);
+  if (after.kind === "unavailable") return testVerdict("inconclusive", after.because, 0);
+  const refuse = (because: string): Judgement => ({
+    ...testVerdict("failed", `without the edits of ${shortList(fixtures)}, ${because}`, 0),
+    missed: true,
+  });
+  if (after.kind === "limit") return refuse(after.because);
+  const { failed } = casesOf(baselineOf(before.ran), after.ran);
+  const names = failed.filter((one) => !isFailedGroup(one, failed) && !isOutdated(one, outdated));
+  const own = testsWithout(all, narrow([], names));
+  const doubt = { base, tree, names, report: after.ran, output: after.output, all, own };
+  const broken = without(names, await repeatAlone(doubt, repeatsOfWinner));
+  if (broken.length === 0) return null;
+  const errors = errorsOf(after.ran, after.output, broken.slice(0, 2)).map(({ error }) => error);
+  return refuse([`existing tests fail: ${shortList(broken)}`, ...errors].join("\n"));
+}
+
+const withChangedPaths = ({ base, tree }: TreeChange) => ({
+  base,
+  tree,
+  changed: changesBetween(base, tree).map(({ path }) => path),
+});
+
 /** The deletions that leave some test files, and those that hold some tests. */
 export const narrowingOf =
   (run: Run, change: TreeChange): NonNullable<Candidate["narrow"]> =>
-  (paths, names) =>
-    run.baseTests.findings?.test.byExitCode
-      ? []
-      : deletionsToNarrow(change, paths, names, commandsOf(run).test ?? "");
+  (paths, names) => {
+    const test = run.baseTests.findings?.test;
+    if (test?.byExitCode) return [];
+    const suite = { baseMs: test?.time?.baseMs ?? 0, folder: run.started.project?.path };
+    const isBounded = paths.length > 0 && suite.baseMs > tryMsMax && !test?.part;
+    const files = isBounded ? withNearestReaders(withChangedPaths(change), paths, suite) : paths;
+    return deletionsToNarrow(change, files, names, commandsOf(run).test ?? "");
+  };
+
+/**
+ * The whole suite's outcome on a base, for work that can do without it. A long suite is not started
+ * for that, as it would be after a restart or on a branch that has moved.
+ */
+export const testBaseIfQuick = async (run: Run, sandbox: RunSandbox, base: Tree) =>
+  isLongSuite(run.baseTests.findings?.test)
+    ? ((await sandbox.knownTests?.(base)) ?? null)
+    : testsOn(sandbox, base)(base, 1);
+
+/** What is known of how long each test file takes. */
+export async function timedSuiteOf(run: Run, sandbox: RunSandbox, base: Tree): Promise<TimedSuite> {
+  const baseMs = run.baseTests.findings?.test.time?.baseMs;
+  const known = baseMs === undefined ? null : await testBaseIfQuick(run, sandbox, base);
+  const names = known?.kind === "finished" ? [...readOutcome(known).tests.keys()] : [];
+  return { baseMs, folder: run.started.project?.path, names };
+}
 
 /** The existing test files that a try runs for a change; null for the whole suite. */
 export async function testsNearIn(
-  { baseTests: { findings }, started }: Run,
-  { base, tree }: TreeChange,
+  run: Run,
+  change: TreeChange,
   affected: readonly string[] | null,
   sandbox: RunSandbox,
   terms: Pick<TimedSuite, "editsFixture" | "sharedBy"> = {},
 ) {
-  if (findings?.test.byExitCode) return null;
-  const baseMs = findings?.test.time?.baseMs;
-  const known = baseMs === undefined ? null : await runSuite(testsOn(sandbox, base), base, 1);
-  const names = known?.kind === "ran" ? [...known.ran.tests.keys()] : [];
-  const changed = changesBetween(base, tree).map(({ path }) => path);
-  return testsNear({ base, tree, changed }, affected, {
-    baseMs,
-    folder: started.project?.path,
-    names,
-    ...terms,
-  });
+  if (run.baseTests.findings?.test.byExitCode) return null;
+  const suite = await timedSuiteOf(run, sandbox, change.base);
+  return testsNear(withChangedPaths(change), affected, { ...suite, ...terms });
 }
 
 // The control of a verification: the tests with failing ones added. A report that stays the same

@@ -23,10 +23,12 @@ function casesOf(path: string, text: string): readonly string[] {
   );
 }
 
-function repository(baseMs: number) {
+function repository(baseMs: number, needsAllFiles = false) {
   let [farRuns, now] = [0, 0];
   async function runTests(job: SandboxJob) {
     farRuns += Number(job.tree.has(far));
+    if (needsAllFiles && !job.tree.has(far))
+      return { kind: "finished", code: 2, output: "", ms: 1 } as const;
     const cases = [...job.tree].flatMap(([path, { content }]) => casesOf(path, String(content)));
     const body = cases.map((one) => `${one.replace("NOW", `${(now += 1)}`)}</testcase>`).join("");
     const totals = `tests="${cases.length}" failures="${body.split("/>").length - 1}"`;
@@ -54,7 +56,7 @@ it("runs other cases in YAML only on the base and on the winner", async () => {
   const [place, tests] = [repository(500_000), create(own, plain)];
   const { fresh } = await tryTests(place, unit, code, tests);
   expect(fresh.toSorted()).toEqual([`${own} > test_it`, "typesafety/test_new.yml > it"]);
-  expect(place.farRuns()).toBe(1);
+  expect(place.farRuns()).toBe(0);
   const changed = treeAfterEdits(tree, [...code, ...tests]);
   const elected = { paths: [pathAt(own)], names: fresh };
   const candidate = { ...unit, base: tree, tree: changed, elected, runs: 3 };
@@ -63,7 +65,7 @@ it("runs other cases in YAML only on the base and on the winner", async () => {
 });
 
 it.each([
-  [500_000, 1],
+  [500_000, 0],
   [10_000, 2],
 ])("refuses a file that does not load; a suite of %i ms runs %i times", async (baseMs, runs) => {
   const place = repository(baseMs);
@@ -71,14 +73,19 @@ it.each([
   expect([broken, place.farRuns()]).toEqual([expect.stringContaining("does not load"), runs]);
 });
 
-it("says so when only the whole of a long suite can tell", async () => {
-  const steps: string[] = [];
-  const place = { ...repository(500_000), onStep: (step: string) => void steps.push(step) };
-  await tryTests(place, unit, code, create(own, plain));
-  expect(steps).toEqual([]);
-  await tryTests(place, unit, code, create("tests/rows.json", "[]"));
-  expect(steps).toEqual(["waits for the whole test suite, which takes minutes"]);
-});
+it.each([
+  [false, []],
+  [true, ["waits for the whole test suite, which takes minutes"]],
+])(
+  "waits for a long suite, and says so, only if no part of it works: %s",
+  async (needsAll, said) => {
+    const steps: string[] = [];
+    const onStep = (step: string) => void steps.push(step);
+    const place = { ...repository(500_000, needsAll), onStep };
+    const { broken } = await tryTests(place, unit, code, create("tests/rows.json", "[]"));
+    expect([broken, steps]).toEqual([null, said]);
+  },
+);
 
 it.each([
   ["holds the time is neither lost nor new", "test_at_NOW", "test_at_NOW", []],

@@ -217,18 +217,6 @@ function filesOfTry(tests: readonly string[], namedTests: readonly string[], sta
   return testFilesFor(after, undefined, { ...context, namedTests });
 }
 
-it("does not shorten the try of an author who edits a fixture of a long suite", async () => {
-  const fixture = "test/fixtures/seven.json";
-  const { place } = repository(
-    (title, { isFixed, tree }) =>
-      title !== "other 0" || isFixed === (textAt(tree, pathAt(fixture)) !== "7\n"),
-    400_000,
-    { [fixture]: "7\n", "test/wide.test.mjs": "\n".repeat(1500) },
-  );
-  const reply = `${solution}@@ ${fixture} append\n${fenced("8")}`;
-  expect((await ask(place, solving, reply, "ANSWER as it is")).told[0]).toContain("other 0");
-});
-
 it("adds the existing test files that the brief or the author names", async () => {
   const near = (await filesOfTry([], [])) ?? [];
   expect(await filesOfTry([slow], [])).toEqual([...near, slow]);

@@ -14,10 +14,16 @@ import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts"
 import { solvesWholeIssue } from "../../../core/run/early-solutions.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
-import { affectedTests, suiteFilesIn } from "../../../core/verify/affected-tests.ts";
+import {
+  affectedTests,
+  fitIntoTry,
+  suiteFilesIn,
+  withNearestReaders,
+} from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../../core/verify/test-baseline.ts";
 import { plantedFault } from "../../../core/verify/test-report.ts";
+import { isLongSuite } from "../../../core/verify/time-limits.ts";
 import { newTypeErrors, typeCommand } from "../../../core/verify/type-check.ts";
 import { budgetOf } from "../../../core/run/state.ts";
 import { onlyProves } from "../../../core/run/unit/terms.ts";
@@ -34,7 +40,7 @@ import { tryDuty } from "../../../features/whole-program/engine/checks.ts";
 import { pathIn } from "../../../languages/manifests.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import { allEnded, requireRan, type RunSandbox } from "../../verification/sandbox.ts";
-import { testsNearIn } from "../../verification/verify-winner.ts";
+import { testsNearIn, timedSuiteOf } from "../../verification/verify-winner.ts";
 import {
   codeCharsFor,
   evidenceSections,
@@ -57,6 +63,7 @@ import {
   failuresIn,
   failuresText,
   leavesIn,
+  movesCode,
   reportOf,
   tryTests,
 } from "./test-runs-in-tries.ts";
@@ -271,11 +278,7 @@ async function tryExisting(
     const problem = `The repository's checks fail with your edits:\n${tried.tail}`;
     return failTry(failedTry(patch, "the build, type check or linter fails"), problem);
   }
-  if (
-    unit.tests.length > 0 &&
-    (unit.mechanical !== undefined || patch.edits.some(({ kind }) => kind === "copy")) &&
-    failuresIn(tried).length > 0
-  ) {
+  if (unit.tests.length > 0 && movesCode(unit, patch.edits) && failuresIn(tried).length > 0) {
     const problem = `Existing tests fail with your edits:\n${failuresText(failuresIn(tried))}`;
     return tests
       ? { answer }
@@ -425,8 +428,8 @@ async function showsInExitCode(
 
 /**
  * The existing test files that a try runs: those near the change and those that agents name; null
- * means all. All run once a winner has failed a test that its tries left out. Those that the author
- * edits always run, because later runs see them only as edited.
+ * means all. All of a short suite run once a winner has failed a test that its tries left out.
+ * Those that the author edits always run, because later runs see them only as edited.
  */
 export async function testFilesFor(
   after: Tree,
@@ -434,18 +437,34 @@ export async function testFilesFor(
   context: SandboxedContext,
 ) {
   const { run, index, tree, read, sandbox } = context;
-  const isLong = run.baseTests.findings?.test.part !== undefined;
-  if (!isLong && run.units[index]?.missed) return null;
+  const test = run.baseTests.findings?.test;
+  const isLong = isLongSuite(test);
+  if (!test?.part && !isLong && run.units[index]?.missed) return null;
   const changed = changesBetween(tree, after).map(({ path }) => path);
   const affected = await read(tree, (sources) => affectedTests(sources.index, after, changed));
   const named = namedTestFiles(context);
-  if (isLong) return named.length === 0 ? affected : [...new Set([...named, ...(affected ?? [])])];
+  if (test?.part)
+    return named.length === 0 ? affected : [...new Set([...named, ...(affected ?? [])])];
+  const files = suiteFilesIn(tree);
   const edited = (tests?.edits ?? []).map(({ path }) => path).filter((path) => tree.has(path));
-  const editsFixture = edited.some((path) => !suiteFilesIn(tree).includes(path));
-  const near = await testsNearIn(run, { base: tree, tree: after }, affected, sandbox, {
-    editsFixture,
-  });
-  return near && [...new Set([...near, ...named, ...edited])];
+  // In a long suite, the verification runs the further files that an edited fixture calls for.
+  const editsFixture = !isLong && edited.some((path) => !files.includes(path));
+  const change = { base: tree, tree: after };
+  const near = await testsNearIn(run, change, affected, sandbox, { editsFixture });
+  if (!near || !isLong) return near && [...new Set([...near, ...named, ...edited])];
+  const suite = await timedSuiteOf(run, sandbox, tree);
+  const own = edited.length > 0 ? withNearestReaders({ ...change, changed }, edited, suite) : [];
+  const others = [...missedTestFiles(context), ...named, ...near].flatMap(
+    (name) => files.find((path) => path === name && !own.includes(path)) ?? [],
+  );
+  return [...own, ...fitIntoTry(after, others, suite, own)];
+}
+
+/** The files that the runner named when a winner failed a test that its tries had left out. */
+function missedTestFiles({ run, index, tree }: SandboxedContext): readonly string[] {
+  const [state, folder = ""] = [run.units[index], run.started.project?.path];
+  const output = state?.missed ? state.evidence.join("\n") : "";
+  return suiteFilesIn(tree, folder).filter((path) => output.includes(pathIn(folder, path)));
 }
 
 /** A name may start at the project's folder, and may go on with a case, as in `a.py::test_b`. */

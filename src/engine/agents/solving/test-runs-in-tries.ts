@@ -14,6 +14,7 @@ import {
   samplePart,
   slowCases,
   suiteFilesIn,
+  tryMsMax,
   withoutCases,
   type Omission,
 } from "../../../core/verify/affected-tests.ts";
@@ -22,6 +23,7 @@ import {
   baselineOf,
   casesOf,
   errorsOf,
+  isFailedGroup,
   isOutdated,
   newlyUnbuilt,
   renamedIn,
@@ -31,13 +33,16 @@ import {
   type CaseChanges,
 } from "../../../core/verify/test-baseline.ts";
 import { exitCodeRunner, readOutcome } from "../../../core/verify/test-report.ts";
-import { suiteLimitMs } from "../../../core/verify/time-limits.ts";
+import { isLongSuite, suiteLimitMs } from "../../../core/verify/time-limits.ts";
 import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
 import { pathIn } from "../../../languages/manifests.ts";
 import { supportAt } from "../../../languages/table.ts";
 import { repeatAlone, repeatsOfTry, runToEnd } from "../../verification/flaky-test-reruns.ts";
 import { machineFault } from "../../verification/machine-faults.ts";
 import {
+  allEnded,
+  isAlone,
+  isPart,
   requireRan,
   testsOn,
   withoutFiles,
@@ -46,7 +51,7 @@ import {
   type TestScope,
 } from "../../verification/sandbox.ts";
 import { testsWithout, type RunTests } from "../../verification/suite-run.ts";
-import { narrowingOf, partOf } from "../../verification/verify-winner.ts";
+import { narrowingOf, partOf, testBaseIfQuick } from "../../verification/verify-winner.ts";
 import type { Workplace } from "../agents.ts";
 
 export const checksSectionOf = (run: Run): Section =>
@@ -69,6 +74,14 @@ export const reportOf = async (
   scope: TestScope = "base",
   base = tree,
 ) => reportIn(await sandbox.tests(tree, time, scope, base));
+
+type SandboxedPlace = Workplace & { readonly sandbox: RunSandbox };
+
+/** The report of the unchanged tree; null where an agent would have to wait long for it. */
+export async function baseReportIfQuick({ run, tree, sandbox }: SandboxedPlace) {
+  const outcome = await testBaseIfQuick(run, sandbox, tree);
+  return outcome && reportIn(outcome);
+}
 
 function reportIn(tested: TestOutcome) {
   const outcome = requireRan(tested);
@@ -115,7 +128,7 @@ interface Trying {
  * @param required test files that run even where the suite is too long for all that are wanted.
  */
 export async function runFirstJob(
-  { run, tree, onStep, sandbox: given }: Workplace & { readonly sandbox: RunSandbox },
+  { run, tree, onStep, sandbox: given }: SandboxedPlace,
   { outdated, onlyTests }: Pick<Unit, "outdated" | "onlyTests">,
   code: readonly Edit[],
   tests: readonly Edit[],
@@ -125,30 +138,56 @@ export async function runFirstJob(
   const changed = treeAfterEdits(tree, combineEdits(code, tests));
   const withTests = { base: tree, tree: treeAfterEdits(tree, tests) };
   const change = tests.length > 0 ? withTests : { base: tree, tree: changed };
-  const near = partOf(run, change, wanted.length > 0 ? wanted : null, required);
+  const near = partOf(run, change, wanted.length > 0 ? wanted : null, required, tryMsMax);
   const sandbox = near ? withoutFiles(given, near.deletions) : given;
-  const all = testsOn(sandbox, tree);
-  const whole: RunTests = (of, time, scope) => {
-    if (of !== tree && !scope?.startsWith("part") && hasLongSuite(run))
+  const whole = testsOfTry({ run, tree, sandbox, ...(onStep && { onStep }) });
+  const isLong = hasLongSuite(run);
+  const isWhole = (wanted.length === 0 && !isLong) || near !== null;
+  const files = wanted.length > 0 ? wanted : sampleFileOf(run, tree);
+  const trying = { run, base: tree, changed, outdated, code, tests, whole, isPartial: !isWhole };
+  const slow = isWhole || onlyTests ? [] : await slowCasesToOmit(trying, sandbox, required);
+  function narrow(...more: readonly Path[]): readonly Omission[] {
+    const leaving = (names: readonly string[]) =>
+      narrowingOf(run, withTests)([...files, ...more], names);
+    // Nothing is left out for an outdated test that is not found.
+    const withOutdated = leaving(outdated);
+    return (isLong && withOutdated.length === 0 ? leaving([]) : withOutdated).filter(
+      ({ path }) => !code.some((edit) => edit.path === path),
+    );
+  }
+  const deletions = isWhole ? [] : [...narrow(), ...slow];
+  const part = testsWithout(whole, deletions);
+  async function readBase(): Promise<SuiteReport> {
+    if (!isLong || part === null) return workingBase(trying, sandbox);
+    const known = await baseReportIfQuick({ run, tree, sandbox });
+    return known?.complete ? known : readTests(part, tree);
+  }
+  const [onBase, first] = await Promise.all([readBase(), readTests(part ?? whole, changed)]);
+  return { trying, sandbox, part, deletions, narrow, slow, onBase, first };
+}
+
+const hasLongSuite = ({ baseTests }: Run): boolean => isLongSuite(baseTests.findings?.test);
+
+/** The base lacks the new files, and many runners print no report without a test. */
+function sampleFileOf({ baseTests, started }: Run, base: Tree): readonly Path[] {
+  const command = baseTests.findings?.test.command ?? "";
+  return samplePart(base, { command, folder: started.project?.path }).files.slice(0, 1);
+}
+
+/**
+ * A job that runs alone waits for all others, of which one may be another patch's long suite. So
+ * there, a part is only built in full and run anew.
+ */
+function testsOfTry({ run, tree, sandbox, onStep }: SandboxedPlace): RunTests {
+  const [all, isLong] = [testsOn(sandbox, tree), hasLongSuite(run)];
+  const isTooLong = run.baseTests.findings?.test.part !== undefined;
+  return (of, time, scope = of === tree ? "base" : "change") => {
+    if (isAlone(scope) && (isTooLong || (isLong && isPart(scope))))
+      return all(of, time + 1, "part built");
+    if (of !== tree && isLong && !isPart(scope))
       onStep?.("waits for the whole test suite, which takes minutes");
     return all(of, time, scope);
   };
-  const isWhole = wanted.length === 0 || near !== null;
-  const trying = { run, base: tree, changed, outdated, code, tests, whole, isPartial: !isWhole };
-  const slow = isWhole || onlyTests ? [] : await slowCasesToOmit(trying, required);
-  const narrow = (...more: readonly Path[]) => [
-    ...narrowingOf(run, withTests)([...wanted, ...more], outdated).filter(
-      ({ path }) => !code.some((edit) => edit.path === path),
-    ),
-    ...slow,
-  ];
-  const deletions = isWhole ? [] : narrow();
-  const part = testsWithout(whole, deletions);
-  const [onBase, first] = await Promise.all([
-    workingBase(trying, sandbox),
-    readTests(part ?? whole, changed),
-  ]);
-  return { trying, part, deletions, narrow, slow, onBase, first };
 }
 
 /**
@@ -157,8 +196,10 @@ export async function runFirstJob(
  * checked on a part again if the suite is long.
  */
 export async function tryTests(...given: Parameters<typeof runFirstJob>): Promise<TriedTests> {
-  const { trying, part, deletions, narrow, slow, onBase, first } = await runFirstJob(...given);
-  const { base: tree, changed, code, tests, whole } = trying;
+  const { trying, sandbox, part, deletions, narrow, slow, onBase, first } = await runFirstJob(
+    ...given,
+  );
+  const { run, base: tree, changed, code, tests, whole } = trying;
   const [, { onlyTests }] = given;
   if (part === null) return compareRuns(trying, whole, onBase, first);
 
@@ -167,56 +208,51 @@ export async function tryTests(...given: Parameters<typeof runFirstJob>): Promis
     (tests.length === 0 && endsAsOnBase(first, onBase)) ||
     keepsTestsOf(withoutCases(tree, deletions), first, onBase, trying);
   const before = isNew || isKnown ? restrictedTo(first, onBase) : await readTests(part, tree);
+  let mayBeHidden = false;
   if (before.complete) {
     const tried = await compareRuns(trying, part, before, first);
     const mustPass = code.length > 0 || onlyTests === true;
     const isRefusal =
       tried.failed.length > 0 &&
-      (onlyTests === true || (await needsOtherFiles(part, tree, before, onBase)));
+      (onlyTests === true ||
+        (!hasLongSuite(run) && (await needsOtherFiles(part, tree, before, onBase))));
     // A case that was left out may be the one that reads the author's fixtures.
     const isShown =
       tried.broken !== null || tried.failed.length > 0 || (mustPass && tried.fresh.length > 0);
-    const mayBeHidden = tests.length > 0 && !isShown && slow.length > 0;
+    mayBeHidden = tests.length > 0 && !isShown && slow.length > 0;
     const isInDoubt = isRefusal || mayBeHidden || isSurprise(tried, trying, mustPass);
     if (tried.hitLimit || !isInDoubt) return tried;
-    const settled = isRefusal || mayBeHidden ? null : await settleInPart(trying, narrow);
+  }
+  if (hasLongSuite(run)) {
+    const isProven = !isNew && namesWith(before, "passed").length > 0;
+    const omitted = narrow(...(isProven ? [] : sampleFileOf(run, tree)));
+    const settled = await settleInPart(trying, [...omitted, ...(mayBeHidden ? [] : slow)]);
     if (settled) return settled;
   }
-  return compareRuns(trying, whole, onBase, await readTests(whole, changed));
+  const [all, after] = await Promise.all([workingBase(trying, sandbox), readTests(whole, changed)]);
+  return compareRuns(trying, whole, all, after);
 }
 
-const longSuiteMs = 120_000;
-
-const hasLongSuite = ({ baseTests: { findings } }: Run): boolean =>
-  !findings?.test.part && (findings?.test.time?.baseMs ?? 0) > longSuiteMs;
-
 /**
- * Settles a surprise without a long suite. The same files run with and without the edits, fully
+ * Settles a doubt without a long suite. The same files run with and without the edits, fully
  * built, so what comes from leaving files out shows on both sides.
- * @returns null where the whole suite is short, or only it can tell.
+ * @returns null where the suite does not work in parts.
  */
-async function settleInPart(trying: Trying, narrow: (...more: Path[]) => readonly Omission[]) {
-  const { run, base, changed, tests, whole } = trying;
-  const test = run.baseTests.findings?.test;
-  if (!test || !hasLongSuite(run)) return null;
-  // Any test may read a fixture.
-  const files = suiteFilesIn(changed);
-  if (!tests.every(({ path }) => files.includes(path))) return null;
-  // The base lacks the new files, and many runners print no report without a test.
-  const sample = samplePart(base, { command: test.command, folder: run.started.project?.path });
-  const part = testsWithout(whole, narrow(...sample.files.slice(0, 1)));
+async function settleInPart(trying: Trying, omitted: readonly Omission[]) {
+  const part = testsWithout(trying.whole, omitted);
   if (part === null) return null;
-  const before = reportIn(await part(base, 1, "part alone"));
+  const reportOn = async (tree: Tree) => reportIn(await part(tree, 1, "part alone"));
+  const [before, after] = await allEnded([reportOn(trying.base), reportOn(trying.changed)]);
   if (!before.complete || namesWith(before, "passed").length === 0) return null;
-  return compareRuns(trying, part, before, reportIn(await part(changed, 1, "part alone")));
+  return compareRuns(trying, part, before, after);
 }
 
 /**
  * The slow cases that a try leaves to the winner's whole suite. There are none where the author
  * edits existing tests or fixtures, because that run sees them only as edited.
  */
-async function slowCasesToOmit(trying: Trying, required: readonly Path[]) {
-  const { run, base, tests, outdated, whole } = trying;
+async function slowCasesToOmit(trying: Trying, sandbox: RunSandbox, required: readonly Path[]) {
+  const { run, base, tests, outdated } = trying;
   const editsExisting = [...required, ...tests.map(({ path }) => path)].some((one) =>
     base.has(one),
   );
@@ -226,7 +262,8 @@ async function slowCasesToOmit(trying: Trying, required: readonly Path[]) {
     run.units.some((one) => one.missed);
   if (editsExisting || needsAll) return [];
   if (!suiteFilesIn(base).some((path) => supportAt(path)?.testing.cases)) return [];
-  return slowCases(base, requireRan(await whole(base, 1)).output, outdated);
+  const known = await baseReportIfQuick({ run, tree: base, sandbox });
+  return known ? slowCases(base, known.output, outdated) : [];
 }
 
 /** Whether existing tests fail in a part, even with no job beside it, and not in the whole. */
@@ -297,7 +334,7 @@ async function compareRuns(
 
 /** The existing tests that fail or have another name, and are not broken by the edits. */
 function findExcused(trying: Trying, all: RunTests, before: SuiteReport, after: SuiteReport) {
-  const { run, base, changed: tree, outdated, code, tests, whole } = trying;
+  const { run, base, changed: tree, outdated, code, tests } = trying;
   // Where one result stands for all tests, new tests are meant to turn it red.
   if (after.limit !== null || (run.baseTests.findings?.test.byExitCode && code.length === 0))
     return [];
@@ -306,7 +343,7 @@ function findExcused(trying: Trying, all: RunTests, before: SuiteReport, after: 
   const names = [...failed, ...renamed].filter(
     (name) => (tests.length === 0 || before.tests.has(name)) && !isOutdated(name, outdated),
   );
-  const own = testsWithout(whole, narrowingOf(run, { base, tree })([], names));
+  const own = testsWithout(all, narrowingOf(run, { base, tree })([], names));
   const doubt = { base, tree, names, report: after, output: after.output, all, own };
   return repeatAlone(doubt, { ...repeatsOfTry, trustsOwnFile: trying.isPartial });
 }
@@ -367,12 +404,15 @@ function restrictedTo(part: SuiteReport, base: SuiteReport): SuiteReport {
   return { ...base, tests, code: [...tests.values()].includes("failed") ? base.code : 0 };
 }
 
-const isInside = (name: string, group: string): boolean =>
-  name.startsWith(`${group} > `) || name.startsWith(`${group}/`);
-
 /** Without the groups that a runner reports as failed beside a test in them. */
-export const leavesIn = (failed: SuiteRun["failed"]): SuiteRun["failed"] =>
-  failed.filter(({ name }) => !failed.some((one) => isInside(one.name, name)));
+export function leavesIn(failed: SuiteRun["failed"]): SuiteRun["failed"] {
+  const names = failed.map(({ name }) => name);
+  return failed.filter(({ name }) => !isFailedGroup(name, names));
+}
+
+/** Then existing tests may fail only because they use an old path or name. */
+export const movesCode = (unit: Unit | undefined, code: readonly Edit[]): boolean =>
+  unit?.mechanical !== undefined || code.some(({ kind }) => kind === "copy");
 
 const failedMax = 20;
 

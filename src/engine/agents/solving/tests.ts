@@ -36,12 +36,12 @@ import type { CheckedAnswer } from "../conversation.ts";
 import { outdatedWith } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "../patching.ts";
 import {
+  baseReportIfQuick,
   brokenRunText,
   checksSectionOf,
   failuresIn,
   failuresText,
   leavesIn,
-  reportOf,
   runFirstJob,
   tryTests,
   type TriedTests,
@@ -276,8 +276,10 @@ function lacksNewName(error: string, { unit, tree }: UnitContext): boolean {
 }
 
 /** The test files that the command names in its output, or whose titles it prints. */
-async function filesRunText({ sandbox, tree }: SandboxedContext): Promise<string> {
-  const { output, tests } = await reportOf(sandbox, tree);
+async function filesRunText(context: SandboxedContext): Promise<string> {
+  const [{ tree }, report] = [context, await baseReportIfQuick(context)];
+  if (report === null) return "";
+  const { output, tests } = report;
   const titles = [...tests.keys()].slice(0, 200).map((name) => name.split(" > ").at(-1) ?? name);
   const files = [...tree].flatMap(([path, { content }]) => {
     if (!isTestPath(path, tree) || typeof content !== "string") return [];
