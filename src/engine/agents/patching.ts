@@ -70,6 +70,9 @@ const prompts = openPrompts("src/engine/agents/patching.yaml");
 const unchangedProblem =
   "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
 
+/** Spoils an answer that is sent back before its try, which `ANSWER as it is` still gets. */
+export const untriedFlag = "untried";
+
 /** An answer that failed its try. @param offer when the agent may let it stand as it is. */
 export function failTry(answer: Answer, problem: string, offer?: string): CheckedAnswer {
   const further = prompts("furtherEdits");
@@ -177,7 +180,8 @@ export function openPatching(
       const own = draft.solution(issueWithMaterial(run), pathsOf(context.unit));
       const edits = [...start, ...own];
       const checked = await tryEdits({ ...context, start }, role, edits, attemptWith, postpones);
-      latest.tried = checked.answer;
+      const isUntried = checked.answer.kind === "spoiled" && checked.answer.flag === untriedFlag;
+      latest.tried = isUntried ? null : checked.answer;
       return stands ? checked : withFlagsTold(checked, isModular(run), knownFlags);
     },
   };

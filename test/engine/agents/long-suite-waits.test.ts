@@ -1,7 +1,7 @@
 // How long agents wait for Quorum's tests where the suite takes eight minutes. The sandbox and its
 // clock are simulated: it has two slots, and each of the 100 test files takes five seconds.
 import { setImmediate } from "node:timers/promises";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import type { Solution } from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
@@ -84,13 +84,15 @@ function openMachine() {
 
 interface Circumstances {
   readonly fails?: Fails;
+  readonly limits?: { readonly repliesMax: number };
   /** What the unit's earlier attempt has left. */
   readonly state?: object;
   /** The process has started after the base's suite ran. */
   readonly hasRestarted?: boolean;
 }
 
-async function repository({ fails = () => false, state, hasRestarted }: Circumstances = {}) {
+async function repository(given: Circumstances = {}) {
+  const { fails = () => false, limits = {}, state, hasRestarted } = given;
   const [machine, jobs] = [openMachine(), [] as SandboxJob[]];
   async function runJob(job: SandboxJob): Promise<SandboxOutcome> {
     if (job.command !== "pytest") return { kind: "finished", code: 0, output: "", ms: 1 };
@@ -98,7 +100,7 @@ async function repository({ fails = () => false, state, hasRestarted }: Circumst
     await machine.work(testFilesIn(job.tree).length * fileMs, job.isExclusive);
     return pytest(job, fails);
   }
-  const plain = workplace({ files, unit: { files: [source], tests: [own] } });
+  const plain = workplace({ files, limits, unit: { files: [source], tests: [own] } });
   const time = { baseMs: 100 * fileMs, limitMs: 600_000 };
   const test = { command: "pytest", source: "", build: null, time };
   const counts = { passed: 100, failed: 0, skipped: 0 };
@@ -204,5 +206,31 @@ it("fails a winner whose edit of the helper hides what its code breaks", async (
     verdict: "failed",
     because: expect.stringContaining("test_view15"),
     missed: true,
+  });
+});
+
+describe("an examiner whose claim cannot be confirmed", () => {
+  const claim = "ANSWER\ndecision: Pinned rows come first.\n";
+  const reply = claim + swap("return sorted(rows, key=int)", "return sorted(rows)", source);
+
+  it("hears that before any test runs, and its next answer is tried", async () => {
+    const project = await solved({
+      fails: (name, tree) => name === "test_keep" && has(tree, source, "key=int") === true,
+    });
+    const { told } = await project.ask(examining(project.answer), reply, "ANSWER as it is");
+    expect(told.slice(0, 2)).toEqual([
+      expect.stringMatching(/^(?![^]*test_keep)[^]*Pinned rows come first/u),
+      expect.stringContaining("test_keep"),
+    ]);
+  });
+
+  it.each([
+    ["hears it only once", {}, 1],
+    ["has its answer tried at once if it has no other reply", { limits: { repliesMax: 1 } }, 0],
+  ])("%s", async (_, circumstances, count) => {
+    const project = await solved(circumstances);
+    const { answer, told } = await project.ask(examining(project.answer), reply, "ANSWER as it is");
+    expect(answer).toMatchObject({ suite: { red: true }, examination: { isCorrected: true } });
+    expect(told).toHaveLength(count);
   });
 });

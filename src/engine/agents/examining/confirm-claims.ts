@@ -44,7 +44,8 @@ import {
 
 /**
  * @param marks the results that the agent has marked as wrong while it searched.
- * @returns the examination, and the problems that the agent is asked to put right.
+ * @returns the examination, and what the agent is asked to put right. Only `missingTest` needs a
+ * run of the tests.
  */
 export async function confirmClaims(given: Submission, session: ReviewSession, marks: Marks) {
   // 1. Run the call of every claim on the patch. No call may run before `prepareProbes`.
@@ -92,9 +93,8 @@ export async function confirmClaims(given: Submission, session: ReviewSession, m
     ...askForProbe(probes, submission, session),
     ...reportUnchangedDecisions(decisions, session),
     ...missingPictures,
-    ...missingTest,
   ];
-  return { examination, problems };
+  return { examination, problems, missingTest };
 }
 
 // Running the calls.

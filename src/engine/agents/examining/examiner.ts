@@ -9,7 +9,7 @@ import {
   type Review,
   type Solution,
 } from "../../../core/election/election.ts";
-import { claimKey, claimLine } from "../../../core/election/examination.ts";
+import { claimKey, claimLine, type Examination } from "../../../core/election/examination.ts";
 import { blockingIn } from "../../../core/election/findings.ts";
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
@@ -24,6 +24,7 @@ import {
 } from "../../../core/prompts/examine.ts";
 import { readLimitations } from "../../../core/prompts/limitations.ts";
 import type { Section } from "../../../core/prompts/question.ts";
+import { spoilSample } from "../../../core/prompts/tools.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
 import { regeneratedIn } from "../../../features/generated-files/model.ts";
@@ -31,7 +32,8 @@ import { accountText } from "../../../core/summary/prompts.ts";
 import { joinWithheld } from "../../../features/withheld-patches/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import type { AgentAssignment } from "../assignment.ts";
-import type { BesideTry } from "../solving/code.ts";
+import { untriedFlag } from "../patching.ts";
+import type { ReviewChecks } from "../solving/code.ts";
 import { confirmClaims, prepareProbes } from "./confirm-claims.ts";
 import { knownDecisions } from "./confirm-decisions.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "../conversation.ts";
@@ -45,7 +47,7 @@ import type { AgentDraft } from "../workspace.ts";
 type OpenTry = (
   version: Solution,
   index: number,
-  beside: BesideTry,
+  checks: ReviewChecks,
 ) => AgentAssignment | Promise<AgentAssignment>;
 
 /** One version, with the examiner's edits of it. */
@@ -68,6 +70,8 @@ interface Progress {
   confirmed?: readonly string[];
   /** It has heard what Quorum could not confirm, which it does only once. */
   isTold: boolean;
+  /** It has heard the part that needs no test, before its answer was tried. */
+  isToldEarly?: true;
 }
 
 export async function openExaminer(
@@ -77,10 +81,15 @@ export async function openExaminer(
   const { task, prober } = session;
   const progress: Progress = { taken: 0, written: { setup: [], claims: [] }, isTold: false };
   const marks = openMarks(prober);
-  const beside: BesideTry = (patch) =>
-    prepareProbes({ taken: current().version, patch, written: progress.written }, session);
+  let hasAnotherTurn = false;
+  const checks: ReviewChecks = {
+    prepare: (patch) =>
+      prepareProbes({ taken: current().version, patch, written: progress.written }, session),
+    refuseEarly: async (patch) =>
+      hasAnotherTurn ? refuseEarly(patch, current().version, { progress, marks }, session) : null,
+  };
   const all = await Promise.all(
-    task.versions.map(async (one, i) => candidateOf(one, await openTry(one, i, beside))),
+    task.versions.map(async (one, i) => candidateOf(one, await openTry(one, i, checks))),
   );
   function current(): Candidate {
     const candidate = all[progress.taken];
@@ -125,6 +134,7 @@ export async function openExaminer(
       }
       const lifted = [...(progress.written.lifted ?? []), ...liftedClaims(reply.body, session)];
       progress.written = { ...mergeClaims(progress, read), lifted };
+      hasAnotherTurn = reply.hasAnotherTurn === true;
       const checked = await current().check({ ...reply, body: read.rest });
       return withExamination(checked, current().version, { progress, marks }, session);
     },
@@ -270,10 +280,38 @@ function measureRevision({ taken, patch }: Submission, { task, tree }: ReviewSes
   };
 }
 
+interface Notes {
+  readonly progress: Progress;
+  readonly marks: Marks;
+}
+
+const confirmedIn = ({ findings, decisions, surprises = [], tasks = [] }: Examination) =>
+  [...findings, ...decisions, ...surprises, ...tasks].map(({ says }) => says);
+
+/** Tells the agent what is wrong with its claims, so that it does not first wait for tests. */
+async function refuseEarly(
+  patch: Solution,
+  taken: Solution,
+  { progress, marks }: Notes,
+  session: ReviewSession,
+): Promise<CheckedAnswer | null> {
+  if (progress.isTold || progress.isToldEarly) return null;
+  const submission = { taken, patch, written: progress.written };
+  const withoutTests = { ...session, runTests: null };
+  const { examination, problems } = await confirmClaims(submission, withoutTests, marks);
+  if (problems.length === 0) return null;
+  progress.confirmed = confirmedIn(examination);
+  progress.isToldEarly = true;
+  return {
+    answer: { ...spoilSample(untriedFlag, "its claims were not confirmed"), draft: patch.diff },
+    feedback: { problem: problems.join("\n"), next: examinationTexts.nextExamination },
+  };
+}
+
 async function withExamination(
   checked: CheckedAnswer,
   taken: Solution,
-  { progress, marks }: { readonly progress: Progress; readonly marks: Marks },
+  { progress, marks }: Notes,
   session: ReviewSession,
 ): Promise<CheckedAnswer> {
   const { answer: patch, feedback } = checked;
@@ -285,11 +323,9 @@ async function withExamination(
     return checked;
   }
   const submission = { taken, patch, written: progress.written };
-  const { examination, problems } = await confirmClaims(submission, session, marks);
-  const { decisions, surprises = [], tasks = [] } = examination;
-  progress.confirmed = [...examination.findings, ...decisions, ...surprises, ...tasks].map(
-    ({ says }) => says,
-  );
+  const { examination, ...found } = await confirmClaims(submission, session, marks);
+  const problems = [...(progress.isToldEarly ? [] : found.problems), ...found.missingTest];
+  progress.confirmed = confirmedIn(examination);
   const { notes } = taken;
   const withheld = joinWithheld(taken.withheld, patch.withheld);
   const { task, hasShell, prober } = session;

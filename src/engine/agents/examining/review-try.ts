@@ -17,7 +17,7 @@ import { shortList } from "../../../core/verify/compare-reports.ts";
 import { openRounds } from "../../../core/review-comments/run/remarks.ts";
 import { withSummary } from "../../editor/summary.ts";
 import type { AgentAssignment, UnitContext } from "../assignment.ts";
-import { finishTry, openTries, type BesideTry } from "../solving/code.ts";
+import { finishTry, openTries, type ReviewChecks } from "../solving/code.ts";
 import type { CheckedAnswer } from "../conversation.ts";
 import { withOutdatedTests } from "../solving/outdated-tests.ts";
 import { failTestRun, failTry } from "../patching.ts";
@@ -30,7 +30,7 @@ export async function openUnitTry(
   question: Pick<AgentAssignment, "task" | "asked">,
   review: Review,
   context: UnitContext,
-  beside: BesideTry,
+  checks?: ReviewChecks,
 ): Promise<AgentAssignment> {
   const { withTests } = review;
   const start = combineEdits(version.edits, version.suite?.edits ?? []);
@@ -43,7 +43,7 @@ export async function openUnitTry(
   const next = review.purpose === "compare" ? "voter" : undefined;
   const owesTests = version.examination !== undefined && version.suite?.isPostponed === true;
   const assignment = await withOutdatedTests(named, context, async (own) => {
-    const tries = openTries(own, start, withTests, { next, beside, known, knownFlags });
+    const tries = openTries(own, start, withTests, { next, review: checks, known, knownFlags });
     const background = owesTests && isVote(review) ? startTests(version, own) : null;
     const check: AgentAssignment["check"] = async (reply) => {
       const read = readEdits(reply.body, tries.tree());
@@ -128,7 +128,7 @@ async function tryAsItIs(
   review: Review,
   context: UnitContext,
 ): Promise<Answer> {
-  const opened = await openUnitTry(version, question, review, context, async () => {});
+  const opened = await openUnitTry(version, question, review, context);
   const { answer } = await opened.check({ kind: "answer", body: "", mode: "as it is" });
   return answer.kind === "code" ? { ...version, ...answer } : answer;
 }

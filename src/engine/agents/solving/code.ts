@@ -62,6 +62,7 @@ import {
   checksSectionOf,
   failuresIn,
   failuresText,
+  hasSlowTries,
   leavesIn,
   movesCode,
   reportOf,
@@ -69,8 +70,13 @@ import {
 } from "./test-runs-in-tries.ts";
 import { startSuite, staysRed, trySuite, untriedSuite } from "./tests.ts";
 
-/** Jobs that a patch needs if it passes its try, and that can run beside it. */
-export type BesideTry = (patch: Patch) => Promise<void>;
+/** The checks of a review that need no test. */
+export interface ReviewChecks {
+  /** Starts the jobs that a patch needs if it passes its try, and that can run beside it. */
+  prepare(patch: Patch): Promise<void>;
+  /** @returns a refusal that the agent should hear before it waits for tests, or null. */
+  refuseEarly(patch: Solution): Promise<CheckedAnswer | null>;
+}
 
 type LaterCheck = (
   checked: CheckedAnswer,
@@ -123,7 +129,7 @@ interface TryTerms {
    * frequent, and a voter's correction needs another voter.
    */
   readonly next?: "examiner" | "voter" | undefined;
-  readonly beside?: BesideTry;
+  readonly review?: ReviewChecks | undefined;
   /** The tests that the agent continues, if they have been tried. */
   readonly known?: Suite | undefined;
   /** The red flags of the patch that the agent continues. */
@@ -135,7 +141,7 @@ export function openTries(
   context: UnitContext,
   start: readonly Edit[],
   withTests: boolean,
-  { next, beside, known, knownFlags }: TryTerms = {},
+  { next, review, known, knownFlags }: TryTerms = {},
 ): ReturnType<typeof openPatching> & Pick<AgentAssignment, "finish"> {
   const { unit } = context;
   if (unit.onlyTests) {
@@ -162,12 +168,22 @@ export function openTries(
       tryContracts,
       tryProofs,
       tryDuty,
-      refuseFlaggedRefactoring,
       (checked) => tryDocumentation(checked, context, start),
       (checked) => trySuite(checked, ownTests, context, isRed ? known?.cases : null),
     ];
+    const untried = {
+      kind: "code",
+      ...patch,
+      ...(tests && { suite: untriedSuite(tests) }),
+    } as const;
+    const flagged = refuseFlaggedRefactoring({ answer: untried }, context);
+    if (flagged.feedback) return flagged;
+    // The tests of a short suite end so soon that the agent can hear of all faults in one turn.
+    const isSlow = !isPostponed && hasSlowTries(context.run);
+    const refused = isSlow && (await review?.refuseEarly(untried));
+    if (refused) return refused;
     // A refusal does not wait for these. If one fails, it does so again where it is read.
-    beside?.(patch).catch(() => {});
+    review?.prepare(patch).catch(() => {});
     const postponed = { isPostponed: true, affects: [...(context.namedTests ?? [])] } as const;
     let [checked]: [CheckedAnswer, unknown?] =
       isPostponed && tests

@@ -168,6 +168,10 @@ export async function runFirstJob(
 
 const hasLongSuite = ({ baseTests }: Run): boolean => isLongSuite(baseTests.findings?.test);
 
+/** Whether the suite is long, or even too long to be run whole. */
+export const hasSlowTries = (run: Run): boolean =>
+  hasLongSuite(run) || run.baseTests.findings?.test.part !== undefined;
+
 /** The base lacks the new files, and many runners print no report without a test. */
 function sampleFileOf({ baseTests, started }: Run, base: Tree): readonly Path[] {
   const command = baseTests.findings?.test.command ?? "";
@@ -180,9 +184,8 @@ function sampleFileOf({ baseTests, started }: Run, base: Tree): readonly Path[] 
  */
 function testsOfTry({ run, tree, sandbox, onStep }: SandboxedPlace): RunTests {
   const [all, isLong] = [testsOn(sandbox, tree), hasLongSuite(run)];
-  const isTooLong = run.baseTests.findings?.test.part !== undefined;
   return (of, time, scope = of === tree ? "base" : "change") => {
-    if (isAlone(scope) && (isTooLong || (isLong && isPart(scope))))
+    if (isAlone(scope) && (isLong ? isPart(scope) : hasSlowTries(run)))
       return all(of, time + 1, "part built");
     if (of !== tree && isLong && !isPart(scope))
       onStep?.("waits for the whole test suite, which takes minutes");
