@@ -68,6 +68,7 @@ export const drawSample: Performer<"sample"> = async (action, context) => {
     ...(await readPullPage(pullOfUnit(run, unit), context)),
     images: shown,
     sandbox: usesSandbox(run) ? sandbox : null,
+    ...(unit !== null && { onCorrection: () => endJobsOfPatch(unit, context) }),
   };
   const { call, model, blind, ...own } = openCalls(action, context);
   const ask = () => agents.sample(action, { ...place, ...own }, call).catch(answerIfLeftOut);
@@ -198,21 +199,30 @@ interface VotedPatch {
   readonly patch: Solution;
 }
 
+/** The jobs of each unit's patch, which outlast the voter beside whom they began. */
+const jobsByUnit = memoizeWeakly((_ofRun: AbortSignal) => new Map<number, AbortController>());
+
+/** Stops the jobs of a unit's patch, because an agent has replaced it or a corrector will. */
+export function endJobsOfPatch(unit: number, { signal }: Pick<VoteContext, "signal">): void {
+  jobsByUnit(signal).get(unit)?.abort();
+  jobsByUnit(signal).delete(unit);
+}
+
 /** The jobs are stopped if the voter finds anything, since the patch will then change. */
 export async function testBesideVote(
   voted: VotedPatch,
   context: VoteContext,
   vote: () => Promise<Answer>,
 ): Promise<Answer> {
-  const objection = new AbortController();
-  const sandbox = context.sandboxUntil(AbortSignal.any([context.signal, objection.signal]));
+  const jobs = jobsByUnit(context.signal).get(voted.unit) ?? new AbortController();
+  jobsByUnit(context.signal).set(voted.unit, jobs);
+  const sandbox = context.sandboxUntil(AbortSignal.any([context.signal, jobs.signal]));
   let isVoting = true;
   const background = inBackground(sandbox, lockOf(context.agents), () => isVoting);
   // Whatever fails here fails again in the verification, which reports it.
   runVerificationJobs(voted, background, context).catch(() => {});
   const answer = await vote().finally(() => (isVoting = false));
-  const changes = answer.kind === "code" && answer.examination?.isCorrected;
-  if (changes || (answer.kind === "vote" && answer.objections.length > 0)) objection.abort();
+  if (answer.kind === "vote" && answer.objections.length > 0) endJobsOfPatch(voted.unit, context);
   return answer;
 }
 

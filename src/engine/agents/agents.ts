@@ -45,6 +45,8 @@ export interface Workplace {
   readonly saved?: SavedConversation;
   /** Hears what the agent does next, in a few words that may quote a model: "runs npm test". */
   readonly onStep?: (step: string) => void;
+  /** Hears that the agent has handed in edits of the unit's patch, before they are tried. */
+  readonly onCorrection?: () => void;
 }
 
 /**

@@ -7,7 +7,7 @@ import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
-import { testBesideVote } from "../../../src/engine/actions/election.ts";
+import { endJobsOfPatch, testBesideVote } from "../../../src/engine/actions/election.ts";
 import type { SandboxedContext } from "../../../src/engine/agents/assignment.ts";
 import { countFailures, runsTests } from "../../../src/engine/agents/solving/postponed-try.ts";
 import { testFilesFor } from "../../../src/engine/agents/solving/code.ts";
@@ -465,7 +465,7 @@ describe("the tests beside a vote", () => {
         return answer;
       });
     const tree = treeAfterEdits(place.tree, [...patch.edits, ...patch.suite.edits]);
-    return { place, jobs, vote, tree };
+    return { place, jobs, vote, tree, patch, context };
   }
 
   it("run once for all voters, and leave the verification nothing to run", async () => {
@@ -476,6 +476,20 @@ describe("the tests beside a vote", () => {
     const affected = await agents.affected?.(place.tree, tree);
     const { verdict } = await judgeWithinLimit(place.run, candidate, place.sandbox, affected);
     expect([verdict, jobs.length, jobs[0]?.signal?.aborted]).toEqual(["passed", 2, false]);
+  });
+
+  it("end before a later voter's correction is tried", async () => {
+    const { place, jobs, vote, patch, context } = await voting();
+    await vote(approval);
+    const stoppedInTry = new Set<boolean | undefined>();
+    const tests: typeof place.sandbox.tests = (...job) => {
+      stoppedInTry.add(jobs[0]?.signal?.aborted);
+      return place.sandbox.tests(...job);
+    };
+    const onCorrection = () => endJobsOfPatch(0, context);
+    const later = { ...place, sandbox: { ...place.sandbox, tests }, onCorrection };
+    await ask(later, votingOn(patch), swap(`${right} + 0`, right), "ANSWER as it is");
+    expect([...stoppedInTry]).toEqual([true]);
   });
 
   it("end with the first objection", async () => {

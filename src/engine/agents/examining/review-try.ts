@@ -48,7 +48,10 @@ export async function openUnitTry(
     const check: AgentAssignment["check"] = async (reply) => {
       const read = readEdits(reply.body, tries.tree());
       const hasEdits = read.ok && read.value.length + tries.draft.edits().length > 0;
-      if (hasEdits) background?.abort();
+      if (hasEdits) {
+        background?.abort();
+        context.onCorrection?.();
+      }
       if (!read.ok || read.value.length > 0) return tries.check(reply);
       if (!hasEdits && !beginsRevision(review) && reply.mode !== "again") {
         // Its breaches of contracts are counted already.
