@@ -52,7 +52,7 @@ const evidenceTexts: Readonly<Record<Evidence, { has: string; lacks: string }>> 
   },
   untried: {
     has: "only that its edits apply, and that no red flag refuses them",
-    lacks: "any run of the tests by Quorum, a won vote, the verification and the gate",
+    lacks: "a finished run of its tests by Quorum, a won vote, the verification and the gate",
   },
 };
 

@@ -43,6 +43,7 @@ interface JobUse {
   readonly owner: number | null;
   readonly scope: TestScope;
   readonly isCommand?: boolean;
+  /** Called for each start of the job. It counts those of the whole suite. */
   readonly tested: () => void;
   readonly metLimit: (limitMs: number) => void;
 }
@@ -103,7 +104,7 @@ export function openRunSandboxes(
     let isOwn = false;
     const outcome = outcomes.once(job, { time, isBase, isCommand, owner }, () => {
       isOwn = true;
-      if (!isPart(use.scope)) use.tested();
+      use.tested();
       return start(sandbox, mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
     });
     return outcome.catch((error: unknown) => {
@@ -118,7 +119,10 @@ export function openRunSandboxes(
     const { job, base, byExitCode, limitMs: usualMs } = suite;
     return runOnce(job, time, use, async (box, first) => {
       const [key, timing] = [`${use.owner} ${job.command}`, nextTiming];
-      const again = (limitMs: number) => runJob(box, { ...job, limitMs, isExclusive: true });
+      const again = (limitMs: number) => {
+        use.tested();
+        return runJob(box, { ...job, limitMs, isExclusive: true });
+      };
       const baseAgain = async (limitMs: number) => {
         const alone = { ...base, limitMs, isExclusive: true };
         const outcome = await runOnce(alone, timing, { ...use, scope: "part" });
@@ -144,10 +148,16 @@ export function openRunSandboxes(
 
   return (run, tested, signal, metLimit = () => {}) => {
     const owner = run.started.repository?.id ?? null;
-    const of = (scope: TestScope): JobUse => ({ owner, scope, tested, metLimit });
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
     const test = run.baseTests.findings?.test;
+    // Where a sample stands in for the suite, no job runs all of it.
+    const of = (scope: TestScope, isWhole = !isPart(scope) && !test?.part): JobUse => ({
+      owner,
+      scope,
+      tested: isWhole ? tested : () => {},
+      metLimit,
+    });
     // Conformance tests can take many times as long as the suite that the run began with.
     const testMs = suiteLimitMs(limits, test, Boolean(run.features.wholeProgram));
     const commandMs = commandLimitMs(limits);
@@ -215,14 +225,15 @@ export function openRunSandboxes(
           ...terms,
           printsReport: true,
         });
-        if (!base) return runOnce(await jobOn(tree), time, of("part"));
+        const use = of("part", command === test?.script?.whole?.command);
+        if (!base) return runOnce(await jobOn(tree), time, use);
         const suite = {
           job: await jobOn(tree),
           base: await jobOn(base),
           byExitCode: true,
           limitMs,
         };
-        return runFairly(suite, time, of("part"));
+        return runFairly(suite, time, use);
       },
       async shell(name, tree, text, start) {
         if (sandbox === null) throw noSandboxError();
@@ -242,7 +253,7 @@ export function openRunSandboxes(
       release: async (workspace) => sandbox?.release?.(workspace),
       async generate({ isBase, time = 1, ...job }) {
         const whole = { ...(await shared(job.tree)), ...job, workspace: { name: null } };
-        const use = { ...of(isBase ? "base" : "part"), tested: () => {} };
+        const use = of(isBase ? "base" : "part", false);
         return runOnce({ ...whole, limitMs: commandMs }, time, use);
       },
       prove: (job) => runOnce({ ...job, signal }, 1, of("part")),

@@ -300,7 +300,7 @@ describe("a solution that was written beside the brief is not lost", () => {
     const { github } = await end({ pushUnverified: false });
     expect(github.branches().size).toBe(1);
     expect(github.comments[0]?.body).toMatch(
-      /It lacks any run of the tests by Quorum.*QUORUM_PUSH_UNVERIFIED=1[^]*```diff\n[^`]/,
+      /It lacks a finished run of its tests by Quorum.*QUORUM_PUSH_UNVERIFIED=1[^]*```diff\n[^`]/,
     );
   });
 
@@ -309,7 +309,7 @@ describe("a solution that was written beside the brief is not lost", () => {
     expect(draftFiles(one)).toHaveLength(1);
     const text = endingText(one.run(), place);
     expect(text).toContain("git -C /r merge quorum/7-aaaa.draft");
-    expect(text).toContain("Missing: any run of the tests by Quorum");
+    expect(text).toContain("Missing: a finished run of its tests by Quorum");
     expect(text).not.toContain("Best draft");
   });
 
