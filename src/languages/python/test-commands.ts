@@ -1,7 +1,7 @@
 // The commands that may run a Python repository's tests.
 import { firstOfEach } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
-import { hasFile, shellWord } from "../manifests.ts";
+import { commandsIn, hasFile, readText, shellWord } from "../manifests.ts";
 import { fileWith } from "../style.ts";
 import type { FoundCommand, TestCandidate } from "../tooling.ts";
 import {
@@ -52,20 +52,29 @@ export function testCandidates(
   ];
   const options = pytestOptions(tree);
   const build = extensionBuild(tree);
-  const candidate = (kind: TestCandidate["kind"], source: string, words: readonly string[]) => {
-    const call = callOf(words, options);
+  const candidate = (
+    kind: TestCandidate["kind"],
+    source: string,
+    words: readonly string[],
+    first: readonly string[] = [],
+  ) => {
+    const call = callOf(words, [...first, ...options]);
     if (call === null) return [];
     const shown = call.replace(/ --continue-on-collection-errors.*/s, "");
     return [{ kind, source, build, shown, command: [...variables, call].join(" ") }];
   };
+  const workers = workerOptions(tree, hints);
+  // The call in one process follows, in case the workers do not start here.
+  const withWorkers = (source: string, words: readonly string[]) =>
+    [workers, []].flatMap((first) => candidate("runner settings", source, words, first));
   const pytest = pytestSource(tree);
   const all = [
     ...sessions.flatMap(({ source, commands }) => {
-      const calls = commands.flatMap((words) => candidate("runner settings", source, words));
+      const calls = commands.filter((words) => callOf(words, options) !== null);
       // One of several calls would run only a part of the tests.
-      return calls.length === 1 ? calls : [];
+      return calls.length === 1 ? calls.flatMap((words) => withWorkers(source, words)) : [];
     }),
-    ...(pytest === undefined ? [] : candidate("runner settings", pytest, ["pytest"])),
+    ...(pytest === undefined ? [] : withWorkers(pytest, ["pytest"])),
     ...(hasFile(tree, "manage.py")
       ? candidate("runner settings", "manage.py", ["manage.py", "test"])
       : []),
@@ -109,6 +118,27 @@ function pytestOptions(tree: Tree): readonly string[] {
     ...(fileSaying(tree, addopts("-cov")) ? ["--no-cov"] : []),
     ...(lines.some((line) => /^pytest-benchmark[^;]*$/.test(line)) ? ["--benchmark-disable"] : []),
   ];
+}
+
+/** Each worker needs memory and may make a database, which a small part of a suite cannot repay. */
+const workersMax = 8;
+
+/** The options of pytest-xdist, if the repository declares it and calls pytest with workers. */
+function workerOptions(tree: Tree, hints: readonly FoundCommand[]): readonly string[] {
+  if (!fileSaying(tree, /\bpytest[-_]xdist\b/)) return [];
+  const calls = [
+    ...sessionsOf(tree).flatMap(({ commands }) => commands.map((words) => words.join(" "))),
+    ...hints.map(({ command }) => command),
+    ...commandsIn(readText(tree, "Makefile") ?? ""),
+  ].flatMap((command) => /\bpy\.?test [^|]*/.exec(command)?.[0] ?? []);
+  for (const call of calls) {
+    const count = / (?:-n ?|--numprocesses[ =])(auto|logical|[2-9]|[1-9]\d)\b/.exec(call)?.[1];
+    if (count === undefined) continue;
+    // Some suites work only if the tests of one file or group share a worker.
+    const sharing = / --dist[ =](\w+)/.exec(call)?.[1];
+    return ["-n", count, `--maxprocesses=${workersMax}`, ...(sharing ? [`--dist=${sharing}`] : [])];
+  }
+  return [];
 }
 
 /** The call of a runner in a command, changed so that it names its tests; null if there is none. */

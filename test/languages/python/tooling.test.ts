@@ -76,6 +76,29 @@ describe("the test command", () => {
   });
 });
 
+describe("pytest's workers", () => {
+  const declared = toml("[dependency-groups]", 'dev = ["pytest", "pytest-xdist>=3"]');
+  const make = (command: string) => ({ Makefile: `test:\n\t${command}\n` });
+  const shown = (files: Files) => candidates(files).map((one) => one.shown?.slice(11));
+
+  it.each<[Files, string]>([
+    [make("uv run pytest -n auto"), "-n auto --maxprocesses=8"],
+    [make("pytest --numprocesses=4 --dist loadfile"), "-n 4 --maxprocesses=8 --dist=loadfile"],
+    [tox("commands = pytest -nauto"), "-n auto --maxprocesses=8"],
+  ])("are tried first where the repository uses them in %j", (files, options) => {
+    expect(shown({ ...declared, ...files })).toEqual([`pytest ${options}`, "pytest"]);
+  });
+
+  it.each<Files>([
+    declared,
+    { ...declared, ...make("pytest -n 0") },
+    { ...declared, ...make("pytest | tail -n 20") },
+    { ...toml("[tool.pytest]"), ...make("pytest -n auto") },
+  ])("are not used in %j", (files) => {
+    expect(shown(files)).toEqual(["pytest"]);
+  });
+});
+
 describe("the install", () => {
   it.each<[Files, string[]]>([
     [toml("[project.optional-dependencies]", 'tests = ["a"]', 'dev = ["b"]'), ["a"]],
