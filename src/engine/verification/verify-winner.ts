@@ -349,6 +349,12 @@ async function findHiddenFailure(
     missed: true,
   });
   if (after.kind === "limit") return refuse(after.because);
+  if (!after.ran.complete) {
+    // The cause may be an outdated test, or a file that was left out.
+    const onBase = outdated.length === 0 ? await runSuite(all, base, 1) : null;
+    const isBroken = onBase?.kind === "ran" && onBase.ran.complete;
+    return isBroken ? refuse(`the tests do not run to their end\n${tailOf(after.output)}`) : null;
+  }
   const { failed } = casesOf(baselineOf(before.ran), after.ran);
   const names = failed.filter((one) => !isFailedGroup(one, failed) && !isOutdated(one, outdated));
   const own = testsWithout(all, narrow([], names));

@@ -14,7 +14,7 @@ import { pathAt } from "../../core/patch/trees.ts";
 import { agents, ask, coding, examining, fenced, swap, workplace } from "./workplace.ts";
 
 const [source, helper, own] = ["app/pins.py", "tests/helpers.py", "tests/test_pins.py"];
-const golden = "tests/golden/order.txt";
+const golden = "tests/golden/saved.txt";
 const testFile = (name: string) =>
   `from app import pins\nfrom tests.helpers import make\n\ndef test_${name}():\n    make()\n`;
 const others = Array.from({ length: 99 }, (_, i) => `view${String(i).padStart(2, "0")}`);
@@ -24,7 +24,7 @@ const files = {
   [golden]: "1\n",
   [own]: testFile("keep"),
   ...Object.fromEntries(others.map((name) => [`tests/test_${name}.py`, testFile(name)])),
-  "tests/test_view98.py": `${testFile("view98")}# It reads order.txt.\n`,
+  "tests/test_view98.py": `${testFile("view98")}# It reads saved.txt.\n`,
 };
 const fileMs = 5000;
 
@@ -38,9 +38,11 @@ const has = (tree: Tree, path: string, text: string) => textAt(tree, pathAt(path
 const isFixed = (tree: Tree) => has(tree, source, "sorted") === true;
 const testFilesIn = (tree: Tree) => [...tree.keys()].filter((one) => one.startsWith("tests/test_"));
 
-type Fails = (name: string, tree: Tree) => boolean;
+type Fails = (name: string, tree: Tree) => boolean | "crashes";
 
 function pytest({ tree }: SandboxJob, fails: Fails): SandboxOutcome {
+  if (testFilesIn(tree).some((path) => fails(path.slice(6, -3), tree) === "crashes"))
+    return { kind: "finished", code: 3, output: "Segmentation fault", ms: 1 };
   const cases = testFilesIn(tree).flatMap((path) =>
     (textAt(tree, path)?.match(/(?<=^def )test\w+/gmu) ?? []).map((name) => {
       const isRed = /control/u.test(name) || (name === "test_first" && !isFixed(tree));
@@ -84,6 +86,8 @@ function openMachine() {
 
 interface Circumstances {
   readonly fails?: Fails;
+  /** The suite exceeds its limit, so a verification runs 20 files of it. */
+  readonly isTooLong?: boolean;
   readonly limits?: { readonly repliesMax: number };
   /** What the unit's earlier attempt has left. */
   readonly state?: object;
@@ -102,7 +106,14 @@ async function repository(given: Circumstances = {}) {
   }
   const plain = workplace({ files, limits, unit: { files: [source], tests: [own] } });
   const time = { baseMs: 100 * fileMs, limitMs: 600_000 };
-  const test = { command: "pytest", source: "", build: null, time };
+  const part = { charsMax: 20 * testFile("view00").length, isInWorkflows: false };
+  const test = {
+    command: "pytest",
+    source: "",
+    build: null,
+    time,
+    ...(given.isTooLong && { part }),
+  };
   const counts = { passed: 100, failed: 0, skipped: 0 };
   const tested = withBaseFindings(plain.run, { test, counts, red: [], lines: [], warnings: [] });
   const run = { ...tested, units: tested.units.map((one) => ({ ...one, ...state })) };
@@ -158,6 +169,7 @@ it.each<[string, Circumstances, string]>([
   ["calls a test outdated that does not exist", {}, `outdated: test_gone\n${newTest}`],
   ["names 30 test files", {}, `affects: ${others.map((one) => `tests/test_${one}.py`).join()}\n`],
   ["follows a failure that tries have missed", { state: missed }, newTest],
+  ["works on a suite that exceeds its limit", { isTooLong: true }, newTest],
   ["works in a process that has not tested the base", { hasRestarted: true }, newTest],
   [
     "meets a test that needs the other files",
@@ -198,13 +210,17 @@ it("tries the reader of an edited fixture without that edit", async () => {
   expect((await project.ask(solving, reply, "ANSWER as it is")).told[0]).toContain("test_view98");
 });
 
-it("fails a winner whose edit of the helper hides what its code breaks", async () => {
+it.each([
+  [true, "test_view15"],
+  ["crashes", "do not run to their end"],
+] as const)("fails a winner whose edit of the helper hides a failure: %s", async (how, words) => {
   const project = await solved({
-    fails: (name, tree) => breaks("test_view15")(name, tree) && !has(tree, helper, "make_pinned"),
+    fails: (name, tree) =>
+      breaks("test_view15")(name, tree) && !has(tree, helper, "make_pinned") && how,
   });
   expect(await project.verify(project.answer)).toMatchObject({
     verdict: "failed",
-    because: expect.stringContaining("test_view15"),
+    because: expect.stringContaining(words),
     missed: true,
   });
 });
