@@ -317,7 +317,8 @@ export async function judgeWithinLimit(
 
 /**
  * The whole suite sees a fixture or helper only as edited, which could hide what the code breaks.
- * So the nearer tests also run without their author's edits. In a short suite, the tries do that.
+ * So its readers and the nearer tests also run without their author's edits. In a short suite, the
+ * tries do that.
  * @returns null if they pass, or if no fixture is edited.
  */
 async function findHiddenFailure(
@@ -328,19 +329,19 @@ async function findHiddenFailure(
 ): Promise<Judgement | null> {
   const files = suiteFilesIn(base);
   const fixtures = authored.filter((path) => base.has(path) && !files.includes(path));
-  if (fixtures.length === 0 || !isLongSuite(run.baseTests.findings?.test)) return null;
+  const baseMs = run.baseTests.findings?.test.time?.baseMs ?? 0;
+  if (fixtures.length === 0 || baseMs <= tryMsMax) return null;
   const originals = authored.map((path) => ({ path, entry: base.get(path) ?? null }));
   const [tree, tests] = [withChanges(edited, originals), testsOn(sandbox, base)];
   const change = withChangedPaths({ base, tree });
   const suite = { ...(await timedSuiteOf(run, sandbox, base)), editsFixture: true };
   const near = testsNear(change, affected, suite) ?? [];
   const narrow = narrowingOf(run, change);
-  const all = testsWithout(
-    tests,
-    narrow([...withNearestReaders(change, fixtures, suite), ...near], []),
-  );
   // The tries of a suite that cannot be divided have run all of it.
-  if (all === null) return null;
+  if (narrow(fixtures, []).length === 0) return null;
+  const unread = deletionsToNarrow(change, [...fixtures, ...near], [], commandsOf(run).test ?? "");
+  // Most of the suite takes about as long as all of it, and is then counted as a full run.
+  const all = (2 * unread.length > files.length && testsWithout(tests, unread)) || tests;
   const [before, after] = [await runSuite(tests, base, 1), await runSuite(all, tree, 1)];
   if (before.kind !== "ran") return testVerdict("inconclusive", before.because, 0);
   if (after.kind === "unavailable") return testVerdict("inconclusive", after.because, 0);

@@ -150,14 +150,14 @@ async function solved(...given: Parameters<typeof repository>) {
   return { ...project, ...asked, answer };
 }
 
-it("runs the whole suite once for a patch that edits a helper of all tests", async () => {
+it("runs the whole suite only in the verification, with an edited helper and without", async () => {
   const project = await solved();
   expect([project.told, project.answer.suite?.red]).toEqual([[], true]);
   const correction = swap("return sorted(rows, key=int)", "return sorted(rows)", source);
   const examined = await project.ask(examining(project.answer), correction, "ANSWER as it is");
   assert(examined.answer.kind === "code", "the examination counts");
   const { verdict } = await project.verify(examined.answer);
-  expect([verdict, project.wholeRuns()]).toEqual(["passed", [1, 1]]);
+  expect([verdict, project.wholeRuns()]).toEqual(["passed", [2, 2]]);
   expect(Math.max(project.seconds, examined.seconds)).toBeLessThan(60);
 });
 
@@ -211,12 +211,12 @@ it("tries the reader of an edited fixture without that edit", async () => {
 });
 
 it.each([
-  [true, "test_view15"],
+  [true, "test_view85"],
   ["crashes", "do not run to their end"],
 ] as const)("fails a winner whose edit of the helper hides a failure: %s", async (how, words) => {
   const project = await solved({
     fails: (name, tree) =>
-      breaks("test_view15")(name, tree) && !has(tree, helper, "make_pinned") && how,
+      breaks("test_view85")(name, tree) && !has(tree, helper, "make_pinned") && how,
   });
   expect(await project.verify(project.answer)).toMatchObject({
     verdict: "failed",
