@@ -76,7 +76,7 @@ function electionStep(run: Run, i: number) {
   return stepOf(task, outcome.tasks.filter((one) => one.role === task.role).length);
 }
 
-const unitsNamedMax = 3;
+const unitsNamedMax = 4;
 
 /** One clause for each of the first units. */
 export function unitsActivity(run: Run, underWay: readonly number[]): string {
