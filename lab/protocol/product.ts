@@ -178,11 +178,13 @@ async function vote(product: Product, { unit, detail }: Step): Promise<string | 
   return null;
 }
 
+const ofElection = ["sample", "observe", "decide", "beginAhead", "mergeForward"];
+
 /** Does what an election needs besides votes, which is no step of the model. */
 async function examine(product: Product): Promise<void> {
   for (;;) {
     const next = allDueActions(product.loaded.run).find(
-      (one) => ["sample", "observe", "decide"].includes(one.action.kind) && !isVote(one),
+      (one) => ofElection.includes(one.action.kind) && !isVote(one),
     );
     if (!next) return;
     const events = await perform(product, next.action, "");

@@ -10,7 +10,7 @@ export interface Protection {
 
 const ofRun: readonly Protection[] = [
   { name: "approval", fault: "unapproved", refusedAt: "begin openBranch" },
-  { name: "dependency order", fault: "outOfOrder", refusedAt: "record branchOpened" },
+  { name: "dependency order", fault: "outOfOrder", refusedAt: "begin verify" },
   { name: "vote margin", fault: "unelected", refusedAt: "vote forA" },
   { name: "spoiling of ballots", fault: "unelected", refusedAt: "vote spoiled" },
   { name: "verification", fault: "unverified", refusedAt: "begin push" },

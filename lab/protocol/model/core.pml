@@ -45,13 +45,12 @@ inline proceed() {
   :: stopped || phase != units || !known
   :: else ->
     if :: unit[0].stage == waiting -> unit[0].stage = voting :: else fi;
-    if :: unit[1].stage == waiting && !Order -> unit[1].stage = voting :: else fi;
     if :: unit[0].stage == merged && unit[1].stage == merged -> phase = closing :: else fi
   fi
 }
 
-inline retried() {
-  stopped = 0;
+inline retryUnit(i) {
+  u = i;
   if
   :: U.stage == blocked ->
     if :: !U.takeover && U.branch -> U.takeover = (U.manual -> always : ifMoved) :: else fi;
@@ -60,14 +59,17 @@ inline retried() {
     :: else -> U.attemptsMax = U.attempt + 2; newElection()
     fi
   :: else
-  fi;
-  proceed()
+  fi
 }
+
+inline retried() { stopped = 0; retryUnit(1); retryUnit(0); proceed() }
 
 /* election/when-the-vote-ends.ts: the further approvals that the patch needs; one after a fault. */
 #define Lacking ((U.b -> 1 : LEAD) - U.a)
 
 inline count(ballot) {
+  /* assembly-line/begin.ts: a vote shows that unit 0 has a patch, and unit 1 begins on that. */
+  if :: unit[1].stage == waiting -> unit[1].stage = voting :: else fi;
   if
   :: ballot == forA -> U.a++; U.spoilt = 0
   :: ballot == forB -> U.a = 0; U.b = 1; U.spoilt = 0 /* a fault is corrected */
@@ -112,10 +114,7 @@ inline evolve() {
     fi;
     U.takeover = 0
   :: result == gatePosted -> U.gate = action
-  :: result == merged ->
-    known = about; forget();
-    if :: unit[1].stage == waiting -> unit[1].stage = voting :: else fi;
-    proceed()
+  :: result == merged -> known = about; forget(); proceed()
   :: result == finalOpened -> phase = done; stopped = 0
   fi
 }
@@ -137,12 +136,17 @@ inline evolve() {
   !GateOpen                      -> pollPull : ( \
   U.gate != success              -> success : merge))))
 
+/* assembly-line/waiting.ts: only the first election of unit 1 runs ahead of its turn. */
+#define IsParked \
+  (Order && u == 1 && unit[0].stage != merged && !(U.stage == voting && U.attempt == 1))
+
 #define Next ( \
+  IsParked                       -> 0 : ( \
   !IsLive                        -> (U.pull && U.gate == failure -> cancelled : 0) : ( \
   U.stage == blocked             -> (U.pull && U.gate != failure -> failure : 0) : ( \
   U.takeover                     -> takeOver : ( \
   U.stage == voting              -> sample : ( \
-  U.stage == elected             -> NextOfElected : 0)))))
+  U.stage == elected             -> NextOfElected : 0))))))
 
 /* The gate that was due may have been posted. */
 inline forgetUnsureGate(i) {

@@ -1,6 +1,7 @@
 /* Not part of the protocol: prints each step for the replay, and says which are witnesses. */
 
 bit ofEngine;
+bit ofLine; /* the step may move a unit that runs ahead */
 
 #define ACTIVE (now.github[0].merges && !now.github[0].tip)
 #define OWN    now.unit[ACTIVE]
@@ -10,6 +11,7 @@ bit ofEngine;
   now.step, now.detail, now.action, now.result != 0, OWN.stage, now.stopped, \
   now.ofEngine ? now.result + 256 * SURROUNDINGS : 0, \
   now.ofEngine && !now.stopped ? OWN.a + 8 * OWN.b + 64 * OWN.spoilt : 0, \
+  now.ofLine ? now.unit[1].stage + 256 * now.unit[1].attempt : 0, \
   (now.finals && !now.action && !now.runDue && !now.stopped) \
     * (1 + now.retries + 4 * now.stops + 8 * now.hasPushed)
 #include "search.pml"
@@ -33,6 +35,7 @@ inline finish() {
     Named(" detail=", detail); Named(" fault=", fault);
     dueActionsIn();
     ofEngine = (step == vote || step == perform || step == record);
+    ofLine = (step == vote && u == 1 || step == retry || detail == merged);
     printf("\nrun stopped=%d known=%d line=%d finals=%d", stopped, known, line, finals);
     Named(" phase=", phase); Named(" due=", runDue);
     if :: result == late -> printf(" result=pending") :: else -> Named(" result=", result) fi;
@@ -41,5 +44,5 @@ inline finish() {
     u = 0; reportUnit()
   };
   witness();
-  d_step { step = 0; detail = 0; ofEngine = 0 }
+  d_step { step = 0; detail = 0; ofEngine = 0; ofLine = 0 }
 }

@@ -18,7 +18,7 @@ ltl liveness { (<> [] up) -> [] <> Rests }
 
 inline mayWork() {
   require(approved, unapproved);
-  require(u == 0 || github[0].merges, outOfOrder);
+  require(u == 0 || github[0].merges || step == vote && U.attempt == 1, outOfOrder);
   require(!wantsStop || action == cancelled, afterStop)
 }
 
@@ -38,7 +38,7 @@ inline dropAction() { action = 0; doer = 0; ofBlocked = 0; about = 0; result = 0
 
 #define IsIdle       (up && !action)
 #define MayVote(i)   (IsIdle && unit[i].due == sample)
-#define Voter        (unit[1].due == sample)
+#define MayVoteAhead (MayVote(1) && !Active)
 #define MayLaunch(i) (IsIdle && unit[i].due && unit[i].due != sample && IsReady(i))
 #define IsRunning    (action && !result)
 #define AwaitsCi \
@@ -51,9 +51,11 @@ proctype engine() {
   :: atomic {
       if
       :: May(!up, restart, 0, 0)
-      :: May(MayVote(Voter), vote, Voter, forA) /* A is what the first valid ballot says */
-      :: May(MayVote(Voter) && unit[Voter].a && !unit[Voter].b, vote, Voter, forB)
-      :: May(MayVote(Voter), vote, Voter, spoiled)
+      :: May(MayVote(Active), vote, Active, forA) /* A is what the first valid ballot says */
+      :: May(MayVote(Active) && unit[Active].a && !unit[Active].b, vote, Active, forB)
+      :: May(MayVote(Active), vote, Active, spoiled)
+      :: May(MayVoteAhead && !unit[1].spoilt, vote, 1, forA)
+      :: May(MayVoteAhead && !unit[1].a, vote, 1, spoiled)
       :: May(IsIdle && runDue || MayLaunch(0), begin, 0, 0)
       :: May(MayLaunch(1), begin, 1, 0)
       :: May(IsIdle && IsWatched(Active) && woken[Active], begin, Active, pollPull)
@@ -93,7 +95,7 @@ proctype checks() {
 
 #define Listens   (up && phase != done)
 #define HasBranch (github[Active].tip && !github[Active].merges)
-#define IsHalted  (stopped || unit[Active].stage == blocked)
+#define IsHalted  (stopped || unit[0].stage == blocked || unit[1].stage == blocked)
 
 /* People, webhooks and crashes. None of it has to happen: a webhook comes any number of times. */
 proctype world() {
