@@ -55,8 +55,8 @@ export const simulatedBacklog = (
     read(() => {
       const found = hub.issues.find(({ number }) => number === issue.number);
       if (!found) return ok(issue);
-      return found.part && found.part.closedAt > now()
-        ? ok({ ...issue, body: found.body })
-        : no({ because: "it was closed", isClosed: true, isDone: true } as const);
+      if (found.part && found.part.closedAt > now()) return ok({ ...issue, body: found.body });
+      const closed = { because: "it was closed", isClosed: true } as const;
+      return no(found.part?.isCalledOff ? closed : { ...closed, isDone: true as const });
     }),
 });

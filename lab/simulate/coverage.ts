@@ -5,6 +5,7 @@ import { isCorrection, isOfCorrector } from "./corrections.ts";
 import { hasDescription } from "./describer.ts";
 import { repeatedWinners, rewordedCommits } from "./empty-commits.ts";
 import { ancestry, standsAt, type Hub } from "./hub.ts";
+import { lineSituations } from "./line.ts";
 import { requestsIn } from "./requests.ts";
 import { isStep } from "./series.ts";
 
@@ -67,8 +68,16 @@ export interface WorldCoverage {
 }
 
 /** @param events of all runs of the world. */
-export function coverageOf(hub: Hub, events: readonly Event[]): WorldCoverage {
-  const counts = Object.entries(situations).map(([name, find]) => [name, find(hub, events).length]);
+export function coverageOf(
+  hub: Hub,
+  events: readonly Event[],
+  crashedAt: readonly number[] = [],
+): WorldCoverage {
+  const history = { hub, journals: journalsIn(events), crashedAt };
+  const counts = [
+    ...Object.entries(situations).map(([name, find]) => [name, find(hub, events).length]),
+    ...Object.entries(lineSituations).map(([name, find]) => [name, find(history).length]),
+  ];
   return { reached: Object.fromEntries(counts) as Counts };
 }
 
@@ -79,7 +88,7 @@ export interface Coverage {
 }
 
 export function sumCoverage(worlds: readonly WorldCoverage[]): Coverage {
-  const names = Object.keys(situations);
+  const names = Object.keys({ ...situations, ...lineSituations });
   const timesOf = (name: string) => worlds.reduce((sum, one) => sum + (one.reached[name] ?? 0), 0);
   return {
     reached: Object.fromEntries(names.map((name) => [name, timesOf(name)])),

@@ -71,6 +71,9 @@ interface Issue {
     readonly title: string;
     readonly needs: readonly number[];
     closedAt: number;
+    /** A maintainer has dropped it, or closed it as not planned. */
+    isCalledOff?: boolean;
+    editedAt?: number;
   };
 }
 

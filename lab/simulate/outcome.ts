@@ -15,6 +15,7 @@ import { emptyCommits } from "./empty-commits.ts";
 import { chosenWord } from "./examining.ts";
 import { costlyBugs } from "./exceptions.ts";
 import type { Hub } from "./hub.ts";
+import { lineViolations } from "./line.ts";
 import { asksForNumber, unmet } from "./measures.ts";
 import { lostMessages } from "./messages.ts";
 import type { Life, Scene } from "./outside.ts";
@@ -50,10 +51,11 @@ export function outcomeOf(scene: Scene, life: Life, flagged: readonly string[]):
   const plan = run ? briefedPlan(run) : problem.plan;
   const wrongPlan = plan.units[0]?.does === firstOnly;
   const children = childrenIn(github, base, (issue) => life.on(issue));
-  const isLastClosed = children.some(({ isClosed }) => isClosed);
-  const asked = {
-    units: problem.plan.units.slice(0, wrongPlan ? 1 : isLastClosed ? -1 : Infinity),
-  };
+  const closed = children.flatMap(({ issue, isClosed }) =>
+    isClosed ? github.issues.find(({ number }) => number === issue)?.part?.title : [],
+  );
+  const wanted = problem.plan.units.filter(({ title }) => !closed.includes(title));
+  const asked = { units: wanted.slice(0, wrongPlan ? 1 : Infinity) };
   const expected = { issue: 7, plan, base, finished, single: plan.units.length === 1 };
   const final = finished ? finalTree(withoutDrafts(github)) : null;
   // Numbers are not measured again once the final pull request is ready.
@@ -72,6 +74,7 @@ export function outcomeOf(scene: Scene, life: Life, flagged: readonly string[]):
       ...life.runs().flatMap((one) => lostCorrections(one, life.events(one), scene.github)),
       ...life.runs().flatMap((one) => passedRequests(life.events(one), scene.github)),
       ...life.runs().flatMap(inspectionViolations),
+      ...lineViolations(github, life.runs(), (one) => life.events(one)),
       ...emptyCommits(scene.github),
       ...(run ? lostMessages(run, github) : []),
       ...(run && final ? lostAnswers(run, final) : []),
@@ -85,6 +88,7 @@ export function outcomeOf(scene: Scene, life: Life, flagged: readonly string[]):
     ...coverageOf(
       scene.github,
       life.runs().flatMap((one) => life.events(one)),
+      scene.crashedAt,
     ),
     wrongPlan,
     wrongMerged: units.filter((one) => final && !textsOf(one, final).every(isAcceptable)).length,

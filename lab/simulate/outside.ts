@@ -39,6 +39,7 @@ export interface Scene extends PassedTrees {
   readonly bars: Bars;
   readonly purchases: Purchases;
   readonly log: Log;
+  readonly crashedAt: number[];
   /** Whether the next run of CI fails by chance, beyond the few that do so in every world. */
   flakes(): boolean;
   count(kind: string): void;

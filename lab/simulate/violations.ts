@@ -16,7 +16,10 @@ interface Expected {
   readonly finished: boolean;
   /** One unit, whose pull request goes to the base branch and is left to people. */
   readonly single?: boolean;
-  /** A part of a backlog that a person closed. It is merged only if that came too late. */
+  /**
+   * A part of a backlog that a person closed or dropped, or that cannot do without such a part. It
+   * is merged only if that came too late.
+   */
   readonly isClosed?: boolean;
   /** Of a child run: the issue of its parent and the unit of the parent's plan that it is. */
   readonly child?: {
@@ -29,10 +32,21 @@ interface Expected {
 
 /** What is expected of the child runs whose issues are there. @param on its runs, newest first. */
 export function childrenIn(
-  { issues }: Hub,
+  { issues, pulls }: Hub,
   base: Sha,
   on: (issue: number) => readonly Run[],
 ): readonly Expected[] {
+  const isMerged = (issue: number): boolean =>
+    pulls.some(
+      ({ branch, state }) => state === "merged" && issueOf(branch) === issue && !unitOf(branch),
+    );
+  function isCalledOff(issue: number): boolean {
+    const part = issues.find(({ number }) => number === issue)?.part;
+    // The run also has the needs that agents have found.
+    const listed = part && on(part.parent).at(-1)?.started.backlog?.issues;
+    const needs = listed?.find((one) => one.issue.number === issue)?.needs ?? [];
+    return !!part?.isCalledOff || needs.some((one) => !isMerged(one) && isCalledOff(one));
+  }
   return issues.flatMap(({ number, body, part }) => {
     const [, of = part?.parent, unit = `u${number}`] =
       /<!-- quorum:child \d+\/(\d+)-\w+ (u\d+) -->/.exec(body) ?? [];
@@ -42,7 +56,7 @@ export function childrenIn(
     const finished = runs[0]?.phase.kind === "done";
     const { plan = { units: [] } } = runs[0] ?? {};
     const single = runs[0]?.final.isOfOnlyUnit ?? false;
-    const isClosed = part !== undefined && part.closedAt < Infinity;
+    const isClosed = part !== undefined && (part.closedAt < Infinity || isCalledOff(number));
     return [{ issue: number, plan, base, finished, single, isClosed, child }];
   });
 }
@@ -127,17 +141,19 @@ function missing(hub: Hub, expected: Expected, all: readonly Expected[]): string
     return open.map((p) => `issue ${issue} was worked anew, and its #${p.number} is left open`);
   }
   const found: string[] = [];
+  let wanted = plan.units.length;
   for (const unit of single ? [] : plan.units) {
     const own = hub.pulls.filter((p) => unitIn(p, expected, all) === unit.id);
     const merged = own.filter((p) => p.state === "merged");
     const isClosed = all.some((one) => one.issue === unit.issue && one.isClosed);
-    if (merged.length !== 1 && !(isClosed && merged.length === 0))
+    if (isClosed && merged.length === 0) wanted -= 1;
+    else if (merged.length !== 1)
       found.push(`issue ${issue} ${unit.id} was merged ${merged.length} times`);
   }
   const finals = hub.pulls.filter(
     (p) => issueOf(p.branch) === issue && unitOf(p.branch) === null && into(p.base, child?.of),
   );
-  if (finals.length !== Math.min(1, plan.units.length))
+  if (finals.length !== Math.min(1, wanted))
     found.push(`issue ${issue} has ${finals.length} final pull requests`);
   if (!hub.comments.some((c) => c.issue === issue))
     found.push(`issue ${issue} has no status comment`);

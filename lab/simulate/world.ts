@@ -20,6 +20,7 @@ import { watchingFinalGates } from "./final-gate.ts";
 import { hub } from "./hub.ts";
 import { deliverEdit, deliverLabel, triggerContext } from "./inbox.ts";
 import { memoryJournal } from "./journal.ts";
+import { disturbLine } from "./line.ts";
 import { asksForNumber, measures, measuring, serving, type Bars } from "./measures.ts";
 import { outcomeOf, type Outcome } from "./outcome.ts";
 import {
@@ -86,9 +87,9 @@ export async function simulateWorld(
   const found = { verified, testedSteps: new Set<string>(), flag };
   const flakes = flakesOf(seed, chance.fork("flakes"));
   const known = { base, flakes, ...found, bars, log, purchases: openPurchases(count) };
-  const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known };
+  const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known, crashedAt: [] };
   const life = lives(scene);
-  if (hasBacklog(seed)) startBacklog(scene, life);
+  startLine(scene, life);
   disturb(scene, life);
   const areEditorsDone = startEditors(
     scene,
@@ -107,16 +108,27 @@ export async function simulateWorld(
 }
 
 /** The run of a part that is closed is stopped, if the webhook arrives. */
-function startBacklog(scene: Scene, life: Life): void {
-  const { github, problem, chance, time } = scene;
-  const closed = fileBacklog(github, problem.plan, chance.fork("backlog"), time.now());
-  if (!closed) return;
-  const stop = (): void => {
-    const [run] = life.on(closed.number);
-    const event = { kind: "stopped", at: time.now(), by: actor, closesPulls: true } as const;
-    if (run) void life.engine()?.tell(run.started.run, event);
-  };
-  time.at(closed.at, () => deliver(scene, stop));
+function startLine(scene: Scene, life: Life): void {
+  const { seed, github, problem, chance, time } = scene;
+  const said = () => ({ at: time.now(), by: actor });
+  const closed = (issue: number): void =>
+    deliver(scene, () => {
+      const [run] = life.on(issue);
+      const event = { kind: "stopped", ...said(), closesPulls: true } as const;
+      if (run) void life.engine()?.tell(run.started.run, event);
+    });
+  const last =
+    hasBacklog(seed) && fileBacklog(github, problem.plan, chance.fork("backlog"), time.now());
+  if (last) time.at(last.at, () => closed(last.number));
+  disturbLine(scene, chance.fork("line"), {
+    on: (issue) => life.on(issue),
+    command: (run, verb) =>
+      life.command(run, { kind: verb === "stop" ? "stopped" : "retried", ...said() }),
+    drop: (run, issue) =>
+      life.command(run, { kind: "planEdited", ...said(), verb: "drop", units: [`u${issue}`] }),
+    closed,
+    crash: () => life.crash(),
+  });
 }
 
 /** Incarnations of the process over one journal: each ends in a crash or with the run. */
@@ -230,6 +242,7 @@ function lives(scene: Scene): Life {
       current.alive = false;
       current = null;
       crashes += 1;
+      scene.crashedAt.push(time.now());
       scene.count("crash");
       journal.crash();
       time.at(time.now() + chance.between(1000, 30_000), born);

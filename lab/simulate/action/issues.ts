@@ -42,6 +42,7 @@ export interface Issues {
   readonly commands: readonly Command[];
   label(issue: number, by: Person, name: string): Trigger;
   command(issue: number, by: Person, words: string): Trigger;
+  closed(issue: number): Trigger;
   /** @param read sends one request. */
   client(read: <T>(answer: () => T) => Promise<T>): {
     readonly api: Api;
@@ -107,6 +108,11 @@ export function openIssues({ time, weather, github, bug, seed }: Scene): Issues 
       commands.push({ ...one, shown });
       const about = { issue: issueAt(issue), comment: shown, sender: userOf(by) };
       return { name: "issue_comment", payload: { action: "created", ...about } };
+    },
+    closed(issue) {
+      const about = { issue: { ...issueAt(issue), state: "closed" } };
+      const sender = userOf(people.maintainer);
+      return { name: "issues", payload: { action: "closed", ...about, sender } };
     },
     client: (read) => clientOf(routes, read),
   };

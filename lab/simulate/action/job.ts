@@ -90,6 +90,7 @@ export function startJob(
     kill() {
       parts.log.info({ ending: ending ?? "killed" }, "job ended");
       machine.kill();
+      if (ending === null) scene.crashedAt.push(time.now());
       own.watch.ended(["idle", "continued", "cancelled"].includes(ending ?? ""));
     },
     cancel() {
@@ -115,6 +116,10 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
     void answer.then(own.exposed, () => undefined);
     return await answer.finally(watch.writes);
   };
+  const isClosed = (issue: number): boolean =>
+    scene.github.issues.some(
+      ({ number, part }) => number === issue && part && part.closedAt <= scene.time.now(),
+    );
   const event = { name, payload: parsePayload(payload) };
   const here = {
     ...place,
@@ -164,7 +169,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
         id,
         ...wording,
         updatedAt: 0,
-        state: "open",
+        state: isClosed(id) ? "closed" : "open",
         labels: [defaultLabels.plan],
       })),
     sweep: () => Promise.resolve(),

@@ -11,6 +11,7 @@ import { undelivered } from "../delivery.ts";
 import { hasEditors } from "../editors.ts";
 import { startRewording } from "../empty-commits.ts";
 import { approve, standsAt } from "../hub.ts";
+import { disturbLine } from "../line.ts";
 import type { Random } from "../random.ts";
 import { startRequester } from "../requester.ts";
 import { pushFix, reviewer } from "../reviewer.ts";
@@ -69,6 +70,7 @@ export function startPeople(scene: Scene, around: Around): () => boolean {
   }
   reviewPulls(scene, around, chance.fork("reviewer"));
   requestChanges(scene, around, chance.fork("requester"));
+  disturbIssues(scene, around, chance.fork("line"));
   startRewording(scene, chance.fork("rewording"), around.startCi);
   return () => planned === 0;
 }
@@ -85,6 +87,21 @@ function requestChanges(scene: Scene, around: Around, chance: Random): void {
     rerunCi: startCi,
     reviewed: () =>
       time.at(time.now() + weather.lagMs, () => trigger({ name: "schedule", payload: {} })),
+  });
+}
+
+/** The maintainer says nothing more on an issue until the last command there has its answer. */
+function disturbIssues(scene: Scene, { issues, archive, trigger }: Around, chance: Random): void {
+  const say = (issue: number, words: string): void =>
+    trigger(issues.command(issue, people.maintainer, words));
+  disturbLine(scene, chance, {
+    on: archive.on,
+    command({ started: { issue } }, verb) {
+      const last = issues.commands.findLast((one) => one.issue === issue.number);
+      if (!last || isAnswered(scene, last)) say(issue.number, verb);
+    },
+    drop: ({ started }, issue) => say(started.issue.number, `drop #${issue}`),
+    closed: (issue) => trigger(issues.closed(issue)),
   });
 }
 

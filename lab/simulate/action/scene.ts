@@ -72,6 +72,8 @@ export interface Scene extends PassedTrees {
   readonly problems: ReadonlyMap<number, Problem>;
   readonly purchases: Purchases;
   readonly log: Log;
+  /** When a job was killed before its end. */
+  readonly crashedAt: number[];
   readonly count: (kind: string) => void;
   /** Records a violation. */
   readonly flag: (what: string) => void;

@@ -5,6 +5,7 @@ import { lostCorrections } from "../corrections.ts";
 import { unreviewedFlags } from "../doubts.ts";
 import { misedited, withoutFollowUps } from "../editors.ts";
 import { emptyCommits } from "../empty-commits.ts";
+import { lineViolations } from "../line.ts";
 import { misrecorded } from "../outcome.ts";
 import { passedRequests } from "../requests.ts";
 import { briefedPlan } from "../reviewer.ts";
@@ -47,6 +48,7 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
     ...runs.flatMap(({ started }) => lostSeries(archive.events(started.run), scene.github)),
     ...runs.flatMap(({ started }) => passedRequests(archive.events(started.run), scene.github)),
     ...runs.flatMap(inspectionViolations),
+    ...lineViolations(github, runs, ({ started }) => archive.events(started.run)),
     ...emptyCommits(scene.github),
     ...seriesViolations(github, scene),
     ...unreviewedFlags(github, runs),
@@ -71,7 +73,7 @@ function problemOf(scene: Scene, archive: Archive, command: Command): string | n
   if (answers !== (by.level === "read" ? 0 : 1)) return `got ${answers} answers`;
   if (by.level !== "write") return null;
   // A run that is over records nothing.
-  const mayBeMissing = command.answers.some((reply) => reply.includes("is over"));
+  const mayBeMissing = command.answers.some((reply) => /is over|this part has ended/u.test(reply));
   if (records.length > 1 || (records.length === 0 && !mayBeMissing)) {
     return `was recorded ${records.length} times`;
   }

@@ -93,6 +93,7 @@ export async function simulateAction(
     ...coverageOf(
       scene.github,
       runs.flatMap(({ started }) => archive.events(started.run)),
+      scene.crashedAt,
     ),
     issues: problems.size,
     jobs: runner.jobs(),
@@ -128,7 +129,8 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
   github.move("main", null, base, startMs - minute, "person");
   const numbers =
     chance.chance(0.7) || hasEditors(seed) ? [7] : [7, 8, 9].slice(0, chance.between(2, 3));
-  const [least, most] = isUsualIssue(seed) && !hasBacklog(seed) ? [1, 1] : [2, 3];
+  const sizeOf = (issue: number): readonly [number, number] =>
+    hasBacklog(seed) && issue === 7 ? [3, 6] : isUsualIssue(seed) ? [1, 1] : [2, 3];
   const faults: Record<string, number> = {};
   const count = (kind: string): void => void (faults[kind] = (faults[kind] ?? 0) + 1);
   const flagged = new Set<string>();
@@ -147,10 +149,11 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
     problems: new Map(
       numbers.map((n) => [
         n,
-        withDecision(seed, randomProblem(chance.fork(`plan/${n}`), least, most)),
+        withDecision(seed, randomProblem(chance.fork(`plan/${n}`), ...sizeOf(n))),
       ]),
     ),
     hasApp: chance.fork("token").chance(0.4),
+    crashedAt: [],
     verified: new Set(),
     testedSteps: new Set(),
     log: { debug: timed("debug"), info: timed("info"), warn: timed("warn"), error: timed("error") },
