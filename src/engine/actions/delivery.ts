@@ -73,12 +73,17 @@ export async function commitResult(
   throw passingError(`GitHub does not show yet where ${branch} moved`);
 }
 
-/** Where the base has moved away from under every result, the first one's own commit serves. */
+/**
+ * Where the base has moved away from under every result, the first one's own commit serves. Work
+ * that began ahead has none: it would lack the code below it, or bring code that was never merged.
+ */
 async function buildDraft(contents: Deliverable, context: TreeContext) {
   const built = await applyResults(contents, draftBaseOf(context.run), context);
   if (built.parts.length + contents.merged > 0) return built;
   const [first] = contents.results;
-  const earlier = first && (await applyResults(contents, first.onto, context));
+  const stack = context.run.units[first?.unit ?? -1]?.ahead?.stack;
+  const hasCommit = first !== undefined && first.onto !== stack?.onto;
+  const earlier = hasCommit ? await applyResults(contents, first.onto, context) : null;
   if (earlier?.parts.length) return earlier;
   const because = "its edits do not apply to the branch any more";
   throw lastingError(because);

@@ -155,13 +155,17 @@ export async function completePartPoll(
   return [{ ...seen, view: { ...view, result, ...(doubts && { doubts }) } }];
 }
 
-/** A child's money must not lie idle while it waits, or while an earlier issue lacks it. */
+/**
+ * A child's money must not lie idle while it waits, or while an earlier issue lacks it. One that
+ * waits keeps a share, because a reader or the editor who finds no money is left out.
+ */
 async function takeBackBudget(unit: number, child: Run, { run, runs, now }: ActionContext) {
   const id = child.started.run;
   const isWanted = nextPart(run) >= 0 || run.active.length > 1;
   const current = runs.read(id) ?? child;
-  const keepsShare = !isRunParked(current) && !hasEarlierShortfall(run, unit);
-  if (!isWanted || (keepsShare && !isHaltedView(childView(current)))) return {};
+  const keepsShare = !hasEarlierShortfall(run, unit);
+  const isWaiting = isRunParked(current) || isHaltedView(childView(current));
+  if (!isWanted || (keepsShare && !isWaiting)) return {};
   const grant = keptGrantOf(run, unit, current, { ...runs.loaded(id)?.promised, keepsShare });
   if (grant) await runs.tell(id, { kind: "budgetReturned", at: now(), ...grant });
   return grant && { grant };

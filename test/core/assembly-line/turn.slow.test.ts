@@ -1,0 +1,78 @@
+// What happens to an issue while it waits for its turn, and when that comes.
+import { expect, it } from "vitest";
+import { messageOf } from "../../../lab/simulate/messages.ts";
+import { assert, ok } from "../../../src/core/kernel.ts";
+import type { Event } from "../../../src/core/run/event.ts";
+import { minute } from "../../engine/stage.ts";
+import { issues, lineOfIssues, withEdits, type Turn } from "./line.ts";
+
+type Line = ReturnType<typeof lineOfIssues>;
+
+const create = (path: string, text = "right") => ({ kind: "create", path, text });
+const isFirstExaminer = ({ of, task }: Turn): boolean => of === "u1" && task.role === "examine";
+const isCorrector = ({ task }: Turn): boolean =>
+  task.role === "examine" && task.purpose === "repair";
+
+function runOn(one: Line, issue: number) {
+  const run = one.child(issue);
+  assert(run !== null, `#${issue} has a run`);
+  return run;
+}
+
+const eventsOn = (one: Line, issue: number): readonly Event[] =>
+  [...one.journal.read(runOn(one, issue).started.run)].flat();
+
+const budgetFailuresOn = (one: Line, issue: number) =>
+  eventsOn(one, issue).filter((event) => event.kind === "actionFailed" && event.budget);
+
+/** The first examiner adds a file, which the second solver has written too. */
+const conflicting = () =>
+  lineOfIssues({
+    plan: issues(2),
+    minutesOf: (turn) => (isFirstExaminer(turn) || isCorrector(turn) ? 30 : 0),
+    answer: (turn, usual) =>
+      isFirstExaminer(turn) || (turn.of === "u2" && !isCorrector(turn))
+        ? withEdits(usual, create(`${turn.of}/s1.txt`), create("notes.txt"))
+        : undefined,
+  });
+
+it("pushes no draft without the code that the work was built on", async () => {
+  const one = conflicting();
+  await one.play(45 * minute);
+  expect(one.turnsOf("u2", "examine").filter(isCorrector)).toHaveLength(1);
+  void one.engine().tell(runOn(one, one.b).started.run, { kind: "stopped", ...one.said() });
+  await one.play(10 * minute);
+  const trees = [...one.github.commits.values()].map(({ tree }) => [...tree.keys()].join());
+  expect(trees.filter((paths) => paths.includes("u2/") && !paths.includes("u1/"))).toEqual([]);
+  await one.tell({ kind: "retried", ...one.said() }, runOn(one, one.b).started.run);
+  await one.play();
+  expect(one.violations()).toEqual([]);
+});
+
+it("does not halt for money at its turn while the budget is ample", async () => {
+  const one = conflicting();
+  await one.play();
+  expect(one.violations()).toEqual([]);
+  expect(budgetFailuresOn(one, one.b)).toEqual([]);
+});
+
+it("reads a comment on an issue that waits", async () => {
+  let replies = 0;
+  const one = lineOfIssues({
+    plan: issues(9),
+    minutesOf: (turn) => (isFirstExaminer(turn) ? 60 : 0),
+    agents: (usual) => ({
+      ...usual,
+      async interpret(_message, _place, call) {
+        await call({ system: "read", user: "a comment", outputTokensMax: 10 });
+        replies += 1;
+        return ok({ reply: "The issue asks for it." });
+      },
+    }),
+  });
+  await one.play(10 * minute);
+  const waiting = runOn(one, one.b);
+  expect(one.status()).toContain(`goes on when #${one.a} is merged`);
+  await one.tell(messageOf(waiting, "Why this word?", one.time.now()), waiting.started.run);
+  expect(replies).toBe(1);
+});
