@@ -86,11 +86,13 @@ export function beginUnitAhead(run: Run, { unit, on }: EventOf<"begunAhead">): R
 
 /** The run goes on from its parent's branch as that is now. */
 export function takeTurn(run: Run, { head }: EventOf<"turnCame">): Run {
-  const { ahead, started } = run;
-  if (!ahead || ahead.awaits === null) return run;
+  const { ahead, started, phase } = run;
+  if (!ahead || ahead.hasTurn) return run;
+  // Agents at work keep their code. After a question, new ones begin, and get the run branch.
+  const stack = phase.kind === "blocked" && phase.question ? null : ahead.stack;
   return markStatusStale({
     ...run,
     started: { ...started, base: { ...started.base, head } },
-    ahead: { ...ahead, awaits: null },
+    ahead: { stack, hasTurn: true },
   });
 }

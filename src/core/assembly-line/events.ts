@@ -32,8 +32,8 @@ export interface UnitAhead extends Foundation {
 export interface RunAhead {
   /** What its first agents work on. Null if they are to wait for its turn. */
   readonly stack: Stack | null;
-  /** The number of the issue that it builds on; null once its turn has come. */
-  readonly awaits: number | null;
+  /** The issues that it builds on are merged or left out. */
+  readonly hasTurn?: true;
 }
 
 export type LineEvent = { readonly at: Instant } & (

@@ -21,7 +21,7 @@ export function awaitedBy(run: Run, i: number): readonly number[] {
 }
 
 /** Whether a child run builds on an issue that is not merged yet. */
-export const awaitsTurn = ({ ahead }: Run): boolean => ahead !== undefined && ahead.awaits !== null;
+export const awaitsTurn = ({ ahead }: Run): boolean => ahead !== undefined && !ahead.hasTurn;
 
 /** Whether a unit's work rests on code that is not on the run branch yet. */
 export const isAhead = (run: Run, i: number): boolean =>
@@ -52,8 +52,8 @@ export function isRunParked(run: Run): boolean {
 /** `u2` or `#12`: what a parked unit waits for. Null if it is not parked, or is blocked too. */
 export function parkedBehind(run: Run, i: number): string | null {
   if (run.units[i]?.phase.kind === "blocked" || !isParked(run, i)) return null;
-  const { id, issue = run.ahead?.awaits } = run.plan.units[awaitedBy(run, i)[0] ?? -1] ?? {};
-  return issue ? `#${issue}` : (id ?? null);
+  const { id = "the issues before it", issue } = run.plan.units[awaitedBy(run, i)[0] ?? -1] ?? {};
+  return issue ? `#${issue}` : id;
 }
 
 /** An election that was opened while its unit was parked starts afresh on the run branch's head. */

@@ -60,7 +60,7 @@ export function headlineSentence(run: Run, charsMax: number): string {
 function stateOf(run: Run): Omit<Headline, "merged" | "units"> {
   const { phase } = run;
   if (isRunParked(run)) {
-    const doing = `it builds on #${run.ahead?.awaits}, and goes on when that is merged`;
+    const doing = "it builds on earlier issues, and goes on when they are merged or left out";
     return { state: "waiting for another issue", doing };
   }
   switch (phase.kind) {

@@ -31,7 +31,9 @@ import { verifiesWhole } from "./unit/terms.ts";
 export function restartBriefing(run: Run, note?: string): Run {
   const { attempt, notes } = run.briefing;
   const told = note === undefined ? notes : [...notes, note];
-  return withBriefing(run, { attempt: attempt + 1, election: emptyElection, notes: told });
+  // Once the turn of a run has come, a new brief is about the run branch.
+  const current = run.ahead?.hasTurn ? { ...run, ahead: { ...run.ahead, stack: null } } : run;
+  return withBriefing(current, { attempt: attempt + 1, election: emptyElection, notes: told });
 }
 
 /** Acts on the outcome of the election of the run's brief. */

@@ -10,12 +10,14 @@ import type { Run } from "../../core/run/state.ts";
 import { electionPhaseOf } from "../../core/run/unit/state.ts";
 import { stackAfterPart } from "../../features/backlog/run/line.ts";
 import type { ActionContext, Performer, Runs } from "./context.ts";
+import { endJobsOfPatch } from "./election.ts";
 
 export const mergeForward: Performer<"mergeForward"> = async (action, context) => {
   const { unit, attempt, samples } = action;
   const newest = newestBefore(unit, context);
   const isNew = newest && JSON.stringify(newest) !== JSON.stringify(stackOf(context.run, unit));
   const moved = isNew && (await fitsOn(newest, unit, context)) && { stack: newest };
+  if (moved) endJobsOfPatch(unit, context);
   return [{ kind: "mergedForward", at: context.now(), unit, attempt, samples, ...moved }];
 };
 
@@ -30,8 +32,10 @@ function newestBefore(unit: number, { run, runs }: ActionContext): Stack | null 
 function newestIn(run: Run, i: number, runs: Runs): Stack | null {
   const [j] = awaitedBy(run, i);
   if (j === undefined) return run.branch.head && commitAlone(run.branch.head);
-  // A need that was added later is not in the code that the unit began on.
-  if (!run.units[i]?.ahead?.units.includes(j)) return null;
+  // Unit `j` may be a need that was added later, or lack work that has overtaken it.
+  const below = run.units[i]?.ahead?.units ?? [];
+  const between = below.slice(0, below.indexOf(j));
+  if (!below.includes(j) || between.some((k) => !run.units[k]?.skipped)) return null;
   const id = run.started.backlog && run.units[j]?.child?.run;
   return id ? stackAfterPart(run, j, runs.read(id)) : stackAfter(run, j);
 }
@@ -39,7 +43,11 @@ function newestIn(run: Run, i: number, runs: Runs): Stack | null {
 async function fitsOn(stack: Stack, unit: number, { run, trees }: ActionContext) {
   const election = electionPhaseOf(run.units[unit])?.election;
   const tree = await trees.stacked(run, stack);
-  return election !== undefined && patchesIn(election).every((one) => applyEdits(tree, one).ok);
+  for (const edits of election ? patchesIn(election) : []) {
+    const isLossy = await trees.changedSinceDeletion(run, unit, edits, tree);
+    if (isLossy || !applyEdits(tree, edits).ok) return false;
+  }
+  return true;
 }
 
 /** Later agents may be shown any of these. */

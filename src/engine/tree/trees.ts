@@ -6,12 +6,13 @@ import { isChild } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import { memoizeWeakly, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
+import type { Edit } from "../../core/patch/edit.ts";
 import { branchOf } from "../../core/pull-request/record.ts";
 import { amendedMergeOf, type BaseMerge } from "../../core/pull-request/state.ts";
 import { isDeclarativeEdit, withoutDeclarativeEdits } from "../../core/red-flags/manifest-edits.ts";
 import { combineEdits, manifestFormatOf } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../core/run/state.ts";
-import { withChanges, type Change, type Tree } from "../../core/tree.ts";
+import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import type { ManualChange } from "../../features/manual-commits/model.ts";
 import type { PreparedFile } from "../../features/new-packages/model.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
@@ -35,6 +36,16 @@ export interface Trees {
   stacked(run: Run, stack: Stack): Promise<Tree>;
   /** What the agents of a unit, or with null of the brief, work on: its start, or its stack. */
   forAgents(run: Run, onto: Sha, unit: number | null): Promise<Tree>;
+  /**
+   * A file that edits made on a unit's stack delete, and that is different in `base`. Its code has
+   * probably moved to other files, which would then lack a correction, or keep dropped work.
+   */
+  changedSinceDeletion(
+    run: Run,
+    unit: number,
+    edits: readonly Edit[],
+    base: Tree,
+  ): Promise<Path | undefined>;
   /** The tree at a commit after a unit's edits, with the changes; an error when they do not fit. */
   built(run: Run, unit: number, onto: Sha): Promise<Built>;
   /** The same without manual changes: a winner's edits, or with null the child run's work. */
@@ -100,12 +111,26 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
       const stack = !isBriefing && stackOf(run, unit);
       return stack ? trees.stacked(run, stack) : trees.start(run, onto);
     },
+    async changedSinceDeletion(run, unit, edits, base) {
+      const moved = edits.flatMap((edit) => (edit.kind === "copy" ? edit.from : []));
+      const deleted = edits.filter(({ kind, path }) => kind === "delete" && !moved.includes(path));
+      const stack = deleted.length > 0 && stackOf(run, unit);
+      if (!stack) return undefined;
+      const seen = await trees.stacked(run, stack);
+      return deleted.find(({ path }) => digestAt(seen, path) !== digestAt(base, path))?.path;
+    },
     async built(run, unit, onto) {
       const base = await trees.start(run, onto);
       const state = run.units[unit];
       const won = state?.phase.kind === "elected" ? state.phase.won : null;
       const elected = (tree: Tree) => trees.elected(run, unit, won, tree);
-      if (!state?.manual) return elected(base);
+      if (!state?.manual) {
+        const edits = won ? combineEdits(won.code, won.tests) : [];
+        const path = await trees.changedSinceDeletion(run, unit, edits, base);
+        return path
+          ? no(`${path} has changed since the patch deleted it; what replaces it needs that change`)
+          : elected(base);
+      }
       const tree = await withManual(state.manual, onto, (one) => trees.at(run, one), elected);
       if (!tree.ok)
         return no(`${tree.error}; merge ${run.branch.name} into ${branchOf(run, unit)}`);

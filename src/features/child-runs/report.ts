@@ -1,7 +1,7 @@
 // What is written about child runs: a child's issue, the view that its parent gets of it, and the
 // tree of parts in the status comment.
 import { isTurnUntold } from "../backlog/run/parts.ts";
-import { awaitsTurn, isRunParked } from "../../core/assembly-line/waiting.ts";
+import { awaitsTurn, isRunParked, parkedBehind } from "../../core/assembly-line/waiting.ts";
 import { isChild } from "../../core/brief/brief.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { assert } from "../../core/kernel.ts";
@@ -259,7 +259,9 @@ function partRows(run: Run, which: "active" | "all"): readonly PartRow[] {
     const { child, phase } = state;
     const view = child?.view;
     const { merged = 0, units = 0 } = view?.progress ?? {};
-    const live = view?.standing === "waiting" ? "needs you" : "working";
+    const behind = parkedBehind(run, i);
+    const waiting = behind ? `goes on when ${behind} is merged` : "needs you";
+    const live = view?.standing === "waiting" ? waiting : "working";
     const stage = phase.kind === "child" ? live : phase.kind === "elected" ? "merging" : phase.kind;
     const facts = [
       state.skipped ?? (child ? stage : "not started"),

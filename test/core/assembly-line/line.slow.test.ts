@@ -5,6 +5,7 @@ import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Answer } from "../../../src/core/election/election.ts";
 import { ok } from "../../../src/core/kernel.ts";
 import { totalSpendOf } from "../../../src/core/run/spend.ts";
+import { partsText } from "../../../src/features/child-runs/report.ts";
 import { minute } from "../../engine/stage.ts";
 import { inner } from "../../features/child-runs/parted.ts";
 import { planOf } from "../run/facts.ts";
@@ -76,6 +77,16 @@ describe.each([
     expect(one.files()).toMatchObject({ "u1/s1.txt": "reworded", "u2/s1.txt": "right" });
   });
 
+  it("take it for a conflict if a file that they delete is corrected", async () => {
+    const split = [{ kind: "delete", path: "u1/s1.txt" }, create("u2/s1.txt", "right")];
+    const one = corrected((turn, usual) =>
+      turn.of === "u2" && !isCorrector(turn) ? withEdits(usual, ...split) : undefined,
+    );
+    await one.play();
+    expect(one.turnsOf("u2", "examine").map(isCorrector)).toEqual([false, true]);
+    expect(one.files()).toMatchObject({ "u1/s1.txt": "reworded" });
+  });
+
   it("wait for the examiner's choice between different solutions", async () => {
     const one = line({ plan: plan(2), troubles: { "Unit u1": "ambiguous" } });
     await one.play(9 * minute);
@@ -118,7 +129,7 @@ describe("a backlog", () => {
     expect(one.status()).toMatch(new RegExp(`#${one.a} .*: in progress \\(.*examining`, "u"));
     expect(one.status()).toMatch(new RegExp(`#${one.b} .*: goes on when #${one.a} is`, "u"));
     expect(one.status()).toMatch(new RegExp(`#${one.c} .*: goes on when #${one.b} is`, "u"));
-    expect(one.status()).not.toContain("needs you");
+    expect([one.status(), ...partsText(one.run())].join()).not.toContain("needs you");
     expect(one.github.pulls).toEqual([]);
   });
 
@@ -194,6 +205,34 @@ describe("a backlog", () => {
     await one.tell({ kind: "planEdited", ...one.said(), verb: "drop", units: [`u${one.a}`] });
     await one.play();
     expect(one.files()).toHaveProperty(["u2/s1.txt"]);
+  });
+
+  it("plans on the run branch if a question is answered after the issue's turn", async () => {
+    const question = { text: "Which word?", options: ["right", "correct"] };
+    const one = lineOfIssues({
+      plan: issues(2),
+      answer: ({ of, task, place }) =>
+        of === "u2" && task.role === "brief" && !place.run.answeredQuestions[0]
+          ? { kind: "brief", brief: { kind: "question", question } }
+          : undefined,
+    });
+    await one.play(9 * minute);
+    await one.tell({ kind: "planEdited", ...one.said(), verb: "drop", units: [`u${one.a}`] });
+    await one.tell({ kind: "chosen", ...one.said(), issue: one.b, unit: null, text: "A" });
+    const briefs = one.turnsOf("u2", "brief").map(({ files }) => "u1/s1.txt" in files);
+    expect([briefs[0], briefs.at(-1)]).toEqual([true, false]);
+  });
+
+  it("never moves an issue to code that lacks one which has overtaken", async () => {
+    const one = lineOfIssues({
+      plan: issues(3),
+      minutesOf: ({ of, task }) =>
+        of === "u3" && task.role === "code" ? 25 : task.role === "examine" ? 10 : 0,
+    });
+    await one.play(9 * minute);
+    await one.tell({ kind: "stopped", ...one.said() }, one.child(one.a)?.started.run);
+    expect(one.phases().slice(0, 2)).toEqual(["child", "merged"]);
+    expect(one.turnsOf("u3", "examine")[0]?.files).toHaveProperty(["u2/s1.txt"]);
   });
 
   it("opens the branch of an issue with several units only at its turn", async () => {

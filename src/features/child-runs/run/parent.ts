@@ -1,7 +1,7 @@
 // Child runs as their parent sees them. A part that is too large for the plan gets its own run and
 // a share of the budget. Its one pull request passes the parent's gate like a unit's.
 import { stackOf } from "../../../core/assembly-line/stack.ts";
-import { awaitedBy, isParked } from "../../../core/assembly-line/waiting.ts";
+import { isAhead, isParked } from "../../../core/assembly-line/waiting.ts";
 import { isChild } from "../../../core/brief/brief.ts";
 import { issueText } from "../../../core/brief/issue.ts";
 import { assert, digest, unreachable, type Instant } from "../../../core/kernel.ts";
@@ -209,7 +209,6 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   assert(state?.child != null && branch.head !== null, `unit ${unit} has no child run to start`);
   const { follows: _parentsOnly, repairs: _itsOwn, ahead: _over, backlog, ...inherited } = started;
   const stack = stackOf(run, unit);
-  const awaits = run.plan.units[awaitedBy(run, unit)[0] ?? -1]?.issue;
   // An earlier issue of a backlog may have brought the first code or the first tests.
   const findings = backlog && !hasWorkingTests(run) ? undefined : run.baseTests.findings;
   return {
@@ -230,7 +229,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     ciRoute: ciRouteOf(run) === "final" ? "none" : started.ciRoute,
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),
-    ...(stack && awaits && { ahead: { stack, awaits } }),
+    ...(stack && isAhead(run, unit) && { ahead: { stack } }),
     sandboxed: usesSandbox(run) || (!!backlog && run.baseTests.withoutCode !== undefined),
     ...(run.features.risk && { risk: run.features.risk }),
     ...(findings && { inheritedTest: findings.test }),
