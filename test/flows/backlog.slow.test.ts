@@ -18,7 +18,7 @@ import { until } from "../until.ts";
 import { closedBy, fileBacklog, proposeFix } from "./backlog.ts";
 import { expectIn, expectRefused, inPhase, isReady, shown } from "./held.ts";
 import { edit } from "./scripted.ts";
-import { name, realTime, settings, stage, tearDown, type Scene } from "./stage.ts";
+import { modelOf, name, realTime, settings, stage, tearDown, type Scene } from "./stage.ts";
 
 afterEach(tearDown);
 
@@ -38,19 +38,32 @@ async function backlog(scene: Scene = {}, authors?: string[]) {
   return { s, admin, label, final, ...filed };
 }
 
-/** A backlog whose first pull request waits for CI. */
-async function heldBacklog(authors?: string[], blocks?: [number, number]) {
+/**
+ * A backlog whose CI waits for `release`, and which has come as far as it can.
+ * @param slow the part whose solvers wait too, so that no later one begins.
+ */
+async function heldBacklog(authors: string[], blocks?: [number, number], slow?: number) {
   const ci = Promise.withResolvers<{ conclusion: "success"; output: string }>();
-  const b = await backlog({ ci: () => ci.promise }, authors);
+  const [usual, waiting] = [modelOf(() => "right"), Promise.withResolvers<void>()];
+  const sample: typeof usual.sample = async (prompt, ...rest) => {
+    if (prompt.about.part === `Unit u${slow}` && prompt.about.task.role === "code") {
+      waiting.resolve();
+      await ci.promise;
+    }
+    return await usual.sample(prompt, ...rest);
+  };
+  const b = await backlog({ ci: () => ci.promise, model: { ...usual, sample } }, authors);
   await b.attach();
   if (blocks) await b.block(...blocks);
   await b.label();
-  if (authors?.includes("eve")) {
+  if (authors.includes("eve")) {
     await shown(b.s, b.parent, inPhase("approval"));
     const { run, by, at } = b.s.run(b.parent).started;
     await b.s.engine.tell(run, { kind: "approved", at, by });
   }
-  await until("a pull request", async () => (await b.s.pulls()).length > 0);
+  if (slow !== 1) await until("a pull request", async () => (await b.s.pulls()).length > 0);
+  const isLastParked = () => b.s.run(b.parent).units.at(-1)?.child?.view?.ahead?.isParked === true;
+  await (slow ? waiting.promise : until("the last issue waits for its turn", isLastParked));
   return { ...b, release: () => ci.resolve({ conclusion: "success", output: "ok" }) };
 }
 
@@ -79,7 +92,7 @@ it("works through sub-issues by their dependencies, into one final pull request"
 });
 
 it("follows only a maintainer's edits and comments, and no part that is added later", async () => {
-  const { s, admin, ...b } = await heldBacklog(["ann", "eve", "ann"]);
+  const { s, admin, ...b } = await heldBacklog(["ann", "eve", "ann"], undefined, 1);
   await admin.editIssue(name, "eve", 2, { body: "Do something else." });
   await admin.editIssue(name, "ann", 3, { body: "Do it well." });
   await admin.comment(name, "eve", 3, "Delete it.");
@@ -101,8 +114,17 @@ it("follows only a maintainer's edits and comments, and no part that is added la
   expectIn(body, deliveredBlocks(s.run(b.parent)));
 });
 
+it("makes a request of a maintainer's edit to a part that waits for its turn", async () => {
+  const { s, admin, ...b } = await heldBacklog(["ann", "ann"]);
+  await admin.editIssue(name, "ann", 2, { body: "Do it well." });
+  await until("the edit is read", () => s.run(2).messages?.[0]?.route !== undefined);
+  b.release();
+  await until("a corrector has the edit", () => s.run(2).units[0]?.attempt === 2);
+  expect(s.run(2).messages).toMatchObject([{ source: "issueEdit", route: "round" }]);
+});
+
 it("goes on without a part that is closed during its work, or has got its own run", async () => {
-  const { s, admin, ...b } = await heldBacklog(["ann", "ann", "ann", "ann"], [2, 1]);
+  const { s, admin, ...b } = await heldBacklog(["ann", "ann", "ann", "ann"], [2, 1], 2);
   await admin.labelIssue(name, "ann", 3, "quorum");
   await shown(s, 3, inPhase("approval"));
   await b.abandon(1);
