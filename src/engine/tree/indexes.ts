@@ -113,10 +113,29 @@ export function openIndexes(
 /** All code that one prompt is made from; reading it takes a second, or ten where it is hostile. */
 const promptCharsMax = 4_000_000;
 
+/** Parses each text once, and no more than `charsMax` characters in total. */
+function openLimitedParser(parse: Syntax["skim"], charsMax: number) {
+  const read = new Map<string, Map<Language, Skim | null>>();
+  let left = charsMax;
+  const known = (language: Language, text: string) => read.get(text)?.get(language);
+  const fits = (text: string): boolean => text.length <= left;
+
+  function skim(language: Language, text: string): Skim | null {
+    const found = known(language, text);
+    if (found !== undefined || !fits(text)) return found ?? null;
+    const fresh = parse(language, text);
+    left -= text.length + (fresh === null ? charsGivenUp : 0);
+    read.set(text, (read.get(text) ?? new Map<Language, Skim | null>()).set(language, fresh));
+    return fresh;
+  }
+  return { known, fits, skim };
+}
+
 /**
- * Calls `make`, which must be pure, with a caching parser. Whenever it is time to yield, the result
- * is discarded and `make` is called again afterwards. Texts beyond `charsMax` characters in total
- * count as unparsable.
+ * Calls `make`, which must be pure, with a caching parser. Once it is time to yield, its further
+ * texts are only noted. They are parsed between pauses, and `make` is called again. In a large tree,
+ * `make` itself takes longer than a slice, so it must not be called again for each text. Texts
+ * beyond `charsMax` characters in total count as unparsable.
  */
 export async function parseInSlices<Made>(
   syntax: Syntax,
@@ -124,26 +143,32 @@ export async function parseInSlices<Made>(
   make: (syntax: Syntax) => Made,
   charsMax = promptCharsMax,
 ): Promise<Made> {
-  const read = new Map<string, Map<Language, Skim | null>>();
-  let left = charsMax;
+  // `make` may not need a noted text after all, so those have a limit of their own. The result
+  // would otherwise depend on when the pauses came.
+  const ahead = openLimitedParser((language, text) => syntax.skim(language, text), charsMax);
+  const needed = openLimitedParser((language, text) => {
+    const found = ahead.known(language, text);
+    return found === undefined ? syntax.skim(language, text) : found;
+  }, charsMax);
   for (;;) {
-    let begun = false;
-    let stopped = false;
+    const noted: (readonly [Language, string])[] = [];
+    let hasParsed = false;
     const skim = (language: Language, text: string): Skim | null => {
-      const known = read.get(text) ?? new Map<Language, Skim | null>();
-      const found = known.get(language);
-      if (found !== undefined || stopped) return found ?? null;
-      stopped = begun && slices.due();
-      if (stopped) return null;
-      begun = true;
-      const fits = text.length <= left;
-      const fresh = fits ? syntax.skim(language, text) : null;
-      if (fits) left -= text.length + (fresh === null ? charsGivenUp : 0);
-      read.set(text, known.set(language, fresh));
-      return fresh;
+      const found = needed.known(language, text);
+      if (found !== undefined || !needed.fits(text)) return found ?? null;
+      const isNew = ahead.known(language, text) === undefined;
+      if (noted.length > 0 || (isNew && hasParsed && slices.due())) {
+        noted.push([language, text]);
+        return null;
+      }
+      hasParsed ||= isNew;
+      return needed.skim(language, text);
     };
     const made = make({ ...syntax, skim });
-    if (!stopped) return made;
-    await slices.pass();
+    if (noted.length === 0) return made;
+    for (const [language, text] of noted) {
+      if (slices.due()) await slices.pass();
+      ahead.skim(language, text);
+    }
   }
 }

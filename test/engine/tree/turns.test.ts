@@ -23,9 +23,27 @@ const named = (syntax: Syntax): readonly string[] =>
 it("makes the same, text by text, where others wait all the time", async () => {
   const { syntax, read } = counting();
   let passed = 0;
-  const busy = { due: () => true, pass: async (): Promise<void> => void (passed += 1) };
-  expect(await parseInSlices(syntax, busy, named)).toEqual(texts);
+  const counted = { due: () => true, pass: async (): Promise<void> => void (passed += 1) };
+  expect(await parseInSlices(syntax, counted, named)).toEqual(texts);
   expect([passed, read]).toEqual([3, texts.slice(0, 4)]);
+});
+
+const busy = { due: () => true, pass: () => Promise.resolve() };
+
+it("does not start again for each text", async () => {
+  let calls = 0;
+  await parseInSlices(counting().syntax, busy, (all) => [(calls += 1), named(all)]);
+  expect(calls).toBe(2);
+});
+
+it("does not count a text that was asked for only because of a pause", async () => {
+  const make = (all: Syntax) => [
+    all.skim("c", "one"),
+    all.skim("c", "two") ?? all.skim("c", "six"),
+    all.skim("c", "ten"),
+  ];
+  const made = await parseInSlices(counting().syntax, busy, make, 9);
+  expect(made.map((one) => one?.symbols[0]?.name)).toEqual(["one", "two", "ten"]);
 });
 
 it("tells languages apart", async () => {
