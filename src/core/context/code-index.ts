@@ -202,13 +202,13 @@ export const indexOf = <P extends string>(
 /** Files that may define a name; equal hashes are possible, so look before believing. */
 export function filesDefining(index: RepositoryIndex, name: string): readonly Path[] {
   const hash = nameHash(name);
-  return index.files.flatMap((f) => (positionOf(hash, f.facts.defines) < 0 ? [] : [f.path]));
+  return index.files.filter((f) => positionOf(hash, f.facts.defines) >= 0).map((f) => f.path);
 }
 
 /** Files that may use a name in code, calls and types among it. */
 export function filesUsing(index: RepositoryIndex, name: string): readonly Path[] {
   const hash = nameHash(name);
-  return index.files.flatMap((f) => (positionOf(hash, f.facts.uses) < 0 ? [] : [f.path]));
+  return index.files.filter((f) => positionOf(hash, f.facts.uses) >= 0).map((f) => f.path);
 }
 
 // Ranking files for a query: BM25 over their words plus half of BM25 over their paths.

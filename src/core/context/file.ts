@@ -3,7 +3,7 @@
 import { folderOf } from "../../languages/modules.ts";
 import type { SymbolSpan } from "../../languages/syntax.ts";
 import { languageOf, supportAt, supportedLanguages } from "../../languages/table.ts";
-import { largestFitting } from "../kernel.ts";
+import { largestFitting, memoizeByText } from "../kernel.ts";
 import type { Skim, Syntax } from "../patch/syntax-port.ts";
 import { standsAlone } from "../text/sentences.ts";
 import { fileNameOf, textAt, type Path, type Tree } from "../tree.ts";
@@ -195,11 +195,11 @@ const entryFiles = new Set(
 );
 
 /** The word by which other files import a file; of `table/index.ts` it is `table`. */
-export function stemOf(path: string): string {
+export const stemOf = memoizeByText((path): string => {
   const parts = path.split("/");
   const name = (parts.at(-1) ?? "").replace(/(?<=.)\..*$/, "");
   return entryFiles.has(name) ? (parts.at(-2) ?? name) : name;
-}
+});
 
 const isInPackage = (path: Path): boolean => supportAt(path)?.navigation.folderIsPackage ?? false;
 

@@ -3,7 +3,7 @@
 import { isInFolder } from "../../languages/manifests.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import type { Path } from "../tree.ts";
-import { filesDefining, filesUsing, rankFiles } from "./code-index.ts";
+import { filesDefining, filesUsing, rankFiles, type RepositoryIndex } from "./code-index.ts";
 import { addCalled, type LocatedSymbol } from "./excerpts-for-solutions.ts";
 import {
   fileAt,
@@ -67,18 +67,13 @@ export function repositoryOverview(
   charsMax: number,
   { folder = "", hasShell = false, isForAuthor = false } = {},
 ): { readonly text: string; readonly paths: readonly Path[] } {
-  const [title = ""] = words.split("\n", 1);
-  const query = withoutFillerWords(`${title}\n${words}`);
-  const isNear = (path: string) =>
-    isInFolder(folder, path) && title.toLowerCase().includes(wordyFolder.exec(path)?.[0] ?? "");
-  const weight = (path: string) => (isNear(path) || words.includes(path) ? 1 : outsideWeight);
-  const scores = new Map(
-    rankFiles(sources.index, query).map(({ path, score }) => [path, score * weight(path)]),
-  );
-  const names = namesIn(words, sources);
+  const { query, names, best, testScores } = rankingOf(sources, words, folder);
   const readsAll = hasShell && isForAuthor;
   const spread = readsAll ? Math.min(outlinesMax, words.length / issueCharsPerOutline) : 0;
-  const ranked = likelyFiles(sources, words, { scores, names, weight }, Math.max(filesMax, spread));
+  const ranked = best.slice(0, Math.max(filesMax, spread)).flatMap(({ path, score }) => {
+    const file = fileAt(path, sources);
+    return file ? [{ file, score }] : [];
+  });
   const files = ranked.slice(0, filesMax);
   const symbols = likelySymbols(files, query, names, codeWordsIn(words));
   const ordered = [...new Set([...symbols, ...files].map(({ file }) => file))];
@@ -114,7 +109,7 @@ export function repositoryOverview(
     .slice(0, 4);
   const related = others.map(({ path }) => path).join(", ");
   view.note(related && `Possibly related: ${related}`);
-  const tests = likelyTests(sources, scores, symbols);
+  const tests = likelyTests(sources, testScores, symbols);
   for (const file of tests) view.note(testNames(file, query, charsMax * 0.035));
   if (readsAll) {
     for (const { file, symbol } of symbols)
@@ -129,6 +124,41 @@ export function repositoryOverview(
     }
   }
   return { text: [map, view.text()].filter(Boolean).join("\n"), paths };
+}
+
+/** What the words say about all files of a tree, before any is parsed. */
+interface Ranking {
+  readonly words: string;
+  readonly folder: string;
+  readonly query: string;
+  readonly names: Scores;
+  /** The likeliest source files. */
+  readonly best: readonly { readonly path: Path; readonly score: number }[];
+  /** Every test file, in the order of the tree. */
+  readonly testScores: ReadonlyMap<Path, number>;
+}
+
+/** Ranking reads every file's words, and the agents of an issue all ask for the same. */
+const latestRankings = new WeakMap<RepositoryIndex, Ranking>();
+
+function rankingOf(sources: Sources, words: string, folder: string): Ranking {
+  const latest = latestRankings.get(sources.index);
+  if (latest?.words === words && latest.folder === folder) return latest;
+  const [title = ""] = words.split("\n", 1);
+  const query = withoutFillerWords(`${title}\n${words}`);
+  const isNear = (path: string) =>
+    isInFolder(folder, path) && title.toLowerCase().includes(wordyFolder.exec(path)?.[0] ?? "");
+  const weight = (path: string) => (isNear(path) || words.includes(path) ? 1 : outsideWeight);
+  const scores = new Map(
+    rankFiles(sources.index, query).map(({ path, score }) => [path, score * weight(path)]),
+  );
+  const names = namesIn(words, sources);
+  const best = likelyPaths(sources, words, { scores, names, weight });
+  const tests = [...sources.tree.keys()].filter((path) => tierOf(path, sources) === 1);
+  const testScores = new Map(tests.map((path) => [path, scores.get(path) ?? 0]));
+  const ranking = { words, folder, query, names, best, testScores };
+  latestRankings.set(sources.index, ranking);
+  return ranking;
 }
 
 /** Short outlines leave their room to long ones. */
@@ -241,7 +271,7 @@ interface Clues {
   readonly weight: (path: string) => number;
 }
 
-function likelyFiles(sources: Sources, words: string, clues: Clues, count: number): ScoredFile[] {
+function likelyPaths(sources: Sources, words: string, clues: Clues): Ranking["best"] {
   const { scores, names } = clues;
   const all = [...sources.tree.keys()].filter((path) => !sources.isTest(path));
   const pools = [
@@ -266,11 +296,7 @@ function likelyFiles(sources: Sources, words: string, clues: Clues, count: numbe
     })
     .filter(({ path }) => typeof sources.tree.get(path)?.content === "string")
     .sort((a, b) => b.score - a.score)
-    .slice(0, count)
-    .flatMap(({ path, score }) => {
-      const file = fileAt(path, sources);
-      return file ? [{ file, score }] : [];
-    });
+    .slice(0, Math.max(filesMax, outlinesMax));
 }
 
 interface LikelySymbol extends LocatedSymbol {
@@ -359,10 +385,10 @@ function namedDocuments(sources: Sources, words: string): readonly SourceFile[] 
 
 function likelyTests(
   sources: Sources,
-  scores: Scores,
+  scores: Ranking["testScores"],
   symbols: readonly LocatedSymbol[],
 ): SourceFile[] {
-  const tests = [...sources.tree.keys()].filter((path) => tierOf(path, sources) === 1);
+  const tests = [...scores.keys()];
   const top = tests.reduce((most, path) => Math.max(most, scores.get(path) ?? 0), 1e-9);
   const subjects = symbols.slice(0, 3).map(({ file, symbol }) => ({
     stem: stemOf(file.path),

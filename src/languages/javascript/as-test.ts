@@ -2,7 +2,7 @@
 // mocks and aliases. Only its text decides that, so it runs the same way on every version.
 import { packageText } from "../../core/package-files.ts";
 import { fillTemplate } from "../../core/text/templates.ts";
-import type { Tree } from "../../core/tree.ts";
+import { selectPaths, type Tree } from "../../core/tree.ts";
 
 const template = packageText("src/languages/javascript/templates/script-test.js");
 const testFile = template.replaceAll("// {{", "{{");
@@ -32,6 +32,8 @@ const mockCall = /^(?:jest|vi)\.mock\(.*(?:\n+[ \t)\]}].*)*/gmu;
 export const foldersAbove = (path: string): readonly string[] =>
   [...path.matchAll(/^|(?<=\/)/gu)].map(({ index }) => path.slice(0, index)).toReversed();
 
+const settingsFilesIn = selectPaths((path) => /package\.json$|\.config\.\w+$/u.test(path));
+
 /** Where the runner starts for a file: at its nearest settings, or a script that calls it. */
 function homeOf(name: string, path: string, tree: Tree) {
   const named = name === "jest" ? name : "vite(?:st)?";
@@ -41,9 +43,9 @@ function homeOf(name: string, path: string, tree: Tree) {
     "mu",
   );
   for (const home of foldersAbove(path)) {
-    const text = [...tree]
-      .filter(([one]) => one.startsWith(home) && isSettings.test(one.slice(home.length)))
-      .map(([one, { content }]) => `${one.slice(home.length)}\n${String(content)}`)
+    const text = settingsFilesIn(tree)
+      .filter((one) => one.startsWith(home) && isSettings.test(one.slice(home.length)))
+      .map((one) => `${one.slice(home.length)}\n${String(tree.get(one)?.content)}`)
       .join("\n");
     if (isUsed.test(text)) return { home, text };
   }
