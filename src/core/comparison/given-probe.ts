@@ -49,11 +49,15 @@ export function harnessOfProbe(
   const code = maskStrings(script);
   const ending = supportOf(extension) ? extension : forms.find(([form]) => form.test(code))?.[1];
   if (ending === undefined) return harnessFor(tree, changed) ?? shellHarness;
-  const others = [...tree.keys()].filter((path) => !isTestPath(path, tree));
-  const own = [...changed, ...others].filter(
-    (one) => supportAt(one)?.harness === supportOf(ending),
+  const isOwn = (path: Path): boolean => supportAt(path)?.harness === supportOf(ending);
+  // This is lazy, because the first file of the language usually serves.
+  const others = tree.keys().filter((path) => !isTestPath(path, tree) && isOwn(path));
+  return (
+    harnessFor(tree, changed.filter(isOwn)) ??
+    harnessFor(tree, others) ??
+    harnessFor(tree, [`probe${ending}`]) ??
+    shellHarness
   );
-  return harnessFor(tree, [...own, `probe${ending}`]) ?? shellHarness;
 }
 
 /**

@@ -10,9 +10,10 @@ import { resolvePath, textAt, type Path, type Tree } from "../tree.ts";
 const prompts = openPrompts("src/core/comparison/harness.yaml");
 
 /** The harness of the first path whose language has one, or null. A path need not exist yet. */
-export function harnessFor(tree: Tree, paths: readonly string[]): Harness | null {
-  for (const path of paths.flatMap((text) => resolvePath(tree, text) ?? [])) {
-    const harness = supportAt(path)?.harness?.(path, tree);
+export function harnessFor(tree: Tree, paths: Iterable<string>): Harness | null {
+  for (const text of paths) {
+    const path = resolvePath(tree, text);
+    const harness = path && supportAt(path)?.harness?.(path, tree);
     if (harness) return harness;
   }
   return null;
