@@ -19,7 +19,7 @@ import { setImmediate as breathe } from "node:timers/promises";
 import type { HostUser } from "./provision.ts";
 
 const walkedAtOnce = 500;
-const pageBytes = 4096;
+export const pageBytes = 4096;
 
 /** Paths are bytes, because a name need not be valid UTF-8. */
 export async function walkFolder(top: string, visit: (path: Buffer) => void): Promise<void> {

@@ -23,6 +23,7 @@ import {
 } from "./provision.ts";
 import type { Stage } from "./staging-folder.ts";
 import { abortedOutcome } from "./supervise.ts";
+import { openTreeFolders } from "./tree-folders.ts";
 import { openWorkspaces, type Workspaces } from "./workspaces/workspaces.ts";
 
 /** Replacing a folder needs extended attributes on tmpfs, which Linux has since 6.6. */
@@ -42,6 +43,7 @@ export function openRunner(
   slots: ReturnType<typeof openSlots>,
 ): Pick<Workshop, "run"> & { workspaces: Workspaces; canOverlay: () => Promise<boolean> } {
   let overlays: Promise<boolean> | null = null;
+  const withTreeFolder = openTreeFolders(() => stage.newFolder(), slots.count);
 
   async function inSlot(
     job: SandboxJob,
@@ -58,9 +60,13 @@ export function openRunner(
       // The socket of the registry proxy belongs to the owner too.
       const outside = usesLayer || job.registries ? identities.owner : identities.outside(slot);
       const placement = { provision, outside, folder };
-      return typeof storage === "object" && "top" in storage
-        ? await runInKept(machine, job, { ...placement, storage })
-        : await runJob(machine, job, { ...placement, storage });
+      if (typeof storage === "object" && "top" in storage) {
+        return await runInKept(machine, job, { ...placement, storage });
+      }
+      // A job can change a file of an overlay only if it owns the file below.
+      return await withTreeFolder(job.project?.id, storage === "overlay" ? outside : null, (tree) =>
+        runJob(machine, job, { ...placement, storage }, tree),
+      );
     } catch (error) {
       const why = error instanceof Error ? error.message : "unknown";
       return unavailableOutcome(`The sandbox could not be prepared: ${why}.`);
@@ -124,6 +130,7 @@ export function openSlots(count: number) {
   }
 
   return {
+    count,
     /**
      * Resolves with the number of a free slot, from 0.
      * @param isExclusive waits until all slots are free, and keeps the others empty meanwhile.

@@ -1,6 +1,6 @@
 // Runs one job within its limits: writes its tree, builds its command, and reads its outcome.
 import { randomBytes } from "node:crypto";
-import { chmodSync, closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";
+import { chmodSync, closeSync, openSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
@@ -30,7 +30,8 @@ import {
 } from "./overlay-or-copy.ts";
 import type { HostUser, KeptFolders, Layer, Provision } from "./provision.ts";
 import { abortedOutcome, awaitNamespaceEnd, supervise, type ProcessEnd } from "./supervise.ts";
-import { ageFiles, writeTree } from "./write-tree.ts";
+import { fillFolder, type TreeFolder } from "./tree-folders.ts";
+import { explainUnwritten } from "./write-tree.ts";
 
 /** What all jobs of a sandbox share. */
 export interface SandboxMachine {
@@ -65,19 +66,16 @@ export async function runJob(
   machine: SandboxMachine,
   job: SandboxJob,
   placement: Placement,
+  tree: TreeFolder,
 ): Promise<SandboxOutcome> {
-  const { provision, storage, folder } = placement;
+  const { provision, storage } = placement;
   const refused = variableRefusalOf(job.env ?? {});
   if (refused !== null) return unavailableOutcome(refused);
-  const tree = join(folder, "tree");
-  mkdirSync(tree);
-  chmodSync(tree, 0o755);
-  const generated = typeof storage === "string" ? machine.generated : [];
-  const files = new Map([...generated, ...job.tree]);
-  const unwritten = await writeTree(files, tree);
-  if (unwritten !== null) return { kind: "unavailable", ...unwritten };
-  if (provision.snapshot) await ageFiles(files, tree, provision.snapshot.ages);
-  const mounted = await storageOf(tree, placement, machine.limits);
+  const hasGenerated = typeof storage === "string" && machine.generated.size > 0;
+  const files = hasGenerated ? new Map([...machine.generated, ...job.tree]) : job.tree;
+  const treeMb = await fillFolder(tree, files, provision.snapshot?.ages).catch(explainUnwritten);
+  if (typeof treeMb !== "number") return { kind: "unavailable", ...treeMb };
+  const mounted = await storageOf(tree.root, treeMb, placement, machine.limits);
   if (job.signal?.aborted) return abortedOutcome;
   if (machine.end.aborted) return unavailableOutcome("The sandbox is closed.");
   const git = provision.mounts.some(({ at }) => at === insideGit) ? [`${insideGit}/checkout`] : [];
@@ -125,6 +123,7 @@ export async function runInKept(
 
 async function storageOf(
   tree: string,
+  treeMb: number,
   placement: Placement,
   limits: JobLimits,
 ): Promise<JobStorage> {
@@ -133,14 +132,11 @@ async function storageOf(
   const space = { treeMb: limits.spaceMaxMb, homeMb: limits.spaceMaxMb / 2 };
   if (storage === "copy") {
     return copiedStorage(tree, layers, {
-      treeMb: space.treeMb + (await sizeMb([tree, ...layers.map((layer) => layer.tree)])),
+      treeMb: space.treeMb + treeMb + (await sizeMb(layers.map((layer) => layer.tree))),
       homeMb: space.homeMb + (await sizeMb(layers.map((layer) => layer.home))),
     });
   }
-  if (storage === "overlay") {
-    await changeOwner(tree, outside);
-    return overlayStorage(folder, layers, space);
-  }
+  if (storage === "overlay") return overlayStorage(folder, tree, layers, space);
   for (const written of [storage.tree, storage.home]) await changeOwner(written, outside);
   return persistentStorage(tree, storage);
 }

@@ -57,9 +57,15 @@ export const persistentStorage = (tree: string, into: Layer): JobStorage => ({
 /**
  * Keeps the job's changes in memory, above the layers. Bubblewrap's `--tmp-overlay` is not used: it
  * needs version 0.11, and its size cannot be limited.
- * @param folder the job's own, which holds its tree as `tree`.
+ * @param folder the job's own.
  */
-export function overlayStorage(folder: string, layers: readonly Layer[], space: Space): JobStorage {
+export function overlayStorage(
+  folder: string,
+  tree: string,
+  layers: readonly Layer[],
+  space: Space,
+): JobStorage {
+  symlinkSync(tree, join(folder, "tree"));
   const mount = (part: keyof Layer, top: readonly string[]): string => {
     const lower = [...top, ...linkLayers(folder, layers, part)].join(":");
     return mountOverlay(

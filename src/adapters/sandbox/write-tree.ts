@@ -32,9 +32,16 @@ export async function writeTree(tree: Tree, folder: string): Promise<WriteFailur
   }
 }
 
-/** The same for files that are checked out already. Throws if it cannot. */
-export async function writeFiles(files: Iterable<readonly [string, Entry]>, folder: string) {
-  const made = new Set<string>(["."]);
+/**
+ * The same for files that are checked out already. Throws if it cannot.
+ * @param existing the folders in it, if it is not empty. None of them may be a link.
+ */
+export async function writeFiles(
+  files: Iterable<readonly [string, Entry]>,
+  folder: string,
+  existing: Iterable<string> = [],
+) {
+  const made = new Set([".", ...existing]);
   const links = new Map<string, Entry["content"]>();
   let written = 0;
   for (const [path, { mode, content }] of files) {

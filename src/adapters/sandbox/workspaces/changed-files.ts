@@ -71,7 +71,7 @@ interface Rewrite {
 const busyMaxMs = 20;
 
 /** @returns a function to await in long loops, so that the event loop can do other work. */
-function startPacing(): () => Promise<void> | undefined {
+export function startPacing(): () => Promise<void> | undefined {
   let since = performance.now();
   return () => {
     if (performance.now() - since < busyMaxMs) return undefined;
