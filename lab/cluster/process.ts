@@ -52,7 +52,7 @@ export function startQuorum(folder: string, variables: Variables, core?: number)
     },
     /** Throws Refusal if the process has ended. */
     usage: () => ({
-      cpuMs: cpuIn(read("stat")).cpuMs,
+      ...cpuIn(read("stat")),
       peakBytes: 1024 * Number(/^VmHWM:\s*(\d+)/mu.exec(read("status"))?.[1]),
     }),
   };
