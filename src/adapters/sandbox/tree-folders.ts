@@ -1,5 +1,5 @@
-// The folders that hold the trees of jobs. A job can only read its folder, so the project's next job
-// takes it over, and only the files that differ are written again.
+// The folders that hold the trees of jobs. A job can only read its folder, so the project's next
+// job takes it over, and only the files that differ are written again.
 import { lchownSync, lutimesSync, rmdirSync, unlinkSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { checkOutFiles } from "../../core/checkout/files.ts";

@@ -133,9 +133,9 @@ function openLimitedParser(parse: Syntax["skim"], charsMax: number) {
 
 /**
  * Calls `make`, which must be pure, with a caching parser. Once it is time to yield, its further
- * texts are only noted. They are parsed between pauses, and `make` is called again. In a large tree,
- * `make` itself takes longer than a slice, so it must not be called again for each text. Texts
- * beyond `charsMax` characters in total count as unparsable.
+ * texts are only noted. They are parsed between pauses, and `make` is called again. In a large
+ * tree, `make` itself takes longer than a slice, so it must not be called again for each text.
+ * Texts beyond `charsMax` characters in total count as unparsable.
  */
 export async function parseInSlices<Made>(
   syntax: Syntax,
