@@ -44,6 +44,7 @@ const coreKinds: Readonly<
   decided: true,
   begunAhead: true,
   mergedForward: true,
+  earlierVotesEnded: true,
   turnCame: true,
   approved: true,
   rejected: true,

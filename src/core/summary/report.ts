@@ -6,7 +6,7 @@ import { fitLines, flat, sentence } from "../report/markdown.ts";
 import { onGitHub, type Medium } from "../report/medium.ts";
 import { many } from "../report/numbers.ts";
 import type { Run } from "../run/state.ts";
-import { winnerOf } from "../run/unit/state.ts";
+import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
 import { issueSummaries } from "../../features/backlog/report.ts";
 import { descriptionText } from "../editor/report.ts";
@@ -54,10 +54,15 @@ export function openingOf(run: Run, i: number | undefined, medium: Medium): stri
   return listSummaries(summariesOf(run, i).map((text) => show(text, charsMax))).join("");
 }
 
-/** What agents have stated about unit `i`, or about all units and child runs. */
-export function limitationsIn(run: Run, i?: number): readonly string[] {
+/**
+ * What agents have stated about unit `i`, or about all units and finished child runs.
+ * @param unfinished the child runs that count besides.
+ */
+export function limitationsIn(run: Run, i?: number, unfinished: readonly number[] = []): readonly string[] {
   const holding = new Set<string>();
-  for (const state of run.units.filter(({ omission }, j) => j === (i ?? j) && !omission)) {
+  const counts = ({ phase, omission }: UnitState, j: number): boolean =>
+    j === (i ?? j) && !omission && (phase.kind !== "child" || unfinished.includes(j));
+  for (const state of run.units.filter(counts)) {
     const won = winnerOf(state);
     for (const text of won?.lifted ?? state.child?.view?.result?.lifted ?? []) holding.delete(text);
     for (const text of won?.limitations ?? state.child?.view?.limitations ?? []) holding.add(text);

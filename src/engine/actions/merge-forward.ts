@@ -9,6 +9,7 @@ import type { Edit } from "../../core/patch/edit.ts";
 import type { Run } from "../../core/run/state.ts";
 import { electionPhaseOf } from "../../core/run/unit/state.ts";
 import { stackAfterPart } from "../../features/backlog/run/line.ts";
+import { partOf } from "../../features/backlog/run/parts.ts";
 import type { ActionContext, Performer, Runs } from "./context.ts";
 import { endJobsOfPatch } from "./election.ts";
 
@@ -24,9 +25,7 @@ export const mergeForward: Performer<"mergeForward"> = async (action, context) =
 /** Null while the work before it has no patch, as during its correction. */
 function newestBefore(unit: number, { run, runs }: ActionContext): Stack | null {
   const parent = run.ahead && run.started.parent && runs.read(run.started.parent.run);
-  if (!parent) return newestIn(run, unit, runs);
-  const own = parent.units.findIndex(({ child }) => child?.issue === run.started.issue.number);
-  return newestIn(parent, own, runs);
+  return parent ? newestIn(parent, partOf(parent, run), runs) : newestIn(run, unit, runs);
 }
 
 function newestIn(run: Run, i: number, runs: Runs): Stack | null {

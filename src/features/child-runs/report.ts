@@ -143,18 +143,19 @@ export function childView(run: Run): ChildView {
   const interrupted = allInterrupted(spend);
   const shortfall = shortfallOf(run);
   // The next issue of a backlog may be examined before this one is done.
-  const isDecided =
-    state === "done" || (!!run.started.parent?.isBacklog && only?.kind === "elected");
+  const isElected = !!run.started.parent?.isBacklog && only?.kind === "elected";
+  const isDecided = state === "done" || isElected;
   const decisions = isDecided ? listedDecisions(run) : [];
   const surprises = state === "done" ? surprisesIn(run) : [];
-  const limitations = state === "done" ? limitationsIn(run) : [];
+  const limitations = isDecided ? limitationsIn(run) : [];
   const doubts = state === "done" ? gatheredDoubts(run) : [];
   const withheld = state === "done" ? withheldIn(run) : [];
   return {
     standing: standings[state],
     because: flat(doing, 300),
     ...(phase.kind === "stopped" && phase.isWithParent && { isStoppedWithParent: true }),
-    ...(awaitsTurn(run) && { ahead: { isParked: isRunParked(run) } }),
+    ...(awaitsTurn(run) && { ahead: { isParked: isRunParked(run), knowsWinners: !!run.ahead?.knowsWinners } }),
+    ...(isElected && { isElected }),
     ...(run.units.some(({ rebriefed }) => rebriefed) && { isRebriefed: true }),
     ...(budget && { budget }),
     merged,

@@ -65,7 +65,9 @@ export function voterAssignment(
   const [work, revision] = [examinedWorkOf(context), activeRevisionOf(context.run, context.index)];
   const open = (session: ReviewSession, sections: readonly Section[]) =>
     openReview(task, session, sections, context);
-  if (!revision) return openVoter(task, work, { open });
+  // An issue that has begun ahead was examined before the decisions of earlier ones were known.
+  const checksAgain = !!context.run.ahead && !!context.earlier?.some(({ points }) => points[0]);
+  if (!revision) return openVoter(task, work, { open, checksAgain });
   const { onlyChecks = false } = task;
   const patch = onlyChecks ? withoutApprovedFacts(task.patch, revision) : task.patch;
   return openVoter({ ...task, patch }, work, {

@@ -13,6 +13,7 @@ import type { Prober } from "../../../engine/agents/examining/probe-tool.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { allEnded } from "../../../engine/verification/sandbox.ts";
 import { limitationsIn } from "../../../core/summary/report.ts";
+import { partOf } from "../run/parts.ts";
 
 /** The prompt must not grow with the backlog. */
 const limitsMax = 20;
@@ -24,7 +25,8 @@ export async function readBacklogSoFar({ run, runs, trees }: ActionContext) {
   if (!top?.started.backlog || (top.merged === 0 && !run.ahead)) return {};
   const base =
     top.baseTests.withoutCode === undefined ? await trees.at(run, top.started.base.head) : null;
-  return { backlog: { base, limits: limitationsIn(top).slice(-limitsMax) } };
+  const builtOn = top.units[partOf(top, run)]?.ahead?.units;
+  return { backlog: { base, limits: limitationsIn(top, undefined, builtOn).slice(-limitsMax) } };
 }
 
 /** Marks the surprises that no caller of the base branch can meet. */

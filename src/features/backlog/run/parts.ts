@@ -31,6 +31,10 @@ export const listedPart = ({ started, plan }: Run, i: number): BacklogIssue | un
 export const issueOfPart = (run: Run, i: number): IssueSnapshot | undefined =>
   run.units[i]?.child?.text ?? listedPart(run, i)?.issue;
 
+/** The index of the part that a child run of this backlog works on; -1 for none. */
+export const partOf = ({ units }: Run, { started }: Pick<Run, "started">): number =>
+  units.findIndex(({ child }) => child?.issue === started.issue.number);
+
 /** Whether a child run waits for a person, for a cause that the next issue would not share. */
 export const isHaltedView = (view: ChildView | null | undefined): boolean =>
   view?.standing === "waiting" &&
@@ -66,10 +70,18 @@ export function isStranded(run: Run, i: number): boolean {
   return awaitedBy(run, i).every((j) => !needs.includes(j) && !isAtWork(run, j));
 }
 
-/** Whether the turn of a part has come, and its child run does not know that yet. */
+/** Whether no part that part `i` builds on is at work on its election. */
+export const haveEarlierVotesEnded = (run: Run, i: number): boolean =>
+  awaitedBy(run, i).every((j) => {
+    const { phase, child } = run.units[j] ?? {};
+    return phase?.kind !== "child" || child?.view?.standing !== "working" || child.view.isElected;
+  });
+
+/** Whether the child run of a part has yet to hear that it may go on. */
 export function isTurnUntold(run: Run, i: number): boolean {
   const { child, omission } = run.units[i] ?? {};
-  return child?.view?.ahead !== undefined && !omission && !isAhead(run, i);
+  const ahead = omission ? undefined : child?.view?.ahead;
+  return !!ahead && (!isAhead(run, i) || (!ahead.knowsWinners && haveEarlierVotesEnded(run, i)));
 }
 
 /** So many halts probably have a common cause, which further issues would only pay for. */

@@ -69,7 +69,9 @@ export interface ChildView {
   readonly because: string;
   readonly isStoppedWithParent?: true;
   /** Present until it has heard that its turn has come. A parked one can do nothing before. */
-  readonly ahead?: { readonly isParked: boolean };
+  readonly ahead?: { readonly isParked: boolean; readonly knowsWinners: boolean };
+  /** An issue of a backlog has its winner, and with it its decisions and limits. */
+  readonly isElected?: true;
   /** One of its units was given up, and got a new brief. */
   readonly isRebriefed?: true;
   /** The limit that blocks it or a part of it. */
