@@ -11,6 +11,10 @@ import { receiptsDue } from "../../core/review-comments/run/remarks.ts";
 import type { LeaveOut } from "./context.ts";
 
 export const optionalSteps: { readonly [K in ActionKind]?: LeaveOut<K> } = {
+  mergeForward: ({ unit, attempt, samples }, { now }) => [
+    { kind: "mergedForward", at: now(), unit, attempt, samples },
+  ],
+
   edit: ({ unit, attempt, onto }, { now }, because) => {
     const series = { onto, digest: "", commits: [], because, isBug: true } as const;
     return [{ kind: "commitsOrdered", at: now(), unit, attempt, series }];

@@ -4,6 +4,7 @@ import { messageOf } from "../../../lab/simulate/messages.ts";
 import { assert, ok } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { minute } from "../../engine/stage.ts";
+import { treeOf } from "../patch/trees.ts";
 import { issues, lineOfIssues, withEdits, type Turn } from "./line.ts";
 
 type Line = ReturnType<typeof lineOfIssues>;
@@ -75,4 +76,37 @@ it("reads a comment on an issue that waits", async () => {
   expect(one.status()).toContain(`goes on when #${one.a} is merged`);
   await one.tell(messageOf(waiting, "Why this word?", one.time.now()), waiting.started.run);
   expect(replies).toBe(1);
+});
+
+it("corrects a finished issue at once, while the one on top of it is still examined", async () => {
+  let hasPushed = false;
+  const one: Line = lineOfIssues({
+    plan: issues(2),
+    minutesOf: ({ of, task }) => (task.role !== "examine" ? 0 : of === "u1" ? 5 : 120),
+    repository: (inner) => ({
+      ...inner,
+      merge(...request) {
+        const { name, head } = one.run().branch;
+        if (!hasPushed && head) {
+          const tree = treeOf({ "test/old.txt": "right", "u1/s1.txt": "by hand" });
+          const commit = one.github.commit(tree, [head], "person");
+          hasPushed = one.github.move(name, head, commit, one.time.now(), "person");
+        }
+        return inner.merge(...request);
+      },
+    }),
+  });
+  await one.play(30 * minute);
+  expect(hasPushed).toBe(true);
+  expect(one.turnsOf("u1", "examine").filter(isCorrector)).not.toEqual([]);
+});
+
+it("goes on without newer code after a bug in merging it forward", async () => {
+  const one = lineOfIssues({
+    plan: issues(2),
+    around: (_run, { kind }, work) =>
+      kind === "mergeForward" ? Promise.reject(new TypeError("planted")) : work(),
+  });
+  await one.play();
+  expect(one.violations()).toEqual([]);
 });

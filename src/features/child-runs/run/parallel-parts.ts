@@ -1,6 +1,7 @@
 // The transitions of a unit that a child run implements, which counts as elected once the child is
 // done, and the rules for which parts may work at the same time.
 import { stackOf } from "../../../core/assembly-line/stack.ts";
+import { awaitedBy } from "../../../core/assembly-line/waiting.ts";
 import { isChild, ownsPath, pathsOf, type Plan, type Unit } from "../../../core/brief/brief.ts";
 import {
   ancestorsOf,
@@ -111,7 +112,9 @@ const widthOf = ({ started }: Run): number =>
 export function partsAhead(run: Run, i: number): readonly number[] {
   if (run.started.backlog) {
     if (stackOf(run, i)) return [];
-    return partsAtWork(run).filter((j) => j !== i && (j < i || run.units[j]?.child));
+    // Those that are built on this issue wait for it, also when it has to be corrected.
+    const others = partsAtWork(run).filter((j) => j !== i && !awaitedBy(run, j).includes(i));
+    return others.filter((j) => j < i || run.units[j]?.child);
   }
   const ahead = run.active.filter((j) => {
     const [planned, state] = [run.plan.units[j], run.units[j]];
