@@ -1,5 +1,4 @@
 // The assembly line: agents and people who disturb work that others are built on, and its checks.
-import { underWayMax } from "../../src/core/assembly-line/begin.ts";
 import { awaitedBy } from "../../src/core/assembly-line/waiting.ts";
 import { memoizeWeakly, ok } from "../../src/core/kernel.ts";
 import { keyOf } from "../../src/core/run/action.ts";
@@ -16,6 +15,7 @@ import { random, type Random } from "./random.ts";
 import type { Schedule } from "./schedule.ts";
 
 const [second, minute] = [1000, 60_000];
+const underWayMax = 4;
 
 /** The worlds with a backlog, and half as many with an ordinary plan. */
 const hasBusyLine = (seed: number): boolean => hasBacklog(seed) || seed % 16 === 11;
