@@ -11,9 +11,7 @@ import { receiptsDue } from "../../core/review-comments/run/remarks.ts";
 import type { LeaveOut } from "./context.ts";
 
 export const optionalSteps: { readonly [K in ActionKind]?: LeaveOut<K> } = {
-  mergeForward: ({ unit, attempt, samples }, { now }) => [
-    { kind: "mergedForward", at: now(), unit, attempt, samples },
-  ],
+  mergeForward: (action, { now }) => [{ ...action, kind: "mergedForward", at: now() }],
 
   edit: ({ unit, attempt, onto }, { now }, because) => {
     const series = { onto, digest: "", commits: [], because, isBug: true } as const;

@@ -29,6 +29,7 @@ import { withoutMachineFaults } from "./machine-faults.ts";
 import {
   baseProject,
   isAlone,
+  isPart,
   noSandboxError,
   withoutInstall,
   type RunSandbox,
@@ -37,13 +38,12 @@ import {
 } from "./sandbox.ts";
 import type { ScriptCheck } from "./test-script.ts";
 
-const isPart = (scope: TestScope): boolean => scope === "part" || scope === "part alone";
-
 interface JobUse {
   /** The id of the repository that the job belongs to. */
   readonly owner: number | null;
   readonly scope: TestScope;
   readonly isCommand?: boolean;
+  /** Called for each start of the job. It counts those of the whole suite. */
   readonly tested: () => void;
   readonly metLimit: (limitMs: number) => void;
 }
@@ -104,7 +104,7 @@ export function openRunSandboxes(
     let isOwn = false;
     const outcome = outcomes.once(job, { time, isBase, isCommand, owner }, () => {
       isOwn = true;
-      if (!isPart(use.scope)) use.tested();
+      use.tested();
       return start(sandbox, mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
     });
     return outcome.catch((error: unknown) => {
@@ -119,7 +119,10 @@ export function openRunSandboxes(
     const { job, base, byExitCode, limitMs: usualMs } = suite;
     return runOnce(job, time, use, async (box, first) => {
       const [key, timing] = [`${use.owner} ${job.command}`, nextTiming];
-      const again = (limitMs: number) => runJob(box, { ...job, limitMs, isExclusive: true });
+      const again = (limitMs: number) => {
+        use.tested();
+        return runJob(box, { ...job, limitMs, isExclusive: true });
+      };
       const baseAgain = async (limitMs: number) => {
         const alone = { ...base, limitMs, isExclusive: true };
         const outcome = await runOnce(alone, timing, { ...use, scope: "part" });
@@ -145,10 +148,16 @@ export function openRunSandboxes(
 
   return (run, tested, signal, metLimit = () => {}) => {
     const owner = run.started.repository?.id ?? null;
-    const of = (scope: TestScope): JobUse => ({ owner, scope, tested, metLimit });
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
     const test = run.baseTests.findings?.test;
+    // Where a sample stands in for the suite, no job runs all of it.
+    const of = (scope: TestScope, isWhole = !isPart(scope) && !test?.part): JobUse => ({
+      owner,
+      scope,
+      tested: isWhole ? tested : () => {},
+      metLimit,
+    });
     // Conformance tests can take many times as long as the suite that the run began with.
     const testMs = suiteLimitMs(limits, test, Boolean(run.features.wholeProgram));
     const commandMs = commandLimitMs(limits);
@@ -158,6 +167,15 @@ export function openRunSandboxes(
       signal,
       ...(projectOf && { project: await projectOf(run, tree) }),
     });
+    const testJob = async (text: string, tree: Tree, scope: TestScope): Promise<SandboxJob> => ({
+      ...(await shared(withoutSetAside(isPart(scope) ? tree : withSampledSuite(tree, run), test))),
+      command: text,
+      printsReport: true,
+      limitMs: test?.time?.limitMs ?? testMs,
+      // If the suite is too long, no run of the whole follows to show a broken build.
+      ...(scope === "part" && !test?.part && { buildsOnDemand: true }),
+      ...(isAlone(scope) && { isExclusive: true }),
+    });
     const application = applicationOf(run);
     const probe: SceneSite["run"] = (job, time) =>
       runOnce({ ...job, signal }, time, { ...of("part"), isCommand: true });
@@ -166,15 +184,7 @@ export function openRunSandboxes(
       async tests(tree, time, scope = "change", base, stop) {
         if (command === null) throw noSandboxError();
         const jobOn = async (one: Tree) => ({
-          ...(await shared(
-            withoutSetAside(isPart(scope) ? one : withSampledSuite(one, run), test),
-          )),
-          command,
-          printsReport: true,
-          limitMs: test?.time?.limitMs ?? testMs,
-          // If the suite is too long, no run of the whole follows to show a broken build.
-          ...(scope === "part" && !test?.part && { buildsOnDemand: true }),
-          ...(isAlone(scope) && { isExclusive: true }),
+          ...(await testJob(command, one, scope)),
           ...(stop && { signal: signal ? AbortSignal.any([signal, stop]) : stop }),
         });
         const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
@@ -183,6 +193,11 @@ export function openRunSandboxes(
         const outcome = await (suite ? runFairly(suite, time, use) : runOnce(job, time, use));
         if (suite && scope === "change" && time === 1) await outcomes.passOn(job, suite.base);
         return byExitCode ? { ...outcome, byExitCode } : outcome;
+      },
+      async knownTests(base) {
+        const outcome =
+          command === null ? null : outcomes.known(await testJob(command, base, "base"));
+        return outcome && test?.byExitCode ? { ...outcome, byExitCode: true } : outcome;
       },
       async command({ isUnbuilt, isScene, ...job }, time, isPatient) {
         if (isScene) {
@@ -210,14 +225,15 @@ export function openRunSandboxes(
           ...terms,
           printsReport: true,
         });
-        if (!base) return runOnce(await jobOn(tree), time, of("part"));
+        const use = of("part", command === test?.script?.whole?.command);
+        if (!base) return runOnce(await jobOn(tree), time, use);
         const suite = {
           job: await jobOn(tree),
           base: await jobOn(base),
           byExitCode: true,
           limitMs,
         };
-        return runFairly(suite, time, of("part"));
+        return runFairly(suite, time, use);
       },
       async shell(name, tree, text, start) {
         if (sandbox === null) throw noSandboxError();
@@ -237,7 +253,7 @@ export function openRunSandboxes(
       release: async (workspace) => sandbox?.release?.(workspace),
       async generate({ isBase, time = 1, ...job }) {
         const whole = { ...(await shared(job.tree)), ...job, workspace: { name: null } };
-        const use = { ...of(isBase ? "base" : "part"), tested: () => {} };
+        const use = of(isBase ? "base" : "part", false);
         return runOnce({ ...whole, limitMs: commandMs }, time, use);
       },
       prove: (job) => runOnce({ ...job, signal }, 1, of("part")),

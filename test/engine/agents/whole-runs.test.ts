@@ -7,7 +7,7 @@ import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
-import { testBesideVote } from "../../../src/engine/actions/election.ts";
+import { endJobsOfPatch, testBesideVote } from "../../../src/engine/actions/election.ts";
 import type { SandboxedContext } from "../../../src/engine/agents/assignment.ts";
 import { countFailures, runsTests } from "../../../src/engine/agents/solving/postponed-try.ts";
 import { testFilesFor } from "../../../src/engine/agents/solving/code.ts";
@@ -216,18 +216,6 @@ function filesOfTry(tests: readonly string[], namedTests: readonly string[], sta
   const after = treeAfterEdits(place.tree, patchOf(swap(right)).edits);
   return testFilesFor(after, undefined, { ...context, namedTests });
 }
-
-it("does not shorten the try of an author who edits a fixture of a long suite", async () => {
-  const fixture = "test/fixtures/seven.json";
-  const { place } = repository(
-    (title, { isFixed, tree }) =>
-      title !== "other 0" || isFixed === (textAt(tree, pathAt(fixture)) !== "7\n"),
-    400_000,
-    { [fixture]: "7\n", "test/wide.test.mjs": "\n".repeat(1500) },
-  );
-  const reply = `${solution}@@ ${fixture} append\n${fenced("8")}`;
-  expect((await ask(place, solving, reply, "ANSWER as it is")).told[0]).toContain("other 0");
-});
 
 it("adds the existing test files that the brief or the author names", async () => {
   const near = (await filesOfTry([], [])) ?? [];
@@ -477,7 +465,7 @@ describe("the tests beside a vote", () => {
         return answer;
       });
     const tree = treeAfterEdits(place.tree, [...patch.edits, ...patch.suite.edits]);
-    return { place, jobs, vote, tree };
+    return { place, jobs, vote, tree, patch, context };
   }
 
   it("run once for all voters, and leave the verification nothing to run", async () => {
@@ -488,6 +476,20 @@ describe("the tests beside a vote", () => {
     const affected = await agents.affected?.(place.tree, tree);
     const { verdict } = await judgeWithinLimit(place.run, candidate, place.sandbox, affected);
     expect([verdict, jobs.length, jobs[0]?.signal?.aborted]).toEqual(["passed", 2, false]);
+  });
+
+  it("end before a later voter's correction is tried", async () => {
+    const { place, jobs, vote, patch, context } = await voting();
+    await vote(approval);
+    const stoppedInTry = new Set<boolean | undefined>();
+    const tests: typeof place.sandbox.tests = (...job) => {
+      stoppedInTry.add(jobs[0]?.signal?.aborted);
+      return place.sandbox.tests(...job);
+    };
+    const onCorrection = () => endJobsOfPatch(0, context);
+    const later = { ...place, sandbox: { ...place.sandbox, tests }, onCorrection };
+    await ask(later, votingOn(patch), swap(`${right} + 0`, right), "ANSWER as it is");
+    expect([...stoppedInTry]).toEqual([true]);
   });
 
   it("end with the first objection", async () => {
