@@ -24,7 +24,13 @@ import { pushOnto } from "../engine/pushing.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { eventfulBacklog } from "../features/backlog/backlog.ts";
 import { inner, parted, twiceRed } from "../features/child-runs/parted.ts";
-import { chain, issues, lineOfIssues, lineOfUnits } from "../core/assembly-line/line.ts";
+import {
+  chain,
+  issues,
+  lineOfIssues,
+  lineOfUnits,
+  stuckMerges,
+} from "../core/assembly-line/line.ts";
 import { answerWith, describing, editing } from "../core/editor/editing.ts";
 import { referring } from "../features/linked-material/referring.ts";
 import { brokenLater, later, measuring } from "../features/measurements/measuring.ts";
@@ -509,6 +515,11 @@ export const stories: Readonly<Record<string, Story>> = {
   async "issue-on-a-line"() {
     const one = lineOfIssues({ plan: issues(2) });
     await one.play();
+    return { journal: one.journal, started: one.child(one.b)?.started ?? one.started };
+  },
+  async "issue-before-its-turn"() {
+    const one = lineOfIssues({ plan: issues(2), repository: stuckMerges });
+    await one.play(60 * minute);
     return { journal: one.journal, started: one.child(one.b)?.started ?? one.started };
   },
   "waits-for-blocker": waitsForBlocker,

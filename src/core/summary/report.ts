@@ -58,7 +58,11 @@ export function openingOf(run: Run, i: number | undefined, medium: Medium): stri
  * What agents have stated about unit `i`, or about all units and finished child runs.
  * @param unfinished the child runs that count besides.
  */
-export function limitationsIn(run: Run, i?: number, unfinished: readonly number[] = []): readonly string[] {
+export function limitationsIn(
+  run: Run,
+  i?: number,
+  unfinished: readonly number[] = [],
+): readonly string[] {
   const holding = new Set<string>();
   const counts = ({ phase, omission }: UnitState, j: number): boolean =>
     j === (i ?? j) && !omission && (phase.kind !== "child" || unfinished.includes(j));

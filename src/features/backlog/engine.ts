@@ -24,7 +24,13 @@ import { partName, type BacklogIssue } from "./model.ts";
 import type { Omission } from "./run/event.ts";
 import { nextOnLine } from "./run/line.ts";
 import { editsBaseTests, narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
-import { haveEarlierVotesEnded, isHaltedView, issueOfPart, listedPart, nextPart } from "./run/parts.ts";
+import {
+  haveEarlierVotesEnded,
+  isHaltedView,
+  issueOfPart,
+  listedPart,
+  nextPart,
+} from "./run/parts.ts";
 import { resultOfPart } from "./run/result.ts";
 
 /** People rarely mark what the order of their list implies. Without an answer, the marks decide. */

@@ -154,7 +154,9 @@ export function childView(run: Run): ChildView {
     standing: standings[state],
     because: flat(doing, 300),
     ...(phase.kind === "stopped" && phase.isWithParent && { isStoppedWithParent: true }),
-    ...(awaitsTurn(run) && { ahead: { isParked: isRunParked(run), knowsWinners: !!run.ahead?.knowsWinners } }),
+    ...(awaitsTurn(run) && {
+      ahead: { isParked: isRunParked(run), knowsWinners: !!run.ahead?.knowsWinners },
+    }),
     ...(isElected && { isElected }),
     ...(run.units.some(({ rebriefed }) => rebriefed) && { isRebriefed: true }),
     ...(budget && { budget }),

@@ -9,7 +9,15 @@ import { partsText } from "../../../src/features/child-runs/report.ts";
 import { minute } from "../../engine/stage.ts";
 import { inner } from "../../features/child-runs/parted.ts";
 import { planOf } from "../run/facts.ts";
-import { chain, issues, lineOfIssues, lineOfUnits, withEdits, type Turn } from "./line.ts";
+import {
+  chain,
+  issues,
+  lineOfIssues,
+  lineOfUnits,
+  stuckMerges,
+  withEdits,
+  type Turn,
+} from "./line.ts";
 
 const create = (path: string, text: string) => ({ kind: "create", path, text });
 const isFirstExaminer = ({ of, task }: Turn): boolean => of === "u1" && task.role === "examine";
@@ -124,13 +132,17 @@ describe("a backlog", () => {
     const one = lineOfIssues({
       plan: issues(3),
       minutesOf: (turn) => (isFirstExaminer(turn) ? 30 : 0),
+      repository: stuckMerges,
     });
     await one.play(20 * minute);
     expect(one.status()).toMatch(new RegExp(`#${one.a} .*: in progress \\(.*examining`, "u"));
+    expect(one.status()).toMatch(new RegExp(`#${one.b} .*waiting for the vote on the issue`, "u"));
+    expect(one.turnsOf("u2", "vote")).toEqual([]);
+    await one.play(60 * minute);
     expect(one.status()).toMatch(new RegExp(`#${one.b} .*: goes on when #${one.a} is`, "u"));
     expect(one.status()).toMatch(new RegExp(`#${one.c} .*: goes on when #${one.b} is`, "u"));
     expect([one.status(), ...partsText(one.run())].join()).not.toContain("needs you");
-    expect(one.github.pulls).toEqual([]);
+    expect(one.github.pulls).toHaveLength(1);
   });
 
   it("tells a solver of the unmerged issues in its code", async () => {

@@ -70,6 +70,12 @@ export const lineOfIssues = (play: LinePlay) => open(backlogStage, play);
 
 export const lineOfUnits = (play: LinePlay) => open(stage, play);
 
+/** GitHub never answers a merge, so all later work comes to wait for its turn. */
+export const stuckMerges: NonNullable<Play["repository"]> = (usual) => ({
+  ...usual,
+  merge: () => new Promise(() => {}),
+});
+
 /** The answer with other edits of its code. */
 export const withEdits = (answer: Answer, ...edits: readonly object[]): Answer =>
   answer.kind === "code" ? { ...answer, edits: JSON.parse(JSON.stringify(edits)) } : answer;

@@ -5,7 +5,7 @@ import { assert, ok } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { minute } from "../../engine/stage.ts";
 import { treeOf } from "../patch/trees.ts";
-import { issues, lineOfIssues, withEdits, type Turn } from "./line.ts";
+import { issues, lineOfIssues, stuckMerges, withEdits, type Turn } from "./line.ts";
 
 type Line = ReturnType<typeof lineOfIssues>;
 
@@ -61,7 +61,8 @@ it("reads a comment on an issue that waits", async () => {
   let replies = 0;
   const one = lineOfIssues({
     plan: issues(9),
-    minutesOf: (turn) => (isFirstExaminer(turn) ? 60 : 0),
+    minutesOf: () => 0,
+    repository: stuckMerges,
     agents: (usual) => ({
       ...usual,
       async interpret(_message, _place, call) {

@@ -2,6 +2,7 @@
 // another, which the maintainer answers at the end.
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { completeSample } from "../../../src/adapters/answer-book/model.ts";
 import type { LocalWork } from "../../../src/cli/local-run.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { scratch } from "../../adapters/sandbox/install/registry.ts";
@@ -43,8 +44,8 @@ function reply({ about: { task, part }, turns = [] }: Prompt): string {
     return `kind: change\nunit: Add ${part}\ndoes: It.\n${paths}\nmust: It exists.\nquote: Add it`;
   }
   if (task.role === "approval") return "demand: Add it => A:R1\napprove: A";
-  if (task.role === "vote") return "approve";
   if (turns.at(-1)?.feedback.includes("1.1 (guessed)")) return 'overrules: 1.1 "are E_PARSE"';
+  if (task.role === "vote") return "approve";
   if (turns.length > 0) return "ANSWER as it is";
   if (part === "parse")
     return task.role === "code" ? moduleOf(part, "BAD") : `${limits}\n${guesses}`;
@@ -80,6 +81,34 @@ it.skipIf(!isolates)(
     expect(run.units[1]?.child?.view?.surprises).toMatchObject([{ isWithinBacklog: true }]);
     expect(answered).toContain("ready to merge");
     expect(answered).not.toContain("existing test");
+  },
+  240_000,
+);
+
+it.skipIf(!isolates)(
+  `lets the voter notice a replaced guess that came too late for the examiner${needsBubblewrap}`,
+  async () => {
+    const folder = scratch();
+    const settings =
+      halves.configured[".github/quorum.yml"]?.replace("scripts: 0", "ballots: 1") ?? "";
+    halves.repository(join(folder, "repo"), {
+      ...halves.configured,
+      ".github/quorum.yml": settings,
+    });
+    halves.write(join(folder, "repo"), halves.installed);
+    const { promise: examined, resolve } = Promise.withResolvers<void>();
+    async function sample(prompt: Prompt) {
+      const { task, part } = prompt.about;
+      if (task.role === "examine" && part === "parse") await examined;
+      if (task.role === "examine" && part === "check") resolve();
+      return completeSample(prompt, reply(prompt));
+    }
+    const model = { sample, costMax: () => 0 };
+    const { screen } = await build(folder, { hasSetupAgent: true, model }, reply, {
+      readBacklog: async () => ({ issues, leftOut: [] }),
+    });
+    expect(screen).toContain("1. (#1) Lines count from 0.");
+    expect(screen).not.toContain("The code is BAD");
   },
   240_000,
 );
