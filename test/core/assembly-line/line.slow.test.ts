@@ -86,13 +86,19 @@ describe.each([
   });
 
   it("take it for a conflict if a file that they delete is corrected", async () => {
-    const split = [{ kind: "delete", path: "u1/s1.txt" }, create("u2/s1.txt", "right")];
-    const one = corrected((turn, usual) =>
-      turn.of === "u2" && !isCorrector(turn) ? withEdits(usual, ...split) : undefined,
-    );
+    const one = line({
+      plan: plan(2),
+      minutesOf: ({ of, task }) => (of === "u2" && task.role === "code" ? 5 : 1),
+      answer(turn, usual) {
+        const notes = create("notes.md", isFirstExaminer(turn) ? "corrected" : "faulty");
+        if (turn.of === "u1") return withEdits(usual, create("u1/s1.txt", "right"), notes);
+        const split = [{ kind: "delete", path: "notes.md" }, create("first-half.md", "faulty")];
+        return isCorrector(turn) ? usual : withEdits(usual, create("u2/s1.txt", "right"), ...split);
+      },
+    });
     await one.play();
     expect(one.turnsOf("u2", "examine").map(isCorrector)).toEqual([false, true]);
-    expect(one.files()).toMatchObject({ "u1/s1.txt": "reworded" });
+    expect(one.files()).toMatchObject({ "notes.md": "corrected" });
   });
 
   it("wait for the examiner's choice between different solutions", async () => {
