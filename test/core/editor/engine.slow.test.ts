@@ -6,6 +6,7 @@ import { unit } from "../../../lab/simulate/plans.ts";
 import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Event } from "../../../src/core/run/event.ts";
+import type { Agents } from "../../../src/engine/agents/agents.ts";
 import { minute, type Play } from "../../engine/stage.ts";
 import { planOf } from "../run/facts.ts";
 import { answerWith, editing, enlarged, files, filesByCommit, outage } from "./editing.ts";
@@ -66,12 +67,18 @@ it("orders the commits of a unit that waits for its turn, and does not ask again
 
 it("gives an issue of a backlog more money for its editor, if the parent has some", async () => {
   const listed = hub(0);
-  const plan = planOf({ ...unit("u1"), files }, unit("u2"), unit("u3"));
-  const [first] = fileParts(listed, 7, plan);
-  const one = editing([inOrder], { plan, terms: backlogOf(listed, 7) }, "edit", 10e6);
+  const plan = planOf(unit("u1"), unit("u2"), unit("u3"));
+  fileParts(listed, 7, plan);
+  const agents = (usual: Agents) => ({ ...enlarged(usual), ...usual });
+  const one = editing(
+    ["It is new."],
+    { plan, agents, terms: backlogOf(listed, 7) },
+    "describe",
+    8e6,
+  );
   one.github.issues.push(...listed.issues);
   await one.play(120 * minute);
-  expect(one.child(first?.number ?? 0)?.units[0]?.subjects).toHaveLength(3);
+  expect(one.prompts[0]?.about.unit?.title).toBe("Unit u1");
 });
 
 it("tells the editor once which commit fails", async () => {
