@@ -5,12 +5,13 @@ import type { Event } from "../../core/run/event.ts";
 import { budgetLimits } from "../../core/run/spend.ts";
 import { budgetOf, type Run } from "../../core/run/state.ts";
 import type { ActionContext, Performer } from "../../engine/actions/context.ts";
+import { writeGate } from "../../engine/actions/gate.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { completePartPoll, openPart, readPartMaterial, steerPart } from "../backlog/engine.ts";
 import { issueOfPart, listedPart } from "../backlog/run/parts.ts";
 import { withMissingWork } from "../../engine/actions/final-pull-request.ts";
 import { repairOf } from "../backlog/run/repair.ts";
-import { childClosing, childIssue, childView } from "./report.ts";
+import { childClosing, childIssue, childView, droppedGate } from "./report.ts";
 import { childBudget } from "./run/budget.ts";
 import type { ChildRun, ChildView } from "./run/event.ts";
 import { issuesBefore } from "./run/parallel-parts.ts";
@@ -93,14 +94,16 @@ export const tellChild: Performer<"tellChild"> = async (
 };
 
 /** The pull request may belong to an earlier attempt of the unit. */
-export const closeChild: Performer<"closeChild"> = async (
-  { unit, attempt, pull },
-  { run, github, now },
-) => {
+export const closeChild: Performer<"closeChild"> = async ({ unit, attempt, pull }, context) => {
+  const { run, github, now } = context;
   const dropped = run.units[unit]?.dropped.find((one) => one.pull === pull);
   if (dropped === undefined) return [];
+  const { state, head } = await github.pull(pull);
   // If a person merged or closed it, the comment would be wrong.
-  if ((await github.pull(pull)).state === "open") {
+  if (state === "open") {
+    // It can be reopened, so it must not keep a pass.
+    const address = { owner: run.started.run, name: run.plan.units[unit]?.id ?? "", head };
+    await writeGate(context, address, droppedGate);
     const { marker, body } = childClosing(run, unit, dropped);
     await github.comment(pull, marker, body);
     await github.close(pull);

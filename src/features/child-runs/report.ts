@@ -92,6 +92,13 @@ export function childClosing(run: Run, i: number, { attempt, because }: DroppedP
   return { marker, body };
 }
 
+export const droppedGate = {
+  status: "completed",
+  conclusion: "failure",
+  title: "This work was given up",
+  summary: "Quorum closed this pull request, and its comment there says why.",
+} as const;
+
 function fenceWithinLimit(text: string): string {
   const whole = fenced(text, shownMax[0]);
   return whole.length <= bodyMax ? whole : fenced(text, shownMax[1]);

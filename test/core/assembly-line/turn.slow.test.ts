@@ -99,6 +99,10 @@ it("corrects a finished issue at once, while the one on top of it is still exami
   await one.play(30 * minute);
   expect(hasPushed).toBe(true);
   expect(one.turnsOf("u1", "examine").filter(isCorrector)).not.toEqual([]);
+  // Anybody may reopen the pull request that was given up, so it must not keep its pass.
+  const [given] = one.github.pulls;
+  expect(given?.state).toBe("closed");
+  expect(one.github.gates.findLast(({ pull }) => pull === given?.number)?.passes).toBe(false);
 });
 
 it("goes on without newer code after a bug in merging it forward", async () => {
