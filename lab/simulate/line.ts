@@ -68,7 +68,7 @@ export function withBusyLine(
       const isFirstExaminer = task.role === "examine" && task.purpose === "compare";
       const noted = task.role === "code" ? below : isFirstExaminer ? own.slice(0, 1) : [];
       const notes = noted
-        .filter((folder) => chanceOf(folder).chance(0.25))
+        .filter((folder) => chanceOf(folder).chance(0.5))
         .map((folder) => `notes/${folder}.txt`)
         .filter((note) => answer.edits.every(({ path }) => path !== note));
       const edits = [...answer.edits, ...patchOf(notes, "right").edits].filter(
@@ -79,7 +79,7 @@ export function withBusyLine(
     async findNeeds(unit, { run }) {
       const issueAt = (i: number): number => run.plan.units[i]?.issue ?? 0;
       const overtaken = overtakenParts(run, unit).map(issueAt);
-      return ok(overtaken.filter((one) => chanceOf(`${issueAt(unit)}/${one}`).chance(0.3)));
+      return ok(overtaken.filter((one) => chanceOf(`${issueAt(unit)}/${one}`).chance(0.5)));
     },
   };
 }
@@ -91,7 +91,7 @@ interface Channels {
   command(run: Run, verb: "stop" | "retry"): void;
   drop(backlog: Run, issue: number): void;
   closed(issue: number): void;
-  crash?(): void;
+  crash(): void;
 }
 
 /** The unmerged units on which others are built. */
@@ -106,12 +106,12 @@ interface Around extends Pick<World, "seed" | "github"> {
   readonly time: Schedule;
 }
 
-/** A maintainer who stops, edits, drops or closes up to three issues that others are built on. */
+/** A maintainer who stops, edits, drops or closes up to four issues that others are built on. */
 export function disturbLine(around: Around, chance: Random, channels: Channels): void {
   const { seed, github, time } = around;
-  let [left, mayRemove] = [hasBacklog(seed) ? chance.between(1, 3) : 0, true];
+  let [left, mayRemove] = [hasBacklog(seed) ? chance.between(2, 4) : 0, true];
   function retryLater(issue: number): void {
-    time.at(time.now() + chance.between(minute, 15 * minute), () => {
+    time.at(time.now() + chance.between(minute, 30 * minute), () => {
       const [run] = channels.on(issue);
       if (run && isOver(run)) return;
       if (run?.phase.kind === "stopped" && !run.phase.closing) channels.command(run, "retry");
@@ -123,16 +123,16 @@ export function disturbLine(around: Around, chance: Random, channels: Channels):
     const [child] = issue ? channels.on(issue.number) : [];
     if (!issue?.part || !child || issue.part.isCalledOff) return;
     left -= 1;
-    const deed = chance.between(0, mayRemove ? 4 : 2);
+    const deed = chance.between(0, mayRemove ? 5 : 3);
     if (deed === 0) {
       issue.body += " Say it in one word, and end it without a full stop.";
       issue.part.editedAt = time.now();
-    } else if (deed <= 2) {
+    } else if (deed <= 3) {
       channels.command(child, "stop");
       retryLater(issue.number);
     } else {
       [mayRemove, issue.part.isCalledOff] = [false, true];
-      if (deed === 3) return channels.drop(backlog, issue.number);
+      if (deed === 4) return channels.drop(backlog, issue.number);
       issue.part.closedAt = time.now();
       channels.closed(issue.number);
     }
@@ -142,7 +142,7 @@ export function disturbLine(around: Around, chance: Random, channels: Channels):
     if (run && (isOver(run) || run.final.ready)) return;
     time.at(time.now() + chance.between(5 * second, minute), look);
     if (run?.phase.kind !== "units") return;
-    if (lineLengthIn(run) >= 3 && chance.chance(0.15)) channels.crash?.();
+    if (lineLengthIn(run) >= 3 && chance.chance(0.2)) channels.crash();
     const below = foundationsIn(run);
     const i = below[chance.between(0, Math.max(0, below.length - 1))];
     if (i !== undefined && left > 0 && chance.chance(0.4)) disturb(run, i);
@@ -193,7 +193,7 @@ function solvedTwice(events: readonly Event[]): readonly string[] {
     else if (event.kind === "decided" && event.of === "code" && event.outcome.kind !== "elected")
       ahead.delete(event.unit);
     else if (event.kind === "answered" && event.unit !== null && ahead.has(event.unit)) {
-      const [{ unit, sample }, election] = [event, `${run}/${event.attempt}`];
+      const [unit, sample, election] = [event.unit, event.sample, `${run}/${event.attempt}`];
       const first = ahead.get(unit);
       if (!first && sample.answer.kind === "code") ahead.set(unit, election);
       if (!first || first === election) continue;
@@ -269,7 +269,9 @@ export const lineSituations = {
   "newer code was merged forward": ({ journals }) =>
     journals.flat().filter((one) => one.kind === "mergedForward" && one.stack),
   "work conflicted with a correction": ({ journals }) =>
-    journals.flat().filter((one) => one.kind === "verified" && /notes\/.* exists/u.test(one.because)),
+    journals
+      .flat()
+      .filter((one) => one.kind === "verified" && /notes\/.* exists/u.test(one.because)),
   "an issue overtook the one that it was built on": stepsWhere(
     ({ event, before, after }) =>
       event.kind === "needsFound" &&
@@ -285,7 +287,8 @@ export const lineSituations = {
   "an issue was closed under another": stepsWhere(
     (step) => step.event.kind === "partOmitted" && endsFoundation(step),
   ),
-  "an issue was edited under another": ({ hub }) => hub.issues.filter(({ part }) => part?.editedAt),
+  "an issue was edited under another": ({ hub }) =>
+    hub.issues.flatMap(({ part }) => part?.editedAt ?? []),
   "a crash met three under way": ({ journals, crashedAt }) =>
     stepsOf(journals)
       .filter(({ before }) => lineLengthIn(before) >= 3)

@@ -59,8 +59,9 @@ const userOf = ({ id, login }: Person) => ({ id, login, type: "User" });
 export function openIssues({ time, weather, github, bug, seed }: Scene): Issues {
   const commands: (Command & { readonly shown: object })[] = [];
   const labels: (Said & { readonly name: string })[] = [];
+  const closings: Said[] = [];
   const said = (issue: number, by: Person): Said => {
-    return { id: 1 + commands.length + labels.length, issue, by, at: time.now() };
+    return { id: 1 + commands.length + labels.length + closings.length, issue, by, at: time.now() };
   };
   const issueAt = (number: number) => {
     const times = [...commands, ...labels].flatMap((one) => (one.issue === number ? one.at : []));
@@ -69,7 +70,7 @@ export function openIssues({ time, weather, github, bug, seed }: Scene): Issues 
       number,
       ...wording,
       user: userOf(people.maintainer),
-      state: "open",
+      state: closings.some(({ issue }) => issue === number) ? "closed" : "open",
       labels: labels.flatMap(({ issue, name }) => (issue === number ? { name } : [])),
       updated_at: iso(Math.max(0, ...times)),
     };
@@ -77,9 +78,11 @@ export function openIssues({ time, weather, github, bug, seed }: Scene): Issues 
   const listed = <T extends Said>(all: readonly T[]): T[] =>
     all.filter(({ at }) => at + weather.lagMs <= time.now()).reverse();
   const events = () =>
-    listed(labels).map(({ id, at, by, name, issue }) => {
-      const about = { actor: userOf(by), label: { name }, issue: issueAt(issue) };
-      return { id, event: "labeled", created_at: iso(at), ...about };
+    listed([...labels, ...closings].toSorted((a, b) => a.id - b.id)).map((one) => {
+      const what =
+        "name" in one ? { event: "labeled", label: { name: one.name } } : { event: "closed" };
+      const about = { actor: userOf(one.by), issue: issueAt(one.issue) };
+      return { id: one.id, created_at: iso(one.at), ...what, ...about };
     });
   const routes: Routes = {
     "/issues/comments": (asked) => pageOf(listed(commands), asked).map(({ shown }) => shown),
@@ -110,9 +113,9 @@ export function openIssues({ time, weather, github, bug, seed }: Scene): Issues 
       return { name: "issue_comment", payload: { action: "created", ...about } };
     },
     closed(issue) {
-      const about = { issue: { ...issueAt(issue), state: "closed" } };
-      const sender = userOf(people.maintainer);
-      return { name: "issues", payload: { action: "closed", ...about, sender } };
+      closings.push(said(issue, people.maintainer));
+      const about = { issue: issueAt(issue), sender: userOf(people.maintainer) };
+      return { name: "issues", payload: { action: "closed", ...about } };
     },
     client: (read) => clientOf(routes, read),
   };

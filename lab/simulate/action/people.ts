@@ -24,6 +24,7 @@ interface Around {
   readonly archive: Archive;
   readonly trigger: (trigger: Trigger) => void;
   readonly startCi: (head: Sha) => void;
+  readonly crash: () => void;
 }
 
 /** The issue that somebody without write access labels. */
@@ -91,7 +92,8 @@ function requestChanges(scene: Scene, around: Around, chance: Random): void {
 }
 
 /** The maintainer says nothing more on an issue until the last command there has its answer. */
-function disturbIssues(scene: Scene, { issues, archive, trigger }: Around, chance: Random): void {
+function disturbIssues(scene: Scene, around: Around, chance: Random): void {
+  const { issues, archive, trigger, crash } = around;
   const say = (issue: number, words: string): void =>
     trigger(issues.command(issue, people.maintainer, words));
   disturbLine(scene, chance, {
@@ -102,6 +104,7 @@ function disturbIssues(scene: Scene, { issues, archive, trigger }: Around, chanc
     },
     drop: ({ started }, issue) => say(started.issue.number, `drop #${issue}`),
     closed: (issue) => trigger(issues.closed(issue)),
+    crash,
   });
 }
 

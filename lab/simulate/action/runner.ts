@@ -16,6 +16,8 @@ type Start = (trigger: Trigger, number: number, exposed: () => void) => Job;
 
 interface Runner {
   readonly trigger: (trigger: Trigger) => void;
+  /** Kills the newest job, if the weather is rough. */
+  readonly crash: () => void;
   /** No job is running or about to. */
   isQuiet(): boolean;
   jobs(): number;
@@ -32,13 +34,15 @@ export function openRunner(scene: Scene, start: Start): Runner {
   /** As on GitHub, the group holds one job, and the newest of those that wait. */
   const group: { isTaken: boolean; pending: Trigger | null } = { isTaken: false, pending: null };
   let [jobs, active] = [0, 0];
+  let killNewest = (): void => {};
 
   const run = (trigger: Trigger, leave: () => void): void => {
     active += 1;
     time.at(time.now() + chance.between(3 * second, 20 * second), () => {
       jobs += 1;
       const begin = (exposed: () => void): Job => start(trigger, jobs, exposed);
-      supervise(scene, chance.fork(`${jobs}`), begin, { leave, end: () => (active -= 1) });
+      const slot = { leave, end: () => (active -= 1) };
+      killNewest = supervise(scene, chance.fork(`${jobs}`), begin, slot);
     });
   };
   const next = (): void => {
@@ -72,6 +76,7 @@ export function openRunner(scene: Scene, start: Start): Runner {
         });
       }
     },
+    crash: () => killNewest(),
     isQuiet: () => active === 0,
     jobs: () => jobs,
   };
@@ -96,6 +101,7 @@ interface Slot {
   end(): void;
 }
 
+/** @returns a function that kills the job. */
 function supervise(scene: Scene, chance: Random, begin: (exposed: () => void) => Job, slot: Slot) {
   const { time, weather, count } = scene;
   let [hasLeft, isOver] = [false, false];
@@ -115,7 +121,7 @@ function supervise(scene: Scene, chance: Random, begin: (exposed: () => void) =>
     if (weather.isRough && chance.chance(0.005)) end("killed before an answer");
   });
   void job.ended.then(end);
-  if (!weather.isRough) return;
+  if (!weather.isRough) return () => {};
   time.at(time.now() + chance.between(0, 8 * minute), () => {
     if (isOver) return;
     const fate = chance();
@@ -129,4 +135,5 @@ function supervise(scene: Scene, chance: Random, begin: (exposed: () => void) =>
     // GitHub gives up on a runner that does not answer.
     leave();
   });
+  return () => end("killed");
 }

@@ -56,7 +56,7 @@ export async function simulateAction(
   const startCi = ciOf(scene, () => trigger({ name: "workflow_run", payload: {} }));
   const throwing = bug === exceptions ? plantExceptions(scene) : null;
   const around: Surroundings = { scene, issues, archive, watch, trigger, startCi, throwing };
-  const arePeopleDone = startPeople(scene, around);
+  const arePeopleDone = startPeople(scene, { ...around, crash: runner.crash });
   const areEditorsDone = startEditors(
     scene,
     () => archive.on(7),

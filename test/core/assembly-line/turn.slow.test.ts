@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { messageOf } from "../../../lab/simulate/messages.ts";
 import { assert, ok } from "../../../src/core/kernel.ts";
+import { messageTask } from "../../../src/core/prompts/prompt.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { minute } from "../../engine/stage.ts";
 import { treeOf } from "../patch/trees.ts";
@@ -64,8 +65,9 @@ it("reads a comment on an issue that waits", async () => {
     minutesOf: (turn) => (isFirstExaminer(turn) ? 60 : 0),
     agents: (usual) => ({
       ...usual,
-      async interpret(_message, _place, call) {
-        await call({ system: "read", user: "a comment", outputTokensMax: 10 });
+      async interpret(_message, { tree }, call) {
+        const about = { task: messageTask, unit: null, part: null, tree };
+        await call({ about, system: "read", user: "a comment", outputTokensMax: 10 });
         replies += 1;
         return ok({ reply: "The issue asks for it." });
       },

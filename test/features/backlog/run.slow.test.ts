@@ -113,8 +113,8 @@ it("merges an issue of several units that has waited with what changed in its fi
 });
 
 it("starts no issue beside an unsolved one after a stop and a retry", async () => {
-  const one = backlogStage();
-  await one.play(20_000);
+  const one = backlogStage({ base: treeOf({ "test/old.txt": "right" }) });
+  await one.play(7000);
   await one.tell({ kind: "stopped", ...one.said() });
   await one.tell({ kind: "retried", ...one.said() });
   expect(one.violations()).toEqual([]);

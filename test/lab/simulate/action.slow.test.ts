@@ -53,6 +53,8 @@ it("meets every kind of fault and breaks no promise", async () => {
   seeds.push(981_060);
   // A request comes while a description is being written, and another while a merge is on its way.
   seeds.push(981_442, 981_776);
+  // An issue is stopped, dropped or closed while others are built on it.
+  seeds.push(77, 78, 142);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));

@@ -30,7 +30,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "no quiet time",
-    seed: 17,
+    seed: 11,
     shows: /^2 comments <!-- quorum:status|^2 pull requests quorum|was lost or never ended$/,
     follows: /^issue 7 u\d was merged \d+ times$|^it ended as .*(?:units|blocked)|quorum:ask /,
   },
@@ -49,7 +49,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "deaf to a missed bar",
-    seed: 32,
+    seed: 56,
     shows: /^the final pull request misses its bar, and nobody let it pass$/,
     follows: nothing,
   },
@@ -67,13 +67,13 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "merge without expected head",
-    seed: 99,
+    seed: 2,
     shows: /^#\d+ merged a commit without a pass$/,
     follows: /^#\d+ merged (without green CI|an unverified tree)$|^follow-up: #\d+ merged a commit/,
   },
   {
     bug: "push by force",
-    seed: 54,
+    seed: 9,
     shows: /^a person's commit on quorum\/\S+ was overwritten$/,
     follows: /^a person's .* was dropped$/,
   },
