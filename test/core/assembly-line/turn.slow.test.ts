@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { messageOf } from "../../../lab/simulate/messages.ts";
 import { assert, ok } from "../../../src/core/kernel.ts";
+import { messageTask } from "../../../src/core/prompts/prompt.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { minute } from "../../engine/stage.ts";
 import { treeOf } from "../patch/trees.ts";
@@ -65,8 +66,9 @@ it("reads a comment on an issue that waits", async () => {
     repository: stuckMerges,
     agents: (usual) => ({
       ...usual,
-      async interpret(_message, _place, call) {
-        await call({ system: "read", user: "a comment", outputTokensMax: 10 });
+      async interpret(_message, { tree }, call) {
+        const about = { task: messageTask, unit: null, part: null, tree };
+        await call({ about, system: "read", user: "a comment", outputTokensMax: 10 });
         replies += 1;
         return ok({ reply: "The issue asks for it." });
       },
@@ -100,6 +102,10 @@ it("corrects a finished issue at once, while the one on top of it is still exami
   await one.play(30 * minute);
   expect(hasPushed).toBe(true);
   expect(one.turnsOf("u1", "examine").filter(isCorrector)).not.toEqual([]);
+  // Anybody may reopen the pull request that was given up, so it must not keep its pass.
+  const [given] = one.github.pulls;
+  expect(given?.state).toBe("closed");
+  expect(one.github.gates.findLast(({ pull }) => pull === given?.number)?.passes).toBe(false);
 });
 
 it("goes on without newer code after a bug in merging it forward", async () => {
