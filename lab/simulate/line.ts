@@ -42,8 +42,8 @@ interface World {
 }
 
 /**
- * The same agents, whose examiners take their time. Some add a note on their unit, which the solvers
- * that are built on it write too, unless they find it.
+ * The same agents, whose examiners take their time. Some add a note on their unit, which the
+ * solvers that are built on it write too, unless they find it.
  */
 export function withBusyLine(
   agents: Agents,
@@ -239,7 +239,7 @@ const stepsOf = memoizeWeakly((journals: readonly (readonly Event[])[]): readonl
     }),
 );
 
-export interface LineHistory {
+interface LineHistory {
   readonly hub: Hub;
   readonly journals: readonly (readonly Event[])[];
   /** When a process was killed. */
