@@ -46,9 +46,8 @@ const instead =
     },
   });
 
-const throwing = (error: Error, from = 0) =>
-  instead("examine", (usual, index) => {
-    if ((index ?? 0) < from) return usual;
+const throwing = (error: Error) =>
+  instead("examine", () => {
     throw error;
   });
 
@@ -171,8 +170,22 @@ describe("the best result is a draft pull request", () => {
   });
 
   it("with the units that are merged already", async () => {
-    const agents = throwing(new OutsideError("the key is revoked", lasting), 1);
-    const one = await played({ plan: twoUnits, agents });
+    const { promise: merged, resolve } = Promise.withResolvers<void>();
+    const one = await played({
+      plan: twoUnits,
+      watch({ kind }) {
+        if (kind === "merged") resolve();
+      },
+      agents: (usual) => ({
+        ...usual,
+        async sample(action, ...rest) {
+          if (action.unit !== 1 || action.task.role !== "examine")
+            return await usual.sample(action, ...rest);
+          await merged;
+          throw new OutsideError("the key is revoked", lasting);
+        },
+      }),
+    });
     expect(one.run().delivery).toMatchObject({ merged: 1, parts: [{ unit: 1 }] });
     expect(draftFiles(one)).toEqual(expect.arrayContaining(["u1/s1.txt", "u2/s1.txt"]));
   });
