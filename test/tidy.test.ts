@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { corePackages } from "../src/adapters/github/takeover/try-out.ts";
+import { corePackages, tryOutPackages } from "../src/adapters/github/takeover/try-out.ts";
 import { layerOf, objection, ownPackages, type Layer } from "./tidy/layers.ts";
 import {
   circle,
@@ -122,6 +122,23 @@ describe("imports", () => {
       }),
     );
     expect(wrong).toEqual([]);
+  });
+
+  it("load no package in the takeover's sandbox that is missing there", () => {
+    const importsOf = new Map(shipped.map(({ file, imports }) => [file, imports]));
+    const loaded = new Set(["src/adapters/github/takeover/try-out-program.ts"]);
+    const packages = new Set<string>();
+    for (const one of loaded) {
+      for (const { file, from, isErased } of importsOf.get(one) ?? []) {
+        if (isErased || from.startsWith("node:")) continue;
+        if (file) loaded.add(file);
+        else packages.add(from);
+      }
+    }
+    const isThere = (from: string) =>
+      tryOutPackages.some((one) => `${from}/`.startsWith(`${one}/`));
+    expect(packages).toContain("zod");
+    expect([...packages].filter((from) => !isThere(from))).toEqual([]);
   });
 
   it("take from packages only what the layer may use", () => {

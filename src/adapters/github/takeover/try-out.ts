@@ -55,6 +55,9 @@ export const corePackages = [
   "saxes xmlchars diff image-size fastest-levenshtein",
 ].flatMap((line) => line.split(" "));
 
+/** The fold also loads the engine's errors, which are redacted. */
+export const tryOutPackages = [...corePackages, "lru-cache"];
+
 /** The runs, and as much of Quorum as folds them. */
 async function treeWith(runs: string): Promise<Tree> {
   const tree = new Map<Path, Entry>();
@@ -72,7 +75,7 @@ async function treeWith(runs: string): Promise<Tree> {
   const folders = "{core,languages,features,migrations,engine,adapters/github/takeover}";
   await copy(join(program, "../../../.."), `${folders}/**/*${extension}`, codeFolder);
   await copy(packageFile("src"), `${folders}/**/{*.yaml,templates/*}`, "src");
-  for (const name of corePackages) {
+  for (const name of tryOutPackages) {
     const folder = dirname(findPackageJSON(name, program) ?? "");
     await copy(folder, "**/*.{js,json}", `node_modules/${name}`);
   }
