@@ -168,6 +168,7 @@ export function openTries(
       tryContracts,
       tryProofs,
       tryDuty,
+      refuseFlaggedRefactoring,
       (checked) => tryDocumentation(checked, context, start),
       (checked) => trySuite(checked, ownTests, context, isRed ? known?.cases : null),
     ];
@@ -176,8 +177,6 @@ export function openTries(
       ...patch,
       ...(tests && { suite: untriedSuite(tests) }),
     } as const;
-    const flagged = refuseFlaggedRefactoring({ answer: untried }, context);
-    if (flagged.feedback) return flagged;
     // The tests of a short suite end so soon that the agent can hear of all faults in one turn.
     const isSlow = !isPostponed && hasSlowTries(context.run);
     const refused = isSlow && (await review?.refuseEarly(untried));
