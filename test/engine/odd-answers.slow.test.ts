@@ -107,8 +107,9 @@ describe.each(roles)("in the role %s", (role) => {
     expect(one.github.pulls.filter(({ branch }) => !branch.endsWith(".draft"))).toEqual([]);
     expect(one.github.passed.size).toBe(0);
     expect(events.some((event) => event.kind === "actionFailed")).toBe(false);
+    // The second unit may have begun on the first one's patch.
     const own = events.flatMap((e) =>
-      e.kind === "answered" && e.sample.role === role ? [e.sample.answer] : [],
+      e.kind === "answered" && e.sample.role === role && e.unit !== 1 ? [e.sample.answer] : [],
     );
     const spoiled = { kind: "spoiled", cause: expect.stringMatching(/^.{1,400}$/u) };
     expect(own).toMatchObject(Array.from({ length: role === "code" ? 4 : 3 }, () => spoiled));
