@@ -63,7 +63,13 @@ it.runIf(isolates)("starts none of a repository's scripts, hooks or tools outsid
 
   expect(output).toBe("Base\nnode_modules/sign/built\n");
   expect(existsSync(join(folder, "ran"))).toBe(false);
-  const programs = started().map(([program = "", ...args]) => {
+  // Which of its own toolchains a machine is asked about depends on where they are installed.
+  const asksToolchain = ([program = "", ...args]: readonly string[]): boolean =>
+    /^\/(?:usr|opt)\//u.test(program) &&
+    basename(program) !== "node" &&
+    ["--version", "-print-file-name=include"].includes(args.join());
+  const others = started().filter((one) => !asksToolchain(one));
+  const programs = others.map(([program = "", ...args]) => {
     if (args.join() === "--version") return `${basename(program)} --version`;
     const isLauncher = ["setpriv", "prlimit", "timeout", "bwrap"].includes(basename(program));
     return isLauncher && [program, ...args].some((arg) => basename(arg) === "bwrap")
