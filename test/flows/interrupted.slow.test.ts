@@ -19,11 +19,11 @@ jobs:
 `;
 
 it("merges only complete CI, keeps a manual commit, and continues after a stop", async () => {
-  const calls = { hold: false, open: 0 };
+  const calls = { hold: true, open: 0 };
   const model: Model = {
     costMax: () => 1,
-    async sample(_prompt, _draw, signal) {
-      if (calls.hold && signal) {
+    async sample({ about }, _draw, signal) {
+      if (calls.hold && about.unit?.id === "u2" && signal) {
         calls.open += 1;
         await once(signal, "abort");
         calls.open -= 1;
@@ -52,10 +52,10 @@ it("merges only complete CI, keeps a manual commit, and continues after a stop",
   expect(s.events.find(({ kind }) => kind === "displaced")).toMatchObject({
     because: "branch moved",
   });
-  calls.hold = true;
   laterJobs.resolve();
   await s.command("ann", issue, "/quorum retry");
 
+  await until("the first unit is merged", () => s.run(issue).merged === 1);
   await until("the second unit calls the model", () => calls.open > 0);
   await s.command("ann", issue, "/quorum stop");
   expect(calls.open).toBe(0);

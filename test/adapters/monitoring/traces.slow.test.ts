@@ -42,20 +42,25 @@ async function traced(play: Play, env: Variables = {}) {
 }
 
 /** The run halts in its second unit. */
-const failsLast: Play = {
-  agents: (agents) => ({
-    ...agents,
-    sample: (action, place, call) =>
-      action.unit === 1
-        ? Promise.reject(new Error("its text"))
-        : agents.sample(action, place, call),
-  }),
-};
+/** The second unit's agents fail once the first unit is merged. */
+function failingLast(): Play {
+  const { promise: merged, resolve } = Promise.withResolvers<void>();
+  return {
+    repository: (usual) => ({ ...usual, merge: (pass) => usual.merge(pass).finally(resolve) }),
+    agents: (agents) => ({
+      ...agents,
+      sample: (action, place, call) =>
+        action.unit === 1
+          ? merged.then(() => Promise.reject(new Error("its text")))
+          : agents.sample(action, place, call),
+    }),
+  };
+}
 
 describe("a run's trace", () => {
   it("is one tree over all processes that worked on it", async () => {
     const dies: Play["dies"] = (n) => (n === 60 ? "before" : null);
-    const { s, collector, processes } = await traced({ ...failsLast, dies });
+    const { s, collector, processes } = await traced({ ...failingLast(), dies });
     expect(processes).toHaveLength(2);
     const [spans, paths] = [collector.spans(), collector.paths()];
     expect(new Set(spans.map((one) => one.traceId))).toEqual(new Set([traceIdOf(s.started.run)]));
@@ -80,7 +85,7 @@ describe("a run's trace", () => {
 
   it("is left out as a whole by the sampler", async () => {
     const sampler = { OTEL_TRACES_SAMPLER: "traceidratio", OTEL_TRACES_SAMPLER_ARG: "0" };
-    expect((await traced(failsLast, sampler)).collector.requests).toEqual([]);
+    expect((await traced(failingLast(), sampler)).collector.requests).toEqual([]);
   });
 });
 

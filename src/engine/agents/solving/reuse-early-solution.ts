@@ -1,5 +1,6 @@
 // A plan of several units, or a person's answer, sends solvers back to an empty workspace. They are
 // shown their own early solution, and can take its files over without writing them again.
+import { stackOf } from "../../../core/assembly-line/stack.ts";
 import { ownsPath, pathsOf, type Unit } from "../../../core/brief/brief.ts";
 import type { Solution, TaskOf } from "../../../core/election/election.ts";
 import { applyEdits } from "../../../core/patch/apply.ts";
@@ -7,6 +8,7 @@ import type { Edit } from "../../../core/patch/edit.ts";
 import type { Instruction } from "../../../core/prompts/code.ts";
 import { isAmendment } from "../../../core/pull-request/state.ts";
 import { combineEdits } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import { folderPrefixOf } from "../../../core/tree.ts";
@@ -63,16 +65,19 @@ export function ownEarlySolution(
 /** For a solver whose question shows its early solution. */
 export function reuseTool(
   task: TaskOf<"code">,
-  { run }: UnitContext,
+  { run, index }: UnitContext,
   { asked, draft }: Required<Pick<Dialogue, "asked" | "draft">>,
 ): Pick<Dialogue, "tools"> {
   const early = run.briefing.earlySolutions?.[task.n]?.solution;
   const isShown = asked.sections.some(([name]) => name === sectionName);
   if (!early || !isShown) return {};
-  const merged = run.units.flatMap(({ phase }) =>
-    phase.kind === "merged" && phase.won ? [...phase.won.code, ...phase.won.tests] : [],
+  const builtOn = run.units[index]?.ahead?.units ?? [];
+  const won = run.units.flatMap((state, j) =>
+    state.phase.kind === "merged" || builtOn.includes(j) ? (winnerOf(state) ?? []) : [],
   );
-  return { tools: { reuse: (text) => reuseFiles(text, early, draft, merged) } };
+  const stacked = stackOf(run, index)?.patches.flat() ?? [];
+  const earlier = [...won.flatMap(({ code, tests }) => [...code, ...tests]), ...stacked];
+  return { tools: { reuse: (text) => reuseFiles(text, early, draft, earlier) } };
 }
 
 /** @param text paths, one on each line or with spaces or commas between them. */
@@ -80,7 +85,7 @@ function reuseFiles(
   text: string,
   early: Solution,
   draft: AgentDraft,
-  merged: readonly Edit[],
+  earlier: readonly Edit[],
 ): ToolResult {
   const edits = combineEdits(early.edits, early.suite?.edits ?? []);
   const known = new Set<string>(edits.map(({ path }) => path));
@@ -99,7 +104,7 @@ function reuseFiles(
   );
   named.push(...moves.filter((ends) => ends.some((path) => named.includes(path))).flat());
   // An insertion would apply a second time.
-  const edited = new Set<string>([...merged, ...draft.edits()].map(({ path }) => path));
+  const edited = new Set<string>([...earlier, ...draft.edits()].map(({ path }) => path));
   const { stale = [], fresh = [] } = Object.groupBy(new Set(named), (path) => {
     const ends = moves.find((some) => some.some((one) => one === path)) ?? [path];
     return ends.some((one) => edited.has(one)) ? "stale" : "fresh";
