@@ -21,7 +21,7 @@ import { gatheredDoubts } from "./doubts.ts";
 import { conclusionOf, digestOfAsks, isHeldByFeature, standingOf } from "./gate.ts";
 import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
 import { offersFinishedParts } from "./offer.ts";
-import { conclusionOn, isSameGate } from "./posted-gate.ts";
+import { conclusionOn, isSameGate, type FinalGate } from "./posted-gate.ts";
 import { watchedPull } from "./ready-for-review.ts";
 import { digestOfChanges, finalStandingOf, pullRequestOf, verdictOf } from "./record.ts";
 import {
@@ -41,10 +41,13 @@ import {
 export function pullRequestActions(run: Run, place: PullPlace): TimedAction[] {
   const [actions, describe] = [lifeActions(run, place), describeAction(run, place)];
   if (!describe) return actions;
+  // No editor comes to a stopped run, and an earlier pass must not outlast an unmet request.
+  const holdsStopped = ({ standing }: FinalGate) =>
+    run.phase.kind === "stopped" && standing === "opposed";
   const showsText = (action: Action): boolean =>
     action.kind === "openFinal"
       ? !action.draft || !run.final.number
-      : action.kind === "open" || action.kind === "gateFinal";
+      : action.kind === "open" || (action.kind === "gateFinal" && !holdsStopped(action.gate));
   const others = actions.filter(([action]) => !showsText(action));
   // A stopped run asks no model, so its new head waits for the retry.
   return run.phase.kind === "stopped" ? others : [...others, [describe, 0]];
@@ -197,14 +200,16 @@ function unitGateActions(run: Run, unit: number): TimedAction[] {
 
 function finalGateActions(run: Run): TimedAction[] {
   const { ready, ci } = run.final;
-  if (!ready || isOver(run) || isFinalClosed(run)) return [];
+  if (!ready || isOver(run)) return [];
   const pull = pullRequestOf(run, "final");
   const { number, head } = pull;
   if (number === null || head === null) return [];
   const [verdict, changes] = [verdictOf(run, "final", pull), digestOfChanges(run)];
   const gate = { head, standing: standingOf(verdict), ...(changes !== "" && { changes }) };
-  // It got its first gate when it was opened. After a retry, a gate stays until CI is read again.
   const isAsked = pull.awaits !== null || pull.unmetFor !== undefined;
+  // People can reopen a closed pull request and merge it at once, so a request holds its gate too.
+  if (isFinalClosed(run) && !isAsked) return [];
+  // It got its first gate when it was opened. After a retry, a gate stays until CI is read again.
   const isUnread = ci === null && ready.gate?.head === head && !isAsked;
   const keepsFirstGate = pull.restsOnUnits && !isHeldByFeature(verdict);
   const stays = verdict.kind !== "shut" && (keepsFirstGate || isUnread);

@@ -46,6 +46,15 @@ it("`/quorum fix` takes back a passed gate, even if it has an attempt of its own
   }
 });
 
+it("a request takes back the pass of a pull request that was closed meanwhile", () => {
+  const { at, final, branch } = passed;
+  const pull = final.number ?? 0;
+  const closed = { kind: "finalPolled", at, pull, state: "closed", from: branch.head } as const;
+  const asked = evolve(passed, { kind: "fixRequested", ...sent, text: "Rename it." });
+  expect(gateDue(evolve(passed, closed))).toBeNull();
+  expect(gateDue(evolve(asked, closed))).toBe("opposed");
+});
+
 it("the gate passes again when the requested change is pushed and green", () => {
   const all = eventsOf("messages");
   const run = all
