@@ -208,7 +208,7 @@ function examinerAnswer(task: Review, { run, i, unit, trouble, word }: Examining
     overlooks: !isRight(word) || resists || !usesSandbox(run),
     isAmbiguous: trouble === "ambiguous",
     known: decisionsBefore(run, i),
-    ...((rewrites || purpose === "revise") && { revisedLines: unit.files.length }),
+    ...((rewrites || purpose === "revise") && { revises: true }),
   });
   const answers = openRounds(run, i).some(({ remarks }) => remarks.some((one) => one.answers));
   const { inspection } = run.units[i] ?? {};

@@ -75,13 +75,13 @@ interface Examiner {
   readonly isAmbiguous: boolean;
   /** The decisions that people have seen already. */
   readonly known: readonly Decision[];
-  /** Present if it has changed an elected patch. */
-  readonly revisedLines?: number;
+  /** It changes an elected patch. */
+  readonly revises?: boolean;
 }
 
 /** Takes a version without a fault, or corrects the first. Wrong tests are corrected too. */
 export function examine(task: Review, examiner: Examiner): Solution {
-  const [{ versions }, { overlooks, revisedLines }] = [task, examiner];
+  const [{ versions }, { overlooks, revises = false }] = [task, examiner];
   const taken = versions.find((one) => overlooks || !showsFault(one)) ?? versions[0];
   assert(taken !== undefined, "an examiner has no version");
   const correctsCode = !overlooks && showsFault(taken);
@@ -103,8 +103,7 @@ export function examine(task: Review, examiner: Examiner): Solution {
   const worse = overlooks ? [] : versions.filter((one) => one !== taken && showsFault(one));
   const examination = {
     taken: taken.key,
-    isCorrected: correctsCode || wrongTests !== null || revisedLines !== undefined,
-    ...(revisedLines !== undefined && { revisedLines }),
+    isCorrected: correctsCode || wrongTests !== null || revises,
     ...(task.purpose === "compare" && taken.lines > 40 && ({ isDeep: true } as const)),
     findings: correctsCode
       ? [{ ...faultIn(patch), before: taken.key, status: "corrected" } as const]
@@ -129,7 +128,7 @@ export function examine(task: Review, examiner: Examiner): Solution {
 
 /** A corrector's answer that keeps the patch as it is, with the decisions that people have seen. */
 export const leaveUnchanged = (task: Review, known: readonly Decision[]): Solution =>
-  examine(task, { overlooks: true, isAmbiguous: false, known, revisedLines: 0 });
+  examine(task, { overlooks: true, isAmbiguous: false, known, revises: true });
 
 export const approval: Vote = { kind: "vote", objections: [], rare: [] };
 

@@ -1,6 +1,6 @@
 // The findings of format 3, which are three lists, as today's one list with a status for each.
 import type { Answer, Solution } from "../core/election/election.ts";
-import type { Claim, Fault, Finding, Objection } from "../core/election/examination.ts";
+import type { Claim, Decision, Fault, Finding, Objection } from "../core/election/examination.ts";
 import type { Winner } from "../core/election/outcome.ts";
 
 interface Lists {
@@ -27,8 +27,14 @@ function withFindings<T>({ faults = [], dismissed = [], remote = [], ...rest }: 
   return { findings: all.filter((one, i) => keys.indexOf(keyOf(one)) === i), ...rest } as T;
 }
 
-export const winnerOf = (stored: Winner): Winner =>
-  stored.examined ? { ...stored, examined: withFindings(stored.examined) } : stored;
+/** Decisions that were judged minor had a list of their own, and no numbers. */
+export function winnerOf(stored: Winner & { examined?: { minor?: readonly Decision[] } }): Winner {
+  if (!stored.examined) return stored;
+  const { minor = [], ...examined } = withFindings(stored.examined);
+  if (minor.length === 0) return { ...stored, examined };
+  const last = minor.map((one) => ({ ...one, isLast: true as const }));
+  return { ...stored, examined: { ...examined, decisions: [...examined.decisions, ...last] } };
+}
 
 const solutionOf = <S extends Solution>(stored: S): S =>
   stored.examination ? { ...stored, examination: withFindings(stored.examination) } : stored;

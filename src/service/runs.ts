@@ -1,4 +1,5 @@
 // Opens the engine and exposes it as the Runs interface that GitHub and the command line use.
+import { withLikelyReadings } from "../core/open-points/run.ts";
 import { randomBytes } from "node:crypto";
 import type { LiveRun, NewsAddress, Runs, RunStanding } from "../adapters/github/runs-port.ts";
 import { selectModels } from "../core/config/settings.ts";
@@ -131,7 +132,8 @@ async function deliverEvent(engine: Engine, ports: Ports, id: RunId, event: Even
   const earlier = earlierDelivery(engine, ports, known, event);
   if (earlier) return earlier.refusal === null ? ok(earlier.understood) : no(earlier.refusal);
   const approval = event.kind === "approved" ? readPlanApproval(known, event) : null;
-  return await executeCommand(engine, known, approval?.ok ? approval.value : event);
+  const command = approval?.ok ? withLikelyReadings(known, approval.value) : event;
+  return await executeCommand(engine, known, command);
 }
 
 async function recordEvent(engine: Engine, run: Run, event: Event) {

@@ -1,4 +1,5 @@
 // Runs worth keeping: played in virtual time, recorded once, folded for ever.
+import { answeredBacklog } from "../features/early-decisions/story.ts";
 import { playedWithoutBrowser } from "../features/application/blind.ts";
 import * as planning from "./planning.ts";
 import * as ports from "./ports.ts";
@@ -502,6 +503,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...mended,
   backlog: eventfulBacklog,
   "overtaking-in-a-backlog": eventfulBacklog,
+  "answered-in-a-backlog": answeredBacklog,
   "overruled-in-a-backlog": overrulingBacklog,
   async "part-of-a-backlog"() {
     const one = await eventfulBacklog();

@@ -148,7 +148,8 @@ export function revisionReply({ book, prompt }: BookQuestion): Result<string, st
     .flatMap(({ decisions = [] }) => decisions)
     .flatMap(({ or, overruled }) => (overruled && comments.includes(or) ? overruled : []));
   if (task.role === "vote") {
-    return edits.length > 0 || task.patch.examination?.revisedLines === 0 ? ok(approval) : null;
+    const isAsItWas = task.onlyChecks && task.patch.examination?.isCorrected === false;
+    return edits.length > 0 || isAsItWas ? ok(approval) : null;
   }
   if (task.role !== "examine") return null;
   if (task.purpose === "inspect") return ok("ANSWER as it is");

@@ -124,10 +124,13 @@ export interface CallWithSetup {
   readonly setup?: readonly string[];
 }
 
+/** Whether a result is quoted output, such as JSON, whose escapes hide what it says. */
+export const isEscaped = (result: string): boolean => result.split(/\\[n"]/u).length > 3;
+
 /** Whether a call and its result are short, and can be understood without a script's helpers. */
 export function explainsItself(call: CallWithSetup & { readonly result: string }): boolean {
   const { input, result, setup = [] } = call;
-  if (input.length > 100 || result.length > 60) return false;
+  if (input.length > 100 || result.length > 60 || isEscaped(result)) return false;
   // A command relies on whatever its setup has made, without naming it.
   if (!isCode(input) || /^[\w./-]+ +-/u.test(input))
     return setup.length === 0 && /^[\w./-]+ (?:.* )?(?:-|\S+[./]\w)/u.test(input);

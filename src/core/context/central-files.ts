@@ -6,7 +6,12 @@ import { tierOf } from "./requests.ts";
 import { openView } from "./view.ts";
 
 const fileCharsMax = 5000;
-const candidatesMax = 30;
+const [candidatesMax, habitsMax] = [30, 3];
+
+/** The README and the tests' helpers, which new work must fit too. */
+const showsHabits = (path: string): boolean =>
+  /^readme\.\w+$|(?:^|\/)conftest\.py$/iu.test(path) ||
+  /(?:^|\/)(?:tests?|spec)\/\w*(?:helper|util|support)s?\.\w+$/u.test(path);
 
 /**
  * Whole files in at most `charsMax`: those that most of the likely files import come first.
@@ -29,8 +34,12 @@ export function centralFilesText(
     .filter((path) => textOf(path).length <= fileCharsMax && tierOf(path, sources) === 0)
     .filter((path) => tiesOf(path) > 0 && !shown.includes(textOf(path).trim()));
   const ranked = nearestFirst(candidates, first).toSorted((a, b) => tiesOf(b) - tiesOf(a));
+  const habits = [...sources.tree.keys()].filter(
+    (path) => showsHabits(path) && textOf(path).length <= fileCharsMax,
+  );
+  const unseen = nearestFirst(habits, first).filter((path) => !shown.includes(textOf(path).trim()));
   const view = openView(charsMax);
-  for (const path of ranked.slice(0, candidatesMax)) {
+  for (const path of new Set([...unseen.slice(0, habitsMax), ...ranked.slice(0, candidatesMax)])) {
     const file = fileAt(path, sources);
     if (file) view.add(file, [file]);
   }

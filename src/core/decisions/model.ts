@@ -158,7 +158,7 @@ export const answerText = ({ decision, call, answer, isKept }: DecisionAnswer): 
   isKept
     ? `A maintainer has confirmed this, so it stays as it is: ${answer}`
     : [
-        ...(decision === null ? [] : [`The patch first decided: ${decision}`]),
+        ...(decision === null ? [] : [`This reading is overruled: ${decision}`]),
         ...(call === undefined ? [] : [`That showed in: ${call}`]),
         `A maintainer's answer, which wins over the issue: ${answer}`,
       ].join("\n");

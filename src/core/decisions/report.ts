@@ -1,6 +1,7 @@
 // The decisions of a change as people read them: a sentence each, and their other readings.
+import { leaderOf, openAndFolded, rankKey, type Ranking } from "./model/ranking.ts";
 import { callsHelper, explainsItself } from "../comparison/pasteable-calls.ts";
-import { decisionsMax, readingsOf } from "../election/examination.ts";
+import { readingsOf } from "../election/examination.ts";
 import { fitLines } from "../report/markdown.ts";
 import {
   callSentence,
@@ -15,15 +16,20 @@ import type { Run } from "../run/state.ts";
 import { questionBehind } from "../open-points/run.ts";
 import { boxOf, showsBoxes, tickHint } from "./run/boxes.ts";
 import { optionLetter, type ListedDecision } from "./model.ts";
-import { countUnlistedDecisions, listedDecisions, listsManyIssues } from "./run/listed.ts";
+import {
+  countUnlistedDecisions,
+  listedDecisions,
+  listsManyIssues,
+  rankingOf,
+} from "./run/listed.ts";
 
-/** So many of the most doubtful are never folded, unless the list has a part for each issue. */
+/** So many of the open ones are shown, however long the description is. */
 const unfoldedMin = 2;
 
 /** A longer call is harder to read than its sentence, and is left to the full evidence. */
 const callCharsMax = 40;
 
-const listCharsOf = (run: Run): number => (listsManyIssues(run) ? 30_000 : 20_000);
+const listCharsOf = (run: Run): number => (listsManyIssues(run) ? 40_000 : 20_000);
 
 /** Whether the patch still does what the decision's sentence says. */
 const stands = ({ answer, says, isOutdated }: ListedDecision): boolean =>
@@ -31,13 +37,14 @@ const stands = ({ answer, says, isOutdated }: ListedDecision): boolean =>
 
 /** An answer such as "one month" has no subject, so it stands beside the first reading. */
 function readingText(decision: ListedDecision, medium: Medium): string {
-  const { says, answer, by = "", call, isOutdated, isDisputed, taken } = decision;
+  const { says, answer, by = "", call, isOutdated, isDisputed, taken, approval } = decision;
   if (taken === null) {
     const chosen = answer && ` ${medium.prose(by, 40)} chose: ${sentenceIn(medium, answer)}`;
     return sentenceIn(medium, says) + (chosen ?? "");
   }
   if (stands(decision)) {
-    const doubt = isDisputed ? " Agents differed on this." : "";
+    const differing = isDisputed ? " Agents differed on this." : "";
+    const doubt = approval === "doubted" ? " An agent doubts this approved reading." : differing;
     return sentenceIn(medium, says) + (answer ? ` Confirmed by ${medium.prose(by, 40)}.` : doubt);
   }
   const first = `“${medium.prose(says.replace(/\.$/u, ""), 400)}”`;
@@ -56,7 +63,6 @@ function statementOf(run: Run, decision: ListedDecision, i: number, medium: Medi
   const isCited = others.some((text) => /\bthe call\b/u.test(text));
   const isShown =
     call &&
-    i < decisionsMax &&
     !callsHelper(call.input, call.setup) &&
     (isCited ||
       (call.input.length <= callCharsMax &&
@@ -90,25 +96,47 @@ const withOptions = (
     `\n${" ".repeat(`${i + 1}. `.length)}`,
   );
 
-/** An answer that would change something. */
-function exampleAnswer(decisions: readonly ListedDecision[]): string {
-  const open = decisions.findIndex(({ answer, others }) => answer === undefined && others[0]);
-  return open < 0 ? "1a" : `${open + 1}${decisions[open]?.taken === 1 ? "a" : "b"}`;
+/** An answer that would change one of the `shown`. */
+export function exampleAnswer(decisions: readonly ListedDecision[], shown = decisions): string {
+  const open = shown.find(({ answer, others }) => answer === undefined && others[0]);
+  return open ? `${decisions.indexOf(open) + 1}${open.taken === 1 ? "a" : "b"}` : "1a";
+}
+
+/**
+ * Markdown numbers a list by itself, so an item whose number does not follow the last begins a new
+ * one.
+ * @param all in the order of their numbers.
+ */
+export function decisionItems(
+  run: Run,
+  all: readonly ListedDecision[],
+  shown: readonly ListedDecision[],
+  medium: Medium,
+  { hasBoxes = false, ranking }: { hasBoxes?: boolean; ranking?: Ranking | undefined } = {},
+): readonly string[] {
+  const keys = all.map(rankKey);
+  return shown.map((one, n) => {
+    const [at, leader] = [all.indexOf(one), keys.indexOf(leaderOf(one, ranking) ?? "")];
+    const follows = n === 0 || all[at - 1] === shown[n - 1] || medium !== onGitHub;
+    const item = withOptions(run, one, at, medium, hasBoxes);
+    const cause = leader < 0 ? "" : ` It has the same cause as ${leader + 1}.`;
+    return (follows ? "" : "\n<!-- -->\n\n") + item.replace(/$/mu, cause);
+  });
 }
 
 const isGathered = ({ started }: Run, i?: number): boolean =>
   Boolean(started.parent) || (i !== undefined && started.config.merge.into !== "base");
 
-function howToOverrule(run: Run, i: number | undefined, hasBoxes: boolean): string {
+function howToOverrule(run: Run, i: number | undefined, hasBoxes: boolean, example: string) {
   if (isGathered(run, i)) return "You can overrule these in the final pull request.";
-  const command = `\`/quorum choose ${exampleAnswer(listedDecisions(run, i))}\``;
+  const command = `\`/quorum choose ${example}\``;
   const how = `${hasBoxes ? tickHint : ""}comment ${command}`;
   return `The issue leaves these open. If you disagree, ${how}.`;
 }
 
 /**
  * The section for unit `i`, or for the whole run; none without decisions.
- * @param wordsMax beyond so many words, the least doubtful are folded.
+ * @param wordsMax beyond so many words, even open ones are folded.
  */
 export function decisionsSection(
   run: Run,
@@ -124,40 +152,29 @@ export function decisionsSection(
     isDisputed: asks && one.isDisputed,
   }));
   const hasBoxes = isOnGitHub && !isGathered(run, i) && showsBoxes(run, i);
-  const byIssue = Map.groupBy(decisions.keys(), (n) => decisions[n]?.issue);
-  // People answer by number, so decisions stand issue by issue only if their numbers do.
-  const isGrouped = byIssue.size > 1 && [...byIssue.values()].flat().every((n, at) => n === at);
-  const groups = isGrouped ? byIssue : new Map([[undefined, [...decisions.keys()]]]);
-  const shownMin = isGrouped ? Number(!isOnGitHub) : unfoldedMin;
-  const all = decisions.map(({ issue, ...one }, n) =>
-    withOptions(run, { ...one, ...(issue && !isGrouped && { issue }) }, n, medium, hasBoxes),
-  );
+  const ranking = rankingOf(run, i);
+  const { open, folded } = openAndFolded(decisions, ranking);
+  const all = decisionItems(run, decisions, [...open, ...folded], medium, { hasBoxes, ranking });
   if (all.length === 0) return [];
   const items = isOnGitHub ? fitLines(all, listCharsOf(run)) : all;
   const unlisted = countUnlistedDecisions(run);
   const place = isOnGitHub || !listsManyIssues(run) ? "" : " in the full evidence";
-  const sections = Array.from({ length: items.length + 1 }, (_, shown) => {
-    const lists = [...groups].flatMap(([issue, places]) => {
-      const own = places.flatMap((n) => items[n] ?? []);
-      const title = run.plan.units.find((one) => issue && one.issue === issue)?.title;
-      const name = isGrouped && (issue ? `#${issue} ${medium.prose(title ?? "", 60)}` : "Later");
-      const count = many(places.length - shown, shown > 0 ? "more decision" : "decision");
-      const summary = (name && shown === 0 ? `${name}: ${count}` : count) + place;
-      return [
-        ...(name && shown > 0 ? [medium.bold(name)] : []),
-        ...(shown > 0 ? [own.slice(0, shown).join("\n")] : []),
-        ...(own[shown] ? [medium.folded(summary, own.slice(shown).join("\n"))] : []),
-      ];
-    });
+  const list = (from: number, to?: number) => items.slice(from, to).join("\n").trim();
+  const example = exampleAnswer(decisions, [...open, ...folded]);
+  const sections = Array.from({ length: Math.min(open.length, items.length) + 1 }, (_, shown) => {
+    const count = many(all.length - shown, shown > 0 ? "more decision" : "decision");
     const blocks = [
-      ...lists,
-      ...(unlisted > 0 ? [`The list leaves out the ${unlisted} least doubtful.`] : []),
-      ...(isOnGitHub ? [howToOverrule(run, i, hasBoxes)] : []),
+      ...(shown > 0 ? [list(0, shown)] : []),
+      ...(items[shown] ? [medium.folded(count + place, list(shown))] : []),
+      ...(unlisted > 0
+        ? [`The list leaves out ${unlisted}, which their own pull requests show.`]
+        : []),
+      ...(isOnGitHub ? [howToOverrule(run, i, hasBoxes, example)] : []),
     ];
     return medium.section("Decisions", blocks.join("\n\n"));
   });
   return sections
-    .filter((text, shown) => shown <= shownMin || countUnfoldedWords(text) <= wordsMax)
+    .filter((text, shown) => shown <= unfoldedMin || countUnfoldedWords(text) <= wordsMax)
     .slice(-1);
 }
 

@@ -70,7 +70,7 @@ missing: "Your text does not tell {{facts}}."
 repeated: "It tells {{facts}} more than once."
 unknown: "There is no fact {{facts}}."
 unfolded: "Take {{facts}} out of the text. Name a rare fault, doubt or old bug that matters in the line `keep:`."
-obscure: "The rows of {{facts}} were dropped, because readers do not know their helpers. Say in words what the user does."
+obscure: "The rows of {{facts}} were dropped, because a stranger could not read their calls or results. Say in words what the user does and gets."
 ownTable: "Its table was dropped. Use lines that begin with `row`."
 tooLong: "With its rows it has {{words}} words, and {{wordsMax}} are the most. Leave a topic out, and keep whole sentences."
 describeAgain: Answer again with the whole description.

@@ -94,6 +94,9 @@ export function describeAction(run: Run, place: PullPlace): Action | undefined {
         (phase.kind === "closing" && isOwnBranch(branch.name))
       : !isAmendment(run, place) && (isSingle(run) || !isOwnBranch(branch.name));
   if (!isRead || isPartOfPlan(started)) return undefined;
+  // The final pull request describes the issues of a backlog, but has no pictures of them.
+  if (started.parent && !run.units.some((state) => winnerOf(state)?.examined?.pictured))
+    return undefined;
   const unit = place === "final" ? null : place;
   const i = scopeOf(run, unit);
   const work = digestOfWork(run, i);

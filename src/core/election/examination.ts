@@ -86,8 +86,10 @@ export interface Decision extends Claim {
   readonly isDisputed: boolean;
   /** Its call has had another result since people saw it, so `says` may no longer hold. */
   readonly isOutdated?: true;
-  /** The judge's verdict, where one was asked. A `minor` decision is not worth a person's time. */
-  readonly weight?: "major" | "minor";
+  /** It is the likely reading of a plan that a person approved. An agent may have doubts. */
+  readonly approval?: "holds" | "doubted";
+  /** Only a conversion sets it: the release that stored it did not number it. */
+  readonly isLast?: true;
   /** In the list of a backlog: the issue that left it open, and its id as a point of that issue. */
   readonly issue?: number;
   readonly id?: string;
@@ -106,11 +108,8 @@ export interface Overruling {
   readonly answer?: { readonly by: string; readonly says: string };
 }
 
+/** One agent is asked for at most so many. */
 export const decisionsMax = 8;
-
-/** People know a point of the plan by its number, so it stays in the list. */
-export const isWorthShowing = ({ weight, point }: Decision): boolean =>
-  weight !== "minor" || point !== undefined;
 
 /** In the order of the letters by which people choose them. */
 export const readingsOf = ({ says, others, taken = 0 }: Decision): readonly string[] =>
@@ -141,8 +140,6 @@ export interface Examination {
   readonly findings: readonly Finding[];
   /** It is a first examination, which has searched the code deeply. */
   readonly isDeep?: true;
-  /** In a revision: the lines of code and tests that it changed. */
-  readonly revisedLines?: number;
   /** In a revision: an assertion or a conflicting edit is gone, though nobody asked. */
   readonly dropsWork?: true;
   /** All that still hold. */

@@ -133,8 +133,6 @@ export interface Winner extends Behaviour, FromPatch {
     /** An examiner or a voter has played a scene. */
     readonly usedPage?: true;
     readonly decisions: readonly Decision[];
-    /** The decisions that only the full evidence lists. */
-    readonly minor?: readonly Decision[];
     readonly overruled?: readonly Overruling[];
     readonly probes: readonly string[];
   };

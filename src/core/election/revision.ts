@@ -62,11 +62,6 @@ export function keepsApproval({ won, purpose }: Revision, patch: Solution): bool
   return keepsCases && outdated.every((name) => won?.outdated?.includes(name));
 }
 
-/** Such a change needs only half the lead, as long as no voter finds an ordinary fault. */
-export const isSmallRevision = (revision: Revision, patch: Solution): boolean =>
-  keepsApproval(revision, patch) &&
-  (patch.examination?.revisedLines ?? Infinity) <= smallFixLinesMax;
-
 /** What earlier elections have corrected and left in the work that a revision changes. */
 export const pastFindings = ({ merged = [], won }: Revision): readonly Finding[] =>
   distinctClaims([...merged, won].toReversed().flatMap((one) => one?.examined?.findings ?? []));

@@ -23,13 +23,7 @@ import {
   findingsOfVote,
   withStatus,
 } from "./findings.ts";
-import {
-  isSmallRevision,
-  keepsApproval,
-  pastFindings,
-  smallFixLinesMax,
-  type Revision,
-} from "./revision.ts";
+import { keepsApproval, pastFindings, smallFixLinesMax, type Revision } from "./revision.ts";
 import type { StopRule } from "./tally-and-margins.ts";
 
 export interface VoteRules {
@@ -107,7 +101,7 @@ export function countVotes(
     earlier: null,
     isChecked: true,
     approvals: 0,
-    lead: rules.revises && isSmallRevision(rules.revises, patch) ? halfLead : lead,
+    lead: rules.revises && keepsApproval(rules.revises, patch) ? halfLead : lead,
     against: 0,
     votes: 0,
     searches: 0,

@@ -2,7 +2,7 @@
 import { definedFields } from "../kernel.ts";
 import { flaggedField } from "../red-flags/flag.ts";
 import { examinedPatches, type Election } from "./election.ts";
-import { claimLine, isWorthShowing, type Decision } from "./examination.ts";
+import { claimLine, type Decision } from "./examination.ts";
 import { blockingIn, settleFindings, withStatus } from "./findings.ts";
 import { regressionFlag, unmetFlag, unsettledFlag, type Winner } from "./outcome.ts";
 import type { Revision } from "./revision.ts";
@@ -118,7 +118,6 @@ function reportOf(
     pictured = revised?.examined?.pictured,
     usedPage = revised?.examined?.usedPage,
   } = patch.examination ?? {};
-  const minor = decisions.filter((one) => !isWorthShowing(one));
   const isComplete =
     revised?.examined?.isComplete ??
     election.samples.some(
@@ -131,8 +130,7 @@ function reportOf(
       isComplete,
       isVotedOn,
       findings,
-      decisions: decisions.filter(isWorthShowing),
-      ...(minor[0] && { minor }),
+      decisions,
       probes,
       ...definedFields({ overruled, surprises, tasks, pictured, usedPage }),
     },

@@ -7,6 +7,8 @@ export interface OpenPoint {
   /** Chosen by letter; `a` is the likely reading. Empty where the brief names only the topic. */
   readonly options: readonly string[];
   readonly answer?: string;
+  /** The answer is the likely reading, which a person has approved with the plan. */
+  readonly isApproved?: true;
 }
 
 /** Journals store it. */
@@ -14,6 +16,8 @@ export interface PlanAnswer {
   /** Null for words that name no point. */
   readonly topic: string | null;
   readonly answer: string;
+  /** As in `OpenPoint`. */
+  readonly isApproved?: true;
 }
 
 /** Whether the words after `approve` may hold answers, and not only names of packages. */

@@ -6,11 +6,14 @@ import type { OpenPoint } from "./model.ts";
 const prompts = openPrompts("src/core/open-points/prompts.yaml");
 
 /**
- * No reading is called likely, because an agent would take that guess for a demand.
+ * Unless a person has approved it, no reading is called likely: an agent would take that guess for
+ * a demand.
  * @param isNumbered a person knows the point by its number, and its readings by their letters.
  */
 export function pointForJudges(point: OpenPoint, isNumbered: boolean): string {
-  const { number, topic, options, answer } = point;
+  const { number, topic, options, answer, isApproved } = point;
+  if (isApproved && answer && answer === options[0])
+    return prompts("approved", { number, topic, answer });
   if (answer !== undefined) return prompts("answered", { topic, answer });
   if (!isNumbered) return prompts("open", { topic });
   const readings = options.map((one, n) => `\n  ${number}${optionLetter(n)}: ${one}`).join("");

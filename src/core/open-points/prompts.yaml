@@ -12,3 +12,8 @@ numbered: >-
 answered: >-
   Answered by the maintainer, so it is no decision, and any other result is a fault: {{topic}}
   {{answer}}
+
+approved: >-
+  The maintainer has approved this reading of point {{number}}, so any other result is a fault. Only
+  if you think that users would want another, keep it and list it as a decision, with a further line
+  `point: {{number}}a`: {{topic}} {{answer}}

@@ -10,6 +10,8 @@ import { openPointsIn, readReply } from "./run.ts";
 /** No point and no answer is longer, so nothing is cut. */
 const charsMax = 4000;
 
+export const plainApproval = "A plain approval accepts the likely readings.";
+
 export const unansweredPoints = (run: Run): readonly OpenPoint[] =>
   openPointsIn(run).filter(({ answer }) => answer === undefined);
 
@@ -40,7 +42,7 @@ export function pointLines(run: Run): readonly string[] {
     ),
   ]);
   const how = `To answer, add --choose '${exampleReply(points)}', before or with --approve.`;
-  return points.length === 0 ? [] : [...lines, how];
+  return points.length === 0 ? [] : [...lines, `${how} ${plainApproval}`];
 }
 
 function understoodList(run: Run, answers: readonly PlanAnswer[]): string {

@@ -1,6 +1,6 @@
 // The open points of a run's plan. An answer becomes part of the issue for every agent.
 import type { Unit } from "../brief/brief.ts";
-import { no, ok, type Result } from "../kernel.ts";
+import { definedFields, no, ok, type Result } from "../kernel.ts";
 import type { EventOf } from "../run/event.ts";
 import type { Run } from "../run/state.ts";
 import { markStatusStale } from "../run/unit/plan.ts";
@@ -23,8 +23,9 @@ export function openPointsIn(run: Run, units: readonly Unit[] = run.plan.units):
   return [...new Set([...numberedTopics(run), ...topics])].flatMap((topic, i) => {
     if (!topics.includes(topic)) return [];
     const options = readings.find((one) => one.topic === topic)?.options ?? [];
-    const answer = run.answeredQuestions.find(({ question }) => question === topic)?.answer;
-    return { number: i + 1, topic, options, ...(answer !== undefined && { answer }) };
+    const { answer, isApproved } =
+      run.answeredQuestions.find(({ question }) => question === topic) ?? {};
+    return { number: i + 1, topic, options, ...definedFields({ answer, isApproved }) };
   });
 }
 
@@ -69,6 +70,18 @@ export function readPlanChoice(run: Run, event: EventOf<"chosen">) {
 export const planAnswersIn = ({ answeredQuestions }: Run): Run["answeredQuestions"] =>
   answeredQuestions.filter(({ isOfPlan }) => isOfPlan);
 
+/** Whoever approves a plan accepts the likely reading of each point that they leave unanswered. */
+export function withLikelyReadings(run: Run, event: EventOf<"approved">): EventOf<"approved"> {
+  if (run.phase.kind !== "approval" || !keepsPointNumbers(run)) return event;
+  const { planAnswers = [] } = event;
+  const likely = openPointsIn(run).flatMap(({ topic, options: [first], answer }) =>
+    first && answer === undefined && planAnswers.every((one) => one.topic !== topic)
+      ? { topic, answer: first, isApproved: true as const }
+      : [],
+  );
+  return likely[0] ? { ...event, planAnswers: [...planAnswers, ...likely] } : event;
+}
+
 /** A later answer to a point replaces the earlier one. */
 export function applyPlanAnswers(run: Run, event: EventOf<"approved" | "chosen">): Run {
   const { by, planAnswers = [] } = event;
@@ -76,10 +89,10 @@ export function applyPlanAnswers(run: Run, event: EventOf<"approved" | "chosen">
   const kept = run.answeredQuestions.filter((old) =>
     planAnswers.every((one) => one.topic !== old.question),
   );
-  const added = planAnswers.map(({ topic, answer }) => ({
+  const added = planAnswers.map(({ topic, ...given }) => ({
     by: by.login,
     question: topic ?? "What else should hold?",
-    answer,
+    ...given,
     isOfPlan: true as const,
   }));
   return markStatusStale({ ...run, answeredQuestions: [...kept, ...added] });

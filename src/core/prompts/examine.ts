@@ -20,6 +20,8 @@ export const buildSection = (build: string | null | undefined): Section => [
   build ? prompts("built", { command: clipText(build, 600) }) : prompts("unbuilt"),
 ];
 
+const withOddValues = (text: string): string => `${text}\n${prompts("oddValues")}`;
+
 export const examinationTexts = {
   terms: prompts("terms"),
   decisions: prompts("decisions", { decisionsMax }),
@@ -27,8 +29,10 @@ export const examinationTexts = {
   nextVote: prompts("nextVote"),
   unprobed: prompts("unprobed"),
   untested: (paths: readonly string[]) => prompts("untested", { paths: paths.join(", ") }),
-  newFailures: (rows: readonly string[]) => prompts("newFailures", { rows: rows.join("\n") }),
-  unexplained: (rows: readonly string[]) => prompts("unexplained", { rows: rows.join("\n") }),
+  newFailures: (rows: readonly string[]) =>
+    withOddValues(prompts("newFailures", { rows: rows.join("\n") })),
+  unexplained: (rows: readonly string[]) =>
+    withOddValues(prompts("unexplained", { rows: rows.join("\n") })),
   nextExamination: prompts("nextExamination"),
   unconfirmed: (rows: readonly string[]) => prompts("unconfirmed", { rows: rows.join("\n") }),
   stillWrong: (rows: readonly string[]) => prompts("stillWrong", { rows: rows.join("\n") }),
@@ -57,18 +61,19 @@ export const usesProgram = (review: Review): boolean => isVote(review) && !isSma
 
 function taskOf(review: Review, canProbe: boolean): readonly string[] {
   const { terms, decisions } = examinationTexts;
+  const noThirdRule = prompts("noThirdRule");
   if (canProbe && usesProgram(review))
-    return [prompts("standForUsers"), terms, prompts("correctForUsers")];
+    return [prompts("standForUsers"), terms, `${prompts("correctForUsers")} ${noThirdRule}`];
   const isSmall = isSmallFix(review);
   const means = canProbe ? prompts("searchByProbes") : prompts("searchByReading");
   const search = canProbe && !isSmall ? prompts("deepSearch") : `${prompts("search")} ${means}`;
   const effort = canProbe ? [isSmall ? prompts("smallFix") : prompts("markAll")] : [];
   const examiner = review.versions.length > 1 ? prompts("compare") : prompts("examine");
-  const correct = prompts("correct");
+  const correct = `${prompts("correct")} ${noThirdRule}`;
   return {
     compare: [examiner, search, terms, `${correct} ${prompts("tidy")}`, decisions, ...effort],
     vote: [prompts("vote"), search, terms, `${correct} ${prompts("restraint")}`, ...effort],
-    correct: [prompts("correctFaults"), terms, ...effort],
+    correct: [`${prompts("correctFaults")} ${noThirdRule}`, terms, ...effort],
     repair: [prompts("repair")],
     review: [prompts("review")],
     revise: [prompts("revise")],

@@ -28,7 +28,11 @@ correctForUsers: >-
   fault needs a new design, list it: it gets an agent of its own. Make no edit for style or taste.
   A fault that only an odd value shows, and no task of a real user, is rare. Look for none. If you meet
   one, correct it only where a deletion or a more general line cures it, and otherwise list it. The
-  examiner has listed the plan's open points, so list none of them as a decision.
+  examiner has listed the plan's open points; list only a further decision that a task has shown.
+
+noThirdRule: >-
+  Where each of two behaviours would disappoint some user, neither is a fault. Keep the simpler one,
+  and list a decision. Never invent a third rule that users would have to learn.
 
 checkCorrection: >-
   You are a voter, and you check one correction of a finished patch, which is applied in your
@@ -231,6 +235,10 @@ unexplained: |-
   These calls return today and fail with your patch, and a maintainer cannot read their helpers.
   Correct that, or add a line `surprise:` with a call for each cause:
   {{rows}}
+
+oddValues: >-
+  If only an odd value shows one, change no code outside the issue for it. List it as a fault, with
+  the lines `should: as today` and `rare:`.
 
 unconfirmed: |-
   No steady result of these faults changes with your edits. If one is still there, correct it or add its line `should:`. If it is gone, give a call that shows that:

@@ -130,7 +130,7 @@ function finalPullRequestOf(run: Run): PullRequest {
     merge: null,
     isBehind: false,
     awaits: workBeforeFinal(run),
-    ...unmetField(run, number),
+    ...unmetField(run, number ?? 0),
     ...(fault !== undefined && { problem: fault }),
     isAbandoned,
     givenUpAt: Math.min(

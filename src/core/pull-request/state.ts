@@ -1,5 +1,6 @@
 // The record of any pull request, and what a run stores about its final one, which goes into the
 // base branch. A unit's state has the same facts about the unit's pull request.
+import type { Decision } from "../election/examination.ts";
 import type { Description } from "../editor/model/description.ts";
 import type { CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
@@ -93,6 +94,8 @@ export interface FinalPull {
   /** The head in which an amendment found nothing to change. */
   readonly unchangedAt?: Sha;
   readonly description?: Description;
+  /** The decisions that a backlog has shown early. They have its first numbers. */
+  readonly raised?: readonly Decision[];
 }
 
 /** Exists once the pull request is ready for review. From then on, the run branch is its branch. */
@@ -223,6 +226,8 @@ export const finalGateOf = ({ final }: WithFinal): FinalGate | null =>
 export const voidedApprovalsOf = ({ final }: WithFinal) => final.ready?.voided;
 
 export const finalDescriptionOf = ({ final }: WithFinal) => final.description;
+
+export const raisedDecisionsOf = ({ final }: WithFinal): readonly Decision[] => final.raised ?? [];
 
 export const problemOf = ({ final }: WithFinal): FinalProblem | undefined => final.problem;
 

@@ -1,20 +1,21 @@
 // Red flags for existing tests that expect another value, or have a looser limit.
-import { anyOf } from "../../languages/red-flags.ts";
+import { anyOf, functionNameOf } from "../../languages/red-flags.ts";
 import {
   allNodes,
   childAt,
   isComment,
   partsOf,
+  someNode,
   textOf,
   type SyntaxNode,
 } from "../../languages/syntax.ts";
 import { patternsOf, supportedLanguages } from "../../languages/table.ts";
 import { linesOf } from "../patch/diff.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
-import { containsLiteral, hasNodeRole, isLiteral } from "./changed-code.ts";
+import { containsLiteral, hasNodeRole, isLiteral, nodesOf } from "./changed-code.ts";
 import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
 import { isSnapshot } from "./test-and-protected-paths.ts";
-import { outdatedIn } from "./weakened-tests.ts";
+import { isAssertion, outdatedIn } from "./weakened-tests.ts";
 import { isBinary } from "./whole-files.ts";
 
 export const expectation: RedFlag = {
@@ -57,8 +58,8 @@ function findReplacedLiteral(
 ): FlagFinding | null {
   const known = `${reading.task}\n${reading.words}`;
   const [had, has] = [
-    demandsIn(old, outdatedIn(old, reading.outdated)),
-    demandsIn(now, outdatedIn(now, reading.outdated)),
+    demandsIn(old, outdatedIn(old, reading.outdated), reshapedHelpers(old, now)),
+    demandsIn(now, outdatedIn(now, reading.outdated), reshapedHelpers(now, old)),
   ];
   const literals = (demands: readonly Demand[]) => demands.flatMap((one) => one.literals);
   if (isWithin(literals(had), literals(has))) return null;
@@ -98,11 +99,38 @@ function byWords(demands: readonly Demand[]): ReadonlyMap<string, readonly strin
   return new Map(groups.map(([key, same]) => [key, same.map((one) => one.literals.join("\0"))]));
 }
 
-function demandsIn(parsed: ParsedText, skipped: readonly SyntaxNode[]): readonly Demand[] {
+/** The functions other than tests whose parameters differ in the other version. */
+function reshapedHelpers(own: ParsedText, other: ParsedText): readonly SyntaxNode[] {
+  const functionsIn = (parsed: ParsedText) =>
+    allNodes(parsed.root).flatMap((node) => {
+      const list = hasNodeRole("functions", node, parsed) && childAt(node, "parameters");
+      return list ? { node, name: functionNameOf(node, parsed), count: partsOf(list).length } : [];
+    });
+  const others = Map.groupBy(functionsIn(other), ({ name }) => name);
+  return functionsIn(own)
+    .filter(({ name }) => name !== "" && !/^test/iu.test(name))
+    .filter(({ name, count }) => others.get(name)?.every((one) => one.count !== count))
+    .map(({ node }) => node);
+}
+
+/** @param helpers those in which only the assertions demand anything. */
+function demandsIn(
+  parsed: ParsedText,
+  skipped: readonly SyntaxNode[],
+  helpers: readonly SyntaxNode[],
+): readonly Demand[] {
   const { root, text } = parsed;
   const found: Demand[] = [];
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, around: Demand): void => {
     if (skipped.includes(node)) return;
+    if (helpers.includes(node)) {
+      for (const one of nodesOf(parsed, node, (inner) => assertsAsStatement(inner, parsed))) {
+        const demand: Demand = { words: [], literals: [] };
+        found.push(demand);
+        walk(one, null, demand);
+      }
+      return;
+    }
     if (isComment(node) || /import|^use_declaration$|include/.test(node.type)) return;
     // A literal that is a statement of its own is a docstring.
     if (node.type === "expression_statement" && isLone(node, parsed)) return;
@@ -132,6 +160,11 @@ function demandsIn(parsed: ParsedText, skipped: readonly SyntaxNode[]): readonly
   walk(root, null, { words: [], literals: [] });
   return found;
 }
+
+/** A matcher's arguments lie outside the call of `expect`, so the whole statement counts. */
+const assertsAsStatement = (node: SyntaxNode, parsed: ParsedText): boolean =>
+  isAssertion(node, parsed) ||
+  (node.type === "expression_statement" && someNode(node, (one) => isAssertion(one, parsed)));
 
 /** Nothing but one literal, however it is wrapped. */
 const isLone = (node: SyntaxNode, parsed: ParsedText): boolean => {

@@ -237,7 +237,7 @@ const head = new RegExp(`^(?:[\\w.]+\\s*\\.\\s*)?(?:${assertion.source})`);
 const ofMocks = /^(?:(?:EXPECT|ON)_CALL|verify\w*)\b|\.\s*(?:EXPECT|AssertCalled)\b/;
 
 /** Whether a node is itself an assertion: a call of one, a macro or a statement. */
-function isAssertion(node: SyntaxNode, parsed: ParsedText): boolean {
+export function isAssertion(node: SyntaxNode, parsed: ParsedText): boolean {
   if (node.type === "assert_statement") return true;
   if (!hasNodeRole("calls", node, parsed)) return false;
   const said = parsed.text.slice(node.start, argumentsOf(node)?.start ?? node.end);

@@ -116,7 +116,8 @@ function exampleLine(run: Run, { kind, example }: Requirement): readonly string[
 
 /** What people dropped and decided in this run, as blocks. */
 export function decisionList(run: Run, isFolded = false): readonly string[] {
-  const lines = run.answeredQuestions.map(
+  const given = run.answeredQuestions.filter(({ isApproved }) => !isApproved);
+  const lines = given.map(
     ({ by, question, answer }) =>
       `- ${prose(question, 200)} ${neutral(by, 40)} chose: ${sentence(answer, 400)}`,
   );

@@ -30,7 +30,7 @@ import { examinedIn, groupByCause } from "./review-notes.ts";
 export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string {
   const scope = isSingle(run) ? undefined : unit;
   const only = isSingle(run) ? 0 : unit;
-  const { surprises, rareSurprises, tasks, faults, rare, old, minor } = examinedIn(run, scope);
+  const { surprises, rareSurprises, tasks, faults, rare, old } = examinedIn(run, scope);
   const share = bytesMax / 8;
   const limits = limitationsIn(run, scope).map((text) => sentence(text, 400));
   const causeList = (all: readonly Claim[]) => {
@@ -45,7 +45,6 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
       "Decisions",
       [fitLines(decisionEvidence(run, scope), 5 * share).join("\n"), ...decisionList(run)],
     ],
-    ["Minor decisions", [claimList(minor, share)]],
     ["Limits", [bulletList(limits, share)]],
     [
       "What changes for callers",

@@ -1,6 +1,11 @@
 // The comment that waits for approval: what will be built, at what cost, and what is still open.
 import { budgetNotes, budgetOffer, estimateSentence } from "../../features/cost-estimate/report.ts";
-import { exampleReply, pointMarkdown, unansweredPoints } from "../open-points/report.ts";
+import {
+  exampleReply,
+  plainApproval,
+  pointMarkdown,
+  unansweredPoints,
+} from "../open-points/report.ts";
 import { editHint, planningNotes } from "../plan-edits/report.ts";
 import { planParts } from "../../features/tables/plan.ts";
 import { formatPackage } from "../../languages/packages.ts";
@@ -122,7 +127,7 @@ function howToAnswer(run: Run): string {
   const [usual, reply] = [asksOf(run)[0]?.ask ?? "", exampleReply(unansweredPoints(run))];
   if (reply === "") return usual;
   const { command = ["/quorum approve", ...projectNames(run)].join(" ") } = budgetOffer(run);
-  return `${usual} To answer as well: \`${command} ${reply}\`. Agents decide what you leave open.`;
+  return `${usual} To answer as well: \`${command} ${reply}\`. ${plainApproval}`;
 }
 
 // The comment stays within a number of words by folding whole items, so that no sentence is cut.

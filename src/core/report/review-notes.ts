@@ -10,7 +10,13 @@ import { limitationsIn, openingOf } from "../summary/report.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
 import { callKey, explainsItself, type CallWithSetup } from "../comparison/pasteable-calls.ts";
 import { isWorkingResult, notReached, reportsError } from "../comparison/script-output.ts";
-import { claimLine, type ChangedRow, type Claim, type Surprise } from "../election/examination.ts";
+import {
+  claimLine,
+  type ChangedRow,
+  type Claim,
+  type Finding,
+  type Surprise,
+} from "../election/examination.ts";
 import { blockingIn, withStatus } from "../election/findings.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { digest } from "../kernel.ts";
@@ -32,10 +38,19 @@ import {
 } from "./medium.ts";
 import { capitalize, many } from "./numbers.ts";
 
+/** Those of a child run name its issue, because they are about the code of that time. */
+export const findingsIn = (run: Run, i?: number): readonly Finding[] =>
+  run.units.flatMap((state, j) => {
+    if (j !== (i ?? j) || (state.child && state.skipped)) return [];
+    const { issue, view } = state.child ?? {};
+    const named = (one: Finding) => ({ ...one, says: `In issue ${issue}: ${one.says}` });
+    return winnerOf(state)?.examined?.findings ?? view?.findings?.map(named) ?? [];
+  });
+
 /** What examiners and voters found in unit `i`, or in the whole run. */
 export function examinedIn(run: Run, i?: number) {
   const all = winnersIn(run, i).flatMap((won) => won.examined ?? []);
-  const findings = all.flatMap((one) => one.findings);
+  const findings = findingsIn(run, i);
   return {
     decisions: listedDecisions(run, i),
     surprises: surprisesIn(run, i),
@@ -46,12 +61,11 @@ export function examinedIn(run: Run, i?: number) {
       one.status === "doubted" ? { ...one, says: `Unconfirmed: ${one.says}` } : one,
     ),
     old: withStatus(findings, "old"),
-    minor: all.flatMap((one) => one.minor ?? []),
   };
 }
 
 /** A later unit can undo what an earlier one changed, as when a decision is overruled. */
-export function surprisesIn(run: Run, i?: number): readonly Surprise[] {
+function surprisesIn(run: Run, i?: number): readonly Surprise[] {
   const undoing = run.units.flatMap((state, j) =>
     i === undefined && isFollowUp(run, j) ? (winnerOf(state)?.changed ?? []) : [],
   );
@@ -75,7 +89,7 @@ const isAbout = ({ call }: Claim, { input }: CallWithSetup): boolean =>
   call !== null && callKey(call.input) === callKey(input);
 
 export function unfoldedWordsMax(run: Run, i?: number): number {
-  if (run.started.backlog) return 450;
+  if (run.started.backlog) return 700;
   const isSmall = winnersIn(run, i).reduce((sum, won) => sum + won.lines, 0) <= smallFixLinesMax;
   return isSmall && (i !== undefined || !run.units.some(({ child }) => child)) ? 200 : 350;
 }
@@ -161,6 +175,10 @@ export function factsIn(run: Run, i?: number): readonly Fact[] {
     ...pickVariedRows(unexplained, 20).map(compared("change")),
     ...[...limitationsIn(run, i), ...(view?.choices ?? [])].map(stated("limit")),
     ...tasks.slice(0, 10).map((one, n) => claimed(n === 0 ? "example" : "task", one)),
+    ...run.units.flatMap(({ child, skipped }, j) => {
+      const done = j === (i ?? j) && !skipped && child?.view?.task;
+      return done ? stated("task")(done) : [];
+    }),
     ...rare.map((one) => claimed("rare", one)),
     ...old.map((one) => claimed("old", one, one.call?.result)),
     ...[...pickVariedRows(asked, 50), ...pickVariedRows(added, 15)].map(compared("call")),

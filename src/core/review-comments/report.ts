@@ -128,9 +128,14 @@ function outcomeText({ thread, key, summary }: Remark, outcome: RoundOutcome): s
   }
 }
 
+/** The answers to a backlog's early decisions come before its final pull request has a number. */
+const isOnFinal = (run: Run, pull: number): boolean =>
+  pull === finalNumberOf(run) || (pull === 0 && run.started.backlog !== undefined);
+
+const nameOfPull = (pull: number): string => (pull ? `#${pull}` : "the final pull request");
+
 export const isOpenPull = (run: Run, pull: number): boolean =>
-  !isOver(run) &&
-  (pull === finalNumberOf(run) || run.active.some((i) => run.units[i]?.pull === pull));
+  !isOver(run) && (isOnFinal(run, pull) || run.active.some((i) => run.units[i]?.pull === pull));
 
 /** What a person can do about an unmet request. No poll reads the reviews of a blocked unit. */
 export function unmetAsk(run: Run, { pull, state }: RemarkRound): string {
@@ -141,7 +146,7 @@ export function unmetAsk(run: Run, { pull, state }: RemarkRound): string {
   return [
     isBlocked && "`/quorum retry` tries again.",
     mayFix && "`/quorum fix` takes other words, and `/quorum fix never mind` withdraws it.",
-    isPolled && `To go on without it, approve #${pull}.`,
+    isPolled && `To go on without it, approve ${nameOfPull(pull)}.`,
   ]
     .filter(Boolean)
     .join(" ");
@@ -151,7 +156,8 @@ export function unmetAsk(run: Run, { pull, state }: RemarkRound): string {
 export function remarkList({ remarks }: Run): readonly string[] {
   const lines = (remarks?.rounds ?? []).slice(-10).map(({ pull, remarks: all, outcome }) => {
     const by = neutral([...new Set(all.map((one) => one.by))].join(", "), 120);
-    return `- ${many(all.length, "comment")} by ${by} about #${pull}: ${roundStateText(outcome)}`;
+    const comments = many(all.length, "comment");
+    return `- ${comments} by ${by} about ${nameOfPull(pull)}: ${roundStateText(outcome)}`;
   });
   return lines.length === 0 ? [] : [["**Reviews:**", ...lines].join("\n")];
 }

@@ -118,6 +118,8 @@ interface AnsweredQuestion {
   readonly answer: string;
   /** It answers an open point of the plan. */
   readonly isOfPlan?: true;
+  /** The person did not name that point, but approved the plan with its likely reading. */
+  readonly isApproved?: true;
 }
 
 /** How far the status comment on the issue is behind the run. */

@@ -10,17 +10,26 @@ import { openCalls } from "./election.ts";
 /** A person waits for a reply or a pull request, so a failing model is given up early. */
 const [retriesMax, waitMsMax] = [3, 120_000];
 
-/** @param commit the code that the reader may look up; by default the run branch. */
+export type Asking<T> = (
+  place: Workplace,
+  call: CallModel,
+) => Promise<Result<T, string> | undefined> | undefined;
+
+/**
+ * @param commit the code that the reader may look up; by default the run branch.
+ * @param conversation tells it from the action's own.
+ */
 export async function askWithoutBlocking<T>(
   action: AgentAction,
   context: ActionContext,
-  ask: (place: Workplace, call: CallModel) => Promise<Result<T, string> | undefined> | undefined,
+  ask: Asking<T>,
   commit?: Sha | null,
+  conversation?: string,
 ): Promise<Result<T, string>> {
   const { run, trees } = context;
   try {
     const tree = await trees.at(run, commit ?? run.branch.head ?? run.started.base.head);
-    const { call, ...own } = openCalls(action, context);
+    const { call, ...own } = openCalls(action, context, conversation);
     const read = await ask({ ...own, run, tree, sandbox: null }, call);
     return read ?? no("no model reads comments here");
   } catch (error) {

@@ -201,12 +201,16 @@ export function unitWithoutMeans(context: UnitContext): string {
 }
 
 /** Where solutions may differ, and where a person has said that they may not. */
-export const pointsToJudge = ({ run, unit }: UnitContext): readonly string[] =>
-  openPointsIn(run, [unit]).map((point) => {
+export const pointsToJudge = (
+  { run, unit }: UnitContext,
+  onlyAnswered = false,
+): readonly string[] =>
+  openPointsIn(run, [unit]).flatMap((point) => {
     const isNumbered = keepsPointNumbers(run);
     // An answer on the pull request replaces that to the plan.
     const later = isNumbered ? listedDecisions(run, undefined, true)[point.number - 1] : undefined;
     const answer = later?.answer ?? point.answer;
+    if (onlyAnswered && answer === undefined) return [];
     return pointForJudges({ ...point, ...(answer !== undefined && { answer }) }, isNumbered);
   });
 

@@ -1,5 +1,6 @@
 // The agents of a real run: each task becomes an assignment, and each assignment a conversation
 // with a model.
+import { rankingTask } from "../editor/rank.ts";
 import type { Role, Task } from "../../core/election/election.ts";
 import { assert, digest } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
@@ -106,6 +107,7 @@ export function openAgents(
       askReader(editorTaskFor(editing, place), { ...place, read }, call),
     describe: (action, place, call) =>
       askReader(describerTaskFor(action, place), { ...place, read }, call),
+    rank: (question, place, call) => askReader(rankingTask(question), { ...place, read }, call),
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;
@@ -135,7 +137,7 @@ export function openAgents(
         );
         const given = await converse(assignment, shown ?? context, terms, measured);
         const tried = own && (await tryPostponed(given, assignment, own));
-        const answer = tried ? await judgeDecisions(tried, own, call) : given;
+        const answer = tried ? await judgeDecisions(tried, task, own, call) : given;
         return assignment.finish?.(answer) ?? answer;
       });
     },

@@ -1,4 +1,9 @@
 // The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { diffOf } from "../../core/patch/diff.ts";
+import { changesBetween } from "../tree/merge.ts";
+import { allEnded } from "../verification/sandbox.ts";
+import { rankDecisions } from "./rank.ts";
 import { sharesOfTexts } from "../../core/context/view.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import { no, ok } from "../../core/kernel.ts";
@@ -53,16 +58,20 @@ export const describePull: Performer<"describe"> = async (action, context) => {
   const pictures = await takePictures(action, tree, context)
     .catch(ifGivenUp(run, action, withoutPictures))
     .catch(ifBugRecurs(run, action, withoutPictures, "Taking them"));
-  const text = await askWithoutBlocking(
+  // A backlog's issues have no patches here, so its editor needs the code that they started from.
+  const base = run.started.backlog && { base: await trees.at(run, run.started.base.head) };
+  const writing = askWithoutBlocking(
     action,
     context,
     async (place, call) =>
-      (await agents.describe?.(action, { ...place, tree }, call)) ?? no("there is no editor"),
+      (await agents.describe?.(action, { ...place, ...base, tree }, call)) ??
+      no("there is no editor"),
   ).then(
     (written) => (written.ok ? written.value : textWithoutEditor(run, unit)),
     ifBugRecurs(run, action, (bug) => ({ ...textWithoutEditor(run, unit), bug })),
   );
-  const description = { ...text, work, ...(pictures && { pictures }) };
+  const [text, ranking] = await allEnded([writing, rankDecisions(action, context)]);
+  const description = { ...text, work, ...(pictures && { pictures }), ...(ranking && { ranking }) };
   return [{ kind: "described", at: context.now(), unit, description }];
 };
 
@@ -72,7 +81,8 @@ const withoutPictures = (because: string) => ({ pairs: [], because });
 export function textWithoutEditor(run: Run, unit: number | null): Omit<Description, "work"> {
   const i = scopeOf(run, unit);
   const earlier = latestDescriptionOf(run, i);
-  if (!earlier?.parts[0] || !laterChanges(run, i)) return { parts: [], told: [] };
+  if (!earlier?.parts[0] || !laterChanges(run, i))
+    return { parts: [], told: [], ...(earlier?.ranking && { ranking: earlier.ranking }) };
   const { pictures: _outdated, bug: _earlier, ...text } = earlier;
   return { writtenFor: commitOfWork(run, unit, earlier.work), ...text };
 }
@@ -81,10 +91,16 @@ const listOf = (lines: readonly string[]): string =>
   clipText(lines.map((line) => `- ${line}`).join("\n"), sectionCharsMax / 2);
 
 /** Each file gets its share of the room. */
-function diffText(winners: readonly Winner[]): string {
-  const files = winners.flatMap(({ diff }) => diff.split(/^(?=--- .*\n\+\+\+ )/mu));
+function diffText(patches: readonly Pick<Winner, "diff">[]): string {
+  const files = patches.flatMap(({ diff }) => diff.split(/^(?=--- .*\n\+\+\+ )/mu));
   const shares = sharesOfTexts(files, sectionCharsMax);
   return files.map((one, n) => clipText(one, shares[n] ?? 0)).join("\n");
+}
+
+function patchesOf({ run, base, tree }: Workplace, i: number | undefined) {
+  if (!base) return winnersIn(run, i);
+  const changes = changesBetween(base, tree).filter(({ path }) => !isTestPath(path, tree));
+  return [{ diff: diffOf(base, changes) }];
 }
 
 /** What has happened to work that was described. Empty if it was solved afresh. */
@@ -118,7 +134,7 @@ function aboutWork(place: Workplace, i: number | undefined): readonly Section[] 
           name,
           clipText(text, sectionCharsMax),
         ]),
-        ["the change, without its tests", diffText(winnersIn(run, i))],
+        ["the change, without its tests", diffText(patchesOf(place, i))],
         ["corrected faults, which may explain some code", listOf(ordinary.map(({ says }) => says))],
       ];
   const printed = [
@@ -139,7 +155,7 @@ export function describerTaskFor(action: ActionOf<"describe">, place: Workplace)
   const i = scopeOf(run, action.unit);
   const facts = factsIn(run, i);
   // The rest is for decisions and tests.
-  const wordsMax = unfoldedWordsMax(run, i) * 0.6;
+  const wordsMax = unfoldedWordsMax(run, i) * (run.started.backlog ? 0.36 : 0.6);
   const written: { last?: Text } = {};
   return {
     key: keyOf(action),

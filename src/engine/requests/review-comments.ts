@@ -206,9 +206,9 @@ export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAs
   const sections: readonly Section[] = [
     ["decisions by number", decisionsText(decisions)],
     ["red flags that the pull request shows", flagsText(winners)],
-    ["earlier review comments", remarksText(earlier, false)],
     ["review comments", remarksText(remarks, true)],
     ...(quotations ? [["what the comments point at", quotations] as const] : []),
+    ["earlier review comments, which are settled", remarksText(earlier, false)],
   ];
   const form = answers ? forms.join("\n") : job.asked.form;
   const rules = [remarksRule, ...rulesFor(remarks)];

@@ -12,7 +12,7 @@ import { canRetry } from "../../core/report/command-replies.ts";
 import { headlineOf, waitsBelow } from "../../core/report/headline.ts";
 import { fenced, fitLines, flat, neutral, plainIn, sentence } from "../../core/report/markdown.ts";
 import { dollars, many, tokensText } from "../../core/report/numbers.ts";
-import { surprisesIn } from "../../core/report/review-notes.ts";
+import { examinedIn, findingsIn } from "../../core/report/review-notes.ts";
 import { unitWait } from "../../core/report/waits.ts";
 import { childIssues, isFundable } from "../../core/run/child-runs.ts";
 import type { RunId } from "../../core/run/names.ts";
@@ -153,10 +153,7 @@ export function childView(run: Run): ChildView {
   const isElected = !!run.started.parent?.isBacklog && only?.kind === "elected";
   const isDecided = state === "done" || isElected;
   const decisions = isDecided ? listedDecisions(run) : [];
-  const surprises = state === "done" ? surprisesIn(run) : [];
   const limitations = isDecided ? limitationsIn(run) : [];
-  const doubts = state === "done" ? gatheredDoubts(run) : [];
-  const withheld = state === "done" ? withheldIn(run) : [];
   return {
     standing: standings[state],
     because: flat(doing, 300),
@@ -172,13 +169,10 @@ export function childView(run: Run): ChildView {
     pull: (isFinalProposed(run) && finalNumberOf(run)) || null,
     head: only?.kind === "merged" ? only.head : branch.head,
     ...(specOf(run) && state === "done" && { coverage: coverageOf(run) }),
-    ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run) }),
+    ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run), ...knownOf(run) }),
     ...(decisions.length > 0 && { decisions }),
-    ...(surprises.length > 0 && { surprises }),
     ...(limitations.length > 0 && { limitations }),
     ...(isDecided && memoryOfChild(run)),
-    ...(doubts.length > 0 && { doubts }),
-    ...(withheld.length > 0 && { withheld }),
     ...changedContracts(run),
     touched,
     ...(run.units.some(({ isMissing }) => isMissing) && { isIncomplete: true }),
@@ -197,6 +191,19 @@ export function childView(run: Run): ChildView {
       ...(pushes.length > 0 && { pushes }),
     },
     ...(shortfall && { shortfall }),
+  };
+}
+
+/** What a finished child run hands over for the description and the gate of the whole work. */
+function knownOf(run: Run) {
+  const { surprises, tasks } = examinedIn(run);
+  const [findings, doubts, withheld] = [findingsIn(run), gatheredDoubts(run), withheldIn(run)];
+  return {
+    ...(surprises[0] && { surprises }),
+    ...(findings[0] && { findings }),
+    ...(tasks[0] && { task: tasks[0].says }),
+    ...(doubts[0] && { doubts }),
+    ...(withheld.length > 0 && { withheld }),
   };
 }
 

@@ -21,10 +21,9 @@ import { readNames } from "../../engine/agents/solving/outdated-tests.ts";
 import { hasResult, type Prober } from "../../engine/agents/examining/probe-tool.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { allEnded } from "../../engine/verification/sandbox.ts";
-import { listedDecisions } from "../../core/decisions/run/listed.ts";
 import { pointsOf, selectRelevant, type EarlierIssue, type Point } from "./model.ts";
 import { overrulingTexts, pointLine } from "./prompts.ts";
-import { earlierIssuesOf, withAnswer } from "./run.ts";
+import { earlierIssuesOf } from "./run.ts";
 
 /** Reading a parent that rests replays its whole journal, so the agents of a part share that. */
 const recalled = new WeakMap<Started, { code: string; issues: readonly EarlierIssue[] }>();
@@ -33,13 +32,14 @@ const recalled = new WeakMap<Started, { code: string; issues: readonly EarlierIs
 export async function recallIssues(
   run: Run,
   onto: Sha,
-  runs: Pick<Runs, "read">,
+  runs: Pick<Runs, "read" | "loaded">,
 ): Promise<readonly EarlierIssue[]> {
-  if (!run.started.parent) return withLateAnswers(run);
+  if (!run.started.parent) return earlierIssuesOf(run);
   const known = recalled.get(run.started);
   // Work that runs ahead finds newer code, and perhaps decisions, after each forward merge.
   const code = `${onto} ${run.units[0]?.ahead?.samples}`;
-  if (known?.code === code) return known.issues;
+  // A parent that is awake may have had an answer since.
+  if (known?.code === code && !runs.loaded(run.started.parent.run)) return known.issues;
   const issues = await readFromTop(run.started, onto, runs);
   recalled.set(run.started, { code, issues });
   return issues;
@@ -56,24 +56,10 @@ async function readFromTop({ parent, base, issue }: Started, onto: Sha, runs: Pi
   const { needs = [] } =
     top.started.backlog?.issues.find((one) => one.issue.number === issue.number) ?? {};
   const { ahead } = top.units.find(({ child }) => child?.issue === issue.number) ?? {};
-  return earlierIssuesOf(top, lacked, ahead?.units).map((one) => ({
+  return earlierIssuesOf(top, { lacked, builtOn: ahead?.units ?? [] }).map((one) => ({
     ...one,
-    isNeeded: needs.includes(one.number),
+    isNeeded: one.isNeeded === true || needs.includes(one.number),
   }));
-}
-
-/** The issues of finished work, with the answers that were given on the final pull request. */
-function withLateAnswers(run: Run): readonly EarlierIssue[] {
-  const earlier = earlierIssuesOf(run);
-  const listed = earlier.length > 0 ? listedDecisions(run, undefined, true) : [];
-  return earlier.map((issue) => {
-    const own = listed.filter((one) => one.issue === issue.number);
-    const points = issue.points.map((point) => {
-      const decision = own.find(({ id }) => id === point.id);
-      return decision?.answer ? withAnswer({ ...point, call: null }, decision) : point;
-    });
-    return { ...issue, points, isNeeded: own.some(({ pending }) => pending !== undefined) };
-  });
 }
 
 const overrulesLine = /^[-*` ]{0,4}overrules:(.*)\n?/gimu;

@@ -20,6 +20,8 @@ export interface Point {
   /** Who decided it; absent for a guess. */
   readonly by?: string;
   readonly call: Call | null;
+  /** A person has overruled it, and the reader's code does not have that correction yet. */
+  readonly isComing?: true;
 }
 
 const [issuesMax, othersMax, pointsMax] = [4, 8, 40];
@@ -70,5 +72,5 @@ function rankByWords<T>(
 export const earlierDemands = (earlier: readonly EarlierIssue[] = []): readonly string[] =>
   earlier.flatMap(({ text, points }) => [
     text,
-    ...points.flatMap(({ by, says }) => (by ? says : [])),
+    ...points.flatMap(({ by, says, isComing }) => (by && !isComing ? says : [])),
   ]);

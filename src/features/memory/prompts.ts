@@ -8,7 +8,8 @@ import { selectRelevant, type EarlierIssue, type Point } from "./model.ts";
 
 const prompts = openPrompts("src/features/memory/prompts.yaml");
 
-const [issuesCharsMax, lineCharsMax] = [8000, 600];
+/** Finished work is corrected rarely, and for an answer that any of its issues may bear on. */
+const [issuesCharsMax, finishedCharsMax, lineCharsMax] = [8000, 32_000, 800];
 
 export const overrulingTexts = {
   form: prompts("form"),
@@ -16,8 +17,10 @@ export const overrulingTexts = {
   changed: (lines: readonly string[]) => prompts("changed", { lines: lines.join("\n") }),
 };
 
-export const pointLine = ({ id, by, says, call }: Point): string =>
-  `${id} (${by ? `decided by ${by}` : "guessed"}) ${claimLine({ says, call, quote: "" })}`;
+export const pointLine = ({ id, by, says, call, isComing }: Point): string => {
+  const origin = by ? `decided by ${by}${isComing ? `; ${prompts("coming")}` : ""}` : "guessed";
+  return `${id} (${origin}) ${claimLine({ says, call, quote: "" })}`;
+};
 
 const titleLine = ({ number, text }: EarlierIssue): string =>
   clipText(`#${number} ${text.split("\n", 1).join("")}`, 120);
@@ -29,11 +32,12 @@ const titleLine = ({ number, text }: EarlierIssue): string =>
 export function earlierIssueSections(
   earlier: readonly EarlierIssue[],
   words: string,
+  charsMax = issuesCharsMax,
 ): readonly Section[] {
   const { shown, named, points } = selectRelevant(earlier, words);
   const shares = sharesOf(
     shown.map(({ text }) => text.length),
-    issuesCharsMax,
+    charsMax,
   );
   const issues = shown.map(({ number, text }, i): Section => {
     const kept = text.slice(0, shares[i]).toWellFormed();
@@ -66,11 +70,12 @@ export function withEarlierIssues(
     prompts("lookUps"),
   ].join(" ");
   const { task, taskWithoutProbes = task, sections } = asked;
+  const shown = earlierIssueSections(earlier, words, isFinished ? finishedCharsMax : undefined);
   return {
     ...asked,
     task: `${task}\n${rules}`,
     taskWithoutProbes: `${taskWithoutProbes}\n${rules}`,
-    sections: sections.toSpliced(1, 0, ...earlierIssueSections(earlier, words)),
+    sections: sections.toSpliced(1, 0, ...shown),
   };
 }
 

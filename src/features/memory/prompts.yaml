@@ -18,6 +18,10 @@ forFinishedWork: >-
   code, tests and documents of all later issues, wherever they follow or copy the old reading.
   What a later issue itself demands for its own feature is no copy, and stays.
 
+coming: >-
+  another agent is changing the code for this, so leave that to it, and let no new code or test rely
+  on the old reading
+
 lookUps: >-
   Only a part of the series is shown. For more, reply with nothing but lines such as `READ #12` (an
   issue and its points), `FIND literal text IN #issues` or `LIST #issues`. They are no shell

@@ -1,5 +1,6 @@
 // The memory of a backlog is derived from its parent's state, which has each issue's text and what
 // its child run decided and overruled. So no journal holds it a second time.
+import type { RemarkRound } from "../../core/review-comments/run/remarks.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import { memoizeWeakly, type Sha } from "../../core/kernel.ts";
 import type { IssueSnapshot } from "../../core/run/started.ts";
@@ -7,7 +8,7 @@ import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { ListedDecision } from "../../core/decisions/model.ts";
-import { overrulingsIn, standingPoints } from "../../core/decisions/run/listed.ts";
+import { listedDecisions, overrulingsIn, standingPoints } from "../../core/decisions/run/listed.ts";
 import { demandText } from "../../core/messages/prompts.ts";
 import { standingDemandsOf } from "../../core/messages/run/state.ts";
 import type { EarlierIssue, Point } from "./model.ts";
@@ -38,10 +39,7 @@ export function memoryOfChild(run: Run) {
   return { ...(settled[0] && { settled }), ...(overruled[0] && { overruled }) };
 }
 
-export const withAnswer = (
-  point: Point,
-  { says, answer, by = "a maintainer" }: ListedDecision,
-): Point =>
+const withAnswer = (point: Point, { says, answer, by = "a maintainer" }: ListedDecision): Point =>
   answer === undefined
     ? point
     : { ...point, by, says: answer === says ? says : `Instead of "${says}": ${answer}` };
@@ -50,14 +48,41 @@ export const withAnswer = (
 const textOfIssue = memoizeWeakly((issue: IssueSnapshot) => issueText(issue));
 
 /**
- * The issues of a backlog that are done, or those that a follow-up was given.
- * @param lacked commits of the run branch that the reader's code does not have.
- * @param builtOn the parts whose work it has, though they may not be merged.
+ * The issues of a backlog that are done, or those that a follow-up was given, with all answers.
+ * @param reader absent for an agent of this run. For one of a later issue: the commits of the run
+ * branch that its code lacks, and the parts whose work it has, though they may not be merged.
  */
 export function earlierIssuesOf(
   run: Run,
-  lacked: readonly Sha[] = [],
-  builtOn: readonly number[] = [],
+  reader?: { readonly lacked: readonly Sha[]; readonly builtOn: readonly number[] },
+): readonly EarlierIssue[] {
+  const { lacked = [], builtOn = [] } = reader ?? {};
+  const earlier = issuesAsSolved(run, lacked, builtOn);
+  const listed = earlier[0] && run.remarks ? listedDecisions(run, undefined, true) : [];
+  const lacksCorrection = (round?: RemarkRound): boolean => {
+    const { phase } = run.units[round?.unit ?? -1] ?? {};
+    return phase?.kind !== "merged" || lacked.includes(phase.commit);
+  };
+  return earlier.map((issue) => {
+    const own = listed.filter((one) => one.issue === issue.number && one.answer !== undefined);
+    const points = issue.points.map((point): Point => {
+      const decision = own.find(({ id }) => id === point.id);
+      if (!decision) return point;
+      const answered = withAnswer({ ...point, call: null }, decision);
+      const isNew = reader && decision.answer !== decision.says;
+      const round = run.remarks?.rounds.findLast(({ remarks }) =>
+        remarks.some(({ answers }) => answers?.some((one) => one.decision === decision.says)),
+      );
+      return isNew && lacksCorrection(round) ? { ...answered, isComing: true } : answered;
+    });
+    return { ...issue, points, isNeeded: own.some(({ pending }) => pending !== undefined) };
+  });
+}
+
+function issuesAsSolved(
+  run: Run,
+  lacked: readonly Sha[],
+  builtOn: readonly number[],
 ): readonly EarlierIssue[] {
   if (!run.started.backlog) return run.started.followsUp?.earlier ?? [];
   const listed = new Map(run.started.backlog.issues.map(({ issue }) => [issue.number, issue]));

@@ -90,7 +90,7 @@ function reasonsOf(run: Run): readonly string[] {
       ? [winners.some((won) => won.read), "no test or call shows some of it"]
       : [true, "some of it was not run in the sandbox"],
     [winners.some((won) => won.runnerUp > 0), "agents disagreed"],
-    [run.plan.units.some(({ packages }) => packages !== undefined), "new packages"],
+    [run.plan.units.some(({ packages }) => packages?.[0]), "new packages"],
     [run.units.some(hasManualCommits), "manual commits"],
   ];
   return reasons.flatMap(([holds, words]) => (holds ? words : []));

@@ -1,4 +1,5 @@
 // When the actions of features are due. Rows of the core stand among them where order matters.
+import { raisingActions } from "../early-decisions/run.ts";
 import { awaitsEarlierVotes } from "../../core/assembly-line/merge-forward.ts";
 import type { Brief } from "../../core/brief/brief.ts";
 import { briefToFollowUp } from "../../core/decisions/run/follow-up.ts";
@@ -33,6 +34,7 @@ export const dueInRun: readonly ((run: Run) => readonly TimedAction[])[] = [
   riskActions,
   childClosings,
   lineActions,
+  raisingActions,
 ];
 
 /**

@@ -1,4 +1,5 @@
 // The functions that perform the actions of features, by the names of their folders.
+import { raiseDecisions } from "../early-decisions/engine.ts";
 import type { LeaveOut, Performer } from "../../engine/actions/context.ts";
 import { measureBranch, measureUnit } from "../../engine/actions/verification.ts";
 import { findApplication } from "../application/engine/search.ts";
@@ -29,6 +30,7 @@ export const featurePerformers: { readonly [K in Kind]: Performer<K> } = {
   pollChild,
   tellChild,
   closeChild,
+  raiseDecisions,
   answerFinding,
   takeOver: readManualCommits,
   measure: measureUnit,
@@ -48,5 +50,8 @@ export const optionalFeatureSteps: { readonly [K in Kind]?: LeaveOut<K> } = {
     { kind: "applicationSought", at: now(), search: { inputs: "", because, isPassing: true } },
   ],
   findNeeds: ({ unit }, { now }) => [{ kind: "needsFound", at: now(), unit, needs: [] }],
+  raiseDecisions: ({ unit }, { now }) => [
+    { kind: "decisionsRaised", at: now(), unit, decisions: [] },
+  ],
   learnRisk: (_, { now }) => [{ kind: "riskLearned", at: now(), risk: unavailableRisk }],
 };

@@ -1,4 +1,7 @@
 // The open points of an approved plan keep their numbers and letters on the pull request.
+import { issueOf } from "../../../src/engine/agents/assignment.ts";
+import type { PlanAnswer } from "../../../src/core/open-points/model.ts";
+import { applyPlanAnswers, withLikelyReadings } from "../../../src/core/open-points/run.ts";
 import { expect, it } from "vitest";
 import type { Decision } from "../../../src/core/election/examination.ts";
 import { assert } from "../../../src/core/kernel.ts";
@@ -146,4 +149,26 @@ it("keeps all decisions in a follow-up, where the points made them more than eig
     ...open,
     ...own.map(({ says }) => says),
   ]);
+});
+
+function accepting(run: Run, planAnswers: readonly PlanAnswer[] = []): Run {
+  const waiting: Run = { ...run, phase: { kind: "approval" } };
+  const event = { kind: "approved", at: 0, by: maintainer, planAnswers } as const;
+  const { answeredQuestions } = applyPlanAnswers(waiting, withLikelyReadings(waiting, event));
+  return { ...run, answeredQuestions };
+}
+
+it("takes an approval for the likely reading of each point that it does not answer", () => {
+  const run = accepting(approved([]), [{ topic: "What m means.", answer: "It is a metre." }]);
+  expect(issueOf(run)).toMatch(/What zero gives\.\nTheir decision: Zero stays\./u);
+  expect(issueOf(run)).not.toContain("It is a month.");
+  expect(listOf(run)?.slice(0, 2)).toEqual([
+    "1. What zero gives. Zero stays.",
+    "   - **1b:** Zero is refused.",
+  ]);
+});
+
+it("says so if an agent doubts an approved reading", () => {
+  const doubt = decision("Zero stays.", { point: "1a", call: null });
+  expect(listOf(accepting(approved([doubt])))?.[0]).toContain("An agent doubts this");
 });

@@ -161,11 +161,11 @@ describe("an answer", () => {
 });
 
 describe("the decisions of a plan", () => {
-  it("are at most eight: each unit's first before any second, disputed ones ahead", () => {
+  it("are all listed: each unit's first before any second, disputed ones ahead", () => {
     const lists = ["a", "b"].map((name) =>
       [1, 2, 3, 4, 5].map((n) => decision(`${name}${n}`, { isDisputed: `${name}${n}` === "b2" })),
     );
-    expect(readingsIn(gathered({}, lists)).join(" ")).toBe("a1 b1 b2 a2 a3 b3 a4 b4");
+    expect(readingsIn(gathered({}, lists)).join(" ")).toBe("a1 b1 b2 a2 a3 b3 a4 b4 a5 b5");
   });
 
   it("keep their numbers when a revision lists them in another order, and adds one", () => {

@@ -106,3 +106,22 @@ it("keeps a block of code as it was written", () => {
 it("lets no control character reach a terminal", () => {
   expect(descriptionText(read("It is \u001b[2Jnew.").text, inTerminal)).not.toContain("\u001b");
 });
+
+function rowOf(results: { readonly before?: string; readonly after: string }) {
+  const call = { input: "f()", setup: [], ...results };
+  return readDescription("row F1: f()", [{ kind: "call", key: "", says: "", call }]);
+}
+
+it.each([String.raw`prints "  \"ready\": 3,\n  \"starting\": 2,\n"`, "x".repeat(81)])(
+  "drops a row whose result is %s, and tells the editor",
+  (after) => {
+    expect(rowOf({ after })).toMatchObject({ text: { parts: [] }, flaws: { obscure: [1] } });
+  },
+);
+
+it.each(["'-'", "usage: tool [-h]", "error: unknown option '--all'"])(
+  "shows no earlier result that says as little as %s",
+  (before) => {
+    expect(rowOf({ before, after: "3" }).text.parts).toEqual([[{ label: "f()", after: "3" }]]);
+  },
+);

@@ -9,12 +9,10 @@ import { play, rolesIn, spoiling, winner, type World } from "./world.ts";
 const won = winner({ code: ["new crash"], repair: "new" });
 const lost = winner({ code: ["new crash"], repair: "new crash" });
 const repair: Revision = { won, purpose: "repair", mayStartOver: true };
-const small = { revisedLines: 2 };
 
 const revising = (revision: Partial<Revision> = {}, more: Partial<World> = {}): World => ({
   code: ["new"],
   repair: "other",
-  found: small,
   ...more,
   rules: { ...more.rules, revises: { ...repair, ...revision } },
 });
@@ -34,10 +32,8 @@ describe("a revision", () => {
   );
 
   it.each([
-    ["it is large", revising({}, { found: { revisedLines: 41 } })],
-    ["its size is unknown", revising({}, { found: {} })],
     ["the patch had lost its vote", revising({ won: lost })],
-    ["it drops work", revising({}, { found: { ...small, dropsWork: true } })],
+    ["it drops work", revising({}, { found: { dropsWork: true } })],
     ["the settings name a panel", revising({}, { rules: { approvalsMin: 2 } })],
     [
       "it gives up a test",
@@ -46,7 +42,7 @@ describe("a revision", () => {
         {
           answer: ({ role }) =>
             role === "examine"
-              ? examined({ ...code("other"), suite: tests("easy") }, small)
+              ? examined({ ...code("other"), suite: tests("easy") }, {})
               : undefined,
         },
       ),
@@ -58,7 +54,7 @@ describe("a revision", () => {
   it("gets another voter if the first has corrected a fault", () => {
     const world = revising(
       {},
-      { answer: ({ role }) => (role === "examine" ? examined(code("wrong"), small) : undefined) },
+      { answer: ({ role }) => (role === "examine" ? examined(code("wrong"), {}) : undefined) },
     );
     expect(
       play(world)
@@ -75,7 +71,7 @@ describe("a revision", () => {
     expect(unvoted.examined?.isVotedOn).toBe(false);
     const answer = (task: Task) =>
       task.role === "examine"
-        ? examined({ ...task.versions[0], ...code("other"), lines }, small)
+        ? examined({ ...task.versions[0], ...code("other"), lines }, {})
         : undefined;
     expect(winner(revising({ won: unvoted }, { answer })).votes).toBe(votes);
   });

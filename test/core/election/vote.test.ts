@@ -179,14 +179,6 @@ describe("what an agent lists and leaves", () => {
     expect(winner(world).examined?.findings).toEqual([]);
   });
 
-  it("is not shown if it is a minor decision, unless the plan has that point", () => {
-    const decisions = [
-      decision("A.", { weight: "minor" }),
-      decision("B.", { weight: "minor", point: "1a" }),
-    ];
-    expect(winner(voting([reporting({ decisions })])).examined?.decisions).toEqual([decisions[1]]);
-  });
-
   it("is no longer listed once it is corrected", () => {
     const faults = [{ ...fault("Huge.", "f(1e99)"), isRare: true } as const];
     const world = voting(

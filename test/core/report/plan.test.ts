@@ -43,7 +43,7 @@ or: \`round(-0.4)\` gives \`0\`.`);
     **You also approve**
     - Rewriting these tests: \`rounds -2.5 to -2\`.
 
-    Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason. To answer as well: \`/quorum approve 1b\`. Agents decide what you leave open.
+    Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason. To answer as well: \`/quorum approve 1b\`. A plain approval accepts the likely readings.
 
     ▸Details"
   `);
@@ -75,7 +75,7 @@ or: A stream is kept in memory, so that it can be retried.`);
     - **2** What does the timeout cover? **2a** (likely): \`timeout\` applies to each attempt. Or **2b:** \`timeout\` applies to all attempts together.
     - **3** What about uploads from a stream? **3a** (likely): An upload from a stream is never retried. Or **3b:** A stream is kept in memory, so that it can be retried.
 
-    Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason. To answer as well: \`/quorum approve 1b 2: your own words\`. Agents decide what you leave open.
+    Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason. To answer as well: \`/quorum approve 1b 2: your own words\`. A plain approval accepts the likely readings.
 
     ▸Details"
   `);
@@ -114,7 +114,7 @@ or: It takes the first table's value.`);
     **Agents must keep to**
     - \`diff(a, b)\` returns a list of \`Change\`.
 
-    Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason. To answer as well: \`/quorum approve 1b 2: your own words\`. Agents decide what you leave open.
+    Comment \`/quorum approve\` to start, or \`/quorum reject\` and the reason. To answer as well: \`/quorum approve 1b 2: your own words\`. A plain approval accepts the likely readings.
 
     ▸Details"
   `);

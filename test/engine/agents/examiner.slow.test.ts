@@ -436,6 +436,17 @@ describe.skipIf(!isolates)("a surprise for today's callers", () => {
     expect(done.surprises).toBeUndefined();
   });
 
+  it("needs no special case if two agents find that only an odd value shows it", async () => {
+    const large = { ...faulty, lines: 100 };
+    const rare = "rare: Nobody does that.\nshould: as today";
+    const listing = answering("fault: It rounds down.", "call: round(-1.2)", rare);
+    const { findings } = await examine(place, examining(large), listing, asItIs);
+    expect(findings).toMatchObject([{ call: { input: "round(-1.2)" }, status: "doubted" }]);
+    const agreeing = answering("approve", "fault: It rounds down.", "call: F1", rare);
+    const voted = await examine(place, votingOn(large, { findings }), agreeing, agreeing);
+    expect(voted.findings).toMatchObject([{ call: { input: "round(-1.2)" }, status: "rare" }]);
+  });
+
   it("can be withdrawn by a word only if it has no call", async () => {
     const { answer, surprises = [], ...rest } = await examine(place, examining(faulty), surprising);
     const unrun = { says: "Logs are longer.", quote: "", call: null, before: "" };

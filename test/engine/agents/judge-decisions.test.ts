@@ -1,38 +1,33 @@
-// A judge weighs each new decision, without knowing which reading the patch takes.
+// A judge reads each new decision, without knowing which reading the patch takes.
 import { expect, it } from "vitest";
 import { ask, examining, patchOf, right, swap, workplace } from "./workplace.ts";
 
 const [kept, lost] = ["Zero keeps its sign.", "Zero loses its sign."];
 
-function judge(says: string, verdict: string, lines = 100, more = "") {
+function judge(says: string, verdict: string, lines = 100) {
   const task = examining({ ...patchOf(swap(right)), lines });
-  const listed = `ANSWER as it is\ndecision: ${says}\nor: ${says === kept ? lost : kept}${more}`;
+  const listed = `ANSWER as it is\ndecision: ${says}\nor: ${says === kept ? lost : kept}`;
   return ask(workplace(), task, listed, `ANSWER\n${verdict}`);
 }
 
-const [, question = ""] = (await judge(kept, "1: a b major")).seen;
+const [, question = ""] = (await judge(kept, "1: a b ordinary")).seen;
 const letterOf = (reading: string): string => (question.includes(`a: ${reading}`) ? "a" : "b");
 
 it("gets the same question whichever reading the patch takes, and none of the patch", async () => {
-  expect((await judge(lost, "1: a b major")).seen[1]).toBe(question);
+  expect((await judge(lost, "1: a b ordinary")).seen[1]).toBe(question);
   expect(question).toContain(kept);
   expect(question).not.toContain(right);
 });
 
 it.each([
-  ["1: a b major", "major"],
-  ["**1.** A, B: minor", "minor"],
-  [`1: ${letterOf(kept)} (b or a would do for some)`, "minor"],
-  ["I cannot say.", "major"],
-])("takes the verdict %j for a %s decision", async (verdict, weight) => {
+  "1: a b ordinary",
+  "**1.** A, B: rare",
+  `1: ${letterOf(kept)} (b or a would do for some)`,
+  `1: ${letterOf(lost)} rare`,
+  "I cannot say.",
+])("keeps a decision after the verdict %j", async (verdict) => {
   expect((await judge(kept, verdict)).answer).toMatchObject({
-    examination: { decisions: [{ weight }], findings: [] },
-  });
-});
-
-it("drops a decision that repeats another", async () => {
-  expect((await judge(kept, "1: same as an earlier one")).answer).toMatchObject({
-    examination: { decisions: [], findings: [] },
+    examination: { decisions: [{ says: kept }], findings: [] },
   });
 });
 
@@ -51,21 +46,23 @@ it("makes a fault of a choice between two wrong results", async () => {
   });
 });
 
-it("keeps such a result as a decision if people know it as a point of the plan", async () => {
-  expect(
-    (await judge(lost, `1: ${letterOf(kept)} minor`, 100, "\npoint: 1a")).answer,
-  ).toMatchObject({
-    examination: { decisions: [{ says: lost, point: "1a" }], findings: [] },
-  });
-});
-
-it("makes a rare fault of such a result if it hardly matters", async () => {
-  expect((await judge(lost, `1: ${letterOf(kept)} minor`)).answer).toMatchObject({
-    examination: {
-      decisions: [],
-      findings: [{ says: expect.stringContaining(kept), status: "rare" }],
-    },
-  });
+it("is not asked about a reading that a maintainer has approved", async () => {
+  const place = workplace();
+  const topic = "What is the sign of zero?";
+  const units = place.run.plan.units.map((one) => ({
+    ...one,
+    open: [topic],
+    readings: [{ topic, options: [lost, kept] }],
+  }));
+  const answeredQuestions = [
+    { by: "ann", question: topic, answer: lost, isApproved: true as const },
+  ];
+  const run = { ...place.run, plan: { units }, answeredQuestions };
+  const task = examining({ ...patchOf(swap(right)), lines: 100 });
+  const listed = `ANSWER as it is\ndecision: Zero is unsigned.\nor: ${kept}\npoint: 1a`;
+  const { answer, prompts } = await ask({ ...place, run }, task, listed);
+  expect(prompts).toHaveLength(1);
+  expect(answer).toMatchObject({ examination: { decisions: [{ point: "1a" }], findings: [] } });
 });
 
 it("is not asked about a small fix", async () => {
@@ -77,7 +74,7 @@ it("reads the earlier issues of a backlog, which define the terms, to their end"
   const place = { ...workplace(), earlier: [{ number: 6, text, points: [] }] };
   const task = examining({ ...patchOf(swap(right)), lines: 100 });
   const listed = `ANSWER as it is\ndecision: ${kept}\nor: ${lost}`;
-  const { seen, told } = await ask(place, task, listed, "READ #6", "ANSWER\n1: a b major");
+  const { seen, told } = await ask(place, task, listed, "READ #6", "ANSWER\n1: a b ordinary");
   expect(seen[1]).toContain("A half is exactly 0.5.");
   expect(told[0]).toContain("Zero has no sign.");
 });

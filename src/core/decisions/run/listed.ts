@@ -1,6 +1,7 @@
 // The decisions that a pull request lists. People answer by number, so a decision keeps its place.
+import { inRankedOrder } from "../model/ranking.ts";
 import { decisionsMax, type Decision, type Overruling } from "../../election/examination.ts";
-import { isSingle } from "../../pull-request/state.ts";
+import { finalDescriptionOf, isSingle, raisedDecisionsOf } from "../../pull-request/state.ts";
 import type { Run } from "../../run/state.ts";
 import { activeRevisionOf, isFollowUp } from "../../run/unit/revision.ts";
 import { winnerOf, type UnitState } from "../../run/unit/state.ts";
@@ -51,10 +52,13 @@ function allDecisionsOf(run: Run): readonly Decision[] {
     .filter((_, i) => !isFollowUp(run, i))
     .flatMap((own, unit) => own.map((decision, rank) => ({ decision, rank, unit })))
     .toSorted(
-      (a, b) => a.rank - b.rank || Number(b.decision.isDisputed) - Number(a.decision.isDisputed),
+      (a, b) =>
+        Number(!b.decision.isLast) - Number(!a.decision.isLast) ||
+        a.rank - b.rank ||
+        Number(b.decision.isDisputed) - Number(a.decision.isDisputed),
     );
   // Of a backlog, those that the list has room for stand issue by issue.
-  const grouped = run.started.backlog && !run.started.numbersByRank ? backlogDecisionsMax : 0;
+  const grouped = run.started.backlog && !run.started.numbersByRank ? listedMax : 0;
   const ordered = [
     ...ranked.slice(0, grouped).toSorted((a, b) => a.unit - b.unit),
     ...ranked.slice(grouped),
@@ -63,30 +67,52 @@ function allDecisionsOf(run: Run): readonly Decision[] {
   const all = [
     ...mergedDecisions(run),
     ...ordered.map(({ decision }) => decision),
-    ...later.flatMap(decisionsOfUnit),
+    // An issue that was merged after a correction may have settled a point that it repeats.
+    ...later
+      .flatMap(decisionsOfUnit)
+      .filter(
+        ({ id }) => !id || !run.started.backlog || ofUnits.flat().some((one) => one.id === id),
+      ),
   ];
   // A map keeps the first place of a key, and its last value.
   return [...new Map(all.map((one) => [one.says, one])).values()];
 }
 
 /** An answer names a decision with two digits at most. */
-const backlogDecisionsMax = 99;
+const listedMax = 99;
 
 /** Whether the decisions are those of a backlog's issues. */
 export const listsManyIssues = ({ started }: Run): boolean =>
   Boolean(started.backlog ?? started.followsUp?.earlier);
 
-const decisionsOfRun = (run: Run): readonly Decision[] =>
-  listsManyIssues(run)
-    ? allDecisionsOf(run).slice(0, backlogDecisionsMax)
-    : afterPlanPoints(
-        run,
-        allDecisionsOf(run),
-        Math.max(decisionsMax, mergedDecisions(run).length),
-      );
+/** @param i as in `listedDecisions`. */
+export const rankingOf = (run: Run, i?: number) =>
+  (i === undefined || isSingle(run) ? finalDescriptionOf(run) : run.units[i]?.description)?.ranking;
+
+/** In the order of their numbers. */
+function numbered(run: Run, decisions: readonly Decision[], i?: number): readonly Decision[] {
+  const ranking = rankingOf(run, i);
+  const ordered = inRankedOrder(decisions, ranking?.givesNumbers && ranking);
+  return afterPlanPoints(run, afterRaised(run, ordered), i).slice(0, listedMax);
+}
+
+/** A decision that a backlog has shown early keeps its number, even if it no longer stands. */
+function afterRaised(run: Run, decisions: readonly Decision[]): readonly Decision[] {
+  const raised = raisedDecisionsOf(run);
+  if (raised.length === 0) return decisions;
+  const underWay = run.active.map((i) => run.plan.units[i]?.issue);
+  const first = raised.map(
+    (early) =>
+      decisions.find(({ says }) => says === early.says) ??
+      (underWay.includes(early.issue) ? early : topicOnly(`No longer open: ${early.says}`)),
+  );
+  return [...first, ...decisions.filter((one) => !first.includes(one))];
+}
+
+const decisionsOfRun = (run: Run): readonly Decision[] => numbered(run, allDecisionsOf(run));
 
 export const countUnlistedDecisions = (run: Run): number =>
-  Math.max(0, run.started.backlog ? allDecisionsOf(run).length - backlogDecisionsMax : 0);
+  Math.max(0, allDecisionsOf(run).length - listedMax);
 
 /**
  * Of the pull request of unit `i`, or of the whole run.
@@ -106,9 +132,7 @@ export function listedDecisions(
       answer ? { decision: says, answer, by, at } : [],
   );
   const isWhole = i === undefined || run.started.followsUp;
-  const decisions = isWhole
-    ? decisionsOfRun(run)
-    : afterPlanPoints(run, decisionsOfUnit(run.units[i]), Infinity, i);
+  const decisions = isWhole ? decisionsOfRun(run) : numbered(run, decisionsOfUnit(run.units[i]), i);
   return decisions.map((one) => {
     const given = [...merged, ...answers].findLast(({ decision }) => decision === one.says);
     const pending = open.findLast(({ decision }) => decision === one.says)?.answer;
@@ -149,9 +173,6 @@ export function disputedDecisions(run: Run, i: number): readonly Decision[] {
 
 // The open points of an approved plan keep their numbers and letters among the decisions.
 
-/** So many of the examiner's own decisions are listed, however many points the plan has. */
-const ownMin = 4;
-
 const topicOnly = (says: string, others: readonly string[] = []): Decision => ({
   says,
   others,
@@ -169,31 +190,36 @@ function amongOptions(decision: Decision, options: readonly string[], at: number
 }
 
 function decisionOn(point: OpenPoint, decisions: readonly Decision[]): Decision {
-  const { number, topic, options, answer } = point;
-  if (answer !== undefined) {
-    const says = options.includes(answer) ? answer : `${topic} ${answer}`;
-    return amongOptions({ ...topicOnly(says), taken: 0 }, options, options.indexOf(answer));
-  }
+  const { number, topic, options, answer, isApproved } = point;
   const settling = decisions.find((one) => Number.parseInt(one.point ?? "", 10) === number);
+  if (answer !== undefined && !(isApproved && settling)) {
+    const says = options.includes(answer) ? answer : `${topic} ${answer}`;
+    const given = {
+      ...topicOnly(says),
+      taken: 0,
+      ...(isApproved && { approval: "holds" as const }),
+    };
+    return amongOptions(given, options, options.indexOf(answer));
+  }
   if (!settling) return topicOnly(topic, options);
   const at = options.findIndex((_, n) => settling.point === `${number}${optionLetter(n)}`);
-  return amongOptions(settling, options, at);
+  const doubt = isApproved && at === 0 && { approval: "doubted" as const };
+  return amongOptions({ ...settling, ...doubt }, options, at);
 }
 
 /**
- * The plan's points, and then the other decisions, up to `max` in all.
+ * The plan's points, and then the other decisions.
  * @param unit whose pull request lists them; absent for the whole run.
  */
 function afterPlanPoints(
   run: Run,
   decisions: readonly Decision[],
-  max: number,
   unit?: number,
 ): readonly Decision[] {
   const hasResult = run.units.some(
     (state, i) => i === (unit ?? i) && (state.pushedWon ?? winnerOf(state) ?? state.child?.view),
   );
-  if (!keepsPointNumbers(run) || !hasResult) return decisions.slice(0, max);
+  if (!keepsPointNumbers(run) || !hasResult) return decisions;
   const units = run.plan.units.filter((_, i) => i === (unit ?? i));
   const open = openPointsIn(run, units);
   const points = numberedTopics(run).map((topic, n) => {
@@ -201,7 +227,7 @@ function afterPlanPoints(
     return point ? decisionOn(point, decisions) : topicOnly(`Not part of this change: ${topic}`);
   });
   const others = decisions.filter(({ says }) => points.every((one) => one.says !== says));
-  return [...points, ...others.slice(0, Math.max(ownMin, max - points.length))];
+  return [...points, ...others];
 }
 
 /** What the merged work of a run and its child runs has done to earlier points. */

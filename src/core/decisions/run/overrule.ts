@@ -1,13 +1,13 @@
 // `/quorum choose` on decisions: the answers become a round of remarks for one agent.
+import { finalOrNone, takesEarlyAnswers, withUnitForAnswers } from "./between-issues.ts";
 import { no, ok, type Result } from "../../kernel.ts";
-import { finalNumberOf, isSingle, withFinal } from "../../pull-request/state.ts";
+import { isSingle, withFinal } from "../../pull-request/state.ts";
 import type { Event, EventOf } from "../../run/event.ts";
 import { allQuestions } from "../../run/question.ts";
 import { isGated, isOver, type Run } from "../../run/state.ts";
-import { retryUnit, unitAtStart } from "../../run/unit/attempts.ts";
-import { startReadyUnits, withUnit, withUnitPlan } from "../../run/unit/plan.ts";
+import { retryUnit } from "../../run/unit/attempts.ts";
+import { withUnit } from "../../run/unit/plan.ts";
 import { electedPhase } from "../../run/unit/state.ts";
-import { amendmentUnitOf, requestForAnswers } from "../../final-pull-request/run/amendments.ts";
 import { readPlanChoice } from "../../open-points/run.ts";
 import type { Remark } from "../../review-comments/prompts.ts";
 import { queuedBy } from "../../review-comments/run/remarks.ts";
@@ -28,14 +28,15 @@ type Choice = EventOf<"chosen">;
 export const reopensRun = (run: Run, event: Event): boolean =>
   event.kind === "chosen" && event.reopens === true && run.phase.kind === "done";
 
-/** The unit of a local run that could not carry out earlier answers, and takes other words. */
+/** The unit that could not carry out earlier answers, and takes other words. */
 const blockedAnswersIn = ({ active, plan, units }: Run): number | undefined =>
   active.find((i) => plan.units[i]?.carriesAnswers && units[i]?.phase.kind === "blocked");
 
 /** The open pull requests that have decisions, or only the one on which the command stands. */
 function pullsFor(run: Run, event: Choice) {
   const isLocal = reopensRun(run, event) || blockedAnswersIn(run) !== undefined;
-  const open = isLocal ? [finalNumberOf(run) ?? 0] : fixablePulls(run);
+  const isEarly = takesEarlyAnswers(run) && run.phase.kind !== "stopped" && !isOver(run);
+  const open = isLocal || isEarly ? [finalOrNone(run)] : fixablePulls(run);
   // Until a follow-up has a pull request, answers wait under the number of the merged one.
   const merged = isOver(run) || run.phase.kind === "stopped" ? undefined : run.started.followsUp;
   const pulls = merged && open.length === 0 ? [merged.pull] : open;
@@ -107,10 +108,7 @@ export function applyOverruling(run: Run, event: Choice): Run {
   const working: Run = { ...run, phase: { kind: "units" } };
   if (isSingle(run)) return queueRounds(reopenOnlyUnit(working), pull, [remark]);
   // No gate follows a local run's branch, so the change is a unit with a gate of its own.
-  const unit = { ...amendmentUnitOf(run, requestForAnswers(run)), carriesAnswers: true } as const;
-  const state = { ...unitAtStart(unit, run.started.config.limits.attemptsMax), rebriefed: true };
-  const plan = { ...run.plan, units: [...run.plan.units, unit] };
-  const begun = startReadyUnits(withUnitPlan(working, plan, [...run.units, state]));
+  const begun = withUnitForAnswers(working);
   return queueRounds(begun, pull, [remark], {}, { unit: run.units.length, before });
 }
 

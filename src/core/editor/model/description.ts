@@ -1,5 +1,6 @@
 // The editor's description, which cites numbered facts. Quorum checks it by those numbers.
-import { callsHelper, explainsItself } from "../../comparison/pasteable-calls.ts";
+import type { Ranking } from "../../decisions/model/ranking.ts";
+import { callsHelper, explainsItself, isEscaped } from "../../comparison/pasteable-calls.ts";
 import type { LeftOutPicture } from "../../comparison/scene.ts";
 import type { Sha } from "../../kernel.ts";
 import { clipText } from "../../text/clip.ts";
@@ -51,6 +52,7 @@ export interface Description extends Text {
   readonly bug?: string;
   /** Always of this work, even where the text is older. */
   readonly pictures?: Pictures;
+  readonly ranking?: Ranking;
 }
 
 /** The numbers of facts count from 1. */
@@ -95,10 +97,12 @@ export function readDescription(answer: string, facts: readonly Fact[]) {
       lines.push(withoutCitations(withTrueEmphasis(line, facts), cited));
     else if ("after" in results && shown.length < rowsMax && !shown.includes(Number(number))) {
       const isShown = explainsItself({ input, setup, result: "" }) && !input.includes("`");
-      const isObscure = !isShown && callsHelper(label.replaceAll("`", ""), setup);
+      const hasHelper = !isShown && callsHelper(label.replaceAll("`", ""), setup);
+      const readable = readableResults(results);
+      const isObscure = hasHelper || readable === null;
       (isObscure ? obscure : shown).push(Number(number));
       if (!isObscure)
-        lines.push({ label: isShown ? input : withoutCitations(label, []), ...results });
+        lines.push({ label: isShown ? input : withoutCitations(label, []), ...readable });
     }
   }
   // A change for today's callers must stand in the text, as a decision may be folded.
@@ -124,6 +128,21 @@ export function readDescription(answer: string, facts: readonly Fact[]) {
     ...(same && { same: same.map(keysOf) }),
   };
   return { text, flaws };
+}
+
+/** A longer result would be cut to a fragment. */
+const cellCharsMax = 80;
+
+/** What a program says of a command that it does not know yet. */
+const usage =
+  /usage:|invalid choice|(?:unknown|unrecognized|no such) (?:arg|command|flag|option)/iu;
+
+/** Null if a stranger could not read the result. One from before is left out if it says nothing. */
+function readableResults({ before, after }: Results): Results | null {
+  const isReadable = (text: string) => text.length <= cellCharsMax && !isEscaped(text);
+  if (!isReadable(after)) return null;
+  const tells = before && isReadable(before) && !/^["'`]?[-–?]["'`]?$/u.test(before);
+  return tells && !usage.test(before) ? { before, after } : { after };
 }
 
 /** Bold reads as a warning, so it stays only on a change whose two results Quorum has seen. */

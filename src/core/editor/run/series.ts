@@ -22,6 +22,8 @@ const mayBeLarge = ({ lines, tests }: Winner): boolean =>
 /** Quorum never rewrites a branch, so only its first push can be a series. */
 export function awaitsEditor(run: Run, { phase, branch }: UnitState, onto: Sha | null): boolean {
   if (phase.kind !== "elected" || !phase.won || branch !== null) return false;
+  // A backlog is a series already, and each of its issues would hold up the later ones.
+  if (run.started.parent?.isBacklog) return false;
   if (!usesSandbox(run) || run.started.config.pulls?.commits === "one") return false;
   return phase.series?.onto !== onto && mayBeLarge(phase.won);
 }

@@ -61,7 +61,7 @@ export const lateDemandsOf = (run: RunWithMessages) => [
   // Answers that never wait in the queue reopen a unit, which has to pass a gate of its own.
   ...(run.remarks?.rounds ?? []).filter(
     ({ pull, queuedAt, remarks }) =>
-      pull === finalNumberOf(run) && (queuedAt !== undefined || !remarks[0]?.answers),
+      pull === (finalNumberOf(run) ?? 0) && (queuedAt !== undefined || !remarks[0]?.answers),
   ),
 ];
 

@@ -7,7 +7,7 @@ import type { RemarkEvent } from "../../review-comments/run/remarks.ts";
 import { isRemarkEvent } from "../../review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/conformance-round.ts";
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
-import { isWorthShowing, type Examination } from "../../election/examination.ts";
+import type { Examination } from "../../election/examination.ts";
 import { blockingIn, correctedIn } from "../../election/findings.ts";
 import { hasLostVote, type Winner } from "../../election/outcome.ts";
 import { leftOutFlag } from "../../election/solutions.ts";
@@ -328,8 +328,7 @@ function examinationSummary(examination: Examination): string {
   const edited = isCorrected ? "changed" : "left as it is";
   const work = faults.length > 0 ? `${many(faults.length, "fault")} corrected` : edited;
   const left = blocking > 0 ? `, ${many(blocking, "fault")} not corrected` : "";
-  const { length } = decisions.filter(isWorthShowing);
-  const open = length > 0 ? `, ${many(length, "decision")}` : "";
+  const open = decisions[0] ? `, ${many(decisions.length, "decision")}` : "";
   return `${taken === "" ? "the patch" : versionName(taken)}, ${work}${left}${open}`;
 }
 

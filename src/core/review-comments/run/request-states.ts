@@ -1,5 +1,11 @@
 // Moves a request from one state to the next: starts the attempt that answers it, and notes what
 // came of that. `RemarkRound` describes the states.
+import {
+  finalOrNone,
+  mayCarryAnswers,
+  takesEarlyAnswers,
+  withUnitForAnswers,
+} from "../../decisions/run/between-issues.ts";
 import { isChild } from "../../brief/brief.ts";
 import { ciLogsOf } from "../../ci/ci-passed-or-failed.ts";
 import type { Winner } from "../../election/outcome.ts";
@@ -146,6 +152,11 @@ function startRound(run: Run, i: number): Run {
   if (round.queuedAt !== undefined && isMoreComing) return run;
   const batch = batchOf(run, round);
   if (round.pull === run.started.followsUp?.pull) return moveToFollowUp(run, i, batch);
+  if (run.started.backlog && round.pull === finalOrNone(run)) {
+    const answered = batch.filter(({ remarks }) => remarks.every(({ answers }) => answers));
+    if (takesEarlyAnswers(run) && answered.includes(round)) return startEarly(run, answered);
+    if (round.pull === 0) return run;
+  }
   if (round.pull === finalNumberOf(run)) return startOnFinal(run, batch);
   const unit = run.units.findIndex(({ pull }) => pull === round.pull);
   const [state, planned] = [run.units[unit], run.plan.units[unit]];
@@ -191,6 +202,13 @@ function moveToFollowUp(run: Run, i: number, batch: readonly RemarkRound[]): Run
   if (run.phase.kind !== "units" || phase?.kind !== "blocked" || phase.paused) return run;
   const attempt = { unit: 0, before: { won: null, phase: null } };
   return updateRounds(withUnit(run, 0, retryUnit), batch, (one) => workOn(one, attempt));
+}
+
+function startEarly(run: Run, batch: readonly RemarkRound[]): Run {
+  const answers = batch.flatMap(({ remarks }) => remarks.flatMap((one) => one.answers ?? []));
+  if (!mayCarryAnswers(run, answers)) return run;
+  const attempt = { unit: run.units.length, before: { won: null, phase: null } };
+  return updateRounds(withUnitForAnswers(run), batch, (one) => workOn(one, attempt));
 }
 
 /** The attempt answers the batch, and all that is still unmet on its pull request. */
@@ -249,7 +267,9 @@ function settleRounds(run: Run, unit: number, at: Instant): Run {
   const outcome = isDisplaced
     ? declinedOutcome("a person's commits came first, and no agent replaces them")
     : outcomeOf(state, before.won);
-  if (outcome === null) return run;
+  // Between the issues of a backlog, a change counts once it is on the run branch.
+  const isOnItsWay = run.started.backlog && outcome?.kind === "pushed" && run.active.includes(unit);
+  if (outcome === null || (isOnItsWay && run.plan.units[unit]?.carriesAnswers)) return run;
   if (outcome.kind === "blocked") {
     if (rounds.every(isUnmet)) return run;
     return updateRounds(run, rounds, (one) => blockRound(one, outcome, at));

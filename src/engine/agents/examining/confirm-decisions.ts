@@ -3,9 +3,7 @@
 import { matchesSteady } from "../../../core/comparison/script-output.ts";
 import {
   bareClaim,
-  decisionsMax,
   isSameClaim,
-  isWorthShowing,
   withoutClaims,
   type Claim,
   type Decision,
@@ -26,7 +24,7 @@ export const knownDecisions = ({
 }: Pick<ReviewSession, "task" | "shown">): readonly Decision[] =>
   task.versions[0]?.examination?.decisions ?? shown?.decisions ?? [];
 
-/** @returns the known decisions and the claimed ones, those that are worth showing first. */
+/** @returns the known decisions and the claimed ones. */
 export async function confirmDecisions(
   claimed: readonly ClaimedDecision[],
   { findings, undone }: ConfirmedFaults,
@@ -46,14 +44,11 @@ export async function confirmDecisions(
     ...undone,
     ...known.filter(({ isDisputed }) => isDisputed),
   ];
-  return joinDecisions(known, withoutDecidedPoints(fresh, known), session)
-    .toSorted((a, b) => Number(isWorthShowing(b)) - Number(isWorthShowing(a)))
-    .slice(0, Math.max(decisionsMax, known.length))
-    .map((decision) =>
-      disputed.some((claim) => isSameClaim(decision, claim))
-        ? { ...decision, isDisputed: true }
-        : decision,
-    );
+  return joinDecisions(known, withoutDecidedPoints(fresh, known), session).map((decision) =>
+    disputed.some((claim) => isSameClaim(decision, claim))
+      ? { ...decision, isDisputed: true }
+      : decision,
+  );
 }
 
 /** If a correction has changed the result of its call, a decision's sentence may be wrong. */

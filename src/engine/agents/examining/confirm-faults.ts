@@ -167,9 +167,13 @@ async function judgeLeftFault(
   isRare: boolean,
   context: FaultContext,
 ): Promise<Verdict> {
-  const { prober } = context;
+  const { prober, task } = context;
   const { objection, problem } = await confirmObjection(claim, claim.should, context);
-  if (problem === null && (!isRare || objection.isRegression))
+  const accepted = withStatus(task.findings ?? [], "doubted", "rare");
+  // That only an odd value breaks needs a second agent's word, and a small fix may get no voter.
+  const breaks = objection.isRegression && withoutClaims([claim], accepted).length > 0;
+  if (problem === null && isRare && breaks && !isSmallFix(task)) return { finding: asDoubt(claim) };
+  if (problem === null && (!isRare || breaks))
     return { finding: { ...objection, status: "blocking" } };
   if (isRare && isShown(claim, prober)) return { finding: { ...bareClaim(claim), status: "rare" } };
   if (claim.kind === "remote") return {};

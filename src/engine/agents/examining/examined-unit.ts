@@ -45,7 +45,8 @@ import { versionSections } from "./version-diffs.ts";
 
 const prompts = openPrompts("src/engine/agents/examining/examined-unit.yaml");
 
-export function examinedWorkOf(context: UnitContext): ExaminedWork {
+/** @param isVoter the examiner has listed the plan's open points already. */
+export function examinedWorkOf(context: UnitContext, isVoter = false): ExaminedWork {
   const { run, index, unit, tree, syntax, sandbox, onStep } = context;
   const [hasShell, requirements] = [searchesItself(context), requirementsOf(run, index)];
   const planned = codePathsOf(unit).flatMap((one) => resolvePath(tree, one) ?? []);
@@ -58,7 +59,7 @@ export function examinedWorkOf(context: UnitContext): ExaminedWork {
     demands: demandsText(context),
     hasShell,
     needsProbe: hasShell && run.started.config.vote.scripts > 0 && unit.duty?.kind !== "readme",
-    sections: (versions) => judgedSections(context, versions),
+    sections: (versions) => judgedSections(context, versions, isVoter),
     openProber: (versions) =>
       openProber({
         today: tree,
@@ -76,7 +77,7 @@ export function examinedWorkOf(context: UnitContext): ExaminedWork {
       requirements,
       // What a maintainer has chosen since wins over the brief.
       examples:
-        unit.duty || answersIn(run).length > 0 || planAnswersIn(run).length > 0
+        unit.duty || answersIn(run).length > 0 || planAnswersIn(run).some((one) => !one.isApproved)
           ? []
           : requirements.flatMap(({ kind, example }) =>
               example && (example.expected || kind === "stays") ? example : [],
@@ -108,13 +109,13 @@ function probedPaths(planned: readonly Path[], versions: readonly Patch[], today
   return [...planned, ...edited].toSorted((a, b) => countHaving(b) - countHaving(a));
 }
 
-function judgedSections(context: UnitContext, versions: readonly Solution[]): readonly Section[] {
+function judgedSections(context: UnitContext, versions: readonly Solution[], isVoter: boolean) {
   const hasDocs =
     versions.some(({ docs }) => docs?.brought.length) &&
     documentationInstructions(context).length > 0;
   // The issue says all that a brief of one unit could, and carries nobody's reading.
   const words = solvesWholeIssue(context.run, context.index)
-    ? [unitForAuthors(context), ...pointsToJudge(context)].join("\n")
+    ? [unitForAuthors(context), ...pointsToJudge(context, isVoter)].join("\n")
     : unitToJudge(context);
   return [
     ...unitSections(context, words),
@@ -123,7 +124,7 @@ function judgedSections(context: UnitContext, versions: readonly Solution[]): re
     ["documentation", hasDocs ? prompts("documentation") : ""],
     ...(context.sandbox ? [buildSection(commandsOf(context.run).setup)] : []),
     ...versionSections(versions, context.tree),
-  ];
+  ] satisfies Section[];
 }
 
 /**

@@ -13,7 +13,6 @@ import { claimKey, claimLine, type Examination } from "../../../core/election/ex
 import { blockingIn } from "../../../core/election/findings.ts";
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
-import { changedLines } from "../../../core/patch/diff.ts";
 import {
   examinationTexts,
   isSmallFix,
@@ -27,7 +26,6 @@ import type { Section } from "../../../core/prompts/question.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
-import { regeneratedIn } from "../../../features/generated-files/model.ts";
 import { accountText } from "../../../core/summary/prompts.ts";
 import { joinWithheld } from "../../../features/withheld-patches/model.ts";
 import { changesBetween } from "../../tree/merge.ts";
@@ -39,8 +37,7 @@ import { knownDecisions } from "./confirm-decisions.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "../conversation.ts";
 import type { ExaminedWork, ReviewSession } from "./examined-work.ts";
 import { openMarks, type Marks } from "./marks.ts";
-import type { Submission } from "./submission.ts";
-import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
+import { testFilesText } from "./version-diffs.ts";
 import type { AgentDraft } from "../workspace.ts";
 
 /** The draft of one version, and how its edits are tried: by a run, or by a check. */
@@ -267,19 +264,6 @@ function treesOf({ versions }: Review, { draft, version }: Candidate, { tree }: 
   ];
 }
 
-/** The size of an election's first correction says how much voting a revision needs. */
-function measureRevision({ taken, patch }: Submission, { task, tree }: ReviewSession) {
-  if (!beginsRevision(task)) return {};
-  const [before, generated] = [wholeTreeOf(tree, taken), regeneratedIn(patch.generation)];
-  const changes = changesBetween(before, wholeTreeOf(tree, patch));
-  return {
-    revisedLines: changedLines(
-      before,
-      changes.filter(({ path }) => !generated.includes(path)),
-    ),
-  };
-}
-
 interface Notes {
   readonly progress: Progress;
   readonly marks: Marks;
@@ -335,7 +319,7 @@ async function withExamination(
     ...patch,
     ...(withheld && { withheld }),
     ...(notes && { notes }),
-    examination: { ...examination, ...depth, ...measureRevision(submission, session) },
+    examination: { ...examination, ...depth },
   };
   if (problems.length === 0 || progress.isTold) return { ...checked, answer };
   progress.isTold = true;

@@ -82,8 +82,9 @@ export async function reportNewFailures(
   { before }: AppliedSubmission,
   { task, prober, brief, shown }: ReviewSession,
 ): Promise<readonly string[]> {
+  const listed = withStatus(findings, "doubted", "rare").map(({ call }) => call?.input);
   const failing = comparison.changed.filter(
-    (row) => !row.isNew && stopsWorking(row.today, row.after),
+    (row) => !row.isNew && stopsWorking(row.today, row.after) && !listed.includes(row.input),
   );
   if (failing.length === 0) return [];
   // The agent has seen its probes before its own edits, and may not know what those have broken.

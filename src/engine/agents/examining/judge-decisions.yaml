@@ -11,14 +11,12 @@ task: >-
   One that is merely tolerable is out, unless it follows the issue to the letter, or only lacks a
   further feature which the issue does not ask for.
 
-  Then say whether the point matters. It does only if users meet it in everyday use, and the wrong
-  result would hurt them. Most points are minor.
+  Then say whether the point is ordinary. It is only if users meet it in everyday use, and the wrong
+  result would hurt them. Most points are rare.
 
 form: |-
-  A line for each point: the letters of the results that a user could want, and `major` or `minor`.
-  1: a b major
-  2: b minor
+  A line for each point: the letters of the results that a user could want, and `ordinary` or `rare`.
+  1: a b ordinary
+  2: b rare
   If every result is one that they would report as a bug, name the right one:
   3: none. `parse("1.5h")` gives 5400.
-  If the answer to an earlier point, or to one above it, would settle it too:
-  4: same as E1

@@ -62,7 +62,8 @@ export function voterAssignment(
   task: TaskOf<"vote">,
   context: UnitContext,
 ): Promise<AgentAssignment> {
-  const [work, revision] = [examinedWorkOf(context), activeRevisionOf(context.run, context.index)];
+  const work = examinedWorkOf(context, true);
+  const revision = activeRevisionOf(context.run, context.index);
   const open = (session: ReviewSession, sections: readonly Section[]) =>
     openReview(task, session, sections, context);
   // An issue that has begun ahead was examined before the decisions of earlier ones were known.

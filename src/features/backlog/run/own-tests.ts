@@ -35,7 +35,7 @@ export function findOwnTests(cases: readonly string[], unit: PartResult["unit"],
  * @param own the titles of the unit's own tests.
  */
 export function withoutOwnTests(
-  { units, started }: Run,
+  { units, plan, started }: Run,
   i: number,
   names: readonly string[],
   own: readonly string[] = [],
@@ -49,8 +49,11 @@ export function withoutOwnTests(
     ...results.flatMap(({ isAnswered, ownTests = [], unit }) =>
       isAnswered ? [...ownTests, ...unit.outdated] : [],
     ),
-    // Only the changes after the last issue have winners here, and people ask for those.
-    ...units.slice(0, i).flatMap((state) => winnerOf(state)?.outdated ?? []),
+    // Only the changes that people have asked for have winners here.
+    ...units.flatMap((state, j) => {
+      const isEarlier = j < i || (plan.units[i]?.issue && plan.units[j]?.carriesAnswers);
+      return (isEarlier && winnerOf(state)?.outdated) || [];
+    }),
   ].map(titleOf);
   return names.filter((name) => !free.has(titleOf(name)) || pinned.includes(titleOf(name)));
 }

@@ -45,7 +45,7 @@ export const isHaltedView = (view: ChildView | null | undefined): boolean =>
 /** Whether a part that has begun waits for a person. */
 export function isHalted({ phase, child, gatePosted, deferred, omission }: UnitState): boolean {
   if (phase.kind === "child") return !omission && isHaltedView(child?.view);
-  if (phase.kind !== "elected") return true;
+  if (phase.kind !== "elected") return phase.kind !== "voting";
   const asks = conclusionOn(gatePosted, phase.push?.head) === "action_required";
   return asks || (!!deferred && !deferred.queued);
 }

@@ -2,7 +2,12 @@
 import type { DesignNote, OpenQuestion, Requirement } from "../../../core/brief/brief.ts";
 import type { IssueWords } from "../../../core/brief/issue.ts";
 import type { UnitAttempt } from "../../../core/election/election.ts";
-import type { Decision, Overruling, Surprise } from "../../../core/election/examination.ts";
+import type {
+  Decision,
+  Finding,
+  Overruling,
+  Surprise,
+} from "../../../core/election/examination.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ManualCommit } from "../../../core/patch/manual-commit.ts";
 import type { Doubts } from "../../../core/red-flags/doubts.ts";
@@ -93,6 +98,9 @@ export interface ChildView {
   /** What its issue left open, once it is done. */
   readonly decisions?: readonly Decision[];
   readonly surprises?: readonly Surprise[];
+  /** Its faults, whether corrected or not, and what a voter did first as a user. */
+  readonly findings?: readonly Finding[];
+  readonly task?: string;
   readonly limitations?: readonly string[];
   /** In a backlog: what people settled besides, and what it did to the points of earlier issues. */
   readonly settled?: readonly { readonly by: string; readonly says: string }[];

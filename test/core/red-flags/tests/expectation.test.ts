@@ -16,8 +16,19 @@ const table = (rows: string) =>
   "\t\tif f(tt.in) != tt.want {\n\t\t\tt.Error(tt)\n\t\t}\n\t}\n}\n";
 const go = (from: string, to: string) => test(table(to), table(from), "a_test.go");
 
+const helper = (parameters: string, text: string, code: number) =>
+  `def create(${parameters}):\n    path.write_text("${text}")\n    assert run(path) == ${code}\n`;
+const reshaped = (code: number) =>
+  test(helper("name, spec", "name: %s, %s", code), helper("name", "name: %s", 0), "test_a.py");
+
 examples("expectation", {
   raised: [
+    reshaped(1),
+    test(helper("name", "other", 0), helper("name", "name: %s", 0), "test_a.py"),
+    test(
+      "function check(x, y) { expect(f(x)).toBe(3); }\n",
+      "function check(x) { expect(f(x)).toBe(2); }\n",
+    ),
     js(now("3")),
     js(now("3"), { words: "R3: f(1) is 31" }),
     js(now("3").replace("f(1)", "\n    f(1)\n  ")),
@@ -51,6 +62,7 @@ examples("expectation", {
     test("exports[`a`] = `2`;\n", "exports[`a`] = `1`;\n", "test/__snapshots__/a.js.snap"),
   ],
   quiet: [
+    reshaped(0),
     test('def test_a():\n    """New."""\n', 'def test_a():\n    """Old."""\n', "test_a.py"),
     js(now("3"), { words: "f(1) is 3" }),
     js(now("3"), { role: "tests", task: "f(1) answers 3" }),

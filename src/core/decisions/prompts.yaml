@@ -1,0 +1,30 @@
+# The questions for the agent who says which decisions a maintainer should look at.
+
+rank: >-
+  You choose what a busy maintainer is asked. The work below is finished, and its agents have listed
+  every point that its text left open, with the reading that the code takes. The maintainer reads only
+  the first few, so a wrong guess among the others goes into the product. Rank each point by what a
+  wrong guess would cost: how likely the author meant another reading, times how much depends on it.
+  Search the whole text for what depends on it: other rules that use the same state, value or term,
+  later issues that build on it, data that is stored, and what callers see in ordinary use. A point
+  that looks small comes first if several rules turn on it. One that only odd input shows, or that a
+  maintainer has approved and nobody doubts, comes last. Join points that one answer would settle.
+
+rankForm: |-
+  A line for each point that the maintainer should read, the most important first, with what depends on it.
+  These are at most {{open}}, and fewer where fewer matter. Join others with `+`, the clearest first.
+  open: 7+12 because every later check of readiness uses this
+  open: 3 because the default is stored, and hard to change later
+  Then all others in one line, in their order:
+  folded: 5 1+9 2
+
+raise: >-
+  You choose what a busy maintainer is asked while the work goes on. One issue of a backlog is solved,
+  and its agents have listed the points that it left open, with the reading that the code takes. Name
+  those on which the later issues will build: their rules use the state, value or term that the point
+  defines, so that a wrong guess would spread. A point that a later issue settles, or that none uses,
+  can wait until the end.
+
+raiseForm: |-
+  A line for each such point, at most {{open}}, the most important first, or `open: none`:
+  open: 3 because #14 starts a job only in this state

@@ -1,0 +1,26 @@
+// The event and the action with which a backlog puts decisions to people while it goes on.
+import type { Decision } from "../../core/election/examination.ts";
+import type { Instant } from "../../core/kernel.ts";
+
+export interface DecisionsRaised {
+  readonly kind: "decisionsRaised";
+  readonly at: Instant;
+  readonly unit: number;
+  /** Those of its issue on which later issues build; often none. */
+  readonly decisions: readonly Decision[];
+}
+
+export interface EarlyDecisionsUnitState {
+  /** An agent has said which of this issue's decisions cannot wait. */
+  readonly hasRaisedDecisions?: true;
+}
+
+export const earlyDecisionActionRows = {
+  raiseDecisions: {
+    name: "Choosing the decisions on which later issues build",
+    key: (a: { readonly unit: number }) => `raiseDecisions/${a.unit}`,
+    access: "compute",
+    callsModel: true,
+    events: ["decisionsRaised"],
+  },
+} as const;
