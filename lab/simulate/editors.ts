@@ -1,5 +1,6 @@
 // People who tick boxes and reword a pull request, before and after its merge, and what must come
 // of that.
+import { hasBacklog } from "./backlog.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import { isOver, type Run } from "../../src/core/run/state.ts";
 import { people, type Person } from "./action/issues.ts";
@@ -20,9 +21,9 @@ export const hasEditors = (seed: number): boolean => seed % 8 === 3;
 export const wordingRuleOf = (seed: number) =>
   hasEditors(seed) ? wordingRules[seed % 3] : undefined;
 
-/** Editors need a decision to overrule, and some requesters get one. */
+/** Editors need a decision to overrule, and some requesters and backlogs get one. */
 export const withDecision = (seed: number, problem: Problem): Problem =>
-  hasEditors(seed) || (hasRequester(seed) && seed % 16 < 3)
+  hasEditors(seed) || (hasRequester(seed) && seed % 16 < 3) || (hasBacklog(seed) && seed % 32 < 16)
     ? { ...problem, troubles: { ...problem.troubles, "Unit u1": "ambiguous" } }
     : problem;
 

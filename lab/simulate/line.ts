@@ -1,4 +1,6 @@
 // The assembly line: agents and people who disturb work that others are built on, and its checks.
+import { judgeTask } from "../../src/core/prompts/prompt.ts";
+import { readRanking } from "../../src/core/decisions/model/ranking.ts";
 import { awaitedBy } from "../../src/core/assembly-line/waiting.ts";
 import { memoizeWeakly, ok } from "../../src/core/kernel.ts";
 import { keyOf } from "../../src/core/run/action.ts";
@@ -76,6 +78,7 @@ export function withBusyLine(
       );
       return { ...answer, edits };
     },
+    rank: raiseDecision(1),
     async findNeeds(unit, { run }) {
       const issueAt = (i: number): number => run.plan.units[i]?.issue ?? 0;
       const overtaken = overtakenParts(run, unit).map(issueAt);
@@ -84,12 +87,23 @@ export function withBusyLine(
   };
 }
 
+/** An agent who pays for one call, and chooses the decision with this number. */
+export const raiseDecision =
+  (number: number): NonNullable<Agents["rank"]> =>
+  async ({ decisions }, { tree }, call) => {
+    const about = { task: judgeTask, unit: null, part: null, tree };
+    await call({ about, system: "rank", user: decisions[0]?.says ?? "", outputTokensMax: 10 });
+    return ok(readRanking(`open: ${number}`, decisions));
+  };
+
 /** What the App's world and the Action's do in ways of their own. */
 interface Channels {
   /** The runs on one issue, newest first. */
   on(issue: number): readonly Run[];
   command(run: Run, verb: "stop" | "retry"): void;
   drop(backlog: Run, issue: number): void;
+  /** Overrules its first decision. Absent where another simulated person does that. */
+  choose?(backlog: Run): void;
   closed(issue: number): void;
   crash(): void;
 }
@@ -109,7 +123,7 @@ interface Around extends Pick<World, "seed" | "github"> {
 /** A maintainer who stops, edits, drops or closes up to four issues that others are built on. */
 export function disturbLine(around: Around, chance: Random, channels: Channels): void {
   const { seed, github, time } = around;
-  let [left, mayRemove] = [hasBacklog(seed) ? chance.between(2, 4) : 0, true];
+  let [left, mayRemove, mayChoose] = [hasBacklog(seed) ? chance.between(2, 4) : 0, true, true];
   function retryLater(issue: number): void {
     time.at(time.now() + chance.between(minute, 30 * minute), () => {
       const [run] = channels.on(issue);
@@ -143,6 +157,10 @@ export function disturbLine(around: Around, chance: Random, channels: Channels):
     time.at(time.now() + chance.between(5 * second, minute), look);
     if (run?.phase.kind !== "units") return;
     if (lineLengthIn(run) >= 3 && chance.chance(0.2)) channels.crash();
+    if (mayChoose && run.final.raised) {
+      mayChoose = false;
+      channels.choose?.(run);
+    }
     const below = foundationsIn(run);
     const i = below[chance.between(0, Math.max(0, below.length - 1))];
     if (i !== undefined && left > 0 && chance.chance(0.4)) disturb(run, i);
@@ -289,6 +307,12 @@ export const lineSituations = {
   ),
   "an issue was edited under another": ({ hub }) =>
     hub.issues.flatMap(({ part }) => part?.editedAt ?? []),
+  "an answer was carried out between issues": stepsWhere(
+    ({ event, after }) =>
+      event.kind === "merged" &&
+      after.started.backlog &&
+      after.plan.units[event.unit]?.carriesAnswers,
+  ),
   "a crash met three under way": ({ journals, crashedAt }) =>
     stepsOf(journals)
       .filter(({ before }) => lineLengthIn(before) >= 3)

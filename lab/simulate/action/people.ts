@@ -103,6 +103,7 @@ function disturbIssues(scene: Scene, around: Around, chance: Random): void {
       if (!last || isAnswered(scene, last)) say(issue.number, verb);
     },
     drop: ({ started }, issue) => say(started.issue.number, `drop #${issue}`),
+    choose: ({ started }) => say(started.issue.number, "choose 1b"),
     closed: (issue) => trigger(issues.closed(issue)),
     crash,
   });

@@ -12,7 +12,7 @@ const laterMax = 5;
 
 export const raiseDecisions: Performer<"raiseDecisions"> = async (action, context) => {
   if (replaceMissingModels(context)) return [];
-  const [{ unit }, { run, agents, now }] = [action, context];
+  const [{ part: unit }, { run, agents, now }] = [action, context];
   const textOf = (parts: readonly number[]) =>
     issuesText(parts.flatMap((i) => issueOfPart(run, i) ?? []));
   const all = decisionsOfPart(run, unit);

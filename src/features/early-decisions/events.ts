@@ -18,7 +18,8 @@ export interface EarlyDecisionsUnitState {
 export const earlyDecisionActionRows = {
   raiseDecisions: {
     name: "Choosing the decisions on which later issues build",
-    key: (a: { readonly unit: number }) => `raiseDecisions/${a.unit}`,
+    // It outlasts the unit's work, and so is an action of the whole run.
+    key: (a: { readonly part: number }) => `raiseDecisions/${a.part}`,
     access: "compute",
     callsModel: true,
     events: ["decisionsRaised"],

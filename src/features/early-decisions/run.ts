@@ -31,7 +31,7 @@ export function raisingActions(run: Run): readonly TimedAction[] {
       child?.view?.decisions && !omission && !hasRaisedDecisions,
   );
   const isDue = unit >= 0 && laterParts(run, unit).length > 0;
-  return isDue ? [[{ kind: "raiseDecisions", unit }, 0]] : [];
+  return isDue ? [[{ kind: "raiseDecisions", part: unit }, 0]] : [];
 }
 
 function raiseDecisions(run: Run, { unit, decisions }: DecisionsRaised): Run {

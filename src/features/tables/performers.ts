@@ -50,7 +50,7 @@ export const optionalFeatureSteps: { readonly [K in Kind]?: LeaveOut<K> } = {
     { kind: "applicationSought", at: now(), search: { inputs: "", because, isPassing: true } },
   ],
   findNeeds: ({ unit }, { now }) => [{ kind: "needsFound", at: now(), unit, needs: [] }],
-  raiseDecisions: ({ unit }, { now }) => [
+  raiseDecisions: ({ part: unit }, { now }) => [
     { kind: "decisionsRaised", at: now(), unit, decisions: [] },
   ],
   learnRisk: (_, { now }) => [{ kind: "riskLearned", at: now(), risk: unavailableRisk }],

@@ -1,7 +1,7 @@
 // A backlog whose agents list two decisions for each issue, of which later issues build on one.
-import { readRanking } from "../../../src/core/decisions/model/ranking.ts";
+import { raiseDecision } from "../../../lab/simulate/line.ts";
 import { readOverruling } from "../../../src/core/decisions/run/overrule.ts";
-import { assert, ok } from "../../../src/core/kernel.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { issues, lineOfIssues, type Turn } from "../../core/assembly-line/line.ts";
 import { choice } from "../../core/decisions/facts.ts";
 import { claim, decision, having } from "../../core/run/answers.ts";
@@ -16,10 +16,7 @@ export function guessingBacklog(play: Play = {}) {
     plan: issues(4),
     terms: { follows: true },
     minutesOf,
-    agents: (usual) => ({
-      ...usual,
-      rank: ({ decisions }) => Promise.resolve(ok(readRanking("open: 2", decisions))),
-    }),
+    agents: (usual) => ({ ...usual, rank: raiseDecision(2) }),
     ...play,
     answer(turn, usual) {
       const given = play.answer?.(turn, usual) ?? usual;
