@@ -35,13 +35,17 @@ export const simulatedAgents = (problem: Problem, hasLongSamples = false): Agent
       answer.kind !== "code" ||
       !(
         place.run.final.amendments ||
+        place.run.plan.units[action.unit ?? -1]?.carriesAnswers ||
         place.run.started.followsUp ||
         place.run.started.corrects ||
         place.run.units.some((one) => one.manual)
       )
     )
       return answer;
-    return { ...answer, edits: answer.edits.map((edit) => fitted(edit, place.tree)) };
+    const edits = answer.edits.map((edit) => fitted(edit, place.tree));
+    const isBetweenIssues = place.run.plan.units[action.unit ?? -1]?.carriesAnswers;
+    const changes = (edit: Edit) => edit.kind !== "replace" || edit.old !== edit.new;
+    return { ...answer, edits: isBetweenIssues ? edits.filter(changes) : edits };
   },
   ...readers,
   flag: () => [],

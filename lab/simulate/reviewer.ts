@@ -31,9 +31,11 @@ interface Channels {
 export const hasFailingPush = (seed: number): boolean => seed % 8 === 6;
 
 /** The plan without the units that amended the final pull request. */
-export const briefedPlan = ({ plan, final: { amendments } }: Run): Plan => ({
+export const briefedPlan = ({ plan, units, final: { amendments } }: Run): Plan => ({
   ...plan,
-  units: plan.units.slice(0, amendments?.from),
+  units: plan.units
+    .slice(0, amendments?.from)
+    .filter(({ carriesAnswers }, i) => !(carriesAnswers && units[i]?.skipped)),
 });
 
 /**

@@ -165,6 +165,8 @@ export function seriesViolations(hub: Hub, world: PassedTrees & Pick<World, "cou
 
 /** A unit's first push of a large patch is the series that the editor has made for it. */
 export function lostSeries(events: readonly Event[], hub: Hub): readonly string[] {
+  // An issue of a backlog is one commit.
+  if (events[0]?.kind === "started" && events[0].parent?.isBacklog) return [];
   return events.flatMap((push, at) => {
     if (push.kind !== "pushed") return [];
     const own = events.slice(0, at).filter((one) => "unit" in one && one.unit === push.unit);

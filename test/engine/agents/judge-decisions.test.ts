@@ -1,6 +1,6 @@
 // A judge reads each new decision, without knowing which reading the patch takes.
-import { expect, it } from "vitest";
-import { ask, examining, patchOf, right, swap, workplace } from "./workplace.ts";
+import { assert, expect, it } from "vitest";
+import { ask, examining, patchOf, right, swap, votingOn, workplace } from "./workplace.ts";
 
 const [kept, lost] = ["Zero keeps its sign.", "Zero loses its sign."];
 
@@ -63,6 +63,15 @@ it("is not asked about a reading that a maintainer has approved", async () => {
   const { answer, prompts } = await ask({ ...place, run }, task, listed);
   expect(prompts).toHaveLength(1);
   expect(answer).toMatchObject({ examination: { decisions: [{ point: "1a" }], findings: [] } });
+});
+
+it("is not asked again after a voter who adds no decision", async () => {
+  const { answer } = await judge(kept, "1: a b ordinary");
+  assert(answer.kind === "code");
+  const task = votingOn({ ...answer, lines: 100 });
+  const voted = await ask(workplace(), task, "ANSWER\napprove\ntask: Rounded a price.");
+  expect(voted.answer).toMatchObject({ examination: { decisions: [{ says: kept }] } });
+  expect(voted.prompts).toHaveLength(1);
 });
 
 it("is not asked about a small fix", async () => {

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { packageFile } from "../../../src/core/package-files.ts";
 
-it("compiles what is imported, or declared and small, but no large tool and no test", () => {
+it("compiles what is imported, or only declared, but no large tool and no test", () => {
   const folder = mkdtempSync(join(tmpdir(), "precompile-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const site = ".venv/lib/python3/site-packages";
@@ -16,9 +16,9 @@ it("compiles what is imported, or declared and small, but no large tool and no t
     [`${site}/frames/tests/test_core.py`]: "import linter\n",
     [`${site}/arrays.py`]: "def plot():\n    import linter\n",
     [`${site}/linter/main.py`]: "",
-    [`${site}/linter-1.dist-info/RECORD`]: "linter/main.py,,\n".repeat(100),
+    [`${site}/linter-1.dist-info/RECORD`]: `../../../bin/lint,,\n${"linter/main.py,,\n".repeat(100)}`,
     "requirements.txt": "linter\nJust.Added>=1\n",
-    [`${site}/just_added-1.dist-info/RECORD`]: "added.py,,\n",
+    [`${site}/just_added-1.dist-info/RECORD`]: "added.py,,\n".repeat(100),
     [`${site}/added.py`]: "",
   };
   for (const [path, text] of Object.entries(files)) {

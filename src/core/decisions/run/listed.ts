@@ -123,10 +123,15 @@ export function listedDecisions(
   i?: number,
   withPending = false,
 ): readonly ListedDecision[] {
-  const answers = answersOf(run, ({ outcome }) =>
-    withPending ? outcome?.kind !== "declined" : outcome?.kind === "pushed",
+  // Between the issues of a backlog, a correction has a pull request of its own.
+  const isUnmerged = ({ unit = -1, outcome }: RemarkRound): boolean =>
+    outcome?.kind === "pushed" && !!run.started.backlog && run.active.includes(unit);
+  const answers = answersOf(run, (round) =>
+    withPending
+      ? round.outcome?.kind !== "declined"
+      : round.outcome?.kind === "pushed" && !isUnmerged(round),
   );
-  const open = answersOf(run, isRoundOpen);
+  const open = answersOf(run, (round) => isRoundOpen(round) || isUnmerged(round));
   const merged = (run.started.followsUp?.decisions ?? []).flatMap(
     ({ says, answer, by = "", answeredAt: at }) =>
       answer ? { decision: says, answer, by, at } : [],

@@ -1,5 +1,6 @@
 // Moves a request from one state to the next: starts the attempt that answers it, and notes what
 // came of that. `RemarkRound` describes the states.
+import { isFollowUp } from "../../run/unit/revision.ts";
 import {
   finalOrNone,
   mayCarryAnswers,
@@ -267,9 +268,7 @@ function settleRounds(run: Run, unit: number, at: Instant): Run {
   const outcome = isDisplaced
     ? declinedOutcome("a person's commits came first, and no agent replaces them")
     : outcomeOf(state, before.won);
-  // Between the issues of a backlog, a change counts once it is on the run branch.
-  const isOnItsWay = run.started.backlog && outcome?.kind === "pushed" && run.active.includes(unit);
-  if (outcome === null || (isOnItsWay && run.plan.units[unit]?.carriesAnswers)) return run;
+  if (outcome === null) return run;
   if (outcome.kind === "blocked") {
     if (rounds.every(isUnmet)) return run;
     return updateRounds(run, rounds, (one) => blockRound(one, outcome, at));
@@ -277,8 +276,7 @@ function settleRounds(run: Run, unit: number, at: Instant): Run {
   const settled = updateRounds(run, rounds, (one) => settleRound(one, outcome));
   const after = declineUnmet(settled, outcome);
   if (outcome.kind !== "unchanged") return after;
-  if (run.plan.units[unit]?.carriesAnswers) return skipUnit(after, unit, "no change was needed");
-  if (run.started.followsUp && before.won === null && !isAmendment(run, unit)) {
+  if (run.started.followsUp && before.won === null && !isFollowUp(run, unit)) {
     const noChange = { kind: "holds", reply: Object.values(outcome.notes).join("\n\n") } as const;
     const empty = withUnitPlan({ ...after, active: [] }, { units: [] });
     return { ...empty, phase: { kind: "done" }, noChange };
@@ -290,6 +288,8 @@ function settleRounds(run: Run, unit: number, at: Instant): Run {
 function restorePushed(run: Run, unit: number, before: RoundAttempt["before"], because: string) {
   if (isAmendment(run, unit)) return withdrawAmendments(run, because);
   const { phase } = before;
+  const isUnproposed = !phase && !run.units[unit]?.pushedWon;
+  if (isUnproposed && run.plan.units[unit]?.carriesAnswers) return skipUnit(run, unit, because);
   if (!phase || run.units[unit]?.phase.kind === "merged") return run;
   // A pull request is polled only once it describes its head, and a request can come before that.
   const isDescribed = !takesWaivers(run) && phase.status !== null;

@@ -38,8 +38,8 @@ export async function judgeDecisions(
   const { run, index } = context;
   // The saved conversation is that of the agent whose answer this is.
   const { saved: _saved, ...place } = context;
-  const judged = ("versions" in task && task.versions[0]?.examination?.decisions) || [];
-  const known = [...judged, ...decisionsBefore(run, index)];
+  const before = task.role === "vote" ? task.patch : "versions" in task ? task.versions[0] : null;
+  const known = [...(before?.examination?.decisions ?? []), ...decisionsBefore(run, index)];
   const settled = openPointsIn(run).filter((one) => one.answer !== undefined);
   const fresh = examination.decisions.filter(
     ({ says, point = "" }) =>

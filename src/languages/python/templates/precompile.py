@@ -19,20 +19,21 @@ def imports_in(files, indent):
     texts = (one.read_bytes() for one in files if one.is_file())
     return {name.decode() for text in texts for name in pattern.findall(text)}
 
-# A package that was just added is installed before any code imports it.
-def small_declared_modules():
+# A package that was just added is installed before any code imports it. A tool has a command.
+def declared_modules():
     manifests = [Path("requirements.txt"), Path("pyproject.toml")]
     text = " ".join(one.read_text(errors="replace") for one in manifests if one.is_file())
     normal = lambda words: re.sub(r"[-_.]+", "_", words).lower()
     declared = set(re.findall(r"\w+", normal(text)))
     for record in site.glob("*.dist-info/RECORD"):
         if normal(record.parent.name.split("-")[0]) not in declared: continue
-        modules = re.findall(r"(?m)^(\w+)(?:/[^,\n]*)?\.py,", record.read_text(errors="replace"))
-        if len(modules) <= small_files_max: yield from modules
+        files = record.read_text(errors="replace")
+        modules = re.findall(r"(?m)^(\w+)(?:/[^,\n]*)?\.py,", files)
+        if len(modules) <= small_files_max or "../bin/" not in files: yield from modules
 
 wanted = imports_in(sources_in(Path.cwd(), skipped.match), rb"[ \t]*")
 wanted |= {"pytest", "coverage"} | {one.stem for one in site.glob("pytest_*")}
-wanted.update(small_declared_modules())
+wanted.update(declared_modules())
 seen, files = set(), []
 while wanted - seen:
     name = min(wanted - seen)
