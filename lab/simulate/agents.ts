@@ -1,7 +1,7 @@
 // Agents whose work is one word a file. The model's word says whether a sample errs on its own;
 // the problem says which errors all samples share.
 import type { Unit } from "../../src/core/brief/brief.ts";
-import type { Answer, Review, Suite, TaskOf } from "../../src/core/election/election.ts";
+import type { Answer, AnswerOf, Review, Suite, TaskOf } from "../../src/core/election/election.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
 import { amendedMergeOf, isAmendment } from "../../src/core/pull-request/state.ts";
 import { keyOf, type ActionOf } from "../../src/core/run/action.ts";
@@ -42,10 +42,9 @@ export const simulatedAgents = (problem: Problem, hasLongSamples = false): Agent
       )
     )
       return answer;
-    const edits = answer.edits.map((edit) => fitted(edit, place.tree));
-    const isBetweenIssues = place.run.plan.units[action.unit ?? -1]?.carriesAnswers;
-    const changes = (edit: Edit) => edit.kind !== "replace" || edit.old !== edit.new;
-    return { ...answer, edits: isBetweenIssues ? edits.filter(changes) : edits };
+    return place.run.plan.units[action.unit ?? -1]?.carriesAnswers
+      ? onlyWhatChanges(answer, place.tree)
+      : { ...answer, edits: answer.edits.map((edit) => fitted(edit, place.tree)) };
   },
   ...readers,
   flag: () => [],
@@ -72,6 +71,20 @@ function fitted(edit: Edit, tree: Tree): Edit {
   const old = textAt(tree, edit.path);
   if (edit.kind !== "create" || typeof old !== "string") return edit;
   return { kind: "replace", path: edit.path, old, new: edit.text };
+}
+
+/** Between the issues of a backlog, a corrector finds the files and tests of earlier ones. */
+function onlyWhatChanges(answer: AnswerOf<"code">, tree: Tree): Answer {
+  const changing = (edits: readonly Edit[]) =>
+    edits
+      .map((edit) => fitted(edit, tree))
+      .filter((edit) => edit.kind !== "replace" || edit.old !== edit.new);
+  const { edits, suite } = answer;
+  return {
+    ...answer,
+    edits: changing(edits),
+    ...(suite && { suite: { ...suite, edits: changing(suite.edits) } }),
+  };
 }
 
 const unitOf = (run: Run, i: number | null): Unit | null =>

@@ -90,9 +90,10 @@ export function withBusyLine(
 /** An agent who pays for one call, and chooses the decision with this number. */
 export const raiseDecision =
   (number: number): NonNullable<Agents["rank"]> =>
-  async ({ decisions }, { tree }, call) => {
+  async ({ decisions }, { run, tree }, call) => {
     const about = { task: judgeTask, unit: null, part: null, tree };
-    await call({ about, system: "rank", user: decisions[0]?.says ?? "", outputTokensMax: 10 });
+    const user = `${run.started.run} ${decisions[0]?.says ?? ""}`;
+    await call({ about, system: "rank", user, outputTokensMax: 10 });
     return ok(readRanking(`open: ${number}`, decisions));
   };
 

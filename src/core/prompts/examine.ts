@@ -270,7 +270,8 @@ export function readClaims(body: string) {
       const call = name === "also" ? code : "";
       last = { kind, says, call, should: "", quote: "", others: [] };
       claims.push(last);
-    } else if (last && (name === "call" || name === "should")) last[name] ||= code;
+    } else if (last && name === "call") last.call ||= code.replace(/^\d+$/u, "#$&");
+    else if (last && name === "should") last.should ||= code;
     else if (last && name === "quote") last.quote ||= says.replace(/^["“](.*)["”]$/u, "$1");
     else if (last && name === "rare" && !/^(?:no|false)\W*$/iu.test(says)) last.isRare = true;
     else if (last && name === "point") last.point = /\d\d?[a-z]?\b/u.exec(says)?.[0] ?? "";

@@ -11,10 +11,10 @@ const otherMeanings = new Map(
   Object.entries({
     [regressionFlag]:
       "An agent found that this change breaks something that works today, and that was not " +
-      "corrected. Merge it only if you accept what is listed under “Check these first”.",
+      "corrected. Merge it only if you accept that fault, which this description names.",
     [unmetFlag]:
       "An agent found that a result is not what the issue asks for, and that was not corrected. " +
-      "It is listed under “Check these first”.",
+      "This description names it.",
     [unsettledFlag]:
       "The vote reached its limit before this change had its approvals, so it may have more " +
       "faults. Read it with care.",

@@ -1,4 +1,6 @@
 // A backlog shows the decisions that later issues build on, and follows the answers at once.
+import { stateOf } from "../../core/run/facts.ts";
+import { advanceRounds } from "../../../src/core/review-comments/run/request-states.ts";
 import { gateCheck } from "../../../src/core/pull-request/report.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
@@ -6,7 +8,7 @@ import { expect, it } from "vitest";
 import { listedDecisions } from "../../../src/core/decisions/run/listed.ts";
 import { finalStandingOf } from "../../../src/core/pull-request/record.ts";
 import { pointsOf } from "../../../src/features/memory/model.ts";
-import type { Turn } from "../../core/assembly-line/line.ts";
+import { stuckMerges, type Turn } from "../../core/assembly-line/line.ts";
 import { minute } from "../../engine/stage.ts";
 import { guessingBacklog } from "./story.ts";
 
@@ -102,4 +104,16 @@ it("holds the final gate if the agents keep the code as it is", async () => {
   expect(
     one.github.gates.filter(({ pull, passes }) => pull === one.run().final.number && passes),
   ).toEqual([]);
+});
+
+it("declines an answer about an issue that is dropped before its merge", async () => {
+  const one = guessingBacklog({ repository: stuckMerges });
+  await one.play(30 * minute);
+  one.choose("1b");
+  await one.play(minute);
+  const run = one.run();
+  const units = run.units.with(0, { ...stateOf(run, 0), skipped: "it was closed" });
+  const after = advanceRounds({ ...run, units, active: run.active.slice(1) }, run);
+  expect(after.remarks?.rounds).toMatchObject([{ outcome: { kind: "declined" } }]);
+  expect(listedDecisions(after)[0]?.says).toBe("No longer open: Guess 2 of u1.");
 });

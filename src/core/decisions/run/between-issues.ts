@@ -30,6 +30,12 @@ export function moveAnswersToFinal(run: Run): Run {
   return { ...run, remarks: { ...remarks, rounds } };
 }
 
+/** Whether an answer is about an issue that was left out since, or a point that is settled now. */
+export function isMoot(run: Run, answers: readonly DecisionAnswer[] = []): boolean {
+  const listed = listedDecisions(run).map(({ says }) => says);
+  return answers.some(({ decision }) => decision !== null && !listed.includes(decision));
+}
+
 /** One correction at a time, and only of code that is on the run branch. */
 export function mayCarryAnswers(run: Run, answers: readonly DecisionAnswer[]): boolean {
   const issues = listedDecisions(run)

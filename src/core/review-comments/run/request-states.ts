@@ -3,6 +3,7 @@
 import { isFollowUp } from "../../run/unit/revision.ts";
 import {
   finalOrNone,
+  isMoot,
   mayCarryAnswers,
   takesEarlyAnswers,
   withUnitForAnswers,
@@ -206,7 +207,13 @@ function moveToFollowUp(run: Run, i: number, batch: readonly RemarkRound[]): Run
 }
 
 function startEarly(run: Run, batch: readonly RemarkRound[]): Run {
-  const answers = batch.flatMap(({ remarks }) => remarks.flatMap((one) => one.answers ?? []));
+  const remarks = batch.flatMap((one) => one.remarks);
+  const moot = remarks.filter(({ answers }) => isMoot(run, answers));
+  if (moot[0]) {
+    const because = "the decision's issue was left out, or a later issue has settled the point";
+    return declineRemarks(run, (one) => (moot.includes(one) ? because : null));
+  }
+  const answers = remarks.flatMap((one) => one.answers ?? []);
   if (!mayCarryAnswers(run, answers)) return run;
   const attempt = { unit: run.units.length, before: { won: null, phase: null } };
   return updateRounds(withUnitForAnswers(run), batch, (one) => workOn(one, attempt));
