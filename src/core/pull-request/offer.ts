@@ -1,5 +1,5 @@
 // When the final pull request offers what a halted backlog has finished.
-import { isEveryPartHalted } from "../../features/backlog/run/offer.ts";
+import { isEveryPartHalted, isHeldUp } from "../../features/backlog/run/offer.ts";
 import { hasMergedWork, type Run } from "../run/state.ts";
 import { isFinalMerged, plannedUnitCount } from "./state.ts";
 
@@ -11,5 +11,5 @@ export function offersFinishedParts(run: Run): boolean {
   // Whoever closes the issue wants no pull request for it.
   if (phase.kind !== "units")
     return phase.kind === "blocked" || (phase.kind === "stopped" && !phase.closing);
-  return isEveryPartHalted(run);
+  return isEveryPartHalted(run) || isHeldUp(run);
 }

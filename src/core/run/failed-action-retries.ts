@@ -13,7 +13,7 @@ import { isLongWait } from "../prompts/call-waits.ts";
 import { blockRun } from "./block.ts";
 import type { CoreEvent, Event, EventOf } from "./event.ts";
 import { modelCountOf } from "./sample-origin.ts";
-import { isOver, withModels, type Retry, type Run } from "./state.ts";
+import { isOver, liveChildren, withModels, type Retry, type Run } from "./state.ts";
 import type { Settles } from "./transition.ts";
 import { haltUnit } from "./unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
@@ -218,3 +218,20 @@ export function retryAt(retry: Retry, quietMs: number): Instant {
   const quiet = retry.outcome === "unknown" ? quietMs : 0;
   return retry.at + Math.max(backoff, quiet, retry.retryAfterMs ?? 0);
 }
+
+/** A long wait that a server or the day's limit imposes. `because` is not escaped. */
+export interface Hold {
+  readonly because: string;
+  readonly until: Instant;
+}
+
+/** The longest one that the run or a child run is in; undefined for none. */
+export const holdOf = (run: Run): Hold | undefined =>
+  [
+    ...[...run.retries.values()]
+      .filter(isLongWait)
+      .map(({ because, at, retryAfterMs }) => ({ because, until: at + (retryAfterMs ?? 0) })),
+    ...liveChildren(run).flatMap(([, { view }]) => view?.hold ?? []),
+  ]
+    .filter(({ until }) => until > run.at)
+    .toSorted((a, b) => b.until - a.until)[0];

@@ -120,6 +120,10 @@ async function closeMergedUnits(action: ActionOf<"openFinal">, { run, github }: 
 const branchGoneError = (branch: string): OutsideError =>
   lastingError(`the branch ${branch} does not exist; create it again, then \`/quorum retry\``);
 
+const fewWritesText =
+  "GitHub's rate limit for this hour is more than half used. If it runs out, the work and this " +
+  "comment pause for up to an hour, and then go on by themselves";
+
 /** Writes the status comment, with what only this process knows of the work in progress. */
 export const publishStatus: Performer<"publish"> = async ({ revision }, context) => {
   const { run, github, now } = context;
@@ -131,13 +135,16 @@ export const publishStatus: Performer<"publish"> = async ({ revision }, context)
   // Pushes and pull requests need the last writes. The old count makes the edit due again later.
   const isOnlyProgress =
     run.status.published?.revision === revision && (hasAgentsAtWork(run) || steps.length > 0);
-  if (run.status.published && isOnlyProgress && github.isShortOfWrites?.()) {
+  const isShortOfWrites = github.isShortOfWrites?.();
+  if (run.status.published && isOnlyProgress && isShortOfWrites) {
     const { comment, progress = 0 } = run.status.published;
     return [{ kind: "published", at: now(), revision, comment, progress }];
   }
   const { issue, run: id } = run.started;
   const live = liveStatusOf({ run, steps: context.loaded.steps }, context.runs.loaded, now());
-  const text = statusComment(live.run, live.wait);
+  // Once the writes are used up, nothing can say so.
+  const mayPause = isShortOfWrites && run.started.backlog && run.phase.kind === "units";
+  const text = statusComment(live.run, mayPause ? fewWritesText : live.wait);
   const comment = await github.comment(issue.number, statusMarker(id), text);
   const shown = { at: now(), revision, comment, progress: progressOf(run) };
   return [{ kind: "published", ...shown, ...(await postNotices(context, comment)) }];

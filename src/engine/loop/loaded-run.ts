@@ -3,6 +3,7 @@
 import type { Instant } from "../../core/kernel.ts";
 import { postsGate } from "../../core/pull-request/next.ts";
 import type { Step } from "../../core/report/activity.ts";
+import { isLongWait } from "../../core/prompts/call-waits.ts";
 import { headlineOf } from "../../core/report/headline.ts";
 import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
 import { childOrders } from "../../core/run/child-runs.ts";
@@ -163,7 +164,7 @@ const backlogNews: readonly Event["kind"][] = [
 
 /** Whether a parent should see the change in its child now, and not only at its next poll. */
 export function concernsParent(event: Event, before: Run, after: Run): boolean {
-  if (event.kind === "actionFailed" && event.budget) return true;
+  if (event.kind === "actionFailed" && (event.budget || isLongWait(event))) return true;
   if (event.kind === "childSeen" && event.view.shortfall) return true;
   if (before.phase.kind !== after.phase.kind || before.merged !== after.merged) return true;
   const takesTurns = after.started.parent?.isBacklog;

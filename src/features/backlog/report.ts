@@ -10,7 +10,7 @@ import {
   isFinalOffered,
 } from "../../core/pull-request/state.ts";
 import { code, fitLines, folded, neutral, prose } from "../../core/report/markdown.ts";
-import { dollars, many } from "../../core/report/numbers.ts";
+import { dollars, many, utcTimeText } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { partName, type LeftOut } from "./model.ts";
@@ -111,8 +111,9 @@ export function backlogProgress(run: Run): string | null {
 function progressText(run: Run, i: number): string {
   const [behind, state] = [parkedBehind(run, i), run.units[i]];
   if (behind !== null) return `goes on when ${behind} is merged`;
-  const doing = state?.phase.kind === "child" && state.child?.view?.because;
-  return doing ? `in progress (${neutral(doing, 100)})` : "in progress";
+  const view = state?.phase.kind === "child" ? state.child?.view : null;
+  if (view?.hold) return `held up until ${utcTimeText(view.hold.until)}`;
+  return view?.because ? `in progress (${neutral(view.because, 100)})` : "in progress";
 }
 
 /** The list in the status comment. */

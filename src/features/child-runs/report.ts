@@ -15,6 +15,7 @@ import { dollars, many, tokensText } from "../../core/report/numbers.ts";
 import { surprisesIn } from "../../core/report/review-notes.ts";
 import { unitWait } from "../../core/report/waits.ts";
 import { childIssues, isFundable } from "../../core/run/child-runs.ts";
+import { holdOf } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allQuestions } from "../../core/run/question.ts";
 import { allInterrupted, totalSpendOf } from "../../core/run/spend.ts";
@@ -149,6 +150,7 @@ export function childView(run: Run): ChildView {
   const [packages, pushes] = [awaitedPackages(run), awaitedPushNames(run)];
   const interrupted = allInterrupted(spend);
   const shortfall = shortfallOf(run);
+  const hold = state === "working" && holdOf(run);
   // The next issue of a backlog may be examined before this one is done.
   const isElected = !!run.started.parent?.isBacklog && only?.kind === "elected";
   const isDecided = state === "done" || isElected;
@@ -160,6 +162,7 @@ export function childView(run: Run): ChildView {
   return {
     standing: standings[state],
     because: flat(doing, 300),
+    ...(hold && { hold }),
     ...(phase.kind === "stopped" && phase.isWithParent && { isStoppedWithParent: true }),
     ...(awaitsTurn(run) && {
       ahead: { isParked: isRunParked(run), knowsWinners: !!run.ahead?.knowsWinners },

@@ -21,7 +21,8 @@ export function childWait(run: Run, i: number, unitWait: UnitWait): Wait {
       "GitHub",
       run.started.backlog ? "is starting" : `is waiting for its child run in ${place} to start`,
     );
-  const { standing, because, budget, merged, units } = child.view;
+  const { standing, because, budget, merged, units, hold } = child.view;
+  if (hold) return wait("agents", `is held up: ${hold.because}`);
   if (standing === "waiting" && !isFundable(run, child)) {
     const ask = budget ? budgetAsk(run, budget) : `Follow the instructions in ${place}.`;
     const where = run.started.backlog ? "" : `is handled by a child run in ${place}, which `;

@@ -6,6 +6,7 @@ import type { Decision, Overruling, Surprise } from "../../../core/election/exam
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ManualCommit } from "../../../core/patch/manual-commit.ts";
 import type { Doubts } from "../../../core/red-flags/doubts.ts";
+import type { Hold } from "../../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { BudgetLimit, InterruptedCalls, SpendSum } from "../../../core/run/spend.ts";
 import type { Package } from "../../../languages/packages.ts";
@@ -68,6 +69,8 @@ export interface ChildView {
   /** Unescaped text: what it does, or why it is blocked. */
   readonly because: string;
   readonly isStoppedWithParent?: true;
+  /** It counts as working, because it goes on without a person. */
+  readonly hold?: Hold;
   /** Present until it has heard that its turn has come. A parked one can do nothing before. */
   readonly ahead?: { readonly isParked: boolean; readonly knowsWinners: boolean };
   /** An issue of a backlog has its winner, and with it its decisions and limits. */

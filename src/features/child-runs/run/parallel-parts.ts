@@ -93,6 +93,7 @@ export function forgetDroppedPull(state: UnitState, { pull }: EventOf<"childClos
 export const hasChildNews = (before: ChildView | null, after: ChildView): boolean =>
   before?.standing !== after.standing ||
   (after.standing !== "working" && before.because !== after.because) ||
+  before.hold?.because !== after.hold?.because ||
   before.ahead?.isParked !== after.ahead?.isParked ||
   before.merged !== after.merged ||
   before.units !== after.units ||
