@@ -77,7 +77,25 @@ export function presentIssue(world: World, repository: Repository, issue: Issue)
     performed_via_github_app: via(world, issue.author),
     ...(issue.pull
       ? { pull_request: pullLinks(world, repository, issue, issue.pull.mergedAt) }
-      : {}),
+      : relationsOf(repository, issue)),
+  };
+}
+
+function relationsOf(repository: Repository, issue: Issue): JsonObject {
+  const all = [...repository.issues.values()];
+  const [below, blockers] = [all.filter(({ parent }) => parent === issue), issue.blockedBy ?? []];
+  const blocked = all.filter(({ blockedBy }) => blockedBy?.includes(issue));
+  const openIn = (list: readonly Issue[]) => list.filter(({ state }) => state === "open").length;
+  const [total, completed] = [below.length, below.length - openIn(below)];
+  const percent = total && Math.floor((100 * completed) / total);
+  return {
+    sub_issues_summary: { total, completed, percent_completed: percent },
+    issue_dependencies_summary: {
+      blocked_by: openIn(blockers),
+      blocking: openIn(blocked),
+      total_blocked_by: blockers.length,
+      total_blocking: blocked.length,
+    },
   };
 }
 

@@ -155,14 +155,19 @@ async function closers(
   { variables, query: text }: Asked,
 ): Promise<JsonObject> {
   const nameWithOwner = `${repository.owner.login}/${repository.name}`;
-  const nodes = [...repository.issues.values()].flatMap(({ number, body, state, pull }) => {
-    const isLinked = closingNumbers(body ?? "").includes(Number(variables["number"]));
-    if (!isLinked || pull?.baseRef !== repository.defaultBranch) return [];
-    const shown = pull.mergedAt === null ? state.toUpperCase() : "MERGED";
-    if (shown === "CLOSED" && !text.includes("includeClosedPrs: true")) return [];
-    return { number, state: shown, repository: { nameWithOwner } };
-  });
-  return { issue: { closedByPullRequestsReferences: { nodes } } };
+  const nodesOf = (issue: number) =>
+    [...repository.issues.values()].flatMap(({ number, body, state, pull }) => {
+      const isLinked = pull && closingNumbers(body ?? "").includes(issue);
+      if (!isLinked || pull.baseRef !== repository.defaultBranch) return [];
+      const shown = pull.mergedAt === null ? state.toUpperCase() : "MERGED";
+      if (shown === "CLOSED" && !text.includes("includeClosedPrs: true")) return [];
+      return { number, state: shown, repository: { nameWithOwner } };
+    });
+  const fields = [...text.matchAll(/(?:(\w+): )?issue\(number: (\d+)?/gu)].map(
+    ([, alias = "issue", number = variables["number"]]) =>
+      [alias, { closedByPullRequestsReferences: { nodes: nodesOf(Number(number)) } }] as const,
+  );
+  return Object.fromEntries(fields);
 }
 
 const operations: Readonly<Record<string, Operation>> = {

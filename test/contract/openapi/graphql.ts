@@ -24,6 +24,8 @@ function replay({ query, variables }: z.output<typeof sent>, data: unknown) {
     document: documentOf(query),
     variableValues: variables,
     rootValue: data,
+    // A response has each field under its alias.
+    fieldResolver: (source: Record<string, unknown>, _args, _context, { path }) => source[path.key],
   });
 }
 
