@@ -51,6 +51,7 @@ export const simulatedBacklog = (
   read: <T>(answer: () => T) => Promise<T>,
 ): BacklogPort => ({
   list: ({ number }) => read(() => ({ issues: openParts(hub, number, now()), leftOut: [] })),
+  reread: (parent) => read(() => ({ issues: openParts(hub, parent, now()), leftOut: [] })),
   readPart: ({ issue }) =>
     read(() => {
       const found = hub.issues.find(({ number }) => number === issue.number);

@@ -310,15 +310,28 @@ export interface IssueDraft {
   readonly blockedBy?: readonly number[];
 }
 
+/** Where the run of a backlog stands. */
+export interface BacklogWork {
+  /** The issues of its plan. Only these can be needed, also after they are closed. */
+  readonly planned: readonly number[];
+  /** Those of them whose comments may still name a dependency. */
+  readonly unfinished: readonly number[];
+  /** If given, a blocker that was completed after `since` counts until its code is in `head`. */
+  readonly head?: Sha;
+  readonly since: Instant;
+}
+
 export interface BacklogPort {
   /**
-   * The parts of an issue, not yet in order. Without `body`, its task list is today's.
+   * The parts of an issue, not yet in order.
    * @param hasLanded whether the code of a completed blocker is there; by default it is.
    */
   list(
-    parent: { readonly number: number; readonly body?: string },
+    parent: { readonly number: number; readonly body: string },
     hasLanded?: (issue: number) => Promise<boolean>,
   ): Promise<Backlog>;
+  /** The parts as they are now, without their `outsider`. Null if not all can be read. */
+  reread(parent: number, work: BacklogWork): Promise<Backlog | null>;
   /**
    * A part with what people who have write access edited or commented; `error` if it is closed.
    * @param until the comments of its author count if they are older than this.

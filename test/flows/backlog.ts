@@ -22,6 +22,11 @@ export async function fileBacklog({ admin, url }: Forge, authors = ["ann", "ann"
       for (const one of numbers)
         await send("POST", `${to}/sub_issues`, { sub_issue_id: await send("GET", `${one}`) });
     },
+    move: async (issue: number, to: number) =>
+      send("POST", `${to}/sub_issues`, {
+        sub_issue_id: await send("GET", `${issue}`),
+        replace_parent: true,
+      }),
     block: async (issue: number, by: number, at = name) =>
       send("POST", `${issue}/dependencies/blocked_by`, {
         issue_id: await send("GET", `${by}`, undefined, at),

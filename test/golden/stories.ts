@@ -22,7 +22,7 @@ import { heldCi } from "../engine/held-ci.ts";
 import { lateTests } from "../engine/late-tests.ts";
 import { pushOnto } from "../engine/pushing.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
-import { eventfulBacklog } from "../features/backlog/backlog.ts";
+import { eventfulBacklog, reorderedBacklog } from "../features/backlog/backlog.ts";
 import { inner, parted, twiceRed } from "../features/child-runs/parted.ts";
 import {
   chain,
@@ -502,6 +502,7 @@ export const stories: Readonly<Record<string, Story>> = {
   ...mended,
   backlog: eventfulBacklog,
   "overtaking-in-a-backlog": eventfulBacklog,
+  "reordered-backlog": reorderedBacklog,
   "overruled-in-a-backlog": overrulingBacklog,
   async "part-of-a-backlog"() {
     const one = await eventfulBacklog();

@@ -32,6 +32,7 @@ export const phrases = {
   partHasOwnRun: "run of its own",
   partElsewhere: "and a run works in only one",
   partGone: "does not exist, or was moved",
+  partTakenOut: "taken out of the parent",
   partIsNoIssue: "is no issue",
   blockerUnlanded: "does not have its code",
   blockerOutside: "no part of this run",

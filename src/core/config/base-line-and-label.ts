@@ -92,7 +92,7 @@ function valuesIn(subject: ChoiceSubject, body: string): readonly WrittenValue[]
 }
 
 /** The lines in the author's own words. Code, HTML and a quote each become one empty line. */
-const proseLines = (body: string): readonly string[] =>
+export const proseLines = (body: string): readonly string[] =>
   visibleBlocks(body).flatMap(({ kind, text }) => {
     const lines = text.split("\n").map((line) => line.replace(/\s+/gu, " ").trim());
     if (lines.join("") === "") return [];

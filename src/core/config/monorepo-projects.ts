@@ -12,8 +12,18 @@ type ProjectSettings = NonNullable<Config["projects"]>[string];
 
 export interface ChosenProject extends ProjectSettings {
   readonly name: string;
-  readonly by: IssueChoice["by"] | "paths";
+  /** `parts`: it is that of the first issue of a backlog. */
+  readonly by: IssueChoice["by"] | "paths" | "parts";
 }
+
+/** The settings of the repository that a project may replace. */
+export type TopSettings = Pick<Config, "setup" | "test" | "recipe">;
+
+export const topSettingsOf = ({ setup, test, recipe }: Config): TopSettings => ({
+  setup,
+  test,
+  ...(recipe && { recipe }),
+});
 
 type Issue = ChoosingIssue & { readonly title: string };
 

@@ -112,6 +112,7 @@ const choiceReasons = {
   default: "the default",
   settings: "from the settings",
   paths: "which holds the paths that the issue names",
+  parts: "for the first issue and for later changes. Each issue is tested by its own project",
   option: "chosen by `--project`",
 } as const;
 

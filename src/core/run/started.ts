@@ -8,7 +8,7 @@ import type { Requirement, Unit } from "../brief/brief.ts";
 import type { IssueWords } from "../brief/issue.ts";
 import type { RunRules } from "../ci/branch-rules.ts";
 import type { BaseChoice } from "../config/base-line-and-label.ts";
-import type { ChosenProject } from "../config/monorepo-projects.ts";
+import type { ChosenProject, TopSettings } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";
 import type { Winner } from "../election/outcome.ts";
 import type { Instant, Sha } from "../kernel.ts";
@@ -117,6 +117,8 @@ export interface Started extends FeatureTerms {
   readonly baseChoice?: BaseChoice;
   /** Absent for the whole repository. */
   readonly project?: ChosenProject;
+  /** Present with a project on GitHub, for the issues of a backlog that have another. */
+  readonly topSettings?: TopSettings;
   readonly config: Config;
   /** `plan`: wait for an approval; `auto`: go. */
   readonly mode: "plan" | "auto";

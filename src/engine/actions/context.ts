@@ -46,8 +46,8 @@ export interface ActionContext extends TreeContext {
   readonly images: LoadImages;
   readonly setups: Setups;
   readonly sandbox: ActionSandbox;
-  /** The same, for jobs that another signal ends. */
-  readonly sandboxUntil: (signal: AbortSignal) => ActionSandbox;
+  /** The same, for jobs that another signal ends, or with the tests of another project. */
+  readonly sandboxUntil: (signal: AbortSignal, run?: Run) => ActionSandbox;
   readonly spending: Spending;
   readonly runs: Runs;
   /** Aborted when the run or the process stops. */

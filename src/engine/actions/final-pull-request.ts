@@ -27,6 +27,7 @@ import { changesBetween, type MergedTree } from "../tree/merge.ts";
 import { withFiles } from "../tree/trees.ts";
 import { judgeWithinLimit, type Judgement } from "../verification/verify-winner.ts";
 import { startContracts } from "../../features/contracts/engine.ts";
+import { withTestsOfOtherProjects } from "../../features/backlog/run/projects.ts";
 import { hasContract } from "../../features/contracts/run/record.ts";
 import { commitByRules, explainBrokenConvention } from "../tree/conventions.ts";
 import { explainUndoneChange } from "../../features/manual-commits/engine.ts";
@@ -251,6 +252,28 @@ async function readStep(unit: number, { run, trees }: TreeContext): Promise<Unit
  * commits need an approval. Throws OutsideError without a sandbox.
  */
 export async function verifyFinalTree(
+  tree: Tree,
+  onto: Sha,
+  context: ActionContext,
+): Promise<Judgement> {
+  return await withOtherProjects(await judgeTree(tree, onto, context), tree, onto, context);
+}
+
+/** A pass stands only if the tests of a backlog's other projects pass too. */
+export async function withOtherProjects(
+  own: Judgement,
+  tree: Tree,
+  onto: Sha,
+  { run: parent, trees, sandboxUntil, signal }: ActionContext,
+): Promise<Judgement> {
+  for (const run of own.verdict === "passed" ? withTestsOfOtherProjects(parent) : []) {
+    const judged = await judgeTree(tree, onto, { run, trees, sandbox: sandboxUntil(signal, run) });
+    if (judged.verdict !== "passed") return judged;
+  }
+  return own;
+}
+
+async function judgeTree(
   tree: Tree,
   onto: Sha,
   { run, trees, sandbox }: Pick<ActionContext, "run" | "trees" | "sandbox">,

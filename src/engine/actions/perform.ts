@@ -84,7 +84,7 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     const tested = () => spending.charge(loaded, { kind: "testRunStarted", at: now() });
     const metLimit = (limitMs: number) =>
       spending.charge(loaded, { kind: "timeLimitMet", at: now(), limitMs });
-    const sandboxUntil = (end: AbortSignal) => sandboxOf(run, tested, end, metLimit);
+    const sandboxUntil = (end: AbortSignal, of = run) => sandboxOf(of, tested, end, metLimit);
     return {
       ...shared,
       run,

@@ -17,10 +17,11 @@ import { restoreProtectedFiles } from "../../core/verify/forged-reports.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
+import { withTestsOfPart } from "../../features/backlog/run/projects.ts";
 import { startContracts } from "../../features/contracts/engine.ts";
 import { contractsOf } from "../../features/contracts/run/record.ts";
 import { explainBrokenConvention } from "../tree/conventions.ts";
-import { findBrokenConvention, verifyFinalTree } from "./final-pull-request.ts";
+import { findBrokenConvention, verifyFinalTree, withOtherProjects } from "./final-pull-request.ts";
 import { explainStale } from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import type { ManualChange } from "../../features/manual-commits/model.ts";
@@ -189,8 +190,11 @@ export const measureBranch: Performer<"measureBranch"> = async ({ head }, contex
 
 async function judgeUnit(
   { unit, onto }: ActionOf<"verify">,
-  { run, trees, sandbox, agents }: ActionContext,
+  context: ActionContext,
 ): Promise<Judgement> {
+  const [{ trees, agents }, ofPart] = [context, withTestsOfPart(context.run, unit)];
+  const run = ofPart ?? context.run;
+  const sandbox = ofPart ? context.sandboxUntil(context.signal, ofPart) : context.sandbox;
   const { phase, manual } = run.units[unit] ?? {};
   if (phase?.kind !== "elected") return testVerdict("inconclusive", "the unit is not elected", 0);
   const built = await trees.built(run, unit, onto);
@@ -203,7 +207,7 @@ async function judgeUnit(
   if (broken) return testVerdict("failed", broken, 0);
   // An amendment completes a merge that fails or conflicts, so it can only be compared with the
   // base.
-  if (merges) return await verifyFinalTree(tree, merges.base, { run, trees, sandbox });
+  if (merges) return await verifyFinalTree(tree, merges.base, context);
   // Without a starter's files, there are no tests to compare with.
   const setup = starterIn(run, unit) ? preparedFiles(run, unit) : [];
   const base = withFiles(await trees.at(run, onto), setup);
@@ -238,7 +242,8 @@ async function judgeUnit(
     );
     if (stale !== null) return testVerdict("failed", stale, judged.tests);
   }
-  return await withContracts(judged);
+  const own = await withContracts(judged);
+  return isAmendment(run, unit) ? await withOtherProjects(own, tree, onto, context) : own;
 }
 
 /** A unit is rebuilt where its target has moved, after its author's documentation was checked. */

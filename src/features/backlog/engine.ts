@@ -1,10 +1,11 @@
 // What a parent does for the issues of a backlog, beyond what it does for any child run.
 import { awaitsTurn, isAhead, isRunParked } from "../../core/assembly-line/waiting.ts";
 import { isTrivialEdit } from "../../core/brief/issue.ts";
+import { dependentsOf } from "../../core/brief/unit-graph.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { hasClosedPulls } from "../../core/run/cleanup.ts";
-import type { EventOf } from "../../core/run/event.ts";
+import type { Event, EventOf } from "../../core/run/event.ts";
 import { evolve } from "../../core/run/evolve.ts";
 import { isVote } from "../../core/run/names.ts";
 import type { IssueSnapshot, Started } from "../../core/run/started.ts";
@@ -14,23 +15,20 @@ import { replaceMissingModels } from "../../engine/actions/election.ts";
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { pollPullRequest } from "../../engine/actions/poll-pull-request.ts";
 import { askWithoutBlocking } from "../../engine/actions/reading.ts";
+import { OutsideError } from "../../engine/ports.ts";
 import { childView } from "../child-runs/report.ts";
 import { hasEarlierShortfall, keptGrantOf } from "../child-runs/run/budget.ts";
 import { carriedAnswers } from "../../core/decisions/run/listed.ts";
 import { readMaterial } from "../linked-material/engine.ts";
 import { materialLimits } from "../linked-material/model/material.ts";
-import { knownIssueOf, standingDemandsOf } from "../../core/messages/run/state.ts";
-import { partName, type BacklogIssue } from "./model.ts";
+import { standingDemandsOf } from "../../core/messages/run/state.ts";
+import { compareBacklog, readTurn } from "./engine/turn.ts";
+import type { BacklogIssue } from "./model.ts";
 import type { Omission } from "./run/event.ts";
 import { nextOnLine } from "./run/line.ts";
 import { editsBaseTests, narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
-import {
-  haveEarlierVotesEnded,
-  isHaltedView,
-  issueOfPart,
-  listedPart,
-  nextPart,
-} from "./run/parts.ts";
+import { haveEarlierVotesEnded, isHaltedView, nextPart } from "./run/parts.ts";
+import { otherProjectOf } from "./run/projects.ts";
 import { resultOfPart } from "./run/result.ts";
 
 /** People rarely mark what the order of their list implies. Without an answer, the marks decide. */
@@ -43,31 +41,42 @@ export const findNeeds: Performer<"findNeeds"> = async (action, context) => {
   return [{ kind: "needsFound", at: now(), unit, needs: read.ok ? read.value : [] }];
 };
 
-/** It is the part's turn. Its issue exists, but may have been closed, edited or started since. */
+/** It is the part's turn. People may have changed it, or its place in the list, or started it. */
 export async function openPart(
   { unit, attempt }: ActionOf<"openChild">,
   part: BacklogIssue,
   context: ActionContext,
 ): ActionOutcome<"openChild"> {
-  const { loaded, now } = context;
+  const { run, loaded, github, trees, now } = context;
+  const { events, list } = await readTurn(context);
+  if (events.reduce(evolve, run).units[unit]?.phase.kind !== "child") return events;
   const omit = (omission: Omission) =>
-    [{ kind: "partOmitted", at: now(), unit, omission }] as const;
+    [...events, { kind: "partOmitted", at: now(), unit, omission }] as const;
   const issue = part.issue.number;
   if (hasOwnRun(issue, context)) return omit({ because: "it has a run of its own" });
-  const read = await readPart(part, context);
+  const head = run.branch.head ?? run.started.base.head;
+  const read = await github.backlog?.readPart(part, run.started.at, head);
   if (read?.ok === false) return omit(read.error);
+  const { labels = [] } = list?.issues.find((one) => one.issue.number === issue) ?? part;
+  const latest = { ...part, issue: read?.value ?? part.issue, labels };
+  const tree = run.started.config.projects && (await trees.at(run, head));
+  const project = tree && otherProjectOf(run.started, tree, latest);
+  if (project?.ok === false) return omit({ because: project.error });
   const moved = await detectBranchMove(context);
   const isNew = read && (read.value.comments ?? !isTrivialEdit(read.value, part.issue));
-  const terms = { issue, promised: loaded.promised, ...(isNew && { text: read.value }) };
-  const named = { kind: "childNamed", at: now(), unit, attempt } as const;
-  return [...(moved ? [moved] : []), { ...named, ...terms }];
-}
-
-/** Where the code of a closed part is matters only to those that need it. */
-function readPart(part: BacklogIssue, { run: { started, branch }, github }: ActionContext) {
-  const isNeeded = started.backlog?.issues.some(({ needs }) => needs.includes(part.issue.number));
-  const head = isNeeded ? (branch.head ?? started.base.head) : undefined;
-  return github.backlog?.readPart(part, started.at, head);
+  const terms = {
+    ...(isNew && { text: read.value }),
+    ...(project?.value && { project: project.value }),
+  };
+  const named = {
+    kind: "childNamed",
+    at: now(),
+    unit,
+    attempt,
+    issue,
+    promised: loaded.promised,
+  } as const;
+  return [...events, ...(moved ? [moved] : []), { ...named, ...terms }];
 }
 
 const hasOwnRun = (issue: number, { run, runs, ports }: ActionContext): boolean =>
@@ -121,27 +130,53 @@ const isClosing = ({ phase }: Run): boolean => phase.kind === "stopped" && !!pha
 /** Adds to a poll of the child run what follows from it for the backlog. */
 export async function completePartPoll(
   seen: EventOf<"childSeen">,
-  part: BacklogIssue,
   child: Run,
   context: ActionContext,
 ): ActionOutcome<"pollChild"> {
-  const { run, github } = context;
-  const { at, unit, view } = seen;
-  if (run.units[unit]?.omission) return [{ ...seen, knowsOmission: true }];
+  const { at, unit } = seen;
+  if (context.run.units[unit]?.omission) return [{ ...seen, knowsOmission: true }];
+  const { events } = await readTurnAtPoll(seen, child, context);
+  const run = events.reduce(evolve, context.run);
+  if (run.units[unit]?.omission) return [...events, seen];
   if (child.noChange) {
     const omission = {
       because: "it needs no change, as its thread explains",
       isDone: true,
     } as const;
-    return [{ kind: "partOmitted", at, unit, omission }, seen];
+    return [...events, { kind: "partOmitted", at, unit, omission }, seen];
   }
-  if (isClosing(child) || view.standing === "failed") {
-    const read = await readPart(part, context);
-    if (read?.ok === false) return [{ kind: "partOmitted", at, unit, omission: read.error }, seen];
-  }
+  return [...events, ...(await describePart(seen, child, events, context))];
+}
+
+/** A part that ends is read again. So is one that waits for a person and holds others up. */
+async function readTurnAtPoll(
+  { unit, view }: EventOf<"childSeen">,
+  child: Run,
+  context: ActionContext,
+) {
+  const { run } = context;
+  if (isClosing(child) || view.standing === "failed" || view.standing === "done")
+    return await readTurn(context);
+  const holdsOthers = dependentsOf(run.plan)[unit]?.some((j) => !run.units[j]?.omission);
+  if (!isHaltedView(view) || !holdsOthers) return { events: [] };
+  // An outage of GitHub must not block a run that only waits.
+  return await readTurn(context).catch((error: unknown) => {
+    if (error instanceof OutsideError) return { events: [] };
+    throw error;
+  });
+}
+
+/** @param earlier the events that are recorded before these. */
+async function describePart(
+  seen: EventOf<"childSeen">,
+  child: Run,
+  earlier: readonly Event[],
+  context: ActionContext,
+): ActionOutcome<"pollChild"> {
+  const [{ run, github }, { at, unit, view }] = [context, seen];
   if (view.standing !== "done" || !view.head || !run.branch.head) {
     const told = { ...seen, ...(await takeBackBudget(unit, child, context)) };
-    const begun = nextOnLine(evolve(context.loaded.run, told), unit, child);
+    const begun = nextOnLine([...earlier, told].reduce(evolve, context.loaded.run), unit, child);
     return begun ? [told, { kind: "begunAhead", at, ...begun }] : [told];
   }
   const { base } = await github.compare(run.branch.head, view.head);
@@ -186,48 +221,3 @@ export const pollFinalWithBacklog: Performer<"pollFinal"> = async (action, conte
   const isListed = isOpen && context.run.started.backlog;
   return [...events, ...(isListed ? await compareBacklog(action, context) : [])];
 };
-
-/** What the final pull request says and closes follows the list as it is now. */
-export async function compareBacklog(
-  _action: ActionOf<"compareBacklog" | "pollFinal">,
-  { run, github, runs, now }: ActionContext,
-): ActionOutcome<"compareBacklog"> {
-  const known = [
-    ...run.plan.units.flatMap(({ issue }, i) => (run.units[i]?.omission?.isClosed ? [] : issue)),
-    ...(run.started.backlog?.leftOut ?? []).flatMap((one) =>
-      one.standing === "closed" ? [] : one.part,
-    ),
-  ];
-  const found = await github.backlog?.list({ number: run.started.issue.number });
-  const open = [
-    ...(found?.issues ?? []).map(({ issue }) => issue.number),
-    ...(found?.leftOut ?? []).flatMap(({ part, standing }) => (standing ? [] : part)),
-  ];
-  const edited = run.units.flatMap(({ child, skipped }, i) => {
-    const used = issueOfPart(run, i);
-    const latest = found?.issues.find(({ issue }) => issue.number === used?.number)?.issue;
-    if (skipped || !used || !latest || isTrivialEdit(used, latest)) return [];
-    const worked = child?.run && runs.read(child.run);
-    return worked && isTrivialEdit(knownIssueOf(worked), latest) ? [] : used.number;
-  });
-  const added = open.filter((part) => !known.includes(part)).map(partName);
-  const calledOff = [];
-  for (const [i, { phase, skipped }] of run.units.entries()) {
-    const part = listedPart(run, i);
-    const isFinished = phase.kind === "merged" && !skipped;
-    if (!found || !part || !isFinished || open.includes(part.issue.number)) continue;
-    const read = await github.backlog?.readPart(part, run.started.at);
-    const because = read?.ok ? "it was taken out of the parent issue" : read?.error.because;
-    if (because && (read?.ok || !read?.error.isDone))
-      calledOff.push({ part: part.issue.number, because });
-  }
-  const changes = { added, edited, ...(calledOff[0] && { calledOff }) };
-  const {
-    isAfterReady: _when,
-    calledOffAt: _at,
-    ...before
-  } = run.features.backlog?.lateChanges ?? {};
-  return JSON.stringify(changes) === JSON.stringify(before)
-    ? []
-    : [{ kind: "backlogCompared", at: now(), ...changes }];
-}

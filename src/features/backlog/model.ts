@@ -1,6 +1,7 @@
 // A backlog is the list of issues that one run works through: how it is found in a task list, and
 // how it is put in order.
 import { issueRefusal } from "../../core/brief/issue.ts";
+import { proseLines } from "../../core/config/base-line-and-label.ts";
 import { no, ok, type Instant, type Result } from "../../core/kernel.ts";
 import { visibleBlocks } from "../../core/text/sanitize.ts";
 import type { Material } from "../linked-material/model/material.ts";
@@ -15,6 +16,12 @@ export interface BacklogIssue {
   readonly issue: { readonly number: number; readonly title: string; readonly body: string };
   /** The numbers of the issues that must be done first. */
   readonly needs: readonly number[];
+  /** Those of them that only a model has found. */
+  readonly unmarked?: readonly number[];
+  /** Those that may choose its project; absent for none. */
+  readonly labels?: readonly string[];
+  /** An open pull request for it that is not Quorum's, as `#7` or `owner/name#7`. */
+  readonly rival?: { readonly pull: string; readonly isByWriter: boolean };
   /** What an issue file refers to. On GitHub, that is read at the issue's turn. */
   readonly material?: Material;
   /** Present if its author has no write access. */
@@ -45,6 +52,8 @@ const tooManyIssuesText =
 
 export const neededText = (number: number): string => `it needs #${number}, which is left out`;
 
+export const rivalText = (pull: string): string => `the pull request ${pull} was opened for it`;
+
 /**
  * Orders the issues by their dependencies, and otherwise as they are given. One that needs an issue
  * outside the list is left out. `error` is a clause that is not escaped.
@@ -62,7 +71,8 @@ export function arrangeBacklog(
     const part = next.issue.number;
     open.delete(part);
     const lacked = next.needs.find((one) => !issues.some(({ issue }) => issue.number === one));
-    if (lacked !== undefined) leftOut.push({ part, because: neededText(lacked) });
+    if (next.rival) leftOut.push({ part, because: rivalText(next.rival.pull) });
+    else if (lacked !== undefined) leftOut.push({ part, because: neededText(lacked) });
     else if (issueRefusal(next.issue)) leftOut.push({ part, because: "it is too long to read" });
     else issues.push(next);
   }
@@ -145,13 +155,23 @@ function readTask(line: string, names: NamesIssue): Task | null {
   return { text, isTicked: box !== " ", ...(isPart && { target }) };
 }
 
-/** The unticked tasks of a list that consists mostly of issues. A mere checklist gives none. */
-export function openTasksIn(body: string, names: NamesIssue): readonly Task[] {
+/**
+ * The unticked tasks of a list that consists mostly of issues. A mere checklist gives none.
+ * @param planned these stay parts, however few issues the list has left.
+ */
+export function openTasksIn(
+  body: string,
+  names: NamesIssue,
+  planned: readonly number[] = [],
+): readonly Task[] {
   const tasks = visibleBlocks(body)
     .flatMap(({ kind, text }) => (kind === "prose" || isOldTaskList(text) ? text.split("\n") : []))
-    .flatMap((line) => readTask(line, names) ?? []);
+    .flatMap((line) => readTask(line, (words, n) => planned.includes(n) || names(words, n)) ?? []);
   const issues = tasks.filter(({ target }) => target).length;
-  return issues >= 2 && 2 * issues > tasks.length ? tasks.filter((one) => !one.isTicked) : [];
+  const isList = issues >= 2 && 2 * issues > tasks.length;
+  return tasks.filter(
+    ({ isTicked, target }) => !isTicked && (isList || planned.includes(target?.number ?? 0)),
+  );
 }
 
 /** The issues whose titles decide how the task list is read. */
@@ -174,4 +194,59 @@ export function withoutIssueTasks(body: string, backlog?: Backlog): string {
     .split("\n")
     .filter((line) => !readTask(line, names)?.target)
     .join("\n");
+}
+
+// Dependencies that people write in words.
+
+const bullet = String.raw`^(?:(?:[-+*]|\d{1,9}[.)]) (?:\[.\] )?|#{1,6} )?`;
+/** It must begin a clause, so "It broke after #3" and "#5 depends on #3" say nothing. */
+const needPhrase = new RegExp(
+  String.raw`(?:${bullet}|[.,;:!(–—] ?| - )[*_]{0,3}(?:(?:this|it)(?: issue| one| task)? )?` +
+    String.raw`(?:(?:is|does|also|(not|no longer)) ){0,3}` +
+    String.raw`(?:depend(?:s|ent)? (?:up)?on|dependenc(?:y|ies)|blocked (?:by|on)|blockers?|` +
+    String.raw`requires|needs|builds on|waits for|waiting (?:for|on)|prerequisites?|` +
+    String.raw`(?:(?:do|start) (?:this|it) |comes |(?:must|should) be done )?after)\b[*_: ]{0,8}`,
+  "giu",
+);
+const listedReference = new RegExp(
+  String.raw`(?:${bullet}|[ ,&]{1,3}(?:and )?)(?:issue |pr )?[*_<]{0,3}${reference}[*_>]{0,3}` +
+    String.raw`(?: \([^()#]{1,80}\))?`,
+  "giuy",
+);
+
+/**
+ * The issues that texts say this one needs, as in "Depends on #3 and #4" or a list below such a
+ * heading. A later "No longer blocked by #3" takes one back.
+ * @param parent its text, of which the lines count that are about this issue.
+ * @param isHere whether `owner/name` is the issue's repository.
+ */
+export function statedNeeds(
+  number: number,
+  { own, parent }: { readonly own: readonly string[]; readonly parent: string },
+  isHere: (repository: string) => boolean,
+): readonly number[] {
+  const self = new RegExp(String.raw`${bullet}#${number}\b`, "u");
+  const isAboutIt = (line: string): boolean =>
+    self.test(line) || readTask(line, () => false)?.target?.number === number;
+  const lines = [...proseLines(parent).filter(isAboutIt), ...own.flatMap(proseLines)].map((line) =>
+    line
+      .slice(0, 2000)
+      .replace(self, ".")
+      .replace(/\[[^[\]]*\]\((http[^\s()]+)\)/gu, "$1"),
+  );
+  const listIn = (text = "") => [...text.matchAll(listedReference)];
+  const needs = new Set<number>();
+  for (const [i, line] of lines.entries()) {
+    for (const { 0: phrase, 1: negation, index } of line.matchAll(needPhrase)) {
+      const rest = line.slice(index + phrase.length);
+      const found = listIn(rest);
+      if (rest === "")
+        for (let j = i + 1; listIn(lines[j])[0]; j++) found.push(...listIn(lines[j]));
+      for (const [, short, linked, need] of found) {
+        const repository = short ?? linked;
+        if (!repository || isHere(repository)) needs[negation ? "delete" : "add"](Number(need));
+      }
+    }
+  }
+  return [...needs].filter((need) => need !== number);
 }

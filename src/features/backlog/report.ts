@@ -13,9 +13,11 @@ import { code, fitLines, folded, neutral, prose } from "../../core/report/markdo
 import { dollars, many, utcTimeText } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
-import { partName, type LeftOut } from "./model.ts";
+import { shortCommandText } from "../../core/verify/usable-test-command.ts";
+import { partName, rivalText, type LeftOut } from "./model.ts";
 import { calledOffReasons } from "./run/offer.ts";
 import { isHalted, listedPart } from "./run/parts.ts";
+import { withTestsOfOtherProjects } from "./run/projects.ts";
 
 /** Escapes a clause of ours, in which the numbers of issues stay links. */
 export const withIssueLinks = (clause: string): string =>
@@ -43,17 +45,21 @@ function listBlock(heading: string, rows: readonly string[], charsMax = 14_000):
 }
 
 /** Every part that the run does not deliver. */
-const allLeftOut = (run: Run): readonly LeftOut[] => [
-  ...(run.started.backlog?.leftOut ?? []),
-  ...partsOf(run).flatMap(({ issue, state: { omission } }): readonly LeftOut[] => {
-    const closed = omission?.isClosed && ({ standing: "closed" } as const);
-    return omission ? [{ part: issue, because: omission.because, ...closed }] : [];
-  }),
-  ...(run.features.backlog?.lateChanges.added ?? []).map((part) => ({
-    part,
-    because: "it was added or reopened after the approval, so it needs a run of its own",
-  })),
-];
+function allLeftOut(run: Run): readonly LeftOut[] {
+  const late = run.features.backlog?.lateChanges.added ?? [];
+  const earlier = [
+    ...(run.started.backlog?.leftOut ?? []),
+    ...partsOf(run).flatMap(({ issue, state: { omission } }): readonly LeftOut[] => {
+      const closed = omission?.isClosed && ({ standing: "closed" } as const);
+      return omission ? [{ part: issue, because: omission.because, ...closed }] : [];
+    }),
+  ];
+  const because = "it was added, reopened or unblocked too late, so it needs a run of its own";
+  return [
+    ...earlier.filter(({ part }) => !late.includes(partName(part))),
+    ...late.map((part) => ({ part, because })),
+  ];
+}
 
 function leftOutBlocks(run: Run): readonly string[] {
   const rows = allLeftOut(run).map(({ part, because }) => {
@@ -63,6 +69,10 @@ function leftOutBlocks(run: Run): readonly string[] {
   });
   const edited = (run.features.backlog?.lateChanges.edited ?? []).map(partName).join(", ");
   const note = `**Note:** The work does not include the later edits of ${edited}.`;
+  const rivals = (run.features.backlog?.lateChanges.rivals ?? []).map(
+    ({ part, pull }) =>
+      `**Note:** #${part} is solved here, but ${withIssueLinks(rivalText(pull))}.`,
+  );
   const unwanted = calledOffReasons(run).map(
     (reason) =>
       `**Check this first:** ${withIssueLinks(reason)}. ` +
@@ -72,6 +82,7 @@ function leftOutBlocks(run: Run): readonly string[] {
     ...fitLines(unwanted, 4000),
     ...listBlock("Left out", rows, 8000),
     ...(edited ? [note] : []),
+    ...fitLines(rivals, 2000),
   ];
 }
 
@@ -188,7 +199,16 @@ export function deliveredBlocks(run: Run, unit?: number): readonly string[] {
     : listBlock("Issues", rows, Infinity);
   const rest = unfinishedParts(run).map(({ name }) => `- ${name}`);
   const unfinished = listBlock("Not finished, and left for a new run if you merge now", rest, 8000);
-  return [...list, ...innerChanges(run), ...unfinished, ...leftOutBlocks(run)];
+  return [...list, ...otherTests(run), ...innerChanges(run), ...unfinished, ...leftOutBlocks(run)];
+}
+
+/** The rest of the description knows only the parent's own test command. */
+function otherTests(run: Run): readonly string[] {
+  const commands = withTestsOfOtherProjects(run).flatMap(({ baseTests: { findings } }) =>
+    findings ? code(shortCommandText(findings.test), 120) : [],
+  );
+  const list = fitLines(commands, 1000, (left) => `${left} more`).join(", ");
+  return list ? [`The issues of other projects were tested with ${list}.`] : [];
 }
 
 /** No caller of the base branch meets these, but one may undo what an earlier issue demanded. */

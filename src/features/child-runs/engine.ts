@@ -74,7 +74,7 @@ export const pollChild: Performer<"pollChild"> = async ({ unit, attempt }, conte
     ...(outbox.length > 0 && { delivered: outbox.map(({ key }) => key) }),
   };
   const seen = { kind: "childSeen", at: context.now(), unit, attempt, view, ...more } as const;
-  return part && child ? await completePartPoll(seen, part, child, context) : [seen];
+  return part && child ? await completePartPoll(seen, child, context) : [seen];
 };
 
 /** Only the child knows its units, so the parent cannot see for itself that one is lost. */

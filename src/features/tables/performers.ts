@@ -2,7 +2,8 @@
 import type { LeaveOut, Performer } from "../../engine/actions/context.ts";
 import { measureBranch, measureUnit } from "../../engine/actions/verification.ts";
 import { findApplication } from "../application/engine/search.ts";
-import { compareBacklog, findNeeds } from "../backlog/engine.ts";
+import { findNeeds } from "../backlog/engine.ts";
+import { compareBacklog } from "../backlog/engine/turn.ts";
 import { checkPull } from "../check/engine/pull-request.ts";
 import { closeChild, openChild, pollChild, startChild, tellChild } from "../child-runs/engine.ts";
 import { answerFinding } from "../inspections/engine/findings.ts";

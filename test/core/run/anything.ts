@@ -116,6 +116,7 @@ const view = {
 const aboutChildren = [
   record("childNamed", {
     text: fc.constant(undefined),
+    project: fc.constant(undefined),
     at,
     unit: place,
     attempt,
@@ -143,6 +144,7 @@ const aboutChildren = [
     order: fc.constantFrom("stopped", "retried", "failed"),
   }),
   record("partOmitted", { at, unit: place, omission: fc.constant({ because: "it was closed" }) }),
+  record("needsChanged", { at, parts: fc.array(fc.record({ unit: place, needs: fc.array(n) })) }),
   record("needsFound", { at, unit: place, needs: fc.array(n) }),
   record("childClosed", { at, unit: place, attempt, pull: n }),
 ];

@@ -59,3 +59,12 @@ export async function eventfulBacklog() {
   await one.tell({ kind: "chosen", ...one.said(), issue: one.a, unit: null, text: "A" });
   return one;
 }
+
+/** After the approval, somebody says that the second issue needs the third, and not the first. */
+export async function reorderedBacklog() {
+  const one = backlogStage();
+  const part = one.github.issues.find(({ number }) => number === one.b)?.part;
+  Object.assign(part ?? {}, { needs: [one.c] });
+  await one.play(60 * minute);
+  return one;
+}

@@ -4,6 +4,7 @@ import {
   arrangeBacklog,
   byTitles,
   openTasksIn,
+  statedNeeds,
   withoutIssueTasks,
 } from "../../../src/features/backlog/model.ts";
 
@@ -45,6 +46,38 @@ it.each([
 
 it("shows agents the parent's text without its list", () => {
   expect(withoutIssueTasks("Use Go.\n- [ ] #2\n- [x] #3\n- [ ] Tag")).toBe("Use Go.\n- [ ] Tag");
+});
+
+const isHere = (repository: string): boolean => repository === "a/b";
+
+it.each([
+  ["Do it.\n\nDepends on #3", [3]],
+  ["Blocked by #3, #4 and #5.", [3, 4, 5]],
+  ["**Requires:** #3 (the parser), #4", [3, 4]],
+  ["Add filters (after #3)", [3]],
+  ["Add it. This issue also depends on issue #3, whose parser it uses.", [3]],
+  ["- Must be done after #3\n- #4 is related", [3]],
+  ["### Dependencies\n\n- [ ] #3 Parser\n- [ ] #4\n\nSee #5", [3, 4]],
+  ["Blocked by https://github.com/a/b/issues/3, c/d#4", [3]],
+  ["Needs [the parser](https://github.com/a/b/issues/3)", [3]],
+  ["#2 depends on #3", [3]],
+  ["Blocked by #3 and #4.\n\nNo longer blocked by #3.", [4]],
+  ["It does not depend on #3.", []],
+  ["#5 depends on #3", []],
+  ["It broke after #3. Related to #4. Blocks #5.", []],
+  ["Requires Node 20, see #3", []],
+  ["> Depends on #3\n\n```\nDepends on #4\n```\n<!-- Depends on #5 -->", []],
+  ["Depends on #2", []],
+])("reads %j in #2 as the needs %j", (text, needs) => {
+  expect(statedNeeds(2, { own: [text], parent: "" }, isHere)).toEqual(needs);
+});
+
+it.each([
+  ["- [ ] #2 (depends on #3)\n- [ ] #3 (after #4)", [3]],
+  ["- [ ] #2 Filters - blocked by #3", [3]],
+  ["Depends on #9.\n\n#2 requires #3.\n#21 requires #4.", [3]],
+])("reads %j in the parent of #2 as the needs %j", (parent, needs) => {
+  expect(statedNeeds(2, { own: [], parent }, isHere)).toEqual(needs);
 });
 
 it("orders by dependencies, and otherwise as listed", () => {

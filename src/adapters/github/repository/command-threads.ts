@@ -88,12 +88,11 @@ export function makeThreads(
     branchOf: async (pull) => branchIn(await readPull(api, pull)),
     descriptions: (pull) => readEditHistory(graph, "pullRequest", pull),
     async closing(issue) {
-      const found = await listClosingPulls(api, graph, issue);
-      const open = found.ok ? found.value.filter(({ state }) => state === "OPEN") : [];
+      const open = (await listOpenClosingPulls(api, graph, [issue])).get(issue) ?? [];
       return open.map(({ place, number }) => `${place}#${number}`);
     },
     async linkedPulls(issue) {
-      const found = await listClosingPulls(api, graph, issue);
+      const found = await listClosingPulls(api, graph, [issue]);
       if (found.ok) return found.value;
       throw passingError(`GitHub does not say what closed #${issue}`);
     },
@@ -109,6 +108,7 @@ export function makeThreads(
 }
 
 interface LinkedPull {
+  readonly issue: number;
   readonly number: number;
   readonly state: string;
   /** `owner/name` of another repository, or else empty. */
@@ -121,32 +121,37 @@ const linkedPullShape = z.object({
   repository: z.object({ nameWithOwner: z.string().regex(/^[\w.-]+\/[\w.-]+$/) }),
 });
 
+/** By their issues. None where GitHub does not say. */
+export async function listOpenClosingPulls(...asked: Parameters<typeof listClosingPulls>) {
+  const found = await listClosingPulls(...asked);
+  const open = found.ok ? found.value.filter(({ state }) => state === "OPEN") : [];
+  return Map.groupBy(open, ({ issue }) => issue);
+}
+
 /** Linked by a keyword or by hand. An old server may reject the query. */
 async function listClosingPulls(
   api: Api,
   graph: GraphqlClient,
-  number: number,
+  issues: readonly number[],
 ): Promise<Result<readonly LinkedPull[], string>> {
+  if (issues.length === 0) return ok([]);
+  const fieldOf = (issue: number): string =>
+    `i${issue}: issue(number: ${issue}) { closedByPullRequestsReferences(first: 50, ` +
+    "includeClosedPrs: true) { nodes { number state repository { nameWithOwner } } } }";
+  const linked = z.object({ nodes: z.array(linkedPullShape.nullable()) });
   const found = await graph.read({
-    doing: `looking for pull requests that close #${number}`,
-    fields:
-      "issue(number: $number) { closedByPullRequestsReferences(first: 50, " +
-      "includeClosedPrs: true) { nodes { number state repository { nameWithOwner } } } }",
-    variables: { number },
-    shape: z.object({
-      issue: z
-        .object({
-          closedByPullRequestsReferences: z.object({ nodes: z.array(linkedPullShape.nullable()) }),
-        })
-        .nullable(),
-    }),
+    doing: `looking for pull requests that close #${issues[0]}${issues[1] ? " and others" : ""}`,
+    fields: issues.map(fieldOf).join(" "),
+    variables: {},
+    shape: z.record(z.string(), z.object({ closedByPullRequestsReferences: linked }).nullable()),
   });
   if (!found.ok) return found;
-  const nodes = found.value.issue?.closedByPullRequestsReferences.nodes ?? [];
-  const pulls = nodes.flatMap((one) => {
-    const place = one?.repository.nameWithOwner ?? "";
-    return one ? { ...one, place: isHere(api, place) ? "" : place } : [];
-  });
+  const pulls = issues.flatMap((issue) =>
+    (found.value[`i${issue}`]?.closedByPullRequestsReferences.nodes ?? []).flatMap((one) => {
+      const place = one?.repository.nameWithOwner ?? "";
+      return one ? { ...one, issue, place: isHere(api, place) ? "" : place } : [];
+    }),
+  );
   return ok(pulls);
 }
 

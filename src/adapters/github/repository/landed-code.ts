@@ -6,7 +6,7 @@ import { ifLasting, type Repository } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import { makeMayWrite } from "../api/user-access.ts";
 import type { Threads } from "./command-threads.ts";
-import { readMergeCommit, readPull, readPullNow } from "./pull-record.ts";
+import { readMergeCommit, readPull, readPullNow, type PullNow } from "./pull-record.ts";
 import { listIssueEvents } from "./related-issues.ts";
 
 export interface CodeReaders {
@@ -21,6 +21,12 @@ const eventShape = z.object({
   commit_id: z.string().nullish(),
   actor: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
 });
+
+/** Anybody can open a pull request that claims to fix an issue. */
+export const isWritersPull = async (
+  { author, branch }: PullNow,
+  mayWrite: ReturnType<typeof makeMayWrite>,
+): Promise<boolean> => (author?.login.endsWith("[bot]") ? branch !== null : await mayWrite(author));
 
 /** If nothing shows any code, the word of the closer counts. Throws OutsideError. */
 export async function findCode(
@@ -42,11 +48,8 @@ export async function findCode(
   }
   const mayWrite = makeMayWrite(api);
   const states: string[] = [];
-  for (const { number, state } of pulls) {
-    // Anybody can open a pull request that claims to fix the issue.
-    const { author, branch } = await readPullNow(api, number);
-    if (author?.login.endsWith("[bot]") ? branch : await mayWrite(author)) states.push(state);
-  }
+  for (const { number, state } of pulls)
+    if (await isWritersPull(await readPullNow(api, number), mayWrite)) states.push(state);
   if (states.includes("OPEN")) return "unmerged";
   const run = await readRun?.();
   if (run && !isOver(run) && run.units.length > 0)

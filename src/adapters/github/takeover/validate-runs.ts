@@ -54,6 +54,14 @@ const eventShape = z.object({
     .optional(),
   search: searchShape.optional(),
   inheritedRecipe: storedRecipe.optional(),
+  project: projectShape.extend({ name: z.string(), by: z.string() }).optional(),
+  view: z
+    .object({
+      result: z
+        .object({ findings: z.object({ recipe: storedRecipe.optional() }).optional() })
+        .optional(),
+    })
+    .optional(),
   unseenImages: z
     .object({
       models: z.array(z.string()),
@@ -71,7 +79,7 @@ const startedShape = z.object({
   check: z.object({ head: z.string().refine((text) => parseSha(text)) }).optional(),
   conventions: conventionsShape.optional(),
   notes: z.array(z.string()).max(20).optional(),
-  project: projectShape.extend({ name: z.string(), by: z.string() }).optional(),
+  topSettings: z.object({ recipe: recipeShape.optional() }).optional(),
   strata: z.int().min(1).max(31),
   models: z
     .array(z.object({ name: z.string(), weight: z.number().gt(0).max(1) }))

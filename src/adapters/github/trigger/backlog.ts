@@ -1,13 +1,16 @@
 // The parts of an issue when its run starts, and again before the plan is approved.
+import { settingsFor, topSettingsOf } from "../../../core/config/monorepo-projects.ts";
 import { ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Actor, IssueSnapshot } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { withoutParts, type Backlog, type LeftOut } from "../../../features/backlog/model.ts";
+import { leadingProject } from "../../../features/backlog/run/projects.ts";
 import { isSameBacklog } from "../../../features/backlog/run/transitions.ts";
 import { isBeforeApproval } from "../../../core/plan-edits/run/rejections-and-edits.ts";
 import { findBlockerCode, type BlockerContext } from "./blockers.ts";
+import type { RunTarget } from "./choose-base-branch.ts";
 
 /** Null for an issue without open parts. `error` is an unescaped clause. Throws OutsideError. */
 export async function readBacklog(
@@ -21,6 +24,18 @@ export async function readBacklog(
   const found = await context.repository(ref).backlog?.list({ number, body }, hasLanded);
   const isOpen = found && (found.issues[0] ?? found.leftOut.some(({ standing }) => !standing));
   return isOpen ? withoutParts(found, dropped) : ok(null);
+}
+
+/** A parent without a project may take one from its parts, but not that project's budget. */
+export function withLeadingProject(target: RunTarget, backlog: Backlog): RunTarget {
+  const { config, tree, chosen } = target;
+  const project = !chosen.project && leadingProject(config, tree, backlog);
+  if (!project) return target;
+  return {
+    ...target,
+    config: { ...settingsFor(config, project), budget: config.budget },
+    chosen: { ...chosen, project, topSettings: topSettingsOf(config) },
+  };
 }
 
 /** A label vouches for what the issue's author had written by then, and for no other outsider. */

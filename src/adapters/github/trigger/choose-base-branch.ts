@@ -9,7 +9,11 @@ import {
   type BaseChoice,
   type IssueChoice,
 } from "../../../core/config/base-line-and-label.ts";
-import { chooseProject, settingsFor } from "../../../core/config/monorepo-projects.ts";
+import {
+  chooseProject,
+  settingsFor,
+  topSettingsOf,
+} from "../../../core/config/monorepo-projects.ts";
 import { parseBaseBranch, type Config } from "../../../core/config/settings.ts";
 import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
 import {
@@ -55,7 +59,7 @@ export interface RunTarget extends Commit {
   /** About files that are meant as settings and are not read. */
   readonly notes: readonly string[];
   /** For the run's first event. */
-  readonly chosen: Pick<Started, "project"> & { readonly baseChoice: BaseChoice };
+  readonly chosen: Pick<Started, "project" | "topSettings"> & { readonly baseChoice: BaseChoice };
 }
 
 /**
@@ -102,7 +106,8 @@ const chooseTarget: typeof readTarget = async (context, wish, main) => {
   const ignored = choice === null && doubtful[0];
   const notes = { ...(needsApproval && { needsApproval }), ...(ignored && { ignored }) };
   const baseChoice = { by, isDefault, ...notes } as const;
-  const chosen = { baseChoice, ...(project.value && { project: project.value }) };
+  const topSettings = topSettingsOf(main.config);
+  const chosen = { baseChoice, ...(project.value && { project: project.value, topSettings }) };
   const config = settingsFor(main.config, project.value);
   return ok({ branch, head, tree, config, notes: main.notes ?? [], chosen });
 };

@@ -39,7 +39,7 @@ import type {
   WebhookIssue,
   WebhookOutcome,
 } from "../webhook/payload.ts";
-import { hasUnvouchedPart, readBacklog } from "./backlog.ts";
+import { hasUnvouchedPart, readBacklog, withLeadingProject } from "./backlog.ts";
 import { openBlockers } from "./blockers.ts";
 import {
   makeTargetReads,
@@ -255,7 +255,8 @@ export async function readWork(
   const parts = await readBacklog(context, { ref: place.repository, head: base.head }, issue);
   if (!parts.ok) return no(refusals.unfitBacklog(parts.error));
   const rules = await readRunRules(github, base.branch, { run, config: base.config });
-  const target = { ...(parts.value ? withRunBranch(base) : base), rules };
+  const scoped = parts.value ? withRunBranch(withLeadingProject(base, parts.value)) : base;
+  const target = { ...scoped, rules };
   const forbidden = runRefusal(place, run, target);
   if (forbidden) return no(refusals.byRules(forbidden));
   const snapshot = await readIssue(context, wish, parts.value);

@@ -129,6 +129,7 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
   merged: mergedLine,
   mergeDeferred: ofUnit(({ because }) => `is not merged yet: ${because}`),
 
+  needsChanged: () => "the dependencies of the issues have changed",
   partOmitted: ofUnit(({ omission }) => `is left out: ${omission.because}`),
   childNamed: ofUnit(({ issue }) => `is delegated to a child run on issue #${issue}`),
   childStarted: ofUnit(({ run, base }) => `child run ${run} started at ${shortSha(base)}`),

@@ -70,11 +70,14 @@ export function ciRouteOf(run: Run): CiRoute {
   return ciRoute === "units" && workflowToken?.ciAtEnd && usesSandbox(run) ? "final" : ciRoute;
 }
 
-/** Each verification ran the suite with all earlier units, so the largest stands for the run. */
+/**
+ * Each verification ran the suite with all earlier units, so the largest stands for the run. An
+ * issue of another project ran another suite.
+ */
 export const proofIn = (run: Run, i?: number) =>
   run.units
     .flatMap(({ phase, child, skipped }, j) =>
-      j === (i ?? j) && "proof" in phase && !skipped
+      j === (i ?? j) && "proof" in phase && !skipped && !child?.project
         ? (phase.proof ?? child?.view?.result?.proof ?? [])
         : [],
     )

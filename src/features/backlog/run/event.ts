@@ -12,7 +12,10 @@ export interface Omission {
   readonly because: string;
   /** Its work is there all the same, so the parts that need it go on. */
   readonly isDone?: true;
+  /** It is closed, or no part any more, so it does not keep the parent open. */
   readonly isClosed?: true;
+  /** The cause is a blocker or a pull request, which may go away. */
+  readonly isBlocked?: true;
 }
 
 /** How the list differs now from the one that was worked through. */
@@ -22,6 +25,14 @@ export interface LateChanges {
   readonly edited: readonly number[];
   /** Finished parts that people no longer want. `because` is a clause that is not escaped. */
   readonly calledOff?: readonly { readonly part: number; readonly because: string }[];
+  /** Finished parts for which others have opened a pull request. */
+  readonly rivals?: readonly { readonly part: number; readonly pull: string }[];
+}
+
+/** All that people say an issue needs, as the numbers of issues. */
+export interface MarkedNeeds {
+  readonly unit: number;
+  readonly needs: readonly number[];
 }
 
 /** Present once a backlog was read again for its final pull request. */
@@ -43,6 +54,8 @@ export type BacklogEvent = { readonly at: Instant } & (
   | { readonly kind: "backlogReplaced"; readonly backlog: Backlog }
   | ({ readonly kind: "backlogCompared" } & LateChanges)
   | { readonly kind: "partOmitted"; readonly unit: number; readonly omission: Omission }
+  /** People have added or lifted dependencies of these parts. */
+  | { readonly kind: "needsChanged"; readonly parts: readonly MarkedNeeds[] }
   /** The numbers of the issues that a part builds on, although nobody has marked that. */
   | { readonly kind: "needsFound"; readonly unit: number; readonly needs: readonly number[] }
   /** A child run that has halted keeps this much, and leaves the rest to the issues after it. */

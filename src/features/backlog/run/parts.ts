@@ -1,6 +1,7 @@
 // The issues of a backlog as the units of its plan, and whose turn it is.
 import { awaitedBy, isAhead, isParked, needsOf } from "../../../core/assembly-line/waiting.ts";
 import { emptyLists, type Brief, type Unit } from "../../../core/brief/brief.ts";
+import { ancestorsOf } from "../../../core/brief/unit-graph.ts";
 import { conclusionOn } from "../../../core/pull-request/posted-gate.ts";
 import type { IssueSnapshot } from "../../../core/run/started.ts";
 import { hasMergedWork, type Run } from "../../../core/run/state.ts";
@@ -11,10 +12,12 @@ import type { BacklogIssue } from "../model.ts";
 /** Nobody has planned an issue yet, so the estimate guesses its size from its text. */
 const guessedSize = { charsPerLine: 15, linesMin: 30, linesMax: 600 };
 
+export const unitIdOf = (issue: number): string => `u${issue}`;
+
 function unitOf({ issue: { number, title, body }, needs }: BacklogIssue): Unit {
   const { charsPerLine, linesMin, linesMax } = guessedSize;
   const lines = Math.min(linesMax, Math.max(linesMin, Math.round(body.length / charsPerLine)));
-  const ids = { id: `u${number}`, needs: needs.map((one) => `u${one}`) };
+  const ids = { id: unitIdOf(number), needs: needs.map(unitIdOf) };
   return { ...emptyLists, ...ids, title, does: "", lines, child: true, issue: number };
 }
 
@@ -105,12 +108,19 @@ export function overtakenParts(run: Run, i: number): readonly number[] {
   if (plan.units[i]?.issue === undefined) return [];
   if (isParked(run, i)) return awaitedBy(run, i).toReversed();
   const builtOn = units[i]?.ahead?.units ?? [];
-  return units
+  const passed = units
     .slice(0, i)
     .flatMap(({ phase, omission }, j) =>
       phase.kind === "merged" || omission || builtOn.includes(j) ? [] : j,
     );
+  // People may have said since the approval that an earlier issue needs this one.
+  const ancestors = passed.length > 0 ? ancestorsOf(plan) : null;
+  return passed.filter((j) => !ancestors?.[j]?.has(i));
 }
+
+/** Whether no money has gone into the part yet. */
+export const isUnbegun = ({ child, attempt, phase }: UnitState): boolean =>
+  child === null && attempt === 1 && phase.kind !== "merged";
 
 /** Whether the run knows a command with named tests. If not, each issue looks for one itself. */
 export const hasWorkingTests = ({ baseTests: { findings } }: Run): boolean =>

@@ -68,7 +68,7 @@ export function adoptResult(
 ): Run {
   const [{ result }, planned, state] = [view, before.plan.units[i], before.units[i]];
   if (!result || !planned || state?.phase.kind !== "child" || state.omission) return before;
-  const run = adoptTests(before, result);
+  const run = state.child?.project ? before : adoptTests(before, result);
   const { base: onto, prepared: files } = result;
   const made = { at, unit: i, attempt, onto, files, because: null };
   return {

@@ -1,9 +1,9 @@
 // How a backlog moves: its list is replaced before the approval, and afterwards one part after the
 // other starts, and ends with a result or without one.
-import { isParked } from "../../../core/assembly-line/waiting.ts";
+import { awaitedBy, isParked, needsOf } from "../../../core/assembly-line/waiting.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { isSameIssue } from "../../../core/brief/issue.ts";
-import { dependentsOf } from "../../../core/brief/unit-graph.ts";
+import { dependencyOrderOf, dependentsOf } from "../../../core/brief/unit-graph.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
 import {
   finalNumberOf,
@@ -38,16 +38,32 @@ import {
   withPlanning,
 } from "../../../core/plan-edits/run/what-approval-covers.ts";
 import { withoutSpec } from "../../specification/state.ts";
-import { neededText, withoutParts, type Backlog } from "../model.ts";
-import type { BacklogEvent, LateChanges, Omission } from "./event.ts";
-import { isStranded, listedPart, nextPart, overtakenParts, partsAtWork } from "./parts.ts";
+import { neededText, withoutParts, type Backlog, type BacklogIssue } from "../model.ts";
+import type { BacklogEvent, LateChanges, MarkedNeeds, Omission } from "./event.ts";
+import {
+  isStranded,
+  isUnbegun,
+  listedPart,
+  nextPart,
+  overtakenParts,
+  partsAtWork,
+  unitIdOf,
+} from "./parts.ts";
 
 function recordLateChanges(run: Run, event: LateChanges & { readonly at: Instant }): Run {
-  const [{ added, edited, calledOff, at }, before] = [event, run.features.backlog?.lateChanges];
+  const [{ added, edited, calledOff, rivals, at }, before] = [
+    event,
+    run.features.backlog?.lateChanges,
+  ];
   const isMore = (calledOff?.length ?? 0) > (before?.calledOff?.length ?? 0);
   const calledOffAt = isMore ? at : (before?.calledOffAt ?? 0);
-  const lateChanges = { added, edited, ...(calledOff && { calledOff, calledOffAt }) };
-  const isNews = before ?? added[0] ?? edited[0] ?? calledOff;
+  const lateChanges = {
+    added,
+    edited,
+    ...(calledOff && { calledOff, calledOffAt }),
+    ...(rivals && { rivals }),
+  };
+  const isNews = before ?? added[0] ?? edited[0] ?? calledOff ?? rivals;
   if (!isNews || (!hasBecomeReady(run) && !isFinalOffered(run)))
     return withFeatureState(run, "backlog", { lateChanges });
   // An offer is described again when it is opened again.
@@ -122,31 +138,70 @@ export function dropParts(
  * is carried over to the run branch.
  */
 function addNeeds(run: Run, i: number, named: readonly number[]): Run {
-  const [{ backlog }, unit, state] = [run.started, run.plan.units[i], run.units[i]];
-  if (!backlog || !unit || state?.phase.kind !== "child") return run;
+  const [part, state] = [listedPart(run, i), run.units[i]];
+  if (!part || state?.phase.kind !== "child") return run;
   const hasBegun = isStranded(run, i);
   if (!hasBegun && (state.child || isParked(run, i))) return run;
-  const needed = overtakenParts(run, i)
-    .flatMap((j) => run.plan.units[j] ?? [])
-    .filter(({ issue = 0 }) => named.includes(issue));
-  const { ahead, ...onBranch } = state;
-  if (needed.length === 0) {
+  const found = overtakenParts(run, i)
+    .flatMap((j) => run.plan.units[j]?.issue ?? [])
+    .filter((issue) => named.includes(issue));
+  if (found.length === 0) {
+    const { ahead } = state;
     const free = hasBegun && ahead ? { ...state, ahead: { ...ahead, units: [] } } : state;
     return withUnit(run, i, () => ({ ...free, mayOvertake: true }));
   }
-  const numbers = needed.flatMap(({ issue }) => issue ?? []);
-  const issues = backlog.issues.map((one) =>
-    one.issue.number === unit.issue ? { ...one, needs: [...one.needs, ...numbers] } : one,
-  );
+  const unmarked = [...(part.unmarked ?? []), ...found];
+  const after = withNeeds(run, i, { ...part, needs: [...part.needs, ...found], unmarked });
+  return hasBegun ? after : putBack(after, i);
+}
+
+/** The run with this version of part `i`, whose needs the plan follows. */
+function withNeeds(run: Run, i: number, part: BacklogIssue): Run {
+  const [{ backlog }, unit] = [run.started, run.plan.units[i]];
+  if (!backlog || !unit) return run;
+  const issues = backlog.issues.map((one) => (one.issue.number === unit.issue ? part : one));
   const started = { ...run.started, backlog: { ...backlog, issues } };
-  const needs = [...unit.needs, ...needed.map(({ id }) => id)];
-  const plan = { ...run.plan, units: run.plan.units.with(i, { ...unit, needs }) };
-  if (hasBegun) return markStatusStale({ ...run, started, plan });
-  return withUnitPlan(
-    markStatusStale({ ...run, started, active: run.active.filter((j) => j !== i) }),
-    plan,
-    run.units.with(i, { ...onBranch, phase: { kind: "waiting", missing: needed.length } }),
+  const units = run.plan.units.with(i, { ...unit, needs: part.needs.map(unitIdOf) });
+  return withUnitPlan(markStatusStale({ ...run, started }), { ...run.plan, units }, run.units);
+}
+
+/** A part whose turn had come waits again. */
+function putBack(run: Run, i: number): Run {
+  const missing = needsOf(run, i).filter((j) => run.units[j]?.phase.kind !== "merged").length;
+  const after = withUnit(run, i, ({ ahead: _left, mayOvertake: _outdated, ...state }) => ({
+    ...state,
+    phase: { kind: "waiting", missing },
+  }));
+  return { ...after, active: run.active.filter((j) => j !== i) };
+}
+
+/** Follows what people have marked. All are lifted first, because one may have been reversed. */
+export function changeNeeds(run: Run, parts: readonly MarkedNeeds[]): Run {
+  const lifted = parts.reduce(liftNeeds, run);
+  return parts.reduce(
+    (after, { unit, needs }) => needs.reduce((one, need) => markNeed(one, unit, need), after),
+    lifted,
   );
+}
+
+function liftNeeds(run: Run, { unit, needs: marked }: MarkedNeeds): Run {
+  const part = listedPart(run, unit);
+  const needs = part?.needs.filter((one) => marked.includes(one) || part.unmarked?.includes(one));
+  return part && needs && needs.length < part.needs.length
+    ? withNeeds(run, unit, { ...part, needs })
+    : run;
+}
+
+/** Work that has begun keeps its place, and a need that would close a cycle is ignored. */
+function markNeed(run: Run, i: number, need: number): Run {
+  const [part, state] = [listedPart(run, i), run.units[i]];
+  const j = run.plan.units.findIndex(({ issue }) => issue === need);
+  if (!part || !state || j < 0 || part.needs.includes(need)) return run;
+  const hasIt = run.units[j]?.phase.kind === "merged" || awaitedBy(run, i).includes(j);
+  if (!hasIt && !isUnbegun(state)) return run;
+  const after = withNeeds(run, i, { ...part, needs: [...part.needs, need] });
+  if (dependencyOrderOf(after.plan) === null) return run;
+  return hasIt ? after : putBack(after, i);
 }
 
 /** A finished part may be in the middle of its merge. */
@@ -217,6 +272,7 @@ export const backlogTransitions: Transitions<BacklogEvent> = {
     apply: (run, { unit, omission }) => omitPart(run, unit, omission),
     settles: isActionOfUnit,
   },
+  needsChanged: { apply: (run, { parts }) => changeNeeds(run, parts), settles: null },
   needsFound: {
     apply: (run, { unit, needs }) => addNeeds(run, unit, needs),
     settles: (key, event) => key.startsWith(`findNeeds/${event.unit}/`),

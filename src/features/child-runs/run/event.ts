@@ -1,6 +1,7 @@
 // What a run and its child runs know of each other: facts in the journals of both.
 import type { DesignNote, OpenQuestion, Requirement } from "../../../core/brief/brief.ts";
 import type { IssueWords } from "../../../core/brief/issue.ts";
+import type { ChosenProject } from "../../../core/config/monorepo-projects.ts";
 import type { UnitAttempt } from "../../../core/election/election.ts";
 import type { Decision, Overruling, Surprise } from "../../../core/election/examination.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
@@ -192,6 +193,8 @@ export interface ChildRun {
   readonly issue: number;
   /** Present if it differs from the approved text. */
   readonly text?: PartText;
+  /** Present if an issue of a backlog has another project than its parent. */
+  readonly project?: ChosenProject;
   readonly grant: Grant;
   /** Null until it was started: on the run branch as it stood at `base`. */
   readonly run: RunId | null;
@@ -230,6 +233,7 @@ export type ChildEvent = {
       /** What the parent's own calls in flight may take. */
       readonly promised: SpendSum;
       readonly text?: PartText;
+      readonly project?: ChosenProject;
     }
   /** `base` is where the parent's run branch stood when the child began. */
   | { readonly kind: "childStarted"; readonly run: RunId; readonly base: Sha }
@@ -258,7 +262,7 @@ export const childRunActionRows = {
     key: (a: UnitAttempt) => `openChild/${a.unit}/${a.attempt}`,
     access: "write",
     readsChildRuns: true,
-    events: ["childNamed", "partOmitted", "branchMoved"],
+    events: ["childNamed", "needsChanged", "partOmitted", "branchMoved"],
   },
   /** Starts the child run from the run branch. */
   startChild: {
@@ -277,7 +281,7 @@ export const childRunActionRows = {
     access: "poll",
     flush: true,
     readsChildRuns: true,
-    events: ["childSeen", "partOmitted", "begunAhead"],
+    events: ["childSeen", "needsChanged", "partOmitted", "begunAhead"],
   },
   /** Stops, resumes or ends the child run. An order sent during `startChild` would be lost. */
   tellChild: {

@@ -20,7 +20,7 @@ import type { ChildView, Grant, ParentRun } from "./event.ts";
 /** The child's issue exists, and its share of the budget is set aside. */
 export function recordChildIssue(
   state: UnitState,
-  { issue, at, text }: EventOf<"childNamed">,
+  { issue, at, text, project }: EventOf<"childNamed">,
   grant: Grant,
 ): UnitState {
   if (state.phase.kind !== "child" || state.child !== null) return state;
@@ -33,6 +33,7 @@ export function recordChildIssue(
       seenAt: at,
       ...none,
       ...(text && { text }),
+      ...(project && { project }),
     },
   };
 }

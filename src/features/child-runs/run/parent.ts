@@ -23,6 +23,7 @@ import {
   isTurnUntold,
   overtakenParts,
 } from "../../backlog/run/parts.ts";
+import { inProject } from "../../backlog/run/projects.ts";
 import { adoptResult } from "../../backlog/run/result.ts";
 import { withChildContracts } from "../../contracts/run/edits.ts";
 import { requirementForChild } from "../../contracts/run/record.ts";
@@ -205,12 +206,16 @@ export function progressOf(run: Run): TreeProgress {
  */
 export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: Instant): Started {
   const state = run.units[unit];
-  const { started, branch } = run;
+  const { branch } = run;
   assert(state?.child != null && branch.head !== null, `unit ${unit} has no child run to start`);
+  const { project } = state.child;
+  const started = project ? inProject(run.started, project) : run.started;
   const { follows: _parentsOnly, repairs: _itsOwn, ahead: _over, backlog, ...inherited } = started;
   const stack = stackOf(run, unit);
   // An earlier issue of a backlog may have brought the first code or the first tests.
-  const findings = backlog && !hasWorkingTests(run) ? undefined : run.baseTests.findings;
+  const seeksTests = project ?? (backlog && !hasWorkingTests(run));
+  const findings = seeksTests ? undefined : run.baseTests.findings;
+  const bringsCode = !!backlog && run.baseTests.withoutCode !== undefined;
   return {
     ...inherited,
     at: now,
@@ -230,7 +235,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),
     ...(stack && isAhead(run, unit) && { ahead: { stack } }),
-    sandboxed: usesSandbox(run) || (!!backlog && run.baseTests.withoutCode !== undefined),
+    sandboxed: project ? started.sandboxed : usesSandbox(run) || bringsCode,
     ...(run.features.risk && { risk: run.features.risk }),
     ...(findings && { inheritedTest: findings.test }),
     ...(findings?.recipe && { inheritedRecipe: findings.recipe }),

@@ -3,10 +3,12 @@ import { expect, it } from "vitest";
 import { simulatedAgents } from "../../../../lab/simulate/agents.ts";
 import { simulatedSandbox } from "../../../../lab/simulate/craft.ts";
 import { random } from "../../../../lab/simulate/random.ts";
+import { rivalText } from "../../../../src/features/backlog/model.ts";
 import { flagging } from "../../../engine/flagging.ts";
 import { firstIsUnclear, threeIssues } from "../../../features/backlog/backlog.ts";
-import { closedBy, fileBacklog } from "../../../flows/backlog.ts";
-import { name, settings } from "../../../flows/stage.ts";
+import { closedBy, fileBacklog, proposeFix } from "../../../flows/backlog.ts";
+import { steadySandbox } from "../../../flows/reviewing.ts";
+import { modelOf, name, settings } from "../../../flows/stage.ts";
 import { quickStage } from "./stage.ts";
 
 it("does all that it can in one job, and the rest when the halted part is closed", async () => {
@@ -47,4 +49,41 @@ it("does all that it can in one job, and the rest when the halted part is closed
   expect(await s.job()).toBe("idle");
   expect(await gate()).toMatchObject({ conclusion: "success" });
   expect(s.logged).toEqual([]);
+});
+
+it("reads the list again in a later job", async () => {
+  const s = await quickStage({ agents: firstIsUnclear(simulatedAgents({ plan: threeIssues })) });
+  const { parent, ...backlog } = await fileBacklog(s.forge);
+  await backlog.attach();
+  for (const issue of [2, 3]) await backlog.block(issue, 1);
+  await s.admin.labelIssue(name, "ann", parent, "quorum:auto");
+  expect(await s.job()).toBe("idle");
+
+  for (const issue of [2, 3]) await backlog.unblock(issue, 1);
+  await proposeFix(s.forge, 2);
+  await s.admin.comment(name, "ann", parent, "/quorum status");
+  expect(await s.job()).toBe("idle");
+  expect(s.events.flatMap((one) => (one.kind === "childNamed" ? one.issue : []))).toEqual([1, 3]);
+  expect((await s.status(parent))?.body).toContain(rivalText("#5"));
+});
+
+it("tells of a limit that outlasts its job", async () => {
+  const [usual, because] = [modelOf(() => "right"), "today's budget is used up"];
+  const sample: typeof usual.sample = async (prompt, ...rest) =>
+    prompt.about.part === "Unit u2"
+      ? { kind: "failed", because, retryAfterMs: 8 * 3_600_000 }
+      : await usual.sample(prompt, ...rest);
+  const s = await quickStage({
+    plan: threeIssues,
+    model: { ...usual, sample },
+    sandbox: steadySandbox(),
+    files: { ".github/quorum.yml": `${settings}test: test\n` },
+  });
+  const { parent, ...backlog } = await fileBacklog(s.forge);
+  await backlog.attach([1, 2]);
+  await s.admin.labelIssue(name, "ann", parent, "quorum:auto");
+  await s.job();
+  expect((await s.status(parent))?.body).toContain(because);
+  const offer = (await s.pulls()).find(({ base }) => base.ref === "main");
+  expect(closedBy(offer?.body)).toEqual([1]);
 });
