@@ -1,4 +1,5 @@
 // Why a model call waits, in the words that the terminal and the status comment use.
+import type { Instant } from "../kernel.ts";
 
 /** Journals store the keys. The words follow "waits for". */
 export const callWaits = {
@@ -25,3 +26,9 @@ export const callWaitStep = (cause: CallWait): string => `waits for ${callWaits[
 /** Such a wait is left to the journal, where it survives the process, and people are told of it. */
 export const isLongWait = ({ retryAfterMs }: { readonly retryAfterMs: number | null }): boolean =>
   (retryAfterMs ?? 0) > 90_000;
+
+/** A long wait that a server or the day's limit imposes. `because` is not escaped. */
+export interface Hold {
+  readonly because: string;
+  readonly until: Instant;
+}

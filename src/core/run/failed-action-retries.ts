@@ -9,7 +9,7 @@ import {
   sampleKey,
   type Action,
 } from "./action.ts";
-import { isLongWait } from "../prompts/call-waits.ts";
+import { isLongWait, type Hold } from "../prompts/call-waits.ts";
 import { blockRun } from "./block.ts";
 import type { CoreEvent, Event, EventOf } from "./event.ts";
 import { modelCountOf } from "./sample-origin.ts";
@@ -219,13 +219,7 @@ export function retryAt(retry: Retry, quietMs: number): Instant {
   return retry.at + Math.max(backoff, quiet, retry.retryAfterMs ?? 0);
 }
 
-/** A long wait that a server or the day's limit imposes. `because` is not escaped. */
-export interface Hold {
-  readonly because: string;
-  readonly until: Instant;
-}
-
-/** The longest one that the run or a child run is in; undefined for none. */
+/** The longest wait that the run or a child run is in; undefined for none. */
 export const holdOf = (run: Run): Hold | undefined =>
   [
     ...[...run.retries.values()]

@@ -149,8 +149,7 @@ export function childView(run: Run): ChildView {
   const touched = !only && branch.foreign.length > 0;
   const [packages, pushes] = [awaitedPackages(run), awaitedPushNames(run)];
   const interrupted = allInterrupted(spend);
-  const shortfall = shortfallOf(run);
-  const hold = state === "working" && holdOf(run);
+  const [shortfall, hold] = [shortfallOf(run), state === "working" && holdOf(run)];
   // The next issue of a backlog may be examined before this one is done.
   const isElected = !!run.started.parent?.isBacklog && only?.kind === "elected";
   const isDecided = state === "done" || isElected;
