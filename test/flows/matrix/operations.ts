@@ -10,6 +10,7 @@ const spellings: readonly (readonly [RegExp, (name: string) => string])[] = [
   [/"((?:GET|POST|PUT|PATCH|DELETE) \/[^"…]+)"/g, (route) => route],
   [/\b(\w+)\(input: /g, (mutation) => `GraphQL ${mutation}`],
   [/\bfields:\s*"(\w+)/g, (field) => `GraphQL ${field}`],
+  [/`\w+\$\{\w+\}: (\w+)\(/g, (aliased) => `GraphQL ${aliased}`],
   [/\.git\/(git-[a-z-]+)`/g, (service) => service],
   [/apiUrl\}(\/installation\/token)`/g, (path) => `DELETE ${path}`],
 ];
@@ -43,6 +44,7 @@ export function operationIn(method: string, path: string, body: string): string 
   // It follows only a refusal of Git's service, which for the App is always this one.
   if (path.endsWith(".git/info/refs")) return "git-upload-pack";
   if (!path.endsWith("/graphql")) return operationOf(method, path) ?? `${method} ${path}`;
-  const [, mutation, field] = /(\w+)\(input: |repository\([^)]*\) \{ (\w+)/.exec(body) ?? [];
+  const [, mutation, field] =
+    /(\w+)\(input: |repository\([^)]*\) \{ (?:\w+: )?(\w+)/.exec(body) ?? [];
   return `GraphQL ${mutation ?? field}`;
 }
