@@ -20,7 +20,7 @@ import type { ChildView, Grant, ParentRun } from "./event.ts";
 /** The child's issue exists, and its share of the budget is set aside. */
 export function recordChildIssue(
   state: UnitState,
-  { issue, at, text }: EventOf<"childNamed">,
+  { issue, at, text, project }: EventOf<"childNamed">,
   grant: Grant,
 ): UnitState {
   if (state.phase.kind !== "child" || state.child !== null) return state;
@@ -33,6 +33,7 @@ export function recordChildIssue(
       seenAt: at,
       ...none,
       ...(text && { text }),
+      ...(project && { project }),
     },
   };
 }
@@ -93,6 +94,7 @@ export function forgetDroppedPull(state: UnitState, { pull }: EventOf<"childClos
 export const hasChildNews = (before: ChildView | null, after: ChildView): boolean =>
   before?.standing !== after.standing ||
   (after.standing !== "working" && before.because !== after.because) ||
+  before.hold?.because !== after.hold?.because ||
   before.ahead?.isParked !== after.ahead?.isParked ||
   before.merged !== after.merged ||
   before.units !== after.units ||
