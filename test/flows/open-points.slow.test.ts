@@ -20,7 +20,11 @@ it.each(["/quorum approve 1b 3: only ripe ones", "/quorum approve\n1b\n3: only r
     expect(await s.say(comment)).toMatch(
       /- \*\*1b\*\* Which apples\..* are dried\.\n- \*\*3\*\* Which plums\..* only ripe ones\./u,
     );
-    expect(s.answers()).toEqual(["The apples are dried.", "only ripe ones"]);
+    expect(s.answers()).toEqual([
+      "The apples are dried.",
+      "only ripe ones",
+      "The pears are fresh.",
+    ]);
     expect(s.now().phase.kind).not.toBe("approval");
   },
 );
@@ -35,7 +39,7 @@ it("takes answers before the approval, by numbers that an edit of the plan keeps
     expect.stringMatching(/^<!-- quorum:answer [^]*\*\*3b\*\* Which plums\..* are dried/u),
   );
   await s.say("/quorum approve 3a");
-  expect(s.answers()).toEqual(["The plums are fresh."]);
+  expect(s.answers()).toEqual(["The plums are fresh.", "The pears are fresh."]);
 });
 
 it("approves nothing with a wrong answer, or for somebody without write access", async () => {

@@ -1,5 +1,6 @@
 // Every pull request of a run as one record, which is all that the gate, the poll and the check run
 // know of it.
+import { isUnmerged } from "../decisions/run/listed.ts";
 import { hasUnreadFailure } from "../ci/ci-passed-or-failed.ts";
 import { conventionalTitleOf, creditsOf } from "../conventions/run.ts";
 import { ciDeadlineOf, isCiLate } from "../final-pull-request/run/updates-from-base.ts";
@@ -170,7 +171,8 @@ function workBeforeFinal(run: Run): string | null {
   const isRetried = run.active.some(
     (i) => run.units[i]?.phase.kind !== "blocked" && openRounds(run, i).some(isUnmet),
   );
-  return hasPendingDemand(run) || isRetried ? requestedChange : null;
+  const isOnItsWay = run.remarks?.rounds.some((round) => isUnmerged(run, round));
+  return hasPendingDemand(run) || isRetried || isOnItsWay ? requestedChange : null;
 }
 
 const isSandboxSilent = ({ final: { ready }, branch }: Run): boolean =>
@@ -226,13 +228,19 @@ function keepsFirstGate(run: Run): boolean {
  * unmet requests and their changes to the backlog. Empty while there is none of these.
  */
 export function digestOfChanges(run: Run): string {
-  const { added = [], edited = [], calledOff = [] } = run.features.backlog?.lateChanges ?? {};
+  const {
+    added = [],
+    edited = [],
+    calledOff = [],
+    rivals,
+  } = run.features.backlog?.lateChanges ?? {};
   const all = [
     run.branch.foreign.length > 0 ? (baseReadingOf(run)?.commits ?? []).map(({ sha }) => sha) : [],
     unmetRounds(run, run.final.number).flatMap(({ remarks }) => remarks.map(({ key }) => key)),
     added,
     edited,
     calledOff,
+    ...(rivals ? [rivals] : []),
   ];
   const wasChanged =
     run.features.backlog?.lateChanges.isAfterReady || all.some((one) => one.length > 0);

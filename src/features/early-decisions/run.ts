@@ -1,6 +1,7 @@
 // As soon as an issue of a backlog has its winner, the decisions on which later issues build get
 // the first numbers of the final pull request. Nothing waits for an answer.
-import { standingPoints } from "../../core/decisions/run/listed.ts";
+import type { Event } from "../../core/run/event.ts";
+import { listedDecisions, standingPoints } from "../../core/decisions/run/listed.ts";
 import { isFinalProposed, raisedDecisionsOf, withFinal } from "../../core/pull-request/state.ts";
 import type { TimedAction } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -40,6 +41,16 @@ function raiseDecisions(run: Run, { unit, decisions }: DecisionsRaised): Run {
   const fresh = decisions.filter(({ says }) => raised.every((one) => one.says !== says));
   if (fresh.length === 0 || !showsEarlyDecisions(run)) return asked;
   return markStatusStale(withFinal(asked, { raised: [...raised, ...fresh] }));
+}
+
+/** An offer shows all decisions so far, so they keep their numbers if the work goes on. */
+export function keepOfferedNumbers(run: Run, event: Event): Run {
+  if (event.kind !== "finalOpened" || !event.isOffer) return run;
+  const raised = raisedDecisionsOf(run);
+  const shown = listedDecisions(run)
+    .slice(raised.length)
+    .map(({ answer: _answer, by: _by, answeredAt: _at, pending: _pending, ...one }) => one);
+  return shown[0] ? withFinal(run, { raised: [...raised, ...shown] }) : run;
 }
 
 export const earlyDecisionTransitions: Transitions<DecisionsRaised> = {

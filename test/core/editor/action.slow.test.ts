@@ -37,8 +37,8 @@ const squashingStage = (plan: Plan) =>
     policy: { methods: ["squash"] },
   });
 
-/** Runs jobs until the pull request into the base branch is ready, and checks its commits. */
-async function expectSeries(s: JobStage, issue: number) {
+/** Runs jobs until the pull request into the base branch is ready, and reads its commits. */
+async function finish(s: JobStage, issue: number) {
   expect(await s.job()).toBe("idle");
   await s.approveCi();
   expect(await s.job()).toBe("idle");
@@ -46,7 +46,12 @@ async function expectSeries(s: JobStage, issue: number) {
   const pulls = await s.pulls();
   const head = pulls.find(({ base }) => base.ref === "main")?.head.sha;
   const log = s.git("log", "--reverse", "--format=%s", "--name-only", `main..${head}`, "--", "src");
-  expect(log.trim().split(/\n+/u)).toEqual(files.flatMap((path, n) => [`Add part ${n + 1}`, path]));
+  return { pulls, log: log.trim().split(/\n+/u) };
+}
+
+async function expectSeries(s: JobStage, issue: number) {
+  const { pulls, log } = await finish(s, issue);
+  expect(log).toEqual(files.flatMap((path, n) => [`Add part ${n + 1}`, path]));
   const listing = pulls.filter(({ body }) => body?.includes("1. Add part 1\n2. Add part 2\n3. "));
   expect([listing.length, s.logged]).toEqual([1, []]);
   return listing[0];
@@ -66,11 +71,11 @@ it("outlasts the merge of a unit into the run branch", async () => {
   expect(pull?.merged_at).toEqual(expect.any(String));
 });
 
-it("outlasts the merge of a backlog's issue", async () => {
+it("is not made of a backlog's issue, which is one commit", async () => {
   const s = await squashingStage(twoUnits);
   const { parent, ...backlog } = await fileBacklog(s.forge, ["ann", "ann"]);
   await backlog.attach();
   await s.admin.labelIssue(name, "ann", parent, "quorum:auto");
-  const pull = await expectSeries(s, parent);
-  expect(pull?.merged_at).toEqual(expect.any(String));
+  const { log } = await finish(s, parent);
+  expect(log).toEqual(["Unit u2", ...files]);
 });

@@ -69,7 +69,15 @@ it("gives an issue of a backlog more money for its editor, if the parent has som
   const listed = hub(0);
   const plan = planOf(unit("u1"), unit("u2"), unit("u3"));
   fileParts(listed, 7, plan);
-  const agents = (usual: Agents) => ({ ...enlarged(usual), ...usual });
+  // Only an issue with pictures gets a description of its own.
+  const agents = (usual: Agents): Agents => ({
+    ...usual,
+    async sample(...given) {
+      const answer = await usual.sample(...given);
+      if (answer.kind !== "code" || !answer.examination) return answer;
+      return { ...answer, examination: { ...answer.examination, pictured: "await look('It');" } };
+    },
+  });
   const one = editing(
     ["It is new."],
     { plan, agents, terms: backlogOf(listed, 7) },

@@ -1,14 +1,14 @@
 // A backlog shows the decisions that later issues build on, and follows the answers at once.
-import { stateOf } from "../../core/run/facts.ts";
+import { plus, stateOf } from "../../core/run/facts.ts";
 import { advanceRounds } from "../../../src/core/review-comments/run/request-states.ts";
 import { gateCheck } from "../../../src/core/pull-request/report.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { expect, it } from "vitest";
-import { listedDecisions } from "../../../src/core/decisions/run/listed.ts";
-import { finalStandingOf } from "../../../src/core/pull-request/record.ts";
+import { decisionsBefore, listedDecisions } from "../../../src/core/decisions/run/listed.ts";
+import { finalStandingOf, pullRequestOf } from "../../../src/core/pull-request/record.ts";
 import { pointsOf } from "../../../src/features/memory/model.ts";
-import { stuckMerges, type Turn } from "../../core/assembly-line/line.ts";
+import { issues, stuckMerges, type Turn } from "../../core/assembly-line/line.ts";
 import { minute } from "../../engine/stage.ts";
 import { guessingBacklog } from "./story.ts";
 
@@ -116,4 +116,49 @@ it("declines an answer about an issue that is dropped before its merge", async (
   const after = advanceRounds({ ...run, units, active: run.active.slice(1) }, run);
   expect(after.remarks?.rounds).toMatchObject([{ outcome: { kind: "declined" } }]);
   expect(listedDecisions(after)[0]?.says).toBe("No longer open: Guess 2 of u1.");
+});
+
+/** The correction is pushed but never merged, and the last issue is stopped, which opens an offer. */
+async function offeredWithoutCorrection() {
+  const one = guessingBacklog({
+    plan: issues(3),
+    repository: (usual) => ({
+      ...usual,
+      merge: (pass) =>
+        one.run().units[3]?.pull === pass.pull ? new Promise(() => {}) : usual.merge(pass),
+    }),
+  });
+  await one.play(50 * minute);
+  one.choose("1b");
+  await one.play(5 * minute);
+  expect(one.run().remarks?.rounds).toMatchObject([{ outcome: { kind: "pushed" } }]);
+  const run = one.run();
+  const phase = { kind: "blocked", cause: "", question: null, resume: run.phase } as const;
+  const offer = { kind: "finalOpened", at: run.at, pull: 200, draft: true, isOffer: true } as const;
+  return plus({ ...run, phase: { ...phase, resume: { kind: "units" } } }, offer);
+}
+
+it("lets no offer pass, or show an answer as done, while its correction is unmerged", async () => {
+  const run = await offeredWithoutCorrection();
+  expect(pullRequestOf(run, "final").awaits).toBe("a requested change");
+  expect(listedDecisions(run)[0]).toMatchObject({ pending: "No." });
+  const from = run.branch.head;
+  const merged = plus(run, { kind: "finalPolled", at: run.at, pull: 200, state: "merged", from });
+  expect(merged.active).not.toContain(3);
+  const { answer, pending } = listedDecisions(merged, undefined, true)[0] ?? {};
+  expect([answer, pending]).toEqual([undefined, undefined]);
+});
+
+it("keeps the numbers that an offer has shown when an issue is left out", async () => {
+  const run = await offeredWithoutCorrection();
+  const without = { ...run, units: run.units.with(0, { ...stateOf(run, 0), skipped: "gone" }) };
+  const [before, after] = [run, without].map((one) => listedDecisions(one).map(({ says }) => says));
+  expect(after).toEqual(before?.map((says) => says.replace(/.*u1/u, "No longer open: $&")));
+});
+
+it("gives the corrector no decision of an issue that is not merged", async () => {
+  const one = guessingBacklog({ repository: stuckMerges });
+  await one.play(50 * minute);
+  expect(listedDecisions(one.run())).toHaveLength(2);
+  expect(decisionsBefore(one.run(), 4)).toEqual([]);
 });

@@ -25,9 +25,9 @@ it("lists the decisions that stand, and shows that a person was overruled", asyn
   const { a, c, ...one } = await overrulingBacklog();
   const { body } = finalPull(one.run());
   expect(body).not.toContain(`Guess 1 of ${a}`);
-  expect(body).toContain(`**#${a} Unit u1**\n\n1. After a later change, “Guess 2 of ${a}” may no`);
-  expect(body).toContain(`2. Guess 3 of ${a}.`);
-  expect(body).toContain(`11. Guess 4 of ${c}.`);
+  expect(body).toContain(`1. (#${a}) After a later change, “Guess 2 of ${a}” may no`);
+  expect(body).toContain(`2. (#${a}) Guess 3 of ${a}.`);
+  expect(body).toContain(`11. (#${c}) Guess 4 of ${c}.`);
   expect(body).toContain(`overrules what ann decided in issue ${a}`);
 });
 

@@ -1,23 +1,19 @@
 // Answers that come while a backlog is under way. They become one more unit on its run branch, so
 // that the later issues are built on them.
+import type { Remark } from "../../review-comments/prompts.ts";
 import { amendmentUnitOf, requestForAnswers } from "../../final-pull-request/run/amendments.ts";
-import {
-  finalNumberOf,
-  isFinalOffered,
-  plannedUnitCount,
-  raisedDecisionsOf,
-} from "../../pull-request/state.ts";
+import { finalNumberOf, plannedUnitCount, raisedDecisionsOf } from "../../pull-request/state.ts";
 import type { Run } from "../../run/state.ts";
 import { unitAtStart } from "../../run/unit/attempts.ts";
 import { startReadyUnits, withUnitPlan } from "../../run/unit/plan.ts";
-import type { DecisionAnswer } from "../model.ts";
+import { answerText, type DecisionAnswer } from "../model.ts";
 import { listedDecisions } from "./listed.ts";
 
 /** Whether a backlog has unfinished issues, and has shown decisions all the same. */
 export const takesEarlyAnswers = (run: Run): boolean =>
   run.started.backlog !== undefined &&
   run.merged < plannedUnitCount(run) &&
-  (raisedDecisionsOf(run).length > 0 || isFinalOffered(run));
+  raisedDecisionsOf(run).length > 0;
 
 /** Requests wait under this number for a final pull request that does not exist yet. */
 export const finalOrNone = (run: Run): number => finalNumberOf(run) ?? 0;
@@ -30,10 +26,16 @@ export function moveAnswersToFinal(run: Run): Run {
   return { ...run, remarks: { ...remarks, rounds } };
 }
 
-/** Whether an answer is about an issue that was left out since, or a point that is settled now. */
-export function isMoot(run: Run, answers: readonly DecisionAnswer[] = []): boolean {
+/**
+ * The remark without its answers about an issue that was left out since, or a point that is settled
+ * now. Null if it then asks for nothing.
+ */
+export function withoutMootAnswers(run: Run, remark: Remark): Remark | null {
   const listed = listedDecisions(run).map(({ says }) => says);
-  return answers.some(({ decision }) => decision !== null && !listed.includes(decision));
+  const answers = remark.answers?.filter(({ decision }) => !decision || listed.includes(decision));
+  if (!answers || answers.length === remark.answers?.length) return remark;
+  const text = answers.map(answerText).join("\n");
+  return answers.some(({ isKept }) => !isKept) ? { ...remark, answers, text } : null;
 }
 
 /** One correction at a time, and only of code that is on the run branch. */

@@ -1,7 +1,12 @@
 // The decisions that a pull request lists. People answer by number, so a decision keeps its place.
 import { inRankedOrder } from "../model/ranking.ts";
 import { decisionsMax, type Decision, type Overruling } from "../../election/examination.ts";
-import { finalDescriptionOf, isSingle, raisedDecisionsOf } from "../../pull-request/state.ts";
+import {
+  finalDescriptionOf,
+  isAmendment,
+  isSingle,
+  raisedDecisionsOf,
+} from "../../pull-request/state.ts";
 import type { Run } from "../../run/state.ts";
 import { activeRevisionOf, isFollowUp } from "../../run/unit/revision.ts";
 import { winnerOf, type UnitState } from "../../run/unit/state.ts";
@@ -27,9 +32,17 @@ export const answersIn = (run: Run) => [
   ...answersOf(run, ({ unit, outcome }) => unit !== undefined && outcome?.kind !== "declined"),
 ];
 
+/** Between the issues of a backlog, a correction has a pull request of its own. */
+export const isUnmerged = (run: Run, { unit = -1, outcome }: RemarkRound): boolean =>
+  outcome?.kind === "pushed" && run.started.backlog !== undefined && run.active.includes(unit);
+
+const isInCode = (run: Run, round: RemarkRound): boolean =>
+  round.outcome?.kind === "pushed" &&
+  !isUnmerged(run, round) &&
+  !(run.started.backlog && run.units[round.unit ?? -1]?.skipped);
+
 /** The answers that this run has put into the code. */
-export const carriedAnswers = (run: Run) =>
-  answersOf(run, ({ outcome }) => outcome?.kind === "pushed");
+export const carriedAnswers = (run: Run) => answersOf(run, (round) => isInCode(run, round));
 
 /** While a unit is elected again, its pull request still shows the last winner. */
 function decisionsOfUnit(state: UnitState | undefined): readonly Decision[] {
@@ -63,17 +76,16 @@ function allDecisionsOf(run: Run): readonly Decision[] {
     ...ranked.slice(0, grouped).toSorted((a, b) => a.unit - b.unit),
     ...ranked.slice(grouped),
   ];
-  const later = run.units.filter(({ phase }, i) => isFollowUp(run, i) && phase.kind === "merged");
-  const all = [
-    ...mergedDecisions(run),
-    ...ordered.map(({ decision }) => decision),
-    // An issue that was merged after a correction may have settled a point that it repeats.
-    ...later
-      .flatMap(decisionsOfUnit)
-      .filter(
-        ({ id }) => !id || !run.started.backlog || ofUnits.flat().some((one) => one.id === id),
-      ),
-  ];
+  const own = ordered.map(({ decision }) => decision);
+  const later = run.units.flatMap((state, i) => {
+    if (!isFollowUp(run, i) || state.phase.kind !== "merged") return [];
+    if (!run.started.backlog || isAmendment(run, i)) return decisionsOfUnit(state);
+    // Later issues may have changed or settled what a correction between them has only repeated.
+    return decisionsOfUnit(state).filter(
+      ({ id, isOutdated }) => !id || (isOutdated && own.some((one) => one.id === id)),
+    );
+  });
+  const all = [...mergedDecisions(run), ...own, ...later];
   // A map keeps the first place of a key, and its last value.
   return [...new Map(all.map((one) => [one.says, one])).values()];
 }
@@ -106,7 +118,7 @@ function afterRaised(run: Run, decisions: readonly Decision[]): readonly Decisio
       decisions.find(({ says }) => says === early.says) ??
       (underWay.includes(early.issue) ? early : topicOnly(`No longer open: ${early.says}`)),
   );
-  return [...first, ...decisions.filter((one) => !first.includes(one))];
+  return [...first, ...decisions.filter(({ says }) => first.every((one) => one.says !== says))];
 }
 
 const decisionsOfRun = (run: Run): readonly Decision[] => numbered(run, allDecisionsOf(run));
@@ -123,15 +135,10 @@ export function listedDecisions(
   i?: number,
   withPending = false,
 ): readonly ListedDecision[] {
-  // Between the issues of a backlog, a correction has a pull request of its own.
-  const isUnmerged = ({ unit = -1, outcome }: RemarkRound): boolean =>
-    outcome?.kind === "pushed" && !!run.started.backlog && run.active.includes(unit);
-  const answers = answersOf(run, (round) =>
-    withPending
-      ? round.outcome?.kind !== "declined"
-      : round.outcome?.kind === "pushed" && !isUnmerged(round),
-  );
-  const open = answersOf(run, (round) => isRoundOpen(round) || isUnmerged(round));
+  const isComing = (round: RemarkRound) => isRoundOpen(round) || isUnmerged(run, round);
+  const isWanted = (round: RemarkRound) => isComing(round) || round.outcome?.kind === "unchanged";
+  const answers = answersOf(run, (one) => isInCode(run, one) || (withPending && isWanted(one)));
+  const open = answersOf(run, isComing);
   const merged = (run.started.followsUp?.decisions ?? []).flatMap(
     ({ says, answer, by = "", answeredAt: at }) =>
       answer ? { decision: says, answer, by, at } : [],
@@ -164,7 +171,10 @@ export function decisionsBefore(run: Run, i: number): readonly Decision[] {
   if (!listsManyIssues(run)) return known;
   // A corrector reads each of them and Quorum runs its call, so it gets only some of a long list.
   const answered = answersIn(run).map(({ decision }) => decision);
+  // One that was shown early may be about code that is not merged, or no longer open.
+  const merged = allDecisionsOf(run).map(({ says }) => says);
   return decisionsOfRun(run)
+    .filter(({ says }) => merged.includes(says))
     .filter(({ says }, n) => n < decisionsMax || answered.includes(says))
     .map((one) => known.find(({ says }) => says === one.says) ?? one);
 }

@@ -3,9 +3,9 @@
 import { isFollowUp } from "../../run/unit/revision.ts";
 import {
   finalOrNone,
-  isMoot,
   mayCarryAnswers,
   takesEarlyAnswers,
+  withoutMootAnswers,
   withUnitForAnswers,
 } from "../../decisions/run/between-issues.ts";
 import { isChild } from "../../brief/brief.ts";
@@ -54,8 +54,25 @@ import { unmetIn } from "./unmet.ts";
 export function advanceRounds(run: Run, { at }: Pick<Event, "at">): Run {
   if (!run.remarks?.rounds.some(isRoundOpen)) return run;
   const settled = run.units.reduce((after, _, unit) => settleRounds(after, unit, at), run);
-  const all = (settled.remarks?.rounds ?? []).reduce((one, _, i) => startRound(one, i), settled);
+  const current = run.started.backlog ? dropMootAnswers(settled) : settled;
+  const all = (current.remarks?.rounds ?? []).reduce((one, _, i) => startRound(one, i), current);
   return takesWaivers(run) ? holdDeclined(all, run, at) : all;
+}
+
+function dropMootAnswers(run: Run): Run {
+  const isMoot = (one: Remark) => one.answers && withoutMootAnswers(run, one) !== one;
+  const moot = run.remarks?.rounds.filter(
+    (one) => one.state === "queued" && one.remarks.some(isMoot),
+  );
+  if (!moot?.[0]) return run;
+  const narrowed = updateRounds(run, moot, (round) => ({
+    ...round,
+    remarks: round.remarks.map((one) => withoutMootAnswers(run, one) ?? one),
+  }));
+  const because = "the decision's issue was left out, or a later issue has settled the point";
+  return declineRemarks(narrowed, (one, { state }) =>
+    state === "queued" && isMoot(one) ? because : null,
+  );
 }
 
 /** This comes last, so that no attempt takes a request up again before its author has the reply. */
@@ -207,13 +224,7 @@ function moveToFollowUp(run: Run, i: number, batch: readonly RemarkRound[]): Run
 }
 
 function startEarly(run: Run, batch: readonly RemarkRound[]): Run {
-  const remarks = batch.flatMap((one) => one.remarks);
-  const moot = remarks.filter(({ answers }) => isMoot(run, answers));
-  if (moot[0]) {
-    const because = "the decision's issue was left out, or a later issue has settled the point";
-    return declineRemarks(run, (one) => (moot.includes(one) ? because : null));
-  }
-  const answers = remarks.flatMap((one) => one.answers ?? []);
+  const answers = batch.flatMap(({ remarks }) => remarks.flatMap((one) => one.answers ?? []));
   if (!mayCarryAnswers(run, answers)) return run;
   const attempt = { unit: run.units.length, before: { won: null, phase: null } };
   return updateRounds(withUnitForAnswers(run), batch, (one) => workOn(one, attempt));

@@ -246,9 +246,10 @@ export const pollPartsAfterMerge = (run: Run, _event: Event, before: Run): Run =
 /** The finished issues were merged without the others. */
 function omitUnmerged(run: Run, i: number): Run {
   const because = `#${finalNumberOf(run)} was merged without it, so it needs a new run`;
-  const isProposed = run.units[i]?.phase.kind === "elected";
+  const { kind } = run.units[i]?.phase ?? {};
+  const endsAtOnce = kind === "elected" || (run.plan.units[i]?.carriesAnswers && kind !== "merged");
   const omission = { because };
-  return isProposed
+  return endsAtOnce
     ? withUnit(run, i, (state) => ({ ...state, omission }))
     : omitPart(run, i, omission);
 }
