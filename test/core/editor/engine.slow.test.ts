@@ -71,7 +71,7 @@ it("gives an issue of a backlog more money for its editor, if the parent has som
   fileParts(listed, 7, plan);
   // Only an issue with pictures gets a description of its own.
   const agents = (usual: Agents): Agents => ({
-    ...usual,
+    ...enlarged(usual),
     async sample(...given) {
       const answer = await usual.sample(...given);
       if (answer.kind !== "code" || !answer.examination) return answer;

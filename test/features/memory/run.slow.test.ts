@@ -24,10 +24,11 @@ it("gives an issue those that are done, and stores none in its journal", async (
 it("lists the decisions that stand, and shows that a person was overruled", async () => {
   const { a, c, ...one } = await overrulingBacklog();
   const { body } = finalPull(one.run());
-  expect(body).not.toContain(`Guess 1 of ${a}`);
-  expect(body).toContain(`1. (#${a}) After a later change, “Guess 2 of ${a}” may no`);
-  expect(body).toContain(`2. (#${a}) Guess 3 of ${a}.`);
-  expect(body).toContain(`11. (#${c}) Guess 4 of ${c}.`);
+  // Offers have shown those of the third issue, and then those of the first.
+  expect(body).toContain(`4. (#${c}) Guess 4 of ${c}.`);
+  expect(body).toContain(`5. No longer open: Guess 1 of ${a}.`);
+  expect(body).toContain(`6. (#${a}) After a later change, “Guess 2 of ${a}” may no`);
+  expect(body).toContain(`7. (#${a}) Guess 3 of ${a}.`);
   expect(body).toContain(`overrules what ann decided in issue ${a}`);
 });
 
@@ -36,7 +37,7 @@ it("carries out answers at the end with the same memory, also after a crash", as
   const before = listedDecisions(one.run()).map(({ says }) => says);
   one.die();
   await one.play(minute);
-  const read = readOverruling(one.run(), choice("2: Say more, 11b", one.said()));
+  const read = readOverruling(one.run(), choice("7: Say more, 4b", one.said()));
   assert(read?.ok === true, JSON.stringify(read));
   await one.tell(read.value);
   expect(recalled.get(7)?.map(({ isNeeded }) => isNeeded)).toEqual([true, false, true]);
@@ -46,7 +47,7 @@ it("carries out answers at the end with the same memory, also after a crash", as
   ]);
   const after = listedDecisions(one.run());
   expect(after.map(({ says }) => says)).toEqual(before);
-  expect(after[10]).toMatchObject({ issue: c, answer: `Not: Guess 4 of ${c}.` });
+  expect(after[3]).toMatchObject({ issue: c, answer: `Not: Guess 4 of ${c}.` });
   expect(followUpOf(one.run(), [], choice("10b"))).toMatchObject({
     value: { earlier: [a, b, c].map((number) => ({ number })) },
   });
