@@ -118,7 +118,7 @@ it("declines an answer about an issue that is dropped before its merge", async (
   expect(listedDecisions(after)[0]?.says).toBe("No longer open: Guess 2 of u1.");
 });
 
-/** The correction is pushed but never merged, and the last issue is stopped, which opens an offer. */
+/** The correction is pushed but never merged, and a halt opens an offer. */
 async function offeredWithoutCorrection() {
   const one = guessingBacklog({
     plan: issues(3),
