@@ -323,7 +323,7 @@ it("verifies a change for a review, also one of tests alone, but no mere note", 
       return null;
     const [isCode, asked] = [
       task.role === "code",
-      /<review comments [^]*\nann\b[^:\n]*: (\w+)/u.exec(user)?.[1],
+      /<review comments [^<]*\nann\b[^:\n]*: (\w+)/u.exec(user)?.[1],
     ];
     if (!asked)
       return `ANSWER\n${isCode ? replaced(own.old, own.now) : created(own.tests, own.test)}`;

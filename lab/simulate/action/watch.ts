@@ -103,8 +103,13 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
 /** Where GitHub's lists lag by more than a second, the rest of the lag comes on top. */
 function isStopped({ time, weather }: Scene, { commands }: Issues, { started }: Run): boolean {
   const issue = issueOf(started.parent?.run ?? started.run);
-  const permitted = commands.filter((one) => one.issue === issue && one.by.level === "write");
-  const last = permitted.findLast(({ words }) => words === "stop" || words === "retry");
+  const permitted = commands.filter((one) => one.by.level === "write");
+  // A retry on a sub-issue resumes that part, also while its parent is stopped.
+  const last = permitted.findLast((one) =>
+    one.words === "retry"
+      ? [issue, started.issue.number].includes(one.issue)
+      : one.words === "stop" && one.issue === issue,
+  );
   return last?.words === "stop" && time.now() > last.at + stopMsMax + weather.lagMs - second;
 }
 

@@ -85,7 +85,7 @@ describe("a campaign of 31 worlds", () => {
     // These bring what is rare, such as a waived measurement and a mere question.
     const rare = [24, 33, 41, 104, 84, 44, 42, 48, 192];
     // In these, an issue is stopped, dropped or closed while others are built on it.
-    const onLine = [30, 77, 141];
+    const onLine = [30, 77, 78];
     const seeds = [...Array.from({ length: 19 }, (_, i) => i + 1), ...rare, ...onLine];
     const report = await campaign(seeds, null, () => performance.now());
     expect(report.violations).toEqual([]);
