@@ -10,6 +10,9 @@ const steers = anyOf([
   /\b(?:sys\.modules|builtins|atexit|globals|exec|eval|__import__)\b|^def __/,
 ]);
 const replaces = /patch|mock|setattr/gi;
+/** Asking for `monkeypatch` replaces no code, and nor do these of its methods. */
+const keepsCode =
+  /(?<=^def \w+\([\w\s,]*)\bmonkeypatch\b|\bmonkeypatch\.(?:(?:set|del)env|chdir)\(/gm;
 const plainDecorator = anyOf([
   /^@(?:\w+\.)?(?:fixture|dataclass)(?:\((?![^]*(?:\bname\s*=|\*\*|[\w)\]]\s*\())[^]*\))?$/,
   /^@(?:(?:contextlib\.)?contextmanager|property|staticmethod|classmethod)$/,
@@ -53,7 +56,8 @@ export function hasPlainFixtures(change: FixtureChange): boolean {
   );
 }
 
-const countReplacements = (code: string): number => code.match(replaces)?.length ?? 0;
+const countReplacements = (code: string): number =>
+  code.replace(keepsCode, "").match(replaces)?.length ?? 0;
 
 interface Statement {
   readonly node: SyntaxNode;

@@ -29,6 +29,8 @@ def run(*words):
     return subprocess.run([sys.executable, ROOT / "shop.py", *words])
 
 ${fixture("return run", '(scope="session")')}`;
+const patching = (call: string) =>
+  fixture(`monkeypatch.${call}`).replace("shop()", "shop(tmp_path, monkeypatch)");
 const user = "def test_a(shop):\n    assert shop\n";
 const automatic = fixture("prepare()", "(autouse=True)");
 
@@ -40,6 +42,7 @@ it.each<[string, string, Files?]>([
   ["helpers that run the program", runner],
   ["a fixture that a test had for itself", fixture(), { "tests/test_a.py": fixture() + user }],
   ["an edited fixture", fixture("return Shop(1)"), { [conftest]: fixture() }],
+  ["an old fixture that clears a variable", patching('delenv("A")'), { [conftest]: fixture() }],
   ["a helper beside an automatic fixture", `${automatic}A = 1\n`, { [conftest]: automatic }],
 ])("only warns of %s in conftest.py", (_what, text, files) => {
   expect(write(conftest, text, files)).toEqual(["build-file warn"]);
@@ -59,6 +62,12 @@ it.each<[string, string, Files?]>([
   ["an overriding fixture", fixture(), { "tests/test_a.py": user }],
   ["one under another name", fixture("return 1", '(name="tmp_path")')],
   ["a new mock in an old fixture", fixture("return Mock()"), { [conftest]: fixture() }],
+  ["a replaced item in one", patching('setitem(RULES, "a", 1)'), { [conftest]: fixture() }],
+  [
+    "a variable exchanged for code",
+    patching('setattr("shop.total", 1)'),
+    { [conftest]: patching('setenv("A", "1")') },
+  ],
   ["a fixture that reaches the runner", fixture("request.session.items.clear()")],
   ["an imported hook", "from b import c as pytest_runtest_call\n"],
   ["an import of everything", "from b import *\n"],
