@@ -95,7 +95,7 @@ export interface Decision extends Claim {
   readonly id?: string;
 }
 
-/** What a patch does to a point that an earlier issue of its backlog left open. */
+/** What a patch does to an open point or a rare fault that an earlier issue of its backlog left. */
 export interface Overruling {
   readonly id: string;
   /** The later issue's words. Without any, only the result has changed, and the point stays. */

@@ -20,6 +20,7 @@ import {
 import { blockingIn, withStatus } from "../election/findings.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { digest } from "../kernel.ts";
+import { standingFindings } from "../run/standing-findings.ts";
 import type { Run } from "../run/state.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
 import { winnerOf } from "../run/unit/state.ts";
@@ -39,13 +40,15 @@ import {
 import { capitalize, many } from "./numbers.ts";
 
 /** Those of a child run name its issue, because they are about the code of that time. */
-export const findingsIn = (run: Run, i?: number): readonly Finding[] =>
-  run.units.flatMap((state, j) => {
-    if (j !== (i ?? j) || (state.child && state.skipped)) return [];
-    const { issue, view } = state.child ?? {};
-    const named = (one: Finding) => ({ ...one, says: `In issue ${issue}: ${one.says}` });
-    return winnerOf(state)?.examined?.findings ?? view?.findings?.map(named) ?? [];
+export function findingsIn(run: Run, i?: number): readonly Finding[] {
+  const standing = standingFindings(run);
+  return run.units.flatMap((state, j) => {
+    const { child, skipped } = state;
+    if (j !== (i ?? j) || (child && skipped)) return [];
+    const named = (one: Finding) => ({ ...one, says: `In issue ${child?.issue}: ${one.says}` });
+    return winnerOf(state)?.examined?.findings ?? standing[j]?.map(([, one]) => named(one)) ?? [];
   });
+}
 
 /** What examiners and voters found in unit `i`, or in the whole run. */
 export function examinedIn(run: Run, i?: number) {

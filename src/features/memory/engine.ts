@@ -22,7 +22,7 @@ import { hasResult, type Prober } from "../../engine/agents/examining/probe-tool
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { allEnded } from "../../engine/verification/sandbox.ts";
 import { pointsOf, selectRelevant, type EarlierIssue, type Point } from "./model.ts";
-import { overrulingTexts, pointLine } from "./prompts.ts";
+import { faultLine, overrulingTexts, pointLine } from "./prompts.ts";
 import { earlierIssuesOf } from "./run.ts";
 
 /** Reading a parent that rests replays its whole journal, so the agents of a part share that. */
@@ -64,10 +64,20 @@ async function readFromTop({ parent, base, issue }: Started, onto: Sha, runs: Pi
 
 const overrulesLine = /^[-*` ]{0,4}overrules:(.*)\n?/gimu;
 const holdsLine = /^[-*` ]{0,4}still holds:(.*)\n?/gimu;
+const goneLine = /^[-*` ]{0,4}gone:(.*)\n?/gimu;
+
+/** What a reviewer has said so far. It is asked about changed results only once. */
+interface Named {
+  readonly quotes: Record<string, string>;
+  readonly held: string[];
+  readonly gone: string[];
+  isTold: boolean;
+}
 
 /**
  * Lets the reviewers of a later issue name the points that it overrules, each with that issue's
- * words. Quorum also runs the calls that showed them, so that none changes only in silence.
+ * words. Quorum also runs the calls that showed them, so that none changes only in silence. A rare
+ * fault of an earlier issue ends if its result has changed, and the reviewer says that it is gone.
  */
 export function withOverruling(
   assignment: AgentAssignment,
@@ -76,23 +86,28 @@ export function withOverruling(
   prober: Prober,
 ): AgentAssignment {
   const [{ run, index, tree, earlier = [] }, { asked }] = [context, assignment];
-  const points = pointsOf(earlier);
-  if (!run.started.parent || points.length === 0) return assignment;
+  const [points, faults] = [pointsOf(earlier), earlier.flatMap((one) => one.faults ?? [])];
+  if (!run.started.parent || points.length + faults.length === 0) return assignment;
   const { overruled: known = [] } =
     versions[0]?.examination ?? activeRevisionOf(run, index)?.won?.examined ?? {};
+  const isKnown = ({ id }: Point): boolean => known.some((one) => one.id === id);
+  const relevant = selectRelevant(earlier, issueOf(run));
   const watched = new Set([
-    ...points.filter(({ id }) => known.some((one) => one.id === id)),
-    ...selectRelevant(earlier, issueOf(run)).points,
+    ...[...points, ...faults].filter(isKnown),
+    ...relevant.points,
+    ...relevant.shown.flatMap((one) => one.faults ?? []),
   ]);
-  const overruling = { quotes: {} as Record<string, string>, held: [] as string[], isTold: false };
+  const overruling: Named = { quotes: {}, held: [], gone: [], isTold: false };
   return {
     ...assignment,
     asked: { ...asked, formNotes: [...(asked.formNotes ?? []), overrulingTexts.form] },
     memory: { ...assignment.memory, overruling },
     async check(reply) {
       const { names: lines, rest } = readNames(reply.body, overrulesLine);
-      const { names: held, rest: body } = readNames(rest, holdsLine);
+      const { names: held, rest: others } = readNames(rest, holdsLine);
+      const { names: gone, rest: body } = readNames(others, goneLine);
       overruling.held.push(...held.flatMap((line) => line.match(/\d+\.\d+/gu) ?? []));
+      overruling.gone.push(...gone.flatMap((line) => line.match(/\d+\.f\d+/gu) ?? []));
       const { quotes, unfounded } = readQuotes(lines, points, issueWithMaterial(run));
       Object.assign(overruling.quotes, quotes);
       const mode = reply.mode ?? (body !== reply.body && body.trim() === "" ? "as it is" : null);
@@ -100,23 +115,26 @@ export function withOverruling(
       const { answer: patch, feedback } = checked;
       if (patch.kind !== "code" || !patch.examination) return checked;
       const patched = treeAfterEdits(tree, patch.edits);
-      const results = await findChangedResults([...watched], tree, patched, prober);
-      const overruled = points.flatMap((one) =>
-        overrulingOf(one, overruling, results.get(one.id), known),
-      );
+      // The issue that fixed a fault may have been examined before that fault was found.
+      const baseOf = (one: Point) => (faults.includes(one) ? null : tree);
+      const results = await findChangedResults([...watched], baseOf, patched, prober);
+      const overruled = [
+        ...points.flatMap((one) => overrulingOf(one, overruling, results.get(one.id), known)),
+        ...faults.flatMap((one) => changeOfFault(one, overruling, results.get(one.id), known)),
+      ];
       const answer = {
         ...patch,
         examination: { ...patch.examination, ...(overruled[0] && { overruled }) },
       };
-      const unnamed = points
-        .filter(
-          ({ id }) =>
-            results.has(id) && !overruling.quotes[id] && !known.some((one) => one.id === id),
-        )
-        .map((one) => `${pointLine(one)}, and now \`${results.get(one.id)?.slice(0, 400)}\``);
+      const newsOf = (some: readonly Point[], lineOf: (one: Point) => string) =>
+        some
+          .filter((one) => results.has(one.id) && !overruling.quotes[one.id] && !isKnown(one))
+          .map((one) => `${lineOf(one)}, and now \`${results.get(one.id)?.slice(0, 400)}\``);
+      const [unnamed, unjudged] = [newsOf(points, pointLine), newsOf(faults, faultLine)];
       const problems = [
         ...(unfounded[0] ? [overrulingTexts.unfounded(unfounded)] : []),
         ...(unnamed[0] ? [overrulingTexts.changed(unnamed)] : []),
+        ...(unjudged[0] ? [overrulingTexts.changedFaults(unjudged)] : []),
       ];
       if (problems.length === 0 || overruling.isTold) return { ...checked, answer };
       overruling.isTold = true;
@@ -140,7 +158,7 @@ function readQuotes(lines: readonly string[], points: readonly Point[], issue: s
 /** What an earlier examiner named holds, unless a correction has restored the result. */
 function overrulingOf(
   { id, by, says }: Point,
-  named: { readonly quotes: Readonly<Record<string, string>>; readonly held: readonly string[] },
+  named: Named,
   result: string | undefined,
   known: readonly Overruling[],
 ): readonly Overruling[] {
@@ -152,23 +170,36 @@ function overrulingOf(
   return [{ id, quote, ...shown, ...(by && { answer: { by, says } }) }];
 }
 
+function changeOfFault(
+  { id }: Point,
+  { gone }: Named,
+  result: string | undefined,
+  known: readonly Overruling[],
+): readonly Overruling[] {
+  if (!result) return [];
+  const before = known.find((one) => one.id === id && one.result === result);
+  const isGone = gone.includes(id) || (before !== undefined && !before.stillHolds);
+  return [{ id, quote: "", result, ...(!isGone && { stillHolds: true }) }];
+}
+
 /** Each is a job in the sandbox after every answer. One usually has all calls of its issue. */
 const scriptsMax = 8;
 
-/** By the point's id, what its call gives with the patch, if today it gives what it gave then. */
+/** By the point's id, its call's new result. On its base, if any, it must give the old one. */
 async function findChangedResults(
   points: readonly Point[],
-  today: Tree,
+  baseOf: (point: Point) => Tree | null,
   patched: Tree,
   prober: Prober,
 ) {
   const scripts = new Set(points.flatMap(({ call }) => (prober.canRun && call?.script) || []));
   const wanted = [...scripts].slice(0, scriptsMax);
-  const changed = points.map(async ({ id, call }) => {
+  const changed = points.map(async (point) => {
+    const [{ id, call }, base] = [point, baseOf(point)];
     if (!call || !wanted.includes(call.script)) return [];
     const holdsOn = async (tree: Tree) =>
       matchesSteady((await prober.run(call, tree, "once")).result, call.result);
-    if ((await holdsOn(patched)) || !(await holdsOn(today))) return [];
+    if ((await holdsOn(patched)) || (base && !(await holdsOn(base)))) return [];
     const now = await prober.run(call, patched);
     // A call whose code has moved shows nothing.
     return hasResult(now) ? [[id, now.result] as const] : [];

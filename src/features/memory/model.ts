@@ -8,6 +8,8 @@ export interface EarlierIssue {
   /** As its own agents read it. The first line is the title. */
   readonly text: string;
   readonly points: readonly Point[];
+  /** Those that are listed but hold no gate. Agents hear of one only if its result changes. */
+  readonly faults?: readonly Point[];
   /** The present work builds on it, or changes one of its decisions. */
   readonly isNeeded?: boolean;
 }

@@ -15,7 +15,12 @@ export const overrulingTexts = {
   form: prompts("form"),
   unfounded: (lines: readonly string[]) => prompts("unfounded", { lines: lines.join("\n") }),
   changed: (lines: readonly string[]) => prompts("changed", { lines: lines.join("\n") }),
+  changedFaults: (lines: readonly string[]) =>
+    prompts("changedFaults", { lines: lines.join("\n") }),
 };
+
+export const faultLine = ({ id, says, call }: Point): string =>
+  `${id} ${claimLine({ says, call, quote: "" })}`;
 
 export const pointLine = ({ id, by, says, call, isComing }: Point): string => {
   const origin = by ? `decided by ${by}${isComing ? `; ${prompts("coming")}` : ""}` : "guessed";

@@ -42,3 +42,7 @@ unfounded: |-
 changed: |-
   Your patch changes the calls that showed these earlier points. If the issue overrules one, add its line `overrules:`. If its sentence is still true, add a line such as `still holds: 12.3`. Otherwise correct the patch:
   {{lines}}
+
+changedFaults: |-
+  Earlier issues left these rare faults, and their calls give another result now. If a fault no longer exists, add a line such as `gone: 12.f3`. Otherwise it stays listed, and you need not correct it:
+  {{lines}}

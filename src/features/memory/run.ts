@@ -4,6 +4,7 @@ import type { RemarkRound } from "../../core/review-comments/run/remarks.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import { memoizeWeakly, type Sha } from "../../core/kernel.ts";
 import type { IssueSnapshot } from "../../core/run/started.ts";
+import { standingFindings } from "../../core/run/standing-findings.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -86,6 +87,7 @@ function issuesAsSolved(
 ): readonly EarlierIssue[] {
   if (!run.started.backlog) return run.started.followsUp?.earlier ?? [];
   const listed = new Map(run.started.backlog.issues.map(({ issue }) => [issue.number, issue]));
+  const findings = standingFindings(run);
   return standingPoints(run, builtOn).flatMap(({ decisions, settled }, i) => {
     const { phase, omission, child } = run.units[i] ?? {};
     const isDone =
@@ -95,7 +97,16 @@ function issuesAsSolved(
     const points = decisions.map((one) =>
       withAnswer({ id: one.id, says: one.says, call: one.call }, one),
     );
-    return { number: issue.number, text: textOfIssue(issue), points: [...points, ...settled] };
+    const faults = (findings[i] ?? []).flatMap(([id, { status, says, call }]) =>
+      status === "rare" || status === "doubted" || status === "old" ? { id, says, call } : [],
+    );
+    const text = textOfIssue(issue);
+    return {
+      number: issue.number,
+      text,
+      points: [...points, ...settled],
+      ...(faults[0] && { faults }),
+    };
   });
 }
 

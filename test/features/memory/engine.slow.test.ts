@@ -133,6 +133,29 @@ describe.skipIf(!isolates)("in a sandbox", () => {
     );
     expect(corrected.answer).toMatchObject({ examination: { overruled: overruled.slice(0, 1) } });
   });
+
+  it("ends an earlier rare fault only if its result has changed, and it is called gone", async () => {
+    const faults = [
+      { id: "1.f1", says: "A half goes up.", call: callOf("round(-1.5)", "-1") },
+      { id: "1.f2", says: "Null counts as zero.", call: callOf("round(null)", "0") },
+      { id: "1.f3", says: "It gives nonsense.", call: callOf("round(-3.5)", "7") },
+    ];
+    const place = later(sandboxed, [{ ...first, points: [], faults }]);
+    const replies = [probing("round(1)"), "ANSWER as it is", "ANSWER\ngone: 1.f1, 1.f2"];
+    const { answer, seen, told } = await ask(place, examining(patch), ...replies);
+    assert(answer.kind === "code", told.join());
+    expect(seen[0]).not.toContain("A half goes up");
+    expect(told[1]).toMatch(/1\.f1 .* and now `-2`\n1\.f3 .* and now `-4`/u);
+    const overruled = [
+      { id: "1.f1", quote: "", result: "-2" },
+      { id: "1.f3", quote: "", result: "-4", stillHolds: true },
+    ];
+    expect(answer.examination?.overruled).toEqual(overruled);
+
+    const edit = swap(`x === 0 ? x : ${right}`, right);
+    const corrected = await ask(place, votingOn(answer), `ANSWER\n${edit}`);
+    expect(corrected.answer).toMatchObject({ examination: { overruled } });
+  });
 });
 
 it.skipIf(!isolates)("keeps a surprise whose call the base branch has", async () => {

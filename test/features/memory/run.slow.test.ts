@@ -5,7 +5,11 @@ import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { followUpOf } from "../../../src/core/decisions/run/follow-up.ts";
 import { listedDecisions } from "../../../src/core/decisions/run/listed.ts";
 import { readOverruling } from "../../../src/core/decisions/run/overrule.ts";
-import { pointsOf } from "../../../src/features/memory/model.ts";
+import type { Examination } from "../../../src/core/election/examination.ts";
+import { findingsIn } from "../../../src/core/report/review-notes.ts";
+import { pointsOf, type EarlierIssue } from "../../../src/features/memory/model.ts";
+import { claim } from "../../core/run/answers.ts";
+import { backlogStage } from "../backlog/backlog.ts";
 import { minute } from "../../engine/stage.ts";
 import { choice } from "../../core/decisions/facts.ts";
 import { overrulingBacklog } from "./story.ts";
@@ -30,6 +34,35 @@ it("lists the decisions that stand, and shows that a person was overruled", asyn
   expect(body).toContain(`6. (#${a}) After a later change, “Guess 2 of ${a}” may no`);
   expect(body).toContain(`7. (#${a}) Guess 3 of ${a}.`);
   expect(body).toContain(`overrules what ann decided in issue ${a}`);
+});
+
+it("no longer lists a rare fault that a later issue has fixed", async () => {
+  const rare = (n: number) => ({ ...claim(`Fault ${n}.`, `f(${n})`), status: "rare" as const });
+  const changed = (n: number) => ({ id: `${one.a}.f${n}`, quote: "", result: "1" });
+  const recalled = new Map<number, readonly EarlierIssue[]>();
+  const one = backlogStage({
+    agents: (usual) => ({
+      ...usual,
+      async sample(action, place, call) {
+        const { number } = place.run.started.issue;
+        recalled.set(number, place.earlier ?? []);
+        const answer = await usual.sample(action, place, call);
+        if (answer.kind !== "code" || !answer.examination) return answer;
+        const found: Partial<Examination> = {
+          ...(number === one.a && { findings: [1, 2, 3].map(rare) }),
+          ...(number === one.b && { overruled: [changed(1), { ...changed(2), stillHolds: true }] }),
+        };
+        return { ...answer, examination: { ...answer.examination, ...found } };
+      },
+    }),
+  });
+  await one.play(60 * minute);
+  expect(recalled.get(one.b)?.[0]?.faults?.[2]).toMatchObject({ id: `${one.a}.f3` });
+  expect(findingsIn(one.run()).map(({ says, call }) => [says, call?.result])).toEqual([
+    [`In issue ${one.a}: Fault 2.`, "1"],
+    [`In issue ${one.a}: Fault 3.`, "0"],
+  ]);
+  expect(finalPull(one.run()).body).toContain("2 rare faults not corrected");
 });
 
 it("carries out answers at the end with the same memory, also after a crash", async () => {

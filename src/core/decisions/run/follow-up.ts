@@ -65,7 +65,7 @@ export function followUpOf(
   const files = [...(request.files ?? []), ...(earlier?.unit.tests ?? [])];
   const unit = amendmentUnitOf(run, { ...request, files });
   // The decisions hold the calls already, whose scripts are long.
-  const issues = earlierIssuesOf(run).map((one) => ({
+  const issues = earlierIssuesOf(run).map(({ faults: _unwatched, ...one }) => ({
     ...one,
     points: one.points.map((point) => ({ ...point, call: null })),
   }));
