@@ -1,4 +1,4 @@
-// What child runs have found is about the code of their time. A later issue of a backlog may fix it.
+// What a child run has found is about the code of its time. A later issue may have fixed it.
 import { overrulingsIn } from "../decisions/run/listed.ts";
 import type { Finding } from "../election/examination.ts";
 import type { Run } from "./state.ts";

@@ -134,7 +134,7 @@ describe.skipIf(!isolates)("in a sandbox", () => {
     expect(corrected.answer).toMatchObject({ examination: { overruled: overruled.slice(0, 1) } });
   });
 
-  it("ends an earlier rare fault only if its result has changed, and it is called gone", async () => {
+  it("ends an earlier rare fault if its result has changed, and it is called gone", async () => {
     const faults = [
       { id: "1.f1", says: "A half goes up.", call: callOf("round(-1.5)", "-1") },
       { id: "1.f2", says: "Null counts as zero.", call: callOf("round(null)", "0") },
