@@ -18,6 +18,8 @@ export interface LanguageSupport<Name extends string = string> {
   readonly grammars: Readonly<Record<Name, Grammar>>;
   /** Which differences between two texts do not count in a vote. */
   readonly rules: SyntaxRules;
+  /** The text without valid syntax that the grammar lacks. Only its errors count. */
+  readonly inKnownSyntax?: (text: string) => string;
   /** Syntax errors that the grammar accepts, each as `line 3: …`. */
   readonly errors?: (root: SyntaxNode, text: string) => readonly string[];
   /** Runs comparison scripts about a file. Without it, they are shell scripts. */

@@ -8,7 +8,7 @@ import {
 import { LRUCache } from "lru-cache";
 import { packageFile } from "../../core/package-files.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
-import { languageOf, languages, type Language } from "../../languages/table.ts";
+import { languageOf, languages, supportOf, type Language } from "../../languages/table.ts";
 import {
   openParser,
   readInThisThread,
@@ -47,9 +47,16 @@ export async function openSyntax(): Promise<Syntax> {
       return entry.read;
     };
   }
+  const parseAsItIs = keepingRecent("parse");
+  const parse: Syntax["parse"] = (language, text) => {
+    const parsed = parseAsItIs(language, text);
+    const known = parsed?.errors[0] && supportOf(language).inKnownSyntax?.(text);
+    if (!parsed || !known) return parsed;
+    return { ...parsed, errors: (parseAsItIs(language, known) ?? parsed).errors };
+  };
   return {
     languageOf,
-    parse: keepingRecent("parse"),
+    parse,
     skim: keepingRecent("skim"),
     names: (language, text) => (isTooLarge(text) ? null : read({ how: "names", language, text })),
   };

@@ -5,7 +5,14 @@ import { style } from "./manifests.ts";
 import { findPublicModules } from "./public-names.ts";
 import { redFlags } from "./red-flags.ts";
 import { examples, properties, pythonHarness } from "./scripts.ts";
-import { declarations, indentationErrors, marking, modules, rules } from "./syntax.ts";
+import {
+  declarations,
+  indentationErrors,
+  inKnownSyntax,
+  marking,
+  modules,
+  rules,
+} from "./syntax.ts";
 import { testing } from "./testing.ts";
 import { caches, packaging, starters, tooling } from "./tooling.ts";
 import { variation } from "./varied-tests.ts";
@@ -15,6 +22,7 @@ export const python: LanguageSupport<"python"> = {
     python: { wasm: "tree-sitter-python/tree-sitter-python.wasm", extensions: ["py", "pyi"] },
   },
   rules,
+  inKnownSyntax,
   errors: indentationErrors,
   harness: (path, tree) => (path.endsWith(".py") ? pythonHarness(path, tree) : null),
   publicModules: findPublicModules,

@@ -124,6 +124,19 @@ function fromAssignment(node: SyntaxNode, text: string): Declaration | null {
   return { name, kind: "variable", node, exported: !name.startsWith("_"), bodyStart };
 }
 
+/**
+ * The grammar lacks lazy imports, `**` in comprehensions, defaults of type parameters, and a star
+ * before a bracket or string in a tuple without brackets.
+ */
+export const inKnownSyntax = (text: string): string =>
+  text
+    .replace(/^([ \t]*)lazy +(?=import |from )/gmu, "$1")
+    .replace(/(\{\s*)\*\*(?=[^{}:]{1,200}\sfor\s)/gu, "$1")
+    .replace(/\b(?:def|class|type) \w+\[.{1,200}?\](?= *[(:=])/gu, (head) =>
+      head.replaceAll("=", ","),
+    )
+    .replace(/((?:[,=[]|\b(?:return|yield|in))\s{0,80})\*(?=[(["'{])/gu, "$1");
+
 // Checks Python's indentation rules, which the grammar does not enforce.
 
 /**

@@ -57,3 +57,19 @@ describe("errors", () => {
     expect(errors("c", `${bad(40)}int g(void) { return 1; }\n`)).toHaveLength(40);
   });
 });
+
+it.each([
+  "yield a, *(b for b in c)",
+  "x = 1, *[2]",
+  "for x in *a, *(b): pass",
+  "lazy import json",
+  "lazy from a import b",
+  "x = {**a for a in b}",
+  "type X[T = list[int]] = T",
+  "def g[T: str = str, *U = *tuple[int]](a=1): pass",
+])("finds no error in Python that the grammar lacks, but one beside it: %s", (line) => {
+  expect(syntax.parse("python", `def f():\n    ${line}\n`)?.errors).toEqual([]);
+  expect(syntax.parse("python", `def f():\n    ${line}\nx = 1 2\n`)?.errors).toEqual([
+    expect.stringMatching(/^line 3/u),
+  ]);
+});
