@@ -5,7 +5,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { FairQueue } from "../../engine/limits/queues.ts";
-import type { HostIdentities } from "./bubblewrap.ts";
+import { slotsMax, type HostIdentities } from "./bubblewrap.ts";
 import { changeOwner } from "./folders.ts";
 import {
   runInKept,
@@ -50,7 +50,7 @@ export function openRunner(
     provision: Provision,
     storage: Placement["storage"] | KeptFolders,
   ): Promise<SandboxOutcome> {
-    const slot = await slots.take(job.project?.id, job.isExclusive);
+    const slot = await slots.take(job.project?.id, job.isExclusive, job.workspace !== undefined);
     const began = performance.now();
     let folder: string | null = null;
     try {
@@ -109,23 +109,34 @@ export function openRunner(
   return { run, workspaces, canOverlay };
 }
 
+interface WaitingJob {
+  readonly isExclusive: boolean;
+  readonly isInWorkspace: boolean;
+  start(slot: number): void;
+}
+
 /**
- * A fixed number of slots for concurrent jobs. Waiting jobs form a fair queue by project.
+ * A fixed number of slots for concurrent jobs. Waiting jobs form a fair queue by project. The
+ * commands of agents have as many again, so that reading a file does not wait for a test suite.
  * @param count at least 1.
  */
 export function openSlots(count: number) {
-  const free = Array.from({ length: count }, (_, i) => i).reverse();
-  const waiting = new FairQueue<{ isExclusive: boolean; start(slot: number): void }>();
-  let isHeldAlone = false;
+  const free = Array.from({ length: Math.min(slotsMax, 2 * count) }, (_, i) => i).reverse();
+  const running = new Map<number, WaitingJob>();
+  const waiting = new FairQueue<WaitingJob>();
+
+  const hasRoom = ({ isInWorkspace }: WaitingJob): boolean =>
+    [...running.values()].filter((one) => one.isInWorkspace === isInWorkspace).length < count;
 
   /** Nothing overtakes an exclusive job, or a busy machine would never start it. */
   function startWaiting(): void {
-    for (let [next] = waiting.inTurn(); next && !isHeldAlone; [next] = waiting.inTurn()) {
-      const slot = next.item.isExclusive && free.length < count ? undefined : free.pop();
-      if (slot === undefined) return;
-      waiting.serve(next.item);
-      isHeldAlone = next.item.isExclusive;
-      next.item.start(slot);
+    while (!running.values().some(({ isExclusive }) => isExclusive)) {
+      const next = waiting.inTurn().find(({ item }) => item.isExclusive || hasRoom(item))?.item;
+      const slot = !next || (next.isExclusive && running.size > 0) ? undefined : free.pop();
+      if (!next || slot === undefined) return;
+      waiting.serve(next);
+      running.set(slot, next);
+      next.start(slot);
     }
   }
 
@@ -135,18 +146,18 @@ export function openSlots(count: number) {
      * Resolves with the number of a free slot, from 0.
      * @param isExclusive waits until all slots are free, and keeps the others empty meanwhile.
      */
-    take: (project?: string, isExclusive = false): Promise<number> =>
+    take: (project?: string, isExclusive = false, isInWorkspace = false): Promise<number> =>
       new Promise((start) => {
-        waiting.add(project, { isExclusive, start });
+        waiting.add(project, { isExclusive, isInWorkspace, start });
         startWaiting();
       }),
     give: (slot: number): void => {
       free.push(slot);
-      isHeldAlone = false;
+      running.delete(slot);
       startWaiting();
     },
     get taken() {
-      return count - free.length;
+      return running.size;
     },
   };
 }

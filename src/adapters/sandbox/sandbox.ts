@@ -43,7 +43,7 @@ export interface SandboxOptions extends Partial<JobLimits> {
   readonly generated?: Tree;
   /** By default those of a local command, from this process's variables. */
   readonly install?: InstallSettings;
-  /** Jobs side by side, 1 to 8; by default one per processor. */
+  /** Jobs side by side, apart from agents' commands: 1 to 8, and by default one per processor. */
   readonly slots?: number;
   /** The Node for Quorum's own programs inside; this process's own by default. */
   readonly node?: string;

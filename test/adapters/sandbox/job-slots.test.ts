@@ -1,4 +1,4 @@
-// An exclusive job has the machine to itself.
+// An exclusive job has the machine to itself, and agents do not queue behind tests.
 import { setImmediate as settled } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { openSlots } from "../../../src/adapters/sandbox/job-slots.ts";
@@ -19,4 +19,16 @@ it("starts an exclusive job when all others have ended, and no other until it en
   expect(await end("a")).toEqual(["b"]);
   expect(await end("b")).toEqual(["alone"]);
   expect(await end("alone")).toEqual(["c", "d"]);
+});
+
+it("starts an agent's command while other jobs wait, within the count of each kind", async () => {
+  const slots = openSlots(1);
+  const started = new Map<string, number>();
+  for (const name of ["suite", "probe", "command", "second command"])
+    void slots.take("", false, name.endsWith("command")).then((slot) => started.set(name, slot));
+  await settled();
+  expect([...started.keys()]).toEqual(["suite", "command"]);
+  slots.give(started.get("command") ?? NaN);
+  await settled();
+  expect([...started.keys()]).toEqual(["suite", "command", "second command"]);
 });
