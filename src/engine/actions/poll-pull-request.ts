@@ -56,10 +56,12 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
   if (number === null) return [];
   const shown = await github.pull(number);
   const unit = run.units[place === "final" ? onlyUnitOf(run) : place];
-  // The child run of a single unit has answered the reviews of this pull request.
-  const isAnswered = unit?.child?.view?.result && unit.child.view.units === 1;
+  // The child run of a single unit has answered the reviews of this pull request, and seen its CI.
+  const isTakenOver = unit?.child?.view?.result && unit.child.view.units === 1;
   const seen = [
-    ...(shown.state === "closed" || isAnswered ? [] : await pollNewReviews(number, shown, context)),
+    ...(shown.state === "closed" || isTakenOver
+      ? []
+      : await pollNewReviews(number, shown, context)),
     ...(await pollUnmetRequests(number, shown, context)),
   ];
   if (place !== "final" && unit?.phase.kind === "blocked")
@@ -86,7 +88,7 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
     isIdle:
       approvedBy.join() === known.approvedBy.join() &&
       changesRequestedBy.join() === known.changesRequestedBy.join(),
-    isReused: !!unit?.child,
+    isReused: !!unit?.child && !isTakenOver,
   };
   const read = { head, approvedBy, changesRequestedBy, ci: await pollCi(query, context) };
   const dated = { ...read, ...definedFields({ approvedAt: shown.approvedAt }) };
