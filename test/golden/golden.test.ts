@@ -44,7 +44,6 @@ const coreKinds: Readonly<
   decided: true,
   begunAhead: true,
   mergedForward: true,
-  earlierVotesEnded: true,
   turnCame: true,
   approved: true,
   rejected: true,

@@ -84,9 +84,6 @@ export function beginUnitAhead(run: Run, { unit, on }: EventOf<"begunAhead">): R
   return markStatusStale(startUnit(noted, unit, on.head));
 }
 
-export const noteEarlierVotes = (run: Run): Run =>
-  run.ahead ? markStatusStale({ ...run, ahead: { ...run.ahead, knowsWinners: true } }) : run;
-
 /** The run goes on from its parent's branch as that is now. */
 export function takeTurn(run: Run, { head }: EventOf<"turnCame">): Run {
   const { ahead, started, phase } = run;
@@ -96,6 +93,6 @@ export function takeTurn(run: Run, { head }: EventOf<"turnCame">): Run {
   return markStatusStale({
     ...run,
     started: { ...started, base: { ...started.base, head } },
-    ahead: { stack, knowsWinners: true, hasTurn: true },
+    ahead: { stack, hasTurn: true },
   });
 }

@@ -32,8 +32,6 @@ export interface UnitAhead extends Foundation {
 export interface RunAhead {
   /** What its first agents work on. Null if they are to wait for its turn. */
   readonly stack: Stack | null;
-  /** The issues that it builds on have their winners, or have halted. */
-  readonly knowsWinners?: true;
   /** The issues that it builds on are merged or left out. */
   readonly hasTurn?: true;
 }
@@ -46,8 +44,6 @@ export type LineEvent = { readonly at: Instant } & (
       readonly samples: number;
       readonly stack?: Stack;
     })
-  /** No issue that a child run builds on is in the middle of an election any more. */
-  | { readonly kind: "earlierVotesEnded" }
   /** A child run waits for no other issue any more. Its parent's branch stands at `head`. */
   | { readonly kind: "turnCame"; readonly head: Sha }
 );

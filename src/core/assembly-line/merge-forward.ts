@@ -3,25 +3,10 @@
 // corrector resolves the conflict at the unit's turn.
 import type { EventOf } from "../run/event.ts";
 import type { Run } from "../run/state.ts";
-import { countElection, electionRulesOf } from "../run/unit/count.ts";
+import { countElection } from "../run/unit/count.ts";
 import { electionPhaseOf, type UnitState } from "../run/unit/state.ts";
 import { stackOf } from "./stack.ts";
 import { isAhead } from "./waiting.ts";
-
-/**
- * Whether an issue's next agent could be its last, while an earlier issue is still voted on. That
- * agent waits, because it must say which of their decisions and limits the patch has outdated.
- */
-export function awaitsEarlierVotes(run: Run, i: number): boolean {
-  if (!run.ahead || run.ahead.knowsWinners || !stackOf(run, i)) return false;
-  const role = nextRoleIn(run, i);
-  return role === "vote" || (role === "examine" && electionRulesOf(run, i).approvalsMin === 0);
-}
-
-function nextRoleIn(run: Run, i: number) {
-  const outcome = countElection(run, i)?.outcome;
-  return outcome?.kind === "open" ? outcome.tasks[0]?.role : undefined;
-}
 
 /** These agents work one after another, so none is at work on the old code when this holds. */
 export function awaitsForwardMerge(run: Run, i: number): boolean {
@@ -30,8 +15,9 @@ export function awaitsForwardMerge(run: Run, i: number): boolean {
   const { samples } = state.phase.election;
   const isOnBranch = !stack.patches[0] && run.branch.heads.includes(stack.onto) && !isAhead(run, i);
   if (isOnBranch || state.ahead?.samples === samples.length) return false;
-  const role = nextRoleIn(run, i);
-  return (role === "examine" || role === "vote") && !awaitsEarlierVotes(run, i);
+  const outcome = countElection(run, i)?.outcome;
+  const role = outcome?.kind === "open" && outcome.tasks[0]?.role;
+  return role === "examine" || role === "vote";
 }
 
 export function recordForwardMerge(

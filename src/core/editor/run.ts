@@ -7,6 +7,7 @@ import {
   hasBecomeReady,
   isAmendment,
   isSingle,
+  withFinal,
   withFinalDescription,
   type PullPlace,
 } from "../pull-request/state.ts";
@@ -104,9 +105,10 @@ export function describeAction(run: Run, place: PullPlace): Action | undefined {
   return isDue ? { kind: "describe", unit, work } : undefined;
 }
 
-export function recordDescription(run: Run, { unit, description }: EventOf<"described">): Run {
+export function recordDescription(run: Run, event: EventOf<"described">): Run {
+  const { unit, description, outdated } = event;
   const i = scopeOf(run, unit);
   return i === undefined
-    ? withFinalDescription(run, description)
+    ? withFinalDescription(outdated ? withFinal(run, { outdated }) : run, description)
     : withUnit(run, i, (state) => ({ ...state, description }));
 }

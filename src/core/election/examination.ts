@@ -108,6 +108,12 @@ export interface Overruling {
   readonly answer?: { readonly by: string; readonly says: string };
 }
 
+/** What the issues of a backlog have listed, and later ones have changed. Journals store it. */
+export interface Outdated {
+  readonly points: readonly Overruling[];
+  readonly limitations: readonly string[];
+}
+
 /** One agent is asked for at most so many. */
 export const decisionsMax = 8;
 

@@ -1,6 +1,6 @@
 // The record of any pull request, and what a run stores about its final one, which goes into the
 // base branch. A unit's state has the same facts about the unit's pull request.
-import type { Decision } from "../election/examination.ts";
+import type { Decision, Outdated } from "../election/examination.ts";
 import type { Description } from "../editor/model/description.ts";
 import type { CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
@@ -94,6 +94,7 @@ export interface FinalPull {
   /** The head in which an amendment found nothing to change. */
   readonly unchangedAt?: Sha;
   readonly description?: Description;
+  readonly outdated?: Outdated;
   /** The decisions that a backlog has shown early. They have its first numbers. */
   readonly raised?: readonly Decision[];
 }
@@ -226,6 +227,8 @@ export const finalGateOf = ({ final }: WithFinal): FinalGate | null =>
 export const voidedApprovalsOf = ({ final }: WithFinal) => final.ready?.voided;
 
 export const finalDescriptionOf = ({ final }: WithFinal) => final.description;
+
+export const outdatedIn = ({ final }: WithFinal) => final.outdated;
 
 export const raisedDecisionsOf = ({ final }: WithFinal): readonly Decision[] => final.raised ?? [];
 

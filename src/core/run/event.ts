@@ -1,5 +1,6 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
 // Kinds and fields are stored, so a new name needs a conversion in src/migrations/.
+import type { Outdated } from "../election/examination.ts";
 import type { LineEvent } from "../assembly-line/events.ts";
 import type { FeatureCommand, FeatureEvent, FeatureFields } from "../../features/tables/events.ts";
 import type { DecisionAnswer } from "../decisions/model.ts";
@@ -375,6 +376,7 @@ type SandboxEvent =
       readonly kind: "described";
       readonly unit: number | null;
       readonly description: Description;
+      readonly outdated?: Outdated;
     }
   /** Scripts and tests were run on one version of a unit's code, or on today's. */
   | (UnitAttempt & { readonly kind: "observed"; readonly observation: Observation });

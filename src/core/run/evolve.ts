@@ -1,5 +1,5 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
-import { beginUnitAhead, noteEarlierVotes, takeTurn } from "../assembly-line/begin.ts";
+import { beginUnitAhead, takeTurn } from "../assembly-line/begin.ts";
 import { recordForwardMerge } from "../assembly-line/merge-forward.ts";
 import { stepsAfter, stepsBefore } from "../../features/tables/steps.ts";
 import { isOfFeature, transitionOf } from "../../features/tables/transitions.ts";
@@ -140,7 +140,6 @@ const transitions: { readonly [K in OwnKind]: Apply<K> } = {
 
   begunAhead: beginUnitAhead,
   mergedForward: (run, event) => withUnit(run, event.unit, (s) => recordForwardMerge(s, event)),
-  earlierVotesEnded: noteEarlierVotes,
   turnCame: takeTurn,
 
   observed: recordObservation,

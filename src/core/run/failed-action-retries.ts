@@ -123,7 +123,6 @@ const settles: { readonly [K in CoreEvent["kind"]]: Settles<EventOf<K>> } = {
   verified: (key, event) => key === keyOf({ ...event, kind: "verify" }),
   begunAhead: null,
   mergedForward: (key, event) => key === keyOf({ ...event, kind: "mergeForward" }),
-  earlierVotesEnded: null,
   turnCame: null,
   baseTrialStarted: null,
   baseTested: (key) => key === "testBase",

@@ -1,4 +1,5 @@
 // The opening of a result: what was wrong and what the change does, in its authors' words.
+import { outdatedIn } from "../pull-request/state.ts";
 import type { Unit } from "../brief/brief.ts";
 import type { Winner } from "../election/outcome.ts";
 import { distinctSentences } from "../text/sentences.ts";
@@ -71,5 +72,6 @@ export function limitationsIn(
     for (const text of won?.lifted ?? state.child?.view?.result?.lifted ?? []) holding.delete(text);
     for (const text of won?.limitations ?? state.child?.view?.limitations ?? []) holding.add(text);
   }
+  for (const text of outdatedIn(run)?.limitations ?? []) holding.delete(text);
   return distinctSentences([...holding]);
 }

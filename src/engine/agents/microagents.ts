@@ -1,5 +1,6 @@
 // The agents of a real run: each task becomes an assignment, and each assignment a conversation
 // with a model.
+import { outdatedTask } from "../../features/memory/engine/outdated.ts";
 import { rankingTask } from "../editor/rank.ts";
 import type { Role, Task } from "../../core/election/election.ts";
 import { assert, digest } from "../../core/kernel.ts";
@@ -108,6 +109,8 @@ export function openAgents(
     describe: (action, place, call) =>
       askReader(describerTaskFor(action, place), { ...place, read }, call),
     rank: (question, place, call) => askReader(rankingTask(question), { ...place, read }, call),
+    findOutdated: (listed, place, call) =>
+      askReader(outdatedTask(listed), { ...place, read }, call),
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;

@@ -1,4 +1,5 @@
 // The editor writes a pull request's description. Whatever fails, Quorum lists the facts itself.
+import { findOutdated } from "../../features/memory/engine/outdated.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { changesBetween } from "../tree/merge.ts";
@@ -10,7 +11,7 @@ import { no, ok } from "../../core/kernel.ts";
 import { splitOverview } from "../../core/prompts/overview.ts";
 import { describeTask } from "../../core/prompts/prompt.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { isAmendment, isSingle } from "../../core/pull-request/state.ts";
+import { isAmendment, isSingle, withFinal } from "../../core/pull-request/state.ts";
 import { winnersIn } from "../../core/report/evidence.ts";
 import { countUnfoldedWords, inTerminal, onGitHub } from "../../core/report/medium.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
@@ -60,9 +61,11 @@ export const describePull: Performer<"describe"> = async (action, context) => {
     .catch(ifBugRecurs(run, action, withoutPictures, "Taking them"));
   // A backlog's issues have no patches here, so its editor needs the code that they started from.
   const base = run.started.backlog && { base: await trees.at(run, run.started.base.head) };
+  const outdated = await findOutdated(action, tree, context);
+  const informed = outdated ? { ...context, run: withFinal(run, { outdated }) } : context;
   const writing = askWithoutBlocking(
     action,
-    context,
+    informed,
     async (place, call) =>
       (await agents.describe?.(action, { ...place, ...base, tree }, call)) ??
       no("there is no editor"),
@@ -70,9 +73,11 @@ export const describePull: Performer<"describe"> = async (action, context) => {
     (written) => (written.ok ? written.value : textWithoutEditor(run, unit)),
     ifBugRecurs(run, action, (bug) => ({ ...textWithoutEditor(run, unit), bug })),
   );
-  const [text, ranking] = await allEnded([writing, rankDecisions(action, context)]);
+  const [text, ranking] = await allEnded([writing, rankDecisions(action, informed)]);
   const description = { ...text, work, ...(pictures && { pictures }), ...(ranking && { ranking }) };
-  return [{ kind: "described", at: context.now(), unit, description }];
+  return [
+    { kind: "described", at: context.now(), unit, description, ...(outdated && { outdated }) },
+  ];
 };
 
 const withoutPictures = (because: string) => ({ pairs: [], because });

@@ -27,7 +27,7 @@ import type { BacklogIssue } from "./model.ts";
 import type { Omission } from "./run/event.ts";
 import { nextOnLine } from "./run/line.ts";
 import { editsBaseTests, narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
-import { haveEarlierVotesEnded, isHaltedView, nextPart } from "./run/parts.ts";
+import { isHaltedView, nextPart } from "./run/parts.ts";
 import { otherProjectOf } from "./run/projects.ts";
 import { resultOfPart } from "./run/result.ts";
 
@@ -113,8 +113,6 @@ export async function steerPart(unit: number, child: Run, context: ActionContext
     if (isSingle(child) && isBehind) await runs.tell(id, { kind: "branchMoved", at, head });
     const hasTurn = awaitsTurn(child) && !isAhead(loaded.run, unit);
     if (head && hasTurn) await runs.tell(id, { kind: "turnCame", at, head });
-    else if (child.ahead && !child.ahead.knowsWinners && haveEarlierVotesEnded(loaded.run, unit))
-      await runs.tell(id, { kind: "earlierVotesEnded", at });
   } else if (!isClosing(child)) {
     await runs.tell(id, { kind: "stopped", at, by: started.by, because, closesPulls: true });
   } else if (hasClosedPulls(child)) {

@@ -160,10 +160,7 @@ export function childView(run: Run): ChildView {
     because: flat(doing, 300),
     ...(hold && { hold }),
     ...(phase.kind === "stopped" && phase.isWithParent && { isStoppedWithParent: true }),
-    ...(awaitsTurn(run) && {
-      ahead: { isParked: isRunParked(run), knowsWinners: !!run.ahead?.knowsWinners },
-    }),
-    ...(isElected && { isElected }),
+    ...(awaitsTurn(run) && { ahead: { isParked: isRunParked(run) } }),
     ...(run.units.some(({ rebriefed }) => rebriefed) && { isRebriefed: true }),
     ...(budget && { budget }),
     merged,

@@ -8,7 +8,7 @@ export interface EarlierIssue {
   /** As its own agents read it. The first line is the title. */
   readonly text: string;
   readonly points: readonly Point[];
-  /** Those that are listed but hold no gate. Agents hear of one only if its result changes. */
+  /** Those that are listed but hold no gate. */
   readonly faults?: readonly Point[];
   /** The present work builds on it, or changes one of its decisions. */
   readonly isNeeded?: boolean;
@@ -25,6 +25,8 @@ export interface Point {
   /** A person has overruled it, and the reader's code does not have that correction yet. */
   readonly isComing?: true;
 }
+
+export const issueNumberOf = ({ id }: Point): number => Number.parseInt(id, 10);
 
 const [issuesMax, othersMax, pointsMax] = [4, 8, 40];
 

@@ -1,6 +1,5 @@
 // When the actions of features are due. Rows of the core stand among them where order matters.
 import { raisingActions } from "../early-decisions/run.ts";
-import { awaitsEarlierVotes } from "../../core/assembly-line/merge-forward.ts";
 import type { Brief } from "../../core/brief/brief.ts";
 import { briefToFollowUp } from "../../core/decisions/run/follow-up.ts";
 import { messageActions } from "../../core/messages/run/transitions.ts";
@@ -44,7 +43,6 @@ export const dueInRun: readonly ((run: Run) => readonly TimedAction[])[] = [
 export const dueBeforeElection: readonly ((run: Run, unit: number) => TimedAction[] | null)[] = [
   (run) => (awaitsApplication(run) ? [] : null),
   preparationActions,
-  (run, unit) => (awaitsEarlierVotes(run, unit) ? [] : null),
 ];
 
 /** The briefs that need no election. The first one counts. */

@@ -1,6 +1,5 @@
 // What can keep a unit from its election. The first row that holds is shown.
-import { awaitsEarlierVotes } from "../../core/assembly-line/merge-forward.ts";
-import { wait, type UnitWait, type Wait } from "../../core/report/parts.ts";
+import type { UnitWait, Wait } from "../../core/report/parts.ts";
 import type { Run } from "../../core/run/state.ts";
 import { packagesWait } from "../new-packages/report.ts";
 import { isUnprepared } from "../new-packages/run.ts";
@@ -14,9 +13,4 @@ type Delay = {
 
 export const delays: readonly Delay[] = [
   { holds: isUnprepared, stage: "new packages", wait: packagesWait },
-  {
-    holds: awaitsEarlierVotes,
-    stage: "waiting",
-    wait: () => wait("units", "is waiting for the vote on the issue before it"),
-  },
 ];

@@ -184,6 +184,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     at,
     unit: fc.option(place),
     description: fc.constant({ work: "w", parts: ["It is new."], told: [] }),
+    outdated: fc.constantFrom(undefined, { points: [{ id: "1.1", quote: "" }], limitations: [] }),
   }),
   record("measured", {
     at,

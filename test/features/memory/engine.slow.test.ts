@@ -104,7 +104,7 @@ describe.skipIf(!isolates)("in a sandbox", () => {
     expect((await ask(sandboxed, votingOn(patch), vote)).answer.kind).toBe(kind);
   });
 
-  it("finds the points that a patch changes, and wants the issue's words for each", async () => {
+  it("finds the answers that a patch changes, and wants the issue's words for each", async () => {
     const { answer, told } = await ask(
       sandboxed,
       examining(patch),
@@ -113,9 +113,9 @@ describe.skipIf(!isolates)("in a sandbox", () => {
       'ANSWER\noverrules: 1.1 "should be -3"\nstill holds: 1.3',
     );
     assert(answer.kind === "code", told.join());
-    expect(told[1]).toMatch(/null is refused[^]*1\.1 .* and now `-2`\n1\.3 .* and now `-4`/u);
+    expect(told[1]).toMatch(/null is refused[^]*:\n1\.3 .* and now `-4`/u);
     const overruled = [
-      { id: "1.1", quote: "should be -3", result: "-2" },
+      { id: "1.1", quote: "should be -3" },
       {
         id: "1.3",
         quote: "",
@@ -132,29 +132,6 @@ describe.skipIf(!isolates)("in a sandbox", () => {
       `ANSWER\n${swap(`x < -3 ? Math.round(x) : ${right}`, right)}`,
     );
     expect(corrected.answer).toMatchObject({ examination: { overruled: overruled.slice(0, 1) } });
-  });
-
-  it("ends an earlier rare fault if its result has changed, and it is called gone", async () => {
-    const faults = [
-      { id: "1.f1", says: "A half goes up.", call: callOf("round(-1.5)", "-1") },
-      { id: "1.f2", says: "Null counts as zero.", call: callOf("round(null)", "0") },
-      { id: "1.f3", says: "It gives nonsense.", call: callOf("round(-3.5)", "7") },
-    ];
-    const place = later(sandboxed, [{ ...first, points: [], faults }]);
-    const replies = [probing("round(1)"), "ANSWER as it is", "ANSWER\ngone: 1.f1, 1.f2"];
-    const { answer, seen, told } = await ask(place, examining(patch), ...replies);
-    assert(answer.kind === "code", told.join());
-    expect(seen[0]).not.toContain("A half goes up");
-    expect(told[1]).toMatch(/1\.f1 .* and now `-2`\n1\.f3 .* and now `-4`/u);
-    const overruled = [
-      { id: "1.f1", quote: "", result: "-2" },
-      { id: "1.f3", quote: "", result: "-4", stillHolds: true },
-    ];
-    expect(answer.examination?.overruled).toEqual(overruled);
-
-    const edit = swap(`x === 0 ? x : ${right}`, right);
-    const corrected = await ask(place, votingOn(answer), `ANSWER\n${edit}`);
-    expect(corrected.answer).toMatchObject({ examination: { overruled } });
   });
 });
 

@@ -38,13 +38,22 @@ const account = `summary: Adds check.\nlifted: Nothing checks.
 setup: import { parse } from "./src/parse.js";
 surprise: Callers get another code.\ncall: parse("").code\nquote: All errors are E_PARSE`;
 
-function reply({ about: { task, part }, turns = [] }: Prompt): string {
+/** The second quote is not from a later issue, and the second fault's call gives what it gave. */
+const verdicts = `overrules: 1.1 "are E_PARSE"\noverrules: 1.2 "Add it, with an error code"
+gone: 1.f1 1.f2`;
+
+const more = `decision: The code has three letters.\ncall: parse("").code.length\nor: It is longer.
+fault: The code is rude.\ncall: parse("").code[0]\nshould: "E"\nquote: an error code\nrare: Few mind.
+fault: Null is text.\ncall: parse(null).text\nshould: ""\nquote: Add it\nrare: Nobody passes it.`;
+
+function reply({ about: { task, part }, turns = [], system, user }: Prompt): string {
+  if (system.startsWith("You keep a pull request true"))
+    return `${verdicts} ${/L\d(?= Nothing checks)/u.exec(user)?.[0] ?? ""}`;
   if (task.role === "brief") {
     const paths = `files: src/${part}.js\ntests: test/${part}.test.js`;
     return `kind: change\nunit: Add ${part}\ndoes: It.\n${paths}\nmust: It exists.\nquote: Add it`;
   }
   if (task.role === "approval") return "demand: Add it => A:R1\napprove: A";
-  if (turns.at(-1)?.feedback.includes("1.1 (guessed)")) return 'overrules: 1.1 "are E_PARSE"';
   if (task.role === "vote") return "approve";
   if (turns.length > 0) return "ANSWER as it is";
   if (part === "parse")
@@ -86,7 +95,7 @@ it.skipIf(!isolates)(
 );
 
 it.skipIf(!isolates)(
-  `lets the voter notice a replaced guess that came too late for the examiner${needsBubblewrap}`,
+  `votes on an issue before the one below it, and drops what it has outdated${needsBubblewrap}`,
   async () => {
     const folder = scratch();
     const settings =
@@ -96,19 +105,22 @@ it.skipIf(!isolates)(
       ".github/quorum.yml": settings,
     });
     halves.write(join(folder, "repo"), halves.installed);
-    const { promise: examined, resolve } = Promise.withResolvers<void>();
+    const { promise: voted, resolve } = Promise.withResolvers<void>();
     async function sample(prompt: Prompt) {
       const { task, part } = prompt.about;
-      if (task.role === "examine" && part === "parse") await examined;
-      if (task.role === "examine" && part === "check") resolve();
-      return completeSample(prompt, reply(prompt));
+      if (task.role === "vote" && part === "check") resolve();
+      const isFirst = task.role === "examine" && part === "parse" && !prompt.turns?.[0];
+      if (isFirst) await voted;
+      return completeSample(prompt, isFirst ? `${reply(prompt)}\n${more}` : reply(prompt));
     }
     const model = { sample, costMax: () => 0 };
     const { screen } = await build(folder, { hasSetupAgent: true, model }, reply, {
       readBacklog: async () => ({ issues, leftOut: [] }),
     });
     expect(screen).toContain("1. (#1) Lines count from 0.");
-    expect(screen).not.toContain("The code is BAD");
+    expect(screen).toContain("“The code has three letters” may no longer hold");
+    expect(screen).toMatch(/It is slow[^]*1 rare fault not corrected/u);
+    expect(screen).not.toMatch(/The code is BAD|The code is rude|Nothing checks/u);
   },
   240_000,
 );

@@ -5,6 +5,7 @@ import {
   finalDescriptionOf,
   isAmendment,
   isSingle,
+  outdatedIn,
   raisedDecisionsOf,
 } from "../../pull-request/state.ts";
 import type { Run } from "../../run/state.ts";
@@ -246,10 +247,12 @@ function afterPlanPoints(
 }
 
 /** What the merged work of a run and its child runs has done to earlier points. */
-export const overrulingsIn = ({ units }: Run): readonly Overruling[] =>
-  units
+export const overrulingsIn = (run: Run): readonly Overruling[] => [
+  ...run.units
     .filter(({ phase, skipped }) => phase.kind === "merged" && !skipped)
-    .flatMap((state) => winnerOf(state)?.examined?.overruled ?? state.child?.view?.overruled ?? []);
+    .flatMap((state) => winnerOf(state)?.examined?.overruled ?? state.child?.view?.overruled ?? []),
+  ...(outdatedIn(run)?.points ?? []),
+];
 
 /**
  * For each unit of a backlog, the decisions and settled points that still stand.

@@ -114,7 +114,6 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
   begunAhead: ({ unit, on }, run) =>
     `${unitIdOf(run, unit)} begins on the work of ${unitIdOf(run, on.units[0] ?? 0)}`,
   mergedForward: null,
-  earlierVotesEnded: null,
   turnCame: ({ head }) => `the work before it has ended; it goes on from ${shortSha(head)}`,
   filesPrepared: ofUnit(preparedText),
   verified: ofUnit(({ verdict, because }) => `verification ${verdict}: ${because}`),

@@ -10,7 +10,7 @@ import { activeRevisionOf } from "../../../core/run/unit/revision.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { withBaseCallers } from "../../../features/backlog/engine/examiner.ts";
 import { layoutInstructions, withLayoutCheck } from "../../../features/layout/engine.ts";
-import { withOverruling } from "../../../features/memory/engine.ts";
+import { withOverruling } from "../../../features/memory/engine/overruling.ts";
 import { testDuties } from "../../../features/specification/run.ts";
 import { dutySections } from "../../../features/whole-program/engine/checks.ts";
 import {
@@ -66,9 +66,7 @@ export function voterAssignment(
   const revision = activeRevisionOf(context.run, context.index);
   const open = (session: ReviewSession, sections: readonly Section[]) =>
     openReview(task, session, sections, context);
-  // An issue that has begun ahead was examined before the decisions of earlier ones were known.
-  const checksAgain = !!context.run.ahead && !!context.earlier?.some(({ points }) => points[0]);
-  if (!revision) return openVoter(task, work, { open, checksAgain });
+  if (!revision) return openVoter(task, work, { open });
   const { onlyChecks = false } = task;
   const patch = onlyChecks ? withoutApprovedFacts(task.patch, revision) : task.patch;
   return openVoter({ ...task, patch }, work, {

@@ -64,8 +64,6 @@ interface VoterTerms {
   readonly past?: readonly Finding[];
   /** Where an elected patch or somebody's change is corrected: why, and the whole correction. */
   readonly revision?: readonly Section[];
-  /** Even a plain approval has the patch checked, as its examiner knew less than the voter. */
-  readonly checksAgain?: boolean;
   /** Opens the assignment of an examiner who is shown these sections. */
   open(session: ReviewSession, sections: readonly Section[]): Promise<AgentAssignment>;
 }
@@ -91,7 +89,7 @@ export async function openVoter(
   if (!usesProgram(review) || !work.hasShell || !prober.harness) {
     const opened = await terms.open(session, [...work.sections([patch]), ...known]);
     const asked = { ...opened.asked, angle: angleOf({ n: task.n + 1 }) };
-    return asVoter({ ...opened, asked }, task, session, terms);
+    return asVoter({ ...opened, asked }, task, session);
   }
   // Whoever has read the patch tries what it was written for. So the users' tasks come first.
   const diffs = versionSections([patch], work.tree).map(([, diff]): Section => [
@@ -106,7 +104,7 @@ export async function openVoter(
     ...work.sections([]),
     ["tasks that an earlier voter has done; choose others", done],
   ]);
-  return withTasksFirst(asVoter(opened, task, session, terms), text);
+  return withTasksFirst(asVoter(opened, task, session), text);
 }
 
 /** @param withheld shown once the voter has written down its tasks, or has answered without any. */
@@ -136,7 +134,6 @@ function asVoter(
   opened: AgentAssignment,
   task: TaskOf<"vote">,
   session: ReviewSession,
-  { checksAgain }: VoterTerms,
 ): AgentAssignment {
   const voting = { hasAnswered: false, hasPatch: false, written: null as WrittenClaims | null };
   const code = treeAfterEdits(session.tree, task.patch.edits);
@@ -160,7 +157,7 @@ function asVoter(
         const hasDoubts = marks.length + withStatus(numbered, "doubted").length > 0;
         // Its scenes may have taken the pull request's pictures.
         isBare = !hasDoubts && !session.prober.hasScenes && !changesAccount(head, task.patch);
-        if (isBare && !task.patch.suite?.isPostponed && !checksAgain) return { answer: vote };
+        if (isBare && !task.patch.suite?.isPostponed) return { answer: vote };
       }
       voting.hasAnswered = true;
       if (isBare) return opened.check({ ...reply, body: "", mode: "as it is" });

@@ -73,18 +73,11 @@ export function isStranded(run: Run, i: number): boolean {
   return awaitedBy(run, i).every((j) => !needs.includes(j) && !isAtWork(run, j));
 }
 
-/** Whether no part that part `i` builds on is at work on its election. */
-export const haveEarlierVotesEnded = (run: Run, i: number): boolean =>
-  awaitedBy(run, i).every((j) => {
-    const { phase, child } = run.units[j] ?? {};
-    return phase?.kind !== "child" || child?.view?.standing !== "working" || child.view.isElected;
-  });
-
 /** Whether the child run of a part has yet to hear that it may go on. */
 export function isTurnUntold(run: Run, i: number): boolean {
   const { child, omission } = run.units[i] ?? {};
   const ahead = omission ? undefined : child?.view?.ahead;
-  return !!ahead && (!isAhead(run, i) || (!ahead.knowsWinners && haveEarlierVotesEnded(run, i)));
+  return !!ahead && !isAhead(run, i);
 }
 
 /** So many halts probably have a common cause, which further issues would only pay for. */

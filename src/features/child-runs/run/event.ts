@@ -78,9 +78,7 @@ export interface ChildView {
   /** It counts as working, because it goes on without a person. */
   readonly hold?: Hold;
   /** Present until it has heard that its turn has come. A parked one can do nothing before. */
-  readonly ahead?: { readonly isParked: boolean; readonly knowsWinners: boolean };
-  /** An issue of a backlog has its winner, and with it its decisions and limits. */
-  readonly isElected?: true;
+  readonly ahead?: { readonly isParked: boolean };
   /** One of its units was given up, and got a new brief. */
   readonly isRebriefed?: true;
   /** The limit that blocks it or a part of it. */

@@ -1,0 +1,61 @@
+// Which points of earlier issues later code has changed: what their calls give now, and what an
+// agent says about them.
+import { isQuoted } from "../../../core/brief/issue.ts";
+import { matchesSteady } from "../../../core/comparison/script-output.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { hasResult, type Prober } from "../../../engine/agents/examining/probe-tool.ts";
+import { readNames } from "../../../engine/agents/solving/outdated-tests.ts";
+import { allEnded } from "../../../engine/verification/sandbox.ts";
+import type { Point } from "../model.ts";
+
+/**
+ * By the point's id, the new result of its call.
+ * @param baseOf the code on which the call must still give the old result.
+ * @param scriptsMax each is a job in the sandbox, and usually has all calls of its issue.
+ */
+export async function findChangedResults(
+  points: readonly Point[],
+  { tree, baseOf }: { readonly tree: Tree; baseOf(point: Point): Tree | Promise<Tree> },
+  prober: Prober,
+  scriptsMax: number,
+): Promise<ReadonlyMap<string, string>> {
+  const scripts = new Set(points.flatMap(({ call }) => (prober.canRun && call?.script) || []));
+  const wanted = [...scripts].slice(0, scriptsMax);
+  const changed = points.map(async (point) => {
+    const { id, call } = point;
+    if (!call || !wanted.includes(call.script)) return [];
+    const holdsOn = async (code: Tree) =>
+      matchesSteady((await prober.run(call, code, "once")).result, call.result);
+    if ((await holdsOn(tree)) || !(await holdsOn(await baseOf(point)))) return [];
+    const now = await prober.run(call, tree);
+    // A call whose code has moved shows nothing.
+    return hasResult(now) ? [[id, now.result] as const] : [];
+  });
+  return new Map((await allEnded(changed)).flat());
+}
+
+const overrulesLine = /^[-*` ]{0,4}overrules:(.*)\n?/gimu;
+const holdsLine = /^[-*` ]{0,4}still holds:(.*)\n?/gimu;
+
+/**
+ * Takes the lines `overrules:` and `still holds:` out of an answer.
+ * @param wordsFor the text that must have the quote which overrules a point.
+ */
+export function readVerdicts(
+  answer: string,
+  points: readonly Point[],
+  wordsFor: (point: Point) => string,
+) {
+  const { names: lines, rest: others } = readNames(answer, overrulesLine);
+  const { names: holding, rest } = readNames(others, holdsLine);
+  const [quotes, unfounded]: [Record<string, string>, string[]] = [{}, []];
+  for (const line of lines) {
+    const [, id = "", words = ""] = /^\W*(\d+\.\d+)[\s:,–—-]*(.*)/u.exec(line) ?? [];
+    const quote = /^["“](.*)["”]/u.exec(words)?.[1] ?? words;
+    const point = points.find((one) => one.id === id);
+    if (point && isQuoted(quote, wordsFor(point))) quotes[id] = quote;
+    else unfounded.push(line);
+  }
+  const held = holding.flatMap((line) => line.match(/\d+\.\d+/gu) ?? []);
+  return { quotes, unfounded, held, rest };
+}
