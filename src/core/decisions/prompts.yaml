@@ -5,15 +5,18 @@ rank: >-
   every point that its text left open, with the reading that the code takes. The maintainer reads only
   the first few, so a wrong guess among the others goes into the product. Rank each point by what a
   wrong guess would cost: how likely the author meant another reading, times how much depends on it.
-  Search the whole text for what depends on it: other rules that use the same state, value or term,
-  later issues that build on it, data that is stored, and what callers see in ordinary use. A point
-  that looks small comes first if several rules turn on it. One that only odd input shows, or that a
-  maintainer has approved and nobody doubts, comes last. Join points that one answer would settle.
+  Authors have an opinion on what they wrote about. So find the sentences that bear on each point,
+  and read them as literally as a tester would. Another reading is likely where their words allow or
+  even favour it, and where two rules of the text meet. It is unlikely where every sensible author
+  would choose as the code does, or the text is about nothing like it. What depends on a point are
+  other rules that use the same state, value or term, later issues, stored data, and what callers see
+  in ordinary use. A point that a maintainer has approved, and nobody doubts, comes last.
+  Join points that one answer would settle, also if their words differ.
 
 rankForm: |-
-  A line for each point that the maintainer should read, the most important first, with what depends on it.
-  These are at most {{open}}, and fewer where fewer matter. Join others with `+`, the clearest first.
-  open: 7+12 because every later check of readiness uses this
+  A line for each point that the maintainer should read, the most important first, with its reason.
+  These are {{open}}, or fewer if all others are unlikely. Join others with `+`, the clearest first.
+  open: 7+12 because "ready" in #3 can include it, and every later check of readiness uses this
   open: 3 because the default is stored, and hard to change later
   Then all others in one line, in their order:
   folded: 5 1+9 2
