@@ -4,7 +4,7 @@ import { unit } from "../../lab/simulate/plans.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { hasBecomeReady } from "../../src/core/pull-request/state.ts";
 import { planOf } from "../core/run/facts.ts";
-import { closedBy, fileBacklog } from "./backlog.ts";
+import { closedBy, failingMerges, fileBacklog } from "./backlog.ts";
 import { created, mendingStage } from "./mending.ts";
 import { edit } from "./scripted.ts";
 import { name, tearDown, type Scene } from "./stage.ts";
@@ -65,12 +65,14 @@ it("has the corrector fit a finished issue to a moved branch, without solvers", 
       ? `ANSWER\n${edit("list.txt", "nothing", "one")}${created("u1/s1.txt", "right")}`
       : null;
   }
-  const { s, ...b } = await begun({ files: { "list.txt": "We have nothing.\n" } }, mind);
+  const { faults, end } = failingMerges();
+  const { s, ...b } = await begun({ faults, files: { "list.txt": "We have nothing.\n" } }, mind);
   // The push comes when the child run is done, and before its parent has merged the work.
   const first = () => s.run(b.parent).units[0];
   await s.within(60 * minute, () => first()?.phase.kind === "elected");
   const order = { branch: s.run(b.parent).branch.name, message: "By hand" };
   await s.admin.pushCommit(name, "ann", order, { "list.txt": "We have mine.\n" });
+  end();
   expect((await b.settled()).closes).toEqual([3, 1, 2]);
   expect(first()).toMatchObject({
     attempt: 2,

@@ -154,8 +154,7 @@ it("completes an offer that GitHub has opened without an answer", async () => {
   };
   const agents = firstIsUnclear(simulatedAgents({ plan }));
   const { s, admin, parent, ...b } = await twoIssues({ agents, faults: { api } });
-  await s.within(minute, () => s.events.length > 0);
-  outage.isDue = () => offersFinishedParts(s.run(parent));
+  outage.isDue = () => s.events.length > 0 && offersFinishedParts(s.run(parent));
   await s.within(30 * minute, () => outage.hasBegun);
   expect(isFinalOffered(s.run(parent))).toBe(false);
   await admin.comment(name, "ann", 1, "/quorum choose A");

@@ -8,7 +8,7 @@ import { neededText, rivalText } from "../../src/features/backlog/model.ts";
 import { issues } from "../core/assembly-line/line.ts";
 import { firstIsUnclear } from "../features/backlog/backlog.ts";
 import { phrases } from "../pins/phrases.ts";
-import { closedBy, fileBacklog, proposeFix } from "./backlog.ts";
+import { closedBy, failingMerges, fileBacklog, proposeFix } from "./backlog.ts";
 import { steadySandbox } from "./reviewing.ts";
 import { modelOf, name, settings, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -193,11 +193,13 @@ it("names the day's limit, offers the finished issue, and goes on the next day",
 });
 
 it("warns of GitHub's limit while it can still write", async () => {
-  const { s, ...b } = await filed({ repository: { isShortOfWrites: () => true } });
+  const { faults, end } = failingMerges();
+  const { s, ...b } = await filed({ faults, repository: { isShortOfWrites: () => true } });
   await b.attach();
   await b.start();
   const warns = async () => (await s.status(4))?.body.includes("rate limit") === true;
   await s.within(10 * minute, warns);
+  end();
   await b.finish();
   expect(await warns()).toBe(false);
 });

@@ -1,5 +1,6 @@
 // A parent issue and its parts, as people file them on the forge.
 import { z } from "zod";
+import type { FaultPlan } from "../../lab/forge/faults.ts";
 import type { Forge } from "../../lab/forge/forge.ts";
 import { name } from "./stage.ts";
 
@@ -51,4 +52,14 @@ export async function proposeFix({ admin }: Forge, issue: number): Promise<numbe
     head,
     base: "main",
   });
+}
+
+/** GitHub moves no branch until `end` is called, so that a finished issue stays unmerged. */
+export function failingMerges() {
+  let isOver = false;
+  const api: FaultPlan["api"] = ({ method, path }) =>
+    !isOver && method === "PATCH" && path.includes("/git/refs/")
+      ? { kind: "error", status: 502, when: "before" }
+      : null;
+  return { faults: { api }, end: () => void (isOver = true) };
 }

@@ -142,8 +142,8 @@ describe("a backlog", () => {
     });
     await one.play(20 * minute);
     expect(one.status()).toMatch(new RegExp(`#${one.a} .*: in progress \\(.*examining`, "u"));
-    expect(one.status()).toMatch(new RegExp(`#${one.b} .*waiting for the vote on the issue`, "u"));
-    expect(one.turnsOf("u2", "vote")).toEqual([]);
+    expect(one.turnsOf("u1", "vote")).toEqual([]);
+    expect(one.turnsOf("u2", "vote")).not.toEqual([]);
     await one.play(60 * minute);
     expect(one.status()).toMatch(new RegExp(`#${one.b} .*: goes on when #${one.a} is`, "u"));
     expect(one.status()).toMatch(new RegExp(`#${one.c} .*: goes on when #${one.b} is`, "u"));
