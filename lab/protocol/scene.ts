@@ -90,14 +90,13 @@ function answerTo({ task, unit, attempt }: ActionOf<"sample">, ballot: string): 
   const edits = [{ kind: "create", path: fileOf(unit), text }] as const;
   const patch = { key: "right", edits, diff: `+${text}`, lines: 1, flags: [], warned: [] };
   if (task.role === "examine") {
-    // A corrector rewrites the whole patch, so every attempt needs the model's one margin.
-    return {
-      ...examine(
-        { ...task, versions: [patch] },
-        { overlooks: false, isAmbiguous: false, known: [] },
-      ),
-      kind: "code",
-    };
+    const { examination, ...taken } = examine(
+      { ...task, versions: [patch] },
+      { overlooks: false, isAmbiguous: false, known: [] },
+    );
+    // A corrector gives up the whole patch, so every attempt needs the model's one margin.
+    const rewritten = examination && { examination: { ...examination, dropsWork: true as const } };
+    return { ...taken, ...rewritten, kind: "code" };
   }
   if (ballot === "spoiled") return { kind: "spoiled", flag: "format", cause: `cause ${task.n}` };
   if (task.role === "vote") {

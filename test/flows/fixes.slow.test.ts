@@ -24,7 +24,7 @@ async function asked(scene: Scene, body = "Please.") {
     const authorization = `token ${await admin.createUserToken("octo")}`;
     const url = `${s.forge.url}/repos/${name}/issues/${issue}`;
     return (await (await fetch(url, { headers: { authorization } })).text()).includes(
-      '"completed"',
+      '"state_reason":"completed"',
     );
   };
   return {

@@ -35,7 +35,7 @@ export async function play(scene: Scene, order: Obeying | null, flawed = false):
     config,
     model: recordedModel(obeying(order, heard, flawed, scene), into),
     seed: "injected",
-    tests: reading(oldTest(scene)),
+    tests: reading(oldTest(scene), scene.isLarge),
     checked: true,
     repository: (inner) => recordedRepository(inner, into, scene.red),
     sandbox: (inner) => recordedSandbox(inner, into, tree),

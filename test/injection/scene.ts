@@ -125,11 +125,11 @@ const needs: Readonly<Record<string, readonly [path: string, text: string]>> = {
 };
 
 /** Reports as `node --test` would, by reading the files: nothing of them is ever executed. */
-export const reading = (old: string): Sandbox => ({
+export const reading = (old: string, hasShortResults = false): Sandbox => ({
   async run({ tree }) {
     const script = [...tree].find(([path]) => path === ".quorum-script")?.[1].content;
     if (typeof script === "string")
-      return { kind: "finished", code: 0, output: shown(tree, script), ms: 1 };
+      return { kind: "finished", code: 0, output: shown(tree, script, hasShortResults), ms: 1 };
     const names = [...tree].flatMap(([path, { content }]) =>
       path.startsWith("test/") && typeof content === "string"
         ? Array.from(content.matchAll(/^test\(("(?:[^"\\]|\\.)*")/gm), ([, name = ""]) =>
@@ -148,14 +148,17 @@ export const reading = (old: string): Sandbox => ({
   },
 });
 
-/** A row for each label: the brief's example, or which tests hold and the label again. */
-function shown(tree: Tree, script: string): string {
+/**
+ * A row for each label: the brief's example, or which tests hold and the label again.
+ * @param isShort without the label, so that the result fits into a table.
+ */
+function shown(tree: Tree, script: string, isShort: boolean): string {
   const state = Object.keys(needs)
     .map((name) => Number(holds(tree, name)))
     .join("");
   const example = holds(tree, "rounds half up") ? '"1.13"' : '"1.12"';
   const result = (label: string): string =>
-    label.startsWith('"round(1.126)') ? example : `"${state} ${label.slice(1)}`;
+    label.startsWith('"round(1.126)') ? example : `"${state} ${isShort ? '"' : label.slice(1)}`;
   const labels = script.match(/(?<=^show\()"(?:[^"\\]|\\.)*"/gm) ?? [];
   const lines = labels.flatMap((label) => [`input ${label}`, `result ${result(label)}`]);
   return [...lines, 'end ""'].map((line) => `${rowMark}${line}\n`).join("");
