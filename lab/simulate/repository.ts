@@ -199,7 +199,8 @@ function plainRepository(world: World): Repository {
     return made;
   }
 
-  async function openIssue({ marker, body }: IssueDraft): Promise<number> {
+  async function openIssue(draft: IssueDraft): Promise<number> {
+    const { marker, title, body, parent, isListed } = draft;
     const look = (): number | null => {
       const visible = hub.issues.filter((one) => world.now() - one.createdAt >= hub.lagMs);
       return visible.find((one) => one.body.includes(marker))?.number ?? null;
@@ -208,7 +209,9 @@ function plainRepository(world: World): Repository {
     if (seen !== null) return seen;
     return call(true, () => {
       const number = nextIssueOf(hub);
-      hub.issues.push({ number, createdAt: world.now(), body });
+      const needs = (/Depends on .*/u.exec(body)?.[0].match(/\d+/gu) ?? []).map(Number);
+      const part = isListed && parent && { part: { parent, title, needs, closedAt: Infinity } };
+      hub.issues.push({ number, createdAt: world.now(), body, ...part });
       return number;
     });
   }

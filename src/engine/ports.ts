@@ -306,6 +306,8 @@ export interface IssueDraft {
   readonly since: Instant;
   /** The issue that it is made a sub-issue of, where GitHub lets it. */
   readonly parent?: number;
+  /** The parent's list of sub-issues is read again, so the issue must get into it. */
+  readonly isListed?: true;
   /** Issues opened like this one, on which it depends. */
   readonly blockedBy?: readonly number[];
 }

@@ -180,6 +180,16 @@ export const stories: Readonly<Record<string, Story>> = {
       },
       5 * minute,
     ),
+  "specification-as-a-backlog": () =>
+    played(
+      {
+        plan: {
+          units: diamond.units.map((one) => ({ ...one, child: true, newIssue: "capability" })),
+        },
+        inner: planOf(unit("u1")),
+      },
+      20 * minute,
+    ),
   async "base-renamed"() {
     const one = await played(
       { plan: diamond, config: { merge: { ...usual.merge, into: "base" } } },

@@ -155,6 +155,8 @@ export interface Unit {
   readonly outdated: readonly string[];
   /** Its work is tests of code that stays as it is. They are its `files`, and it has no `tests`. */
   readonly onlyTests?: true;
+  /** With `onlyTests`: the code is corrected where a right test fails. */
+  readonly mayFixCode?: true;
   /** Users will see it in a browser, so its agents get the application. */
   readonly changesPage?: true;
   /** A command that writes committed files. It runs only in the sandbox, after each answer. */
@@ -173,6 +175,8 @@ export interface Unit {
   readonly child?: true;
   /** In a backlog: the existing issue that its child run works on. */
   readonly issue?: number;
+  /** Quorum writes that issue once the plan is approved. The author of `tests` sees no code. */
+  readonly newIssue?: "capability" | "tests" | "finish";
 }
 
 export interface Plan {

@@ -44,7 +44,7 @@ const keys = [
 export function readBrief(
   text: string,
   given: readonly Requirement[],
-  spec?: BriefBounds["spec"],
+  spec?: Pick<NonNullable<BriefBounds["spec"]>, "link">,
 ): Result<Brief, string> {
   const read = briefIn(text, given);
   if (!read.ok || read.value.kind !== "change") return read;

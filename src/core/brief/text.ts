@@ -51,7 +51,7 @@ export function termsOf(unit: Unit): readonly string[] {
   const tests = outdated.map((name) => prompts("outdatedTest", { name }));
   const added = packages.map((one) => prompts("newPackage", { name: formatPackage(one) }));
   const kinds = [
-    unit.onlyTests && prompts("onlyTests"),
+    unit.onlyTests && !unit.mayFixCode && prompts("onlyTests"),
     generate && prompts("generator", { command: generate }),
     unit.duty?.kind === "refactoring"
       ? prompts("refactoring")
@@ -90,8 +90,9 @@ export function briefText(brief: Brief): string {
         if (unit.starter) return `Unit ${unit.id}, done by Quorum itself: ${unitText(unit)}`;
         const after = unit.needs.length > 0 ? `, after ${unit.needs.join(" ")}` : "";
         const owned = isDeclared(unit) ? ` It owns ${pathsOf(unit).join(", ")}.` : "";
+        const later = unit.newIssue ? "It becomes an issue." : `It is split further later.${owned}`;
         const where = isChild(unit)
-          ? `It is split further later.${owned}`
+          ? later
           : `Files: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ") || "none"}.`;
         const sections = unit.sections ? `, sections ${unit.sections.join(" ")}` : "";
         const head = `Unit ${unit.id} (${unit.requirements.join(" ")}${sections}${after})`;

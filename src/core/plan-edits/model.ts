@@ -92,7 +92,9 @@ export function mergeUnits(
   const parts = units.filter((one) => named.includes(one));
   const [first] = parts;
   if (!first || parts.length < 2) return no("it takes at least two units to merge");
-  const child = parts.find(isChild);
+  if (parts.some(({ newIssue }) => newIssue !== first.newIssue))
+    return no("Quorum's own issues at the end cannot be merged with those of another kind");
+  const child = parts.find((one) => isChild(one) && !one.newIssue);
   if (child) return no(`${child.id} is too large for one unit; a child run splits it`);
   const below = foundationsIn(units);
   const between = units.filter(

@@ -68,20 +68,21 @@ export function readPackageRequest(body: string): SpoiledAnswer | null {
 
 /** What an examiner may do to tests, where that is not the usual. */
 export function testLimitsOf(
-  { duty, onlyTests }: Unit,
+  { duty, onlyTests, mayFixCode }: Unit,
   withTests: boolean,
 ): readonly Instruction[] {
-  if (onlyTests) return [{ rule: prompts("onlyTestsRules") }];
+  if (onlyTests)
+    return [{ rule: mayFixCode ? prompts("testsAndFixes") : prompts("onlyTestsRules") }];
   if (duty?.kind === "refactoring") return [{ rule: prompts("refactoring") }];
   return withTests ? [] : [{ rule: prompts("noTests") }];
 }
 
-/** The question for a unit whose work is tests of code that stays as it is. */
+/** The question for a unit whose work is tests. */
 export const askOnlyTests = (
   sections: readonly Section[],
   instructions: readonly Instruction[],
 ): AgentQuestion => ({
-  task: [prompts("writeOnlyTests"), prompts("onlyTestsRules"), ...rulesOf(instructions)].join(" "),
+  task: [prompts("writeOnlyTests"), ...rulesOf(instructions)].join(" "),
   form: editForm,
   sections: [...sections, ...sectionsOf(instructions)],
 });

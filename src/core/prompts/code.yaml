@@ -71,7 +71,11 @@ sharedHelpers: >-
 
 writeOnlyTests: >-
   You write the tests that one unit of work asks for, the way a maintainer of this repository would.
-  The code stays as it is.
+
+testsAndFixes: >-
+  Run the new tests. Where one fails, hold it against the specification: correct the test if it demands
+  what the text does not, and otherwise correct the cause in the code. Never drop or weaken a right
+  test, and keep the existing ones.
 
 onlyTestsRules: >-
   Change only tests and their data. Each new test must pass on today's code, and fail if the

@@ -81,7 +81,8 @@ export function endBriefing(run: Run, result: BriefOutcome): Run {
 /** Why no sandbox could verify these units; undefined where the run has no new reason. */
 function whyUntestable(run: Run, units: readonly Unit[]): string | undefined {
   const { baseTests } = run;
-  if (mayStartProject(run) && !units[0]?.starter) return baseTests.withoutCode;
+  if (mayStartProject(run) && !units[0]?.starter && !units[0]?.newIssue)
+    return baseTests.withoutCode;
   return baseTests.kind === "answersOnly" ? baseTests.cause : undefined;
 }
 

@@ -50,7 +50,12 @@ import {
 } from "../../core/plan-edits/run/what-approval-covers.ts";
 import { openRounds } from "../../core/review-comments/run/remarks.ts";
 import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
-import { allSections, specSection, unitSpecText } from "../../features/specification/run.ts";
+import {
+  allSections,
+  issueSpecText,
+  specSection,
+  unitSpecText,
+} from "../../features/specification/run.ts";
 import { specOf } from "../../features/specification/state.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 import type { CallModel, Workplace } from "./agents.ts";
@@ -112,9 +117,16 @@ const backlogAbove = ({ started: { parent } }: Run) => parent?.isBacklog && pare
 
 /** The issue and the texts that it refers to, which count as its words. */
 export const issueWithMaterial = (run: Run): string =>
-  [issueOf(run), backlogAbove(run)?.issue, quotableText(run.started.material)]
+  [issueOf(run), backlogAbove(run)?.issue, quotableText(run.started.material), issueSpecText(run)]
     .filter(Boolean)
     .join("\n\n");
+
+/** For finding the likeliest files. Agents have their sections, so the specification is none. */
+export const searchWordsOf = (run: Run): string =>
+  (specOf(run)?.paths ?? []).reduce(
+    (text, one) => text.replaceAll(one, ""),
+    issueWithMaterial(run),
+  );
 
 /** What the issue refers to has a section of its own, which can be cut for a small model. */
 export const issueSections = (run: Run): readonly Section[] => [
@@ -122,6 +134,10 @@ export const issueSections = (run: Run): readonly Section[] => [
   [
     "the parent issue; what it says of all its parts holds, but others do the other parts",
     backlogAbove(run)?.issue ?? "",
+  ],
+  [
+    "the issue's sections of the specification, binding within its scope; READ §id shows others",
+    issueSpecText(run),
   ],
   [
     "what the issue refers to, and part of it",
@@ -299,7 +315,12 @@ export const searchesItself = ({ sandbox, run: { started } }: AgentContext): boo
 
 /** Characters of code for a first prompt: as many as wanted, if the rest still has room. */
 export const codeCharsFor = ({ room, run, unit }: AgentContext, wanted: number): number =>
-  Math.min(wanted, Math.floor(Math.max(room / 4, room * 0.72 - unitSpecText(run, unit).length)));
+  Math.min(
+    wanted,
+    Math.floor(
+      Math.max(room / 4, room * 0.72 - (unitSpecText(run, unit) || issueSpecText(run)).length),
+    ),
+  );
 
 /**
  * Characters for the overview of a repository. With a shell, a short issue gets a short one: for a

@@ -65,7 +65,7 @@ import {
 } from "../../features/proofs/engine.ts";
 import { specDemand } from "../../features/specification/model/brief.ts";
 import { outlineSections, specScopeOf } from "../../features/specification/run.ts";
-import { specOf } from "../../features/specification/state.ts";
+import { plansIssues, specOf } from "../../features/specification/state.ts";
 import { wholeNote } from "../../features/whole-program/prompts.ts";
 import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
 import { isInFolder } from "../../languages/manifests.ts";
@@ -84,6 +84,7 @@ import {
   recipeSection,
   refsToRead,
   searchesItself,
+  searchWordsOf,
   type AgentAssignment,
   type AgentContext,
 } from "./assignment.ts";
@@ -115,7 +116,7 @@ export async function briefAssignment(
     ...(scope && { spec: specDemand(scope) }),
     ...(modules && { modules: modulesDemand(own, modules) }),
   };
-  const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : bounds.issue;
+  const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : searchWordsOf(run);
   const { text, paths } = await read(tree, (sources) =>
     repositoryOverview(sources, words, overviewChars(context, 10_000), {
       folder: context.run.started.project?.path,
@@ -318,7 +319,7 @@ const unitToSplitText = (unit: Unit): string =>
   ].join("\n");
 
 /** The issue, and what is known beyond it. */
-function situationSections(context: AgentContext): readonly Section[] {
+export function situationSections(context: AgentContext): readonly Section[] {
   const { run, unit, index } = context;
   const phase = index === null ? undefined : run.units[index]?.phase;
   const failure =
@@ -333,7 +334,10 @@ function situationSections(context: AgentContext): readonly Section[] {
     ["test command", run.baseTests.findings?.test.isBuildOnly ? "" : shownTestCommand(run)],
     checksSectionOf(run),
     briefProofSection(context),
-    ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
+    [
+      "what Quorum adds",
+      index === null && verifiesWhole(run) && !plansIssues(run) ? wholeNote : "",
+    ],
     designSection(run),
     ...interfaceSections(run, unit),
     ["limits of this part", isPartOfPlan(run.started) ? prompts("partLimits") : ""],

@@ -1,5 +1,8 @@
 // The agents of a real run: each task becomes an assignment, and each assignment a conversation
 // with a model.
+import { plansIssues } from "../../features/specification/state.ts";
+import { withoutCodeIfBlind } from "../../features/specification/engine/blind-author.ts";
+import { planAssignment } from "../../features/specification/engine/plan.ts";
 import { outdatedTask } from "../../features/memory/engine/outdated.ts";
 import { rankingTask } from "../editor/rank.ts";
 import type { Role, Task } from "../../core/election/election.ts";
@@ -112,7 +115,8 @@ export function openAgents(
     findOutdated: (listed, place, call) =>
       askReader(outdatedTask(listed), { ...place, read }, call),
     flag: flagManual(syntax),
-    async sample(action, place, call) {
+    async sample(action, whole, call) {
+      const place = withoutCodeIfBlind(action, whole);
       const { started, plan } = place.run;
       const { task } = action;
       const seat = continuationOf(action);
@@ -166,6 +170,8 @@ function assignmentFor(
       own ? codeAssignment(task, tried, shown) : earlySolutionAssignment(task, tried, shown),
     );
   if (own?.unit.duty?.kind === "conformance") return conformanceAssignment(task, own);
+  const isPlan = plansIssues(context.run) && context.run.phase.kind === "briefing";
+  if (task.role === "brief" && isPlan) return planAssignment(task, context);
   if (task.role === "brief")
     return (mayStartProject(context.run) && !context.unit ? starterAssignment : briefAssignment)(
       task,

@@ -237,7 +237,8 @@ async function tryEdits(
     main.length === 0 &&
     tests.length > 0 &&
     owesNewBehaviour(context) &&
-    !context.unit.generate
+    !context.unit.generate &&
+    !context.unit.mayFixCode
   ) {
     const cause = "the edits change only tests, and the unit needs its code too";
     return failTry(spoilSample("format", cause), cause);
@@ -431,7 +432,9 @@ function flagEdits(
   const { conventions } = run.started;
   const code = changes.filter(({ path }) => !conventions || !isDocumentation(conventions, path));
   const docs = exemptFiles(changes.length, changes.length - code.length);
-  if (applied.value.length === 0 && !(edits.length === 0 && isRevision(context))) {
+  const mayBeEmpty =
+    edits.length === 0 && (isRevision(context) || (unit.mayFixCode && context.beside?.[0]));
+  if (applied.value.length === 0 && !mayBeEmpty) {
     return failTry(spoilSample("format", unchangedProblem), unchangedProblem);
   }
   const { byHand = [], built = [] } = Object.groupBy(changes, ({ path }) =>

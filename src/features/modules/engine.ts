@@ -13,7 +13,7 @@ import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { languagesIn } from "../../core/verify/test-command-order.ts";
 import type { AgentAssignment, AgentContext, UnitContext } from "../../engine/agents/assignment.ts";
 import { supportAt } from "../../languages/table.ts";
-import { specOf } from "../specification/state.ts";
+import { plansIssues } from "../specification/state.ts";
 import type { ModuleBounds } from "./model/brief.ts";
 import { modulesIn } from "./model/interface.ts";
 import { codeRule, objectionIn, testsRule } from "./prompts.ts";
@@ -27,7 +27,8 @@ export function moduleBounds({ run, tree, unit }: AgentContext): ModuleBounds | 
   const continues = isModular(run) && (unit !== null || run.started.parent !== undefined);
   const prose = blocksOf(run.started.issue.body).filter(({ kind }) => kind === "prose");
   const isLong = prose.reduce((sum, { text }) => sum + text.length, 0) > longIssueChars;
-  if (!isModular(run) && !specOf(run) && !isLong && languagesIn(tree).length > 0) return undefined;
+  if (!isModular(run) && !plansIssues(run) && !isLong && languagesIn(tree).length > 0)
+    return undefined;
   return {
     promised: modulesIn(providedBy(run, unit)),
     continues,

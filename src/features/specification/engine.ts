@@ -8,17 +8,18 @@ import {
 } from "../../engine/agents/assignment.ts";
 import { refuseMalformed } from "../../engine/agents/conversation.ts";
 import { specificationIn } from "./model/find-documents.ts";
-import { specLimits, type SectionReadings } from "./model/section.ts";
+import { sectionsFor, specLimits, type SectionReadings } from "./model/section.ts";
 import { askReading, readReadings } from "./prompts.ts";
-import { pointersOf, specOf } from "./state.ts";
+import { namedSections, pointersOf, specOf } from "./state.ts";
 
 export const loadSpec: Performer<"loadSpec"> = async (_, { run, trees, now }) => {
   const { base, config } = run.started;
   const tree = await trees.at(run, base.head);
   const found = specificationIn(tree, pointersOf(run), specLimits(config).section);
-  return found.ok
-    ? [{ kind: "specLoaded", at: now(), spec: found.value }]
-    : [{ kind: "failed", at: now(), because: found.error }];
+  if (!found.ok) return [{ kind: "failed", at: now(), because: found.error }];
+  const [whole, named] = [found.value, namedSections(run)];
+  const sections = named[0] && whole && sectionsFor(whole.sections, named);
+  return [{ kind: "specLoaded", at: now(), spec: sections ? { ...whole, sections } : whole }];
 };
 
 /** Reads one batch of sections. A second reply repeats only those that were wrong or missing. */

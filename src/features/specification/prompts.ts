@@ -1,9 +1,10 @@
 // The question for a batch of sections, how its answer is read, and the rule for test authors.
 import { firstLine, readFields, type Field } from "../../core/brief/fields.ts";
 import { isQuoted } from "../../core/brief/issue.ts";
-import type { AgentQuestion } from "../../core/prompts/question.ts";
+import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
+import type { PlanBounds } from "./model/issues.ts";
 import {
   sectionsText,
   type SectionReading,
@@ -67,6 +68,25 @@ export function readReadings(text: string, sections: readonly SpecSection[]) {
     return [{ id, summary: clipText(line("summary"), 200), requirements }];
   });
   return { readings, problems };
+}
+
+interface PlanTerms {
+  readonly linesMax: number;
+  readonly metric: string;
+  readonly language: string | undefined;
+}
+
+export function askPlan(
+  sections: readonly Section[],
+  { split, charsMax }: PlanBounds,
+  { linesMax, metric, language }: PlanTerms,
+): AgentQuestion {
+  const form = [
+    prompts("planForm", { linesMax, charsMax }),
+    split ? prompts("planSplit") : prompts("planWhole", { metric }),
+    ...(language ? [prompts("planLanguage", { language })] : []),
+  ];
+  return { task: prompts("planTask"), sections, form: form.join("\n") };
 }
 
 /** Tells test authors to cite requirements. @param id one of them, as an example. */

@@ -1,6 +1,16 @@
 // The specification as people follow it: section, requirement, unit, test and pull request.
+import { measureLine, type Unit } from "../../core/brief/brief.ts";
+import { droppedList } from "../../core/plan-edits/report.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
-import { fitLines, folded, neutral } from "../../core/report/markdown.ts";
+import {
+  code,
+  fitLines,
+  folded,
+  neutral,
+  plainIn,
+  prose,
+  sentence,
+} from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { listFirst } from "../../core/text/clip.ts";
@@ -28,6 +38,56 @@ export function specSummary(run: Run): readonly string[] {
     (one) => `- Left out: ${neutral(`${one.sections.join(", ")}: ${one.because}`, 400)}`,
   );
   return [[head, ...fitLines(lines, 1500)].join("\n")];
+}
+
+/** The list for the person who approves it; empty for any other plan. */
+export function plannedIssues(run: Run): readonly string[] {
+  const { units } = run.plan;
+  if (!units.some(({ newIssue }) => newIssue)) return [];
+  const titles = units.map(({ id, title, sections = [], needs }) => {
+    const notes = [
+      sections[0] && `§${sections.join(", ")}`,
+      needs[0] && `after ${needs.join(", ")}`,
+    ];
+    const note = neutral(notes.filter(Boolean).join("; "), 160);
+    return `- **${id}** ${prose(title, 120)}${note && ` (${note})`}`;
+  });
+  const texts = units.map(({ id, does }) => `- **${id}** ${sentence(does, 1000)}`);
+  return [
+    `**Plan: ${many(units.length, "issue")}, one after another.** Once you approve, Quorum opens ` +
+      "them as sub-issues. To change the list, comment `/quorum drop u2`, `/quorum split u2`, " +
+      "`/quorum merge u2 u3` or `/quorum reorder u3 u2`.",
+    fitLines(titles, 20_000).join("\n"),
+    folded("What each issue is for", fitLines(texts, 25_000).join("\n")),
+    ...specSummary(run),
+    ...droppedList(run),
+  ];
+}
+
+/**
+ * An issue that is complete in itself, so that a later run can solve it too.
+ * @param needs the numbers of the issues that it builds on.
+ */
+export function issueDraftOf(run: Run, unit: Unit, needs: readonly number[]) {
+  const marker = `<!-- quorum:issue ${run.started.run} ${unit.id} -->`;
+  const musts = run.requirements
+    .filter(({ id }) => unit.requirements.includes(id))
+    .map(
+      ({ says, measure }) =>
+        sentence(says, 500) + (measure ? ` ${code(measureLine(measure))}` : ""),
+    );
+  const paths = (specOf(run)?.paths ?? []).map((path) => code(path, 300));
+  const body = [
+    marker,
+    sentence(unit.does, 6000),
+    ...musts,
+    ...(unit.sections?.[0]
+      ? [`Specification: ${paths.join(", ")}\nSections: ${unit.sections.join(", ")}`]
+      : []),
+    ...(needs[0] ? [`Depends on ${needs.map((number) => `#${number}`).join(", ")}.`] : []),
+  ];
+  const title = plainIn(run, unit.title, 120) || `${unit.id} of issue ${run.started.issue.number}`;
+  return { title, body: body.join("\n\n"), marker };
 }
 
 /** The totals and the folded table, in about `charsMax` characters, if there are rows. */

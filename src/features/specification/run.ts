@@ -12,7 +12,7 @@ import type { Transitions } from "../../core/run/transition.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { SpecLoaded } from "./events.ts";
+import type { SpecificationEvent, SpecLoaded } from "./events.ts";
 import { dueSections, type SpecScope } from "./model/brief.ts";
 import { sectionsIn } from "./model/cut-into-sections.ts";
 import { outlineText } from "./model/outline.ts";
@@ -32,13 +32,15 @@ import {
   type SpecWork,
 } from "./model/section.ts";
 import { citationRule, wholeReading } from "./prompts.ts";
-import { pointersOf, specOf } from "./state.ts";
+import { becomeBacklog } from "./run/backlog.ts";
+import { ownSections, plansIssues, pointersOf, specOf } from "./state.ts";
 
 /** A run that has already called a model goes on without one. */
 export const mustLoadSpec = (run: Run): boolean =>
   run.phase.kind === "briefing" &&
   run.features.specification === undefined &&
   !isPartOfPlan(run.started) &&
+  !run.started.parent?.spec &&
   !run.started.backlog &&
   !run.started.followsUp &&
   run.spend.calls + run.spend.samples === 0 &&
@@ -98,6 +100,14 @@ export function specOfPart(run: Run, unit: number): { readonly spec?: Specificat
 const sectionsOf = (run: Run, unit: Unit | null): readonly SpecSection[] =>
   unit?.sections ? sectionsFor(specOf(run)?.sections ?? [], unit.sections) : [];
 
+/** Those that its tests are to cite. */
+const sectionsToTest = (run: Run, unit: Unit): readonly SpecSection[] =>
+  unit.sections ? sectionsOf(run, unit) : ownSections(run);
+
+/** The verbatim text of the sections that are a part of the issue; empty if there are none. */
+export const issueSpecText = (run: Run): string =>
+  sectionsText(ownSections(run), specLimits(run.started.config).unit);
+
 /** The verbatim text of a unit's sections; empty if it has none. */
 export const unitSpecText = (run: Run, unit: Unit | null): string =>
   sectionsText(sectionsOf(run, unit), specLimits(run.started.config).unit);
@@ -110,7 +120,8 @@ export const specSection = (run: Run, unit: Unit): Section => [
 /** @param unit the one that the brief replaces, if any. */
 export function specScopeOf(run: Run, unit: Unit | null): SpecScope | undefined {
   const spec = specOf(run);
-  if (!spec?.sections.length || (unit && !unit.sections)) return undefined;
+  const isDivided = plansIssues(run) || isPartOfPlan(run.started);
+  if (!spec?.sections.length || !isDivided || (unit && !unit.sections)) return undefined;
   const unitCharsMax = specLimits(run.started.config).unit;
   return { all: spec.sections, inherited: unit?.sections ?? null, unitCharsMax };
 }
@@ -132,7 +143,7 @@ export function outlineSections(run: Run, unit: Unit | null): readonly Section[]
 /** What can be looked up. A child run holds only its own sections, so it cuts the others anew. */
 export function allSections(run: Run, tree: Tree): readonly SpecSection[] {
   const [spec, { started }] = [specOf(run), run];
-  if (!spec || !isPartOfPlan(started)) return spec?.sections ?? [];
+  if (!spec || plansIssues(run)) return spec?.sections ?? [];
   const own = new Map(spec.sections.map((one) => [one.id, one]));
   const all = sectionsIn(tree, spec.paths, specLimits(started.config).section);
   return all.map((one) => own.get(one.id) ?? one);
@@ -140,7 +151,7 @@ export function allSections(run: Run, tree: Tree): readonly SpecSection[] {
 
 /** What a unit's test authors are told and shown besides; null if it has no such requirements. */
 export function testDuties(run: Run, unit: Unit) {
-  const requirements = sectionsOf(run, unit).flatMap(requirementsIn);
+  const requirements = sectionsToTest(run, unit).flatMap(requirementsIn);
   const id = requirements[0]?.id;
   if (id === undefined) return null;
   const { config } = run.started;
@@ -154,7 +165,7 @@ export function testDuties(run: Run, unit: Unit) {
  * no other unit has. Null if nothing is.
  */
 export function missingCitationText(run: Run, unit: Unit, { diff }: Patch): string | null {
-  const own = sectionsOf(run, unit);
+  const own = sectionsToTest(run, unit);
   const cited = new Set(requirementsCitedIn(diff));
   // A title may be built from a table that holds the id.
   const isCited = ({ id }: { readonly id: string }) =>
@@ -165,7 +176,8 @@ export function missingCitationText(run: Run, unit: Unit, { diff }: Patch): stri
   const others = run.plan.units.flatMap(({ id, sections = [] }) =>
     id === unit.id ? [] : sections,
   );
-  const shared = new Set(sectionsFor(specOf(run)?.sections ?? [], others));
+  const isAlone = unit.sections ?? run.plan.units.length === 1;
+  const shared = new Set(isAlone ? sectionsFor(specOf(run)?.sections ?? [], others) : own);
   const left = own
     .flatMap((one) => (shared.has(one) ? [] : requirementsIn(one)))
     .flatMap((one) => (one.examples && !isCited(one) ? [one.id] : []));
@@ -176,15 +188,23 @@ export function missingCitationText(run: Run, unit: Unit, { diff }: Patch): stri
 
 /** A finished child run's units stand in for its part. */
 export function coverageOf(run: Run): Coverage {
-  const parts = run.plan.units.map(({ id, sections = [] }, i): Coverage => {
+  const own = ownSections(run).map(({ id }) => id);
+  const parts = run.plan.units.map(({ id, issue, sections = own }, i): Coverage => {
     const { child, phase, pull = null } = run.units[i] ?? {};
     const inner = child?.spent ? undefined : child?.view?.coverage;
     if (inner) {
-      return { ...inner, work: inner.work.map((one) => ({ ...one, unit: `${id}/${one.unit}` })) };
+      const named = (one: SpecWork): SpecWork =>
+        issue
+          ? { ...one, unit: `issue ${issue}`, sections, pull }
+          : { ...one, unit: `${id}/${one.unit}` };
+      return { ...inner, work: inner.work.map(named) };
     }
     const proof = phase?.kind === "merged" || phase?.kind === "elected" ? phase.proof : null;
     const tests = (proof?.own ?? []).filter((name) => requirementsCitedIn(name).length > 0);
-    return { work: [{ unit: id, sections, pull, tests }], unassigned: [] };
+    return {
+      work: [{ unit: issue ? `issue ${issue}` : id, sections, pull, tests }],
+      unassigned: [],
+    };
   });
   return {
     work: parts.flatMap(({ work }) => work),
@@ -234,6 +254,7 @@ export function coverageRows(run: Run): readonly CoverageRow[] {
   return rows.toSorted((a, b) => rank(a) - rank(b));
 }
 
-export const specificationTransitions: Transitions<SpecLoaded> = {
+export const specificationTransitions: Transitions<SpecificationEvent> = {
+  issuesFiled: { apply: becomeBacklog, settles: (key) => key === "fileIssues" },
   specLoaded: { apply: recordLoadedSpec, settles: (key) => key === "loadSpec" },
 };

@@ -1,7 +1,9 @@
 // The specification that a run works from.
+import { refsIn } from "../../core/brief/read.ts";
+import { isPartOfPlan } from "../../core/run/started.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
 import { pointersIn, type SpecPointer } from "./model/find-documents.ts";
-import type { Coverage, Specification } from "./model/section.ts";
+import type { Coverage, Specification, SpecSection } from "./model/section.ts";
 
 /**
  * Absent unless the issue points to documents as its specification. The feature's state is null
@@ -9,6 +11,20 @@ import type { Coverage, Specification } from "./model/section.ts";
  */
 export const specOf = ({ features, started }: Run): Specification | undefined =>
   features.specification ?? started.parent?.spec;
+
+/** The sections that an issue names in a line `Sections:`; none without that line. */
+export const namedSections = ({ started: { issue } }: Run): readonly string[] =>
+  refsIn(/^sections:(.*)/imu.exec(issue.body)?.[1] ?? "");
+
+/** Whether the run's plan is a list of issues. Any other run has sections in its issue. */
+export function plansIssues(run: Run): boolean {
+  const { parent, followsUp } = run.started;
+  return specOf(run) !== undefined && !parent && !followsUp && namedSections(run).length === 0;
+}
+
+/** The sections that count as a part of the run's issue. */
+export const ownSections = (run: Run): readonly SpecSection[] =>
+  plansIssues(run) || isPartOfPlan(run.started) ? [] : (specOf(run)?.sections ?? []);
 
 /** The run with other reasons why sections belong to no unit. */
 export function withUnassignedSections(

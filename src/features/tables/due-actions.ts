@@ -1,4 +1,5 @@
 // When the actions of features are due. Rows of the core stand among them where order matters.
+import { briefOfConformanceTests, filingActions } from "../specification/run/backlog.ts";
 import { raisingActions } from "../early-decisions/run.ts";
 import type { Brief } from "../../core/brief/brief.ts";
 import { briefToFollowUp } from "../../core/decisions/run/follow-up.ts";
@@ -34,6 +35,7 @@ export const dueInRun: readonly ((run: Run) => readonly TimedAction[])[] = [
   childClosings,
   lineActions,
   raisingActions,
+  filingActions,
 ];
 
 /**
@@ -51,4 +53,5 @@ export const givenBriefs: readonly ((run: Run) => Brief | null)[] = [
   briefToRepair,
   briefToCorrect,
   briefToFollowUp,
+  briefOfConformanceTests,
 ];

@@ -16,7 +16,7 @@ import type { ProverResult } from "../proofs/model/verdict.ts";
 import type { RedCiEvent } from "../red-ci/events.ts";
 import type { RiskLearned } from "../risk/events.ts";
 import type { Setup } from "../setup-agent/model.ts";
-import type { SpecLoaded } from "../specification/events.ts";
+import type { SpecificationEvent } from "../specification/events.ts";
 
 export type FeatureEvent =
   | ApplicationSought
@@ -31,7 +31,7 @@ export type FeatureEvent =
   | FilesPrepared
   | RedCiEvent
   | RiskLearned
-  | SpecLoaded;
+  | SpecificationEvent;
 
 /** Commands of people. core/run/commands.ts applies each comment once. */
 export type FeatureCommand = ContractEdit;

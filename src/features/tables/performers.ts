@@ -1,4 +1,5 @@
 // The functions that perform the actions of features, by the names of their folders.
+import { fileIssues } from "../specification/engine/plan.ts";
 import { raiseDecisions } from "../early-decisions/engine.ts";
 import type { LeaveOut, Performer } from "../../engine/actions/context.ts";
 import { measureBranch, measureUnit } from "../../engine/actions/verification.ts";
@@ -43,6 +44,7 @@ export const featurePerformers: { readonly [K in Kind]: Performer<K> } = {
   mergeBase,
   learnRisk,
   loadSpec,
+  fileIssues,
 };
 
 /** The actions that a run can do without, and what takes their place when a bug recurs. */

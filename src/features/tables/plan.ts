@@ -5,12 +5,12 @@ import type { Run } from "../../core/run/state.ts";
 import { backlogPlan } from "../backlog/report.ts";
 import { contractHint, contractItems, contractTerms } from "../contracts/report.ts";
 import { measuredResult } from "../measurements/report.ts";
-import { specSummary } from "../specification/report.ts";
+import { plannedIssues, specSummary } from "../specification/report.ts";
 import { scriptedResult } from "../whole-program/report.ts";
 
 export const planParts = {
   /** A list that takes the place of the units, their size and their terms. */
-  work: [backlogPlan],
+  work: [backlogPlan, plannedIssues],
   /** Items below "Agents must keep to". */
   terms: [contractTerms],
   notes: [specSummary],

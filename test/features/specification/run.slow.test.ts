@@ -1,4 +1,4 @@
-// A specification through the engine: real readers and briefs, a child run, a crash, and the table.
+// A specification through the engine: real readers and a real planner, a crash, and the table.
 import { expect, it } from "vitest";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
@@ -18,10 +18,13 @@ const document = (sections: number): string =>
     (_, i) => `# Part\nRule ${i + 1} holds.\n${"Text. ".repeat(1000)}\n`,
   ).join("");
 
-const unit = (n: number): string =>
-  `unit: Rule ${n}\ndoes: Add.\nfiles: u${n}/s1.js\ntests: test/u${n}/spec_${n}a\nsections: ${n}\n`;
+const part = (n: number): string => `part: Rule ${n}\ndoes: Add.\nsections: ${n}\n`;
 
-function reply({ about: { task, part }, turns = [] }: Prompt, last: number): string {
+const unit = (n: string): string =>
+  `unit: Rule ${n}\ndoes: Add.\nfiles: u${n}/s1.js\ntests: test/u${n}/spec_${n}a
+must: It holds.\nquote: Rule ${n} holds`;
+
+function reply({ about: { task, part: title }, turns = [] }: Prompt, last: number): string {
   if (task.role === "reading") {
     return task.ids
       .map((id) => `section: ${id}\nsummary: On ${id}.\nmust: R.\nquote: Rule ${id}\nexamples: yes`)
@@ -29,9 +32,9 @@ function reply({ about: { task, part }, turns = [] }: Prompt, last: number): str
   }
   if (task.role === "approval") return "approve: A";
   if (turns.length === 0) return "READ §3";
-  if (part !== null) return unit(2);
-  const reason = turns.length === 1 ? "" : `unassigned: 3-${last} => later`;
-  return `public: u1/s1.js\n${unit(1)}part: More\ndoes: Add.\nfiles: u2/, test/u2/\nsections: 2\n${reason}`;
+  const [n] = /\d$/u.exec(title ?? "") ?? [];
+  if (title !== null) return n ? unit(n) : "kind: holds\nreply: It does.\ncommand: true";
+  return part(1) + part(2) + (turns.length === 1 ? "" : `unassigned: 3-${last} => later`);
 }
 
 function staged(sections: number) {
@@ -61,31 +64,31 @@ function staged(sections: number) {
   return { play, prompts, base };
 }
 
-it("traces sections to tests through a child run, which reads nothing again", async () => {
+it("traces sections to tests through the issues, which read nothing again", async () => {
   const { play, prompts, base } = staged(4);
   await play.play(60 * minute);
   const run = play.run();
   expect(run.phase).toEqual({ kind: "done" });
   expect(prompts.filter(({ about }) => about.task.role === "reading")).toHaveLength(2);
-  const told = (part: string | null) =>
-    JSON.stringify(prompts.filter(({ about }) => about.part === part).map(({ turns }) => turns));
-  expect(told(null)).toContain("No unit has the sections 3, 4.");
-  expect(told("More")).toContain("Rule 3 holds.");
+  const told = (title: string | null) =>
+    JSON.stringify(prompts.filter(({ about }) => about.part === title).map(({ turns }) => turns));
+  expect(told(null)).toContain("No issue has the sections 3, 4.");
+  expect(told("Rule 2")).toContain("Rule 3 holds.");
   const rows = fullEvidence(run).match(/^\| §.*/gmu) ?? [];
   expect(rows[0]).toContain("3a: R. | **none** later");
-  expect(rows[4]).toMatch(/1b: .*\| u1 \| \*\*none/u);
-  expect(rows.at(-1)).toMatch(/2a: R\. \| u2\/u1 \| .*spec\\_2a \| #\d+/u);
+  expect(rows[4]).toMatch(/1b: .*\| issue 500, issue 502 \| \*\*none/u);
+  expect(rows.at(-1)).toMatch(/2a: R\. \| issue 501, issue 502 \| .*spec\\_2a \| #\d+/u);
 
-  const { prompt, answer } = await sampled(run, codeTask, base, "@@ spec.md new\n```\nx\n```");
+  const child = play.child(500) ?? run;
+  const { prompt, answer } = await sampled(child, codeTask, base, "@@ spec.md new\n```\nx\n```");
   expect(prompt?.user).toContain("Rule 1 holds.");
   expect(prompt?.user).not.toContain("Rule 2 holds.");
   expect(answer).toMatchObject({ kind: "spoiled", flag: "protected" });
-  const tests = await sampled(run, { role: "tests", round: 0, n: 0 }, base, "");
+  const tests = await sampled(child, { role: "tests", round: 0, n: 0 }, base, "");
   expect(tests.prompt?.system).toContain("(spec 1a)");
   expect(tests.prompt?.user).toContain("1b Its examples");
   const patch = { key: "", edits: [], diff: "(spec 1a)", lines: 1, flags: [], warned: [] };
-  const alone = { ...run, plan: { units: run.plan.units.slice(0, 1) } };
-  expect(alone.plan.units.flatMap((u) => missingCitationText(alone, u, patch))).toEqual([
+  expect(child.plan.units.flatMap((u) => missingCitationText(child, u, patch))).toEqual([
     "No title cites these examples: 1b.",
   ]);
 });
@@ -95,6 +98,7 @@ it("resumes the reading of 5 MB after a crash, and keeps prompts and reports bou
   await play.play(120 * minute);
   const run = play.run();
   expect([run.phase.kind, play.deaths()]).toEqual(["done", 1]);
+  expect(finalPull(run).body).toContain("Fixes #501");
   expect(prompts.filter(({ about }) => about.task.role === "reading").length).toBeLessThan(500);
   expect(Math.max(...prompts.map(({ user }) => user.length))).toBeLessThan(25_000);
   expect(finalPull(run).body.length).toBeLessThanOrEqual(60_000);

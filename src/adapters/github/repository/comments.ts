@@ -165,12 +165,17 @@ export const makeIssueOpener =
     const ours = await listOwnIssues(api, await identity(), draft.since);
     const there = ours.find(({ body }) => body?.includes(draft.marker));
     const one = there ?? (await createIssue(api, draft));
-    if (draft.parent !== undefined) await addSubIssue(api, one, draft.parent);
+    const isOffered = draft.parent === undefined || (await addSubIssue(api, one, draft.parent));
+    if (draft.isListed && !isOffered) throw lastingError(noSubIssuesText);
     for (const other of ours.filter(({ number }) => draft.blockedBy?.includes(number))) {
       await markBlockedBy(api, one, other);
     }
     return one.number;
   };
+
+const noSubIssuesText =
+  "GitHub refused to add a sub-issue, which the issues of a specification must be. Check that " +
+  "this server has sub-issues, then comment `/quorum retry`.";
 
 /** Oldest first. */
 async function listOwnIssues(api: Api, identity: BotIdentity, since: number) {
@@ -206,9 +211,10 @@ async function createIssue(api: Api, { title, body }: IssueDraft): Promise<Issue
 /**
  * Makes it a sub-issue, so that GitHub shows the tree. Its text names the parent as well: where
  * GitHub refuses, because it has a parent already or knows no sub-issues, nothing is missing.
+ * @returns whether GitHub offers sub-issues here.
  */
-async function addSubIssue(api: Api, { id }: IssueIds, parent: number): Promise<void> {
-  await api.call({
+async function addSubIssue(api: Api, { id }: IssueIds, parent: number): Promise<boolean> {
+  const added = await api.call({
     route: "POST /repos/{owner}/{repo}/issues/{issue_number}/sub_issues",
     phase: "talk",
     doing: `making the issue of a child run a sub-issue of #${parent}`,
@@ -216,6 +222,7 @@ async function addSubIssue(api: Api, { id }: IssueIds, parent: number): Promise<
     shape: z.unknown(),
     expected: [403, 404, 410, 422],
   });
+  return added.ok || added.error.status === 422;
 }
 
 /**

@@ -63,9 +63,11 @@ function requestSplit(
   unit: Unit | undefined,
 ): Result<Run, string> {
   if (!unit) return no("it takes a unit to split");
-  if (isChild(unit)) return no(`a child run splits ${unit.id} after the approval`);
+  if (isChild(unit) && !unit.newIssue)
+    return no(`a child run splits ${unit.id} after the approval`);
   const { unitsMax } = run.started.config.limits;
-  if (run.plan.units.length >= unitsMax) return no(`\`limits.unitsMax\` is ${unitsMax}`);
+  if (run.plan.units.length >= unitsMax && !unit.newIssue)
+    return no(`\`limits.unitsMax\` is ${unitsMax}`);
   const split = { unit: run.plan.units.indexOf(unit), how };
   const note = `${by.login} asked to split ${unit.id}`;
   const again = withPlanning(restartBriefing(run), { split, note });
@@ -77,13 +79,15 @@ function withoutDropped(run: Run, gone: readonly Unit[], by: string): Run {
   const left = run.plan.units.filter((one) => !gone.includes(one));
   const ownerOf = (id: string): Unit | undefined =>
     [...left, ...gone].find(({ requirements }) => requirements.includes(id));
+  const isBuilt = (section: string): boolean =>
+    left.some((one) => one.newIssue !== "tests" && one.sections?.includes(section));
   const records = gone.map((unit) => ({
     title: unit.title,
     by,
     requirements: run.requirements.filter(
       ({ id, kind }) => kind === "must" && ownerOf(id) === unit,
     ),
-    sections: (unit.sections ?? []).filter((id) => !left.some((one) => one.sections?.includes(id))),
+    sections: (unit.sections ?? []).filter((id) => unit.newIssue !== "tests" && !isBuilt(id)),
   }));
   const requirements = run.requirements.filter(({ id }) => !gone.some((u) => u === ownerOf(id)));
   const sections = records.flatMap((one) => one.sections);

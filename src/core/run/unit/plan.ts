@@ -49,7 +49,8 @@ export function startReadyUnits(run: Run): Run {
 }
 
 /** `advanceBacklog` starts the issues of a backlog, one after another. */
-const takesTurns = ({ plan }: Run, i: number): boolean => plan.units[i]?.issue !== undefined;
+const takesTurns = ({ plan }: Run, i: number): boolean =>
+  (plan.units[i]?.issue ?? plan.units[i]?.newIssue) !== undefined;
 
 /** Makes a waiting unit active, with its first election on `target`. */
 export function startUnit(run: Run, i: number, target: Sha): Run {

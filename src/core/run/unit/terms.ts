@@ -1,6 +1,6 @@
 // The terms of a unit's work: its requirements, who writes its tests, and whether the sandbox or
 // CI verifies it.
-import { specOf } from "../../../features/specification/state.ts";
+import { plansIssues } from "../../../features/specification/state.ts";
 import { isReadme } from "../../red-flags/test-and-protected-paths.ts";
 import { openRounds } from "../../review-comments/run/remarks.ts";
 import { pathsOf, type Duty, type Requirement, type Unit } from "../../brief/brief.ts";
@@ -128,15 +128,16 @@ export const isModular = ({ plan, started }: Run): boolean =>
   started.parent?.interfaces !== undefined || plan.units.some((u) => u.interface ?? u.creates);
 
 export const buildsLargeProgram = (run: Run): boolean =>
-  isPartOfPlan(run.started) || specOf(run) !== undefined || run.baseTests.withoutCode !== undefined;
+  isPartOfPlan(run.started) || plansIssues(run) || run.baseTests.withoutCode !== undefined;
 
 /** A top run that starts a project, or has a specification and tests that run in the sandbox. */
 export const verifiesWhole = (run: Run): boolean =>
   !run.started.parent &&
   !run.started.backlog &&
+  !run.plan.units.some(({ newIssue }) => newIssue) &&
   (run.baseTests.withoutCode
     ? run.baseTests.kind !== "ciOnly"
-    : !!specOf(run) && !!run.baseTests.findings);
+    : plansIssues(run) && !!run.baseTests.findings);
 
 /** A unit of the brief that only writes the README is checked like the one that Quorum adds. */
 export function dutyOf(run: Run, unit: Unit | null | undefined): Duty | undefined {

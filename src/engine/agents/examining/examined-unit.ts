@@ -64,7 +64,7 @@ export function examinedWorkOf(context: UnitContext, isVoter = false): ExaminedW
       openProber({
         today: tree,
         paths: probedPaths(planned, versions, tree),
-        isCallable: !unit.onlyTests && !isProofUnit(run.started, unit),
+        isCallable: (!unit.onlyTests || !!unit.mayFixCode) && !isProofUnit(run.started, unit),
         hasScenes: Boolean(page),
         sandboxFor: sandbox && (() => sandbox),
         onStep,

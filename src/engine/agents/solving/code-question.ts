@@ -1,5 +1,6 @@
 // What an author of code is asked and shown: the issue, its unit, the code, and what earlier work
 // of its own or earlier failures have taught.
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { centralFilesText } from "../../../core/context/central-files.ts";
 import { codeExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import { fileAt, type Sources } from "../../../core/context/file.ts";
@@ -34,7 +35,7 @@ import {
   evidenceSections,
   isLargeUnit,
   issueOf,
-  issueWithMaterial,
+  searchWordsOf,
   overviewChars,
   searchesItself,
   unitSections,
@@ -54,24 +55,22 @@ const likelyFilesMax = 3;
 
 const overviewOf = (context: AgentContext, tree: Tree) =>
   context.read(tree, (sources) =>
-    repositoryOverview(
-      sources,
-      issueWithMaterial(context.run),
-      overviewChars(context, 20_000, true),
-      {
-        isForAuthor: true,
-        hasShell: searchesItself(context),
-        folder: context.run.started.project?.path,
-      },
-    ),
+    repositoryOverview(sources, searchWordsOf(context.run), overviewChars(context, 20_000, true), {
+      isForAuthor: true,
+      hasShell: searchesItself(context),
+      folder: context.run.started.project?.path,
+    }),
   );
 
 /** What the author of an early solution knows, and what it is shown again when it goes on. */
 export async function withoutBrief(context: AgentContext): Promise<UnitContext> {
-  const { paths } = await overviewOf(context, context.tree);
-  const folder = context.run.started.project?.path ?? "";
+  const { tree, run: whole } = context;
+  const paths = whole.started.parent?.testsBlindly
+    ? [...tree.keys()].filter((path) => isTestPath(path, tree))
+    : (await overviewOf(context, tree)).paths;
+  const folder = whole.started.project?.path ?? "";
   const own = paths.filter((path) => isInFolder(folder, path));
-  const { run, unit } = withIssueAsPlan(context.run, own.slice(0, likelyFilesMax));
+  const { run, unit } = withIssueAsPlan(whole, own.slice(0, likelyFilesMax));
   return { ...context, run, index: 0, unit };
 }
 

@@ -1,5 +1,6 @@
 // The assignment of writing code, and of a unit whose work is only tests. A try runs
 // types, tests and contracts.
+import { testDuties } from "../../../features/specification/run.ts";
 import { codeExcerpts, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import { isDocument } from "../../../core/context/documents.ts";
 import type { Patch, Solution, Suite, TaskOf } from "../../../core/election/election.ts";
@@ -8,7 +9,7 @@ import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
-import { askOnlyTests, readPackageRequest } from "../../../core/prompts/code.ts";
+import { askOnlyTests, testLimitsOf, readPackageRequest } from "../../../core/prompts/code.ts";
 import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../../core/run/early-solutions.ts";
@@ -138,27 +139,29 @@ interface TryTerms {
 
 /** The draft of a solver or an examiner, and the try of each answer that it hands in. */
 export function openTries(
-  context: UnitContext,
+  given: UnitContext,
   start: readonly Edit[],
   withTests: boolean,
   { next, review, known, knownFlags }: TryTerms = {},
 ): ReturnType<typeof openPatching> & Pick<AgentAssignment, "finish"> {
-  const { unit } = context;
-  if (unit.onlyTests) {
-    return openPatching(context, "tests", start, (patch) => tryOnToday(patch, context));
-  }
+  const { onlyTests, ...unit } = given.unit;
+  if (onlyTests && !unit.mayFixCode)
+    return openPatching(given, "tests", start, (patch) => tryOnToday(patch, given));
+  // Tests that call for a correction are tried like those of any other change.
+  const context = onlyTests ? { ...given, unit } : given;
   const { check: tryContracts, finish, found } = contractTries(context);
   const refactors = unit.duty?.kind === "refactoring";
-  const writes = withTests || refactors ? "both" : "code";
+  const writes = withTests || refactors || onlyTests ? "both" : "code";
   function postpones({ lines }: Patch): boolean {
     const isTested =
       (patches.draft.failuresSeen() ?? Infinity) <=
       (context.run.baseTests.findings?.counts.failed ?? 0);
     // Small solutions that pass their tries and agree spare a vote, which costs more than a try.
-    return mayPostponeTry(context) && isTested && lines > smallFixLinesMax;
+    return !onlyTests && mayPostponeTry(context) && isTested && lines > smallFixLinesMax;
   }
   const skipsLinters = (patch: Patch): boolean => next === "examiner" && postpones(patch);
   async function attempt(own: Patch, added?: Patch, isUnlinted = false) {
+    if (onlyTests && added && !own.edits[0]) return tryOnToday(added, given);
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
     const isPostponed = isUnlinted || (next === "voter" && postpones(patch));
     const ownTests = isPostponed ? undefined : tests;
@@ -396,7 +399,9 @@ async function onlyTestsAssignment(
     checksSectionOf(run),
     ...shown,
   ] as const;
-  const asked = askOnlyTests(sections, ownEarlySolution(task, context));
+  const duties = testDuties(run, unit) ?? [];
+  const rules = [...testLimitsOf(unit, true), ...ownEarlySolution(task, context), duties].flat();
+  const asked = askOnlyTests(sections, rules);
   const tools = reuseTool(task, context, { asked, ...patches });
   return withSummary({ task, asked, effort: 2 / 3, ...patches, ...tools }, context);
 }

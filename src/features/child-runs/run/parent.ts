@@ -254,7 +254,11 @@ function parentOf(run: Run, unit: number): ParentRun {
     depth: (started.parent?.depth ?? 0) + 1,
     ...(started.parent && { root: started.parent.root ?? started.parent.issue }),
     base: topBranchOf(started),
-    requirements: requirementsOf(run, unit).map((one) => requirementForChild(run, unit, one)),
+    // An issue of a backlog has its demands in its text.
+    requirements: (started.backlog ? [] : requirementsOf(run, unit)).map((one) =>
+      requirementForChild(run, unit, one),
+    ),
+    ...(plan.units[unit]?.newIssue === "tests" && { testsBlindly: true }),
     ...(started.backlog ? { isBacklog: true, taken: [] } : partScopeOf(run, unit)),
     ...interfacesFor(run, unit),
     ...(design.length > 0 && { design }),

@@ -1,0 +1,124 @@
+// From a label to the final pull request, where a specification is all that the repository has.
+import { afterEach, expect, it, onTestFinished } from "vitest";
+import { completeSample } from "../../src/adapters/answer-book/model.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
+import { agents, fenced, swap } from "../engine/agents/workplace.ts";
+import { phrases } from "../pins/phrases.ts";
+import { closedBy } from "./backlog.ts";
+import { done } from "./held.ts";
+import { realTime, stage, tearDown } from "./stage.ts";
+
+afterEach(tearDown);
+
+const rules = ["twice(x) MUST double x.", "half(x) MUST round down.", "third(x) MUST divide by 3."];
+const names = ["twice", "half", "third"];
+
+const plan = names
+  .map(
+    (name, i) => `part: Add ${name}\ndoes: Tell @ann.\nsections: ${i + 1}\n${i ? "after: 1" : ""}`,
+  )
+  .join("\n");
+
+const briefOf = (name: string, quote: string): string =>
+  `kind: change\n${name === "twice" ? "starter: javascript halver\n" : ""}unit: Add ${name}
+does: It.\nfiles: src/index.js\ntests: test/${name}.test.js\nmust: It works.\nquote: ${quote}`;
+
+const testOf = (file: string, title: string, check: string): string =>
+  `@@ test/${file}.test.js new\n` +
+  fenced(`import assert from "node:assert/strict";
+import { test } from "node:test";
+import * as program from "../src/index.js";
+test("${title}", () => assert.equal(program.${check}));`);
+
+const inIndex = (text: string, old: string) => swap(text, old, "src/index.js");
+
+const solutions: Record<string, string> = {
+  "Add twice":
+    inIndex("export const twice = (x) => 2 * x;", "export {};") +
+    testOf("twice", "doubles (spec 1a)", "twice(2), 4"),
+  "Add half":
+    inIndex("export const half = (x) => x / 2;\nexport const twice", "export const twice") +
+    testOf("half", "halves (spec 2a)", "half(4), 2"),
+  "Add conformance tests": testOf("conformance", "rounds down (spec 2a)", "half(5), 2"),
+};
+
+function reply({ about: { task, part }, turns = [], user, system }: Prompt): string {
+  const n = names.findIndex((name) => part === `Add ${name}`);
+  if (task.role === "reading")
+    return rules.map((one, i) => `section: ${i + 1}\nmust: ${one}\nquote: ${one}`).join("\n");
+  if (task.role === "approval") return "demand: all => A:R1\napprove: A";
+  if (task.role === "brief" && system.startsWith("You lead the team")) return plan;
+  if (task.role === "brief" && n < 0) return "kind: holds\nreply: It does.\ncommand: true";
+  if (task.role === "brief") return briefOf(names[n] ?? "", rules[n] ?? "");
+  if (task.role === "vote") return "approve";
+  if (task.role !== "code") return "ANSWER as it is";
+  if (!user.includes("<your draft"))
+    return turns[0] ? "ANSWER as it is" : (solutions[part ?? ""] ?? "");
+  if (!turns[0]) return "REUSE test/conformance.test.js";
+  return turns[1] ? `ANSWER\n${inIndex("Math.floor(x / 2)", "x / 2")}` : "ANSWER\nsummary: Tests.";
+}
+
+it.skipIf(!isolates)(
+  `builds a project from its specification, as a backlog of issues${needsBubblewrap}`,
+  async () => {
+    const sandbox = await opened();
+    onTestFinished(() => sandbox.end());
+    const prompts: Prompt[] = [];
+    async function sample(prompt: Prompt) {
+      prompts.push(prompt);
+      return completeSample(prompt, reply(prompt));
+    }
+    const s = await stage({
+      sandbox,
+      agents,
+      ...realTime,
+      model: { sample, costMax: () => 0 },
+      bare: true,
+      files: {
+        "spec.md": rules.map((rule, i) => `# ${names[i]}\n\n${rule}\n`).join("\n"),
+        ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
+      },
+    });
+    const issue = await s.labelled("quorum", "Write a library.\n\nSpecification: spec.md");
+    await s.told(issue, "**u3** Add third (§3; after u1)");
+    await s.told(issue, "**u5** Tidy the design");
+    await s.command("ann", issue, "/quorum drop u3 u5");
+    await s.told(issue, "Plan: 4 issues");
+    await s.command("ann", issue, "/quorum approve");
+    await done(s, issue);
+
+    const { issues = [] } = s.run(issue).started.backlog ?? {};
+    expect(issues.map((one) => one.issue.body)).toEqual([
+      expect.not.stringContaining("Tell @ann"),
+      expect.stringContaining("Specification: `spec.md`\nSections: 2\n\nDepends on #2."),
+      expect.stringMatching(/Sections: 1, 2$/u),
+      expect.stringContaining("README"),
+    ]);
+    const seenBy = (part: string) =>
+      prompts.flatMap(({ about, user }) =>
+        about.part === part && about.task.role === "code" ? user : [],
+      );
+    expect(seenBy("Add half")[0]).toContain(rules[1]);
+    expect(seenBy("Add half")[0]).not.toContain(rules[2]);
+    const [blind, sighted] = seenBy("Add conformance tests");
+    expect(blind).toContain(rules[1]);
+    expect(sighted).toContain("rounds down (spec 2a)");
+    const first = prompts.find(({ user }) => user === blind);
+    const paths = [...(first?.about.tree.keys() ?? [])];
+    expect(paths).toContain("test/half.test.js");
+    expect(paths).not.toContain("src/index.js");
+    expect(prompts.filter(({ about }) => about.task.role === "reading")).toHaveLength(1);
+
+    const final = (await s.pulls()).find(({ base }) => base.ref === "main");
+    expect(final).toMatchObject({ state: "open", draft: false });
+    expect(closedBy(final?.body)).toEqual([2, 3, 4]);
+    expect(final?.body).toContain(".github/workflows/test.yml");
+    expect(final?.body).toContain(
+      `1 without a unit, 0 with a unit but no test, 2 ${phrases.citedByTest}`,
+    );
+    expect(s.run(issue).units[2]?.child?.view?.result?.unit.files).toContain("src/index.js");
+    expect(s.logged).toEqual([]);
+  },
+  240_000,
+);
