@@ -261,6 +261,9 @@ export async function approvalAssignment(
   };
 }
 
+/** Dividing an issue that a solver has whole pays for it twice. Voters can read about so much. */
+const solvedLinesMax = 2500;
+
 function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
   const { config, parent, conventions } = run.started;
   const { unitsMax, runDepthMax } = config.limits;
@@ -278,13 +281,14 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     .sort((a, b) => Number(isInFolder(folder, b)) - Number(isInFolder(folder, a)));
   // Only a comparison can show that a rearrangement changes nothing.
   const mayRearrange = index === null && sandbox !== null && unitsMax > 1 && !followsPlan(run);
+  const hasEarlySolutions = index === null && writesEarlySolutions(run);
   return {
     rearrangeRule: mayRearrange ? rearrangeRule(tree) : "",
     issue: issueWithMaterial(run),
     pageRule: maySeePages(run) ? applicationTexts.pageRule : "",
     language: config.language,
     splits: Boolean(run.planning?.split),
-    hasEarlySolutions: index === null && writesEarlySolutions(run),
+    hasEarlySolutions,
     awaitsApproval:
       run.phase.kind === "briefing" && (isGated(run) || (mayStartProject(run) && !parent)),
     isFollowed: followsPlan(run) || !testWriters(config).withTests,
@@ -292,7 +296,9 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     unitsMax: index === null ? unitsMax : free,
     filesMax: config.limits.filesPerUnitMax,
     isDocumentation: (path) => conventions !== undefined && isDocumentation(conventions, path),
-    linesMax: unitLinesMax(config),
+    linesMax: hasEarlySolutions
+      ? (config.limits.patchLinesMax ?? solvedLinesMax)
+      : unitLinesMax(config),
     parts: index === null && (parent?.depth ?? 0) < runDepthMax,
     metrics: Object.keys(config.measures),
     ...(manifests.length > 0 && {
