@@ -101,6 +101,11 @@ it.skipIf(!isolates)(
       );
     expect(seenBy("Add half")[0]).toContain(rules[1]);
     expect(seenBy("Add half")[0]).not.toContain(rules[2]);
+    // A solver is at work on the second issue while it is planned, so a split would waste that.
+    const brief = prompts.find(
+      ({ about }) => about.part === "Add half" && about.task.role === "brief",
+    );
+    expect(brief?.system).toContain("exceeds 2500 lines");
     const [blind, sighted] = seenBy("Add conformance tests");
     expect(blind).toContain(rules[1]);
     expect(sighted).toContain("rounds down (spec 2a)");
