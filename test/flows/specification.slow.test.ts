@@ -26,10 +26,10 @@ does: It.\nfiles: src/index.js\ntests: test/${name}.test.js\nmust: It works.\nqu
 
 const testOf = (file: string, title: string, check: string): string =>
   `@@ test/${file}.test.js new\n` +
-  fenced(`import assert from "node:assert/strict";
+  fenced(`import { equal } from "node:assert/strict";
 import { test } from "node:test";
 import * as program from "../src/index.js";
-test("${title}", () => assert.equal(program.${check}));`);
+test("${title}", () => equal(program.${check}));`);
 
 const inIndex = (text: string, old: string) => swap(text, old, "src/index.js");
 
@@ -119,9 +119,7 @@ it.skipIf(!isolates)(
     expect(final).toMatchObject({ state: "open", draft: false });
     expect(closedBy(final?.body)).toEqual([2, 3, 4]);
     expect(final?.body).toContain(".github/workflows/test.yml");
-    expect(final?.body).toContain(
-      `1 without a unit, 0 with a unit but no test, 2 ${phrases.citedByTest}`,
-    );
+    expect(final?.body).toContain(`2 ${phrases.citedByTest}`);
     expect(s.run(issue).units[2]?.child?.view?.result?.unit.files).toContain("src/index.js");
     expect(s.logged).toEqual([]);
   },

@@ -55,8 +55,8 @@ export function plannedIssues(run: Run): readonly string[] {
   const texts = units.map(({ id, does }) => `- **${id}** ${sentence(does, 1000)}`);
   return [
     `**Plan: ${many(units.length, "issue")}, one after another.** Once you approve, Quorum opens ` +
-      "them as sub-issues. To change the list, comment `/quorum drop u2`, `/quorum split u2`, " +
-      "`/quorum merge u2 u3` or `/quorum reorder u3 u2`.",
+      "them as sub-issues. To change the list, use `drop`, `split`, `merge` or `reorder`, as in " +
+      "`/quorum drop u2`.",
     fitLines(titles, 20_000).join("\n"),
     folded("What each issue is for", fitLines(texts, 25_000).join("\n")),
     ...specSummary(run),

@@ -7,7 +7,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import { charsIn, isNormative, sectionsFor, sectionsNamed, type SpecSection } from "./section.ts";
 
-const texts = openPrompts("src/features/specification/model/issues.yaml");
+const prompts = openPrompts("src/features/specification/model/issues.yaml");
 
 export interface PlanBounds {
   readonly all: readonly SpecSection[];
@@ -21,7 +21,7 @@ export interface PlanBounds {
 }
 
 /** The sections that the list has to account for. */
-export const dueSections = ({ all, split }: PlanBounds): readonly SpecSection[] =>
+const dueSections = ({ all, split }: PlanBounds): readonly SpecSection[] =>
   split ? sectionsFor(all, split.sections) : all;
 
 /** The planner's units as issues, and after them those that finish the program. */
@@ -54,13 +54,13 @@ function lastIssues(planned: readonly Unit[], bounds: PlanBounds): readonly Unit
   const groups = sectionGroups(planned, bounds);
   const tests = groups.map((sections, n) => ({
     title: `Add conformance tests${groups[1] ? ` (${n + 1} of ${groups.length})` : ""}`,
-    does: texts("conformance"),
+    does: prompts("conformance"),
     sections,
     newIssue: "tests" as const,
   }));
   const finishing = [
-    ...(planned.length > tidyAtMost ? [{ title: "Tidy the design", does: texts("tidy") }] : []),
-    { title: "Write the README", does: texts("readme") },
+    ...(planned.length > tidyAtMost ? [{ title: "Tidy the design", does: prompts("tidy") }] : []),
+    { title: "Write the README", does: prompts("readme") },
   ].map((one) => ({ ...one, newIssue: "finish" as const }));
   return [...tests, ...finishing].map((one, n) => {
     const id = `u${highestIdNumber(planned) + n + 1}`;
@@ -120,6 +120,6 @@ function issueMistakes(unit: Unit, earlier: readonly Unit[], { all, charsMax }: 
     unit.needs.every((id) => earlier.some((one) => one.id === id))
       ? []
       : "`after:` may name only earlier issues",
-    isTooLong ? texts("tooLong", { chars: charsIn(shown), max: 2 * charsMax, sizes }) : [],
+    isTooLong ? prompts("tooLong", { chars: charsIn(shown), max: 2 * charsMax, sizes }) : [],
   ].flat();
 }
