@@ -26,10 +26,10 @@ does: It.\nfiles: src/index.js\ntests: test/${name}.test.js\nmust: It works.\nqu
 
 const testOf = (file: string, title: string, check: string): string =>
   `@@ test/${file}.test.js new\n` +
-  fenced(`import { equal } from "node:assert/strict";
-import { test } from "node:test";
+  fenced(`import { equal } from "node:assert";
 import * as program from "../src/index.js";
-test("${title}", () => equal(program.${check}));`);
+import { it } from "node:test";
+it("${title}", () => equal(program.${check}));`);
 
 const inIndex = (text: string, old: string) => swap(text, old, "src/index.js");
 
