@@ -54,7 +54,7 @@ it("meets every kind of fault and breaks no promise", async () => {
   // A request comes while a description is being written, and another while a merge is on its way.
   seeds.push(981_442, 981_776);
   // An issue is stopped, dropped or closed while others are built on it.
-  seeds.push(62, 77, 126, 142, 366);
+  seeds.push(62, 77, 126, 142, 270, 366);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
