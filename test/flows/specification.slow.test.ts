@@ -1,4 +1,4 @@
-// From a label to the final pull request, where a specification is all that the repository has.
+// From a label to the final pull request, where a README is the specification and all there is.
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
@@ -43,13 +43,24 @@ const solutions: Record<string, string> = {
   "Add conformance tests": testOf("conformance", "rounds down (spec 2a)", "half(5), 2"),
 };
 
+/** Its solver first tries to change a rule. */
+function readmeReply(role: string, turn: number): string {
+  if (role === "brief")
+    return "unit: Describe it\ndoes: It.\nfiles: README.md\ntests: none\nmust: It tells.\nquote: Write the README";
+  if (role === "vote") return "approve";
+  if (role !== "code" || turn > 1) return "ANSWER as it is";
+  return turn === 0
+    ? swap("MAY double", "MUST double", "README.md")
+    : `ANSWER\n@@ README.md append\n${fenced("# Use\n\nCall it.")}`;
+}
+
 function reply({ about: { task, part }, turns = [], user, system }: Prompt): string {
   const n = names.findIndex((name) => part === `Add ${name}`);
   if (task.role === "reading")
     return rules.map((one, i) => `section: ${i + 1}\nmust: ${one}\nquote: ${one}`).join("\n");
   if (task.role === "approval") return "demand: all => A:R1\napprove: A";
   if (task.role === "brief" && system.startsWith("You lead the team")) return plan;
-  if (task.role === "brief" && n < 0) return "kind: holds\nreply: It does.\ncommand: true";
+  if (part === "Write the README") return readmeReply(task.role, turns.length);
   if (task.role === "brief") return briefOf(names[n] ?? "", rules[n] ?? "");
   if (task.role === "vote") return "approve";
   if (task.role !== "code") return "ANSWER as it is";
@@ -76,11 +87,11 @@ it.skipIf(!isolates)(
       model: { sample, costMax: () => 0 },
       bare: true,
       files: {
-        "spec.md": rules.map((rule, i) => `# ${names[i]}\n\n${rule}\n`).join("\n"),
+        "README.md": rules.map((rule, i) => `# ${names[i]}\n\n${rule}\n`).join("\n"),
         ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
       },
     });
-    const issue = await s.labelled("quorum", "Write a library.\n\nSpecification: spec.md");
+    const issue = await s.labelled("quorum", "Write a library.\n\nSpecification: README.md");
     await s.told(issue, "**u3** Add third (§3; after u1)");
     await s.told(issue, "**u5** Tidy the design");
     await s.command("ann", issue, "/quorum drop u3 u5");
@@ -91,7 +102,7 @@ it.skipIf(!isolates)(
     const { issues = [] } = s.run(issue).started.backlog ?? {};
     expect(issues.map((one) => one.issue.body)).toEqual([
       expect.not.stringContaining("Tell @ann"),
-      expect.stringContaining("Specification: `spec.md`\nSections: 2\n\nDepends on #2."),
+      expect.stringContaining("Specification: `README.md`\nSections: 2\n\nDepends on #2."),
       expect.stringMatching(/Sections: 1, 2$/u),
       expect.stringContaining("README"),
     ]);
@@ -99,8 +110,8 @@ it.skipIf(!isolates)(
       prompts.flatMap(({ about, user }) =>
         about.part === part && about.task.role === "code" ? user : [],
       );
-    expect(seenBy("Add half")[0]).toContain(rules[1]);
-    expect(seenBy("Add half")[0]).not.toContain(rules[2]);
+    expect(seenBy("Add half")[0]).toContain("[§2]");
+    expect(seenBy("Add half")[0]).not.toContain("[§3]");
     // A solver is at work on the second issue while it is planned, so a split would waste that.
     const brief = prompts.find(
       ({ about }) => about.part === "Add half" && about.task.role === "brief",
@@ -117,7 +128,10 @@ it.skipIf(!isolates)(
 
     const final = (await s.pulls()).find(({ base }) => base.ref === "main");
     expect(final).toMatchObject({ state: "open", draft: false });
-    expect(closedBy(final?.body)).toEqual([2, 3, 4]);
+    expect(closedBy(final?.body)).toEqual([2, 3, 4, 5]);
+    const changed = prompts.findLast(({ about }) => about.task.role === "examine")?.user;
+    expect(changed).toContain("Call it.");
+    expect(changed).not.toContain("MAY double");
     expect(final?.body).toContain(".github/workflows/test.yml");
     expect(final?.body).toContain(`2 ${phrases.citedByTest}`);
     expect(s.run(issue).units[2]?.child?.view?.result?.unit.files).toContain("src/index.js");

@@ -230,9 +230,10 @@ function purposeText(run: Run): string {
   if (parent) return `Part of #${parent.issue}, all of #${issue.number}.`;
   if (keepsIssueOpen.some((keeps) => keeps(run)))
     return `Part of #${issue.number}, which stays open for the rest.`;
-  if (run.started.backlog) return `Fixes #${issue.number}.${staysOpenText(run)}`;
   const staysOpen = run.units.some(({ isMissing }) => isMissing) || omitsPartOfIssue(run);
-  const closed = [...(staysOpen ? [] : [issue.number]), ...childIssues(run)];
+  // A backlog lists its issues apart.
+  const parts = run.started.backlog ? [] : childIssues(run);
+  const closed = [...(staysOpen ? [] : [issue.number]), ...parts];
   const fixes = `Fixes ${closed.map((number) => `#${number}`).join(", fixes ")}.`;
   if (!staysOpen) return fixes + staysOpenText(run);
   const part = `Part of #${issue.number}, which stays open for what was dropped.`;

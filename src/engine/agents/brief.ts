@@ -65,7 +65,7 @@ import {
 } from "../../features/proofs/engine.ts";
 import { specDemand } from "../../features/specification/model/brief.ts";
 import { outlineSections, specScopeOf } from "../../features/specification/run.ts";
-import { plansIssues, specOf } from "../../features/specification/state.ts";
+import { mayAppendTo, plansIssues, specOf } from "../../features/specification/state.ts";
 import { wholeNote } from "../../features/whole-program/prompts.ts";
 import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
 import { isInFolder } from "../../languages/manifests.ts";
@@ -312,7 +312,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     mayWrite: (path) =>
       resolvePath(tree, path) !== null &&
       !isOffLimits(path, [path], tree) &&
-      !specOf(run)?.paths.includes(path) &&
+      (!specOf(run)?.paths.includes(path) || mayAppendTo(run, path)) &&
       !belongsToOthers(run, path),
   };
 }

@@ -1,4 +1,5 @@
 // Answers that are edits: read, applied and checked for red flags before they are tried.
+import type { Run } from "../../core/run/state.ts";
 import { exemptFiles, filesMaxOf, pathsOf } from "../../core/brief/brief.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
@@ -35,7 +36,14 @@ import { commandsOf } from "../../core/run/test-commands.ts";
 import { isModular, requirementsOf, verifiesWhole } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import { isSameEntry, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import {
+  textAt,
+  isSameEntry,
+  withChanges,
+  type Change,
+  type Path,
+  type Tree,
+} from "../../core/tree.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { isDocumentation } from "../../core/conventions/model/documentation.ts";
 import { applyStyle, formattersOf, type StyleResult } from "../../features/formatting/model.ts";
@@ -50,7 +58,7 @@ import { stemOf } from "../../features/modules/model/brief.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
 import { proofRulesOf } from "../../features/proofs/model/verdict.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
-import { specOf } from "../../features/specification/state.ts";
+import { mayAppendTo, specOf } from "../../features/specification/state.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { allEnded, requireRan } from "../verification/sandbox.ts";
 import {
@@ -104,8 +112,9 @@ type Postpones = (code: Patch) => boolean;
 /** The red flag that any edit of the path by this author would raise. */
 function flagOfPath(context: UnitContext, role: Writes, path: Path): string | null {
   const { tree, run } = context;
-  // A README that is the specification gets its examples appended, which `tryDuty` checks.
-  const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
+  // A README that is the specification may grow at its end, which is checked apart.
+  const isAppended =
+    (context.unit.duty?.kind === "readme" && isReadme(path)) || mayAppendTo(run, path);
   if (specOf(run)?.paths.includes(path) && !isAppended) return "protected";
   if (
     isOffLimits(path, plannedPaths(context, [path]), tree) ||
@@ -117,6 +126,12 @@ function flagOfPath(context: UnitContext, role: Writes, path: Path): string | nu
     context.unit.duty?.kind === "conformance" ? [] : (run.features.wholeProgram?.last.suites ?? []);
   if (waiting.some((suite) => suite?.edits.some((edit) => edit.path === path))) return "protected";
   return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
+}
+
+function refuseChangedSpec(run: Run, base: Tree, after: Tree, path: Path): string | null {
+  if (!mayAppendTo(run, path)) return null;
+  const isKept = textAt(after, path)?.startsWith(textAt(base, path)?.trimEnd() ?? "");
+  return isKept ? null : `${path} is the specification, so only add to its end.`;
 }
 
 function refuseProtectedPart(base: Tree, after: Tree, path: Path): string | null {
@@ -143,7 +158,8 @@ export function openPatching(
   const forbidden = (path: Path, after?: Tree) =>
     flagOfPath(context, role, path)
       ? `${path} is not yours to change.`
-      : refuseProtectedPart(tree, after ?? tree, path);
+      : (refuseChangedSpec(run, tree, after ?? tree, path) ??
+        refuseProtectedPart(tree, after ?? tree, path));
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
   const attemptWith: Attempt = async (patch, tests, isPostponed) => {
     const withheld = draft.withheld();

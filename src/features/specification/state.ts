@@ -1,4 +1,5 @@
 // The specification that a run works from.
+import { isReadme } from "../../core/red-flags/test-and-protected-paths.ts";
 import { refsIn } from "../../core/brief/read.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
@@ -25,6 +26,10 @@ export function plansIssues(run: Run): boolean {
 /** The sections that count as a part of the run's issue. */
 export const ownSections = (run: Run): readonly SpecSection[] =>
   plansIssues(run) || isPartOfPlan(run.started) ? [] : (specOf(run)?.sections ?? []);
+
+/** Whether the issue finishes a program, and so may add to a README that specifies it. */
+export const mayAppendTo = ({ started: { parent } }: Run, path: string): boolean =>
+  isReadme(path) && parent?.spec?.sections.length === 0 && parent.spec.paths.includes(path);
 
 /** The run with other reasons why sections belong to no unit. */
 export function withUnassignedSections(

@@ -16,7 +16,8 @@ readme: >-
   Say in the README what the program is for, how to use it, with a few short examples that work as
   shown, what its limits are, and how to run its tests. For maintainers, say what each source folder
   does, which design decisions hold across them, and what the ids in the titles of tests cite. Keep
-  text that is still true, and add at most 130 lines.
+  text that is still true, and add at most 130 lines. If the README is the specification, only add to
+  its end.
 
 # For the planner.
 
