@@ -81,6 +81,8 @@ it("works through sub-issues by their dependencies, into one final pull request"
   ]);
   expect(await s.evidence(0)).toContain("The file says right");
   expect(await s.subIssues(parent)).toEqual([1, 2, 3]);
+  // Each child run has seen its CI pass, so the parent does not wait for further checks.
+  expect(s.events.filter((one) => one.kind === "pullPolled" && one.confirmAt)).toEqual([]);
   expect(s.logged).toEqual([]);
 
   const run = s.run(parent);

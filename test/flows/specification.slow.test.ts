@@ -46,7 +46,8 @@ const solutions: Record<string, string> = {
 /** Its solver first tries to change a rule. */
 function readmeReply(role: string, turn: number): string {
   if (role === "brief")
-    return "unit: Describe it\ndoes: It.\nfiles: README.md\ntests: none\nmust: It tells.\nquote: Write the README";
+    return `unit: Describe it\ndoes: It.\nfiles: README.md\ntests: none
+must: It tells.\nquote: Write the README`;
   if (role === "vote") return "approve";
   if (role !== "code" || turn > 1) return "ANSWER as it is";
   return turn === 0

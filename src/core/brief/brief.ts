@@ -153,7 +153,7 @@ export interface Unit {
   readonly tests: readonly string[];
   /** Names of existing tests that assert what the issue calls wrong, or parts of such names. */
   readonly outdated: readonly string[];
-  /** Its work is tests of code that stays as it is. They are its `files`, and it has no `tests`. */
+  /** Its work is tests of existing code. They are its `files`, and it has no `tests`. */
   readonly onlyTests?: true;
   /** With `onlyTests`: the code is corrected where a right test fails. */
   readonly mayFixCode?: true;

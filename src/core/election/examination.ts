@@ -102,7 +102,7 @@ export interface Overruling {
   readonly quote: string;
   /** What the point's call gives now, if that has changed. */
   readonly result?: string;
-  /** The examiner has seen that result, and finds the point's sentence still true. */
+  /** An agent has seen that result, and finds the point's sentence still true. */
   readonly stillHolds?: true;
   /** Present if a person had decided the point. */
   readonly answer?: { readonly by: string; readonly says: string };

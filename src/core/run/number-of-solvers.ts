@@ -10,7 +10,8 @@ const shortIssueCharsMax = 1000;
 
 /** How many solvers start beside the brief, which will tell how large the work is. */
 export function earlySolversOf({ started, rule }: Run): number {
-  const isLong = started.parent?.spec ?? issueText(started.issue).length > shortIssueCharsMax;
+  // An issue of a specification is short, but its sections are not.
+  const isLong = !!started.parent?.spec || issueText(started.issue).length > shortIssueCharsMax;
   return started.config.vote.solveLargeOnce && isLong ? 1 : rule.unanimous;
 }
 

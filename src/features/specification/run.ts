@@ -176,8 +176,9 @@ export function missingCitationText(run: Run, unit: Unit, { diff }: Patch): stri
   const others = run.plan.units.flatMap(({ id, sections = [] }) =>
     id === unit.id ? [] : sections,
   );
-  const isAlone = unit.sections ?? run.plan.units.length === 1;
-  const shared = new Set(isAlone ? sectionsFor(specOf(run)?.sections ?? [], others) : own);
+  // The units of one issue have all its sections in common.
+  const sharesAll = !unit.sections && run.plan.units.length > 1;
+  const shared = new Set(sharesAll ? own : sectionsFor(specOf(run)?.sections ?? [], others));
   const left = own
     .flatMap((one) => (shared.has(one) ? [] : requirementsIn(one)))
     .flatMap((one) => (one.examples && !isCited(one) ? [one.id] : []));

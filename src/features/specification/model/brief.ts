@@ -55,9 +55,12 @@ export function specDemand(scope: SpecScope): NonNullable<BriefBounds["spec"]> {
   };
 }
 
-/** Sentences for the brief's author. */
-function sectionMistakes(brief: ChangeBrief, scope: SpecScope): readonly string[] {
-  const { all, inherited, unitCharsMax } = scope;
+/**
+ * Sentences for the author of a plan that names unknown sections, or leaves some out.
+ * @param noun what the plan consists of.
+ */
+export function coverageMistakes(brief: ChangeBrief, scope: SpecScope, noun: "unit" | "issue") {
+  const { all, inherited } = scope;
   const unassigned = inherited ? [] : (brief.unassigned ?? []);
   const named = brief.units.flatMap(({ sections = [] }) => sections);
   const excused = unassigned.flatMap(({ sections, because }) => (because ? sections : []));
@@ -69,7 +72,17 @@ function sectionMistakes(brief: ChangeBrief, scope: SpecScope): readonly string[
   const ids = list(left.map(({ id }) => id));
   return [
     ...(unknown.length > 0 ? [`The outline has no section ${list(unknown)}.`] : []),
-    ...(ids ? [`No unit has the sections ${ids}. Add them to a \`sections:\` line${remedy}.`] : []),
+    ...(ids
+      ? [`No ${noun} has the sections ${ids}. Add them to a \`sections:\` line${remedy}.`]
+      : []),
+  ];
+}
+
+/** Sentences for the brief's author. */
+function sectionMistakes(brief: ChangeBrief, scope: SpecScope): readonly string[] {
+  const { all, inherited, unitCharsMax } = scope;
+  return [
+    ...coverageMistakes(brief, scope, "unit"),
     ...brief.units.flatMap((unit, i) => {
       const shown = sectionsFor(all, unit.sections);
       const chars = charsIn(shown);

@@ -5,7 +5,8 @@ import type { ChangeBrief } from "../../../core/brief/checks-before-ballot.ts";
 import { isQuoted } from "../../../core/brief/issue.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
-import { charsIn, isNormative, sectionsFor, sectionsNamed, type SpecSection } from "./section.ts";
+import { coverageMistakes } from "./brief.ts";
+import { charsIn, sectionsFor, type SpecSection } from "./section.ts";
 
 const prompts = openPrompts("src/features/specification/model/issues.yaml");
 
@@ -19,10 +20,6 @@ export interface PlanBounds {
   readonly charsMax: number;
   readonly issuesMax: number;
 }
-
-/** The sections that the list has to account for. */
-const dueSections = ({ all, split }: PlanBounds): readonly SpecSection[] =>
-  split ? sectionsFor(all, split.sections) : all;
 
 /** The planner's units as issues, and after them those that finish the program. */
 export function withIssues(brief: ChangeBrief, bounds: PlanBounds): ChangeBrief {
@@ -82,22 +79,12 @@ function sectionGroups(planned: readonly Unit[], { all, charsMax }: PlanBounds) 
 
 /** Sentences for the planner. */
 export function planMistakes(brief: ChangeBrief, bounds: PlanBounds): readonly string[] {
-  const { all, split, issue, issuesMax } = bounds;
-  const { units, requirements, unassigned = [] } = brief;
-  const named = units.flatMap(({ sections = [] }) => sections);
-  const excused = split ? [] : unassigned.flatMap((one) => (one.because ? one.sections : []));
-  const unknown = [...new Set(named)].filter((ref) => sectionsNamed(all, [ref]).length === 0);
-  const covered = new Set([...sectionsFor(all, named), ...sectionsNamed(all, excused)]);
-  const left = dueSections(bounds).filter((one) => isNormative(one) && !covered.has(one));
-  const list = (ids: readonly string[]): string => clipText(ids.join(", "), 1000);
-  const remedy = split ? "" : ", or write `unassigned: ids => reason`";
-  const ids = list(left.map(({ id }) => id));
+  const { all, split, issue, issuesMax, charsMax: unitCharsMax } = bounds;
+  const { units, requirements } = brief;
+  const inherited = split ? (split.sections ?? []) : null;
   const excess = units.length - issuesMax;
   return [
-    ...(unknown[0] ? [`The outline has no section ${list(unknown)}.`] : []),
-    ...(ids
-      ? [`No issue has the sections ${ids}. Add them to a \`sections:\` line${remedy}.`]
-      : []),
+    ...coverageMistakes(brief, { all, inherited, unitCharsMax }, "issue"),
     ...(excess > 0 ? [`With Quorum's own issues, the list is too long by ${excess}.`] : []),
     ...(split && units.length < 2 ? ["There must be at least two issues."] : []),
     ...requirements
