@@ -26,10 +26,12 @@ probe: >-
   probe runs a script of up to 60 rows on today's code, on every version and on your edits. It prints
   each result once, and names versions only where they differ. A bash script with rows such as
   `show 'a command'` works too. A row has 3 seconds of its own work, or 10 in bash.
+  It runs in a fresh copy, without your /tmp and without the patch's test files.
   As text, write a line PROBE and the fenced script.
 
 mark: >-
   mark notes a result that is not what you expected, or that you doubt: a row's number and one sentence.
+  It is no notepad for plans, because the next agent has to judge every mark.
   Send it with your next tool, before you judge the result. Then correct it or list it, if it is wrong; what stays
   is passed on. As text, write a line such as
   `MARK #12 Fractions are cut off; it should be 5400.` For what you saw elsewhere, leave the number
