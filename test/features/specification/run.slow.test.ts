@@ -1,4 +1,5 @@
 // A specification through the engine: real readers and a real planner, a crash, and the table.
+import type { Started } from "../../../src/core/run/started.ts";
 import { expect, it } from "vitest";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
@@ -7,6 +8,7 @@ import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { coverageDocument } from "../../../src/features/specification/report.ts";
 import { missingCitationText } from "../../../src/features/specification/run.ts";
 import { treeOf } from "../../core/patch/trees.ts";
+import { maintainer } from "../../core/run/facts.ts";
 import { codeTask, realAgents, sampled } from "../../engine/real.ts";
 import { minute, stage } from "../../engine/stage.ts";
 
@@ -24,27 +26,30 @@ const unit = (n: string): string =>
   `unit: Rule ${n}\ndoes: Add.\nfiles: u${n}/s1.js\ntests: test/u${n}/spec_${n}a
 must: It holds.\nquote: Rule ${n} holds`;
 
-function reply({ about: { task, part: title }, turns = [] }: Prompt, last: number): string {
+function reply({ about: { task, part: title }, turns = [], user }: Prompt, last: number): string {
   if (task.role === "reading") {
     return task.ids
       .map((id) => `section: ${id}\nsummary: On ${id}.\nmust: R.\nquote: Rule ${id}\nexamples: yes`)
       .join("\n");
   }
   if (task.role === "approval") return "approve: A";
+  if (user.includes("<the unit to split"))
+    return `${part(1)}part: Rest\ndoes: Add.\nsections: 2\nafter: 1`;
   if (turns.length === 0) return "READ §3";
+  if (user.includes("Sections: 4") && title === null) return unit("4");
   const [n] = /\d$/u.exec(title ?? "") ?? [];
   if (title !== null) return n ? unit(n) : "kind: holds\nreply: It does.\ncommand: true";
   return part(1) + part(2) + (turns.length === 1 ? "" : `unassigned: 3-${last} => later`);
 }
 
-function staged(sections: number) {
+function staged(sections: number, terms: Partial<Started> = {}) {
   const prompts: Prompt[] = [];
   const content = new TextEncoder().encode(document(sections));
   const base = treeOf({ "spec.md": { mode: "100644", content } });
   const real = ["reading", "brief", "approval"];
   const play = stage({
     base,
-    terms: { issue },
+    terms: { issue, ...terms },
     agents: (usual) => ({
       ...usual,
       sample: (action, ...rest) =>
@@ -91,6 +96,38 @@ it("traces sections to tests through the issues, which read nothing again", asyn
   expect(child.plan.units.flatMap((u) => missingCitationText(child, u, patch))).toEqual([
     "No title cites these examples: 1b.",
   ]);
+});
+
+it("lets a maintainer merge and split the issues before they are opened", async () => {
+  const { play } = staged(4, { mode: "plan" });
+  async function edit(verb: "merge" | "split", ...units: string[]) {
+    await play.play(minute);
+    const edited = {
+      kind: "planEdited",
+      at: play.time.now(),
+      by: maintainer,
+      verb,
+      units,
+    } as const;
+    void play.engine().tell(play.started.run, edited);
+    await play.play(minute);
+    return play.run().plan.units.map(({ title, sections = [] }) => `${title}: ${sections.join()}`);
+  }
+  const last = ["Add conformance tests: 1,2", "Write the README: "];
+  expect(await edit("merge", "u1", "u2")).toEqual(["Rule 1; Rule 2: 1,2", ...last]);
+  expect(await edit("merge", "u1", "u3")).toEqual(["Rule 1; Rule 2: 1,2", ...last]);
+  expect(await edit("split", "u1")).toEqual(["Rule 1: 1", "Rest: 2", ...last]);
+  expect(play.run().plan.units.every(({ newIssue }) => newIssue)).toBe(true);
+  expect([play.run().phase.kind, play.github.issues]).toEqual(["approval", []]);
+});
+
+it("solves an issue that names its sections as one issue, and reads no others", async () => {
+  const body = "Add it.\n\nSpecification: spec.md\nSections: 4";
+  const { play, prompts } = staged(4, { issue: { ...issue, body } });
+  await play.play(60 * minute);
+  const read = prompts.flatMap(({ about: { task } }) => (task.role === "reading" ? task.ids : []));
+  expect([read, play.run().phase.kind, play.github.issues]).toEqual([["4"], "done", []]);
+  expect(coverageDocument(play.run())).toMatch(/4a: R\..* \| u1 \| .*spec/u);
 });
 
 it("resumes the reading of 5 MB after a crash, and keeps prompts and reports bounded", async () => {
