@@ -37,6 +37,9 @@ const answerToQuestion = "The issue asks for this word.";
 /** The file that a corrector adds when it carries out a request, so that a commit shows that. */
 const proofOf = ({ key }: Remark): string => `asked/${hash(key) >>> 0}.txt`;
 
+/** An answer shows in the file of its decision's call, but a withdrawn decision has no call. */
+const needsProof = ({ answers }: Remark): boolean => answers?.some(({ call }) => !call) ?? true;
+
 const failedTry: Answer = { kind: "spoiled", flag: "check", cause: "an existing test fails" };
 
 /** The same agents, who treat each request as its words say. */
@@ -71,7 +74,7 @@ export const withRequests = (agents: Agents): Agents => ({
 });
 
 function withProofs(patch: Solution, done: readonly Remark[], tree: Tree): Solution {
-  const proofs = done.filter(({ answers }) => !answers).map(proofOf);
+  const proofs = done.filter(needsProof).map(proofOf);
   const added = patchOf(proofs, "right").edits.filter(
     ({ path }) => !tree.has(path) && !patch.edits.some((one) => one.path === path),
   );
@@ -152,10 +155,9 @@ function isMet(hub: Hub, { remark, pull }: Request, { head }: Pass): boolean {
   const trees = ancestry(hub, head).map(
     ({ tree }): ReadonlyMap<string, { content: unknown }> => tree,
   );
-  const { answers } = remark;
-  if (!answers) return trees.some((tree) => tree.has(proofOf(remark)));
-  return answers.every(({ call }) =>
-    trees.some((tree) => tree.get(call ?? "")?.content === chosenWord),
+  if (needsProof(remark) && !trees.some((tree) => tree.has(proofOf(remark)))) return false;
+  return (remark.answers ?? []).every(
+    ({ call }) => !call || trees.some((tree) => tree.get(call)?.content === chosenWord),
   );
 }
 

@@ -55,6 +55,8 @@ it("meets every kind of fault and breaks no promise", async () => {
   seeds.push(981_442, 981_776);
   // An issue is stopped, dropped or closed while others are built on it.
   seeds.push(62, 77, 126, 142, 270, 366);
+  // A maintainer answers a decision that is no longer open.
+  seeds.push(8_000_685);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
