@@ -486,6 +486,26 @@ describe("the tests on the base", () => {
     expect(of("code")).toEqual([]);
   });
 
+  it.each([
+    ["one unit, whose solvers begin and are not paid again", oneUnit, 2],
+    ["two units, which wait for them", twoUnits, 0],
+  ])("may still run when a person approves a plan of %s", async (_, plan, solvers) => {
+    const terms = { mode: "plan" } as const;
+    const { one, of } = playing({ terms, brief: () => plan, baseTests: { ms: 5 * minute } });
+    await one.play(2 * minute);
+    const planAnswers = [{ topic: "What minus zero gives.", answer: "Plain zero." }];
+    const sent = { at: one.time.now(), by: maintainer, planAnswers };
+    void one.engine().tell(one.started.run, { kind: "approved", ...sent });
+    await one.play(minute);
+    expect(one.run().baseTests.kind).toBe("due");
+    expect(of("code")).toHaveLength(solvers);
+    await one.play(20 * minute);
+    expect(one.run().units[0]?.phase.kind).toBe("merged");
+    const first = of("code").filter(({ about }) => about.unit?.title !== "Name the currency");
+    expect(first).toHaveLength(2);
+    for (const text of first.map(textOf)) expect(text).toContain("Their decision: Plain zero");
+  });
+
   it("cost no model call if they fail at once", async () => {
     const { one } = playing({ baseTests: { ms: 2000, output: "node: not found" } });
     await one.play(minute);

@@ -16,6 +16,7 @@ import {
   awaitsProjectApproval,
   type Phase,
   type Run,
+  withBriefing,
   withModels,
 } from "./state.ts";
 import { resumeUnit } from "./unit/attempts.ts";
@@ -43,7 +44,11 @@ export function applyOrder(run: Run, event: EventOf<RunOrder>): Run {
       const after = approvePackages(applyPlanAnswers(run, event), event);
       if (phase.kind !== "approval")
         return event.packages ? after : waiveThresholds(run, event.by.login);
-      return startReadyUnits(markStatusStale({ ...after, phase: { kind: "units" } }));
+      const isUntested = run.baseTests.kind === "due";
+      const approved = isUntested
+        ? withBriefing(after, { approvedUntested: run.briefing.attempt })
+        : after;
+      return startReadyUnits(markStatusStale({ ...approved, phase: { kind: "units" } }));
     }
     case "rejected":
       return phase.kind === "approval" ? rejectBrief(run, event) : rejectPackage(run, event);

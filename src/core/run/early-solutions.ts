@@ -2,14 +2,16 @@
 // writes an early solution beside it. In a plan of one unit, that agent then goes on as the unit's
 // solver of the same number; in any other plan, the solvers of that number are shown its solution.
 // It is tried only once there is a unit, so that every try has the same rules and the base's tests.
+// A plan that needs approval gets early solutions after that, if those tests are still running.
 import { stackOf } from "../assembly-line/stack.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
 import { asksQuestion } from "../brief/issue.ts";
 import { sampleAt, type Seat, type Task } from "../election/election.ts";
+import { hasUnreadMessage } from "../messages/run/state.ts";
 import { isAmendment } from "../pull-request/state.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
-import { earlySolversOf } from "./number-of-solvers.ts";
+import { earlySolversOf, isSolvedOnce } from "./number-of-solvers.ts";
 import { hasProvers } from "./started.ts";
 import { isGated, withBriefing, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
@@ -39,6 +41,15 @@ export const solvesWholeIssue = (run: Run, i: number): boolean =>
 
 /** Whether solvers start beside the run's brief. */
 export const writesEarlySolutions = (run: Run): boolean => startsEarly(run) && !isGated(run);
+
+/** How many solvers begin before their unit does. */
+export function countEarlySolvers(run: Run): number {
+  if (writesEarlySolutions(run)) return earlySolversOf(run);
+  const [{ attempt, approvedUntested }, unit] = [run.briefing, run.plan.units[0]];
+  if (approvedUntested !== attempt || !unit || unit.onlyTests) return 0;
+  if (!startsEarly(run) || !solvesWholeIssue(run, 0)) return 0;
+  return isSolvedOnce(run, unit, false) ? 1 : run.rule.unanimous;
+}
 
 /** Whether agents may begin before the base's tests end. A question is not worth the risk. */
 export const startsEarly = (run: Run): boolean =>
@@ -73,10 +84,12 @@ function lacksEarlySolution(run: Run, n: number): boolean {
   const isFirstTry = isUnderWay && units.every((one) => one.attempt === 1 && !hasSolver(one, n));
   const isEarly = phase.kind === "briefing" ? run.branch.head === null : isFirstTry;
   // These read the whole issue, which is too slow to do after every event.
-  return isEarly && writesEarlySolutions(run) && n < earlySolversOf(run);
+  return isEarly && n < countEarlySolvers(run);
 }
 
 export function earlySolutionActions(run: Run): TimedAction[] {
+  // Solvers must know what was written beside the approval.
+  if (isGated(run) && hasUnreadMessage(run)) return [];
   const ref = { unit: null, attempt: run.briefing.attempt, onto: run.started.base.head };
   // No agent is asked for tests that nothing can run.
   const tests = !run.baseTests.findings?.test.isBuildOnly && { withTests: true as const };
@@ -116,7 +129,7 @@ export function continuesEarlySolution(run: Run, i: number, { role, n }: Seat): 
   const hasSolved =
     role === "code" && run.briefing.earlySolutions?.[n]?.attempt === run.briefing.attempt;
   const isSameWork =
-    writesEarlySolutions(run) && solvesWholeIssue(run, i) && !run.plan.units[i]?.onlyTests;
+    countEarlySolvers(run) > 0 && solvesWholeIssue(run, i) && !run.plan.units[i]?.onlyTests;
   return hasSolved && i === 0 && attempt === 1 && isSameTree && isSameWork;
 }
 

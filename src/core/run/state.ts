@@ -92,6 +92,8 @@ interface Briefing {
   readonly earlySolutions?: Readonly<Record<number, EarlySolution>>;
   /** What those solvers have spent. */
   readonly solverSpend?: SolverSpend;
+  /** The attempt whose plan was approved before the tests on the base had ended. */
+  readonly approvedUntested?: number;
   /** Since when the latest brief could be approved. */
   readonly approvableSince?: Instant;
   /**

@@ -19,11 +19,7 @@ import type { Section } from "../../core/prompts/question.ts";
 import { isAmendment } from "../../core/pull-request/state.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import { testTermsOf } from "../../core/run/base-tests.ts";
-import {
-  readsIssue,
-  solvesWholeIssue,
-  writesEarlySolutions,
-} from "../../core/run/early-solutions.ts";
+import { countEarlySolvers, readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
 import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
@@ -373,7 +369,7 @@ export async function converse(
   // An early solution is saved in the seat of the first unit's solver, who may get other work.
   const isFirstSolver =
     task.role === "code" && !context.index && (run.units[0]?.attempt ?? 1) === 1;
-  const survivesRewording = !(isFirstSolver && writesEarlySolutions(run));
+  const survivesRewording = !(isFirstSolver && countEarlySolvers(run) > 0);
   return converseIn<Answer>(
     {
       ...assignment,
