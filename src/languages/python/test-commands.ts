@@ -136,7 +136,10 @@ function workerOptions(tree: Tree, hints: readonly FoundCommand[]): readonly str
     if (count === undefined) continue;
     // Some suites work only if the tests of one file or group share a worker.
     const sharing = / --dist[ =](\w+)/.exec(call)?.[1];
-    return ["-n", count, `--maxprocesses=${workersMax}`, ...(sharing ? [`--dist=${sharing}`] : [])];
+    // A fixed number suits its author's machine. Here, more workers than cores only delay a try.
+    const [cores, most] = /\d/.test(count) ? ["auto", Number(count)] : [count, workersMax];
+    const limit = `--maxprocesses=${Math.min(most, workersMax)}`;
+    return ["-n", cores, limit, ...(sharing ? [`--dist=${sharing}`] : [])];
   }
   return [];
 }

@@ -83,7 +83,8 @@ describe("pytest's workers", () => {
 
   it.each<[Files, string]>([
     [make("uv run pytest -n auto"), "-n auto --maxprocesses=8"],
-    [make("pytest --numprocesses=4 --dist loadfile"), "-n 4 --maxprocesses=8 --dist=loadfile"],
+    [make("pytest --numprocesses=4 --dist loadfile"), "-n auto --maxprocesses=4 --dist=loadfile"],
+    [make("pytest -n 16"), "-n auto --maxprocesses=8"],
     [tox("commands = pytest -nauto"), "-n auto --maxprocesses=8"],
   ])("are tried first where the repository uses them in %j", (files, options) => {
     expect(shown({ ...declared, ...files })).toEqual([`pytest ${options}`, "pytest"]);
