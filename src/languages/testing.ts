@@ -120,6 +120,8 @@ export interface Runner {
   readonly read: ReportReader;
   /** Reads why tests failed. */
   readonly why: FailureReader;
+  /** Reads how long each test took, in any unit. */
+  readonly timesIn?: (lines: readonly string[]) => readonly TestTime[];
   /** Matches each line that `read` needs, outside XML and JSON. A loud suite keeps those. */
   readonly reportLine?: RegExp;
   /** The line by which it says that there are no tests, where it prints no summary then. */
@@ -128,6 +130,11 @@ export interface Runner {
   readonly replaces?: readonly string[];
   /** Its command is suggested when no runner is recognized. */
   readonly isExample?: true;
+}
+
+export interface TestTime {
+  readonly name: string;
+  readonly time: number;
 }
 
 /** A text followed by an empty line and more lines. */

@@ -3,7 +3,7 @@
 import { folderOf } from "../../languages/modules.ts";
 import { anyOf } from "../../languages/red-flags.ts";
 import { supportAt, supportedLanguages } from "../../languages/table.ts";
-import { anyFile, anyProgram, moduleName } from "../../languages/testing.ts";
+import { anyFile, anyProgram, moduleName, type TestTime } from "../../languages/testing.ts";
 import { nameHash } from "../context/code-index.ts";
 import { stemOf } from "../context/file.ts";
 import { isDocument, isOnlyForPeople } from "../context/documents.ts";
@@ -439,8 +439,8 @@ interface ChangedTree {
 export interface TimedSuite {
   readonly baseMs?: number | undefined;
   readonly folder?: string | undefined;
-  /** Of its tests on the base. Where they start with a file, they show how much that file runs. */
-  readonly names?: readonly string[];
+  /** Of its tests on the base. Where their names start with a file, they show that file's share. */
+  readonly times?: readonly TestTime[];
   /**
    * The change edits a fixture or helper, which the whole suite will see only as edited. So more
    * files are chosen than an agent could wait for in a long suite.
@@ -483,6 +483,21 @@ export function testsNear(
   return fitIntoTry(tree, editsFixture ? ranked : inChangedPackages(ranked, change), suite);
 }
 
+/** The share of the suite's time that a file takes; 0 where that is not known. */
+function sharesIn({ folder, times = [] }: TimedSuite): (path: Path) => number {
+  const inside = folder ? `${folder}/` : "";
+  const byFile = Map.groupBy(times, ({ name }) => inside + name.split(/::| > /u, 1).join());
+  const sum = (some: readonly TestTime[]) => some.reduce((all, { time }) => all + time, 0);
+  const whole = sum(times) || 1;
+  return (path) => sum(byFile.get(path) ?? []) / whole;
+}
+
+/** Without the files that alone take twice as long as a try should. */
+export function withoutSlowFiles(files: readonly Path[], suite: TimedSuite): readonly Path[] {
+  const shareOf = sharesIn(suite);
+  return files.filter((path) => shareOf(path) * (suite.baseMs ?? 0) <= 2 * tryMsMax);
+}
+
 /**
  * The first of the ranked test files that a try has time for.
  * @param given those that run in any case, and use up some of that time.
@@ -490,19 +505,14 @@ export function testsNear(
 export function fitIntoTry(
   tree: Tree,
   ranked: readonly Path[],
-  { baseMs = 0, folder, names = [], editsFixture, sharedBy = 1 }: TimedSuite,
+  suite: TimedSuite,
   given: readonly Path[] = [],
 ): readonly Path[] {
+  const [{ baseMs = 0, folder, editsFixture, sharedBy = 1 }, shareOf] = [suite, sharesIn(suite)];
   const all = suiteFilesIn(tree, folder);
   const allChars = charsIn(tree, all);
-  const inside = folder ? `${folder}/` : "";
-  const byFile = Map.groupBy(names, (name) => inside + name.split(/::| > /u, 1).join());
-  // A short file can generate thousands of cases, and then counts as their share of the suite.
-  const sizeOf = (path: Path): number =>
-    Math.max(
-      charsIn(tree, [path]),
-      (allChars * (byFile.get(path)?.length ?? 0)) / (names.length || 1),
-    );
+  // A short file can have many or slow cases, and then counts as their share of the suite.
+  const sizeOf = (path: Path): number => Math.max(charsIn(tree, [path]), allChars * shareOf(path));
   const share = Math.min(tryShareMax, Math.max(tryShareMin, tryMs / baseMs));
   const charsMax = (editsFixture ? share : Math.min(share, tryMsMax / baseMs)) * allChars;
   // A file whose cases can be left out costs nothing where it stays only for its helpers.

@@ -1,6 +1,6 @@
 // Reads the output of a test command as named tests, or its exit code where it names none.
 import { supportedLanguages } from "../../languages/table.ts";
-import type { Runner } from "../../languages/testing.ts";
+import type { Runner, TestTime } from "../../languages/testing.ts";
 import { memoizeWeakly } from "../kernel.ts";
 import { isProtectedPath, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { junitFilesIn, splitAtJunit } from "../test-output/junit.ts";
@@ -83,6 +83,13 @@ export function readFailures({ runner }: TestReport, output: string): readonly T
     .flatMap(({ why }) => why(lines, whole))
     .slice(0, failuresMax)
     .map((one) => ({ ...one, test: withoutAddresses(one.test) }));
+}
+
+/** How long each test took. Where the runner does not tell, all count alike. */
+export function readTimes({ runner, tests }: TestReport, output: string): readonly TestTime[] {
+  const told = runners.find(({ id }) => id === runner)?.timesIn?.(reportLines(output)) ?? [];
+  const isTold = told.some(({ time }) => time > 0);
+  return isTold ? told : [...tests.keys()].map((name) => ({ name, time: 1 }));
 }
 
 // Evidence from a test command that names no tests: its exit code counts as one test.

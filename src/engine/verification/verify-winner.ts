@@ -44,7 +44,7 @@ import {
   restoreProtectedFiles,
   seesFailure,
 } from "../../core/verify/forged-reports.ts";
-import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
+import { exitCodeRunner, readOutcome, readTimes } from "../../core/verify/test-report.ts";
 import { isLongSuite, partLimitMs } from "../../core/verify/time-limits.ts";
 import { namesWith } from "../../core/verify/usable-test-command.ts";
 import {
@@ -397,8 +397,8 @@ export const testBaseIfQuick = async (run: Run, sandbox: RunSandbox, base: Tree)
 export async function timedSuiteOf(run: Run, sandbox: RunSandbox, base: Tree): Promise<TimedSuite> {
   const baseMs = run.baseTests.findings?.test.time?.baseMs;
   const known = baseMs === undefined ? null : await testBaseIfQuick(run, sandbox, base);
-  const names = known?.kind === "finished" ? [...readOutcome(known).tests.keys()] : [];
-  return { baseMs, folder: run.started.project?.path, names };
+  const times = known?.kind === "finished" ? readTimes(readOutcome(known), known.output) : [];
+  return { baseMs, folder: run.started.project?.path, times };
 }
 
 /** The existing test files that a try runs for a change; null for the whole suite. */

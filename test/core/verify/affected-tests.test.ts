@@ -142,7 +142,8 @@ describe("the tests near a change", () => {
   ) {
     const base = treeOf({ ...files, [path]: before });
     const tree = treeOf({ ...files, [path]: before.replace("1", "2") });
-    return testsNear({ base, tree, changed: [pathOf(path)] }, affected, { baseMs, names });
+    const times = names.map((name) => ({ name, time: 1 }));
+    return testsNear({ base, tree, changed: [pathOf(path)] }, affected, { baseMs, times });
   }
 
   it("are the affected ones of a quick suite, up to half of it", () => {

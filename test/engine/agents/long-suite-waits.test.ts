@@ -3,7 +3,7 @@
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import type { Solution } from "../../../src/core/election/election.ts";
-import { assert } from "../../../src/core/kernel.ts";
+import { assert, digest } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { textAt, type Tree } from "../../../src/core/tree.ts";
@@ -27,6 +27,9 @@ const files = {
   "tests/test_view98.py": `${testFile("view98")}# It reads saved.txt.\n`,
 };
 const fileMs = 5000;
+/** Where a suite has this file, its one test takes as long as 80 others. */
+const pictures = "tests/test_a_picture.py";
+const msOf = (path: string) => (path === pictures ? 80 * fileMs : fileMs);
 
 const append = (path: string, text: string) => `@@ ${path} append\n${fenced(text)}`;
 const code = swap("return sorted(rows)", "return rows", source);
@@ -47,8 +50,8 @@ function pytest({ tree }: SandboxJob, fails: Fails): SandboxOutcome {
     (textAt(tree, path)?.match(/(?<=^def )test\w+/gmu) ?? []).map((name) => {
       const isRed = /control/u.test(name) || (name === "test_first" && !isFixed(tree));
       const result = isRed || fails(name, tree) ? "<failure/>" : "";
-      const group = path.slice(0, -3).replace("/", ".");
-      return `<testcase classname="${group}" name="${name}">${result}</testcase>`;
+      const [group, time] = [path.slice(0, -3).replace("/", "."), `time="${msOf(path) / 1000}"`];
+      return `<testcase classname="${group}" name="${name}" ${time}>${result}</testcase>`;
     }),
   );
   const failures = cases.filter((one) => one.includes("<failure")).length;
@@ -56,6 +59,18 @@ function pytest({ tree }: SandboxJob, fails: Fails): SandboxOutcome {
   const suite = `<testsuites><testsuite ${totals}>${cases.join("")}</testsuite></testsuites>`;
   const output = `<?xml version="1.0" encoding="utf-8"?>${suite}`;
   return { kind: "finished", code: Math.sign(failures), output, ms: 1 };
+}
+
+/** The sections of a style job: formatter, linter, whether it fixed nothing, linter, each file. */
+function lint({ tree, command }: SandboxJob, text: string): SandboxOutcome {
+  const complaint = has(tree, source, text) ? `${source}:2: E1 bad` : "";
+  const texts = [...command.matchAll(/^\(cat '?\.\/([\w/.]+)/gmu)].map(
+    ([, path = ""]) => textAt(tree, pathAt(path)) ?? "",
+  );
+  const output = ["", "", complaint, "same", "", ...texts]
+    .map((one) => `${one}\n${digest("section")} ${Number(one !== "" && one === complaint)}\n`)
+    .join("");
+  return { kind: "finished", code: 0, output, ms: 1 };
 }
 
 /** Two slots. An exclusive job needs both, and jobs start in the order of their arrival. */
@@ -86,6 +101,9 @@ function openMachine() {
 
 interface Circumstances {
   readonly fails?: Fails;
+  readonly hasPictures?: boolean;
+  /** A linter complains of each line with this text. */
+  readonly linted?: string;
   /** The suite exceeds its limit, so a verification runs 20 files of it. */
   readonly isTooLong?: boolean;
   readonly limits?: { readonly repliesMax: number };
@@ -99,12 +117,15 @@ async function repository(given: Circumstances = {}) {
   const { fails = () => false, limits = {}, state, hasRestarted } = given;
   const [machine, jobs] = [openMachine(), [] as SandboxJob[]];
   async function runJob(job: SandboxJob): Promise<SandboxOutcome> {
+    if (job.command.includes("tidy-lint")) return lint(job, given.linted ?? "");
     if (job.command !== "pytest") return { kind: "finished", code: 0, output: "", ms: 1 };
     jobs.push(job);
-    await machine.work(testFilesIn(job.tree).length * fileMs, job.isExclusive);
+    const ms = testFilesIn(job.tree).reduce((sum, path) => sum + msOf(path), 0);
+    await machine.work(ms, job.isExclusive);
     return pytest(job, fails);
   }
-  const plain = workplace({ files, limits, unit: { files: [source], tests: [own] } });
+  const all = { ...files, ...(given.hasPictures && { [pictures]: testFile("picture") }) };
+  const plain = workplace({ files: all, limits, unit: { files: [source], tests: [own] } });
   const time = { baseMs: 100 * fileMs, limitMs: 600_000 };
   const part = { charsMax: 20 * testFile("view00").length, isInWorkflows: false };
   const test = {
@@ -115,7 +136,9 @@ async function repository(given: Circumstances = {}) {
     ...(given.isTooLong && { part }),
   };
   const counts = { passed: 100, failed: 0, skipped: 0 };
-  const tested = withBaseFindings(plain.run, { test, counts, red: [], lines: [], warnings: [] });
+  const linter = { name: "tidy", source: "", extensions: null, probe: ":", lint: "tidy-lint" };
+  const found = { test, counts, red: [], lines: [], warnings: [] };
+  const tested = withBaseFindings(plain.run, { ...found, style: given.linted ? [linter] : [] });
   const run = { ...tested, units: tested.units.map((one) => ({ ...one, ...state })) };
   let counted = 0;
   const sandbox = openRunSandboxes({ run: runJob })(run, () => (counted += 1));
@@ -168,6 +191,7 @@ it.each<[string, Circumstances, string]>([
   ["adds data that no test names", {}, `@@ tests/rows.json new\n${fenced("[]")}`],
   ["calls a test outdated that does not exist", {}, `outdated: test_gone\n${newTest}`],
   ["names 30 test files", {}, `affects: ${others.map((one) => `tests/test_${one}.py`).join()}\n`],
+  ["names a file that takes minutes", { hasPictures: true }, `affects: ${pictures}\n${newTest}`],
   ["follows a failure that tries have missed", { state: missed }, newTest],
   ["works on a suite that exceeds its limit", { isTooLong: true }, newTest],
   ["works in a process that has not tested the base", { hasRestarted: true }, newTest],
@@ -249,4 +273,17 @@ describe("an examiner whose claim cannot be confirmed", () => {
     expect(answer).toMatchObject({ suite: { red: true }, examination: { isCorrected: true } });
     expect(told).toHaveLength(count);
   });
+});
+
+it("tells an examiner the linter's complaints before any test runs, and then tries it", async () => {
+  const project = await solved({
+    linted: "key=int",
+    fails: (name, tree) => name === "test_keep" && has(tree, source, "key=int") === true,
+  });
+  const reply = swap("return sorted(rows, key=int)", "return sorted(rows)", source);
+  const { told } = await project.ask(examining(project.answer), reply, "ANSWER as it is");
+  expect(told.slice(0, 2)).toEqual([
+    expect.stringMatching(/^(?![^]*test_keep)[^]*E1 bad/u),
+    expect.stringContaining("test_keep"),
+  ]);
 });

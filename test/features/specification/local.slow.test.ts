@@ -22,9 +22,7 @@ it.skipIf(!isolates)(
     expect(screen).toContain("4 of 4 issues merged");
     expect(git(copy, "show", `${run.branch.name}:src/index.js`)).toContain("Math.floor(x / 2)");
     expect(git(copy, "show", `${run.branch.name}:README.md`)).toMatch(/MUST double[^]*Call it/u);
-    expect(coverageDocument(run)).toMatch(
-      /nobody needs it[^]*spec 2a/u,
-    );
+    expect(coverageDocument(run)).toMatch(/nobody needs it[^]*spec 2a/u);
   },
   240_000,
 );

@@ -69,6 +69,8 @@ interface Progress {
   isTold: boolean;
   /** It has heard the part that needs no test, before its answer was tried. */
   isToldEarly?: true;
+  /** It was sent back for the linter's complaints alone, before its answer was tried. */
+  hasHeardLinter?: true;
 }
 
 export async function openExaminer(
@@ -283,13 +285,21 @@ async function refuseEarly(
   const submission = { taken, patch, written: progress.written };
   const withoutTests = { ...session, runTests: null };
   const { examination, problems } = await confirmClaims(submission, withoutTests, marks);
-  if (problems.length === 0) return null;
+  if (problems.length === 0) return refuseForLinter(patch, progress);
   progress.confirmed = confirmedIn(examination);
   progress.isToldEarly = true;
   return {
     answer: { ...spoilSample(untriedFlag, "its claims were not confirmed"), draft: patch.diff },
     feedback: { problem: problems.join("\n"), next: examinationTexts.nextExamination },
   };
+}
+
+/** Whoever has run the linter adds its complaints. */
+function refuseForLinter(patch: Solution, progress: Progress): CheckedAnswer | null {
+  const hasComplaints = [patch, patch.suite].some((one) => one?.warned.includes(lintWarning));
+  if (!hasComplaints || progress.hasHeardLinter) return null;
+  progress.hasHeardLinter = true;
+  return { answer: { ...spoilSample(untriedFlag, "the linter complains"), draft: patch.diff } };
 }
 
 async function withExamination(

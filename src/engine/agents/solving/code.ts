@@ -20,6 +20,7 @@ import {
   fitIntoTry,
   suiteFilesIn,
   withNearestReaders,
+  withoutSlowFiles,
 } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../../core/verify/test-baseline.ts";
@@ -451,11 +452,7 @@ async function showsInExitCode(
  * means all. All of a short suite run once a winner has failed a test that its tries left out.
  * Those that the author edits always run, because later runs see them only as edited.
  */
-export async function testFilesFor(
-  after: Tree,
-  tests: Patch | undefined,
-  context: SandboxedContext,
-) {
+export async function testFilesFor(after: Tree, tests: Patch | undefined, context: SandboxedContext) {
   const { run, index, tree, read, sandbox } = context;
   const test = run.baseTests.findings?.test;
   const isLong = isLongSuite(test);
@@ -474,9 +471,10 @@ export async function testFilesFor(
   if (!near || !isLong) return near && [...new Set([...near, ...named, ...edited])];
   const suite = await timedSuiteOf(run, sandbox, tree);
   const own = edited.length > 0 ? withNearestReaders({ ...change, changed }, edited, suite) : [];
-  const others = [...missedTestFiles(context), ...named, ...near].flatMap(
-    (name) => files.find((path) => path === name && !own.includes(path)) ?? [],
-  );
+  const asFiles = (names: readonly string[]) =>
+    names.flatMap((name) => files.find((path) => path === name && !own.includes(path)) ?? []);
+  const quick = withoutSlowFiles(asFiles([...named, ...near]), suite);
+  const others = [...asFiles(missedTestFiles(context)), ...quick];
   return [...own, ...fitIntoTry(after, others, suite, own)];
 }
 
