@@ -55,9 +55,10 @@ export function undelivered(run: Run, events: readonly Event[], hub: Hub): reado
     ([key, { lasting, isBug }]) => !lasting || (isBug && isDeliveryKey(key)),
   );
   if (!isHalted || !isTold || isRetrying || run.final.ready) return [];
-  // The work on an issue that was closed is not wanted.
-  if (phase.kind === "stopped" && events.findLast((one) => one.kind === "stopped")?.closesPulls)
-    return [];
+  // The work on an issue that was closed is not wanted, also if its parent is stopped afterwards.
+  const sinceRetry = events.slice(events.findLastIndex(({ kind }) => kind === "retried") + 1);
+  const isClosed = sinceRetry.some((one) => one.kind === "stopped" && one.closesPulls);
+  if (phase.kind === "stopped" && isClosed) return [];
   const branch = draftBranch(started);
   if (hub.history.some((one) => one.kind === "ref" && one.branch === branch && one.by === "person"))
     return [];

@@ -57,6 +57,8 @@ it("meets every kind of fault and breaks no promise", async () => {
   seeds.push(62, 77, 126, 142, 270, 366);
   // A maintainer answers a decision that is no longer open.
   seeds.push(8_000_685);
+  // An issue is closed, and then stopped with its parent.
+  seeds.push(8_001_245);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
