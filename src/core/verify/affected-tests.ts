@@ -480,7 +480,8 @@ export function testsNear(
   const ranked = rankByNearness(change, all, affected)
     .filter(({ path, nearness }) => (reached ? reached.has(path) : nearness > 0))
     .map(({ path }) => path);
-  return fitIntoTry(tree, editsFixture ? ranked : inChangedPackages(ranked, change), suite);
+  const wanted = editsFixture ? ranked : withoutSlowFiles(inChangedPackages(ranked, change), suite);
+  return fitIntoTry(tree, wanted, suite);
 }
 
 /** The share of the suite's time that a file takes; 0 where that is not known. */

@@ -152,6 +152,12 @@ describe("the tests near a change", () => {
     expect(near(900, Object.keys(files))).toHaveLength(5);
   });
 
+  it("leave out even the nearest file if it takes minutes", () => {
+    const few = ["tests/test_1.py", "tests/test_2.py"];
+    const names = [...Array.from({ length: 9 }, (_, i) => `${few[0]} > t${i}`), `${few[1]} > t`];
+    expect(near(200_000, few, "shop/core.py", names)).toEqual([few[1]]);
+  });
+
   it("are those of the changed package, unless it has none", () => {
     const tests = ["a/test/x.test.js", "b/test/x.test.js"];
     const paths = ["a", "b", "c"].flatMap((one) => [`${one}/package.json`, `${one}/x.js`]);

@@ -473,8 +473,8 @@ export async function testFilesFor(after: Tree, tests: Patch | undefined, contex
   const own = edited.length > 0 ? withNearestReaders({ ...change, changed }, edited, suite) : [];
   const asFiles = (names: readonly string[]) =>
     names.flatMap((name) => files.find((path) => path === name && !own.includes(path)) ?? []);
-  const quick = withoutSlowFiles(asFiles([...named, ...near]), suite);
-  const others = [...asFiles(missedTestFiles(context)), ...quick];
+  const quick = withoutSlowFiles(asFiles(named), suite);
+  const others = asFiles([...missedTestFiles(context), ...quick, ...near]);
   return [...own, ...fitIntoTry(after, others, suite, own)];
 }
 
