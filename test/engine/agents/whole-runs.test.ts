@@ -337,6 +337,19 @@ describe("a solver that has run the tests itself", () => {
       expect(answer).not.toHaveProperty("suite.isPostponed");
     });
 
+    it.each([
+      ["leave them to the voter after a corrector that has too", true, true],
+      ["have them run for a corrector that has not", false, undefined],
+    ])("%s", async (_, runsTests, isPostponed) => {
+      const { place, patch, jobs } = await examined();
+      const correcting = { ...examining(patch), purpose: "correct" } as const;
+      const shell = runsTests ? [`SHELL\n${fenced("npm test")}`] : [];
+      const replies = [`EDIT\n${swap(`${right} + 0`, right)}`, ...shell, "ANSWER as it is"];
+      const { answer } = await ask(place, correcting, ...replies);
+      assert(answer.kind === "code", "the correction counts");
+      expect([answer.suite?.isPostponed, jobs.length === 0]).toEqual([isPostponed, runsTests]);
+    });
+
     it("have all of them run while the voter works", async () => {
       const [usual, early] = [await examined(), await examined()];
       await ask(usual.place, votingOn(usual.patch), "ANSWER\napprove");

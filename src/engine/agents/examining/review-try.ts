@@ -40,8 +40,10 @@ export async function openUnitTry(
   // The examiner has been sent back for these, and has kept them.
   const knownFlags = version.examination ? [...version.flags, ...(version.suite?.flags ?? [])] : [];
   const named = { withTests, outdated, affects: version.suite?.affects ?? [] };
-  const next = review.purpose === "compare" ? "voter" : undefined;
   const owesTests = version.examination !== undefined && version.suite?.isPostponed === true;
+  // A patch that owes its tests has had no vote yet, so a voter follows its corrector too.
+  const precedesVote = review.purpose === "compare" || (review.purpose === "correct" && owesTests);
+  const next = precedesVote ? "voter" : undefined;
   const assignment = await withOutdatedTests(named, context, async (own) => {
     const tries = openTries(own, start, withTests, { next, review: checks, known, knownFlags });
     const background = owesTests && isVote(review) ? startTests(version, own) : null;
