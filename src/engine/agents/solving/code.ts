@@ -323,7 +323,8 @@ async function tryExisting(
     const cause =
       tried.broken ?? `existing tests fail: ${shortList(failures.map(({ name }) => name))}`;
     if (context.mayNameOutdated) {
-      const problem = `Existing tests fail with your code:\n${failuresText(failures)}`;
+      const how = tests ? " (they ran without the patch's edits of tests and helpers)" : "";
+      const problem = `Existing tests fail with your code${how}:\n${failuresText(failures)}`;
       return failTestRun(failedTry(patch, cause), `${problem}\n${outdatedOffer}`);
     }
     const offer = "If they assert just what the issue calls wrong, so that they are outdated";
