@@ -8,6 +8,7 @@ import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { withFinal } from "../../src/core/pull-request/state.ts";
 import { finalPull, unitPull } from "../../src/core/report/pull-request.ts";
 import { endingText } from "../../src/cli/ending.ts";
+import { countEarlySolvers } from "../../src/core/run/early-solutions.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -499,6 +500,8 @@ describe("the tests on the base", () => {
     await one.play(minute);
     expect(one.run().baseTests.kind).toBe("due");
     expect(of("code")).toHaveLength(solvers);
+    const requirements = one.run().requirements.map((each) => ({ ...each, contract: "true" }));
+    expect(countEarlySolvers({ ...one.run(), requirements })).toBe(0);
     await one.play(20 * minute);
     expect(one.run().units[0]?.phase.kind).toBe("merged");
     const first = of("code").filter(({ about }) => about.unit?.title !== "Name the currency");

@@ -7,7 +7,7 @@ import { stackOf } from "../assembly-line/stack.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
 import { asksQuestion } from "../brief/issue.ts";
 import { sampleAt, type Seat, type Task } from "../election/election.ts";
-import { hasUnreadMessage } from "../messages/run/state.ts";
+import { hasUnreadMessage, standingDemandsOf } from "../messages/run/state.ts";
 import { isAmendment } from "../pull-request/state.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
@@ -48,6 +48,8 @@ export function countEarlySolvers(run: Run): number {
   const [{ attempt, approvedUntested }, unit] = [run.briefing, run.plan.units[0]];
   if (approvedUntested !== attempt || !unit || unit.onlyTests) return 0;
   if (!startsEarly(run) || !solvesWholeIssue(run, 0)) return 0;
+  // An early solver would see no contract, and would start again after each new demand.
+  if (run.requirements.some(({ contract }) => contract) || standingDemandsOf(run)[0]) return 0;
   return isSolvedOnce(run, unit, false) ? 1 : run.rule.unanimous;
 }
 
