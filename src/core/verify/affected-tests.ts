@@ -439,7 +439,8 @@ interface ChangedTree {
 export interface TimedSuite {
   readonly baseMs?: number | undefined;
   readonly folder?: string | undefined;
-  /** Of its tests on the base. Where their names start with a file, they show that file's share. */
+  /** Of its tests on the base. Where they start with a file, they show how much that file runs. */
+  readonly names?: readonly string[];
   readonly times?: readonly TestTime[];
   /**
    * The change edits a fixture or helper, which the whole suite will see only as edited. So more
@@ -484,8 +485,8 @@ export function testsNear(
   return fitIntoTry(tree, wanted, suite);
 }
 
-/** The share of the suite's time that a file takes; 0 where that is not known. */
-function sharesIn({ folder, times = [] }: TimedSuite): (path: Path) => number {
+/** The share of all the tests' time that a file has; 0 where their names start with no file. */
+function sharesIn(times: readonly TestTime[], folder = ""): (path: Path) => number {
   const inside = folder ? `${folder}/` : "";
   const byFile = Map.groupBy(times, ({ name }) => inside + name.split(/::| > /u, 1).join());
   const sum = (some: readonly TestTime[]) => some.reduce((all, { time }) => all + time, 0);
@@ -493,9 +494,9 @@ function sharesIn({ folder, times = [] }: TimedSuite): (path: Path) => number {
   return (path) => sum(byFile.get(path) ?? []) / whole;
 }
 
-/** Without the files that alone take twice as long as a try should. */
+/** Without the files that alone were measured to take twice as long as a try should. */
 export function withoutSlowFiles(files: readonly Path[], suite: TimedSuite): readonly Path[] {
-  const shareOf = sharesIn(suite);
+  const shareOf = sharesIn(suite.times ?? [], suite.folder);
   return files.filter((path) => shareOf(path) * (suite.baseMs ?? 0) <= 2 * tryMsMax);
 }
 
@@ -506,13 +507,14 @@ export function withoutSlowFiles(files: readonly Path[], suite: TimedSuite): rea
 export function fitIntoTry(
   tree: Tree,
   ranked: readonly Path[],
-  suite: TimedSuite,
+  { baseMs = 0, folder, names = [], editsFixture, sharedBy = 1 }: TimedSuite,
   given: readonly Path[] = [],
 ): readonly Path[] {
-  const [{ baseMs = 0, folder, editsFixture, sharedBy = 1 }, shareOf] = [suite, sharesIn(suite)];
+  const cases = names.map((name) => ({ name, time: 1 }));
+  const shareOf = sharesIn(cases, folder);
   const all = suiteFilesIn(tree, folder);
   const allChars = charsIn(tree, all);
-  // A short file can have many or slow cases, and then counts as their share of the suite.
+  // A short file can generate thousands of cases, and then counts as their share of the suite.
   const sizeOf = (path: Path): number => Math.max(charsIn(tree, [path]), allChars * shareOf(path));
   const share = Math.min(tryShareMax, Math.max(tryShareMin, tryMs / baseMs));
   const charsMax = (editsFixture ? share : Math.min(share, tryMsMax / baseMs)) * allChars;
@@ -543,7 +545,9 @@ export function withNearestReaders(
   if (readers.size === 0 && own.length > 0) return own;
   const ranked = rankByNearness(change, all, null).map(({ path }) => path);
   const among = readers.size > 0 ? readers : new Set(suiteFilesIn(change.tree, suite.folder));
-  const candidates = ranked.filter((path) => among.has(path));
+  const reading = ranked.filter((path) => among.has(path));
+  const quick = withoutSlowFiles(reading, suite);
+  const candidates = quick.length + own.length > 0 ? quick : reading;
   // They run with the new code and without it.
   return [...own, ...fitIntoTry(change.tree, candidates, { ...suite, sharedBy: 2 }, own)];
 }

@@ -85,12 +85,9 @@ export function readFailures({ runner }: TestReport, output: string): readonly T
     .map((one) => ({ ...one, test: withoutAddresses(one.test) }));
 }
 
-/** How long each test took. Where the runner does not tell, all count alike. */
-export function readTimes({ runner, tests }: TestReport, output: string): readonly TestTime[] {
-  const told = runners.find(({ id }) => id === runner)?.timesIn?.(reportLines(output)) ?? [];
-  const isTold = told.some(({ time }) => time > 0);
-  return isTold ? told : [...tests.keys()].map((name) => ({ name, time: 1 }));
-}
+/** How long each test took; empty where the runner does not tell. */
+export const readTimes = ({ runner }: TestReport, output: string): readonly TestTime[] =>
+  runners.find(({ id }) => id === runner)?.timesIn?.(reportLines(output)) ?? [];
 
 // Evidence from a test command that names no tests: its exit code counts as one test.
 

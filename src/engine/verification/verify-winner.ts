@@ -397,8 +397,10 @@ export const testBaseIfQuick = async (run: Run, sandbox: RunSandbox, base: Tree)
 export async function timedSuiteOf(run: Run, sandbox: RunSandbox, base: Tree): Promise<TimedSuite> {
   const baseMs = run.baseTests.findings?.test.time?.baseMs;
   const known = baseMs === undefined ? null : await testBaseIfQuick(run, sandbox, base);
-  const times = known?.kind === "finished" ? readTimes(readOutcome(known), known.output) : [];
-  return { baseMs, folder: run.started.project?.path, times };
+  const suite = { baseMs, folder: run.started.project?.path };
+  if (known?.kind !== "finished") return suite;
+  const report = readOutcome(known);
+  return { ...suite, names: [...report.tests.keys()], times: readTimes(report, known.output) };
 }
 
 /** The existing test files that a try runs for a change; null for the whole suite. */

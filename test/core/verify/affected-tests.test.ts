@@ -5,6 +5,7 @@ import {
   caseFilesIn,
   partWith,
   testsNear,
+  type TimedSuite,
 } from "../../../src/core/verify/affected-tests.ts";
 import { openIndexes, withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import { pathOf, syntax, treeOf } from "../context/repository.ts";
@@ -139,11 +140,11 @@ describe("the tests near a change", () => {
     affected: readonly string[] | null,
     path = "shop/core.py",
     names: string[] = [],
+    times: TimedSuite["times"] = [],
   ) {
     const base = treeOf({ ...files, [path]: before });
     const tree = treeOf({ ...files, [path]: before.replace("1", "2") });
-    const times = names.map((name) => ({ name, time: 1 }));
-    return testsNear({ base, tree, changed: [pathOf(path)] }, affected, { baseMs, times });
+    return testsNear({ base, tree, changed: [pathOf(path)] }, affected, { baseMs, names, times });
   }
 
   it("are the affected ones of a quick suite, up to half of it", () => {
@@ -152,10 +153,12 @@ describe("the tests near a change", () => {
     expect(near(900, Object.keys(files))).toHaveLength(5);
   });
 
-  it("leave out even the nearest file if it takes minutes", () => {
+  it("leave out even the nearest file if it takes minutes, but not if it has many cases", () => {
     const few = ["tests/test_1.py", "tests/test_2.py"];
     const names = [...Array.from({ length: 9 }, (_, i) => `${few[0]} > t${i}`), `${few[1]} > t`];
-    expect(near(200_000, few, "shop/core.py", names)).toEqual([few[1]]);
+    const times = names.map((name) => ({ name, time: 1 }));
+    expect(near(200_000, few, "shop/core.py", names, times)).toEqual([few[1]]);
+    expect(near(200_000, few, "shop/core.py", names)).toEqual([few[0]]);
   });
 
   it("are those of the changed package, unless it has none", () => {

@@ -275,7 +275,7 @@ describe("an examiner whose claim cannot be confirmed", () => {
   });
 });
 
-it("tells an examiner the linter's complaints before any test runs, and then tries it", async () => {
+it("tells an examiner what the linter says before any test runs, and then tries it", async () => {
   const project = await solved({
     linted: "key=int",
     fails: (name, tree) => name === "test_keep" && has(tree, source, "key=int") === true,

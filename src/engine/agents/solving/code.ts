@@ -453,7 +453,11 @@ async function showsInExitCode(
  * means all. All of a short suite run once a winner has failed a test that its tries left out.
  * Those that the author edits always run, because later runs see them only as edited.
  */
-export async function testFilesFor(after: Tree, tests: Patch | undefined, context: SandboxedContext) {
+export async function testFilesFor(
+  after: Tree,
+  tests: Patch | undefined,
+  context: SandboxedContext,
+) {
   const { run, index, tree, read, sandbox } = context;
   const test = run.baseTests.findings?.test;
   const isLong = isLongSuite(test);
