@@ -500,7 +500,9 @@ describe("the tests on the base", () => {
     await one.play(minute);
     expect(one.run().baseTests.kind).toBe("due");
     expect(of("code")).toHaveLength(solvers);
-    const requirements = one.run().requirements.map((each) => ({ ...each, contract: "true" }));
+    const clauses = { inputs: [], requires: [], ensures: ["true"], throws: [], mayThrow: [] };
+    const contract = { path: source, name: "round", setup: "", call: "", ...clauses };
+    const requirements = one.run().requirements.map((each) => ({ ...each, contract }));
     expect(countEarlySolvers({ ...one.run(), requirements })).toBe(0);
     await one.play(20 * minute);
     expect(one.run().units[0]?.phase.kind).toBe("merged");
