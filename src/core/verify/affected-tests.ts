@@ -441,6 +441,7 @@ export interface TimedSuite {
   readonly folder?: string | undefined;
   /** Of its tests on the base. Where they start with a file, they show how much that file runs. */
   readonly names?: readonly string[];
+  /** How long each of them took, where the runner tells. */
   readonly times?: readonly TestTime[];
   /**
    * The change edits a fixture or helper, which the whole suite will see only as edited. So more
