@@ -53,10 +53,19 @@ interface OpenParser {
 /** Parsers are kept for good, because collecting a broken one would end the process. */
 const opened = new Map<Language, OpenParser>();
 
+/** Two calls of `Parser.init` at once would make two runtimes, which cannot share a grammar. */
+let runtime: Promise<void> | undefined;
+const loads = new Map<Language, Promise<void>>();
+
 /** Loads the grammar of a language, once. */
-export async function openParser(language: Language): Promise<void> {
-  if (opened.has(language)) return;
-  await Parser.init();
+export function openParser(language: Language): Promise<void> {
+  const load = loads.get(language) ?? loadParser(language);
+  loads.set(language, load);
+  return load;
+}
+
+async function loadParser(language: Language): Promise<void> {
+  await (runtime ??= Parser.init());
   const wasm = createRequire(import.meta.url).resolve(grammarOf(language).wasm);
   const grammar = await Grammar.load(new Uint8Array(await readFile(wasm)));
   const parser = new Parser();
