@@ -26,12 +26,15 @@ export interface Testing {
   /** Test files that may share helpers, and so are left out only with all that use them. */
   readonly compiledTests?: { readonly paths: RegExp; readonly sharesFolder: boolean };
   /** Leaves single cases out of a test file that has to stay. */
+  readonly disableCases?: (text: string, names: readonly string[]) => string;
+  /** The cases of a test file that an edit of that file cannot have changed. */
+  readonly untouchedCases?: (before: string, after: string) => readonly string[];
+  /** For files that stay only because others use their helpers. */
   readonly cases?: {
     /** Those of a file that nothing in the test files of its folder depends on. */
     readonly separableIn: (text: string, folder: readonly string[]) => readonly string[];
     /** The names that a file declares for the files beside it. */
     readonly helpersIn: (text: string) => readonly string[];
-    readonly disable: (text: string, names: readonly string[]) => string;
     /** Those that took longer than the limit, by a run's output. */
     readonly slowIn: (output: string, limitMs: number) => readonly string[];
   };

@@ -207,10 +207,10 @@ export function withoutCases(tree: Tree, deletions: readonly Omission[]): Tree {
     ({ path }) => path,
   );
   const disabled = [...byFile].flatMap(([path, omissions]) => {
-    const [entry, support] = [rest.get(path), supportAt(path)?.testing.cases];
-    if (!support || typeof entry?.content !== "string") return [];
+    const [entry, disable] = [rest.get(path), supportAt(path)?.testing.disableCases];
+    if (!disable || typeof entry?.content !== "string") return [];
     const names = omissions.flatMap(({ cases }) => cases);
-    return { path, entry: { ...entry, content: support.disable(entry.content, names) } };
+    return { path, entry: { ...entry, content: disable(entry.content, names) } };
   });
   return withChanges(rest, disabled);
 }
@@ -258,6 +258,25 @@ function casesBeside(
     others.filter(({ path }) => !served.includes(folderOf(path)) && !usesWanted(path)),
     (name) => !named.some((text) => text.includes(name)),
   );
+}
+
+/**
+ * The cases of edited test files that the edits leave as they are, except those that a text names.
+ * One stays in each file, because many runners print no report without a test.
+ */
+export function untouchedCases(
+  { base, tree, changed }: ChangedTree,
+  named: readonly string[],
+): readonly Omission[] {
+  const edited = caseFilesIn(base).filter((path) => changed.includes(path));
+  const files = edited.map((path) => {
+    const find = supportAt(path)?.testing.untouchedCases;
+    return {
+      path,
+      cases: find?.(textAt(base, path) ?? "", textAt(tree, path) ?? "").slice(1) ?? [],
+    };
+  });
+  return omitCases(files, (name) => !named.some((text) => text.includes(name)));
 }
 
 const slowCaseMs = 30_000;

@@ -31,6 +31,8 @@ export interface Candidate {
   readonly near?: readonly string[] | undefined;
   /** The deletions that leave these test files, and those that hold these tests. */
   readonly narrow?: (paths: readonly string[], names: readonly string[]) => readonly Omission[];
+  /** The cases of its own files that the control and the repeats do without. */
+  readonly untouched?: readonly Omission[];
 }
 
 export type TestVerdict = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;

@@ -17,6 +17,7 @@ import {
   tryMsMax,
   withNearestReaders,
   withoutCases,
+  untouchedCases,
   type Omission,
   type SuitePart,
   type TimedSuite,
@@ -139,12 +140,12 @@ const protectedTreeOf = ({ base, prepared = [], tree, elected }: Candidate) =>
 function omittedBeside(
   paths: readonly string[],
   names: readonly string[],
-  { tree, narrow }: Candidate,
+  { tree, narrow, untouched = [] }: Candidate,
   { ran, output }: SuiteRun,
 ): readonly Omission[] {
   if (!narrow || paths.length === 0) return [];
   const slow = ran.runner === exitCodeRunner ? [] : slowCases(tree, output, names);
-  return [...narrow(paths, []), ...slow];
+  return [...narrow(paths, []), ...slow, ...untouched];
 }
 
 function omittedInControl(candidate: Candidate, before: SuiteRun): readonly Omission[] {
@@ -297,6 +298,7 @@ export async function judgeWithinLimit(
   const candidate = {
     ...given,
     mayLackTests: run.baseTests.findings?.test.time !== undefined && !hasProvers(run.started),
+    untouched: untouchedCasesIn(run, given, given.outdated),
   };
   const { base } = candidate;
   const part = partOf(run, candidate, affected);
@@ -383,6 +385,19 @@ export const narrowingOf =
     const files = isBounded ? withNearestReaders(withChangedPaths(change), paths, suite) : paths;
     return deletionsToNarrow(change, files, names, commandsOf(run).test ?? "");
   };
+
+/** Whether the suite is long, or even too long to be run whole. */
+export const hasSlowTries = ({ baseTests: { findings } }: Run): boolean =>
+  isLongSuite(findings?.test) || findings?.test.part !== undefined;
+
+/**
+ * The cases of edited files that a slow suite runs only once, on the winner. They are then just as
+ * they are today, so no edit can hide their failure.
+ */
+export function untouchedCasesIn(run: Run, change: TreeChange, outdated: readonly string[]) {
+  if (!hasSlowTries(run) || run.baseTests.findings?.test.byExitCode) return [];
+  return untouchedCases(withChangedPaths(change), [...outdated, commandsOf(run).test ?? ""]);
+}
 
 /**
  * The whole suite's outcome on a base, for work that can do without it. A long suite is not started

@@ -191,7 +191,8 @@ export const testing: Testing = {
   ],
   // Go ignores `testdata`, so a test file in there is the input of another test.
   compiledTests: { paths: /^(?!(?:.*\/)?testdata\/).*_test\.go$/u, sharesFolder: true },
-  cases: { separableIn: separableCasesIn, helpersIn, disable: disableCases, slowIn: slowCasesIn },
+  disableCases,
+  cases: { separableIn: separableCasesIn, helpersIn, slowIn: slowCasesIn },
   withFailingTest,
   unwrap: parseEvent,
   readable: readableGo,

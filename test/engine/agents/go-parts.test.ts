@@ -99,6 +99,6 @@ it("runs a slow case where the author's tests show nothing without it", async ()
 
 it("runs a slow case where the author edits existing tests", async () => {
   const place = repository("Quick");
-  await tryTests(place, unit, code, [], [a], [pathAt(a)]);
+  await tryTests(place, unit, code, [], [a], [{ kind: "delete", path: pathAt(a) }]);
   expect(place.slowRuns()).toBe(2);
 });

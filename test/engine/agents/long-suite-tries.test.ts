@@ -17,30 +17,34 @@ const tree = treeOf({ "tests/test_a.py": plain, "tests/test_b.py": plain, [far]:
 function casesOf(path: string, text: string): readonly string[] {
   const group = path.replace(/\.py$/u, "").replaceAll("/", ".");
   if (text === "import absent") return [`<testcase classname="" name="${group}"><error/>`];
-  return (text.match(/(?<=^def |^- case: )\w+/gmu) ?? []).map(
+  return (text.match(/(?<=^def )test\w+|(?<=^- case: )\w+/gmu) ?? []).map(
     (name) =>
       `<testcase classname="${group}" name="${name}">${/control/u.test(name) ? "<failure/>" : ""}`,
   );
 }
 
-function repository(baseMs: number, needsAllFiles = false) {
+function repository(baseMs: number, needsAllFiles = false, terms = {}) {
   let [farRuns, now] = [0, 0];
+  const ran: string[] = [];
   async function runTests(job: SandboxJob) {
     farRuns += Number(job.tree.has(far));
     if (needsAllFiles && !job.tree.has(far))
       return { kind: "finished", code: 2, output: "", ms: 1 } as const;
     const cases = [...job.tree].flatMap(([path, { content }]) => casesOf(path, String(content)));
+    ran.push(...cases);
     const body = cases.map((one) => `${one.replace("NOW", `${(now += 1)}`)}</testcase>`).join("");
     const totals = `tests="${cases.length}" failures="${body.split("/>").length - 1}"`;
     const suite = `<testsuite name="pytest" ${totals}>${body}</testsuite>`;
     const output = `<?xml version="1.0" encoding="utf-8"?><testsuites>${suite}</testsuites>`;
     return { kind: "finished", code: Number(body.includes("/>")), output, ms: 1 } as const;
   }
-  const test = { command: "pytest", source: "", build: null, time: { baseMs, limitMs: 600_000 } };
+  const time = { baseMs, limitMs: 600_000 };
+  const test = { command: "pytest", source: "", build: null, time, ...terms };
   const counts = { passed: 3, failed: 0, skipped: 0 };
   const run = withBaseFindings(workplace().run, { test, counts, red: [], lines: [], warnings: [] });
   const sandbox = openRunSandboxes({ run: runTests })(run, () => {});
-  return { run, tree, sandbox, farRuns: () => farRuns };
+  const runsOf = (name: string) => ran.filter((one) => one.includes(`"${name}"`)).length;
+  return { run, tree, sandbox, farRuns: () => farRuns, runsOf };
 }
 
 const create = (path: string, text: string) => [
@@ -98,3 +102,29 @@ it.each([
   expect(tried.lost).toEqual(lost.map((name) => `${path} > ${name}`));
   expect(tried.fresh.filter((name) => name.includes("test_at"))).toHaveLength(lost.length);
 });
+
+it.each([
+  ["long", {}],
+  ["too long to run whole", { part: { charsMax: 1 } }],
+])(
+  "runs an untouched case of an edited file only on the base and the winner: %s",
+  async (_, terms) => {
+    const path = pathAt("tests/test_a.py");
+    const old = `${plain}def test_old(): pass\ndef test_changed(): pass\n`;
+    const now = `${old.replace("changed(): pass", "changed(): 1")}def test_new(): pass\n`;
+    const base = treeOf({ [path]: old, "tests/test_b.py": plain });
+    const place = { ...repository(500_000, false, terms), tree: base };
+    const tests = editsBetween(base, treeOf({ [path]: now, "tests/test_b.py": plain }));
+    const source = create("lib.py", "limit = 1\n");
+
+    await tryTests(place, unit, source, [], [path], tests);
+    expect(place.runsOf("test_changed")).toBeGreaterThan(0);
+    const { fresh, lost } = await tryTests(place, unit, source, tests);
+    expect([fresh, lost, place.runsOf("test_old")]).toEqual([[`${path} > test_new`], [], 0]);
+
+    const [elected, changed] = [{ paths: [path], names: fresh }, treeAfterEdits(base, tests)];
+    const candidate = { ...unit, base, tree: changed, elected, runs: 3 };
+    const { verdict } = await judgeWithinLimit(place.run, candidate, place.sandbox, [path]);
+    expect([verdict, place.runsOf("test_old")]).toEqual(["passed", 2]);
+  },
+);

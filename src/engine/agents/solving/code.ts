@@ -42,7 +42,7 @@ import { tryDuty } from "../../../features/whole-program/engine/checks.ts";
 import { pathIn } from "../../../languages/manifests.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import { allEnded, requireRan, type RunSandbox } from "../../verification/sandbox.ts";
-import { testsNearIn, timedSuiteOf } from "../../verification/verify-winner.ts";
+import { hasSlowTries, testsNearIn, timedSuiteOf } from "../../verification/verify-winner.ts";
 import {
   codeCharsFor,
   evidenceSections,
@@ -64,7 +64,6 @@ import {
   checksSectionOf,
   failuresIn,
   failuresText,
-  hasSlowTries,
   leavesIn,
   movesCode,
   reportOf,
@@ -154,9 +153,9 @@ export function openTries(
   const refactors = unit.duty?.kind === "refactoring";
   const writes = withTests || refactors || onlyTests ? "both" : "code";
   function postpones({ lines }: Patch): boolean {
-    const isTested =
-      (patches.draft.failuresSeen() ?? Infinity) <=
-      (context.run.baseTests.findings?.counts.failed ?? 0);
+    // An author who has run no tests gets them from the try, unless that takes long.
+    const failures = patches.draft.failuresSeen() ?? (hasSlowTries(context.run) ? 0 : Infinity);
+    const isTested = failures <= (context.run.baseTests.findings?.counts.failed ?? 0);
     // Small solutions that pass their tries and agree spare a vote, which costs more than a try.
     return !onlyTests && mayPostponeTry(context) && isTested && lines > smallFixLinesMax;
   }
@@ -291,8 +290,7 @@ async function tryExisting(
   const answer = { kind: "code", ...patch } as const;
   const wanted = await testFilesFor(after, tests, context);
   if (wanted?.length === 0) return null;
-  const rewritten = tests?.edits.map(({ path }) => path);
-  const tried = await tryTests(context, unit, patch.edits, [], wanted ?? [], rewritten);
+  const tried = await tryTests(context, unit, patch.edits, [], wanted ?? [], tests?.edits);
   if (context.run.baseTests.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
     const problem = `The repository's checks fail with your edits:\n${tried.tail}`;
     return failTry(failedTry(patch, "the build, type check or linter fails"), problem);

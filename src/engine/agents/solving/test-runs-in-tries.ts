@@ -51,7 +51,13 @@ import {
   type TestScope,
 } from "../../verification/sandbox.ts";
 import { testsWithout, type RunTests } from "../../verification/suite-run.ts";
-import { narrowingOf, partOf, testBaseIfQuick } from "../../verification/verify-winner.ts";
+import {
+  hasSlowTries,
+  narrowingOf,
+  partOf,
+  testBaseIfQuick,
+  untouchedCasesIn,
+} from "../../verification/verify-winner.ts";
 import type { Workplace } from "../agents.ts";
 
 export const checksSectionOf = (run: Run): Section =>
@@ -125,7 +131,7 @@ interface Trying {
 /**
  * The first job of a try, which is all that most tries need. Callers may start it early.
  * @param wanted the only test files to run, where those work without the others; none for all.
- * @param required test files that run even where the suite is too long for all that are wanted.
+ * @param withheld edits of tests that are not applied. Their files run in any case, as they were.
  */
 export async function runFirstJob(
   { run, tree, onStep, sandbox: given }: SandboxedPlace,
@@ -133,8 +139,9 @@ export async function runFirstJob(
   code: readonly Edit[],
   tests: readonly Edit[],
   wanted: readonly string[] = tests.map(({ path }) => path),
-  required: readonly Path[] = [],
+  withheld: readonly Edit[] = [],
 ) {
+  const required = withheld.map(({ path }) => path);
   const changed = treeAfterEdits(tree, combineEdits(code, tests));
   const withTests = { base: tree, tree: treeAfterEdits(tree, tests) };
   const change = tests.length > 0 ? withTests : { base: tree, tree: changed };
@@ -146,6 +153,8 @@ export async function runFirstJob(
   const files = wanted.length > 0 ? wanted : sampleFileOf(run, tree);
   const trying = { run, base: tree, changed, outdated, code, tests, whole, isPartial: !isWhole };
   const slow = isWhole || onlyTests ? [] : await slowCasesToOmit(trying, sandbox, required);
+  const edited = { base: tree, tree: treeAfterEdits(tree, [...tests, ...withheld]) };
+  const untouched = untouchedCasesIn(run, edited, outdated);
   function narrow(...more: readonly Path[]): readonly Omission[] {
     const leaving = (names: readonly string[]) =>
       narrowingOf(run, withTests)([...files, ...more], names);
@@ -155,22 +164,18 @@ export async function runFirstJob(
       ({ path }) => !code.some((edit) => edit.path === path),
     );
   }
-  const deletions = isWhole ? [] : [...narrow(), ...slow];
+  const deletions = isWhole ? untouched : [...narrow(), ...slow, ...untouched];
   const part = testsWithout(whole, deletions);
   async function readBase(): Promise<SuiteReport> {
-    if (!isLong || part === null) return workingBase(trying, sandbox);
-    const known = await baseReportIfQuick({ run, tree, sandbox });
+    if (!hasSlowTries(run) || part === null) return workingBase(trying, sandbox);
+    const known = isLong ? await baseReportIfQuick({ run, tree, sandbox }) : null;
     return known?.complete ? known : readTests(part, tree);
   }
   const [onBase, first] = await Promise.all([readBase(), readTests(part ?? whole, changed)]);
-  return { trying, sandbox, part, deletions, narrow, slow, onBase, first };
+  return { trying, sandbox, part, deletions, narrow, slow, untouched, onBase, first };
 }
 
 const hasLongSuite = ({ baseTests }: Run): boolean => isLongSuite(baseTests.findings?.test);
-
-/** Whether the suite is long, or even too long to be run whole. */
-export const hasSlowTries = (run: Run): boolean =>
-  hasLongSuite(run) || run.baseTests.findings?.test.part !== undefined;
 
 /** The base lacks the new files, and many runners print no report without a test. */
 function sampleFileOf({ baseTests, started }: Run, base: Tree): readonly Path[] {
@@ -199,9 +204,8 @@ function testsOfTry({ run, tree, sandbox, onStep }: SandboxedPlace): RunTests {
  * checked on a part again if the suite is long.
  */
 export async function tryTests(...given: Parameters<typeof runFirstJob>): Promise<TriedTests> {
-  const { trying, sandbox, part, deletions, narrow, slow, onBase, first } = await runFirstJob(
-    ...given,
-  );
+  const { trying, sandbox, part, deletions, narrow, slow, untouched, onBase, first } =
+    await runFirstJob(...given);
   const { run, base: tree, changed, code, tests, whole } = trying;
   const [, { onlyTests }] = given;
   if (part === null) return compareRuns(trying, whole, onBase, first);
@@ -218,23 +222,30 @@ export async function tryTests(...given: Parameters<typeof runFirstJob>): Promis
     const isRefusal =
       tried.failed.length > 0 &&
       (onlyTests === true ||
-        (!hasLongSuite(run) && (await needsOtherFiles(part, tree, before, onBase))));
+        (!hasSlowTries(run) && (await needsOtherFiles(part, tree, before, onBase))));
     // A case that was left out may be the one that reads the author's fixtures.
     const isShown =
       tried.broken !== null || tried.failed.length > 0 || (mustPass && tried.fresh.length > 0);
-    mayBeHidden = tests.length > 0 && !isShown && slow.length > 0;
+    const isLeftOut = slow.length > 0 || (untouched.length > 0 && editsFixture(trying));
+    mayBeHidden = tests.length > 0 && !isShown && isLeftOut;
     const isInDoubt = isRefusal || mayBeHidden || isSurprise(tried, trying, mustPass);
     if (tried.hitLimit || !isInDoubt) return tried;
   }
-  if (hasLongSuite(run)) {
+  if (hasSlowTries(run)) {
     const isProven = !isNew && namesWith(before, "passed").length > 0;
     const omitted = narrow(...(isProven ? [] : sampleFileOf(run, tree)));
-    const settled = await settleInPart(trying, [...omitted, ...(mayBeHidden ? [] : slow)]);
+    const settled = await settleInPart(trying, [
+      ...omitted,
+      ...(mayBeHidden ? [] : [...slow, ...untouched]),
+    ]);
     if (settled) return settled;
   }
   const [all, after] = await Promise.all([workingBase(trying, sandbox), readTests(whole, changed)]);
   return compareRuns(trying, whole, all, after);
 }
+
+const editsFixture = ({ tests, changed }: Trying): boolean =>
+  tests.some(({ path }) => !suiteFilesIn(changed).includes(path));
 
 /**
  * Settles a doubt without a long suite. The same files run with and without the edits, fully
