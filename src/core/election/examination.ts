@@ -100,6 +100,8 @@ export interface Overruling {
   readonly id: string;
   /** The later issue's words. Without any, only the result has changed, and the point stays. */
   readonly quote: string;
+  /** The code has changed for these words. Otherwise they only confirm the point. */
+  readonly isReversed?: true;
   /** What the point's call gives now, if that has changed. */
   readonly result?: string;
   /** An agent has seen that result, and finds the point's sentence still true. */

@@ -32,11 +32,12 @@ cut: >-
 
 form: >-
   Before the edits, write a line such as `overrules: 12.3 "the issue's exact words"` for each
-  numbered point of an earlier issue that the patch changes, and for each guess that this issue now
-  settles. Such a guess is no longer put to the maintainer. A changed decision of a person is.
+  numbered point of an earlier issue that the patch changes, and `confirms: 12.4 "its exact words"`
+  for each guess that this issue now demands. The maintainer is shown the first kind, and is no longer
+  asked about the second.
 
 unfounded: |-
-  These lines `overrules:` lack the number of a point, or exact words of the present issue:
+  These lines `overrules:` or `confirms:` lack the number of a point, or exact words of the present issue:
   {{lines}}
 
 changed: |-
@@ -50,8 +51,9 @@ outdated: >-
   finished code, and shows a result only if it has changed. Look into the code where you are in doubt.
 
 outdatedForm: |-
-  A line for each guess that a later issue has settled or replaced, with exact words of that issue:
+  A line for each guess that a later issue has replaced, or now demands, with exact words of that issue:
   overrules: 12.3 "the issue's exact words"
+  confirms: 12.5 "the issue's exact words"
   A line with the guesses whose result has changed, but whose sentence is still true:
   still holds: 12.4 13.1
   A line with the faults and limitations that the finished code no longer has, or `gone: none`:

@@ -115,7 +115,7 @@ describe.skipIf(!isolates)("in a sandbox", () => {
     assert(answer.kind === "code", told.join());
     expect(told[1]).toMatch(/null is refused[^]*:\n1\.3 .* and now `-4`/u);
     const overruled = [
-      { id: "1.1", quote: "should be -3" },
+      { id: "1.1", quote: "should be -3", isReversed: true },
       {
         id: "1.3",
         quote: "",

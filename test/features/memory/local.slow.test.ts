@@ -42,6 +42,8 @@ surprise: Callers get another code.\ncall: parse("").code\nquote: All errors are
 const verdicts = `overrules: 1.1 "are E_PARSE"\noverrules: 1.2 "Add it, with an error code"
 gone: 1.f1 1.f2`;
 
+const reversal = "“The code is BAD” no longer holds, because a later issue says “are E_PARSE”.";
+
 const more = `decision: The code has three letters.\ncall: parse("").code.length\nor: It is longer.
 fault: The code is rude.\ncall: parse("").code[0]\nshould: "E"\nquote: an error code\nrare: Few mind.
 fault: Null is text.\ncall: parse(null).text\nshould: ""\nquote: Add it\nrare: Nobody passes it.`;
@@ -78,12 +80,12 @@ it.skipIf(!isolates)(
       });
 
     const { screen } = await work({});
-    expect(screen).toContain("1. (#1) Lines count from 0.");
-    expect(screen).not.toContain("The code is BAD");
+    expect(screen).toContain(`1. (#1) ${reversal}`);
+    expect(screen).toContain("2. (#1) Lines count from 0.");
     expect(screen).toMatch(/- Adds parse\.\n- Adds check\.[^]*\(#1\) It is slow/u);
     expect(screen).not.toMatch(/existing test|Nothing checks|another code|--approve/u);
 
-    const { run, copy, screen: answered } = await work({ choice: "1b" });
+    const { run, copy, screen: answered } = await work({ choice: "2b" });
     expect(halves.git(copy, "grep", "-c", '"E_PARSE", line: 1', run.branch.name)).toMatch(
       /check\.js:1\n.*parse\.js:1/u,
     );
@@ -117,10 +119,11 @@ it.skipIf(!isolates)(
     const { screen } = await build(folder, { hasSetupAgent: true, model }, reply, {
       readBacklog: async () => ({ issues, leftOut: [] }),
     });
-    expect(screen).toContain("1. (#1) Lines count from 0.");
+    expect(screen).toContain(`1. (#1) ${reversal}`);
+    expect(screen).toContain("2. (#1) Lines count from 0.");
     expect(screen).toContain("“The code has three letters” may no longer hold");
     expect(screen).toMatch(/It is slow[^]*1 rare fault not corrected/u);
-    expect(screen).not.toMatch(/The code is BAD|The code is rude|Nothing checks/u);
+    expect(screen).not.toMatch(/The code is rude|Nothing checks/u);
   },
   240_000,
 );

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
+import { changesNothing, readAnswers } from "../../../src/core/decisions/model.ts";
 import { followUpOf } from "../../../src/core/decisions/run/follow-up.ts";
 import { listedDecisions } from "../../../src/core/decisions/run/listed.ts";
 import { readOverruling } from "../../../src/core/decisions/run/overrule.ts";
@@ -34,6 +35,16 @@ it("lists the decisions that stand, and shows that a person was overruled", asyn
   expect(body).toContain(`6. (#${a}) After a later change, “Guess 2 of ${a}” may no`);
   expect(body).toContain(`7. (#${a}) Guess 3 of ${a}.`);
   expect(body).toContain(`overrules what ann decided in issue ${a}`);
+});
+
+it("keeps a guess that a later issue has reversed, with its number and a way back", async () => {
+  const { a, ...one } = await overrulingBacklog();
+  const says = `“Guess 4 of ${a}” no longer holds, because a later issue says “Unit u2”.`;
+  const decisions = listedDecisions(one.run());
+  expect(decisions[7]).toMatchObject({ says, issue: a });
+  const back = [{ decision: says, answer: `Guess 4 of ${a}.` }];
+  expect(readAnswers("8a", decisions)).toEqual({ ok: true, value: back });
+  expect(readAnswers("8b", decisions)).toEqual({ ok: false, error: changesNothing });
 });
 
 it("no longer lists a rare fault that a later issue has fixed", async () => {

@@ -15,6 +15,7 @@ export async function overrulingBacklog() {
         { id: `${one.a}.1`, quote: "Unit u2" },
         { id: `${one.a}.2`, quote: "", result: "1" },
         { id: `${one.a}.3`, quote: "", result: "1", stillHolds: true },
+        { id: `${one.a}.4`, quote: "Unit u2", isReversed: true },
         { id: `${one.a}.5`, quote: "Unit u2", answer: { by: "ann", says: "Say right." } },
       ],
     }),

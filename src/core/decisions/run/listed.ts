@@ -15,6 +15,7 @@ import type { OpenPoint } from "../../open-points/model.ts";
 import { keepsPointNumbers, numberedTopics, openPointsIn } from "../../open-points/run.ts";
 import { answersNotedIn } from "../../review-comments/prompts.ts";
 import { isRoundOpen, type RemarkRound } from "../../review-comments/run/remarks.ts";
+import { clipText } from "../../text/clip.ts";
 import { optionLetter, type ListedDecision } from "../model.ts";
 
 const answersOf = (run: Run, isMeant: (round: RemarkRound) => boolean) =>
@@ -60,7 +61,7 @@ const mergedDecisions = ({ started }: Run): readonly Decision[] =>
 /** Each unit's most doubtful decision comes before any unit's second. */
 function allDecisionsOf(run: Run): readonly Decision[] {
   const ofUnits: readonly (readonly Decision[])[] = run.started.backlog
-    ? standingPoints(run).map(({ decisions }) => decisions)
+    ? standingPoints(run).map(({ decisions, reversed }) => [...reversed, ...decisions])
     : run.units.map(decisionsOfUnit);
   const ranked = ofUnits
     .filter((_, i) => !isFollowUp(run, i))
@@ -117,6 +118,7 @@ function afterRaised(run: Run, decisions: readonly Decision[]): readonly Decisio
   const first = raised.map(
     (early) =>
       decisions.find(({ says }) => says === early.says) ??
+      decisions.find(({ id }) => id !== undefined && id === early.id) ??
       (underWay.includes(early.issue) ? early : topicOnly(`No longer open: ${early.says}`)),
   );
   return [...first, ...decisions.filter(({ says }) => first.every((one) => one.says !== says))];
@@ -254,8 +256,28 @@ export const overrulingsIn = (run: Run): readonly Overruling[] => [
   ...(outdatedIn(run)?.points ?? []),
 ];
 
+/** Two agents have read the point in two ways, and the later one may be wrong. */
+function turnAround(
+  { says, id, issue }: Required<Pick<Decision, "says" | "id" | "issue">>,
+  quote: string,
+): Decision {
+  const [first, words] = [says, quote].map((text) => clipText(text.replace(/\.$/u, ""), 170));
+  const now = `“${first}” no longer holds, because a later issue says “${words}”.`;
+  return {
+    says: now,
+    others: [says],
+    taken: 1,
+    call: null,
+    quote: "",
+    isDisputed: false,
+    id,
+    issue,
+  };
+}
+
 /**
- * For each unit of a backlog, the decisions and settled points that still stand.
+ * For each unit of a backlog, the decisions and settled points that still stand, and the guesses
+ * that a later issue has reversed.
  * @param unmerged those that count besides the merged ones.
  */
 export function standingPoints(run: Run, unmerged: readonly number[] = []) {
@@ -267,13 +289,25 @@ export function standingPoints(run: Run, unmerged: readonly number[] = []) {
     const { decisions = [], settled = [] } =
       ((phase?.kind === "merged" || unmerged.includes(i)) && !skipped && child?.view) || {};
     const idOf = (n: number): string => `${issue}.${n + 1}`;
-    const current = decisions.map((one, n): ListedDecision & { readonly id: string } => {
-      const { result, stillHolds } = later.get(idOf(n))?.at(-1) ?? {};
-      const point = { ...one, id: idOf(n), issue };
-      if (!result || !one.call) return point;
-      return { ...point, call: { ...one.call, result }, ...(!stillHolds && { isOutdated: true }) };
-    });
+    const current = decisions.map(
+      (one, n): ListedDecision & Required<Pick<Decision, "id" | "issue">> => {
+        const { result, stillHolds } = later.get(idOf(n))?.at(-1) ?? {};
+        const point = { ...one, id: idOf(n), issue };
+        if (!result || !one.call) return point;
+        return {
+          ...point,
+          call: { ...one.call, result },
+          ...(!stillHolds && { isOutdated: true }),
+        };
+      },
+    );
     const own = settled.map((one, n) => ({ ...one, id: idOf(decisions.length + n), call: null }));
-    return { decisions: current.filter(stands), settled: own.filter(stands) };
+    const reversed = current.flatMap((one) => {
+      const { quote, isReversed } = later.get(one.id)?.findLast((it) => it.quote !== "") ?? {};
+      // A person's answer may have come after the reversal, and has the last word.
+      const isGuess = () => answersIn(run).every(({ decision }) => decision !== one.says);
+      return quote && isReversed && isGuess() ? turnAround(one, quote) : [];
+    });
+    return { decisions: current.filter(stands), settled: own.filter(stands), reversed };
   });
 }

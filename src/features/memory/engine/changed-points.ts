@@ -35,10 +35,11 @@ export async function findChangedResults(
 }
 
 const overrulesLine = /^[-*` ]{0,4}overrules:(.*)\n?/gimu;
+const confirmsLine = /^[-*` ]{0,4}confirms:(.*)\n?/gimu;
 const holdsLine = /^[-*` ]{0,4}still holds:(.*)\n?/gimu;
 
 /**
- * Takes the lines `overrules:` and `still holds:` out of an answer.
+ * Takes the lines `overrules:`, `confirms:` and `still holds:` out of an answer.
  * @param wordsFor the text that must have the quote which overrules a point.
  */
 export function readVerdicts(
@@ -46,10 +47,11 @@ export function readVerdicts(
   points: readonly Point[],
   wordsFor: (point: Point) => string,
 ) {
-  const { names: lines, rest: others } = readNames(answer, overrulesLine);
-  const { names: holding, rest } = readNames(others, holdsLine);
+  const overruling = readNames(answer, overrulesLine);
+  const confirming = readNames(overruling.rest, confirmsLine);
+  const { names: holding, rest } = readNames(confirming.rest, holdsLine);
   const [quotes, unfounded]: [Record<string, string>, string[]] = [{}, []];
-  for (const line of lines) {
+  for (const line of [...confirming.names, ...overruling.names]) {
     const [, id = "", words = ""] = /^\W*(\d+\.\d+)[\s:,–—-]*(.*)/u.exec(line) ?? [];
     const quote = /^["“](.*)["”]/u.exec(words)?.[1] ?? words;
     const point = points.find((one) => one.id === id);
@@ -57,5 +59,6 @@ export function readVerdicts(
     else unfounded.push(line);
   }
   const held = holding.flatMap((line) => line.match(/\d+\.\d+/gu) ?? []);
-  return { quotes, unfounded, held, rest };
+  const reversed = overruling.names.flatMap((line) => /\d+\.\d+/u.exec(line)?.[0] ?? []);
+  return { quotes, unfounded, held, reversed, rest };
 }

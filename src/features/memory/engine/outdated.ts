@@ -92,7 +92,7 @@ function readOutdated(answer: string, statements: Statements): Outdated {
       .slice(issues.findIndex(({ number }) => number === issueNumberOf(point)) + 1)
       .map(({ text }) => text)
       .join("\n");
-  const { quotes, held } = readVerdicts(answer, guesses, laterText);
+  const { quotes, held, reversed } = readVerdicts(answer, guesses, laterText);
   const gone: readonly string[] =
     answer
       .match(/^\W{0,4}gone:.*/gimu)
@@ -100,8 +100,10 @@ function readOutdated(answer: string, statements: Statements): Outdated {
       .match(/\d+\.f\d+|L\d+/gu) ?? [];
   function overrulingOf({ id }: Point, stillHolds: boolean): readonly Overruling[] {
     const [quote = "", result] = [quotes[id], results.get(id)];
-    if (!result) return quote ? [{ id, quote }] : [];
-    return [{ id, quote, result, ...(stillHolds && { stillHolds }) }];
+    const isReversed = quote !== "" && reversed.includes(id);
+    const verdict = { id, quote, ...(isReversed && { isReversed }) };
+    if (!result) return quote ? [verdict] : [];
+    return [{ ...verdict, result, ...(stillHolds && { stillHolds }) }];
   }
   return {
     points: [

@@ -19,6 +19,7 @@ import { findChangedResults, readVerdicts } from "./changed-points.ts";
 interface Named {
   readonly quotes: Record<string, string>;
   readonly held: string[];
+  readonly reversed: string[];
   isTold: boolean;
 }
 
@@ -43,7 +44,7 @@ export function withOverruling(
   const isKnown = ({ id }: Point): boolean => known.some((one) => one.id === id);
   const relevant = selectRelevant(earlier, issueOf(run)).points;
   const watched = [...new Set([...points.filter(isKnown), ...relevant])].filter(({ by }) => by);
-  const overruling: Named = { quotes: {}, held: [], isTold: false };
+  const overruling: Named = { quotes: {}, held: [], reversed: [], isTold: false };
   return {
     ...assignment,
     asked: { ...asked, formNotes: [...(asked.formNotes ?? []), overrulingTexts.form] },
@@ -52,6 +53,7 @@ export function withOverruling(
       const read = readVerdicts(reply.body, points, () => issueWithMaterial(run));
       const { unfounded, rest: body } = read;
       overruling.held.push(...read.held);
+      overruling.reversed.push(...read.reversed);
       Object.assign(overruling.quotes, read.quotes);
       const mode = reply.mode ?? (body !== reply.body && body.trim() === "" ? "as it is" : null);
       const checked = await assignment.check({ ...reply, body, mode });
@@ -93,5 +95,7 @@ function overrulingOf(
   if (!quote && !result) return [];
   const stillHolds = named.held.includes(id) || (before?.result === result && before?.stillHolds);
   const shown = { ...(result && { result }), ...(stillHolds && { stillHolds }) };
-  return [{ id, quote, ...shown, ...(by && { answer: { by, says } }) }];
+  if (by) return [{ id, quote, ...shown, answer: { by, says } }];
+  const isReversed = named.reversed.includes(id) || before?.isReversed;
+  return [{ id, quote, ...shown, ...(isReversed && { isReversed }) }];
 }
