@@ -66,7 +66,11 @@ export function earlierIssuesOf(
   };
   return earlier.map((issue) => {
     const own = listed.filter((one) => one.issue === issue.number && one.answer !== undefined);
-    const points = issue.points.map((point): Point => {
+    // A guess that was reversed is no point any more, until a person answers it.
+    const revived = own.flatMap(({ id, says }) =>
+      id && issue.points.every((one) => one.id !== id) ? { id, says, call: null } : [],
+    );
+    const points = [...issue.points, ...revived].map((point): Point => {
       const decision = own.find(({ id }) => id === point.id);
       if (!decision) return point;
       const answered = withAnswer({ ...point, call: null }, decision);

@@ -51,14 +51,15 @@ export function readVerdicts(
   const confirming = readNames(overruling.rest, confirmsLine);
   const { names: holding, rest } = readNames(confirming.rest, holdsLine);
   const [quotes, unfounded]: [Record<string, string>, string[]] = [{}, []];
+  const reversed: Record<string, boolean> = {};
   for (const line of [...confirming.names, ...overruling.names]) {
     const [, id = "", words = ""] = /^\W*(\d+\.\d+)[\s:,–—-]*(.*)/u.exec(line) ?? [];
     const quote = /^["“](.*)["”]/u.exec(words)?.[1] ?? words;
     const point = points.find((one) => one.id === id);
-    if (point && isQuoted(quote, wordsFor(point))) quotes[id] = quote;
+    if (point && isQuoted(quote, wordsFor(point)))
+      [quotes[id], reversed[id]] = [quote, overruling.names.includes(line)];
     else unfounded.push(line);
   }
   const held = holding.flatMap((line) => line.match(/\d+\.\d+/gu) ?? []);
-  const reversed = overruling.names.flatMap((line) => /\d+\.\d+/u.exec(line)?.[0] ?? []);
   return { quotes, unfounded, held, reversed, rest };
 }

@@ -100,7 +100,7 @@ function readOutdated(answer: string, statements: Statements): Outdated {
       .match(/\d+\.f\d+|L\d+/gu) ?? [];
   function overrulingOf({ id }: Point, stillHolds: boolean): readonly Overruling[] {
     const [quote = "", result] = [quotes[id], results.get(id)];
-    const isReversed = quote !== "" && reversed.includes(id);
+    const isReversed = reversed[id] === true;
     const verdict = { id, quote, ...(isReversed && { isReversed }) };
     if (!result) return quote ? [verdict] : [];
     return [{ ...verdict, result, ...(stillHolds && { stillHolds }) }];

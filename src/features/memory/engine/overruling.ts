@@ -19,7 +19,7 @@ import { findChangedResults, readVerdicts } from "./changed-points.ts";
 interface Named {
   readonly quotes: Record<string, string>;
   readonly held: string[];
-  readonly reversed: string[];
+  readonly reversed: Record<string, boolean>;
   isTold: boolean;
 }
 
@@ -44,7 +44,7 @@ export function withOverruling(
   const isKnown = ({ id }: Point): boolean => known.some((one) => one.id === id);
   const relevant = selectRelevant(earlier, issueOf(run)).points;
   const watched = [...new Set([...points.filter(isKnown), ...relevant])].filter(({ by }) => by);
-  const overruling: Named = { quotes: {}, held: [], reversed: [], isTold: false };
+  const overruling: Named = { quotes: {}, held: [], reversed: {}, isTold: false };
   return {
     ...assignment,
     asked: { ...asked, formNotes: [...(asked.formNotes ?? []), overrulingTexts.form] },
@@ -53,7 +53,7 @@ export function withOverruling(
       const read = readVerdicts(reply.body, points, () => issueWithMaterial(run));
       const { unfounded, rest: body } = read;
       overruling.held.push(...read.held);
-      overruling.reversed.push(...read.reversed);
+      Object.assign(overruling.reversed, read.reversed);
       Object.assign(overruling.quotes, read.quotes);
       const mode = reply.mode ?? (body !== reply.body && body.trim() === "" ? "as it is" : null);
       const checked = await assignment.check({ ...reply, body, mode });
@@ -96,6 +96,6 @@ function overrulingOf(
   const stillHolds = named.held.includes(id) || (before?.result === result && before?.stillHolds);
   const shown = { ...(result && { result }), ...(stillHolds && { stillHolds }) };
   if (by) return [{ id, quote, ...shown, answer: { by, says } }];
-  const isReversed = named.reversed.includes(id) || before?.isReversed;
+  const isReversed = named.reversed[id] ?? before?.isReversed;
   return [{ id, quote, ...shown, ...(isReversed && { isReversed }) }];
 }
