@@ -312,9 +312,13 @@ export async function judgeWithinLimit(
     const files = run.baseTests.findings?.test.setAside;
     return files ? { ...judged, red: [...files, ...(judged.red ?? [])] } : judged;
   }
-  const tests = testsOn(withoutFiles(sandbox, part.deletions), base);
-  const judged = await judgeCandidate({ ...candidate, narrow }, tests);
-  return judged.verdict === "passed" ? { ...judged, part: partRunOf(part) } : judged;
+  const inPart = withoutFiles(sandbox, part.deletions);
+  const judged = await judgeCandidate({ ...candidate, narrow }, testsOn(inPart, base));
+  if (judged.verdict !== "passed") return judged;
+  // The tries have run the part without the author's edits, except for the untouched cases.
+  const hidden =
+    candidate.untouched[0] && (await findHiddenFailure(run, candidate, affected, inPart));
+  return hidden ?? { ...judged, part: partRunOf(part) };
 }
 
 /**
@@ -325,14 +329,14 @@ export async function judgeWithinLimit(
  */
 async function findHiddenFailure(
   run: Run,
-  { base, tree: edited, authored = [], outdated }: Candidate,
+  { base, tree: edited, authored = [], outdated, untouched = [] }: Candidate,
   affected: readonly string[] | null,
   sandbox: RunSandbox,
 ): Promise<Judgement | null> {
   const files = suiteFilesIn(base);
   const fixtures = authored.filter((path) => base.has(path) && !files.includes(path));
   const baseMs = run.baseTests.findings?.test.time?.baseMs ?? 0;
-  if (fixtures.length === 0 || baseMs <= tryMsMax) return null;
+  if (fixtures.length === 0 || (baseMs <= tryMsMax && !hasSlowTries(run))) return null;
   const originals = authored.map((path) => ({ path, entry: base.get(path) ?? null }));
   const [tree, tests] = [withChanges(edited, originals), testsOn(sandbox, base)];
   const change = withChangedPaths({ base, tree });
@@ -340,8 +344,9 @@ async function findHiddenFailure(
   const near = testsNear(change, affected, suite) ?? [];
   const narrow = narrowingOf(run, change);
   // The tries of a suite that cannot be divided have run all of it.
-  if (narrow(fixtures, []).length === 0) return null;
-  const unread = deletionsToNarrow(change, [...fixtures, ...near], [], commandsOf(run).test ?? "");
+  if (narrow(fixtures, []).length + untouched.length === 0) return null;
+  const wanted = [...fixtures, ...near, ...untouched.map(({ path }) => path)];
+  const unread = deletionsToNarrow(change, wanted, [], commandsOf(run).test ?? "");
   // Most of the suite takes about as long as all of it, and is then counted as a full run.
   const all = (2 * unread.length > files.length && testsWithout(tests, unread)) || tests;
   const [before, after] = [await runSuite(tests, base, 1), await runSuite(all, tree, 1)];
@@ -392,7 +397,7 @@ export const hasSlowTries = ({ baseTests: { findings } }: Run): boolean =>
 
 /**
  * The cases of edited files that a slow suite runs only once, on the winner. They are then just as
- * they are today, so no edit can hide their failure.
+ * they are today. If a fixture is edited too, `findHiddenFailure` runs them without that edit.
  */
 export function untouchedCasesIn(run: Run, change: TreeChange, outdated: readonly string[]) {
   if (!hasSlowTries(run) || run.baseTests.findings?.test.byExitCode) return [];

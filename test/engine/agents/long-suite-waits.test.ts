@@ -22,7 +22,7 @@ const files = {
   [source]: "def order(rows):\n    return rows\n",
   [helper]: "def make():\n    return 1\n",
   [golden]: "1\n",
-  [own]: testFile("keep"),
+  [own]: `${testFile("keep")}\ndef test_later():\n    make()\n`,
   ...Object.fromEntries(others.map((name) => [`tests/test_${name}.py`, testFile(name)])),
   "tests/test_view98.py": `${testFile("view98")}# It reads saved.txt.\n`,
 };
@@ -184,6 +184,13 @@ it("runs the whole suite only in the verification, with an edited helper and wit
   expect(Math.max(project.seconds, examined.seconds)).toBeLessThan(60);
 });
 
+it("leaves the try of a large patch to the next agent, even if its author has run no test", async () => {
+  const project = await repository();
+  const large = append(source, Array.from({ length: 50 }, (_, i) => `ROW_${i} = ${i}`).join("\n"));
+  const { answer } = await project.ask(solving, code + large + newTest);
+  expect([answer, project.jobs]).toMatchObject([{ suite: { isPostponed: true } }, []]);
+});
+
 const missed = { missed: true, evidence: ["tests/test_view90.py > test_view90 fails"] };
 
 it.each<[string, Circumstances, string]>([
@@ -248,6 +255,19 @@ it.each([
     missed: true,
   });
 });
+
+it.each([false, true])(
+  "fails a winner whose helper hides that of an untouched case; in a part: %s",
+  async (isTooLong) => {
+    const project = await solved({
+      isTooLong,
+      fails: (name, tree) => breaks("test_later")(name, tree) && !has(tree, helper, "make_pinned"),
+    });
+    expect(project.told).toEqual([]);
+    const { verdict, because } = await project.verify(project.answer);
+    expect([verdict, because]).toEqual(["failed", expect.stringContaining("test_later")]);
+  },
+);
 
 describe("an examiner whose claim cannot be confirmed", () => {
   const claim = "ANSWER\ndecision: Pinned rows come first.\n";

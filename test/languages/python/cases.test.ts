@@ -8,6 +8,11 @@ const before = `from shop import (
 )
 
 
+@pytest.fixture
+def test_client():
+    return client.patch("/")
+
+
 def test_top():
     assert cart()
 
@@ -25,7 +30,10 @@ class CartTest(TestCase):
         assert n
 
     async def test_empty(self):
-        assert not self.cart
+        assert not self.cart, """
+# Title
+
+        """
 `;
 const all = ["test_top", "test_count", "test_empty"];
 const edit = (old: string, now: string): string => before.replace(old, now);
@@ -34,8 +42,14 @@ const append = (text: string): string => `${before}\n${text}\n`;
 it.each([
   ["a new case", append("    def test_new(self):\n        pass"), all],
   ["a new class with a setUp", append("class New(TestCase):\n    def setUp(self): pass"), all],
-  ["a new helper", append("    def assertSum(self):\n        pass"), all],
-  ["a new import", edit("    cart,\n", "    cart,\n    total,\n"), all],
+  ["a new helper", append("    def sum(self): pass\n    def test_new(self): self.sum()"), all],
+  ["a new import", edit("    cart,\n", "    cart,\n    patch,\n") + "def test_new(): patch()", all],
+  ["a new constant", append("ROWS = [1]\ndef test_new(): ROWS"), all],
+  ["a changed title in a string", edit("# Title", "## Title"), ["test_top", "test_count"]],
+  ["a lost line in a string", edit("Title\n\n", "Title\n"), ["test_top", "test_count"]],
+  ["a changed fixture with the name of a case", edit('patch("/")', 'get("/")'), []],
+  ["a method that only a base class calls", append("    def _fixture_setup(self): pass"), []],
+  ["a class that inherits the cases", append('class New(CartTest):\n    store = "redis"'), []],
   ["a comment", edit("    limit", "    # Enough.\n    limit"), all],
   ["a changed case", edit("assert not self", "assert self"), ["test_top", "test_count"]],
   ["a changed decorator", edit("[1, 2]", "[1]"), ["test_top", "test_empty"]],
@@ -59,5 +73,5 @@ it.each([
 
 it("disables only the named cases", () => {
   const names = disableCases(before, ["test_top", "test_empty", "test_c"]).match(/\w*test_\w+/gu);
-  expect(names).toEqual(["_test_top", "test_count", "_test_empty"]);
+  expect(names).toEqual(["test_client", "_test_top", "test_count", "_test_empty"]);
 });

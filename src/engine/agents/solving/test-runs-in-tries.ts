@@ -214,7 +214,8 @@ export async function tryTests(...given: Parameters<typeof runFirstJob>): Promis
   const isKnown =
     (tests.length === 0 && endsAsOnBase(first, onBase)) ||
     keepsTestsOf(withoutCases(tree, deletions), first, onBase, trying);
-  const before = isNew || isKnown ? restrictedTo(first, onBase) : await readTests(part, tree);
+  const isRestricted = trying.isPartial && (isNew || isKnown);
+  const before = isRestricted ? restrictedTo(first, onBase) : await readTests(part, tree);
   let mayBeHidden = false;
   if (before.complete) {
     const tried = await compareRuns(trying, part, before, first);
@@ -233,7 +234,7 @@ export async function tryTests(...given: Parameters<typeof runFirstJob>): Promis
   }
   if (hasSlowTries(run)) {
     const isProven = !isNew && namesWith(before, "passed").length > 0;
-    const omitted = narrow(...(isProven ? [] : sampleFileOf(run, tree)));
+    const omitted = trying.isPartial ? narrow(...(isProven ? [] : sampleFileOf(run, tree))) : [];
     const settled = await settleInPart(trying, [
       ...omitted,
       ...(mayBeHidden ? [] : [...slow, ...untouched]),
