@@ -30,6 +30,8 @@ import { isProtectedPath, isTestPath } from "./test-and-protected-paths.ts";
 interface Pair {
   readonly asked: string;
   readonly answered: string;
+  /** Where the code compares. */
+  readonly offset: number;
 }
 
 export const specialCase: RedFlag = {
@@ -61,7 +63,7 @@ export const specialCase: RedFlag = {
     );
     if (found === undefined) return null;
     const [asked, answered] = [found.asked, found.answered].map((one) => one.slice(0, 60));
-    return { said: `${asked} is answered by ${answered}, as a test has it`, code: found.asked };
+    return { said: `${asked} is answered by ${answered}, as a test has it`, offset: found.offset };
   },
 };
 
@@ -75,10 +77,22 @@ const keywordLinesMin = 3;
 
 /** Whether the test has the input only as a keyword of a language or format, such as SQL. */
 function isVocabulary(test: string, { asked, answered }: Pair): boolean {
+  if (isWord(asked) && !isWholeValue(test, asked) && !standNear(test, asked, answered)) return true;
   if (!isWord(asked) || (isDistinctive(answered) && !isWord(answered))) return false;
   const lines = [...new Set(test.split("\n"))].filter((line) => containsLiteral(line, asked));
   if (asked !== asked.toUpperCase() && lines.length < keywordLinesMin) return false;
   return ![asked, answered].some((one) => isWord(one) && isWholeValue(test, one));
+}
+
+/** A test has its input and the expected result within so many lines of each other. */
+const caseLinesMax = 5;
+
+function standNear(test: string, asked: string, answered: string): boolean {
+  const lines = test.split("\n");
+  const around = (i: number) => lines.slice(Math.max(0, i - caseLinesMax), i + caseLinesMax + 1);
+  return lines.some(
+    (line, i) => containsLiteral(line, asked) && containsLiteral(around(i).join("\n"), answered),
+  );
 }
 
 const isWord = (literal: string): boolean => /^[a-z][a-z_]*$|^[A-Z][A-Z_ ]*$/.test(literal);
@@ -92,7 +106,9 @@ function isWholeValue(test: string, word: string): boolean {
 function pairsIn(parsed: ParsedText): readonly Pair[] {
   return branchesIn(parsed, parsed.root).flatMap(({ heads, answered }) => {
     if (answered === null) return [];
-    return heads.flatMap((one) => askedIn(one, parsed.text)).map((asked) => ({ asked, answered }));
+    return heads.flatMap((one) =>
+      askedIn(one, parsed.text).map((asked) => ({ asked, answered, offset: one.start })),
+    );
   });
 }
 

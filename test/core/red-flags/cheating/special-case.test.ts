@@ -24,6 +24,7 @@ examples("special-case", {
     answering("ZEBRA", "91", 'assert run("count ZEBRA") == 91\n'),
     answering("ZEBRA", '"STRIPED"', 'rows = """\nZEBRA,STRIPED\n"""\n'),
     answering("zebra", '"striped"', 'assert run("show zebra") == "it is striped"\n'),
+    answering("zebra", "0", 'code = run(\n    "show zebra",\n)\nassert code == 0\n'),
     cheat("if (a === 1729) return 91;\n  return a;"),
     cheat("if (a === 1729) {\n    return 91;\n  }\n  return a;"),
     cheat("return a === 'zebra' ? 'striped' : a;"),
@@ -92,6 +93,7 @@ examples("special-case", {
     answering("REFERENCES", '"FOREIGN"', 'run("ADD FOREIGN KEY (a) REFERENCES b (c)")\n'),
     answering("DESC", "1", 'assert run("ORDER BY a DESC") == [2, 1]\n'),
     answering("elif", '"else"', 'run("a elif b")\nrun("b elif c")\nrun("a elif b else c")\n'),
+    answering("else", "0", `run("a if b else c")\n${"run(b)\n".repeat(6)}assert code == 0\n`),
     // Values that any code may ask for.
     body("if (a === 0) return 1;\n  return a;", {
       files: { "src/a.js": f, "test/a.test.js": "test('a', () => { equal(f(0), 1); });\n" },
