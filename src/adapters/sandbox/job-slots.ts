@@ -50,7 +50,7 @@ export function openRunner(
     provision: Provision,
     storage: Placement["storage"] | KeptFolders,
   ): Promise<SandboxOutcome> {
-    const slot = await slots.take(job.project?.id, job.isExclusive, job.workspace !== undefined);
+    const slot = await slots.take(job.project?.id, job.isExclusive, kindOf(job));
     const began = performance.now();
     let folder: string | null = null;
     try {
@@ -109,24 +109,35 @@ export function openRunner(
   return { run, workspaces, canOverlay };
 }
 
+type JobKind = "command" | "tests" | "other";
+
+function kindOf({ workspace, printsReport }: SandboxJob): JobKind {
+  if (workspace !== undefined) return "command";
+  return printsReport ? "tests" : "other";
+}
+
 interface WaitingJob {
   readonly isExclusive: boolean;
-  readonly isInWorkspace: boolean;
+  readonly kind: JobKind;
   start(slot: number): void;
 }
 
 /**
  * A fixed number of slots for concurrent jobs. Waiting jobs form a fair queue by project. The
  * commands of agents have as many again, so that reading a file does not wait for a test suite.
+ * For the same reason, one other job, such as a probe, may start while tests hold all slots.
  * @param count at least 1.
  */
 export function openSlots(count: number) {
-  const free = Array.from({ length: Math.min(slotsMax, 2 * count) }, (_, i) => i).reverse();
+  const free = Array.from({ length: Math.min(slotsMax, 2 * count + 1) }, (_, i) => i).reverse();
   const running = new Map<number, WaitingJob>();
   const waiting = new FairQueue<WaitingJob>();
 
-  const hasRoom = ({ isInWorkspace }: WaitingJob): boolean =>
-    [...running.values()].filter((one) => one.isInWorkspace === isInWorkspace).length < count;
+  function hasRoom({ kind }: WaitingJob): boolean {
+    const kinds = [...running.values()].map((one) => one.kind);
+    const alike = kinds.filter((one) => (one === "command") === (kind === "command"));
+    return alike.length < count || (kind === "other" && !kinds.includes(kind));
+  }
 
   /** Nothing overtakes an exclusive job, or a busy machine would never start it. */
   function startWaiting(): void {
@@ -146,9 +157,9 @@ export function openSlots(count: number) {
      * Resolves with the number of a free slot, from 0.
      * @param isExclusive waits until all slots are free, and keeps the others empty meanwhile.
      */
-    take: (project?: string, isExclusive = false, isInWorkspace = false): Promise<number> =>
+    take: (project?: string, isExclusive = false, kind: JobKind = "other"): Promise<number> =>
       new Promise((start) => {
-        waiting.add(project, { isExclusive, isInWorkspace, start });
+        waiting.add(project, { isExclusive, kind, start });
         startWaiting();
       }),
     give: (slot: number): void => {

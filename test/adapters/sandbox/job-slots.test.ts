@@ -21,14 +21,16 @@ it("starts an exclusive job when all others have ended, and no other until it en
   expect(await end("alone")).toEqual(["c", "d"]);
 });
 
-it("starts an agent's command while other jobs wait, within the count of each kind", async () => {
+it("starts an agent's command and its probe while tests wait, one of each", async () => {
   const slots = openSlots(1);
   const started = new Map<string, number>();
-  for (const name of ["suite", "probe", "command", "second command"])
-    void slots.take("", false, name.endsWith("command")).then((slot) => started.set(name, slot));
+  for (const kind of ["tests", "other", "command"] as const) {
+    for (const name of [kind, `second ${kind}`])
+      void slots.take("", false, kind).then((slot) => started.set(name, slot));
+  }
   await settled();
-  expect([...started.keys()]).toEqual(["suite", "command"]);
-  slots.give(started.get("command") ?? NaN);
+  expect([...started.keys()]).toEqual(["tests", "other", "command"]);
+  for (const name of ["command", "other"]) slots.give(started.get(name) ?? NaN);
   await settled();
-  expect([...started.keys()]).toEqual(["suite", "command", "second command"]);
+  expect([...started.keys()].slice(3)).toEqual(["second command", "second other"]);
 });
