@@ -184,7 +184,7 @@ it("runs the whole suite only in the verification, with an edited helper and wit
   expect(Math.max(project.seconds, examined.seconds)).toBeLessThan(60);
 });
 
-it("leaves the try of a large patch to the next agent, even if its author has run no test", async () => {
+it("leaves a large patch to the next agent, even if its author has run no test", async () => {
   const project = await repository();
   const large = append(source, Array.from({ length: 50 }, (_, i) => `ROW_${i} = ${i}`).join("\n"));
   const { answer } = await project.ask(solving, code + large + newTest);
