@@ -10,7 +10,7 @@ rank: >-
   even favour it, and where two rules of the text meet. It is unlikely where every sensible author
   would choose as the code does, or the text is about nothing like it. What depends on a point are
   other rules that use the same state, value or term, later issues, stored data, and what callers see
-  in ordinary use. If a guess no longer holds because of a later issue, two agents have read it in two
+  in ordinary use. If an agent has overruled a guess for a later issue, two agents have read it in two
   ways. The first reading is then likely, unless that issue states the new result in so many words.
   A point that a maintainer has approved, and nobody doubts, comes last.
   Join points that one answer would settle, also if their words differ.

@@ -42,7 +42,7 @@ surprise: Callers get another code.\ncall: parse("").code\nquote: All errors are
 const verdicts = `overrules: 1.1 "are E_PARSE"\noverrules: 1.2 "Add it, with an error code"
 gone: 1.f1 1.f2`;
 
-const reversal = "“The code is BAD” no longer holds, because a later issue says “are E_PARSE”.";
+const reversal = "An agent has overruled “The code is BAD”, citing a later issue: “are E_PARSE”.";
 
 const more = `decision: The code has three letters.\ncall: parse("").code.length\nor: It is longer.
 fault: The code is rude.\ncall: parse("").code[0]\nshould: "E"\nquote: an error code\nrare: Few mind.

@@ -39,7 +39,7 @@ it("lists the decisions that stand, and shows that a person was overruled", asyn
 
 it("keeps a guess that a later issue has reversed, with its number and a way back", async () => {
   const { a, ...one } = await overrulingBacklog();
-  const says = `“Guess 4 of ${a}” no longer holds, because a later issue says “Unit u2”.`;
+  const says = `An agent has overruled “Guess 4 of ${a}”, citing a later issue: “Unit u2”.`;
   const decisions = listedDecisions(one.run());
   expect(decisions[7]).toMatchObject({ says, issue: a });
   const back = [{ decision: says, answer: `Guess 4 of ${a}.` }];

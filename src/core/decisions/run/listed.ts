@@ -262,7 +262,7 @@ function turnAround(
   quote: string,
 ): Decision {
   const [first, words] = [says, quote].map((text) => clipText(text.replace(/\.$/u, ""), 170));
-  const now = `“${first}” no longer holds, because a later issue says “${words}”.`;
+  const now = `An agent has overruled “${first}”, citing a later issue: “${words}”.`;
   return {
     says: now,
     others: [says],
