@@ -51,12 +51,12 @@ async function pass(s: Stage, minutes: number): Promise<void> {
 }
 
 it("with a sandbox asks once, on the final pull request, and waits without a limit", async () => {
-  const s = await tokenStage(sandboxed("limits: {ciMinutes: 6}\n"));
+  const s = await tokenStage(sandboxed("limits: {ciMinutes: 1}\n"));
   const { pull, status, gate, approve } = await asked(s, 2);
   expect(status).toContain(states.needsPerson);
   expect(status).toMatch(/\/actions\/runs\/\d+\)[^]*`app-id`/);
   expect([pull.base.ref, (await gate())?.conclusion]).toEqual(["main", "action_required"]);
-  await pass(s, 7);
+  await pass(s, 2);
   expect(s.run()?.phase.kind).toBe("closing");
   // The last unit's pull request has the same head, and its run still waits.
   expect(await approve()).toBe(1);

@@ -102,8 +102,8 @@ describe("a command", () => {
         "On wrote",
         ".",
       ]) {
-        parseCommand(piece.repeat(100_000));
-        parseCommand(`/quorum reject ${piece.repeat(100_000)}`);
+        parseCommand(piece.repeat(200_000));
+        parseCommand(`/quorum reject ${piece.repeat(200_000)}`);
       }
     });
     expect(spent).toBeLessThan(2000);
