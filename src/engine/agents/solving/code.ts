@@ -126,8 +126,8 @@ function mayPostponeTry({ run, index, unit, sandbox, mayNameOutdated }: UnitCont
 interface TryTerms {
   /**
    * Who is sure to get a large patch next, and so can meet its tests and its type check if the
-   * author has run tests itself. Only an examiner also gets the linters: their complaints are
-   * frequent, and a voter's correction needs another voter.
+   * author has run tests itself, or the suite is slow. Only an examiner also gets the linters:
+   * their complaints are frequent, and a voter's correction needs another voter.
    */
   readonly next?: "examiner" | "voter" | undefined;
   readonly review?: ReviewChecks | undefined;
