@@ -133,6 +133,13 @@ describe.skipIf(!isolates)("in a sandbox", () => {
     );
     expect(corrected.answer).toMatchObject({ examination: { overruled: overruled.slice(0, 1) } });
   });
+
+  it("does not call a guess reversed while its call gives the same result", async () => {
+    const reply = 'ANSWER as it is\noverrules: 1.2 "should be -3"\nstill holds: 1.3';
+    const { answer } = await ask(sandboxed, examining(patch), probing("round(1)"), reply);
+    assert(answer.kind === "code", answer.kind);
+    expect(answer.examination?.overruled?.map(({ id }) => id)).toEqual(["1.3"]);
+  });
 });
 
 it.skipIf(!isolates)("keeps a surprise whose call the base branch has", async () => {

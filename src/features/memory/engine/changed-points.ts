@@ -2,6 +2,7 @@
 // agent says about them.
 import { isQuoted } from "../../../core/brief/issue.ts";
 import { matchesSteady } from "../../../core/comparison/script-output.ts";
+import type { Overruling } from "../../../core/election/examination.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { hasResult, type Prober } from "../../../engine/agents/examining/probe-tool.ts";
 import { readNames } from "../../../engine/agents/solving/outdated-tests.ts";
@@ -32,6 +33,21 @@ export async function findChangedResults(
     return hasResult(now) ? [[id, now.result] as const] : [];
   });
   return new Map((await allEnded(changed)).flat());
+}
+
+/** An agent's word does not reverse a guess whose call gives the same result as before. */
+export async function withoutFalseReversals(
+  overruled: readonly Overruling[],
+  points: readonly Point[],
+  tree: Tree,
+  prober: Prober,
+): Promise<readonly Overruling[]> {
+  const checked = overruled.map(async (one) => {
+    const call = points.find(({ id }) => id === one.id)?.call;
+    if (!one.isReversed || !call || !prober.canRun) return [one];
+    return matchesSteady((await prober.run(call, tree, "once")).result, call.result) ? [] : [one];
+  });
+  return (await allEnded(checked)).flat();
 }
 
 const overrulesLine = /^[-*` ]{0,4}overrules:(.*)\n?/gimu;

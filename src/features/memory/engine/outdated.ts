@@ -19,7 +19,7 @@ import { ifBugRecurs } from "../../../engine/loop/failures.ts";
 import { issueNumberOf, type Point } from "../model.ts";
 import { outdatedQuestion, type Statements } from "../prompts.ts";
 import { earlierIssuesOf } from "../run.ts";
-import { findChangedResults, readVerdicts } from "./changed-points.ts";
+import { findChangedResults, readVerdicts, withoutFalseReversals } from "./changed-points.ts";
 
 const scriptsMax = 40;
 
@@ -37,7 +37,9 @@ export async function findOutdated(
   const guesses = earlier.flatMap(({ points }) => points.filter(({ by }) => !by));
   const faults = earlier.flatMap((one) => one.faults ?? []);
   const unchanged = () => new Map<string, string>();
-  const results = await runCalls([...guesses, ...faults], tree, context)
+  const prober = proberFor(tree, context);
+  const code = { tree, baseOf: (point: Point) => treeOfIssue(point, context) ?? tree };
+  const results = await findChangedResults([...guesses, ...faults], code, prober, scriptsMax)
     .catch(ifGivenUp(run, action, unchanged))
     .catch(ifBugRecurs(run, action, unchanged));
   const statements: Statements = {
@@ -53,7 +55,12 @@ export async function findOutdated(
   const read = await askWithoutBlocking(action, context, ask, null, "outdated").catch(
     ifBugRecurs(run, action, no),
   );
-  return read.ok ? read.value : readOutdated("", statements);
+  if (!read.ok) return readOutdated("", statements);
+  const claimed = () => read.value.points;
+  const points = await withoutFalseReversals(claimed(), guesses, tree, prober)
+    .catch(ifGivenUp(run, action, claimed))
+    .catch(ifBugRecurs(run, action, claimed));
+  return { ...read.value, points };
 }
 
 /** The limitations of a backlog, without those that its last issue has stated. */
@@ -62,19 +69,19 @@ function limitationsBeforeLast(run: Run): readonly string[] {
   return limitationsIn(run).filter((text) => !last?.limitations?.includes(text));
 }
 
-function runCalls(points: readonly Point[], tree: Tree, { run, trees, sandbox }: ActionContext) {
-  const prober = openProber({
+const proberFor = (tree: Tree, { run, sandbox }: ActionContext) =>
+  openProber({
     today: tree,
     paths: run.plan.units.flatMap(codePathsOf).flatMap((one) => resolvePath(tree, one) ?? []),
     isCallable: true,
     sandboxFor: usesSandbox(run) ? () => sandbox : null,
     onStep: undefined,
   });
-  function baseOf(point: Point) {
-    const { phase } = run.units.find(({ child }) => child?.issue === issueNumberOf(point)) ?? {};
-    return phase?.kind === "merged" ? trees.at(run, phase.commit) : tree;
-  }
-  return findChangedResults(points, { tree, baseOf }, prober, scriptsMax);
+
+/** The code as the point's issue left it. */
+function treeOfIssue(point: Point, { run, trees }: ActionContext) {
+  const { phase } = run.units.find(({ child }) => child?.issue === issueNumberOf(point)) ?? {};
+  return phase?.kind === "merged" ? trees.at(run, phase.commit) : undefined;
 }
 
 export const outdatedTask = (statements: Statements): ReaderTask<Outdated> => ({

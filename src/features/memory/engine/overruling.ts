@@ -13,7 +13,7 @@ import {
 import type { Prober } from "../../../engine/agents/examining/probe-tool.ts";
 import { pointsOf, selectRelevant, type Point } from "../model.ts";
 import { changedLine, overrulingTexts } from "../prompts.ts";
-import { findChangedResults, readVerdicts } from "./changed-points.ts";
+import { findChangedResults, readVerdicts, withoutFalseReversals } from "./changed-points.ts";
 
 /** What a reviewer has said so far. It is asked about changed results only once. */
 interface Named {
@@ -61,9 +61,10 @@ export function withOverruling(
       if (patch.kind !== "code" || !patch.examination) return checked;
       const code = { tree: treeAfterEdits(tree, patch.edits), baseOf: () => tree };
       const results = await findChangedResults(watched, code, prober, scriptsMax);
-      const overruled = points.flatMap((one) =>
+      const claimed = points.flatMap((one) =>
         overrulingOf(one, overruling, results.get(one.id), known),
       );
+      const overruled = await withoutFalseReversals(claimed, points, code.tree, prober);
       const answer = {
         ...patch,
         examination: { ...patch.examination, ...(overruled[0] && { overruled }) },
