@@ -18,7 +18,7 @@ import { onUnit, type Transitions } from "../../core/run/transition.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { gathersDoubts, usesSandbox, verifiesWhole } from "../../core/run/unit/terms.ts";
-import { changedTestsText, withoutOwnTests } from "../backlog/run/own-tests.ts";
+import { changedTestsText, isAmongTests, withoutOwnTests } from "../backlog/run/own-tests.ts";
 import { disputedDecisions } from "../../core/decisions/run/listed.ts";
 import { changedAnswerLines } from "../memory/run.ts";
 import { isAboutReadme, unverifiedLines } from "../whole-program/run/closing-units.ts";
@@ -98,6 +98,8 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
   const won = phase?.kind === "elected" ? phase.won : null;
   const { revised, outdated = [], duty } = run.plan.units[i] ?? {};
   const rewritten = withoutOwnTests(run, i, won?.outdated ?? []);
+  // The approval of a backlog covers its list, and nobody has seen the plan of one of its issues.
+  const isPlanned = Boolean(revised || (outdated[0] && run.started.parent?.isBacklog));
   return [
     ...(won?.read && lines.length === 0 ? ["the change was read, not run"] : lines),
     ...(duty?.kind === "conformance" ? unverifiedLines(run) : []),
@@ -107,12 +109,10 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
     ...(won?.examined?.isComplete === false ? ["no agent could examine the change"] : []),
     ...changedAnswerLines(run, i),
     ...disputedDecisions(run, i).map(({ says }) => `agents differ on a decision: ${says}`),
-    ...(revised ? [`a new plan ${changedTestsText(outdated)}`] : []),
-    // The approval of a backlog covers its list, and nobody has seen this plan.
-    ...(!revised && outdated[0] && run.started.parent?.isBacklog
-      ? [`its plan ${changedTestsText(outdated)}`]
+    ...(isPlanned ? [`${revised ? "a new" : "its"} plan ${changedTestsText(outdated)}`] : []),
+    ...(rewritten.some((one) => !isPlanned || !isAmongTests(one, outdated))
+      ? [`its author ${changedTestsText(rewritten)}`]
       : []),
-    ...(rewritten[0] ? [`its author ${changedTestsText(rewritten)}`] : []),
   ];
 }
 

@@ -14,6 +14,9 @@ const titleOf = (name: string): string =>
     .replace(/^.*(?:::| > )/u, "")
     .replace(/^(Test\w*)\/.*/u, "$1");
 
+export const isAmongTests = (name: string, names: readonly string[]): boolean =>
+  names.map(titleOf).includes(titleOf(name));
+
 /** A computed title is in no text, so a rewritten test may be of any file that was edited. */
 export const editsBaseTests = ({ tests }: PartResult["unit"], base: Tree): boolean =>
   [...base.keys()].some((path) => tests.includes(path));
