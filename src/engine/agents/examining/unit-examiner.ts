@@ -7,7 +7,6 @@ import { askReview, findingSections } from "../../../core/prompts/examine.ts";
 import type { AgentQuestion, Section } from "../../../core/prompts/question.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { activeRevisionOf } from "../../../core/run/unit/revision.ts";
-import { clipText } from "../../../core/text/clip.ts";
 import { withBaseCallers } from "../../../features/backlog/engine/examiner.ts";
 import { layoutInstructions, withLayoutCheck } from "../../../features/layout/engine.ts";
 import { withOverruling } from "../../../features/memory/engine/overruling.ts";
@@ -33,7 +32,7 @@ import {
   withoutApprovedFacts,
 } from "./revision.ts";
 import { openUnitTry } from "./review-try.ts";
-import { glanceCharsMax } from "./version-diffs.ts";
+import { glanceCharsMax, startOfDiff } from "./version-diffs.ts";
 import { openVoter } from "./voter.ts";
 
 export async function examinerAssignment(
@@ -106,7 +105,7 @@ function questionFor(
   const diffCharsMax = glances ? Math.min(share, glanceCharsMax) : share;
   const sections = given.map(([name, text]): Section => [
     name,
-    name.startsWith("version ") ? clipText(text, diffCharsMax) : text,
+    name.startsWith("version ") ? startOfDiff(text, diffCharsMax) : text,
   ]);
   const duties = review.withTests ? testDuties(run, unit) : null;
   const instructions = [

@@ -24,6 +24,16 @@ export const diffCharsMax = 120_000;
 /** For an agent with a shell whose job is not to read the whole patch. */
 export const glanceCharsMax = 24_000;
 
+/** The start of a diff, and the files that an agent must read in its workspace instead. */
+export function startOfDiff(diff: string, charsMax: number): string {
+  if (diff.length <= charsMax) return diff;
+  const files = [...diff.matchAll(/^\+\+\+ b\/(.*)/gmu)];
+  const first = files.findLastIndex(({ index }) => index < charsMax);
+  const rest = files.slice(Math.max(first, 0)).map(([, path]) => path);
+  const names = clipText(rest.join(", "), 1000);
+  return `${clipText(diff, charsMax)}${names && `\nNot shown, or only in part: ${names}`}`;
+}
+
 /**
  * A diff that is too long has its moved code folded. One large file, such as a lockfile, must not
  * push the others out, so it comes last.

@@ -41,6 +41,7 @@ import {
   changedRowText,
   glanceCharsMax,
   orderedDiff,
+  startOfDiff,
   testFilesText,
   versionSections,
   wholeTreeOf,
@@ -94,7 +95,7 @@ export async function openVoter(
   // Whoever has read the patch tries what it was written for. So the users' tasks come first.
   const diffs = versionSections([patch], work.tree).map(([, diff]): Section => [
     "the patch",
-    clipText(diff, glanceCharsMax),
+    startOfDiff(diff, glanceCharsMax),
   ]);
   const text = [...diffs, ...known]
     .flatMap(([name, body]) => (body.trim() ? `## ${name}\n${body}` : []))
