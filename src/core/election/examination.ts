@@ -181,6 +181,8 @@ export interface Vote {
   /** Its blocking findings, and its rare ones. */
   readonly objections: readonly Objection[];
   readonly rare: readonly Claim[];
+  /** The doubts of earlier agents that it has settled. */
+  readonly lifted?: readonly Claim[];
   readonly handover?: Handover;
   readonly limitations?: readonly string[];
   /** From an examiner who may not correct the patch. */

@@ -162,7 +162,7 @@ function applyAnswer({ patch, findings }: ExaminedPatch, answer: Answer): Examin
   const limitations = [...(patch.limitations ?? []), ...(answer.limitations ?? [])];
   return {
     patch: answer.limitations ? { ...patch, limitations: distinctSentences(limitations) } : patch,
-    findings: addFindings(findings, findingsOfVote(answer)),
+    findings: addFindings(withoutClaims(findings, answer.lifted ?? []), findingsOfVote(answer)),
   };
 }
 

@@ -123,11 +123,12 @@ export function askCheck(
   harness: Harness | null,
 ): AgentQuestion {
   const { setupExample, text, notes } = claimRules(harness);
+  const hasDoubts = withStatus(review.findings ?? [], "doubted").length > 0;
   return {
     task: prompts("checkCorrection", { settle: "with one probe" }),
     taskWithoutProbes: prompts("checkCorrection", { settle: "by reading" }),
     form: [prompts("checkForm", { setupExample }), text].join("\n"),
-    formNotes: notes,
+    formNotes: [...notes, ...(hasDoubts ? [prompts("settleDoubts")] : [])],
     sections: [...sections, ...probeSections(review, harness)],
   };
 }
@@ -136,6 +137,13 @@ const probeSections = ({ setup = "" }: Review, harness: Harness | null): readonl
   ["how to write a probe", harness?.instructions ?? ""],
   ["the setup of an earlier agent's probes, which ran", setup],
 ];
+
+/** The findings that a line `lifted:` names by their numbers. */
+export function readLifted(answer: string, review: Review) {
+  const lines = answer.match(/^\W{0,4}lifted:(?:\W{1,4}(?:and )?[FL]\d+)+/gimu) ?? [];
+  const numbers = lines.join().match(/\d+/gu) ?? [];
+  return numbers.flatMap((n) => numberedFindings(review)[Number(n) - 1] ?? []);
+}
 
 /** What earlier agents have found. Only those who make claims need numbers to name them by. */
 export function findingSections(review: Review): readonly Section[] {

@@ -180,6 +180,10 @@ checkForm: |-
   For a regression, write `should: as today`. A listed finding has a call such as `F1`. Quorum runs each call, and drops a claim that does not reproduce.
   Add a line `rare: why` if no real user would meet it within a year; it is then only listed.
 
+settleDoubts: >-
+  The maintainer is shown each doubted finding. If the correction has cured one, or its result is right,
+  add a line such as `lifted: F1 and why`.
+
 unconfirmedResults: >-
   earlier faults whose result an edit has changed; judge each new result, and list it as a fault if it is still wrong
 

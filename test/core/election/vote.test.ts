@@ -179,6 +179,14 @@ describe("what an agent lists and leaves", () => {
     expect(winner(world).examined?.findings).toEqual([]);
   });
 
+  it("is no longer listed once the voter who checks a correction has lifted it", () => {
+    const world = voting(
+      [reporting({ findings: [mark] }), () => ({ ...approves, lifted: [mark] })],
+      40,
+    );
+    expect(winner(world).examined?.findings).toEqual([]);
+  });
+
   it("is no longer listed once it is corrected", () => {
     const faults = [{ ...fault("Huge.", "f(1e99)"), isRare: true } as const];
     const world = voting(

@@ -335,6 +335,24 @@ describe.skipIf(!isolates)("a voter who checks a correction", () => {
     });
   });
 
+  it("lifts a doubt, but no other finding", async () => {
+    const doubt = { says: "Halves go up.", quote: "", call: null };
+    const findings = [
+      { ...doubt, status: "doubted" },
+      { ...doubt, says: "Huge values are cut.", status: "rare" },
+    ] as const;
+    const history = { ...checking.history, findings };
+    const reply = "ANSWER\napprove\nlifted: F1 and F2, which are cured";
+    const { seen, answer } = await ask(place, { ...checking, history }, reply);
+    expect(seen[0]).toContain("`lifted: F1 and why`");
+    expect(answer).toEqual({ kind: "vote", objections: [], rare: [], lifted: [doubt] });
+  });
+
+  it("sees what a call gave before the correction", async () => {
+    const { told } = await ask(place, checking, probing("round(-2.5)"), "ANSWER\napprove");
+    expect(told[0]).toMatch(/uncorrected.*-2\.5/u);
+  });
+
   it("can refuse an excuse by its number", async () => {
     const call = { input: "round(-2.5)", setup: [], script: script("round(-2.5)"), result: "-2" };
     const excused = { says: "Up.", quote: "should be -3", call, should: "-3", isRegression: false };

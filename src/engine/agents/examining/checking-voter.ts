@@ -1,9 +1,21 @@
 // A voter who changes nothing: it approves, or objects with a call that Quorum can reproduce.
 // Such a voter checks the last correction of a patch, and so do all voters of `quorum check`.
 import type { Review, TaskOf } from "../../../core/election/election.ts";
-import type { Claim, Decision, Objection, Vote } from "../../../core/election/examination.ts";
+import {
+  bareClaim,
+  type Claim,
+  type Decision,
+  type Objection,
+  type Vote,
+} from "../../../core/election/examination.ts";
+import { withStatus } from "../../../core/election/findings.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
-import { examinationTexts, readClaims, type WrittenClaims } from "../../../core/prompts/examine.ts";
+import {
+  examinationTexts,
+  readClaims,
+  readLifted,
+  type WrittenClaims,
+} from "../../../core/prompts/examine.ts";
 import { readLimitations } from "../../../core/prompts/limitations.ts";
 import type { AgentQuestion } from "../../../core/prompts/question.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
@@ -38,7 +50,13 @@ export function openCheckingVoter(
   const { prober, tree } = voting;
   const [code, whole] = [treeAfterEdits(tree, task.patch.edits), wholeTreeOf(tree, task.patch)];
   const told = { isTold: false, limitations: [] as readonly string[] };
-  const trees = [{ name: "patch", tree: code, isOwn: true }];
+  const { before } = task.history ?? {};
+  const trees = [
+    ...(before && before.key !== task.patch.key
+      ? [{ name: "uncorrected", tree: treeAfterEdits(tree, before.edits) }]
+      : []),
+    { name: "patch", tree: code, isOwn: true },
+  ];
   const probe = (text: string) => prober.probe(text, trees);
   const scene = (text: string) => prober.scene(text, trees);
   return {
@@ -57,8 +75,11 @@ export function openCheckingVoter(
       const { vote, problems } = await confirmVote(written, code, voting, told.isTold);
       const { limitations } = readLimitations(body, told.limitations);
       told.limitations = limitations;
+      const named = voting.task ? readLifted(body, voting.task) : [];
+      const lifted = withStatus(named, "doubted").map(bareClaim);
+      const more = { ...(limitations[0] && { limitations }), ...(lifted[0] && { lifted }) };
       if (problems.length === 0 || vote.objections.length > 0)
-        return { answer: { ...vote, ...(limitations[0] && { limitations }) } };
+        return { answer: { ...vote, ...more } };
       const answer = spoilSample("check", "its objection did not reproduce");
       if (told.isTold) return { answer };
       told.isTold = true;

@@ -17,6 +17,7 @@ import {
   examinationTexts,
   isSmallFix,
   readClaims,
+  readLifted,
   usesProgram,
   type WrittenClaim,
   type WrittenClaims,
@@ -153,12 +154,7 @@ function liftedClaims(body: string, session: Pick<ReviewSession, "task" | "shown
   ];
   const unrun = known.flatMap(({ says, call }) => (call ? [] : says));
   const { limitations: kept } = readLimitations(body, unrun);
-  const named =
-    body
-      .match(/^\W{0,4}lifted:(?:\W{1,4}(?:and )?[FL]\d+)+/gimu)
-      ?.join()
-      .match(/\d+/gu) ?? [];
-  const numbered = named.flatMap((n) => numberedFindings(task)[Number(n) - 1] ?? []);
+  const numbered = readLifted(body, task);
   return [...unrun.filter((says) => !kept.includes(says)), ...numbered.map(claimKey)];
 }
 
