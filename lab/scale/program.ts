@@ -11,6 +11,8 @@ export interface Shape {
   readonly units: number;
   /** Each part needs the one before it, so the last one works on the whole program. */
   readonly chain: boolean;
+  /** Of each module, if it is to have more than three. */
+  readonly lines?: number;
 }
 
 export const demand = "Each module adds its number.";
@@ -19,6 +21,11 @@ const unitsPerPart = 20;
 
 export const codeOf = (n: number, adds = n): string =>
   `export function add${n}(x) {\n  return x + ${adds};\n}\n`;
+
+/** A module with a table below its function. */
+export const longCodeOf = (n: number, lines = 0, adds = n): string =>
+  codeOf(n, adds) +
+  Array.from({ length: lines - 3 }, (_, k) => `export const row${n}at${k} = ${n * k};\n`).join("");
 
 export const testOf = (n: number, file: string): string =>
   'import assert from "node:assert/strict";\nimport { test } from "node:test";\n' +
@@ -50,7 +57,8 @@ export function replyTo(prompt: Prompt, shape: Shape, luck: number): string {
       return `@@ ${unit?.tests[0]} new\n${fenced(testOf(n, file))}`;
     case "code": {
       const tests = issue ? `\n@@ test/m${n}.test.mjs new\n${fenced(testOf(n, file))}` : "";
-      return `@@ ${file} new\n${fenced(codeOf(n, luck > 0.95 ? n + 1 : n))}${tests}`;
+      const code = longCodeOf(n, shape.lines, luck > 0.95 ? n + 1 : n);
+      return `@@ ${file} new\n${fenced(code)}${tests}`;
     }
     case "examine": {
       const probe = probeOnce(
@@ -58,7 +66,7 @@ export function replyTo(prompt: Prompt, shape: Shape, luck: number): string {
         `import { add${n} } from "./${file}";\nshow(() => add${n}(0));`,
       );
       if (!task.versions[0]?.diff.includes(`x + ${n + 1}`)) return `${probe}ANSWER as it is`;
-      const edits = `@@ ${file} delete\n@@ ${file} new\n${fenced(codeOf(n))}`;
+      const edits = `@@ ${file} delete\n@@ ${file} new\n${fenced(longCodeOf(n, shape.lines))}`;
       return `${probe}ANSWER anew\nfault: It added one too many.\n${edits}`;
     }
     case "vote":

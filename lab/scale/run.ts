@@ -4,6 +4,7 @@ import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { Syntax } from "../../src/core/patch/syntax-port.ts";
 import { runId } from "../../src/core/run/names.ts";
 import { journalFormat, type Started } from "../../src/core/run/started.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, type Tree } from "../../src/core/tree.ts";
 import { strataOf } from "../../src/engine/agents/draws.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
@@ -27,14 +28,21 @@ interface Setting extends Shape {
   readonly story?: Story;
 }
 
-/** What people do before the run, and after each merge. */
+interface Surroundings {
+  readonly github: Hub;
+  readonly time: Schedule;
+}
+
+/** What people do before the run, after each merge, and once a final pull request is ready. */
 export interface Story {
-  begin(world: { readonly github: Hub }): Partial<Started>;
-  merged(world: { readonly github: Hub; readonly time: Schedule }, merges: number): void;
+  begin(world: Surroundings): Partial<Started>;
+  merged(world: Surroundings, merges: number): void;
+  /** @param newest reads the newest run of the top issue. */
+  proposed(world: Surroundings, run: Run, newest: () => Run): void;
 }
 
 const startMs = 1_700_000_000_000;
-const stalledMs = 3_600_000;
+const stalledMs = 3 * 3_600_000;
 const turns = { due: () => false, pass: async () => {} };
 
 function worldOf(setting: Setting) {
@@ -56,27 +64,36 @@ function worldOf(setting: Setting) {
   };
 }
 
-/** Resolves when the top run is over or updated, or after a simulated hour without a merge. */
+/** Resolves when the top run is over, or after three simulated hours without a merge. */
 export async function buildProgram(setting: Setting, syntax: Syntax, log: Log) {
   const world = worldOf(setting);
   const { time, github, journal, chance, counts } = world;
   const base = github.commit(baseTree(), [], "person");
   github.move("main", null, base, 0, "person");
   const started = { ...startedOn(base, setting), ...setting.story?.begin(world) };
-  const last = { merges: 0, at: startMs, isDone: false, isUpdated: false };
+  const last = { merges: 0, at: startMs, isDone: false };
   let engine = boot();
 
   function boot(): Engine {
     const agents = openAgents(syntax, turns, ["simulated"]);
     return openEngine(portsOf(world), agents, log, (event, run) => {
       if (!run.started.parent) last.isDone = run.phase.kind === "done";
-      if (event.kind === "finalPushed") last.isUpdated = true;
+      if (event.kind === "finalOpened" && !event.draft && !run.started.parent)
+        setting.story?.proposed(world, run, () => topsOf().at(-1) ?? run);
       if (event.kind !== "merged") return;
       last.at = time.now();
       last.merges += 1;
       setting.story?.merged(world, last.merges);
       if (last.merges % setting.crashEvery === 0) time.at(last.at + chance.between(0, 9999), crash);
     });
+  }
+
+  /** One for each milestone, oldest first. */
+  function topsOf(): readonly Run[] {
+    return journal
+      .ofIssue(1, 7)
+      .flatMap(({ run }) => engine.read(run) ?? [])
+      .toReversed();
   }
 
   function crash(): void {
@@ -87,13 +104,11 @@ export async function buildProgram(setting: Setting, syntax: Syntax, log: Log) {
   }
 
   const isOver = () =>
-    last.isUpdated ||
-    (last.isDone && journal.live().length === 0) ||
-    time.now() > last.at + stalledMs;
+    (last.isDone && journal.live().length === 0) || time.now() > last.at + stalledMs;
   await Promise.all([engine.start(started), time.run(isOver, Infinity)]);
   const run = engine.read(started.run);
   assert(run !== null, "the top run is in the journal");
-  return { run, github, counts, runs: journal.all().length };
+  return { run, tops: topsOf(), github, counts, runs: journal.all().length };
 }
 
 /** The ports of one process. After a crash, nothing that it waits for ever arrives. */

@@ -139,14 +139,18 @@ export function pushToBase({ github, time }: Omit<Around, "count">, name: string
   github.move("main", sha, github.commit(changed, [sha], "person"), time.now(), "person");
 }
 
-function merge({ github, time, count }: Around, pull: Pull): void {
+export function land({ github, time }: Omit<Around, "count">, pull: Pull, by: "merge" | "squash") {
   const [base, head] = [baseOf(github), standsAt(github, pull.branch)];
   assert(head !== null, "an open pull request has a branch");
   const tree = new Map([...base.tree, ...(github.commits.get(head)?.tree ?? [])]);
-  const mergeCommit = github.commit(tree, [base.sha, head], "person");
+  const mergeCommit = github.commit(tree, by === "merge" ? [base.sha, head] : [base.sha], "person");
   github.move("main", base.sha, mergeCommit, time.now(), "person");
   Object.assign(pull, { state: "merged", mergeCommit, mergedHead: head, mergedOnto: base.sha });
-  count("person merged");
+}
+
+function merge(around: Around, pull: Pull): void {
+  land(around, pull, "merge");
+  around.count("person merged");
 }
 
 /** Whatever Quorum pushes to a pull request into the base branch has passed in the sandbox. */

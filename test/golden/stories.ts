@@ -24,6 +24,7 @@ import { lateTests } from "../engine/late-tests.ts";
 import { pushOnto } from "../engine/pushing.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { eventfulBacklog, reorderedBacklog } from "../features/backlog/backlog.ts";
+import { twoMilestones } from "../features/milestones/story.ts";
 import { inner, parted, twiceRed } from "../features/child-runs/parted.ts";
 import {
   chain,
@@ -519,6 +520,11 @@ export const stories: Readonly<Record<string, Story>> = {
   async "part-of-a-backlog"() {
     const one = await eventfulBacklog();
     return { journal: one.journal, started: one.child(one.a)?.started ?? one.started };
+  },
+  "first-milestone": twoMilestones,
+  async "second-milestone"() {
+    const one = await twoMilestones();
+    return { journal: one.journal, started: one.next().started };
   },
   async "units-on-a-line"() {
     const one = lineOfUnits({ plan: chain(2) });

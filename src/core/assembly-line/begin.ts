@@ -11,7 +11,7 @@ import type { Foundation } from "./events.ts";
 import { foundationOn, hasWorkOf, stackAfter } from "./foundation.ts";
 import { awaitsForwardMerge } from "./merge-forward.ts";
 import { mayWorkAhead } from "./stack.ts";
-import { needsOf } from "./waiting.ts";
+import { awaitsMilestone, isParked, needsOf } from "./waiting.ts";
 
 /** A solver takes about a quarter of the time until the merge, so the next one need not wait. */
 export const underWayMax = 4;
@@ -55,7 +55,9 @@ export function hasRoomOn(run: Run, { units }: Foundation): boolean {
     run.phase.kind === "units" &&
     !run.branch.lost &&
     !units.some(isInDoubt) &&
-    underWay.length < lineLengthAt(run, units[0] ?? 0) &&
+    // A review takes days, so issues that have won their vote meanwhile leave room for others.
+    underWay.filter((k) => !awaitsMilestone(run) || !isParked(run, k)).length <
+      lineLengthAt(run, units[0] ?? 0) &&
     coversAnother(run, underWay)
   );
 }
@@ -77,7 +79,10 @@ export function beginningsOn(run: Run, j: number): TimedAction[] {
     .map((unit) => [{ kind: "beginAhead", unit, on }, 0]);
 }
 
-export function beginUnitAhead(run: Run, { unit, on }: EventOf<"begunAhead">): Run {
+export function beginUnitAhead(
+  run: Run,
+  { unit, on }: Pick<EventOf<"begunAhead">, "unit" | "on">,
+): Run {
   const state = run.units[unit];
   if (state?.phase.kind !== "waiting" || state.omission) return run;
   const noted = withUnit(run, unit, () => ({ ...state, ahead: { ...on, attempt: state.attempt } }));
@@ -85,7 +90,7 @@ export function beginUnitAhead(run: Run, { unit, on }: EventOf<"begunAhead">): R
 }
 
 /** The run goes on from its parent's branch as that is now. */
-export function takeTurn(run: Run, { head }: EventOf<"turnCame">): Run {
+export function takeTurn(run: Run, { at, head }: EventOf<"turnCame">): Run {
   const { ahead, started, phase } = run;
   if (!ahead || ahead.hasTurn) return run;
   // Agents at work keep their code. After a question, new ones begin, and get the run branch.
@@ -93,6 +98,8 @@ export function takeTurn(run: Run, { head }: EventOf<"turnCame">): Run {
   return markStatusStale({
     ...run,
     started: { ...started, base: { ...started.base, head } },
+    // The branch of a later milestone is opened just before, and reads may lag behind that.
+    branch: { ...run.branch, openedAt: at },
     ahead: { stack, hasTurn: true },
   });
 }

@@ -28,7 +28,7 @@ export interface UnitAhead extends Foundation {
   readonly samples?: number;
 }
 
-/** The same for the child run of a backlog's issue. */
+/** The same for the child run of a backlog's issue, and for the run of a later milestone. */
 export interface RunAhead {
   /** What its first agents work on. Null if they are to wait for its turn. */
   readonly stack: Stack | null;

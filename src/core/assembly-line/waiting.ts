@@ -23,6 +23,10 @@ export function awaitedBy(run: Run, i: number): readonly number[] {
 /** Whether a child run builds on an issue that is not merged yet. */
 export const awaitsTurn = ({ ahead }: Run): boolean => ahead !== undefined && !ahead.hasTurn;
 
+/** Whether a backlog builds on a milestone that people have not merged yet. */
+export const awaitsMilestone = (run: Run): boolean =>
+  run.started.milestone !== undefined && awaitsTurn(run);
+
 /** Whether a unit's work rests on code that is not on the run branch yet. */
 export const isAhead = (run: Run, i: number): boolean =>
   awaitsTurn(run) || awaitedBy(run, i).length > 0;
@@ -43,6 +47,8 @@ function hasWorkAhead(run: Run, state: UnitState): boolean {
 /** The same for a child run as a whole. One that is blocked waits for a person instead. */
 export function isRunParked(run: Run): boolean {
   if (!awaitsTurn(run)) return false;
+  if (awaitsMilestone(run))
+    return run.phase.kind === "units" && run.active.every((i) => isParked(run, i));
   if (run.phase.kind === "briefing") return !run.ahead?.stack;
   if (run.phase.kind !== "units") return false;
   if (run.branch.head === null) return !isSingle(run) || !mayWorkAhead(run.plan.units[0]);
@@ -52,8 +58,9 @@ export function isRunParked(run: Run): boolean {
 /** `u2` or `#12`: what a parked unit waits for. Null if it is not parked, or is blocked too. */
 export function parkedBehind(run: Run, i: number): string | null {
   if (run.units[i]?.phase.kind === "blocked" || !isParked(run, i)) return null;
-  const { id = "the issues before it", issue } = run.plan.units[awaitedBy(run, i)[0] ?? -1] ?? {};
-  return issue ? `#${issue}` : id;
+  const { id, issue } = run.plan.units[awaitedBy(run, i)[0] ?? -1] ?? {};
+  const number = id ? issue : run.started.milestone?.follows;
+  return number ? `#${number}` : (id ?? "the issues before it");
 }
 
 /** An election that was opened while its unit was parked starts afresh on the run branch's head. */

@@ -60,7 +60,10 @@ export function headlineSentence(run: Run, charsMax: number): string {
 function stateOf(run: Run): Omit<Headline, "merged" | "units"> {
   const { phase } = run;
   if (isRunParked(run)) {
-    const doing = "it builds on earlier issues, and goes on when they are merged or left out";
+    const pull = run.started.milestone?.follows;
+    const doing = pull
+      ? `the next issues have won their votes, and go on when #${pull} is merged`
+      : "it builds on earlier issues, and goes on when they are merged or left out";
     return { state: "waiting for another issue", doing };
   }
   switch (phase.kind) {

@@ -1,4 +1,5 @@
 // Turns changes that others made to branches and pull requests into events.
+import { awaitsMilestone } from "../../core/assembly-line/waiting.ts";
 import { assert, shortSha, type Instant, type Sha } from "../../core/kernel.ts";
 import { branchOf } from "../../core/pull-request/record.ts";
 import { isActionOfUnit, keyOf, type Action } from "../../core/run/action.ts";
@@ -72,6 +73,7 @@ export async function detectBranchMove({
   github,
   now,
 }: GitHubContext): Promise<EventOf<"branchMoved"> | null> {
+  if (awaitsMilestone(run)) return null;
   const readAt = now();
   const target = await github.head(run.branch.name);
   if (target === null) return missingBranchEvent(run, now());

@@ -37,6 +37,7 @@ import { applicationTexts } from "../../features/application/prompts.ts";
 import { picturedSceneIn } from "../../features/application/report.ts";
 import { showsPictures } from "../../features/application/run.ts";
 import { standingAnswer } from "../../core/decisions/model.ts";
+import { milestoneSection } from "../../features/milestones/report.ts";
 import { summariesOf } from "../../core/summary/report.ts";
 import {
   readDescription,
@@ -149,6 +150,7 @@ function aboutWork(place: Workplace, i: number | undefined): readonly Section[] 
   return [
     ...work,
     ["pictures", showsPictures(run) && picturedSceneIn(run, i) ? applicationTexts.forEditor : ""],
+    milestoneSection(run, i),
     ["what the authors say", listOf(summariesOf(run, i, Infinity))],
     ["decisions and known faults, which are printed below your text", listOf(printed)],
   ];

@@ -16,6 +16,7 @@ import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { pollPullRequest } from "../../engine/actions/poll-pull-request.ts";
 import { askWithoutBlocking } from "../../engine/actions/reading.ts";
 import { OutsideError } from "../../engine/ports.ts";
+import { changesBetween } from "../../engine/tree/merge.ts";
 import { childView } from "../child-runs/report.ts";
 import { hasEarlierShortfall, keptGrantOf } from "../child-runs/run/budget.ts";
 import { carriedAnswers } from "../../core/decisions/run/listed.ts";
@@ -27,9 +28,10 @@ import type { BacklogIssue } from "./model.ts";
 import type { Omission } from "./run/event.ts";
 import { nextOnLine } from "./run/line.ts";
 import { editsBaseTests, narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
-import { isHaltedView, nextPart } from "./run/parts.ts";
+import { isHaltedView, nextPart, vouchedAt } from "./run/parts.ts";
 import { otherProjectOf } from "./run/projects.ts";
 import { resultOfPart } from "./run/result.ts";
+import { sizeOfPart } from "./run/size.ts";
 
 /** People rarely mark what the order of their list implies. Without an answer, the marks decide. */
 export const findNeeds: Performer<"findNeeds"> = async (action, context) => {
@@ -55,7 +57,7 @@ export async function openPart(
   const issue = part.issue.number;
   if (hasOwnRun(issue, context)) return omit({ because: "it has a run of its own" });
   const head = run.branch.head ?? run.started.base.head;
-  const read = await github.backlog?.readPart(part, run.started.at, head);
+  const read = await github.backlog?.readPart(part, vouchedAt(run), head);
   if (read?.ok === false) return omit(read.error);
   const { labels = [] } = list?.issues.find((one) => one.issue.number === issue) ?? part;
   const latest = { ...part, issue: read?.value ?? part.issue, labels };
@@ -89,9 +91,10 @@ const hasOwnRun = (issue: number, { run, runs, ports }: ActionContext): boolean 
 export async function readPartMaterial(
   { material, outsider }: BacklogIssue,
   issue: IssueSnapshot,
-  { run: { started }, github }: ActionContext,
+  { run, github }: ActionContext,
 ): Promise<Pick<Started, "material">> {
-  const trust = { author: outsider ?? null, until: started.at };
+  const { started } = run;
+  const trust = { author: outsider ?? null, until: vouchedAt(run) };
   const read = github.backlog && readMaterial(issue, github.sources, trust, [started.issue.number]);
   const [own, shared] = [material ?? (await read)?.material, started.material];
   if (!own) return {};
@@ -185,8 +188,11 @@ async function describePart(
     standingDemandsOf(run),
   ];
   const baseBranch = await context.trees.at(run, run.started.base.head);
+  const before = await context.trees.at(run, base);
+  const changes = changesBetween(before, await context.trees.at(run, view.head));
   const result = {
     ...resultOfPart(child, base, baseBranch),
+    size: sizeOfPart(child, changes, before, baseBranch),
     ...(answers.flat().length > 0 && ({ isAnswered: true } as const)),
   };
   const doubts =

@@ -14,9 +14,9 @@ import { dollars, many, utcTimeText } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { shortCommandText } from "../../core/verify/usable-test-command.ts";
-import { partName, rivalText, type LeftOut } from "./model.ts";
+import { partName, rivalText } from "./model.ts";
 import { calledOffReasons } from "./run/offer.ts";
-import { isHalted, listedPart } from "./run/parts.ts";
+import { allLeftOut, isHalted, listedPart, postponedUnits } from "./run/parts.ts";
 import { withTestsOfOtherProjects } from "./run/projects.ts";
 
 /** Escapes a clause of ours, in which the numbers of issues stay links. */
@@ -42,23 +42,6 @@ function listBlock(heading: string, rows: readonly string[], charsMax = 14_000):
   const list = fitLines(rows, charsMax).join("\n");
   const isLong = rows.length > rowsUnfoldedMax;
   return [isLong ? folded(`${heading} (${rows.length})`, list) : `**${heading}**\n${list}`];
-}
-
-/** Every part that the run does not deliver. */
-function allLeftOut(run: Run): readonly LeftOut[] {
-  const late = run.features.backlog?.lateChanges.added ?? [];
-  const earlier = [
-    ...(run.started.backlog?.leftOut ?? []),
-    ...partsOf(run).flatMap(({ issue, state: { omission } }): readonly LeftOut[] => {
-      const closed = omission?.isClosed && ({ standing: "closed" } as const);
-      return omission ? [{ part: issue, because: omission.because, ...closed }] : [];
-    }),
-  ];
-  const because = "it was added, reopened or unblocked too late, so it needs a run of its own";
-  return [
-    ...earlier.filter(({ part }) => !late.includes(partName(part))),
-    ...late.map((part) => ({ part, because })),
-  ];
 }
 
 function leftOutBlocks(run: Run): readonly string[] {
@@ -157,7 +140,7 @@ export function backlogStatus(run: Run): readonly string[] {
 /** Whether a part stays open, so that the parent has to as well. */
 export const leavesPartsOpen = (run: Run): boolean =>
   (!!run.started.backlog && run.units.some(({ isMissing }) => isMissing)) ||
-  unfinishedParts(run).length > 0 ||
+  unfinishedParts(run).length + postponedUnits(run).length > 0 ||
   !!run.features.backlog?.lateChanges.edited[0] ||
   allLeftOut(run).some(({ standing }) => standing !== "closed");
 

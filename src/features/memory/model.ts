@@ -2,7 +2,7 @@
 import type { Call } from "../../core/election/examination.ts";
 import { keywordsOf } from "../../core/text/sentences.ts";
 
-/** The journal of a follow-up stores it. */
+/** The journals of follow-ups and later milestones store it. */
 export interface EarlierIssue {
   readonly number: number;
   /** As its own agents read it. The first line is the title. */

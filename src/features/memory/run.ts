@@ -92,7 +92,7 @@ function issuesAsSolved(
   if (!run.started.backlog) return run.started.followsUp?.earlier ?? [];
   const listed = new Map(run.started.backlog.issues.map(({ issue }) => [issue.number, issue]));
   const findings = standingFindings(run);
-  return standingPoints(run, builtOn).flatMap(({ decisions, settled }, i) => {
+  const own = standingPoints(run, builtOn).flatMap(({ decisions, settled }, i) => {
     const { phase, omission, child } = run.units[i] ?? {};
     const isDone =
       builtOn.includes(i) || (phase?.kind === "merged" && !lacked.includes(phase.commit));
@@ -112,6 +112,7 @@ function issuesAsSolved(
       ...(faults[0] && { faults }),
     };
   });
+  return [...(run.started.milestone?.earlier ?? []), ...own];
 }
 
 /** What a person must accept of unit `i`, because it changes what a person decided. Unescaped. */

@@ -207,9 +207,10 @@ export function coverageOf(run: Run): Coverage {
       unassigned: [],
     };
   });
+  const all = [run.started.milestone?.coverage, ...parts];
   return {
-    work: parts.flatMap(({ work }) => work),
-    unassigned: [specOf(run), ...parts].flatMap((one) => one?.unassigned ?? []),
+    work: all.flatMap((one) => one?.work ?? []),
+    unassigned: [specOf(run), ...all].flatMap((one) => one?.unassigned ?? []),
   };
 }
 

@@ -11,7 +11,7 @@ import type { Coverage, Specification, SpecSection } from "./model/section.ts";
  * once those were looked for in vain.
  */
 export const specOf = ({ features, started }: Run): Specification | undefined =>
-  features.specification ?? started.parent?.spec;
+  features.specification ?? started.parent?.spec ?? started.milestone?.spec;
 
 /** The sections that an issue names in a line `Sections:`; none without that line. */
 export const namedSections = ({ started: { issue } }: Run): readonly string[] =>

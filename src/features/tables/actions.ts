@@ -8,6 +8,7 @@ import { childRunActionRows } from "../child-runs/run/event.ts";
 import { inspectionActionRows } from "../inspections/events.ts";
 import { manualCommitActionRows } from "../manual-commits/events.ts";
 import { measurementActionRows } from "../measurements/events.ts";
+import { milestoneActionRows } from "../milestones/events.ts";
 import { packageActionRows } from "../new-packages/events.ts";
 import { redCiActionRows } from "../red-ci/events.ts";
 import { riskActionRows } from "../risk/events.ts";
@@ -22,6 +23,7 @@ export const featureActions = {
   ...inspectionActionRows,
   ...manualCommitActionRows,
   ...measurementActionRows,
+  ...milestoneActionRows,
   ...packageActionRows,
   ...redCiActionRows,
   ...riskActionRows,

@@ -9,6 +9,7 @@ import { generatedFiles } from "../generated-files/report.ts";
 import { rearrangementNote } from "../layout/report.ts";
 import { manualCommitList } from "../manual-commits/report.ts";
 import { branchMeasures } from "../measurements/run.ts";
+import { milestoneNote } from "../milestones/report.ts";
 import { packageList } from "../new-packages/report.ts";
 import { workflowOffer } from "../new-project/report.ts";
 import { proofsMarkdown } from "../proofs/report.ts";
@@ -24,6 +25,7 @@ export const partsInSummary: readonly Part[] = [pictureBlocks];
  * long loses its later parts, so put here what a reviewer must not miss.
  */
 export const partsAboveReviewNotes: readonly Part[] = [
+  milestoneNote,
   coverageTotals,
   deliveredBlocks,
   amendmentList,

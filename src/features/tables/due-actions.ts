@@ -15,6 +15,7 @@ import { lineActions } from "../backlog/run/line.ts";
 import { briefOfBacklog } from "../backlog/run/parts.ts";
 import { childClosings } from "../child-runs/run/parent.ts";
 import { findingActions } from "../inspections/run/bot-findings.ts";
+import { milestoneActions } from "../milestones/run/transitions.ts";
 import { preparationActions } from "../new-packages/run.ts";
 import { fixedBaseActions, remedyActions } from "../red-ci/run.ts";
 import { riskActions } from "../risk/run.ts";
@@ -36,6 +37,7 @@ export const dueInRun: readonly ((run: Run) => readonly TimedAction[])[] = [
   lineActions,
   raisingActions,
   filingActions,
+  milestoneActions,
 ];
 
 /**

@@ -11,6 +11,7 @@ import type { InspectionEvent } from "../inspections/events.ts";
 import type { UnseenImages } from "../linked-material/model/material.ts";
 import type { ManualCommitsRead } from "../manual-commits/events.ts";
 import type { MeasurementEvent } from "../measurements/events.ts";
+import type { MilestoneEvent } from "../milestones/events.ts";
 import type { FilesPrepared } from "../new-packages/model.ts";
 import type { ProverResult } from "../proofs/model/verdict.ts";
 import type { RedCiEvent } from "../red-ci/events.ts";
@@ -28,6 +29,7 @@ export type FeatureEvent =
   | InspectionEvent
   | ManualCommitsRead
   | MeasurementEvent
+  | MilestoneEvent
   | FilesPrepared
   | RedCiEvent
   | RiskLearned

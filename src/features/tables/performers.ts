@@ -10,6 +10,7 @@ import { checkPull } from "../check/engine/pull-request.ts";
 import { closeChild, openChild, pollChild, startChild, tellChild } from "../child-runs/engine.ts";
 import { answerFinding } from "../inspections/engine/findings.ts";
 import { readManualCommits } from "../manual-commits/engine.ts";
+import { beginMilestone, releaseMilestone } from "../milestones/engine.ts";
 import { prepareFiles } from "../new-packages/engine.ts";
 import { readChecks } from "../red-ci/engine/reader.ts";
 import { mergeBase, rerunJobs, rewordPull } from "../red-ci/engine/remedies.ts";
@@ -37,6 +38,8 @@ export const featurePerformers: { readonly [K in Kind]: Performer<K> } = {
   takeOver: readManualCommits,
   measure: measureUnit,
   measureBranch,
+  beginMilestone,
+  releaseMilestone,
   prepareFiles,
   rerunJobs,
   readChecks,

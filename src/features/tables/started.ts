@@ -5,6 +5,7 @@ import type { CheckedPull } from "../check/model.ts";
 import type { ParentRun } from "../child-runs/run/event.ts";
 import type { Material } from "../linked-material/model/material.ts";
 import type { EarlierIssue } from "../memory/model.ts";
+import type { Milestone } from "../milestones/events.ts";
 import type { Risk } from "../risk/model.ts";
 import type { Setup } from "../setup-agent/model.ts";
 
@@ -20,6 +21,8 @@ export interface FeatureTerms {
   readonly parent?: ParentRun;
   /** What the issue and those above it refer to. Absent for nothing. */
   readonly material?: Material;
+  /** Present if the run has the rest of a backlog whose earlier issues another has proposed. */
+  readonly milestone?: Milestone;
   /** `due`: the run mines the history. Absent where it reports no risk. */
   readonly risk?: Risk | "due";
   /** Where detection falls short, a setup agent tries. Absent with an answer book. */

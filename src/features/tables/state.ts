@@ -9,6 +9,7 @@ import type { Inspection } from "../inspections/model.ts";
 import type { LinkedMaterialState } from "../linked-material/model/material.ts";
 import type { ManualChange } from "../manual-commits/model.ts";
 import type { BranchMeasurement } from "../measurements/model.ts";
+import type { MilestonesState } from "../milestones/events.ts";
 import type { FilesPrepared, NewPackagesState } from "../new-packages/model.ts";
 import type { ProverResult } from "../proofs/model/verdict.ts";
 import type { RedCiState } from "../red-ci/model/state.ts";
@@ -24,6 +25,7 @@ export interface FeatureStates {
   readonly check?: CheckState;
   readonly linkedMaterial?: LinkedMaterialState;
   readonly measurements?: BranchMeasurement;
+  readonly milestones?: MilestonesState;
   readonly newPackages?: NewPackagesState;
   readonly redCi?: RedCiState;
   readonly risk?: Risk;

@@ -10,13 +10,20 @@ import { budgetNotes, estimateMarkdown } from "../cost-estimate/report.ts";
 import { inspectionNotes } from "../inspections/report.ts";
 import { materialNotes } from "../linked-material/report.ts";
 import { manualCommitList } from "../manual-commits/report.ts";
+import { milestoneStatus } from "../milestones/report.ts";
 import { workflowOffer } from "../new-project/report.ts";
 import { ciNotes } from "../red-ci/report.ts";
 import { coverageMarkdown } from "../specification/report.ts";
 
 export const statusParts = {
   /** Below what is asked of people. The answer to `/quorum status` has these too. */
-  opening: [materialNotes, (run) => draftFolds(run, 6000), partsMarkdown, earlyDecisionBlocks],
+  opening: [
+    milestoneStatus,
+    materialNotes,
+    (run) => draftFolds(run, 6000),
+    partsMarkdown,
+    earlyDecisionBlocks,
+  ],
   aboveUnits: [budgetNotes],
   /** Shown only if the units are. */
   belowUnits: [(run) => coverageMarkdown(run, 3000)],

@@ -10,6 +10,7 @@ import { childRunTransitions } from "../child-runs/run/parent.ts";
 import { inspectionTransitions } from "../inspections/run/bot-findings.ts";
 import { manualCommitTransitions } from "../manual-commits/run.ts";
 import { measurementTransitions } from "../measurements/run.ts";
+import { milestoneTransitions } from "../milestones/run/transitions.ts";
 import { packageTransitions } from "../new-packages/run.ts";
 import { redCiTransitions } from "../red-ci/run.ts";
 import { riskTransitions } from "../risk/run.ts";
@@ -26,6 +27,7 @@ export const featureTransitions: Transitions<FeatureEvent> = {
   ...inspectionTransitions,
   ...manualCommitTransitions,
   ...measurementTransitions,
+  ...milestoneTransitions,
   ...packageTransitions,
   ...redCiTransitions,
   ...riskTransitions,

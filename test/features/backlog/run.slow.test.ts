@@ -204,13 +204,18 @@ it("shows a short plan for a hundred issues, with an estimate for all", async ()
 });
 
 // `npm run bench:backlog` works through 100.
-it.each([12, 30])(
-  "works through %i issues despite crashes, an edit, a closed part and a moving base",
-  async (issues) => {
-    const { run, counts, faults } = await buildBacklog(issues, 1, syntax, terminalLog("error"));
+it.each([
+  { issues: 12, milestones: 1 },
+  { issues: 58, milestones: 2 },
+])(
+  "works through $issues issues despite crashes, edits and a moving base",
+  async ({ milestones, ...shape }) => {
+    const setting = { ...shape, lines: 3, seed: 1, crashEvery: 3 };
+    const { tops, counts, faults } = await buildBacklog(setting, syntax, terminalLog("error"));
     expect(Object.entries(faults).filter(([, count]) => count !== 0)).toEqual([]);
+    expect(tops).toHaveLength(milestones);
     expect(counts.crashes).toBeGreaterThan(2);
-    for (const text of [statusComment(run), finalPull(run).body])
+    for (const text of tops.flatMap((run) => [statusComment(run), finalPull(run).body]))
       expect(countUnfoldedWords(text)).toBeLessThan(150);
   },
 );

@@ -1,12 +1,14 @@
 // A specification through the engine: real readers and a real planner, a crash, and the table.
 import type { Started } from "../../../src/core/run/started.ts";
 import { expect, it } from "vitest";
+import { land } from "../../../lab/simulate/reviewer.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { coverageDocument } from "../../../src/features/specification/report.ts";
-import { missingCitationText } from "../../../src/features/specification/run.ts";
+import { coverageRows, missingCitationText } from "../../../src/features/specification/run.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { maintainer } from "../../core/run/facts.ts";
 import { codeTask, realAgents, sampled } from "../../engine/real.ts";
@@ -35,9 +37,11 @@ function reply({ about: { task, part: title }, turns = [], user }: Prompt, last:
   if (task.role === "approval") return "approve: A";
   if (user.includes("<the unit to split"))
     return `${part(1)}part: Rest\ndoes: Add.\nsections: 2\nafter: 1`;
+  if (user.includes("In full.") && title === null)
+    return Array.from({ length: last }, (_, i) => part(i + 1)).join("");
   if (turns.length === 0) return "READ §3";
   if (user.includes("Sections: 4") && title === null) return unit("4");
-  const [n] = /\d$/u.exec(title ?? "") ?? [];
+  const [n] = /\d+$/u.exec(title ?? "") ?? [];
   if (title !== null) return n ? unit(n) : "kind: holds\nreply: It does.\ncommand: true";
   return part(1) + part(2) + (turns.length === 1 ? "" : `unassigned: 3-${last} => later`);
 }
@@ -96,6 +100,25 @@ it("traces sections to tests through the issues, which read nothing again", asyn
   expect(child.plan.units.flatMap((u) => missingCitationText(child, u, patch))).toEqual([
     "No title cites these examples: 1b.",
   ]);
+});
+
+it("hands its sections and their coverage on to the next milestone", async () => {
+  const { play } = staged(46, {
+    issue: { ...issue, body: `${issue.body} In full.` },
+    follows: true,
+  });
+  await play.play(240 * minute);
+  const pull = play.github.pulls.find(({ base }) => base === "main");
+  assert(pull !== undefined, "the first milestone is proposed");
+  land(play, pull, "squash");
+  play.engine().wake();
+  await play.play(120 * minute);
+  const next = play.child(7) ?? play.run();
+  expect([next.started.milestone?.number, next.phase.kind]).toEqual([2, "review"]);
+  const rows = coverageRows(next).filter(({ requirement }) => requirement.id.endsWith("a"));
+  expect(rows.map(({ tests }) => tests.length)).toEqual(Array(46).fill(1));
+  const tests = next.plan.units.find(({ newIssue }) => newIssue === "tests");
+  expect(play.child(tests?.issue ?? 0)?.started.parent).toMatchObject({ testsBlindly: true });
 });
 
 it("lets a maintainer merge and split the issues before they are opened", async () => {

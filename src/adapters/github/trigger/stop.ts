@@ -23,17 +23,19 @@ export const handleHalt = (context: TriggerContext, outcome: Halt): Promise<stri
     if (issue.isPull) return "a pull request, not an issue";
     const runs = context.runs.runsOf(place.repository.id, issue.number);
     const isClosed = outcome.why === "closed";
-    const run = runs.find(
+    // A milestone in review and the work on the next one are two runs.
+    const open = runs.filter(
       ({ standing }) => standing !== "over" && (standing !== "stopped" || isClosed),
     );
     const ended = isClosed ? runs.filter(({ standing }) => standing === "over") : [];
     const votes = context.runs.runsOf(place.repository.id, issue.number, "votes");
     const endsVote = outcome.why !== "unlabelled" && votes.some((one) => one.standing !== "over");
-    if (run === undefined && ended.length === 0 && !endsVote) return "no run";
+    if (open.length + ended.length === 0 && !endsVote) return "no run";
     const event = await findHaltEvent(context, outcome);
     if (event === null) return "not so, or not permitted";
     if (endsVote) await endVotes(context, place, issue.number);
-    const result = run ? await tellRun(context, outcome, run.id, event) : "no run";
+    let result = "no run";
+    for (const { id } of open) result = await tellRun(context, outcome, id, event);
     // A run that failed or was replaced no longer closes its pull requests itself.
     const github = context.repository(place.repository);
     for (const { id } of ended) {

@@ -16,7 +16,7 @@ import {
   type LeftOut,
 } from "../model.ts";
 import type { Omission } from "../run/event.ts";
-import { issueOfPart, isUnbegun, listedPart } from "../run/parts.ts";
+import { issueOfPart, isUnbegun, listedPart, vouchedAt } from "../run/parts.ts";
 import { changeNeeds } from "../run/transitions.ts";
 
 const partsOf = (run: Run) =>
@@ -33,11 +33,15 @@ const numberOf = ({ part }: { readonly part: BacklogIssue }): number => part.iss
 const versionIn = (list: Backlog | null | undefined, { issue }: BacklogIssue) =>
   list?.issues.find((one) => one.issue.number === issue.number);
 
+/** The issues of earlier milestones, which are open at least until their merge. */
+const deliveredBefore = ({ started }: Run): readonly number[] =>
+  started.milestone?.earlier.map(({ number }) => number) ?? [];
+
 const reread = ({ run, github }: ActionContext, head?: Sha) =>
   github.backlog?.reread(run.started.issue.number, {
-    planned: partsOf(run).map(numberOf),
+    planned: [...deliveredBefore(run), ...partsOf(run).map(numberOf)],
     unfinished: unfinishedParts(run).map(numberOf),
-    since: run.started.at,
+    since: vouchedAt(run),
     ...(head && { head }),
   });
 
@@ -89,7 +93,7 @@ async function explainAbsence(
   { run, github }: ActionContext,
   head?: Sha,
 ): Promise<Omission> {
-  const read = await github.backlog?.readPart(part, run.started.at, head);
+  const read = await github.backlog?.readPart(part, vouchedAt(run), head);
   if (read?.ok === false) return read.error;
   const { because } = leftOut.find((one) => one.part === part.issue.number) ?? {};
   return because
@@ -101,6 +105,7 @@ async function explainAbsence(
 function lateParts(run: Run, { issues, leftOut }: Backlog): readonly LeftOut["part"][] {
   const parts = partsOf(run);
   const isMerged = (need: number): boolean =>
+    deliveredBefore(run).includes(need) ||
     parts.some(
       (one) => numberOf(one) === need && one.state.phase.kind === "merged" && !one.state.skipped,
     );
@@ -110,6 +115,7 @@ function lateParts(run: Run, { issues, leftOut }: Backlog): readonly LeftOut["pa
         issue.number === part && !rival && needs.every(isMerged) && !issueRefusal(issue),
     );
   const known = [
+    ...deliveredBefore(run),
     ...parts.flatMap((one) => {
       const { isClosed, isBlocked } = one.state.omission ?? {};
       return isClosed || (isBlocked && isFree(numberOf(one))) ? [] : numberOf(one);

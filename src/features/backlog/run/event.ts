@@ -16,7 +16,12 @@ export interface Omission {
   readonly isClosed?: true;
   /** The cause is a blocker or a pull request, which may go away. */
   readonly isBlocked?: true;
+  /** The pull request is full, so the run of the next milestone gets the part. */
+  readonly isPostponed?: true;
 }
+
+/** The lines and bytes of a diff, its files, and its commits. */
+export type Size = Readonly<Record<"lines" | "bytes" | "files" | "commits", number>>;
 
 /** How the list differs now from the one that was worked through. */
 export interface LateChanges {
@@ -73,6 +78,7 @@ export interface PartResult {
   /** The size of the suite in its last verification, and the tests that failed before it too. */
   readonly proof?: { readonly tests: number; readonly red?: readonly string[] };
   readonly summary?: string;
+  readonly size?: Size;
   /** The limitations of earlier issues that no longer hold. */
   readonly lifted?: readonly string[];
   /** The titles of its tests that the base branch does not have. */

@@ -1,13 +1,21 @@
 // The issues of a backlog as the units of its plan, and whose turn it is.
-import { awaitedBy, isAhead, isParked, needsOf } from "../../../core/assembly-line/waiting.ts";
+import {
+  awaitedBy,
+  awaitsMilestone,
+  isAhead,
+  isParked,
+  needsOf,
+} from "../../../core/assembly-line/waiting.ts";
 import { emptyLists, type Brief, type Unit } from "../../../core/brief/brief.ts";
 import { ancestorsOf } from "../../../core/brief/unit-graph.ts";
+import type { Instant } from "../../../core/kernel.ts";
 import { conclusionOn } from "../../../core/pull-request/posted-gate.ts";
 import type { IssueSnapshot } from "../../../core/run/started.ts";
 import { hasMergedWork, type Run } from "../../../core/run/state.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import type { ChildView } from "../../child-runs/run/event.ts";
-import type { BacklogIssue } from "../model.ts";
+import { partName, type BacklogIssue, type LeftOut } from "../model.ts";
+import { isMilestoneFull } from "./size.ts";
 
 /** Nobody has planned an issue yet, so the estimate guesses its size from its text. */
 const guessedSize = { charsPerLine: 15, linesMin: 30, linesMax: 600 };
@@ -22,7 +30,8 @@ function unitOf({ issue: { number, title, body }, needs }: BacklogIssue): Unit {
 }
 
 /** The list is the plan, so no model is asked. Null for any other run. */
-export function briefOfBacklog({ started: { backlog } }: Run): Brief | null {
+export function briefOfBacklog({ started: { backlog, milestone } }: Run): Brief | null {
+  if (milestone) return milestone.brief;
   return backlog ? { kind: "change", units: backlog.issues.map(unitOf), requirements: [] } : null;
 }
 
@@ -33,6 +42,32 @@ export const listedPart = ({ started, plan }: Run, i: number): BacklogIssue | un
 /** The text that the part's child run began with or, before that, the approved one. */
 export const issueOfPart = (run: Run, i: number): IssueSnapshot | undefined =>
   run.units[i]?.child?.text ?? listedPart(run, i)?.issue;
+
+/** Outsiders' texts count as they stood when a person started the work. */
+export const vouchedAt = ({ started }: Run): Instant => started.milestone?.since ?? started.at;
+
+/** The parts that the next milestone gets. */
+export const postponedUnits = ({ units }: Run): readonly number[] =>
+  units.flatMap(({ omission }, i) => (omission?.isPostponed ? i : []));
+
+/** Every part that neither the run nor a later milestone delivers. */
+export function allLeftOut(run: Run): readonly LeftOut[] {
+  const late = run.features.backlog?.lateChanges.added ?? [];
+  const earlier = [
+    ...(run.started.backlog?.leftOut ?? []),
+    ...run.units.flatMap(({ omission }, i): readonly LeftOut[] => {
+      const part = run.plan.units[i]?.issue;
+      const closed = omission?.isClosed && ({ standing: "closed" } as const);
+      const isOut = part && omission && !omission.isPostponed;
+      return isOut ? [{ part, because: omission.because, ...closed }] : [];
+    }),
+  ];
+  const because = "it was added, reopened or unblocked too late, so it needs a run of its own";
+  return [
+    ...earlier.filter(({ part }) => !late.includes(partName(part))),
+    ...late.map((part) => ({ part, because })),
+  ];
+}
 
 /** The index of the part that a child run of this backlog works on; -1 for none. */
 export const partOf = ({ units }: Run, { started }: Pick<Run, "started">): number =>
@@ -68,7 +103,7 @@ export const partsAtWork = (run: Run): readonly number[] =>
  * Its work may then be carried over to the run branch without theirs.
  */
 export function isStranded(run: Run, i: number): boolean {
-  if (run.units[i]?.omission || !isParked(run, i)) return false;
+  if (run.units[i]?.omission || !isParked(run, i) || awaitsMilestone(run)) return false;
   const needs = needsOf(run, i);
   return awaitedBy(run, i).every((j) => !needs.includes(j) && !isAtWork(run, j));
 }
@@ -86,7 +121,7 @@ const haltedMax = 10;
 export function mayStartPart(run: Run): boolean {
   // Two issues must not each set up a new project.
   const activeMax = run.baseTests.withoutCode !== undefined && !hasMergedWork(run) ? 1 : haltedMax;
-  return run.active.length < activeMax;
+  return run.active.length < activeMax && !isMilestoneFull(run);
 }
 
 /** The part that starts when no other is at work; -1 for none. */

@@ -1,6 +1,13 @@
 // How a backlog moves: its list is replaced before the approval, and afterwards one part after the
 // other starts, and ends with a result or without one.
-import { awaitedBy, isParked, needsOf } from "../../../core/assembly-line/waiting.ts";
+import { beginUnitAhead } from "../../../core/assembly-line/begin.ts";
+import { commitAlone } from "../../../core/assembly-line/foundation.ts";
+import {
+  awaitedBy,
+  awaitsMilestone,
+  isParked,
+  needsOf,
+} from "../../../core/assembly-line/waiting.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { isSameIssue } from "../../../core/brief/issue.ts";
 import { dependencyOrderOf, dependentsOf } from "../../../core/brief/unit-graph.ts";
@@ -49,6 +56,7 @@ import {
   partsAtWork,
   unitIdOf,
 } from "./parts.ts";
+import { isMilestoneFull } from "./size.ts";
 
 function recordLateChanges(run: Run, event: LateChanges & { readonly at: Instant }): Run {
   const [{ added, edited, calledOff, rivals, at }, before] = [
@@ -230,10 +238,27 @@ export function advanceBacklog(before: Run): Run {
   if (!before.started.backlog || before.phase.kind !== "units" || head === null) return before;
   const left = isFinalMerged(before)
     ? before.units.reduce((after, _, i) => omitUnmerged(after, i), before)
-    : before;
+    : postponeIfFull(before);
   const run = left.units.reduce((after, _, i) => skipIfOmitted(after, i, head), left);
-  const next = partsAtWork(run).length > 0 ? -1 : nextPart(run);
-  return next < 0 ? run : markStatusStale(startUnit(run, next, head));
+  // Behind a milestone in review, every further issue begins on the patch of the one before it.
+  const isBusy = (awaitsMilestone(run) ? run.active : partsAtWork(run)).length > 0;
+  const unit = isBusy ? -1 : nextPart(run);
+  if (unit < 0) return run;
+  return awaitsMilestone(run)
+    ? beginUnitAhead(run, { unit, on: { stack: commitAlone(head), head, units: [] } })
+    : markStatusStale(startUnit(run, unit, head));
+}
+
+/** A full milestone ends when all that has begun is merged. */
+function postponeIfFull(run: Run): Run {
+  if (run.active.length > 0 || !isMilestoneFull(run)) return run;
+  const omission = { because: "it comes in the next milestone", isPostponed: true } as const;
+  const units = run.units.map((state, i) =>
+    state.phase.kind === "waiting" && !state.omission && listedPart(run, i)
+      ? { ...state, omission }
+      : state,
+  );
+  return { ...run, units };
 }
 
 /** After a merge there is room on the assembly line, and a poll of its end fills that. */

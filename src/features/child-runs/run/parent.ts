@@ -1,7 +1,7 @@
 // Child runs as their parent sees them. A part that is too large for the plan gets its own run and
 // a share of the budget. Its one pull request passes the parent's gate like a unit's.
 import { stackOf } from "../../../core/assembly-line/stack.ts";
-import { isAhead, isParked } from "../../../core/assembly-line/waiting.ts";
+import { awaitsMilestone, isAhead, isParked } from "../../../core/assembly-line/waiting.ts";
 import { isChild } from "../../../core/brief/brief.ts";
 import { issueText } from "../../../core/brief/issue.ts";
 import { assert, digest, unreachable, type Instant } from "../../../core/kernel.ts";
@@ -134,7 +134,7 @@ export function childActions(run: Run, unit: number, state: UnitState): TimedAct
   const { child: known, attempt } = state;
   const findNeeds: TimedAction = [{ kind: "findNeeds", unit, attempt }, 0];
   if (known?.run) {
-    const from = isTurnUntold(run, unit) ? 0 : pollAt(run, known.seenAt);
+    const from = isTurnUntold(run, unit) ? 0 : pollAt(run, unit, known.seenAt);
     const poll: TimedAction = [{ kind: "pollChild", unit, attempt }, from];
     return isStranded(run, unit) ? [poll, findNeeds] : [poll];
   }
@@ -145,7 +145,13 @@ export function childActions(run: Run, unit: number, state: UnitState): TimedAct
   return partsAhead(run, unit).length === 0 ? [[{ kind: "openChild", unit, attempt }, 0]] : [];
 }
 
-const pollAt = (run: Run, seenAt: Instant): Instant => seenAt + run.started.pace.pollMs;
+/** The review of a milestone may take weeks, and each poll is an event. */
+const pollsSkippedMax = 180;
+
+function pollAt(run: Run, unit: number, seenAt: Instant): Instant {
+  const rests = awaitsMilestone(run) && isParked(run, unit);
+  return seenAt + run.started.pace.pollMs * (rests ? pollsSkippedMax : 1);
+}
 
 /** Closes the pull requests that failed child runs left behind. */
 export function childClosings(run: Run): TimedAction[] {
@@ -210,7 +216,8 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   assert(state?.child != null && branch.head !== null, `unit ${unit} has no child run to start`);
   const { project } = state.child;
   const started = project ? inProject(run.started, project) : run.started;
-  const { follows: _parentsOnly, repairs: _itsOwn, ahead: _over, backlog, ...inherited } = started;
+  const { follows: _parentsOnly, milestone: _parentsToo, ...shared } = started;
+  const { repairs: _itsOwn, ahead: _over, backlog, ...inherited } = shared;
   const stack = stackOf(run, unit);
   // An earlier issue of a backlog may have brought the first code or the first tests.
   const seeksTests = project ?? (backlog && !hasWorkingTests(run));
@@ -269,11 +276,15 @@ function parentOf(run: Run, unit: number): ParentRun {
 
 /** What every descendant reads of the runs above it, however deep it is. */
 export function topOf(above: Run): NonNullable<ParentRun["top"]> {
-  const { parent, run, issue, backlog } = above.started;
+  const { parent, run, issue, backlog, milestone } = above.started;
   const text = issueText(
     backlog ? { ...issue, body: withoutIssueTasks(issue.body, backlog) } : issue,
   );
-  const top = parent?.top ?? { run: parent?.run ?? run, issue: text, decided: [] };
+  const top = parent?.top ?? {
+    run: parent?.run ?? run,
+    issue: text,
+    decided: milestone?.decided ?? [],
+  };
   const demands = (backlog ? standingDemandsOf(above) : []).map((one) =>
     decidedText(one, one.by.login),
   );

@@ -32,7 +32,8 @@ export async function findOutdated(
   const { run, agents } = context;
   if (!run.started.backlog || !agents.findOutdated || latestDescriptionOf(run, undefined))
     return undefined;
-  const issues = earlierIssuesOf(run);
+  // The pull request lists nothing of earlier milestones.
+  const issues = earlierIssuesOf(run).slice(run.started.milestone?.earlier.length);
   const earlier = issues.slice(0, -1);
   const guesses = earlier.flatMap(({ points }) => points.filter(({ by }) => !by));
   const faults = earlier.flatMap((one) => one.faults ?? []);

@@ -6,6 +6,7 @@ import { random } from "../../../../lab/simulate/random.ts";
 import { rivalText } from "../../../../src/features/backlog/model.ts";
 import { flagging } from "../../../engine/flagging.ts";
 import { firstIsUnclear, threeIssues } from "../../../features/backlog/backlog.ts";
+import { tenIssues } from "../../../features/milestones/story.ts";
 import { closedBy, fileBacklog, proposeFix } from "../../../flows/backlog.ts";
 import { steadySandbox } from "../../../flows/reviewing.ts";
 import { modelOf, name, settings } from "../../../flows/stage.ts";
@@ -86,4 +87,30 @@ it("tells of a limit that outlasts its job", async () => {
   expect((await s.status(parent))?.body).toContain(because);
   const offer = (await s.pulls()).find(({ base }) => base.ref === "main");
   expect(closedBy(offer?.body)).toEqual([1]);
+});
+
+it("proposes a milestone, and the rest in the jobs after its merge", async () => {
+  const s = await quickStage({
+    plan: tenIssues,
+    sandbox: steadySandbox(),
+    files: { ".github/quorum.yml": `${settings}test: test\n` },
+  });
+  const { parent, parts, ...backlog } = await fileBacklog(s.forge, Array(7).fill("ann"));
+  await backlog.attach();
+  async function proposed() {
+    expect(await s.job()).toBe("idle");
+    await s.approveCi();
+    expect(await s.job()).toBe("idle");
+    const [pull, ...others] = (await s.pulls()).filter(({ state }) => state === "open");
+    expect([pull?.draft, others]).toEqual([false, []]);
+    return pull;
+  }
+  await s.admin.labelIssue(name, "ann", parent, "quorum:auto");
+  const first = await proposed();
+  expect(s.events.filter(({ kind }) => kind === "childNamed")).toHaveLength(7);
+  await s.admin.mergePull(name, "ann", first?.number ?? 0, "squash");
+  const closed = [closedBy(first?.body), closedBy((await proposed())?.body)];
+  expect(closed[1]).toContain(parent);
+  expect(closed.flat().filter((one) => one !== parent)).toEqual(parts);
+  expect(s.logged).toEqual([]);
 });

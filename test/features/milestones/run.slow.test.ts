@@ -1,0 +1,134 @@
+// A backlog that comes in two milestones: what goes on during the review, and after the merge.
+import { expect, it } from "vitest";
+import { ancestry, standsAt } from "../../../lab/simulate/hub.ts";
+import { pushToBase } from "../../../lab/simulate/reviewer.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { finalPull } from "../../../src/core/report/pull-request.ts";
+import { statusComment } from "../../../src/core/report/status-comment.ts";
+import { budgetOf, type Run } from "../../../src/core/run/state.ts";
+import { vouchedAt } from "../../../src/features/backlog/run/parts.ts";
+import type { EarlierIssue } from "../../../src/features/memory/model.ts";
+import { minute, type Play } from "../../engine/stage.ts";
+import { closedBy } from "../../flows/backlog.ts";
+import { milestoneStage, twoMilestones } from "./story.ts";
+
+async function inReview(play?: Play) {
+  const one = milestoneStage(play);
+  await one.play(90 * minute);
+  return one;
+}
+
+const issuesOf = ({ plan }: Run) => plan.units.map(({ issue }) => issue);
+
+it("proposes what fits, and lets the rest win its votes without pushing any of it", async () => {
+  const one = await inReview();
+  const [first, next, all] = [one.run(), one.next(), issuesOf(one.run())];
+  const pull = one.pullOf(first).number;
+  expect(closedBy(finalPull(first).body)).toEqual(all.slice(0, 4));
+  expect(finalPull(first).body).toContain("brings the remaining 6 issues");
+  expect(finalPull(first).body).not.toContain("Left out");
+  expect(statusComment(first)).toContain(`commands for this milestone on #${pull}`);
+  expect(issuesOf(next)).toEqual(all.slice(4));
+  const phases = all.slice(4).map((issue = 0) => one.child(issue)?.units[0]?.phase.kind);
+  // A sixth issue of the usual size might not fit into the second milestone.
+  expect(phases).toEqual([...Array(5).fill("elected"), undefined]);
+  expect(statusComment(next)).toMatch(`Unit u5: goes on when #${pull} is merged`);
+  expect(statusComment(next)).toContain("waiting for another issue");
+  expect(standsAt(one.github, next.branch.name)).toBeNull();
+  expect(one.github.pulls.filter(({ state }) => state === "open")).toHaveLength(1);
+});
+
+it("continues after a squash with only its own commits, and closes the parent", async () => {
+  const one = await twoMilestones();
+  const next = one.next();
+  expect([one.run().phase.kind, next.phase.kind]).toEqual(["done", "review"]);
+  expect(closedBy(finalPull(next).body)).toEqual([7, ...issuesOf(next)]);
+  const [head, base] = [next.branch.head, standsAt(one.github, "main")];
+  assert(head !== null && base !== null, "both branches exist");
+  expect(ancestry(one.github, head).length - ancestry(one.github, base).length).toBe(6);
+  await one.squash(next);
+  expect(one.journal.live()).toEqual([]);
+});
+
+it("hands an issue that no longer fits what was merged to a corrector", async () => {
+  const roles: string[] = [];
+  const one = await inReview({
+    watch(event, { started }) {
+      if (event.kind === "answered" && started.issue.title === "Unit u5")
+        roles.push(event.sample.role);
+    },
+  });
+  roles.length = 0;
+  pushToBase(one, "u5/s1.txt");
+  await one.squash(one.run());
+  expect(roles[0]).toBe("examine");
+});
+
+it("records next to nothing during a long review", async () => {
+  const one = await inReview();
+  const count = () => [...one.journal.read(one.next().started.run)].flat().length;
+  const before = count();
+  await one.play(24 * 60 * minute);
+  expect(count() - before).toBeLessThan(50);
+});
+
+it("shares one budget, and returns what the review has not used", async () => {
+  const one = await inReview();
+  const total = one.started.config.budget.runUsd;
+  const limitOf = (run: Run) => budgetOf(run).runUsd;
+  const spent = ({ spend }: Run) => (spend.spent + spend.children.microUsd) / 1e6;
+  expect(limitOf(one.run()) + limitOf(one.next())).toBeCloseTo(total, 5);
+  expect(limitOf(one.run())).toBeCloseTo(spent(one.run()) * 1.2, 3);
+  await one.squash(one.run());
+  expect(spent(one.run()) + limitOf(one.next())).toBeCloseTo(total, 5);
+});
+
+it("shows later agents the earlier issues, and trusts no text since the first start", async () => {
+  const recalled = new Map<string, readonly EarlierIssue[]>();
+  const one = await inReview({
+    agents: (usual) => ({
+      ...usual,
+      sample(action, place, call) {
+        recalled.set(place.run.started.issue.title, place.earlier ?? []);
+        return usual.sample(action, place, call);
+      },
+    }),
+  });
+  const numbers = recalled.get("Unit u7")?.map(({ number }) => number);
+  expect(numbers).toEqual(issuesOf(one.run()).slice(0, 6));
+  expect(vouchedAt(one.next())).toBe(one.started.at);
+  expect(one.child(one.a + 5)?.started).not.toHaveProperty("milestone");
+});
+
+it("waits while the milestone is closed, and ends if its run does", async () => {
+  const one = await inReview();
+  one.pullOf(one.run()).state = "closed";
+  one.engine().wake();
+  await one.play(30 * minute);
+  expect([one.run().phase.kind, one.next().phase.kind]).toEqual(["stopped", "units"]);
+  await one.tell({ kind: "failed", at: one.time.now(), because: "a test says so" });
+  expect(statusComment(one.next())).toMatch(/failed[^]*has ended without a merge/u);
+  expect(one.journal.live()).toEqual([]);
+});
+
+it("makes no milestone where nobody reviews a pull request, as in a local run", async () => {
+  const { follows: _onGitHub, ...local } = milestoneStage().started;
+  const one = milestoneStage();
+  await Promise.all([one.engine().start(local), one.time.run(() => false, 90 * minute)]);
+  expect([one.run().phase.kind, one.journal.ofIssue(1, 7).length]).toEqual(["done", 1]);
+});
+
+it.each(["milestoneBegun", "milestoneMerged", "milestoneReleased"])(
+  "loses and repeats nothing if the process dies before it records %s",
+  async (kind) => {
+    const one = milestoneStage({
+      dies: () => (one.deaths() === 0 && one.calls.at(-1) === `append ${kind}` ? "before" : null),
+    });
+    await one.play(90 * minute);
+    const limits = budgetOf(one.run()).runUsd + budgetOf(one.next()).runUsd;
+    expect(limits).toBeCloseTo(one.started.config.budget.runUsd, 5);
+    await one.squash(one.run());
+    expect([one.deaths(), one.journal.ofIssue(1, 7).length]).toEqual([1, 2]);
+    expect([one.next().phase.kind, one.next().merged]).toEqual(["review", 6]);
+  },
+);

@@ -1,0 +1,45 @@
+// A backlog in two milestones on the forge: the merge of the first, and a closed parent.
+import { afterEach, expect, it } from "vitest";
+import { tenIssues as plan } from "../features/milestones/story.ts";
+import { closedBy, fileBacklog } from "./backlog.ts";
+import { steadySandbox } from "./reviewing.ts";
+import { name, settings, tearDown } from "./stage.ts";
+import { minute, virtualStage } from "./virtual.ts";
+
+afterEach(tearDown);
+
+/** Its parts are #1 to #7, and the sixth needs the fifth. */
+async function inReview() {
+  const files = { ".github/quorum.yml": `${settings}test: test\n` };
+  const s = await virtualStage({ plan, sandbox: steadySandbox(), files });
+  const { admin } = s.forge;
+  const { parent, ...filed } = await fileBacklog(s.forge, Array(7).fill("ann"));
+  await filed.attach();
+  await filed.block(6, 5);
+  await admin.labelIssue(name, "ann", parent, "quorum:auto");
+  const open = async () => (await s.pulls()).filter(({ state }) => state === "open");
+  await s.pass(minute);
+  await s.within(60 * minute, () => s.run(parent).started.milestone !== undefined);
+  await s.pass(20 * minute);
+  const [first, ...others] = await open();
+  expect([closedBy(first?.body), others]).toEqual([[1, 2, 3, 4, 5], []]);
+  return { s, admin, parent, open, first: first?.number ?? 0 };
+}
+
+it.each(["squash", "rebase", "merge"] as const)("goes on after a %s", async (method) => {
+  const { s, admin, parent, open, first } = await inReview();
+  await admin.mergePull(name, "ann", first, method);
+  await s.within(60 * minute, () => s.run(parent).phase.kind === "review");
+  const [second, ...others] = await open();
+  expect([closedBy(second?.body), others]).toEqual([[parent, 6, 7], []]);
+  expect(second?.body).toContain(`**Milestone 2, after #${first}.**`);
+  expect(second?.body).not.toContain("Left out");
+  expect(s.logged).toEqual([]);
+});
+
+it("stops both runs when the parent is closed", async () => {
+  const { s, admin, parent, open } = await inReview();
+  await admin.closeIssue(name, "ann", parent);
+  await s.within(30 * minute, async () => (await open()).length === 0);
+  expect(s.run(parent).phase.kind).toBe("stopped");
+});
