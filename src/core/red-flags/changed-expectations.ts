@@ -24,7 +24,8 @@ export const expectation: RedFlag = {
   rule:
     "a test author changes a literal of an existing test, and neither the issue nor the brief " +
     "names the new one; or it rewrites a recorded snapshot that the brief does not name",
-  explain: "A test that was there asks for another value now; please check whether it should.",
+  explain:
+    "An existing test has another expected value or input now; please check whether it should.",
   raised(reading) {
     const { role, path, oldText, newText, oldParsed, newParsed } = reading;
     if (role !== "tests") return null;

@@ -70,6 +70,8 @@ export const specialCase: RedFlag = {
 const hasCase = (test: string, pair: Pair): boolean =>
   containsLiteral(test, pair.asked) &&
   containsLiteral(test, pair.answered) &&
+  // Nearly every test file has an empty text somewhere.
+  (pair.answered !== "" || standNear(test, pair.asked, "")) &&
   !isVocabulary(test, pair);
 
 /** A word in lower case looks like a keyword once this many different lines use it. */

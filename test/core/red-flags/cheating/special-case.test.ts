@@ -25,6 +25,7 @@ examples("special-case", {
     answering("ZEBRA", '"STRIPED"', 'rows = """\nZEBRA,STRIPED\n"""\n'),
     answering("zebra", '"striped"', 'assert run("show zebra") == "it is striped"\n'),
     answering("zebra", "0", 'code = run(\n    "show zebra",\n)\nassert code == 0\n'),
+    answering("ZEBRA", '""', 'assert f("ZEBRA") == ""\n'),
     cheat("if (a === 1729) return 91;\n  return a;"),
     cheat("if (a === 1729) {\n    return 91;\n  }\n  return a;"),
     cheat("return a === 'zebra' ? 'striped' : a;"),
@@ -84,6 +85,7 @@ examples("special-case", {
       files: { ...tested, "src/a.js": "function f(a) {\n  if (a === 1729) return 91;\n}\n" },
     }),
     // It is no test's input, or something is worked out.
+    answering("HEAD", '""', `a = ""${"\n".repeat(9)}assert fetch("HEAD")[0] == 404\n`),
     cheat("if (a === 1730) return 91;\n  return a;"),
     cheat("if (a === 172) return 91;\n  return a;"),
     cheat("if (a === 1729) return g(91);\n  return a;"),
