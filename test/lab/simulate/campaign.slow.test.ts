@@ -80,18 +80,18 @@ const kinds = [
   "wording corrected",
 ];
 
-describe("a campaign of 32 worlds", () => {
+describe("a campaign of 33 worlds", () => {
   it("meets every kind of fault and breaks no promise", async () => {
     // These bring what is rare, such as a waived measurement and a mere question.
     const rare = [24, 33, 41, 104, 84, 44, 42, 48, 192];
-    // In these, an issue is stopped, dropped or closed while others are built on it.
-    const onLine = [30, 77, 78, 173];
+    // In these, an issue is stopped, dropped, closed or edited while others are built on it.
+    const onLine = [30, 45, 77, 78, 173];
     const seeds = [...Array.from({ length: 19 }, (_, i) => i + 1), ...rare, ...onLine];
     const report = await campaign(seeds, null, () => performance.now());
     expect(report.violations).toEqual([]);
     expect(Object.keys(report.faults).filter((kind) => !kinds.includes(kind))).toEqual([]);
     for (const kind of kinds) expect(report.faults[kind] ?? 0, kind).toBeGreaterThan(0);
-    expect(report).toMatchObject({ seeds: 32, crashes: report.faults["crash"] });
+    expect(report).toMatchObject({ seeds: 33, crashes: report.faults["crash"] });
     expect(report.units).toBeGreaterThanOrEqual(28 * 5);
     expect(Object.keys(report.paths).toSorted()).toEqual(paths);
     expect(Object.values(report.reached)).not.toContain(0);
