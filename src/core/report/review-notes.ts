@@ -264,7 +264,7 @@ function asideBlocks(
   const [own, base] = [list(rare, true), list(old)];
   return [
     own.count > 0 && medium.folded(`${many(own.count, "rare fault")} not corrected`, own.body),
-    base.shown > 0 && medium.folded(`${many(base.shown, "bug")} that the base has too`, base.body),
+    base.shown > 0 && medium.folded(`${many(base.count, "bug")} that the base has too`, base.body),
   ].filter((block) => block !== false);
 }
 

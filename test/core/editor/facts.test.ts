@@ -43,6 +43,11 @@ it.each([
   expect(bugsIn(bodyOf(described(withOldBugs, `It is new.\n${lines}`)))).toEqual(shown);
 });
 
+it("counts all old bugs above the few that it shows", () => {
+  const body = bodyOf(described(withOldBugs, "It is new.\nkeep: F5"));
+  expect(body).toMatch(/12 bugs that the base has too[^]*Bug 5[^]*lists 11 more/u);
+});
+
 it("has each cause once in the full evidence, with all its calls", () => {
   const evidence = fullEvidence(described(withOldBugs, "It is new.\nsame: F7 F2\nkeep: none"));
   expect(bugsIn(evidence)).toHaveLength(11);
