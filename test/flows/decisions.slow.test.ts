@@ -67,6 +67,7 @@ it.each([
   const roles = s.prompts.slice(asked).map(({ about }) => about.task.role);
   expect(roles).toEqual(["examine", "vote"]);
   expect(s.read("vote")).toContain(other);
+  expect(s.read("vote")).toContain(`Overruled by a maintainer: ${says.slice(0, -1)}`);
   expect([(await s.gate())?.conclusion, s.logged]).toEqual(["success", []]);
 });
 

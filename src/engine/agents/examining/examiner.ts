@@ -216,7 +216,12 @@ export function aboutVersions(
   });
   // A voter who has read why a result was chosen excuses a task that fails because of it.
   const isBlind = hasShell && usesProgram(task) && !onlyChecks;
-  const decisions = isBlind ? "" : knownDecisions(session).map(claimLine).join("\n");
+  const overruled = session.shown?.answers?.map(({ decision }) => decision) ?? [];
+  const decisions = (isBlind ? [] : knownDecisions(session))
+    .map(
+      (one) => (overruled.includes(one.says) ? "Overruled by a maintainer: " : "") + claimLine(one),
+    )
+    .join("\n");
   return [
     ...about,
     [
