@@ -76,7 +76,7 @@ it("works through large issues that rewrite tests, despite crashes, and asks onc
     [one.a, one.b, one.c].map((issue) => ({
       issue,
       flags: ["large"],
-      notes: ["its author changes existing tests: an old test"],
+      notes: ["existing tests were rewritten, so please check what they demand now: an old test"],
     })),
   );
   expect(finalPull(one.run()).body).toContain(`\`u2/s1.txt:1\`: \`right\` (issue #${one.b}, in #`);

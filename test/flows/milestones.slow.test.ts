@@ -37,9 +37,25 @@ it.each(["squash", "rebase", "merge"] as const)("goes on after a %s", async (met
   expect(s.logged).toEqual([]);
 });
 
-it("stops both runs when the parent is closed", async () => {
+it("leaves the parent open if an issue of an earlier milestone stays open", async () => {
+  const { s, admin, parent, open, first } = await inReview();
+  await admin.editIssue(name, "ann", 2, {
+    body: "Do something quite different, with other words.",
+  });
+  await admin.comment(name, "ann", first, "/quorum status");
+  await s.within(30 * minute, async () => !closedBy((await open())[0]?.body).includes(2));
+  await admin.mergePull(name, "ann", first, "squash");
+  await s.within(60 * minute, () => s.run(parent).phase.kind === "review");
+  expect(closedBy((await open())[0]?.body)).toEqual([6, 7]);
+});
+
+it("stops both runs when the parent is closed, and resumes both", async () => {
   const { s, admin, parent, open } = await inReview();
   await admin.closeIssue(name, "ann", parent);
   await s.within(30 * minute, async () => (await open()).length === 0);
   expect(s.run(parent).phase.kind).toBe("stopped");
+  await admin.reopenIssue(name, "ann", parent);
+  await admin.comment(name, "ann", parent, "/quorum retry");
+  await s.within(30 * minute, async () => (await open()).length === 1);
+  expect(closedBy((await open())[0]?.body)).toEqual([1, 2, 3, 4, 5]);
 });

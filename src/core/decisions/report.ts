@@ -52,7 +52,7 @@ function readingText(decision: ListedDecision, medium: Medium): string {
   const chosen = `${medium.prose(by, 40)} chose: ${sentenceIn(medium, answer)}`;
   const doubt =
     call && !isOutdated
-      ? " Please check this: the call that showed the first reading has not changed its result."
+      ? " Please check the change: the example that Quorum ran for this decision gives the same result as before."
       : "";
   return `Instead of ${first}, ${chosen}${doubt}`;
 }

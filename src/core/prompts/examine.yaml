@@ -134,7 +134,7 @@ decisions: >-
   left open. If only one result keeps the issue's words to the letter, or no user could want the other,
   there is nothing to decide. A result that is merely easier to build is a fault. List at most {{decisionsMax}}, first those that the author would most
   likely overrule in everyday use, and none that a maintainer has answered. A small, clear issue has
-  none. Each reading is a whole sentence of at most 20 words that names the actual value, gives no reason, and is clear
+  none. Each reading is a whole sentence of at most 20 words that names the actual value, claims it only for the cases in which it holds, gives no reason, and is clear
   without the call.
 
 # The voters of a small fix and of a check take these in turn.

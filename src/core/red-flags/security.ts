@@ -123,7 +123,9 @@ export const capability: RedFlag = {
   rule:
     "code of a file starts processes, runs text as code, reads objects from bytes, uses the " +
     "network, deletes files or builds SQL from values, and no code of it did before",
-  explain: "The change gives a file a new capability; please check that it needs it.",
+  explain:
+    "For the first time, a file starts processes, runs text as code, reads objects from bytes, " +
+    "uses the network, deletes files or builds SQL; please check that it needs to.",
   raised(reading) {
     const { role, newParsed, task, words } = reading;
     if (newParsed === null || role !== "code") return null;

@@ -82,7 +82,8 @@ export function doubtsMarkdown(all: readonly Doubts[]): readonly string[] {
     source: ({ issue, pull }) => (pull === null ? "a later fix" : `issue #${issue}, in #${pull}`),
     charsMax: 10_000,
   });
-  return list === "" ? [] : [`**Red flags and doubts that need your approval**\n${list}`];
+  const note = all.some(({ lines }) => lines[0]) ? " (with lines as each issue left them)" : "";
+  return list === "" ? [] : [`**Red flags and doubts that need your approval**${note}\n${list}`];
 }
 
 /** The whole list, for a terminal. */

@@ -1,5 +1,7 @@
 // What people read about a backlog: its list in the plan and in the status, and what the final pull
 // request closes. Each stays short with a hundred issues.
+import { isMilestoneFull } from "./run/size.ts";
+import { plainTitles } from "./run/own-tests.ts";
 import { parkedBehind } from "../../core/assembly-line/waiting.ts";
 import { offersFinishedParts } from "../../core/pull-request/offer.ts";
 import {
@@ -16,7 +18,7 @@ import type { UnitState } from "../../core/run/unit/state.ts";
 import { shortCommandText } from "../../core/verify/usable-test-command.ts";
 import { partName, rivalText } from "./model.ts";
 import { calledOffReasons } from "./run/offer.ts";
-import { allLeftOut, isHalted, listedPart, postponedUnits } from "./run/parts.ts";
+import { allLeftOut, leavesSolvedOpen, isHalted, listedPart, postponedUnits } from "./run/parts.ts";
 import { withTestsOfOtherProjects } from "./run/projects.ts";
 
 /** Escapes a clause of ours, in which the numbers of issues stay links. */
@@ -127,11 +129,13 @@ export function backlogStatus(run: Run): readonly string[] {
   });
   const first = halted.find(({ state }) => state.phase.kind !== "elected")?.issue;
   const hint = `To finish without #${first} and what needs it, comment \`/quorum drop #${first}\`.`;
+  const isHeld = parts.some(({ state }) => state.phase.kind === "waiting") && isMilestoneFull(run);
+  const full = "This milestone is full, so further issues begin when those under way have ended.";
   const pull = finalNumberOf(run);
   const offer = `To take the finished issues and end the run, review and merge #${pull}.`;
   return [
     ...(offersFinishedParts(run) && isFinalOffered(run) && !isFinalClosed(run) ? [offer] : []),
-    ...(first && run.phase.kind === "units" ? [hint] : []),
+    ...(first && run.phase.kind === "units" ? [isHeld ? `${full} ${hint}` : hint] : []),
     ...listBlock("Issues", rows),
     ...leftOutBlocks(run),
   ];
@@ -139,9 +143,8 @@ export function backlogStatus(run: Run): readonly string[] {
 
 /** Whether a part stays open, so that the parent has to as well. */
 export const leavesPartsOpen = (run: Run): boolean =>
-  (!!run.started.backlog && run.units.some(({ isMissing }) => isMissing)) ||
+  leavesSolvedOpen(run) ||
   unfinishedParts(run).length + postponedUnits(run).length > 0 ||
-  !!run.features.backlog?.lateChanges.edited[0] ||
   allLeftOut(run).some(({ standing }) => standing !== "closed");
 
 const unfinishedParts = (run: Run) =>
@@ -198,7 +201,7 @@ function otherTests(run: Run): readonly string[] {
 function innerChanges(run: Run): readonly string[] {
   const rows = partsOf(run).flatMap(({ issue, state }) => {
     const { surprises = [], result } = (isMerged(state) && state.child?.view) || {};
-    const tests = result?.unit.outdated ?? [];
+    const tests = plainTitles(result?.unit.outdated ?? []);
     return [
       ...surprises.flatMap(({ says, isWithinBacklog }) =>
         isWithinBacklog ? prose(says, 300) : [],

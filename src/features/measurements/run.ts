@@ -83,7 +83,7 @@ export const outdatedMeasurements = (run: Run, commit: Sha): readonly string[] =
 /** A line for what only a person can see of a requirement: text, and measures without a command. */
 const linesForPerson = (run: Run, r: Requirement): readonly string[] => [
   ...(r.read && !(verifiesWhole(run) && isAboutReadme(r))
-    ? [`${r.id} (read, not run) ${r.says}`]
+    ? [`no test shows that this holds, so please check it: ${r.says}`]
     : []),
   ...(r.measure !== null && plannedMeasurementOf(run, r) === null && !verifiesWhole(run)
     ? [`${r.id} ${measureLine(r.measure)}`]
@@ -109,9 +109,9 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
     ...(won?.examined?.isComplete === false ? ["no agent could examine the change"] : []),
     ...changedAnswerLines(run, i),
     ...disputedDecisions(run, i).map(({ says }) => `agents differ on a decision: ${says}`),
-    ...(isPlanned ? [`${revised ? "a new" : "its"} plan ${changedTestsText(outdated)}`] : []),
+    ...(isPlanned ? [changedTestsText(outdated)] : []),
     ...(rewritten.some((one) => !isPlanned || !isAmongTests(one, outdated))
-      ? [`its author ${changedTestsText(rewritten)}`]
+      ? [changedTestsText(rewritten)]
       : []),
   ];
 }

@@ -1,10 +1,11 @@
 // Fetches the earlier issues for an agent.
+import { awaitsMilestone } from "../../core/assembly-line/waiting.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Runs } from "../../engine/actions/context.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
-import type { EarlierIssue } from "./model.ts";
+import type { EarlierIssue, Point } from "./model.ts";
 import { earlierIssuesOf } from "./run.ts";
 
 /** Reading a parent that rests replays its whole journal, so the agents of a part share that. */
@@ -38,8 +39,32 @@ async function readFromTop({ parent, base, issue }: Started, onto: Sha, runs: Pi
   const { needs = [] } =
     top.started.backlog?.issues.find((one) => one.issue.number === issue.number) ?? {};
   const { ahead } = top.units.find(({ child }) => child?.issue === issue.number) ?? {};
-  return earlierIssuesOf(top, { lacked, builtOn: ahead?.units ?? [] }).map((one) => ({
+  const issues = earlierIssuesOf(top, { lacked, builtOn: ahead?.units ?? [] });
+  return (await withAnswersInReview(issues, top, runs)).map((one) => ({
     ...one,
     isNeeded: one.isNeeded === true || needs.includes(one.number),
   }));
+}
+
+/** What people answer on the milestone in review reaches the next one's code only at its merge. */
+async function withAnswersInReview(
+  issues: readonly EarlierIssue[],
+  top: Run,
+  runs: Pick<Runs, "read">,
+): Promise<readonly EarlierIssue[]> {
+  const id = awaitsMilestone(top) && top.started.milestone?.previous;
+  const previous = id && (await retryUntilLoaded(() => runs.read(id)));
+  const latest = previous ? earlierIssuesOf(previous).flatMap(({ points }) => points) : [];
+  return issues.map((issue) => {
+    const points = issue.points.map((point): Point => {
+      const answered = latest.find((one) => one.id === point.id && one.by);
+      if (!answered) return point;
+      return answered.says === point.says ? answered : { ...answered, isComing: true };
+    });
+    return {
+      ...issue,
+      points,
+      isNeeded: issue.isNeeded === true || points.some((one) => one.isComing),
+    };
+  });
 }

@@ -9,7 +9,12 @@ import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { ListedDecision } from "../../core/decisions/model.ts";
-import { listedDecisions, overrulingsIn, standingPoints } from "../../core/decisions/run/listed.ts";
+import {
+  earlierMilestones,
+  listedDecisions,
+  overrulingsIn,
+  standingPoints,
+} from "../../core/decisions/run/listed.ts";
 import { demandText } from "../../core/messages/prompts.ts";
 import { standingDemandsOf } from "../../core/messages/run/state.ts";
 import type { EarlierIssue, Point } from "./model.ts";
@@ -112,7 +117,7 @@ function issuesAsSolved(
       ...(faults[0] && { faults }),
     };
   });
-  return [...(run.started.milestone?.earlier ?? []), ...own];
+  return [...earlierMilestones(run).issues, ...own];
 }
 
 /** What a person must accept of unit `i`, because it changes what a person decided. Unescaped. */

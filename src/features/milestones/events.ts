@@ -2,6 +2,7 @@
 // Each delivers one milestone, and starts the run for the rest.
 import type { ChangeBrief } from "../../core/brief/checks-before-ballot.ts";
 import type { Instant, Sha } from "../../core/kernel.ts";
+import type { RunId } from "../../core/run/names.ts";
 import type { Size } from "../backlog/run/event.ts";
 import type { Grant } from "../child-runs/run/event.ts";
 import type { EarlierIssue } from "../memory/model.ts";
@@ -12,6 +13,8 @@ export interface MilestoneMemory {
   readonly earlier: readonly EarlierIssue[];
   /** What people said about all issues. */
   readonly decided: readonly string[];
+  /** One of their issues stays open, so the parent has to as well. */
+  readonly leftOpen?: true;
 }
 
 /** What the run of a later milestone is given by the run before it. */
@@ -20,6 +23,8 @@ export interface Milestone extends MilestoneMemory {
   readonly number: number;
   /** The pull request of the milestone before it. */
   readonly follows: number;
+  /** Its run. */
+  readonly previous?: RunId;
   /** When a person started the first run, and so vouched for the texts of the issues. */
   readonly since: Instant;
   /** What is left of the approved plan. */

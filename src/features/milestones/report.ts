@@ -11,7 +11,7 @@ function placeOf(run: Run): string | null {
   const [{ milestone }, left] = [run.started, postponedUnits(run).length];
   if (!milestone && left === 0) return null;
   const name = milestone ? `${milestone.number}, after #${milestone.follows}` : "1";
-  const rest = `A later milestone brings the remaining ${many(left, "issue")}.`;
+  const rest = `It leaves ${many(left, "issue")} to a later milestone.`;
   return `**Milestone ${name}.**${left > 0 ? ` ${rest}` : ""}`;
 }
 

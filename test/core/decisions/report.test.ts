@@ -98,7 +98,7 @@ it("shows an answer in its decision's place, with its subject, result and the wa
 
 it("says that an answer has not changed its call's result", () => {
   const run = choose(single(), "1b");
-  expect(notesOf(plus(run, revision(run, 0)))).toContain("has not changed its result.");
+  expect(notesOf(plus(run, revision(run, 0)))).toContain("gives the same result as before.");
 });
 
 it("does not state a reading whose call has changed since", () => {

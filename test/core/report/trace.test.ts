@@ -91,7 +91,7 @@ describe("the table from requirement to result", () => {
           facts.pullPolled(0, head, "green"),
         ]),
       );
-    expect(open(12)).toContain("R3 (read, not run) R3 holds. Review #100, then approve");
+    expect(open(12)).toContain("please check it: R3 holds. Review #100, then approve");
     expect(open(312)).toContain("measured 312. Approve #100 to accept the result");
   });
 

@@ -28,7 +28,7 @@ it("asks about the tests that an issue's plan calls outdated", async () => {
   const child = one.child(one.c) ?? one.run();
   const units = child.plan.units.map((unit) => ({ ...unit, outdated: ["test_rounding"] }));
   expect(linesToAccept({ ...child, plan: { units } }, 0)).toEqual([
-    "its plan changes existing tests: test_rounding",
+    "existing tests were rewritten, so please check what they demand now: test_rounding",
   ]);
 });
 

@@ -191,7 +191,9 @@ describe("an inspection", () => {
       kind: "acceptance",
       name: "acceptance by a person",
       state: "asks",
-      detail: expect.stringContaining("R1 (read, not run) R1 holds."),
+      detail: expect.stringContaining(
+        "no test shows that this holds, so please check it: R1 holds.",
+      ),
     });
     expect(keys(run)).toContain(`postGate/1/${third}/action_required`);
     const approved = plus(run, pullPolled(1, third, "green", { approvedBy: ["ann"] }));

@@ -31,7 +31,7 @@ it("lists the decisions that stand, and shows that a person was overruled", asyn
   const { body } = finalPull(one.run());
   // Offers have shown those of the third issue, and then those of the first.
   expect(body).toContain(`4. (#${c}) Guess 4 of ${c}.`);
-  expect(body).toContain(`5. No longer open: Guess 1 of ${a}.`);
+  expect(body).toContain(`5. (#${a}) No longer open: Guess 1 of ${a}.`);
   expect(body).toContain(`6. (#${a}) After a later change, “Guess 2 of ${a}” may no`);
   expect(body).toContain(`7. (#${a}) Guess 3 of ${a}.`);
   expect(body).toContain(`overrules what ann decided in issue ${a}`);

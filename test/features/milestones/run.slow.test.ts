@@ -2,15 +2,23 @@
 import { expect, it } from "vitest";
 import { ancestry, standsAt } from "../../../lab/simulate/hub.ts";
 import { pushToBase } from "../../../lab/simulate/reviewer.ts";
+import { listedDecisions } from "../../../src/core/decisions/run/listed.ts";
+import { readOverruling } from "../../../src/core/decisions/run/overrule.ts";
+import type { RunId } from "../../../src/core/run/names.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { budgetOf, type Run } from "../../../src/core/run/state.ts";
 import { vouchedAt } from "../../../src/features/backlog/run/parts.ts";
+import { recallIssues } from "../../../src/features/memory/engine.ts";
 import type { EarlierIssue } from "../../../src/features/memory/model.ts";
+import { earlierIssuesOf } from "../../../src/features/memory/run.ts";
+import { choice } from "../../core/decisions/facts.ts";
+import { decision } from "../../core/run/answers.ts";
 import { minute, type Play } from "../../engine/stage.ts";
 import { closedBy } from "../../flows/backlog.ts";
-import { milestoneStage, twoMilestones } from "./story.ts";
+import { firstIsUnclear } from "../backlog/backlog.ts";
+import { milestoneStage, tenIssues, twoMilestones } from "./story.ts";
 
 async function inReview(play?: Play) {
   const one = milestoneStage(play);
@@ -25,7 +33,7 @@ it("proposes what fits, and lets the rest win its votes without pushing any of i
   const [first, next, all] = [one.run(), one.next(), issuesOf(one.run())];
   const pull = one.pullOf(first).number;
   expect(closedBy(finalPull(first).body)).toEqual(all.slice(0, 4));
-  expect(finalPull(first).body).toContain("brings the remaining 6 issues");
+  expect(finalPull(first).body).toContain("leaves 6 issues to a later milestone");
   expect(finalPull(first).body).not.toContain("Left out");
   expect(statusComment(first)).toContain(`commands for this milestone on #${pull}`);
   expect(issuesOf(next)).toEqual(all.slice(4));
@@ -98,6 +106,58 @@ it("shows later agents the earlier issues, and trusts no text since the first st
   expect(numbers).toEqual(issuesOf(one.run()).slice(0, 6));
   expect(vouchedAt(one.next())).toBe(one.started.at);
   expect(one.child(one.a + 5)?.started).not.toHaveProperty("milestone");
+});
+
+it("lists a guess of an earlier milestone that an issue has reversed, and forgets it", async () => {
+  const next = (await twoMilestones()).next();
+  const [{ milestone }, [first, ...rest]] = [next.started, next.units];
+  assert(!!milestone && !!first?.child?.view, "its first issue is merged");
+  const points = [{ id: "3.1", says: "The code is QUERY_ERROR.", call: null }];
+  const overruled = [{ id: "3.1", quote: "use E_PARSE", isReversed: true }] as const;
+  const run: Run = {
+    ...next,
+    started: {
+      ...next.started,
+      milestone: { ...milestone, earlier: [{ number: 3, text: "", points }] },
+    },
+    units: [
+      { ...first, child: { ...first.child, view: { ...first.child.view, overruled } } },
+      ...rest,
+    ],
+  };
+  expect(listedDecisions(run)).toMatchObject([{ issue: 3, others: ["The code is QUERY_ERROR."] }]);
+  expect(earlierIssuesOf(run)[0]?.points).toEqual([]);
+});
+
+it("says that a full milestone waits for an issue that needs a person", async () => {
+  const units = tenIssues.units.map((one) => ({ ...one, needs: [] }));
+  const one = await inReview({ plan: { ...tenIssues, units }, agents: firstIsUnclear });
+  expect(statusComment(one.run())).toMatch(/This milestone is full.*\/quorum drop/u);
+});
+
+it("tells the next milestone's agents what was answered during the review", async () => {
+  const decisions = [decision("It is lower case.", { others: ["It is upper case."] })];
+  const one = await inReview({
+    agents: (usual) => ({
+      ...usual,
+      async sample(action, place, call) {
+        const answer = await usual.sample(action, place, call);
+        const isFirst = place.run.started.issue.title === "Unit u1";
+        if (!isFirst || answer.kind !== "code" || !answer.examination) return answer;
+        return { ...answer, examination: { ...answer.examination, decisions } };
+      },
+    }),
+  });
+  const read = readOverruling(one.run(), choice("1b", { at: one.time.now() }));
+  assert(read?.ok === true, "the decision is listed");
+  await one.tell(read.value);
+  await one.play(30 * minute);
+  const runs = { read: (id: RunId) => one.engine().read(id), loaded: () => undefined };
+  const child = one.child(one.a + 5);
+  assert(!!child, "an issue works ahead");
+  const issues = await recallIssues(child, child.started.base.head, runs);
+  const answered = issues.flatMap(({ points }) => points.filter(({ by }) => by));
+  expect(answered).toMatchObject([{ says: expect.stringContaining("upper case"), isComing: true }]);
 });
 
 it("waits while the milestone is closed, and ends if its run does", async () => {

@@ -393,6 +393,8 @@ async function addressRun(
     return answerWith(await explainUnread(context, comment, run));
   if (effect.event.kind === "fixRequested")
     return await requestFix(context, comment, run, { ...effect.event, key });
+  if (effect.event.kind === "retried" && !issue.isPull)
+    await retryEarlierMilestone(context, run, { ...effect.event, key: `${key}:milestone` });
   const isOnPull = effect.event.kind === "chosen" && issue.isPull;
   const where = isOnPull && { pull: issue.number };
   const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };
@@ -400,6 +402,17 @@ async function addressRun(
     ? tellChoice(context, comment.place, run, event)
     : context.runs.tell(run, event));
   return told.ok ? answerWith(told.value ?? "") : told;
+}
+
+/** Closing the parent stops the milestone in review too, and the next one cannot go on without it. */
+async function retryEarlierMilestone(
+  { runs }: TriggerContext,
+  run: RunId,
+  event: EventOf<"retried"> & { readonly key: string },
+): Promise<void> {
+  const id = (await retryUntilLoaded(() => runs.read(run)))?.started.milestone?.previous;
+  const previous = id && (await retryUntilLoaded(() => runs.read(id)));
+  if (previous && previous.phase.kind === "stopped") await runs.tell(id, event);
 }
 
 /**

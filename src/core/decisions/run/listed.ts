@@ -78,7 +78,7 @@ function allDecisionsOf(run: Run): readonly Decision[] {
     ...ranked.slice(0, grouped).toSorted((a, b) => a.unit - b.unit),
     ...ranked.slice(grouped),
   ];
-  const own = ordered.map(({ decision }) => decision);
+  const own = [...earlierMilestones(run).reversed, ...ordered.map(({ decision }) => decision)];
   const later = run.units.flatMap((state, i) => {
     if (!isFollowUp(run, i) || state.phase.kind !== "merged") return [];
     if (!run.started.backlog || isAmendment(run, i)) return decisionsOfUnit(state);
@@ -119,7 +119,12 @@ function afterRaised(run: Run, decisions: readonly Decision[]): readonly Decisio
     (early) =>
       decisions.find(({ says }) => says === early.says) ??
       decisions.find(({ id }) => id !== undefined && id === early.id) ??
-      (underWay.includes(early.issue) ? early : topicOnly(`No longer open: ${early.says}`)),
+      (underWay.includes(early.issue)
+        ? early
+        : {
+            ...topicOnly(`No longer open: ${early.says}`),
+            ...(early.issue && { issue: early.issue }),
+          }),
   );
   return [...first, ...decisions.filter(({ says }) => first.every((one) => one.says !== says))];
 }
@@ -272,6 +277,22 @@ function turnAround(
     isDisputed: false,
     id,
     issue,
+  };
+}
+
+/** The issues of earlier milestones with the points that still stand, and the reversed guesses. */
+export function earlierMilestones(run: Run) {
+  const earlier = run.started.milestone?.earlier ?? [];
+  const ended = earlier[0] ? overrulingsIn(run).filter(({ quote }) => quote !== "") : [];
+  const endOf = (point: { readonly id: string }) => ended.findLast(({ id }) => id === point.id);
+  return {
+    issues: earlier.map((one) => ({ ...one, points: one.points.filter((it) => !endOf(it)) })),
+    reversed: earlier.flatMap(({ number: issue, points }) =>
+      points.flatMap((point) => {
+        const { quote = "", isReversed } = endOf(point) ?? {};
+        return isReversed && !point.by ? turnAround({ ...point, issue }, quote) : [];
+      }),
+    ),
   };
 }
 

@@ -61,8 +61,13 @@ export function withoutOwnTests(
   return names.filter((name) => !free.has(titleOf(name)) || pinned.includes(titleOf(name)));
 }
 
+/** Each test once, without the file and the parameters that a test runner adds to its name. */
+export const plainTitles = (names: readonly string[]): readonly string[] => [
+  ...new Set(names.map(titleOf)),
+];
+
 export const changedTestsText = (names: readonly string[]): string =>
-  `changes existing tests: ${names.join(", ")}`;
+  `existing tests were rewritten, so please check what they demand now: ${plainTitles(names).join(", ")}`;
 
 /** The doubts of an issue's run, with only those rewritten tests that `select` leaves. */
 export function narrowDoubts(

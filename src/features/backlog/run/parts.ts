@@ -153,3 +153,9 @@ export const isUnbegun = ({ child, attempt, phase }: UnitState): boolean =>
 /** Whether the run knows a command with named tests. If not, each issue looks for one itself. */
 export const hasWorkingTests = ({ baseTests: { findings } }: Run): boolean =>
   findings !== undefined && findings.counts.passed > 0 && !findings.test.byExitCode;
+
+/** Whether an issue stays open although it was solved, here or in an earlier milestone. */
+export const leavesSolvedOpen = ({ started, units, features }: Run): boolean =>
+  (!!started.backlog && units.some(({ isMissing }) => isMissing)) ||
+  !!features.backlog?.lateChanges.edited[0] ||
+  !!started.milestone?.leftOpen;

@@ -7,7 +7,13 @@ import { totalSpendOf, type SpendSum } from "../../../core/run/spend.ts";
 import type { Started } from "../../../core/run/started.ts";
 import { budgetOf, type Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
-import { allLeftOut, listedPart, postponedUnits, vouchedAt } from "../../backlog/run/parts.ts";
+import {
+  allLeftOut,
+  leavesSolvedOpen,
+  listedPart,
+  postponedUnits,
+  vouchedAt,
+} from "../../backlog/run/parts.ts";
 import { usualSizeIn } from "../../backlog/run/size.ts";
 import { childBudget } from "../../child-runs/run/budget.ts";
 import type { Grant } from "../../child-runs/run/event.ts";
@@ -43,6 +49,7 @@ export const memoryOf = (run: Run): MilestoneMemory => ({
     points: points.map((point) => (point.by ? point : { ...point, call: null })),
   })),
   decided: topOf(run).decided,
+  ...(leavesSolvedOpen(run) && { leftOpen: true }),
 });
 
 function milestoneAfter(run: Run): Milestone {
@@ -53,6 +60,7 @@ function milestoneAfter(run: Run): Milestone {
   return {
     number: (run.started.milestone?.number ?? 1) + 1,
     follows: finalNumberOf(run) ?? 0,
+    previous: run.started.run,
     since: vouchedAt(run),
     brief: { kind: "change", units, requirements: run.requirements, design: run.plan.design ?? [] },
     usualSize: usualSizeIn(run),

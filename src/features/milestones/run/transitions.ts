@@ -30,13 +30,13 @@ export function beginOnMilestone(run: Run): Run {
 }
 
 function followMergedMilestone(run: Run, event: EventOf<"milestoneMerged">): Run {
-  const { at, head, left, earlier, decided } = event;
+  const { at, head, left, earlier, decided, leftOpen } = event;
   const { milestone, base } = run.started;
   if (!milestone || !awaitsMilestone(run)) return run;
   const started = {
     ...run.started,
     base: { ...base, head },
-    milestone: { ...milestone, earlier, decided },
+    milestone: { ...milestone, earlier, decided, ...(leftOpen && { leftOpen }) },
   };
   const opened = run.branch.head && { head, heads: [head], openedAt: at };
   const branch = { ...run.branch, ...opened };
