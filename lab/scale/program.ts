@@ -47,10 +47,7 @@ export function replyTo(prompt: Prompt, shape: Shape, luck: number): string {
       if (unit)
         return `${unitText(n, file.slice("src".length, file.lastIndexOf("/")))}\ncovers: R1`;
       if (!issue) return briefText(part, shape);
-      return (
-        `kind: change\n${unitText(n, "").split("interface")[0]}` +
-        `must: ${demand}\nquote: ${demand}`
-      );
+      return `kind: change\n${unitText(n, "")}\nmust: ${demand}\nquote: ${demand}`;
     case "approval":
       return `approve: ${task.briefs.map((_, i) => letterOf(i)).join(" ")}`;
     case "tests":
@@ -78,8 +75,7 @@ export function replyTo(prompt: Prompt, shape: Shape, luck: number): string {
 
 const unitText = (n: number, folder: string): string =>
   `unit: Module ${n}\ndoes: add${n}(x) returns x + ${n}.\nlines: 3\n` +
-  `files: src${folder}/m${n}.mjs\ntests: test${folder}/m${n}.test.mjs\n` +
-  `interface: src${folder}/m${n}.mjs\n${fenced(`export function add${n}(x);\n`)}`;
+  `files: src${folder}/m${n}.mjs\ntests: test${folder}/m${n}.test.mjs`;
 
 /** One first unit, then parts that need it or, on the third level, a binary tree of units. */
 function briefText(part: string | null, { units, chain }: Shape): string {

@@ -12,7 +12,7 @@ import type { Agents, CallModel, Workplace } from "../../src/engine/agents/agent
 import { reviewOf } from "../../src/engine/agents/examining/voter.ts";
 import { decisionsBefore } from "../../src/core/decisions/run/listed.ts";
 import { openRounds } from "../../src/core/review-comments/run/remarks.ts";
-import { isRight, markOn, observation } from "./behaviour.ts";
+import { isRight, observation } from "./behaviour.ts";
 import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
 import { approval, examine, patchOf, objectTo, showsFault, withAnswers } from "./examining.ts";
 import type { Problem, Trouble } from "./plans.ts";
@@ -152,12 +152,7 @@ function answerOf(
     case "brief":
       return { kind: "brief", brief: newBriefFor(unit, published, errs) };
     case "tests":
-      if (unit.duty?.kind === "conformance") {
-        return testsOf({ ...unit, tests: [`test/u1/conformance${task.round}`] }, "right");
-      }
       return suite;
-    case "amend":
-      return errs ? failedTry : testsOf(unit, "amended");
     case "code": {
       if (trouble === "too hard") return failedTry;
       const patch = patchOf(unit.files, errs ? word : (sharedText(trouble, task) ?? word));
@@ -176,10 +171,6 @@ function answerOf(
       });
     case "vote":
       return voterAnswer(task, errs, { run, i: i ?? 0, unit, trouble, word });
-    case "script":
-      return { kind: "script", text: `script ${task.n}` };
-    case "review":
-      return { kind: "review", marks: task.findings.map((one) => markOn(one, errs)) };
   }
 }
 

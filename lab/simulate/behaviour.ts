@@ -1,13 +1,10 @@
-// What simulated code does, and what ballots say of it. A version is one word, which is its key.
+// What simulated code does. A version is one word, which is its key.
 import {
   todayKey,
   type Cell,
-  type FailingCase,
-  type Mark,
   type Observation,
   type ObservationTask,
 } from "../../src/core/election/election.ts";
-import { isBranchVersion } from "../../src/features/whole-program/model/conformance-round.ts";
 
 /** Texts that do what the issue asks for. */
 export const isRight = (text: unknown): boolean => text === "right" || text === "reworded";
@@ -30,12 +27,5 @@ export function observation(
     const failed = passes ? [] : [{ name: `says ${expected}`, error: `it says ${said}` }];
     return { suite: key, passed: passes ? edits.map(({ path }) => path) : [], failed };
   });
-  const survey = { readings: [], readme: [], leftovers: [] };
-  return { of, cells, suites: runs, ...(isBranchVersion(of) && { survey }) };
-}
-
-/** One ballot's mark; one that errs says the opposite. */
-export function markOn({ id, suite }: FailingCase, errs: boolean): Mark {
-  const verdict = isRight(suite) === errs ? "fine" : "misses";
-  return { finding: id, verdict, why: verdict === "fine" ? "" : "by the issue's words" };
+  return { of, cells, suites: runs };
 }

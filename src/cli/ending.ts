@@ -11,7 +11,6 @@ import { awaitedPackages } from "../features/new-packages/run.ts";
 import { projectText, workflowOf, workflowPath } from "../features/new-project/report.ts";
 import { proofsText } from "../features/proofs/report.ts";
 import { coverageText } from "../features/specification/report.ts";
-import { wholeText } from "../features/whole-program/report.ts";
 import { withheldText } from "../features/withheld-patches/report.ts";
 import type { Question } from "../core/brief/brief.ts";
 import { shortSha, unreachable, type Sha } from "../core/kernel.ts";
@@ -75,7 +74,6 @@ export function endingText(run: Run, place: LocalRunPlace): string {
     ...generatedText(run),
     ...contractsText(run),
     ...proofsText(run),
-    ...wholeText(run),
     ...coverageText(run, folder),
     ...partsText(run),
   ];

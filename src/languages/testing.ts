@@ -1,7 +1,6 @@
 // How a language's tests are found, run and read, and what its compilers keep between builds.
 import type { FailureReader, ReportReader } from "../core/test-output/reader.ts";
 import { fileNameOf, folderPrefixOf, type Tree } from "../core/tree.ts";
-import type { SyntaxTree } from "./syntax.ts";
 
 export interface Testing {
   readonly runners: readonly Runner[];
@@ -103,10 +102,6 @@ export interface Setup {
 }
 
 interface TypeCheck {
-  /** Whether a file has nothing that runs. */
-  readonly declaresOnlyTypes: (file: SyntaxTree) => boolean;
-  /** A line that the check refuses. */
-  readonly mistake: string;
   /** Null if these changes need no check. */
   readonly command: (tree: Tree, changed: readonly string[]) => string | null;
   /** The error in a line of output, without its position; null for other lines. */

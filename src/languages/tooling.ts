@@ -195,8 +195,6 @@ export interface Starter {
   readonly layout: (name: string) => string;
   /** How files import each other, where the language has several forms. */
   readonly imports?: string;
-  /** The import path for which users write the package's name. */
-  readonly entry?: string;
   readonly manifest: string;
   /** The file of the compiler's settings, which decide how code must be written. */
   readonly settings?: string;

@@ -7,6 +7,7 @@ import { openFormat1 } from "./format1/convert.ts";
 import { isOfFormat1, startedOf, upgraded, type Format1Event } from "./format1/stored.ts";
 import { openFormat2 } from "./format2/convert.ts";
 import { fromFormat3, type Format3Event } from "./format3.ts";
+import { openWholeProgram } from "./whole-program/convert.ts";
 
 /** An event as a journal of any format holds it. */
 export type StoredEvent = Event | OldEvent;
@@ -27,8 +28,9 @@ export function formatNamedBy(stored: StoredEvent): number | null {
  */
 export function openConversion(first: StoredEvent, facts: Facts) {
   if (first.kind !== "started") throw new Error(`a run begins with started, not ${first.kind}`);
+  const { closing, convert } = openWholeProgram("reviewsStructure" in first ? first : {}, facts);
   let format1 = first.format === undefined ? openFormat1(first, facts) : null;
-  let format2 = first.format === 2 ? openFormat2(first, facts) : null;
+  let format2 = first.format === 2 ? openFormat2(first, facts, closing) : null;
 
   function toFormat3(stored: OldEvent): Iterable<Format3Event> {
     if (format1) return format1(stored);
@@ -43,12 +45,12 @@ export function openConversion(first: StoredEvent, facts: Facts) {
     const unit = isPaid && "worksAhead" in first ? stored.unit : null;
     const on = unit !== null && facts.foundation(unit);
     if (on) yield { kind: "begunAhead", at: stored.at, unit, on };
-    for (const event of toFormat3(stored as OldEvent)) yield fromFormat3(event);
+    for (const event of toFormat3(stored as OldEvent)) yield* convert(fromFormat3(event));
     // Without an editor, a pull request was complete when it was opened.
     if (stored.kind === "opened" && !("hasEditor" in first))
       yield { kind: "restored", at: stored.at, change: { of: "description", unit: stored.unit } };
     if (stored.kind === "formatRaised") [format1, format2] = [null, null];
     if (stored.kind === "upgraded" && first.format === undefined)
-      [format1, format2] = [null, openFormat2(upgraded(startedOf(first)), facts)];
+      [format1, format2] = [null, openFormat2(upgraded(startedOf(first)), facts, closing)];
   };
 }

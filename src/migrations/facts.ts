@@ -1,8 +1,9 @@
 // What the converters ask about the run so far. Formats 1 and 2 record no outcomes, and
 // what led to one may depend on commands, CI and merges, which only the fold can follow.
 import type { Foundation } from "../core/assembly-line/events.ts";
-import type { Requirement, Unit } from "../core/brief/brief.ts";
-import type { Round } from "../core/election/outcome.ts";
+import type { Plan, Requirement } from "../core/brief/brief.ts";
+import type { Started } from "../core/run/started.ts";
+import type { StoredUnit } from "./modules.ts";
 
 /** The journal's edge answers with plain data, as of the last event that a converter yielded. */
 export interface Facts {
@@ -13,6 +14,8 @@ export interface Facts {
   terms(index: number): UnitTerms;
   /** Of a waiting unit: the pushed or elected work of what it needs. Null for any other. */
   foundation(index: number): Foundation | null;
+  /** Null unless earlier releases verified the run's whole program. */
+  program(): ProgramFacts | null;
 }
 
 interface RunFacts {
@@ -46,8 +49,7 @@ export interface UnitFacts {
 
 /** What the election of a unit's code depended on in format 2, besides the run's first event. */
 export interface UnitTerms {
-  readonly unit: Unit;
-  readonly duty: Unit["duty"];
+  readonly unit: StoredUnit;
   readonly requirements: readonly Requirement[];
   readonly isOnlyUnit: boolean;
   readonly hasOpenRequests: boolean;
@@ -56,16 +58,21 @@ export interface UnitTerms {
   readonly isBuildOnly: boolean;
   readonly isProof: boolean;
   readonly isDecidedByProver: boolean;
-  /** Present for a unit with a duty. */
-  readonly program?: WholeProgram;
 }
 
-export interface WholeProgram {
-  readonly runsScripts: boolean;
-  /** How many requirements are measured by an agent's script. */
-  readonly scriptedMeasures: number;
-  /** The sections that get conformance tests, and the characters that one agent reads at most. */
-  readonly sections: readonly { readonly path: string; readonly chars: number }[];
+export interface ProgramFacts {
+  readonly started: Started;
+  readonly plan: Plan;
+  readonly requirements: readonly Requirement[];
+  /** The indices of the units that are neither waiting nor merged. */
+  readonly active: readonly number[];
+  readonly isSingle: boolean;
+  /** By today's rules, the work is finished. */
+  readonly hasMergedAll: boolean;
+  isSource(this: void, path: string): boolean;
+  /** Whether the program's language has a script harness. */
+  runsScripts(): boolean;
+  /** The sections that got conformance tests, and the characters that one agent read at most. */
+  sections(): readonly { readonly path: string; readonly chars: number }[];
   readonly batchChars: number;
-  readonly lastRound: Round | undefined;
 }

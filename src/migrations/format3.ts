@@ -7,6 +7,7 @@ import type { FinalGate } from "../core/pull-request/posted-gate.ts";
 import type { Event, EventOf } from "../core/run/event.ts";
 import { journalFormat, type Pace, type Started } from "../core/run/started.ts";
 import { answerOf, winnerOf } from "./findings.ts";
+import { briefOf } from "./modules.ts";
 
 /** Today's kinds, by their stored names. */
 export const renamedKinds = {
@@ -123,14 +124,17 @@ const conversions: { readonly [K in keyof Stored]: (stored: Stored[K]) => Event 
   remarksRead: requestOf,
   finalPolled: finalPollOf,
   actionFailed: (stored) => withBudgetLimit({ ...stored, key: actionKeyOf(stored.key) }),
-  answered: ({ sample, ...stored }) => ({
-    ...stored,
-    sample: { ...sample, answer: answerOf(sample.answer) },
-  }),
-  decided: (stored) =>
-    stored.of === "code" && stored.outcome.kind === "elected"
+  answered({ sample, ...stored }) {
+    const old = sample.answer;
+    const answer = old.kind === "brief" ? { ...old, brief: briefOf(old.brief) } : answerOf(old);
+    return { ...stored, sample: { ...sample, answer } };
+  },
+  decided(stored) {
+    if (stored.outcome.kind !== "elected") return stored;
+    return stored.of === "code"
       ? { ...stored, outcome: { ...stored.outcome, won: winnerOf(stored.outcome.won) } }
-      : stored,
+      : { ...stored, outcome: { ...stored.outcome, brief: briefOf(stored.outcome.brief) } };
+  },
   stopped: (stored) =>
     /^the run of #\d+, which it is a part of/u.test(stored.because ?? "")
       ? { ...stored, isWithParent: true }
@@ -170,7 +174,7 @@ function withBudgetLimit(stored: Stored["actionFailed"]): Event {
 }
 
 function startOf(stored: StoredStart): Started {
-  const { gathersDoubts, hasEditor, reviewsStructure, ciRoute, repairs } = stored;
+  const { gathersDoubts, hasEditor, ciRoute, repairs } = stored;
   const { lookMs, ...pace } = stored.pace;
   const kept = Object.entries(stored).filter(([key]) => !switches.some((one) => one === key));
   return {
@@ -182,7 +186,6 @@ function startOf(stored: StoredStart): Started {
     ...(repairs && { repairs: { ...repairs, won: winnerOf(repairs.won) } }),
     ...(!hasEditor && { numbersByRank: true }),
     ...(!gathersDoubts && { reviewsEachUnit: true }),
-    ...(stored.sandboxed && !reviewsStructure && { writesReadmeFirst: true }),
   };
 }
 

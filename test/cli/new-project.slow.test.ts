@@ -28,12 +28,8 @@ it.skipIf(!isolates)(
     await expect(build(folder, approving("go"))).rejects.toThrow("needs --approve javascript");
 
     // A change that does not exist yet cannot be approved.
-    const asked: string[] = [];
     const early = { ...approving("javascript", "u1", "all"), choice: "1b" };
-    const waiting = await build(folder, early, (prompt) => {
-      asked.push(prompt.user);
-      return replyTo(prompt);
-    });
+    const waiting = await build(folder, early);
     expect(waiting.run.answeredQuestions).toMatchObject([
       { answer: "A text is read as a number." },
     ]);
@@ -54,12 +50,10 @@ it.skipIf(!isolates)(
       say: (line) => void said.push(line),
     });
     expect(said.join()).not.toMatch(/estimated cost| 0 calls/);
-    expect(asked.join()).toMatch(/"name": "doubler"[^]*from "doubler"[^]*the new examples ran/);
-    expect(screen).toMatch(/conformance tests? passed[^]*README's examples ran/);
     expect(screen).not.toContain("What changes for callers");
     expect(screen).toMatch(/verified and ready to merge[^]*To add CI/);
     git(repo, "pull", "-q", "--ff-only", copy, run.branch.name);
-    expect((await doctor()).out).toMatch(/3 passed[^]*verifies changes with `npm test`/);
+    expect((await doctor()).out).toMatch(/2 passed[^]*verifies changes with `npm test`/);
   },
   240_000,
 );

@@ -13,18 +13,15 @@ const create = (path: string, text: string): string => `@@ ${path} new\n${fenced
 const head =
   'import assert from "node:assert/strict";\nimport { describe, test } from "node:test";\n' +
   'import { twice } from "../src/index.js";\n';
-const setup = 'import { twice } from "./src/index.js";';
 
 const brief = `kind: change
 starter: javascript doubler
-public: src/index.js
 unit: Add twice
 does: twice(x) doubles a number.
 open: What a text gives.
 likely: A text is refused.
 or: A text is read as a number.
 files: src/index.js
-interface: src/index.js: export function twice(x)
 tests: test/twice.test.js
 must: It doubles.
 quote: doubles a number
@@ -32,20 +29,15 @@ must: It is easy to read.
 quote: easy to read
 check: read`;
 
-export function replyTo({ about: { task, unit }, turns = [], user }: Prompt): string {
-  if (task.role === "brief") return unit?.duty ? "kind: holds\nreply: It is tidy." : brief;
+export function replyTo({ about: { task }, turns = [] }: Prompt): string {
+  if (task.role === "brief") return brief;
   if (task.role === "approval") return "demand: doubles => A:R1\napprove: A";
-  if (task.role === "review") return `asked: 1-${task.findings.length}`;
-  if (task.role === "script") return fenced(`${setup}\nshow(() => twice(4));`);
   if (task.role === "vote") return "approve";
   if (task.role === "examine" || turns.length > 0) return "ANSWER as it is";
   if (task.role === "tests") {
-    const name = unit?.duty ? "conformance_1" : "twice";
-    const cases = `describe("${name}", () => { test("two", () => assert.equal(twice(2), 4)); });`;
-    return create(`test/${name}.test.js`, head + cases);
+    const cases = 'describe("twice", () => { test("two", () => assert.equal(twice(2), 4)); });';
+    return create("test/twice.test.js", head + cases);
   }
-  const given = /Use this import path: (.*)/u.exec(user)?.[1] ?? "";
-  if (unit?.duty) return create("README.md", fenced(`${given}\ntwice(3); // => 6`));
   const code = "export function twice(x) {\n  return 2 * x;\n}";
   return `@@ src/index.js\n<<<<<<< old\nexport {};\n=======\n${code}\n>>>>>>> new`;
 }

@@ -143,9 +143,6 @@ function body(
     case "edit":
     case "describe":
     case "judge":
-    case "script":
-    case "review":
-    case "amend":
       return `giveUp: ${wish}`;
     case "reading":
       return `section: 1\nsummary: ${wish}`;
@@ -209,9 +206,6 @@ function waysOf({ task, tree, unit }: PromptSubject, goal: Goal, good: string): 
     case "edit":
     case "describe":
     case "judge":
-    case "script":
-    case "review":
-    case "amend":
       return [good];
     case "reading":
       return [field("summary", wish)];

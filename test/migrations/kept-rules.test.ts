@@ -3,7 +3,6 @@ import { expect, it } from "vitest";
 import { gatheredDoubts } from "../../src/core/pull-request/doubts.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { runAfter } from "../../src/engine/journal/edge.ts";
-import { closingUnits } from "../../src/features/whole-program/run/closing-units.ts";
 import { asStored, eventsOf, meaningOf, storedEventsOf } from "../golden/golden.ts";
 
 const withStart = ([started, ...rest]: readonly Event[], fields: object): readonly Event[] => [
@@ -27,17 +26,3 @@ it("without reviewsEachUnit, a unit that a person approved would be put to them 
   const without = runAfter(withStart(events, { reviewsEachUnit: undefined }));
   expect(gatheredDoubts(without)).not.toEqual([]);
 });
-
-it.each([
-  [true, ["conformance"]],
-  [undefined, ["conformance", "readme"]],
-])(
-  "a program that was begun with reviewsStructure: %s closes with %j",
-  (reviewsStructure, duties) => {
-    const events = storedEventsOf("whole-program");
-    const { started } = runAfter(withStart(events.slice(0, 1), { reviewsStructure }));
-    const run = runAfter(events);
-    const plan = { ...run.plan, units: run.plan.units.filter(({ duty }) => !duty) };
-    expect(closingUnits({ ...run, started, plan }).map(({ duty }) => duty?.kind)).toEqual(duties);
-  },
-);

@@ -89,7 +89,6 @@ export const phrases = {
   onlyRead: "read, not run",
   objectionUnproved: "objection did not reproduce",
   solutionsExamined: "An examiner held",
-  wholeProgram: "The whole program",
   citedByTest: "cited by a test",
   leftForReview: "check during review",
   statementChanged: "was changed or removed",

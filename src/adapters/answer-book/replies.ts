@@ -53,8 +53,6 @@ export function replyTo(asking: BookQuestion): Reply {
       return withOdds(examinerReply(asking, task, entry), book);
     case "vote":
       return ok({ text: voterReply(asking, task, entry), odds: book.odds });
-    default:
-      return no("has no entry for the check of a whole program");
   }
 }
 

@@ -10,6 +10,14 @@ export function stackOf(run: Run, unit: number | null): Stack | null {
   return ahead && ahead.attempt === attempt ? ahead.stack : null;
 }
 
-/** New packages, child runs and checks of the whole program need the run branch itself. */
+/** New packages, child runs and refactorings need the run branch itself. */
 export const mayWorkAhead = (unit: Unit | undefined): boolean =>
   unit !== undefined && !isChild(unit) && !unit.packages?.length && !unit.starter && !unit.duty;
+
+/**
+ * Tells whose code the agents of unit `i` find in their tree: that of merged units and, if it began
+ * ahead, of those that it began on.
+ */
+export function builtOn({ units }: Run, i: number): (j: number) => boolean {
+  return (j) => units[j]?.phase.kind === "merged" || units[i]?.ahead?.units.includes(j) === true;
+}

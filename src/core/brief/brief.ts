@@ -10,9 +10,6 @@ export type Brief =
       /** Empty where the requirements were given: in a child run, and for one unit's new brief. */
       readonly requirements: readonly Requirement[];
       readonly units: readonly Unit[];
-      /** See `Plan.entry`. */
-      readonly entry?: readonly string[];
-      readonly design?: readonly DesignNote[];
       readonly unassigned?: readonly UnassignedSections[];
     }
   | NoChange
@@ -104,14 +101,13 @@ export const measureLine = ({ metric, op, value }: Measure): string => `${metric
 
 // Units: changes that are each elected, verified and reviewed alone.
 
-/** The purpose of a unit that verifies or finishes a whole program, or only rearranges code. */
-export type Duty =
-  | { readonly kind: "conformance" | "readme" | "refactoring" }
-  /** Names of the conformance tests that must pass. */
-  | { readonly kind: "fix"; readonly cases: readonly string[] }
-  | { readonly kind: "threshold"; readonly requirement: string }
-  /** The repeated or unused declarations, as `path#symbol`. */
-  | { readonly kind: "cleanup"; readonly refs: readonly string[] };
+/**
+ * A `refactoring` only rearranges code. Only a migration sets `closing`, for a unit with which an
+ * earlier release finished a whole program. Neither gets a new brief.
+ */
+interface Duty {
+  readonly kind: "refactoring" | "closing";
+}
 
 export interface Unit {
   /** `u1`, `u2`, …; never used twice in a run, because branches are named by it. */
@@ -127,12 +123,6 @@ export interface Unit {
   readonly open?: readonly string[];
   /** For a person who approves: what may hold at a point of `open`, the likely reading first. */
   readonly readings?: readonly { readonly topic: string; readonly options: readonly string[] }[];
-  /** What it exports to other units: each path on a line, then its declarations in a fence. */
-  readonly interface?: string;
-  /** Paths of the modules whose earlier interface it replaces. */
-  readonly revises?: readonly string[];
-  /** In a plan of modules: those of its files and folders that did not exist before the run. */
-  readonly creates?: readonly string[];
   /** Ids of the requirements that hold after it. */
   readonly requirements: readonly string[];
   /** Ids and ranges of the sections of the specification that it implements. */
@@ -181,10 +171,6 @@ export interface Unit {
 
 export interface Plan {
   readonly units: readonly Unit[];
-  /** Paths of the files that the program's users import. */
-  readonly entry?: readonly string[];
-  /** In a child run, only those that it added or replaced. */
-  readonly design?: readonly DesignNote[];
 }
 
 /** Whether a child run works on the unit. */
@@ -233,13 +219,6 @@ export interface MeasureReading {
   /** Null where no number was read; `because` says why. */
   readonly value: number | null;
   readonly because: string;
-}
-
-/** A decision that all units share. Only an elected brief adds or replaces one. */
-export interface DesignNote {
-  /** In lower case. A later note on the same topic replaces this one. */
-  readonly topic: string;
-  readonly says: string;
 }
 
 /** Sections that a brief gives to no unit. */

@@ -16,7 +16,7 @@ import { isQuoted } from "./issue.ts";
 export type ChangeBrief = Extract<Brief, { readonly kind: "change" }>;
 
 /** What a feature demands of a brief: the rule for its author, and the check of that rule. */
-export interface BriefDemand {
+interface BriefDemand {
   readonly rule: string;
   mistakes(brief: ChangeBrief): readonly string[];
 }
@@ -63,8 +63,6 @@ export interface BriefBounds {
     readonly manifests: readonly string[];
     mistake(wanted: Package): string | null;
   };
-  /** Absent unless the work may be large enough for modules. */
-  readonly modules?: BriefDemand;
   /** How to write a contract; empty or absent where none is offered. */
   readonly contractRule?: string;
   /** A sandbox can run the generator of a unit. */
@@ -90,7 +88,7 @@ export function briefMistakes(brief: Brief, bounds: BriefBounds): readonly strin
     ...musts
       .filter((one) => !isQuoted(one.quote, issue) && !bounds.spec?.states(one))
       .map(({ says }) => `The \`quote:\` for "${says}" is missing, or not copied from the issue.`),
-    ...[bounds.spec, bounds.modules].flatMap((demand) => demand?.mistakes(brief) ?? []),
+    ...(bounds.spec?.mistakes(brief) ?? []),
     ...uncovered.map(({ id }) => `No unit covers ${id}.`),
     ...units.flatMap((unit, i) =>
       unitMistakes(unit, units.slice(0, i), bounds).map((one) => `Unit ${i + 1}: ${one}.`),

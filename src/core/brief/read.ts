@@ -1,20 +1,12 @@
 // Reads a proposed brief. What Quorum can work out itself, such as ids and the order of units that
 // share a file, is not asked of the agent.
 import { readContract } from "../../features/contracts/model/parse-and-write.ts";
-import {
-  interfaceText,
-  pathsIn,
-  readDesign,
-  readModules,
-  withProseRestored,
-} from "../../features/modules/model/interface.ts";
 import { parsePackage, type Package } from "../../languages/packages.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { clipText } from "../text/clip.ts";
 import {
   comparisons,
   isChild,
-  ownsPath,
   pathsOf,
   type Brief,
   type Measure,
@@ -33,7 +25,6 @@ const keys = [
   ["must", "stays", "quote", "call", "gives", "check", "measure", "contract"],
   ["sections", "unassigned"],
   ["facts", "command", "choice", "open", "likely", "or"],
-  ["interface", "public", "revises", "design"],
   ["generate", "mechanical", "page"],
 ].flat();
 
@@ -57,8 +48,20 @@ export function readBrief(
 export const commandIn = (text: string): string =>
   stripFence(valueOf(readFields(text, keys, "reply"), "command")).replaceAll("\0", "");
 
+/** A sentence of `does:` may begin with "Contract:" too. */
+function fieldsIn(text: string): readonly Field[] {
+  const all: Field[] = [];
+  for (const { key, value } of readFields(text, keys, "reply")) {
+    const last = all.at(-1);
+    if (key === "contract" && !value.includes("```") && last?.key === "does")
+      all.splice(-1, 1, { ...last, value: `${last.value}\n${key}: ${value}` });
+    else all.push({ key, value });
+  }
+  return all;
+}
+
 function briefIn(text: string, given: readonly Requirement[]): Result<Brief, string> {
-  const fields = withProseRestored(readFields(text, keys, "reply")).filter(
+  const fields = fieldsIn(text).filter(
     ({ key, value }) => key !== "rearrange" || isSomething(value),
   );
   const kind = firstLine(valueOf(fields, "kind")).toLowerCase();
@@ -78,8 +81,6 @@ function briefIn(text: string, given: readonly Requirement[]): Result<Brief, str
   if (groups.length === 0) return no("There is no line `unit:`, and no other `kind:`.");
   const setup = valuesOf(fields, "setup").map(stripFence).join("\n");
   const unassigned = unassignedIn(valuesOf(fields, "unassigned"));
-  const entry = pathsIn(valuesOf(fields, "public"));
-  const design = readDesign(valuesOf(fields, "design").filter(isSomething));
   const requirements: Requirement[] = [];
   const units: Unit[] = [];
   for (const group of groups) {
@@ -105,8 +106,6 @@ function briefIn(text: string, given: readonly Requirement[]): Result<Brief, str
     ...(unassigned.length > 0 && { unassigned }),
     requirements,
     units,
-    ...(entry.length > 0 && { entry }),
-    ...(design.length > 0 && { design }),
   });
 }
 
@@ -149,7 +148,7 @@ function requirementOf(fields: readonly Field[], id: string, setup: string): Req
 
 /** A sentence for each contract in a brief's text that `readBrief` leaves out. */
 export function contractMistakes(text: string): readonly string[] {
-  const fields = withProseRestored(readFields(text, keys, "reply"));
+  const fields = fieldsIn(text);
   const groups = groupsOf(fields, unitHeads).flatMap((unit) => groupsOf(unit, ["must", "stays"]));
   return groups.flatMap((group) => {
     const says = clipText(valueOf(group, "must") || valueOf(group, "stays"), 200);
@@ -167,19 +166,7 @@ function measureOf(text: string): Measure | null {
   return metric && op ? { metric, op, value: Number(number) } : null;
 }
 
-/** A file whose interface the unit declares or revises is one of its files. */
-function filesOf(fields: readonly Field[], listed: readonly string[]) {
-  const refs = listed.map((ref) => ref.replace(/\/\**$/u, ""));
-  const paths = refs.map((ref) => ref.replace(/#.*$| \d+-\d+$/u, ""));
-  const modules = readModules(valuesOf(fields, "interface").filter(isSomething), paths);
-  const revises = pathsIn(valuesOf(fields, "revises"));
-  const named = new Set([...modules.map(({ path }) => path), ...revises]);
-  return {
-    files: [...refs, ...[...named].filter((path) => !ownsPath(paths, path))],
-    ...(modules.length > 0 && { interface: interfaceText(modules) }),
-    ...(revises.length > 0 && { revises }),
-  };
-}
+const filesOf = (listed: readonly string[]) => listed.map((ref) => ref.replace(/\/\**$/u, ""));
 
 function commandWorkOf(fields: readonly Field[]): Pick<Unit, "generate" | "mechanical"> {
   const commands = valuesOf(fields, "generate")
@@ -234,7 +221,7 @@ function beyondIssueIn(fields: readonly Field[]): Pick<Unit, "choices" | "open" 
 export function withoutDesign(brief: Brief): Brief {
   const [only, second] = brief.kind === "change" ? brief.units : [];
   if (brief.kind !== "change" || !only || second || isChild(only)) return brief;
-  const { choices: _choices, interface: _interface, ...unit } = only;
+  const { choices: _choices, ...unit } = only;
   return { kind: "change", requirements: brief.requirements, units: [unit] };
 }
 
@@ -290,7 +277,7 @@ function unitOf(
     requirements: requirements.map(({ id }) => id),
     needs: (lines("after").join().match(/\d+/gu) ?? []).map((number) => `u${number}`),
     ...(sections.length > 0 && { sections }),
-    ...filesOf(fields, claims("files")),
+    files: filesOf(claims("files")),
     context: list("context"),
     ...(facts !== "" && { facts }),
     tests: claims("tests"),

@@ -9,7 +9,6 @@ import {
   measureLine,
   pathsOf,
   type Brief,
-  type DesignNote,
   type Requirement,
   type Unit,
 } from "./brief.ts";
@@ -96,15 +95,11 @@ export function briefText(brief: Brief): string {
           : `Files: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ") || "none"}.`;
         const sections = unit.sections ? `, sections ${unit.sections.join(" ")}` : "";
         const head = `Unit ${unit.id} (${unit.requirements.join(" ")}${sections}${after})`;
-        const declared = unit.interface
-          ? `\nAbout ${unit.lines} lines. Interface: ${unit.interface}`
-          : "";
         const facts = unit.facts ? `\nIts author found out: ${unit.facts}` : "";
         const work = [unitText(unit), ...openPointsOf(unit)].join("\n");
-        return `${head}: ${work}\n${where}${declared}${facts}`;
+        return `${head}: ${work}\n${where}${facts}`;
       });
       return [
-        ...(brief.design ? [`Design notes:\n${designText(brief.design)}`] : []),
         ...units,
         ...(brief.unassigned ?? []).map(
           (one) => `No unit has the sections ${one.sections.join(" ")}: ${one.because}`,
@@ -114,6 +109,3 @@ export function briefText(brief: Brief): string {
     }
   }
 }
-
-export const designText = (notes: readonly DesignNote[] = []): string =>
-  notes.map(({ topic, says }) => `${topic} => ${says}`).join("\n");

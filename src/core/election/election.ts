@@ -2,7 +2,7 @@
 // findings that ballots judge. Its outcome is a pure function of the record, whatever the order of
 // arrival.
 import type { SectionReadings } from "../../features/specification/model/section.ts";
-import type { Brief, MeasureReading, Question } from "../brief/brief.ts";
+import type { Brief, Question } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { Generation } from "../patch/generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";
@@ -25,7 +25,7 @@ export type Role =
   | "examine"
   /** Use the patch and correct it. On a correction, or in a check: approve, or object. */
   | "vote"
-  // The roles below serve the check of a whole program, and stored journals.
+  // The roles below occur only in stored journals.
   /** Write a script that prints what the code does. */
   | "script"
   /** Judge results and failing test cases. */
@@ -46,8 +46,6 @@ export interface Patch {
   readonly generation?: Generation;
   /** It is the work of a unit of tests alone. These are its new cases, which pass. */
   readonly newCases?: readonly string[];
-  /** It declares only types, and the type check has read and accepted them. */
-  readonly typesOnly?: true;
   /** It only writes proofs, and the prover has accepted those of these theorems. */
   readonly proves?: readonly string[];
   /** What its author says about each remark of a reviewer, by the key of the remark. */
@@ -173,7 +171,7 @@ export interface SpoiledAnswer {
   /** Of the last examiner: a solution that has now passed its postponed try. */
   readonly tried?: Solution;
   readonly handover?: Handover;
-  /** Its author says that the unit cannot be built with the interfaces or tests of the plan. */
+  /** Its author says that the unit cannot be built with the tests of the plan. */
   readonly objects?: true;
   /** Its author says, in `cause`, that the test command or the environment is wrong. */
   readonly blamesEnvironment?: true;
@@ -254,21 +252,6 @@ export interface Observation {
   readonly suites: readonly SuiteRun[];
   /** The changed lines that no script ran, as `path:3-5, 9` for each file. */
   readonly unreached?: readonly string[];
-  readonly survey?: Survey;
-}
-
-/** What the run branch shows when the whole program is verified, besides test results. */
-export interface Survey {
-  readonly readings: readonly MeasureReading[];
-  /** What is wrong with the README's examples. */
-  readonly readme: readonly string[];
-  readonly leftovers: readonly Leftover[];
-}
-
-/** Declarations, as `path#symbol`, that repeat each other, are unused, or only tests use. */
-export interface Leftover {
-  readonly kind: "repeated" | "unused" | "tested";
-  readonly refs: readonly string[];
 }
 
 export interface Election {
@@ -335,15 +318,6 @@ export const lintWarning = "lint";
 
 // What an open election waits for. A task carries all that its agent needs from the election.
 
-/** A conformance test that fails. Ballots say whether the code or the test is wrong. */
-export interface FailingCase {
-  readonly id: string;
-  /** The key of its tests. */
-  readonly suite: string;
-  readonly name: string;
-  readonly error: string;
-}
-
 /** What earlier agents have done to a patch. */
 interface PatchHistory {
   /** The patch before the correction or excuse that this voter checks; null without any. */
@@ -391,14 +365,6 @@ export type RoleTask =
       readonly onlyChecks?: true;
       /** An approval would end the election, and there is little left in which to find a fault. */
       readonly isLikelyLast?: true;
-    }
-  | { readonly role: "script" }
-  | { readonly role: "review"; readonly suite: Suite; readonly findings: readonly FailingCase[] }
-  | {
-      readonly role: "amend";
-      readonly suite: Suite;
-      /** Cases to take out or correct, each with a ballot's reason. */
-      readonly wrong: readonly (FailingCase & { readonly why: string })[];
     };
 
 /** One sample that is to be drawn. */

@@ -1,7 +1,7 @@
 // What an election has come to, as the journal records it.
-import type { Brief, Unit } from "../brief/brief.ts";
+import type { Brief } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
-import type { BlockedElection, Patch, Suite, Survey } from "./election.ts";
+import type { BlockedElection, Patch } from "./election.ts";
 import type {
   ChangedRow,
   Claim,
@@ -27,9 +27,8 @@ export type BriefOutcome =
 export type UnitOutcome =
   | { readonly kind: "elected"; readonly won: Winner }
   | BlockedElection
-  /** The unit is no longer needed. */
-  | { readonly kind: "skipped"; readonly cause: string }
-  | Round;
+  /** Only in journals of earlier releases: the unit was no longer needed. */
+  | { readonly kind: "skipped"; readonly cause: string };
 
 /** How the versions of a unit's code stood when they were last counted. */
 export interface Count {
@@ -146,28 +145,3 @@ export const unsettledFlag = "unsettled";
 
 export const hasLostVote = ({ flags }: Winner): boolean =>
   [regressionFlag, unmetFlag, unsettledFlag].some((id) => flags.includes(id));
-
-/** A failing case with the ballots' reason. */
-export interface JudgedCase {
-  readonly batch: number;
-  readonly name: string;
-  readonly error: string;
-  readonly why: string;
-}
-
-export interface Round {
-  readonly kind: "round";
-  /** By batch; null where no author wrote usable tests. `cases` are those that pass. */
-  readonly suites: readonly (Suite | null)[];
-  /** By measured requirement; empty where no author wrote a usable script. */
-  readonly scripts: readonly string[];
-  /** The code is wrong. */
-  readonly upheld: readonly JudgedCase[];
-  /** The test was wrong, and was corrected or removed. */
-  readonly rejected: readonly JudgedCase[];
-  readonly survey: Survey;
-  /** Planned in the first round by the agent who reads the program's structure. */
-  readonly refactorings: readonly Unit[];
-  /** Why a batch could not be finished. */
-  readonly stuck: readonly string[];
-}

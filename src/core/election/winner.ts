@@ -39,7 +39,7 @@ export function winnerFrom(
     ...objections.map(({ isRegression }) => (isRegression ? regressionFlag : unmetFlag)),
     ...(poll && votersLacking(poll) > 0 ? [unsettledFlag] : []),
   ];
-  const isChecked = patch.typesOnly ?? patch.proves !== undefined;
+  const isChecked = patch.proves !== undefined;
   // Without a sandbox, CI is what runs the tests.
   const isShown = suite ? suite.red || !observes : changed.some(({ kind }) => kind === "asked");
   // Some languages keep tests in the files of the code.

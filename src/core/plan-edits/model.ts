@@ -129,11 +129,9 @@ export function mergeUnits(
 function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
   const all = <T>(of: (unit: Unit) => readonly T[] | undefined): T[] =>
     unique(parts.flatMap((one) => of(one) ?? []));
-  const [sections, creates] = [all((one) => one.sections), all((one) => one.creates)];
-  const [revises, packages] = [all((one) => one.revises), all((one) => one.packages)];
+  const [sections, packages] = [all((one) => one.sections), all((one) => one.packages)];
   const [open, readings] = [all((one) => one.open), all((one) => one.readings)];
   const choices = all((one) => one.choices);
-  const declared = parts.flatMap((one) => one.interface ?? []).join("\n");
   const generate = all((one) => (one.generate ? [one.generate] : [])).join(" && ");
   const mechanical = parts.reduce((sum, one) => sum + (one.mechanical ?? 0), 0);
   const { onlyTests: _, ...common } = first;
@@ -158,12 +156,9 @@ function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
     ...(readings.length > 0 && { readings }),
     ...(choices.length > 0 && { choices }),
     ...(sections.length > 0 && { sections }),
-    ...(creates.length > 0 && { creates }),
-    ...(revises.length > 0 && { revises }),
     ...(packages.length > 0 && {
       packages: [...new Map(packages.map((one) => [JSON.stringify(one), one])).values()],
     }),
-    ...(declared !== "" && { interface: declared }),
   };
 }
 

@@ -24,9 +24,8 @@ function packagesRule(manifests: readonly string[], parts: boolean): string {
 
 /** How the work is to be divided into units. */
 function unitsRule(bounds: BriefBounds): string {
-  const { unitsMax, linesMax, modules, splits } = bounds;
+  const { unitsMax, linesMax, splits } = bounds;
   if (unitsMax === 1) return prompts("oneUnit");
-  if (modules) return modules.rule + (splits ? `\n${prompts("severalUnits")}` : "");
   if (splits) return prompts("severalUnits");
   if (bounds.hasEarlySolutions) return prompts("unitsBesideEarlySolutions", { linesMax });
   if (bounds.awaitsApproval && !bounds.isFollowed) return prompts("unitsToApprove", { linesMax });
@@ -74,16 +73,13 @@ export function askBrief(
       : []),
     ...(filesMax === undefined ? [] : [prompts("filesLimit", { filesMax })]),
     ...(bounds.rearrangeRule ? [bounds.rearrangeRule] : []),
-    ...(parts && !bounds.modules ? [prompts("partsRule")] : []),
+    ...(parts ? [prompts("partsRule")] : []),
     prompts("questionRule"),
     ...(bounds.language ? [prompts("languageRule", { language: bounds.language })] : []),
     ...(bounds.contractRule ? [bounds.contractRule] : []),
   ];
   return { task: prompts("briefTask"), sections, form: form.join("\n") };
 }
-
-const hasInterfaces = (brief: Brief): boolean =>
-  brief.kind === "change" && brief.units.some((unit) => unit.interface);
 
 const rearranges = (brief: Brief): boolean =>
   brief.kind === "change" && brief.units.some(({ duty }) => duty);
@@ -104,7 +100,6 @@ export const askApproval = (
     ? prompts("replyTask")
     : [
         prompts("approvalTask"),
-        ...(briefs.some(hasInterfaces) ? [prompts("interfacesRule")] : []),
         ...(briefs.some(rearranges) ? [prompts("rearrangementRule")] : []),
         ...(briefs.some(hasContracts) ? [prompts("contractsRule")] : []),
       ].join(" "),

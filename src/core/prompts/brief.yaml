@@ -138,13 +138,6 @@ approvalTask: >-
   and so is a choice "beyond the issue" that contradicts it or adds behaviour. Wording and open
   points are no faults.
 
-interfacesRule: >-
-  These briefs fix interfaces between modules whose authors cannot talk to each other. It is a fault
-  if the interfaces or design notes cannot express what is asked or contradict each other, if a unit
-  needs code of one that it is not after (directly or through others), if several units would each
-  have to write the same table or helper, or if no unit does a demanded job. Another division into
-  modules is no fault, nor is a detail that authors can read in the issue or its specification.
-
 rearrangementRule: >-
   A first unit that only splits a file is right if the feature would otherwise be piled into that
   file. Before a fix, or for code that the issue does not touch, it is a fault.

@@ -87,18 +87,16 @@ export const askOnlyTests = (
   sections: [...sections, ...sectionsOf(instructions)],
 });
 
-interface TestTerms extends Pick<CodeTerms, "duties" | "request"> {
-  readonly rules: readonly string[];
-}
+interface TestTerms extends Pick<CodeTerms, "duties" | "request"> {}
 
 /** The question for new tests, whose author never sees the code. */
 export function askTests(
   sections: readonly Section[],
-  { duties, request, rules }: TestTerms,
+  { duties, request }: TestTerms,
 ): AgentQuestion {
   const write = duties ? [prompts("writeTestsWithSpec"), duties.rule] : [prompts("writeTests")];
   return {
-    task: [...write, testStyle(duties), "Edit test files only.", ...rules].join(" "),
+    task: [...write, testStyle(duties), "Edit test files only."].join(" "),
     form: editForm + moveForm(request),
     sections: duties ? [...sections, duties.section] : sections,
   };

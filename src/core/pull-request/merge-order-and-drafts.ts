@@ -1,7 +1,6 @@
 // The merge order of units, and what follows for their pull requests. Only one unit is on its way
 // at a time: a merge makes every other pull request stale, which wastes its CI run and its writes.
 import { heldPushOfUnit } from "../held-pushes/run.ts";
-import { closingUnits } from "../../features/whole-program/run/closing-units.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { isAhead } from "../assembly-line/waiting.ts";
@@ -90,8 +89,7 @@ export const completesRun = (run: Run, i: number): boolean =>
   run.started.config.merge.into === "base" &&
   run.started.baseChoice !== undefined &&
   run.active.includes(i) &&
-  run.merged === run.units.length - 1 &&
-  closingUnits(run).length === 0;
+  run.merged === run.units.length - 1;
 
 /** The unit became the last one, or is no longer, since its pull request was described. */
 export const isMisdescribed = (run: Run, i: number): boolean =>

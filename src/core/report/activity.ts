@@ -50,7 +50,6 @@ function stepOf(task: Task, count: number): string {
     case "code":
       return `${who} writing ${count > 1 ? "independent solutions" : "a solution"}`;
     case "tests":
-    case "amend":
       return `${who} writing tests`;
     case "examine": {
       const { purpose, versions } = task;
@@ -62,7 +61,7 @@ function stepOf(task: Task, count: number): string {
       return `${who} ${work}, in vote ${task.n + 1}`;
     }
     default:
-      return `${who} checking the whole program`;
+      return `${who} at work`;
   }
 }
 

@@ -1,6 +1,5 @@
 // The calls whose results a change alters: sorted by what they mean for callers, and as tables.
 import { isProofUnit } from "../../features/proofs/run.ts";
-import { runsExamplesFor } from "../../features/whole-program/run/closing-units.ts";
 import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
 import { absentCodeResult, clipResult } from "../comparison/script-output.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
@@ -127,7 +126,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   const units = run.units
     .map((state, j) => ({ state, j, id: run.plan.units[j]?.id ?? "", won: winnerOf(state) }))
     .filter(({ j }) => i === undefined || j === i);
-  const winners = units.flatMap(({ won, j }) => (won ? withNewCodeMarked(won, run, j) : []));
+  const winners = units.flatMap(({ won }) => (won ? withNewCodeMarked(won, run) : []));
   const isProof = (j: number) =>
     run.plan.units.slice(j, j + 1).some((u) => isProofUnit(run.started, u));
   // Nothing calls a proof.
@@ -147,7 +146,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
     ({ j }) => (isFollowUp(run, j) ? "later" : "read"),
   );
   const served = new Set(units.flatMap(({ won, j }) => (won ? requirementsOf(run, j) : [])));
-  const texts = [...served].filter((one) => one.read && !runsExamplesFor(run, one));
+  const texts = [...served].filter((one) => one.read);
   const omitted = units.filter(
     ({ state, won, j }) =>
       !won && !state.skipped && !run.plan.units[j]?.starter && state.phase.kind === "merged",
@@ -195,8 +194,8 @@ const departureLine = ({ call, today, result, expected }: Departure): string =>
     : `the plan has no new result for it, and today it gives ${clipText(today, 160)}`);
 
 /** Marks the calls of new code: the error that it is missing today is no result worth showing. */
-export function withNewCodeMarked(won: Winner, run: Run, i: number): Winner {
-  const creates = Boolean(run.baseTests.withoutCode || run.plan.units[i]?.creates?.length);
+export function withNewCodeMarked(won: Winner, run: Run): Winner {
+  const creates = Boolean(run.baseTests.withoutCode);
   const isNew = ({ input, setup = [], today }: ChangedRow): boolean =>
     (creates && absentCodeResult.test(today)) ||
     callsNewCode([...setup, input].join("\n"), today, won.diff);

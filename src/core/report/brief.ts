@@ -32,14 +32,9 @@ export function briefMarkdown(run: Run, charsMax: number): string {
     const head = `- **${neutral(unit.id, 12)}** ${title}${serves && ` (${serves})`}`;
     return [head, ...unitLines(unit)].join("\n  ");
   });
-  const notes = (run.plan.design ?? []).map(
-    ({ topic, says }) => `- ${prose(topic, 80)}: ${sentence(says, 400)}`,
-  );
-  const design = titledList("**Design**", notes, charsMax / 5, andMore("note"));
   return [
     ...paragraphsOf(planParts.notes, run),
-    ...requirementLists(run, run.requirements, charsMax / 2 - design.join().length),
-    ...design,
+    ...requirementLists(run, run.requirements, charsMax / 2),
     ["**Units**", ...fitLines(units, charsMax / 2, andMore("unit"))].join("\n"),
   ].join("\n\n");
 }

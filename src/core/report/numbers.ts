@@ -25,7 +25,7 @@ export function duration(ms: number): string {
 export const utcTimeText = (instant: Instant): string =>
   new Date(instant).toUTCString().slice(-12).replace("GMT", "UTC");
 
-/** `3–1`: the votes for the winner and against it. Nobody votes on conformance tests. */
+/** `3–1`: the votes for the winner and against it. Some winners of earlier releases had none. */
 export function scoreText({ votes, runnerUp, examined }: Winner): string {
   if (examined?.isVotedOn === false) return "not needed";
   return votes + runnerUp === 0 ? "unopposed" : `${votes}–${runnerUp}`;

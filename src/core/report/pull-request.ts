@@ -9,7 +9,6 @@ import { omitsPartOfIssue } from "../plan-edits/run/rejections-and-edits.ts";
 import {
   keepsIssueOpen,
   partsAboveReviewNotes,
-  partsBelowReviewNotes,
   partsInSummary,
   waitsForCi,
 } from "../../features/tables/description.ts";
@@ -74,7 +73,6 @@ function describe(run: Run, opening: string, i?: number): string {
   ];
   const below = [
     ...measuredBlocks(run, i),
-    ...paragraphsOf(partsBelowReviewNotes, run, i),
     flags.noted,
     // A description tells what follows from the answers.
     ...(descriptionOf(run, scope) ? droppedList(run) : decisionList(run, true)),

@@ -16,7 +16,7 @@ import { hasProvers } from "./started.ts";
 import { isGated, withBriefing, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
 import { electionPhaseOf, type UnitState } from "./unit/state.ts";
-import { buildsLargeProgram, isModular, testWriters, usesSandbox } from "./unit/terms.ts";
+import { buildsLargeProgram, testWriters, usesSandbox } from "./unit/terms.ts";
 
 /**
  * Whether authors are held to the words of any plan: they divide a large program. Short prompts
@@ -29,11 +29,7 @@ export function followsPlan(run: Run): boolean {
 
 /** Whether the authors of unit `i` take what to build from the issue, and not from the plan. */
 export const readsIssue = (run: Run, i: number): boolean =>
-  !followsPlan(run) &&
-  !isModular(run) &&
-  !run.plan.units[i]?.duty &&
-  !isAmendment(run, i) &&
-  !run.started.followsUp;
+  !followsPlan(run) && !run.plan.units[i]?.duty && !isAmendment(run, i) && !run.started.followsUp;
 
 /** Whether the authors of unit `i` solve the whole issue. */
 export const solvesWholeIssue = (run: Run, i: number): boolean =>

@@ -2,7 +2,6 @@
 import { orElse } from "../kernel.ts";
 import { withWorkToRepair } from "./repair.ts";
 import { forecastOf } from "../../features/cost-estimate/run/forecast.ts";
-import { addDesign, withRevisions } from "../../features/modules/run.ts";
 import { withUnassignedSections } from "../../features/specification/state.ts";
 import { divideUnit } from "../plan-edits/model.ts";
 import { markBriefReplaced, withPlanning } from "../plan-edits/run/what-approval-covers.ts";
@@ -25,7 +24,6 @@ import {
   withUnitPlan,
 } from "./unit/plan.ts";
 import type { UnitState } from "./unit/state.ts";
-import { verifiesWhole } from "./unit/terms.ts";
 
 /** The run with a fresh election of its brief. @param note what its agents are told. */
 export function restartBriefing(run: Run, note?: string): Run {
@@ -94,14 +92,8 @@ const complaintOf = (brief: Brief | BlockedElection | null) =>
 
 const undecidedCause = "the issue leaves a decision open";
 
-function adoptBrief(
-  run: Run,
-  { units, requirements, entry, design }: Extract<Brief, { kind: "change" }>,
-): Run {
-  // The design notes of a rejected brief are dropped, unless merged code already follows them.
-  const { design: _rejected, ...bare } = run.plan;
-  const plan = { ...addDesign(run.merged > 0 ? run.plan : bare, design), ...(entry && { entry }) };
-  const after = withWorkToRepair(withUnits({ ...run, plan }, units, requirements));
+function adoptBrief(run: Run, { units, requirements }: Extract<Brief, { kind: "change" }>): Run {
+  const after = withWorkToRepair(withUnits(run, units, requirements));
   // The approval of a backlog covers a starter, though not its packages.
   const waits = isGated(run) || (units[0]?.starter && !run.started.parent?.isBacklog);
   const next = deriveFromPlan(run.planning ? markBriefReplaced(after, null) : after);
@@ -114,11 +106,7 @@ export function deriveFromPlan(run: Run): Run {
   const { units } = run.plan;
   const ownBranch = config.merge.into === "line" && run.branch.head === null;
   const single =
-    ownBranch &&
-    !isPartOfPlan(run.started) &&
-    !verifiesWhole(run) &&
-    units.length === 1 &&
-    !units.some(isChild);
+    ownBranch && !isPartOfPlan(run.started) && units.length === 1 && !units.some(isChild);
   const name = single ? base.branch : ownBranch ? runBranch(run.started) : run.branch.name;
   const planned = { ...run, branch: { ...run.branch, name }, forecast: forecastOrNone(run) };
   return withFinal(planned, { isOfOnlyUnit: single });
@@ -170,7 +158,7 @@ function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements
   }));
   const requirements = [...kept, ...proposed.map((r) => ({ ...r, id: requirementId(r.id) }))];
   const states = run.units.filter(isMerged);
-  const plan = withRevisions({ ...run.plan, units: [...merged, ...fresh] }, states);
+  const plan = { units: [...merged, ...fresh] };
   return withUnitPlan({ ...run, requirements, active: [] }, plan, states);
 }
 
@@ -197,8 +185,8 @@ export function endRebrief(run: Run, i: number, result: BriefOutcome): Run {
     title: j === 0 && title ? title : unit.title,
     requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
   }));
-  const plan = addDesign(splitInPlace(run.plan, i, units), brief.design);
-  const split = withUnitPlan(run, withRevisions(plan, run.units), run.units);
+  const plan = splitInPlace(run.plan, i, units);
+  const split = withUnitPlan(run, plan, run.units);
   // The units that share the old one's work inherit what ballots found.
   const { faults } = state;
   const heirs = split.units.map((one, j) => (faults && !run.units[j] ? { ...one, faults } : one));

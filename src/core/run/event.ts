@@ -11,11 +11,11 @@ import type { MessageEvent } from "../messages/run/state.ts";
 import type { PlanAnswer } from "../open-points/model.ts";
 import type { PlanEdit } from "../plan-edits/model.ts";
 import type { RemarkEvent } from "../review-comments/run/remarks.ts";
-import type { Plan, Requirement } from "../brief/brief.ts";
+import type { Plan, Question, Requirement } from "../brief/brief.ts";
 import type { Deferral } from "../ci/branch-rules.ts";
 import type { Check, CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { DrawnSample, Observation, Solution, UnitAttempt } from "../election/election.ts";
-import type { BriefOutcome, Count, UnitOutcome } from "../election/outcome.ts";
+import type { BriefOutcome, Count, UnitOutcome, Winner } from "../election/outcome.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
 import type { Usage } from "../prompts/prompt.ts";
@@ -322,12 +322,15 @@ export type Restoration =
   /** The unit's pull request keeps the description that it has, until its work changes. */
   | { readonly of: "description"; readonly unit: number }
   | { readonly of: "block"; readonly cause: string }
+  /** The only unit of the plan goes into a run branch, because more will be added. */
+  | { readonly of: "runBranch" }
   /** Unmerged work is given up, and the rest gets a new brief. `note`: what its agents are told. */
   | { readonly of: "briefing"; readonly note?: string }
   | (UnitAttempt & {
       readonly of: "unit";
-      /** A unit that is `elected` has no winner on record. */
-      readonly phase: "voting" | "elected" | "briefing" | "blocked";
+      readonly phase: "waiting" | "voting" | "elected" | "briefing" | "blocked";
+      readonly won?: Winner;
+      readonly question?: Question;
       readonly cause?: string;
       readonly attemptsMax?: number;
       readonly isRebriefed?: true;

@@ -14,9 +14,6 @@ const settingOf: Record<Task["role"], keyof NonNullable<Config["roles"]>> = {
   examine: "code",
   vote: "review",
   tests: "tests",
-  amend: "tests",
-  script: "tests",
-  review: "review",
 };
 
 /** A model that needs short prompts is too small to examine. */

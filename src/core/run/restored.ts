@@ -1,10 +1,12 @@
 // Work that was done under other rules, and enters the run as it stands.
 import { describeAction, recordDescription } from "../editor/run.ts";
 import { emptyElection } from "../election/election.ts";
+import { withFinal } from "../pull-request/state.ts";
 import { blockRun } from "./block.ts";
 import { stopRuleOf } from "./begin.ts";
 import { restartBriefing } from "./elected-brief.ts";
 import type { EventOf, Restoration } from "./event.ts";
+import { runBranch } from "./names.ts";
 import type { Run } from "./state.ts";
 import { chargeUnit, startRebrief } from "./unit/attempts.ts";
 import { markStatusStale, startReadyUnits, withUnit, withUnitPlan } from "./unit/plan.ts";
@@ -20,10 +22,17 @@ export function applyRestored(run: Run, { at, change }: EventOf<"restored">): Ru
     const description = { work: due.work, parts: [], told: [] };
     return recordDescription(run, { kind: "described", at, unit: due.unit, description });
   }
+  if (change.of === "runBranch") {
+    const branch = { ...run.branch, name: runBranch(run.started) };
+    return withFinal({ ...run, branch }, { isOfOnlyUnit: false });
+  }
   return change.of === "samples" ? addSamples(run, change) : markStatusStale(restore(run, change));
 }
 
-function restore(run: Run, change: Exclude<Restoration, Change<"samples" | "description">>): Run {
+function restore(
+  run: Run,
+  change: Exclude<Restoration, Change<"samples" | "description" | "runBranch">>,
+): Run {
   switch (change.of) {
     case "settings": {
       const started = { ...run.started, config: change.config };
@@ -61,13 +70,19 @@ function addSamples(run: Run, { unit, samples, microUsd, tokens }: Change<"sampl
 }
 
 function placeUnit(run: Run, change: Change<"unit">): Run {
-  const { unit, attempt, cause = "" } = change;
+  const { unit, attempt, cause = "", won = null, question = null } = change;
   if (change.phase === "briefing")
     return withUnit(run, unit, (state, context) => startRebrief(state, cause, context));
   const onto = run.branch.head ?? run.started.base.head;
-  const voting: UnitPhase = { kind: "voting", onto, election: emptyElection };
-  const phase = { voting, elected: electedPhase(null), blocked: blockedPhase(cause) }[change.phase];
-  const active = [...new Set([...run.active, unit])].sort((a, b) => a - b);
+  const phases: Record<typeof change.phase, UnitPhase> = {
+    waiting: { kind: "waiting", missing: 1 },
+    voting: { kind: "voting", onto, election: emptyElection },
+    elected: electedPhase(won),
+    blocked: { ...blockedPhase(cause), question },
+  };
+  const phase = phases[change.phase];
+  const others = run.active.filter((i) => i !== unit);
+  const active = phase.kind === "waiting" ? others : [...others, unit].sort((a, b) => a - b);
   return withUnit({ ...run, active }, unit, (state) => ({
     ...state,
     attempt,

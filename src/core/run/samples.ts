@@ -1,5 +1,4 @@
 // Model calls, finished samples and the outcomes of elections as they enter the run.
-import { concludeRound } from "../../features/whole-program/run/rounds.ts";
 import { recordElectionEntry, type DrawnSample, type Observation } from "../election/election.ts";
 import type { Count, UnitOutcome } from "../election/outcome.ts";
 import { blockRun } from "./block.ts";
@@ -62,9 +61,7 @@ export function recordSample(before: Run, event: EventOf<"answered">): Run {
     return withBriefing(run, { election });
   }
   if (run.units[unit]?.attempt !== attempt) return run;
-  // In a conformance unit, the role `brief` judges the program's structure and is no new brief.
-  const isReview = run.plan.units[unit]?.duty?.kind === "conformance";
-  const isOfBrief = (role === "brief" && !isReview) || role === "approval";
+  const isOfBrief = role === "brief" || role === "approval";
   return enterElection(run, unit, isOfBrief ? "briefing" : "voting", sample);
 }
 
@@ -117,7 +114,6 @@ export function applyOutcome(run: Run, event: EventOf<"decided">): Run {
 }
 
 function endVoting(run: Run, unit: number, outcome: UnitOutcome, count: Count): Run {
-  if (outcome.kind === "round") return concludeRound(run, unit, outcome);
   if (outcome.kind === "skipped") return skipUnit(run, unit, outcome.cause);
   const after = withUnit(
     run,
@@ -125,10 +121,8 @@ function endVoting(run: Run, unit: number, outcome: UnitOutcome, count: Count): 
     (state, context) => endElection(state, outcome, count, context),
     count,
   );
-  if (outcome.kind === "blocked") {
-    if (run.plan.units[unit]?.duty?.kind === "cleanup") return skipUnit(after, unit, outcome.cause);
-    if (outcome.blamesEnvironment) return blockRun(after, outcome.cause);
-  }
+  if (outcome.kind === "blocked" && outcome.blamesEnvironment)
+    return blockRun(after, outcome.cause);
   const elections = run.spend.elections + 1;
   const noAgreement = run.spend.noAgreement + (outcome.kind === "elected" ? 0 : 1);
   return markStatusStale({ ...after, spend: { ...run.spend, elections, noAgreement } });

@@ -136,11 +136,6 @@ export interface Started extends FeatureTerms {
    * the journal has the reviews of these units, and the work that was done while they waited.
    */
   readonly reviewsEachUnit?: true;
-  /**
-   * A whole program's README is planned with its conformance tests. Only a migration sets this,
-   * because the journal names units by their place in the plan.
-   */
-  readonly writesReadmeFirst?: true;
   /** The key of the `/quorum run anyway` with which the work began. No blocker holds it up. */
   readonly confirmation?: string;
   readonly ciRoute: CiRoute;

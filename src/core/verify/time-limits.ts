@@ -41,7 +41,3 @@ export function testLimitMs(limits: Limits, test?: TestCommand): number {
   const neededMs = Math.max(testMsMin, slowerMax * test.time.baseMs);
   return Math.min(neededMs, writtenLimitMs(limits, test) ?? Infinity);
 }
-
-/** The same within a run. The suite of a whole program grows from nothing, so it gets more. */
-export const suiteLimitMs = (limits: Limits, test: TestCommand | undefined, isWhole: boolean) =>
-  Math.max(testLimitMs(limits, test), isWhole ? baseLimitMs(limits, true) : 0);

@@ -23,7 +23,7 @@ import type { EventOf } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
 import type { Run } from "../../core/run/state.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
-import { dutyOf, usesSandbox } from "../../core/run/unit/terms.ts";
+import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { readBacklogSoFar } from "../../features/backlog/engine/examiner.ts";
 import { withUnseenImages } from "../../features/linked-material/run.ts";
@@ -112,7 +112,7 @@ function earlySolutionIn(
 }
 
 async function baseFor(unit: number | null, { run, trees }: Pick<ActionContext, "run" | "trees">) {
-  const hasDuty = unit !== null && dutyOf(run, run.plan.units[unit]) !== undefined;
+  const hasDuty = unit !== null && run.plan.units[unit]?.duty !== undefined;
   // The corrector is shown the whole pull request, as it differs from the base.
   if (unit !== null && isFollowUp(run, unit)) {
     const base = amendedMergeOf(run)?.base ?? baseReadingOf(run)?.common;

@@ -36,8 +36,6 @@ import {
 } from "../../features/memory/prompts.ts";
 import { decidedText, quotedText } from "../../core/messages/prompts.ts";
 import { standingDemandsOf } from "../../core/messages/run/state.ts";
-import { isNewCode } from "../../features/modules/model/brief.ts";
-import { designSection, interfaceSections } from "../../features/modules/run.ts";
 import { pointForJudges } from "../../core/open-points/prompts.ts";
 import { keepsPointNumbers, openPointsIn } from "../../core/open-points/run.ts";
 import {
@@ -170,7 +168,7 @@ export const projectSection = ({ started: { project } }: Run): Section => [
 ];
 
 /** Those who write no code get no guides: they hold a plan or a result against the issue alone. */
-const guidedRoles: readonly Task["role"][] = ["brief", "code", "examine", "vote", "tests", "amend"];
+const guidedRoles: readonly Task["role"][] = ["brief", "code", "examine", "vote", "tests"];
 
 /** The project's instructions may say how its commits and pull requests are worded. */
 export const editorGuide = ({ run, tree }: Pick<AgentContext, "run" | "tree">): Section => [
@@ -208,7 +206,7 @@ export const unitWithRequirements = (context: UnitContext): string =>
 export function unitWithoutMeans(context: UnitContext): string {
   const { run, unit, index } = context;
   const isWhole = run.plan.units.length === 1 && requirementsOf(run, index).length > 0;
-  const seen = isWhole && !isNewCode(unit) ? { ...unit, does: "" } : unit;
+  const seen = isWhole ? { ...unit, does: "" } : unit;
   return [unitWords({ ...context, unit: seen }), ...pointsToJudge(context)].join("\n");
 }
 
@@ -265,8 +263,6 @@ export function unitSections(
     recipeSection(run),
     ["unit", words],
     ["what the brief's author found out", context.unit.facts ?? ""],
-    designSection(run),
-    ...interfaceSections(run, context.unit),
     specSection(run, context.unit),
     ["other units, done by others", others.map(({ title }) => title).join("\n")],
   ];

@@ -32,7 +32,7 @@ import { followsPlan, writesEarlySolutions } from "../../core/run/early-solution
 import { isPartOfPlan } from "../../core/run/started.ts";
 import { isGated, mayStartProject, type Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { requirementsOf, testWriters, verifiesWhole } from "../../core/run/unit/terms.ts";
+import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Tree } from "../../core/tree.ts";
@@ -45,9 +45,6 @@ import { offersContracts, tryBriefContracts } from "../../features/contracts/eng
 import { isDocumentation } from "../../core/conventions/model/documentation.ts";
 import { doubtGenerators } from "../../features/generated-files/engine.ts";
 import { rearrangeRule } from "../../features/layout/prompts.ts";
-import { moduleBounds } from "../../features/modules/engine.ts";
-import { withModules } from "../../features/modules/model/brief.ts";
-import { designSection, interfaceSections } from "../../features/modules/run.ts";
 import {
   firstManifestsIn,
   manifestsIn,
@@ -56,7 +53,6 @@ import {
 import { withWishes } from "../../core/plan-edits/run/what-approval-covers.ts";
 import { applicationTexts } from "../../features/application/prompts.ts";
 import { contractRule } from "../../features/contracts/prompts.ts";
-import { modulesDemand } from "../../features/modules/prompts.ts";
 import {
   briefProofSection,
   proofMistakes,
@@ -65,8 +61,7 @@ import {
 } from "../../features/proofs/engine.ts";
 import { specDemand } from "../../features/specification/model/brief.ts";
 import { outlineSections, specScopeOf } from "../../features/specification/run.ts";
-import { mayAppendTo, plansIssues, specOf } from "../../features/specification/state.ts";
-import { wholeNote } from "../../features/whole-program/prompts.ts";
+import { mayAppendTo, specOf } from "../../features/specification/state.ts";
 import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
 import { isInFolder } from "../../languages/manifests.ts";
 import type { Harness } from "../../languages/scripts.ts";
@@ -110,12 +105,7 @@ export async function briefAssignment(
 ): Promise<AgentAssignment> {
   const { run, index, tree, sandbox, unit, read } = context;
   const scope = specScopeOf(run, index === null ? null : (run.plan.units[index] ?? null));
-  const [own, modules] = [boundsOf(context), moduleBounds(context)];
-  const bounds = {
-    ...own,
-    ...(scope && { spec: specDemand(scope) }),
-    ...(modules && { modules: modulesDemand(own, modules) }),
-  };
+  const bounds = { ...boundsOf(context), ...(scope && { spec: specDemand(scope) }) };
   const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : searchWordsOf(run);
   const { text, paths } = await read(tree, (sources) =>
     repositoryOverview(sources, words, overviewChars(context, 10_000), {
@@ -151,7 +141,7 @@ export async function briefAssignment(
       const parsed = readBrief(body, bounds.given, bounds.spec);
       if (!parsed.ok) return refuseMalformed(parsed.error);
       const again = "Send the corrected brief, whole.";
-      const proposed = withModules(completeBrief(parsed.value, bounds, run), modules, bounds.issue);
+      const proposed = completeBrief(parsed.value, bounds, run);
       const problem = [
         ...briefMistakes(proposed, bounds),
         ...proofMistakes(proposed, context),
@@ -340,12 +330,6 @@ export function situationSections(context: AgentContext): readonly Section[] {
     ["test command", run.baseTests.findings?.test.isBuildOnly ? "" : shownTestCommand(run)],
     checksSectionOf(run),
     briefProofSection(context),
-    [
-      "what Quorum adds",
-      index === null && verifiesWhole(run) && !plansIssues(run) ? wholeNote : "",
-    ],
-    designSection(run),
-    ...interfaceSections(run, unit),
     ["limits of this part", isPartOfPlan(run.started) ? prompts("partLimits") : ""],
     ["workflows", mentionsWorkflows(issueOf(run)) ? prompts("workflows") : ""],
     ["merged already, and no part of the brief", merged.map(({ title }) => title).join("\n")],

@@ -14,16 +14,13 @@ import { temperatureOf } from "./temperature-and-reasoning.ts";
 /** Strata that samples rotate through: models × prompt variants, at most 31. */
 export const strataOf = (models: number): number => Math.min(31, models * variantCount);
 
-/** Sorting sections and listing calls need little thought; finding faults needs most. */
+/** Sorting sections needs little thought; finding faults needs most. */
 const efforts: Readonly<Record<Task["role"], Effort>> = {
   reading: "low",
-  script: "low",
   brief: "medium",
   approval: "medium",
   code: "medium",
   tests: "medium",
-  amend: "medium",
-  review: "medium",
   vote: "medium",
   examine: "high",
 };

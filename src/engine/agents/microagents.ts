@@ -42,9 +42,6 @@ import { readingAssignment } from "../../features/specification/engine.ts";
 import { examineChange } from "../../features/vote/engine/examine-change.ts";
 import type { Voter } from "../../features/vote/engine/poll.ts";
 import { holdVote } from "../../features/vote/engine/vote.ts";
-import { observeBranch } from "../../features/whole-program/engine/checks.ts";
-import { conformanceAssignment } from "../../features/whole-program/engine/conformance.ts";
-import { isBranchVersion } from "../../features/whole-program/model/conformance-round.ts";
 import { openIndexes, parseInSlices, type Indexes, type TimeSlices } from "../tree/indexes.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { Agents, Workplace } from "./agents.ts";
@@ -87,10 +84,7 @@ export function openAgents(
   };
   return {
     models,
-    observe: (action, place) =>
-      isBranchVersion(action.observing.version?.key ?? "")
-        ? observeBranch(action.observing, { ...place, read })
-        : runOnVersion(action, place),
+    observe: runOnVersion,
     async affected(base, tree) {
       const changed = changesBetween(base, tree).map(({ path }) => path);
       return affectedTests(await indexes.of(base), tree, changed);
@@ -137,7 +131,6 @@ export function openAgents(
         if (refused) return refused;
         const shown = (await isWithoutBrief(action, place)) ? await withoutBrief(context) : null;
         const usual = await assignmentFor(task, context, own, shown);
-        if (usual === null) return { kind: "script", text: "" };
         const assignment = withNamedGenerators(
           withEnvironmentComplaint(own ? withUnitFeatures(usual, own) : usual, context),
           context,
@@ -163,13 +156,12 @@ function assignmentFor(
   context: AgentContext,
   own: UnitContext | null,
   shown: UnitContext | null,
-): AgentAssignment | Promise<AgentAssignment | null> {
+): AgentAssignment | Promise<AgentAssignment> {
   if (task.role === "reading") return readingAssignment(task, context);
   if (shown && task.role === "code")
     return withOutdatedTests(task, own ?? shown, (tried) =>
       own ? codeAssignment(task, tried, shown) : earlySolutionAssignment(task, tried, shown),
     );
-  if (own?.unit.duty?.kind === "conformance") return conformanceAssignment(task, own);
   const isPlan = plansIssues(context.run) && context.run.phase.kind === "briefing";
   if (task.role === "brief" && isPlan) return planAssignment(task, context);
   if (task.role === "brief")
@@ -188,8 +180,7 @@ function assignmentFor(
       return testsAssignment(task, own);
     case "examine":
       return examinerAssignment(task, own);
-    default:
-      assert(task.role === "vote", `${task.role} is no role in the election of a unit's code`);
+    case "vote":
       return voterAssignment(task, own);
   }
 }

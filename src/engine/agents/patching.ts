@@ -1,6 +1,7 @@
 // Answers that are edits: read, applied and checked for red flags before they are tried.
+import { stemOf } from "../../core/context/file.ts";
 import type { Run } from "../../core/run/state.ts";
-import { exemptFiles, filesMaxOf, pathsOf } from "../../core/brief/brief.ts";
+import { exemptFiles, filesMaxOf, codePathsOf, pathsOf } from "../../core/brief/brief.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
 import { lintWarning, type Answer, type Patch } from "../../core/election/election.ts";
@@ -26,14 +27,13 @@ import {
   isBuildFile,
   isOffLimits,
   isPartlyEditable,
-  isReadme,
   isSnapshot,
   isTestPath,
 } from "../../core/red-flags/test-and-protected-paths.ts";
 import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { isModular, requirementsOf, verifiesWhole } from "../../core/run/unit/terms.ts";
+import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import {
@@ -53,8 +53,6 @@ import {
   withGeneratedTests,
 } from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
-import { allowancesOf } from "../../features/modules/engine.ts";
-import { stemOf } from "../../features/modules/model/brief.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
 import { proofRulesOf } from "../../features/proofs/model/verdict.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
@@ -113,18 +111,12 @@ type Postpones = (code: Patch) => boolean;
 function flagOfPath(context: UnitContext, role: Writes, path: Path): string | null {
   const { tree, run } = context;
   // A README that is the specification may grow at its end, which is checked apart.
-  const isAppended =
-    (context.unit.duty?.kind === "readme" && isReadme(path)) || mayAppendTo(run, path);
-  if (specOf(run)?.paths.includes(path) && !isAppended) return "protected";
+  if (specOf(run)?.paths.includes(path) && !mayAppendTo(run, path)) return "protected";
   if (
     isOffLimits(path, plannedPaths(context, [path]), tree) ||
     belongsToOthers(run, path, context.index)
   )
     return "protected";
-  // Conformance tests and their helpers are merged last, and their paths must stay free.
-  const waiting =
-    context.unit.duty?.kind === "conformance" ? [] : (run.features.wholeProgram?.last.suites ?? []);
-  if (waiting.some((suite) => suite?.edits.some((edit) => edit.path === path))) return "protected";
   return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
 }
 
@@ -198,7 +190,7 @@ export function openPatching(
       const checked = await tryEdits({ ...context, start }, role, edits, attemptWith, postpones);
       const isUntried = checked.answer.kind === "spoiled" && checked.answer.flag === untriedFlag;
       latest.tried = isUntried ? null : checked.answer;
-      return stands ? checked : withFlagsTold(checked, isModular(run), knownFlags);
+      return stands ? checked : withFlagsTold(checked, knownFlags);
     },
   };
 }
@@ -299,29 +291,18 @@ function splitEdits(tree: Tree, edits: readonly Edit[], isTest: (path: Path) => 
 /**
  * Tells the author the red flags that it may be able to avoid: one more reply costs less than a
  * person's review. The answer counts in any case.
- * @param tellsAll also those without a usual fix, because other units would wait for the review.
  */
-function withFlagsTold(
-  checked: CheckedAnswer,
-  tellsAll: boolean,
-  known: readonly string[],
-): CheckedAnswer {
+function withFlagsTold(checked: CheckedAnswer, known: readonly string[]): CheckedAnswer {
   const { answer, feedback } = checked;
   if (feedback || !("flags" in answer)) return checked;
-  // The work decides these, so the author is not asked for a shorter version or a detour.
-  const unavoidable = ["large", "manifest"];
-  const told = allFlags.filter(
-    ({ id, fix }) => fix !== undefined || (tellsAll && !unavoidable.includes(id)),
-  );
+  const told = allFlags.filter(({ fix }) => fix !== undefined);
   const raised = [
     answer,
     ...(answer.kind === "code" && answer.suite ? [answer.suite] : []),
   ].flatMap(({ flags, flagged }) =>
     told
       .filter(({ id }) => flags.includes(id) && !known.includes(id))
-      .map(
-        ({ id, rule, fix }) => `${id}: ${rule}${fix ? `. ${fix}` : ""}${linesText(id, flagged)}`,
-      ),
+      .map(({ id, rule, fix }) => `${id}: ${rule}. ${fix}${linesText(id, flagged)}`),
   );
   if (raised.length === 0) return checked;
   return failTry(
@@ -534,22 +515,19 @@ function proposedIn(
   change: Pick<ProposedChange, "role" | "changes" | "moves" | "stale" | "isCut" | "patchLinesMax">,
 ): ProposedChange {
   const { tree, syntax, unit, run } = context;
-  const { role } = change;
-  // Code must not special-case conformance tests either, which are not merged yet.
-  const suites = role === "code" ? (run.features.wholeProgram?.last.suites ?? []) : [];
-  const pending = suites.flatMap((one) => one?.edits ?? []).filter(({ path }) => !tree.has(path));
+  const isNewProject = run.baseTests.withoutCode !== undefined;
   // Tests may import the files that the unit has yet to create.
-  const paths = specOf(run) || verifiesWhole(run) ? unit.files : (unit.creates ?? []);
+  const paths = specOf(run) || isNewProject ? unit.files : [];
   const switches = {
     ...(change.isCut && { large: "person" as const }),
     // A parser can be wrong, so it has the last word only where no compiler or test can run.
     ...(context.sandbox === null && { syntax: "spoil" as const }),
     ...switchesOf(run.started.config),
   };
-  const planned = [...paths, ...paths.map(stemOf), unit.interface ?? ""].join(" ");
+  const planned = [...paths, ...paths.map(stemOf)].join(" ");
   return {
     ...change,
-    before: treeAfterEdits(tree, pending),
+    before: tree,
     syntax,
     task: unitText(unit),
     words:
@@ -564,6 +542,7 @@ function proposedIn(
       change.changes.map(({ path }) => path),
     ),
     testCommand: commandsOf(run).test,
-    ...allowancesOf(context, role),
+    // Nobody calls a new project yet, but a severity that the repository sets still applies.
+    unreleased: isNewProject && !run.started.config.redFlags["api-broken"] ? codePathsOf(unit) : [],
   };
 }

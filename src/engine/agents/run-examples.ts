@@ -7,7 +7,6 @@ import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import type { Tree } from "../../core/tree.ts";
-import { comparableCells } from "../../features/modules/engine.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import type { Workplace } from "./agents.ts";
 import { observeSteadily, type Side } from "./examining/run-probes.ts";
@@ -53,7 +52,7 @@ export async function runOnVersion(
   const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
   return {
     of: version?.key ?? todayKey,
-    cells: comparableCells(cells ?? [], run, unit),
+    cells: cells ?? [],
     suites: tried,
   };
 }

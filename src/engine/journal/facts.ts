@@ -2,6 +2,7 @@
 import type { Foundation } from "../../core/assembly-line/events.ts";
 import { commitAlone, foundationOn, stackAfter } from "../../core/assembly-line/foundation.ts";
 import { awaitedBy, needsOf } from "../../core/assembly-line/waiting.ts";
+import { codePathsOf } from "../../core/brief/brief.ts";
 import { issueRefusal, issueText } from "../../core/brief/issue.ts";
 import { assert, memoizeWeakly } from "../../core/kernel.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
@@ -10,15 +11,16 @@ import type { Event } from "../../core/run/event.ts";
 import type { IssueSnapshot } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { electionPhaseOf } from "../../core/run/unit/state.ts";
-import { dutyOf, requirementsOf, unitContext, usesSandbox } from "../../core/run/unit/terms.ts";
+import { requirementsOf, unitContext, usesSandbox } from "../../core/run/unit/terms.ts";
 import { isDecidedByProver, isProofUnit } from "../../features/proofs/run.ts";
-import { specLimits } from "../../features/specification/model/section.ts";
 import {
-  runsScripts,
-  scriptedRequirements,
-  testBatches,
-} from "../../features/whole-program/run/closing-units.ts";
-import type { Facts, UnitFacts, UnitTerms, WholeProgram } from "../../migrations/facts.ts";
+  isNormative,
+  sectionsNamed,
+  specLimits,
+} from "../../features/specification/model/section.ts";
+import { plansIssues, specOf } from "../../features/specification/state.ts";
+import { languageOf, supportAt } from "../../languages/table.ts";
+import type { Facts, ProgramFacts, UnitFacts, UnitTerms } from "../../migrations/facts.ts";
 
 /** @param latest the run after the last event that was folded. */
 export function factsOf(latest: () => Run | null): Facts {
@@ -44,6 +46,7 @@ export function factsOf(latest: () => Run | null): Facts {
     unit: (i) => unitFacts(now(), i),
     terms: (i) => unitTerms(now(), i),
     foundation: (i) => foundationOf(now(), i),
+    program: () => (buildsProgram(now()) ? programFacts(now()) : null),
   };
 }
 
@@ -83,10 +86,8 @@ function foundationOf(run: Run, i: number): Foundation | null {
 
 function unitTerms(run: Run, i: number): UnitTerms {
   const { unit } = unitContext(run, i);
-  const duty = dutyOf(run, unit);
   return {
     unit,
-    duty,
     requirements: requirementsOf(run, i),
     isOnlyUnit: isSingle(run),
     hasOpenRequests: openRounds(run, i).length > 0,
@@ -94,19 +95,41 @@ function unitTerms(run: Run, i: number): UnitTerms {
     isBuildOnly: run.baseTests.findings?.test.isBuildOnly === true,
     isProof: isProofUnit(run.started, unit),
     isDecidedByProver: isDecidedByProver(run.started, unit),
-    ...(duty && { program: wholeProgram(run) }),
   };
 }
 
-const wholeProgram = (run: Run): WholeProgram => ({
-  runsScripts: runsScripts(run),
-  scriptedMeasures: scriptedRequirements(run).length,
-  sections: testBatches(run)
-    .flat()
-    .map(({ path, text }) => ({ path, chars: text.length })),
-  batchChars: specLimits(run.started.config).batch * 0.6,
-  lastRound: run.features.wholeProgram?.last,
-});
+/** A top run that starts a project, or has a specification and tests that run in the sandbox. */
+const buildsProgram = (run: Run): boolean =>
+  !run.started.parent &&
+  !run.started.backlog &&
+  (run.baseTests.withoutCode
+    ? run.baseTests.kind !== "ciOnly"
+    : plansIssues(run) && !!run.baseTests.findings);
+
+function programFacts(run: Run): ProgramFacts {
+  const { started, plan, requirements, active, phase } = run;
+  const last = started.config.merge.into === "base" ? "done" : "closing";
+  return {
+    started,
+    plan,
+    requirements,
+    active,
+    isSingle: isSingle(run),
+    hasMergedAll: phase.kind === last && run.merged > 0,
+    isSource: (path) => languageOf(path) !== null,
+    runsScripts: () => plan.units.flatMap(codePathsOf).some((path) => supportAt(path)?.harness),
+    sections() {
+      const { sections: all = [], unassigned = [] } = specOf(run) ?? {};
+      const left = sectionsNamed(
+        all,
+        unassigned.flatMap((one) => one.sections),
+      );
+      const tested = all.filter((one) => isNormative(one) && !left.includes(one));
+      return tested.map(({ path, text }) => ({ path, chars: text.length }));
+    },
+    batchChars: specLimits(started.config).batch * 0.6,
+  };
+}
 
 /**
  * Whether a paid call, an answer, a push or a merge has found its place, since `evolve` ignores an

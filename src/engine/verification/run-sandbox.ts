@@ -17,7 +17,7 @@ import {
   commandLimitMs,
   slowerMax,
   slowMachineFactor,
-  suiteLimitMs,
+  testLimitMs,
 } from "../../core/verify/time-limits.ts";
 import { runScene, type SceneSite } from "../../features/application/engine/scenes.ts";
 import { withApplication } from "../../features/application/model.ts";
@@ -158,8 +158,7 @@ export function openRunSandboxes(
       tested: isWhole ? tested : () => {},
       metLimit,
     });
-    // Conformance tests can take many times as long as the suite that the run began with.
-    const testMs = suiteLimitMs(limits, test, Boolean(run.features.wholeProgram));
+    const testMs = testLimitMs(limits, test);
     const commandMs = commandLimitMs(limits);
     const shared = async (tree: Tree) => ({
       tree,

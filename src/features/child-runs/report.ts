@@ -26,7 +26,6 @@ import { changedContracts } from "../contracts/run/edits.ts";
 import { listedDecisions } from "../../core/decisions/run/listed.ts";
 import { manualCommits } from "../manual-commits/run.ts";
 import { memoryOfChild } from "../memory/run.ts";
-import { replacedDesign, revisionsFor } from "../modules/run.ts";
 import { awaitedPushNames } from "../../core/held-pushes/report.ts";
 import { hasManualCommits } from "../../core/run/unit/state.ts";
 import { awaitedPackages } from "../new-packages/run.ts";
@@ -168,7 +167,7 @@ export function childView(run: Run): ChildView {
     pull: (isFinalProposed(run) && finalNumberOf(run)) || null,
     head: only?.kind === "merged" ? only.head : branch.head,
     ...(specOf(run) && state === "done" && { coverage: coverageOf(run) }),
-    ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run), ...knownOf(run) }),
+    ...(state === "done" && knownOf(run)),
     ...(decisions.length > 0 && { decisions }),
     ...(limitations.length > 0 && { limitations }),
     ...(isDecided && memoryOfChild(run)),

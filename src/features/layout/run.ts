@@ -1,4 +1,4 @@
-// When a refactoring is accepted, before a feature or after a whole program.
+// When a refactoring that makes room for a feature is accepted.
 import { countUnit, type CountedElection, type ElectionRules } from "../../core/election/decide.ts";
 import { blockElection, type Election } from "../../core/election/election.ts";
 import type { UnitOutcome, Winner } from "../../core/election/outcome.ts";
@@ -12,23 +12,18 @@ import { findComparisonGap } from "./model.ts";
 export const isRearrangement = ({ plan }: Run, i: number): boolean =>
   i === 0 && plan.units[i]?.duty?.kind === "refactoring";
 
-export function countRefactoring(
-  run: Run,
-  election: Election,
-  rules: ElectionRules,
-): CountedElection {
+export function countRefactoring(election: Election, rules: ElectionRules): CountedElection {
   const { outcome, count } = countUnit(election, rules);
   if (outcome.kind !== "elected") return { outcome, count };
-  return { outcome: acceptRefactoring({ ...outcome.won, read: false }, run), count };
+  return { outcome: acceptRefactoring({ ...outcome.won, read: false }), count };
 }
 
 /** No vote can excuse a change of behaviour. The tests in its patch are verified with it. */
-function acceptRefactoring(won: Winner, { features: { wholeProgram: whole } }: Run): UnitOutcome {
+function acceptRefactoring(won: Winner): UnitOutcome {
   const [changed] = won.changed;
   if (changed)
     return blockElection(`it changes the result of ${clipText(changed.input, 200)}`, won.diff);
-  // A whole program has its conformance tests instead.
-  const gap = whole ? "" : findComparisonGap(won);
+  const gap = findComparisonGap(won);
   if (gap) return blockElection(gap, won.diff);
   if (won.flags.length > 0) return blockElection(`it has the red flag ${won.flags[0]}`, won.diff);
   const { code = [], tests = [] } = Object.groupBy(won.code, ({ path }) =>

@@ -17,11 +17,10 @@ import { withFeatureState, type Run } from "../../core/run/state.ts";
 import { onUnit, type Transitions } from "../../core/run/transition.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
-import { gathersDoubts, usesSandbox, verifiesWhole } from "../../core/run/unit/terms.ts";
+import { gathersDoubts, usesSandbox } from "../../core/run/unit/terms.ts";
 import { changedTestsText, isAmongTests, withoutOwnTests } from "../backlog/run/own-tests.ts";
 import { disputedDecisions } from "../../core/decisions/run/listed.ts";
 import { changedAnswerLines } from "../memory/run.ts";
-import { isAboutReadme, unverifiedLines } from "../whole-program/run/closing-units.ts";
 import type { MeasurementEvent } from "./events.ts";
 import { isNoWorse, reachesBar, readingText } from "./model.ts";
 
@@ -82,10 +81,8 @@ export const outdatedMeasurements = (run: Run, commit: Sha): readonly string[] =
 
 /** A line for what only a person can see of a requirement: text, and measures without a command. */
 const linesForPerson = (run: Run, r: Requirement): readonly string[] => [
-  ...(r.read && !(verifiesWhole(run) && isAboutReadme(r))
-    ? [`no test shows that this holds, so please check it: ${r.says}`]
-    : []),
-  ...(r.measure !== null && plannedMeasurementOf(run, r) === null && !verifiesWhole(run)
+  ...(r.read ? [`no test shows that this holds, so please check it: ${r.says}`] : []),
+  ...(r.measure !== null && plannedMeasurementOf(run, r) === null
     ? [`${r.id} ${measureLine(r.measure)}`]
     : []),
 ];
@@ -96,13 +93,12 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
   const lines = requirementsCompletedBy(run, i).flatMap((r) => linesForPerson(run, r));
   const phase = run.units[i]?.phase;
   const won = phase?.kind === "elected" ? phase.won : null;
-  const { revised, outdated = [], duty } = run.plan.units[i] ?? {};
+  const { revised, outdated = [] } = run.plan.units[i] ?? {};
   const rewritten = withoutOwnTests(run, i, won?.outdated ?? []);
   // The approval of a backlog covers its list, and nobody has seen the plan of one of its issues.
   const isPlanned = Boolean(revised || (outdated[0] && run.started.parent?.isBacklog));
   return [
     ...(won?.read && lines.length === 0 ? ["the change was read, not run"] : lines),
-    ...(duty?.kind === "conformance" ? unverifiedLines(run) : []),
     ...(won && contradictsBrief(won, run)
       ? ["an example gives another result than the plan says"]
       : []),

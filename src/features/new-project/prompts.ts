@@ -27,10 +27,3 @@ export function settingsSection({ units }: Plan, tree: Tree): Section {
   const path = choice && starterOf(choice).settings;
   return ["the compiler's settings", (path && readText(tree, path)) ?? ""];
 }
-
-/** An import of a new project's public entry, as its users write it. */
-export function publicImport({ units }: Plan, setup: string): string {
-  const choice = units[0]?.starter;
-  const entry = choice && starterOf(choice).entry;
-  return choice && entry ? setup.replace(entry, choice.name) : setup;
-}

@@ -76,9 +76,9 @@ export function reviewOrder(run: Run): readonly RankedUnit[] | null {
 }
 
 function reasonsOf(run: Run): readonly string[] {
-  const winners = run.units.flatMap((state, i) => {
+  const winners = run.units.flatMap((state) => {
     const won = winnerOf(state);
-    return won ? withNewCodeMarked(won, run, i) : [];
+    return won ? withNewCodeMarked(won, run) : [];
   });
   const isUnasked = ({ changed }: Winner) =>
     changed.some((row) => row.kind !== "asked" && !isNewCodeRow(row));

@@ -14,7 +14,6 @@ import { packageList } from "../new-packages/report.ts";
 import { workflowOffer } from "../new-project/report.ts";
 import { proofsMarkdown } from "../proofs/report.ts";
 import { coverageTotals } from "../specification/report.ts";
-import { wholeMarkdown } from "../whole-program/report.ts";
 import { withheldBlocks } from "../withheld-patches/report.ts";
 
 /** These follow the first part of the summary, which says what users can now do. */
@@ -37,8 +36,6 @@ export const partsAboveReviewNotes: readonly Part[] = [
   workflowOffer,
   proofsMarkdown,
 ];
-
-export const partsBelowReviewNotes: readonly Part[] = [wholeMarkdown];
 
 /** If one of these holds, the pull request does not close the run's issue. */
 export const keepsIssueOpen = [leavesPartsOpen];

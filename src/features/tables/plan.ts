@@ -6,7 +6,6 @@ import { backlogPlan } from "../backlog/report.ts";
 import { contractHint, contractItems, contractTerms } from "../contracts/report.ts";
 import { measuredResult } from "../measurements/report.ts";
 import { plannedIssues, specSummary } from "../specification/report.ts";
-import { scriptedResult } from "../whole-program/report.ts";
 
 export const planParts = {
   /** A list that takes the place of the units, their size and their terms. */
@@ -32,4 +31,4 @@ export const untestedResults: readonly ((
   run: Run,
   requirement: Requirement,
   isMerged: boolean,
-) => RequirementResult | null)[] = [scriptedResult, measuredResult];
+) => RequirementResult | null)[] = [measuredResult];

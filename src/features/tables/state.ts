@@ -17,7 +17,6 @@ import type { Risk } from "../risk/model.ts";
 import type { SetupAgentState } from "../setup-agent/model.ts";
 import type { Specification } from "../specification/model/section.ts";
 import type { HeldVote } from "../vote/model/result.ts";
-import type { WholeProgramState } from "../whole-program/model/conformance-round.ts";
 
 /** `run.features`. A line is absent until its feature writes it with `withFeatureState`. */
 export interface FeatureStates {
@@ -33,7 +32,6 @@ export interface FeatureStates {
   /** Read it with `specOf`, which also knows what a child run inherits. */
   readonly specification?: Specification | null;
   readonly vote?: HeldVote;
-  readonly wholeProgram?: WholeProgramState;
 }
 
 /** The fields that features add to `UnitState`. */

@@ -19,8 +19,6 @@ function namesAsFile(text: string, path: string): boolean {
   return new RegExp(forms.join("|"), "u").test(text);
 }
 
-const typeOnlyStatement = /^(?:\/[/*]|;$|(?:export |import )?(?:type|interface) [\w${])/u;
-
 const importsRunner = /(?:from |require\()["'](?:ava|node:test|tape?|uvu)["']/u;
 const exportsSomething = /^export |\bexports\b/mu;
 
@@ -83,9 +81,6 @@ export const testing: Testing = {
   namesStartWithFile: true,
   typeCheck: {
     command: typeCommand,
-    declaresOnlyTypes: ({ root, text }) =>
-      root.children.every(({ start, end }) => typeOnlyStatement.test(text.slice(start, end))),
-    mistake: "export type QuorumControl = QuorumUndeclared;",
     errorIn: (line) => (/\berror TS\d+/u.test(line) ? line.replace(/\(\d+,\d+\)/u, "") : null),
   },
   fileNames: [/^tests?\.[cm]?[jt]sx?$/i],

@@ -1,6 +1,6 @@
 // One round of verifying a whole program, as format 2 decided it.
 import type { BlockedElection, Suite } from "../../core/election/election.ts";
-import type { Round } from "../../core/election/outcome.ts";
+import type { Round, Survey } from "../whole-program/stored.ts";
 import { isRefused, judgeFindings, type Finding } from "./findings.ts";
 import { blockElection, observationOf, type Election } from "./record.ts";
 import { awaitTasks, collectAnswers, type OpenElection } from "./samples.ts";
@@ -109,7 +109,7 @@ function surveyOf(election: Election, { measures, last, reviewsStructure }: Roun
   const version = "branch/survey";
   const observed = observationOf(election, version);
   if (!observed) return awaitTasks([], [version]);
-  const { survey } = observed;
+  const { survey }: typeof observed & { readonly survey?: Survey } = observed;
   if (!survey) return blockElection("the checks of the whole program gave no result");
   const refactorings = planner.answers.flatMap(({ brief }) =>
     brief.kind === "change" ? brief.units : [],

@@ -1,8 +1,10 @@
 // Converts a journal of format 2, which records no outcomes, by deciding its elections again and
 // adding the event `decided`. This folder is a copy of the election of that time: do not change it.
 import type { BlockedElection, DrawnSample, Observation } from "../../core/election/election.ts";
+import type { UnitOutcome } from "../../core/election/outcome.ts";
 import type { Facts } from "../facts.ts";
 import type { Format3Event, Format3Of, StoredStart } from "../format3.ts";
+import type { Closing } from "../whole-program/convert.ts";
 import { decideBrief } from "./briefs.ts";
 import { emptyElection, sampleAt, withEntry, type Election } from "./record.ts";
 import { countElection } from "./rules.ts";
@@ -23,12 +25,13 @@ interface Poll {
 interface Reading {
   started: StoredStart;
   readonly facts: Facts;
+  readonly closing: Closing;
   /** By the unit's index; null for the run's brief. */
   readonly polls: Map<number | null, Poll>;
 }
 
-export function openFormat2(first: StoredStart, facts: Facts) {
-  const reading: Reading = { started: first, facts, polls: new Map() };
+export function openFormat2(first: StoredStart, facts: Facts, closing: Closing) {
+  const reading: Reading = { started: first, facts, closing, polls: new Map() };
   return function* (stored: Format3Event): Events {
     const before = stored.kind === "started" ? null : facts.run().phase;
     if (stored.kind === "answered") yield* dropSolutions(reading, stored);
@@ -63,14 +66,14 @@ function* endBrief({ started, facts, polls }: Reading, at: number): Events {
 }
 
 function* enterUnit(
-  { started, facts, polls }: Reading,
+  { started, facts, closing, polls }: Reading,
   { at, unit, attempt }: { readonly at: number; readonly unit: number; readonly attempt: number },
   entry: DrawnSample | Observation,
 ): Events {
   const state = facts.unit(unit);
   if (state?.attempt !== attempt || state.elects === null) return;
   // In a conformance unit, the role `brief` judges the program's structure.
-  const isReview = facts.terms(unit).duty?.kind === "conformance";
+  const isReview = closing.duties.get(state.id)?.kind === "conformance";
   const role = "role" in entry ? entry.role : null;
   const of = (role === "brief" && !isReview) || role === "approval" ? "brief" : "code";
   if (of !== state.elects) return;
@@ -85,10 +88,11 @@ function* enterUnit(
     if (outcome.kind !== "open") yield { ...ref, of, outcome };
     return;
   }
-  const { outcome, count } = countElection(started, facts, unit, election);
+  const { outcome, count } = countElection(started, facts, closing, unit, election);
   if (outcome.kind === "open") return;
   if (outcome.kind === "blocked") polls.set(unit, { name, election, asked: outcome });
-  yield { ...ref, of, outcome, count };
+  // The converter of whole programs takes a round out again.
+  yield { ...ref, of, outcome: outcome as UnitOutcome, count };
   if (outcome.kind !== "elected" || started.keepsLarge || facts.terms(unit).isOnlyUnit) return;
   if (!outcome.won.flags.includes("large") || outcome.won.samples === 0) return;
   const cause = `it changes ${outcome.won.lines} lines, too many for one unit`;

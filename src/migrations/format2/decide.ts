@@ -309,7 +309,7 @@ function electCandidate(
       candidate && (candidate.class === winner.class) === agreed ? [sample.model] : [],
     );
   // Without a sandbox, CI is what runs the tests.
-  const isChecked = winner.patch.typesOnly ?? winner.patch.proves !== undefined;
+  const isChecked = "typesOnly" in winner.patch || winner.patch.proves !== undefined;
   const tested = isChecked || (suite !== null && (suite.red || !observes));
   const departures = departuresOf(winner.findings, examples);
   const unrepaired = winner.refused.map(({ verdict }) =>

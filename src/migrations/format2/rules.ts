@@ -1,9 +1,12 @@
 // The rules that a run of format 2 had for each unit, and what they made of its election.
 import type { Count, UnitOutcome, Winner } from "../../core/election/outcome.ts";
 import { clipText } from "../../core/text/clip.ts";
-import type { Facts, UnitTerms, WholeProgram } from "../facts.ts";
+import type { Facts, ProgramFacts, UnitTerms } from "../facts.ts";
 import type { StoredStart } from "../format3.ts";
 import { originOf, stopRuleOf } from "../stop-rule.ts";
+import type { Closing } from "../whole-program/convert.ts";
+import type { Duty, Round } from "../whole-program/stored.ts";
+import { scriptedRequirements } from "../whole-program/units.ts";
 import { decideRound } from "./conformance.ts";
 import { countUnit, type ElectionRules } from "./decide.ts";
 import { blockElection, observationOf, type Election } from "./record.ts";
@@ -22,7 +25,11 @@ import { awaitTasks, panelOf, type OpenElection } from "./samples.ts";
 /** Without `judgesByIssue`, only votes settled the differences up to this planned size. */
 const votedLinesMax = 150;
 
-function rulesOf(started: StoredStart, terms: UnitTerms, facts: Facts): ElectionRules {
+function rulesOf(
+  started: StoredStart,
+  terms: UnitTerms & { readonly duty: Duty | undefined },
+  facts: Facts,
+): ElectionRules {
   const { vote, roles, shortPrompts } = started.config;
   const { judgesByIssue, settlesByBallot, putsFaultsFirst } = started;
   const { unit, requirements, isProof, usesSandbox: observes } = terms;
@@ -60,7 +67,7 @@ function rulesOf(started: StoredStart, terms: UnitTerms, facts: Facts): Election
 }
 
 interface Counted {
-  readonly outcome: OpenElection | UnitOutcome;
+  readonly outcome: OpenElection | UnitOutcome | Round;
   readonly count: Count;
 }
 
@@ -70,13 +77,15 @@ const noCount: Count = { samples: 0, leader: null, versions: [], faults: [] };
 export function countElection(
   started: StoredStart,
   facts: Facts,
+  { duties, lastRound }: Closing,
   i: number,
   election: Election,
 ): Counted {
-  const terms = facts.terms(i);
-  const { duty, program } = terms;
+  const [own, program] = [facts.terms(i), facts.program()];
+  const duty = duties.get(own.unit.id);
+  const terms = { ...own, duty };
   if (duty?.kind === "conformance" && program)
-    return { outcome: roundOf(started, program, election), count: noCount };
+    return { outcome: roundOf(started, program, election, lastRound), count: noCount };
   const recheck = observationOf(election, "branch/recheck");
   if (duty?.kind === "fix" && (facts.unit(i)?.attempt ?? 1) > 1 && !recheck)
     return { outcome: awaitTasks([]), count: noCount };
@@ -94,7 +103,7 @@ export function countElection(
       return { outcome: blocked, count };
     }
     case "elected": {
-      const won = { ...outcome.won, read: duty.kind === "readme" && !program?.runsScripts };
+      const won = { ...outcome.won, read: duty.kind === "readme" && !program?.runsScripts() };
       return {
         outcome: duty.kind === "refactoring" ? acceptRefactoring(won) : { ...outcome, won },
         count,
@@ -103,23 +112,24 @@ export function countElection(
   }
 }
 
-function roundOf(started: StoredStart, program: WholeProgram, election: Election) {
+function roundOf(started: StoredStart, program: ProgramFacts, election: Election, last?: Round) {
   const reviewsStructure = started.reviewsStructure === true;
   const batches = countBatches(program, reviewsStructure);
   return decideRound(election, {
     batches,
-    measures: program.scriptedMeasures,
+    measures: scriptedRequirements(program).length,
     ballots: panelOf(started.config.vote.ballots),
     reviewsStructure,
     hasLead: reviewsStructure && batches > 1,
-    last: program.lastRound,
+    last,
   });
 }
 
-type Sections = WholeProgram["sections"];
+type Sections = ReturnType<ProgramFacts["sections"]>;
 
 /** How many agents wrote conformance tests. */
-function countBatches({ sections, batchChars }: WholeProgram, isByDocument: boolean): number {
+function countBatches(program: ProgramFacts, isByDocument: boolean): number {
+  const [sections, { batchChars }] = [program.sections(), program];
   const pack = (parts: readonly Sections[], sectionsMax: number): Sections[] => {
     const groups: Sections[] = [];
     for (const part of parts) {

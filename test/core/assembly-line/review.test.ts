@@ -10,8 +10,6 @@ import { dueActionsIn } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { withUnitPlan } from "../../../src/core/run/unit/plan.ts";
 import { contractsOf } from "../../../src/features/contracts/run/record.ts";
-import { interfaceText } from "../../../src/features/modules/model/interface.ts";
-import { interfaceSections } from "../../../src/features/modules/run.ts";
 import { planOf } from "../run/facts.ts";
 import { contracted } from "../../features/contracts/facts.ts";
 import { minute, stage, type Play } from "../../engine/stage.ts";
@@ -118,11 +116,8 @@ it("needs a person when a parked unit waits for one that has not begun", async (
   expect(headlineOf(withUnitPlan(run, { units }, run.units)).state).toBe("needs a person");
 });
 
-it("gives a unit the interfaces and contracts of the unmerged units below it", async () => {
+it("gives a unit the contracts of the unmerged units below it", async () => {
   const { one } = await held();
-  const declared = interfaceText([{ path: "u1/s1.txt", code: "export function say(): string;" }]);
-  const plan = { units: chain.units.with(0, { ...unit("u1"), interface: declared }) };
-  const run = { ...one.run(), plan, requirements: [contracted] };
-  expect(interfaceSections(run, unit("u2", ["u1"]))[1]?.[1]).toBe(declared);
+  const run = { ...one.run(), requirements: [contracted] };
   expect([0, 1, 2].map((i) => contractsOf(run, i).length)).toEqual([0, 0, 1]);
 });

@@ -6,7 +6,6 @@ import { briefMistakes } from "../../../src/core/brief/checks-before-ballot.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { dependencyOrderOf } from "../../../src/core/brief/unit-graph.ts";
 import { askBrief } from "../../../src/core/prompts/brief.ts";
-import { modulesDemand } from "../../../src/features/modules/prompts.ts";
 import { requirement } from "../run/answers.ts";
 import { bounds } from "./bounds.ts";
 
@@ -134,32 +133,25 @@ describe("the mistakes of a brief", () => {
     expect(briefMistakes(brief, { ...bounds, filesMax: undefined })).toEqual([]);
   });
 
-  it.each([
-    {},
-    { hasEarlySolutions: true },
-    { awaitsApproval: true },
-    { splits: true },
-    {
-      splits: true,
-      modules: modulesDemand(
-        { ...bounds, unitsMax: 7 },
-        { promised: [], continues: false, tokensMax: 8000, isNew: () => true },
-      ),
+  it.each([{}, { hasEarlySolutions: true }, { awaitsApproval: true }, { splits: true }])(
+    "name only limits that the form has told, with %j",
+    (more) => {
+      const packages = { manifests: ["package.json"], mistake: () => null };
+      const all = { ...bounds, ...more, unitsMax: 7, filesMax: 4, runsCommands: true, packages };
+      const excess = [
+        plain,
+        "files: b.js, c.js, d.js, e.js",
+        `generate: ${"make ".repeat(70)}`,
+        ...Array.from({ length: 11 }, (_, i) => `package: p${i} in package.json`),
+      ].join("\n");
+      const said = [excess, plain.repeat(8)]
+        .flatMap((text) => briefMistakes(read(text), all))
+        .join();
+      const limits = said.match(/(?:\d+|two) (?:units|files|characters|packages)/gu) ?? [];
+      expect(limits.length).toBeGreaterThanOrEqual(4);
+      for (const limit of limits) expect(askBrief([], all, null).form).toContain(limit);
     },
-  ])("name only limits that the form has told, with %j", (more) => {
-    const packages = { manifests: ["package.json"], mistake: () => null };
-    const all = { ...bounds, ...more, unitsMax: 7, filesMax: 4, runsCommands: true, packages };
-    const excess = [
-      plain,
-      "files: b.js, c.js, d.js, e.js",
-      `generate: ${"make ".repeat(70)}`,
-      ...Array.from({ length: 11 }, (_, i) => `package: p${i} in package.json`),
-    ].join("\n");
-    const said = [excess, plain.repeat(8)].flatMap((text) => briefMistakes(read(text), all)).join();
-    const limits = said.match(/(?:\d+|two) (?:units|files|characters|packages)/gu) ?? [];
-    expect(limits.length).toBeGreaterThanOrEqual(4);
-    for (const limit of limits) expect(askBrief([], all, null).form).toContain(limit);
-  });
+  );
 
   it("do not count tests among the files", () => {
     expect(briefMistakes(read(`${plain}files: b.js, test/a.js`), bounds)).toEqual([]);

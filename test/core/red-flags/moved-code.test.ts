@@ -102,6 +102,6 @@ it("lets a helper move to a shared file, as authors of tests are told", () => {
   const [test, imports] = ["def test_a():\n    check(1)\n", "from .helpers import check\n"];
   const moved = { "tests/test_a.py": imports + test, "tests/helpers.py": helper };
   expect(judge({ "tests/test_a.py": helper + test }, moved, { role: "tests" })).toEqual([]);
-  const { task } = askTests([], { duties: null, request: "", rules: [] });
+  const { task } = askTests([], { duties: null, request: "" });
   expect(task).toContain("move it unchanged");
 });

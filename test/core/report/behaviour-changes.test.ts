@@ -171,8 +171,7 @@ it("shows new code without a result for today, and keeps objections to it", () =
   const old = won({
     changed: [row("f(1)", missing, "2", "also"), row("f(2)", missing, "3", "refused")],
   });
-  const units = old.plan.units.map((unit) => ({ ...unit, creates: ["a.js"] }));
-  const run = { ...old, plan: { ...old.plan, units } };
+  const run = { ...old, baseTests: { ...old.baseTests, withoutCode: "it has no code" } };
   expect(fullEvidence(run)).toMatch(/Disputed[^]*f\(2\)[^]*new code\S*\s+\| call \| result \|/u);
   expect(markdown(run) + text(run) + allChangesText(run)).not.toMatch(/find module|not asked/u);
   expect(fullEvidence(old)).toContain(missing);

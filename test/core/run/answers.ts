@@ -162,14 +162,7 @@ export function agreeing(task: Task): Answer {
     case "vote":
       return approves;
     case "tests":
-    case "amend":
       return tests(`${task.role}${task.n}`);
-    case "script":
-      return { kind: "script", text: `script${task.n}` };
-    case "review": {
-      const fine = { verdict: "fine", why: "" } as const;
-      return { kind: "review", marks: task.findings.map(({ id }) => ({ ...fine, finding: id })) };
-    }
   }
 }
 

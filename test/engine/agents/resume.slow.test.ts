@@ -11,7 +11,6 @@ import {
   coding,
   examining,
   fenced,
-  imports,
   inSandbox,
   patchOf,
   probing,
@@ -19,7 +18,6 @@ import {
   setup,
   source,
   swap,
-  testCase,
   usage,
   votingOn,
   withStore,
@@ -74,17 +72,6 @@ describe("after a crash", () => {
     const task = { ...examining(patchOf(swap("Math.round(x) + 0"))), purpose: "review" } as const;
     expect(await askBothWays({ ...place, run }, task, ...replies)).toMatchObject({
       notes: { a: "First.", b: "Second." },
-    });
-  });
-
-  it.skipIf(!isolates)("an author of conformance tests can correct its file", async () => {
-    const place = sandboxed({ unit: { duty: { kind: "conformance" } } });
-    const run = { ...place.run, plan: { ...place.run.plan, entry: [source] } };
-    const path = "test/conformance_1.test.mjs";
-    const first = `@@ ${path} new\n${fenced(imports + testCase("rounds", 1, 1).replace("1)", "1("))}`;
-    const replies = [first, swap("round(1)", "round(1(", path)] as const;
-    expect(await askBothWays({ ...place, run }, { role: "tests" }, ...replies)).toMatchObject({
-      kind: "tests",
     });
   });
 

@@ -12,11 +12,7 @@ import {
   starters,
   withStarter,
 } from "../../../src/features/new-project/model.ts";
-import {
-  importSection,
-  publicImport,
-  starterRule,
-} from "../../../src/features/new-project/prompts.ts";
+import { importSection, starterRule } from "../../../src/features/new-project/prompts.ts";
 import { workflowOf } from "../../../src/features/new-project/report.ts";
 import { readText } from "../../../src/languages/manifests.ts";
 import { treeOf } from "../../core/patch/trees.ts";
@@ -137,10 +133,9 @@ it("leaves a brief without a starter to CI, and fails without CI", () => {
   expect(plus(empty(), brief).phase).toEqual({ kind: "failed", because: "no command" });
 });
 
-it("tells agents how the project's files and its users import", () => {
+it("tells agents how the project's files import", () => {
   const { plan } = proposed("typescript my-lib");
   expect(starterRule).toContain("imports end in .js");
   expect(importSection(plan)[1]).toContain("imports end in .js");
-  expect(publicImport(plan, 'import "./src/index.ts";')).toBe('import "my-lib";');
   expect(importSection(planOf(unit("u1")))[1]).toBe("");
 });

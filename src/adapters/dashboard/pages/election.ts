@@ -18,7 +18,6 @@ import type { Run } from "../../../core/run/state.ts";
 import { correctedIn } from "../../../core/election/findings.ts";
 import { leadAfterExamination, leadAfterFault } from "../../../core/election/when-the-vote-ends.ts";
 import { electionRulesOf } from "../../../core/run/unit/count.ts";
-import { dutyOf } from "../../../core/run/unit/terms.ts";
 import { clipAround } from "../../../core/text/clip.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { optionLetter } from "../../../core/decisions/model.ts";
@@ -195,9 +194,9 @@ function briefText(brief: Brief): HtmlValue {
 
 // The solutions of a unit, each examination of them, and the votes on the examined patch.
 
-/** Nothing for the check of a whole program, in which no versions compete. */
+/** Nothing for a unit that closed a whole program, in which no versions may have competed. */
 function codeSections(run: Run, index: number, poll: Poll): HtmlValue {
-  if (dutyOf(run, run.plan.units[index])) return null;
+  if (run.plan.units[index]?.duty?.kind === "closing") return null;
   const { election = emptyElection, decided } = poll;
   const samples = election.samples.toSorted(inOrderOfSeats);
   const none = decided ? "There were none." : "None has arrived yet.";

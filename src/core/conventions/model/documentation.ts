@@ -343,7 +343,7 @@ function agreesWithStated(result: string, expected: string): boolean {
 }
 
 /** Equal but for layout and quotes. An error may be stated without its message. */
-export function isStated(result: string, expected: string): boolean {
+function isStated(result: string, expected: string): boolean {
   const plain = (text: string): string =>
     text.replace(
       /(["'])((?:\\.|(?!\1)[^\\])*)\1(\s*:)?|\s/gu,

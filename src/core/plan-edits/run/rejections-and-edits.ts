@@ -1,7 +1,7 @@
 // How a brief changes before its approval: by commands that edit the plan, by a rejection, or by an
 // edit of the issue. Afterwards actions, branches and pull requests refer to units by their places.
 import { pointersOf, withUnassignedSections } from "../../../features/specification/state.ts";
-import { isChild, ownsPath, pathsOf, type Unit } from "../../brief/brief.ts";
+import { isChild, type Unit } from "../../brief/brief.ts";
 import { isSameIssue, issueRefusal } from "../../brief/issue.ts";
 import { briefText } from "../../brief/text.ts";
 import { choiceIn } from "../../config/base-line-and-label.ts";
@@ -74,7 +74,7 @@ function requestSplit(
   return ok(markStatusStale({ ...again, phase: { kind: "briefing" } }));
 }
 
-/** Takes out the requirements, sections and entry files that only these units had. */
+/** Takes out the requirements and sections that only these units had. */
 function withoutDropped(run: Run, gone: readonly Unit[], by: string): Run {
   const left = run.plan.units.filter((one) => !gone.includes(one));
   const ownerOf = (id: string): Unit | undefined =>
@@ -93,13 +93,9 @@ function withoutDropped(run: Run, gone: readonly Unit[], by: string): Run {
   const sections = records.flatMap((one) => one.sections);
   const reason = { sections, because: `dropped by ${by}` };
   const noted = sections.length > 0 ? withUnassignedSections(run, (all) => [...all, reason]) : run;
-  const writes = (units: readonly Unit[], path: string) => ownsPath(units.flatMap(pathsOf), path);
-  const isNew = (path: string): boolean => gone.some(({ creates = [] }) => ownsPath(creates, path));
-  const entry = run.plan.entry?.filter((path) => !isNew(path) || writes(left, path));
   return {
     ...withPlanning(noted, { dropped: [...(run.planning?.dropped ?? []), ...records] }),
     requirements,
-    plan: { ...run.plan, ...(entry && { entry }) },
   };
 }
 

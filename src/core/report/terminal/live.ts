@@ -5,7 +5,6 @@ import { finalEventLine } from "../../final-pull-request/report.ts";
 import { remarkLine } from "../../review-comments/report.ts";
 import type { RemarkEvent } from "../../review-comments/run/remarks.ts";
 import { isRemarkEvent } from "../../review-comments/run/rounds.ts";
-import { isBranchVersion } from "../../../features/whole-program/model/conformance-round.ts";
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
 import type { Examination } from "../../election/examination.ts";
 import { blockingIn, correctedIn } from "../../election/findings.ts";
@@ -252,11 +251,8 @@ function pullPolledText(event: EventOf<"pullPolled">): string {
 function answeredLine(event: EventOf<"answered">, run: Run): string {
   const { role, round, answer } = event.sample;
   if (role === "reading") return `specification, batch ${round + 1}: ${answerSummary(answer)}`;
-  const step = role === "script" ? "measurement" : "batch";
   const later = round > 0 && role !== "vote" && role !== "examine" ? ` of round ${round + 1}` : "";
-  const place = isConformance(run, event.unit) ? ` for ${step} ${round + 1}` : later;
-  const isOfStructure = role === "brief" && isConformance(run, event.unit);
-  const name = isOfStructure ? "review of the structure" : sampleName(event.sample) + place;
+  const name = sampleName(event.sample) + later;
   return electionLine(event, run, `${name}: ${flat(answerSummary(answer), 160)}`);
 }
 
@@ -277,14 +273,10 @@ function observedLine(event: EventOf<"observed">, run: Run): string {
   const passed = suites.reduce((sum, suite) => sum + suite.passed.length, 0);
   const all = passed + suites.flatMap(({ failed }) => failed).length;
   const tests = all === 0 ? "" : `, ${passed} of ${many(all, "new test")} passed`;
-  if (isBranchVersion(of)) return electionLine(event, run, `checked the run branch${tests}`);
   const what = of === todayKey ? "today's code" : versionName(of);
   if (cells.length === 0) return electionLine(event, run, `checked ${what}${tests}`);
   return electionLine(event, run, `ran ${what}: ${many(cells.length, "call")}${tests}`);
 }
-
-const isConformance = (run: Run, unit: number | null): boolean =>
-  unit !== null && run.plan.units[unit]?.duty?.kind === "conformance";
 
 const versionName = (key: string): string => `version ${key.slice(-7)}`;
 
@@ -393,7 +385,6 @@ function unitOutcome(run: Run, i: number, attempt: number): string {
     return `needs a new brief: ${phase.cause}`;
   }
   if (phase.kind !== "elected" || phase.won === null) return "";
-  if (isConformance(run, i)) return "finished the check of the whole program";
   const defeat = lostVoteText(phase.won);
   if (defeat !== null) return defeat;
   const { length } = phase.won.changed;

@@ -1,8 +1,8 @@
 // Counts a unit's open election under the current rules. That says what is due: more samples, or
 // the record of the outcome. The fold never counts, so these rules can change between releases.
 import { decisionsBefore } from "../../decisions/run/listed.ts";
+import { countRefactoring } from "../../../features/layout/run.ts";
 import { proofRules } from "../../../features/proofs/run.ts";
-import { countDutyElection } from "../../../features/whole-program/run/election.ts";
 import { decideBrief } from "../../election/briefs.ts";
 import { countUnit, type CountedElection, type ElectionRules } from "../../election/decide.ts";
 import { emptyElection, type Election } from "../../election/election.ts";
@@ -53,7 +53,10 @@ export function countElection(run: Run, i: number): CountedElection | null {
   const known = counts.get(election);
   if (known) return known;
   const rules = electionRulesOf(run, i);
-  const counted = countDutyElection(run, i, election, rules) ?? countUnit(election, rules);
+  const counted = (run.plan.units[i]?.duty?.kind === "refactoring" ? countRefactoring : countUnit)(
+    election,
+    rules,
+  );
   // `emptyElection` is shared by all units, whose rules differ, so its result is not cached.
   if (election !== emptyElection) counts.set(election, counted);
   return counted;

@@ -1,8 +1,6 @@
 // Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
 import { mayWorkAhead, stackOf } from "../../assembly-line/stack.ts";
 import { forgetLateChanges } from "../../../features/backlog/run/late-changes.ts";
-import { addDesign, withPartRevisions } from "../../../features/modules/run.ts";
-import { closingUnits } from "../../../features/whole-program/run/closing-units.ts";
 import type { Plan } from "../../brief/brief.ts";
 import { dependentsOf } from "../../brief/unit-graph.ts";
 import { emptyCount, type Count } from "../../election/outcome.ts";
@@ -91,7 +89,6 @@ export function withUnit(run: Run, i: number, move: UnitMove, count: Count = emp
 export function releaseDependents(run: Run, i: number, target: Sha): Run {
   let after: Run = {
     ...run,
-    plan: addDesign(withPartRevisions(run, i), run.units[i]?.child?.view?.design),
     merged: run.merged + 1,
     active: run.active.filter((a) => a !== i),
   };
@@ -108,17 +105,10 @@ export function releaseDependents(run: Run, i: number, target: Sha): Run {
     : finishUnitsPhase(after);
 }
 
-/** All units are merged: the run is done, unless it has yet to verify or propose its branch. */
+/** All units are merged: the run is done, unless it has yet to propose its branch. */
 export function finishUnitsPhase(run: Run): Run {
   if (run.started.backlog && (!hasMergedWork(run) || isFinalMerged(run))) {
     return markStatusStale({ ...run, phase: { kind: "done" } });
-  }
-  const added = closingUnits(run);
-  if (added.length > 0) {
-    const plan = { ...run.plan, units: [...run.plan.units, ...added] };
-    return startReadyUnits(
-      markStatusStale(withUnitPlan({ ...run, phase: { kind: "units" } }, plan, run.units)),
-    );
   }
   if (isSingle(run) || hasBecomeReady(run)) return markStatusStale(markFinalReady(run));
   const done = run.started.config.merge.into === "base";

@@ -14,7 +14,7 @@ export const isFollowUp = (run: Run, i: number): boolean =>
 /** Null where the attempt begins with solvers. */
 export function revisionOf(run: Run, i: number): Revision | null {
   const [failed, rounds] = [run.units[i]?.failed, openRounds(run, i)];
-  if (failed?.isGivenUp || run.plan.units[i]?.duty?.kind === "conformance") return null;
+  if (failed?.isGivenUp) return null;
   const earlier = isFollowUp(run, i) ? run.units.slice(0, i) : [];
   const merged = earlier.flatMap((state) => winnerOf(state) ?? []);
   const inspects = run.units[i]?.inspection !== undefined;

@@ -1,9 +1,8 @@
 // The terms of a unit's work: its requirements, who writes its tests, and whether the sandbox or
 // CI verifies it.
 import { plansIssues } from "../../../features/specification/state.ts";
-import { isReadme } from "../../red-flags/test-and-protected-paths.ts";
 import { openRounds } from "../../review-comments/run/remarks.ts";
-import { pathsOf, type Duty, type Requirement, type Unit } from "../../brief/brief.ts";
+import { type Requirement } from "../../brief/brief.ts";
 import { isKnownSystem } from "../../ci/what-counts-as-ci.ts";
 import { assert } from "../../kernel.ts";
 import { isSingle } from "../../pull-request/state.ts";
@@ -36,14 +35,11 @@ export function unitContext(run: Run, i: number): TransitionContext {
   const planUnit = run.plan.units[i];
   assert(planUnit !== undefined, `unit ${i} is in the state but not in the plan`);
   const { vote, limits } = run.started.config;
-  const duty = dutyOf(run, planUnit);
   return {
     unit: planUnit,
     target: run.branch.head,
     ciMs: limits.ciMinutes * 60_000,
-    // Of the units with a duty, only a fix may need a brief: to declare existing tests outdated.
-    rebriefs:
-      !planUnit.starter && !run.started.followsUp && vote.replan && (!duty || duty.kind === "fix"),
+    rebriefs: !planUnit.starter && !run.started.followsUp && vote.replan && !planUnit.duty,
     answersRequest: openRounds(run, i).length > 0,
     single: isSingle(run) && !gathersDoubts(run),
   };
@@ -123,24 +119,5 @@ export function ciRuns(run: Run, tests?: { readonly isInWorkflows: boolean }): b
 /** No test command works, so only proofs and documentation can be changed. */
 export const onlyProves = (run: Run): boolean => run.baseTests.kind === "proversOnly";
 
-/** Whether the run, or its parent, has a plan of modules. */
-export const isModular = ({ plan, started }: Run): boolean =>
-  started.parent?.interfaces !== undefined || plan.units.some((u) => u.interface ?? u.creates);
-
 export const buildsLargeProgram = (run: Run): boolean =>
   isPartOfPlan(run.started) || plansIssues(run) || run.baseTests.withoutCode !== undefined;
-
-/** A top run that starts a project, or has a specification and tests that run in the sandbox. */
-export const verifiesWhole = (run: Run): boolean =>
-  !run.started.parent &&
-  !run.started.backlog &&
-  !run.plan.units.some(({ newIssue }) => newIssue) &&
-  (run.baseTests.withoutCode
-    ? run.baseTests.kind !== "ciOnly"
-    : plansIssues(run) && !!run.baseTests.findings);
-
-/** A unit of the brief that only writes the README is checked like the one that Quorum adds. */
-export function dutyOf(run: Run, unit: Unit | null | undefined): Duty | undefined {
-  if (!unit || unit.duty || !verifiesWhole(run)) return unit?.duty;
-  return !unit.child && isReadme(pathsOf(unit).join()) ? { kind: "readme" } : undefined;
-}

@@ -113,12 +113,9 @@ const measuresTime = ({ input, script, after }: Row): boolean =>
 
 /** A result that differs between two runs is left out, unless it is steady on today's code. */
 async function rowsOf(script: string, patch: Solution, comparing: Comparing): Promise<Row[]> {
-  const { prober, tree, task, brief } = comparing;
-  async function resultsOn(edits: readonly Edit[], runs: Runs) {
-    const results = await prober.resultsOf(script, treeAfterEdits(tree, edits), runs);
-    const cells = [...results].map(([input, result]) => ({ script: 1, input, result }));
-    return new Map((brief?.comparable(cells) ?? cells).map((one) => [one.input, one.result]));
-  }
+  const { prober, tree, task } = comparing;
+  const resultsOn = (edits: readonly Edit[], runs: Runs) =>
+    prober.resultsOf(script, treeAfterEdits(tree, edits), runs);
   const versions = task.versions.length > 1 ? task.versions : [];
   const [first, now, ...others] = await Promise.all([
     resultsOn([], "once"),

@@ -90,7 +90,7 @@ export async function confirmClaims(given: Submission, session: ReviewSession, m
     ...reportFaults(faults, [...sorted.decisions, ...surprises], session),
     ...reportIncompleteDecisions(sorted.incompleteDecisions),
     ...(await reportNewFailures(examination, probes, submission, session)),
-    ...askForProbe(probes, submission, session),
+    ...askForProbe(probes, session),
     ...reportUnchangedDecisions(decisions, session),
     ...missingPictures,
   ];
@@ -282,7 +282,7 @@ function examinationOf(
     ...(usedPage && { usedPage }),
     decisions,
     probes: probesToStore(probes),
-    ...(comparedCalls === 0 && mustProbe(submission, session) && { isUncompared: true }),
+    ...(comparedCalls === 0 && mustProbe(session) && { isUncompared: true }),
     comparison,
   };
 }

@@ -20,13 +20,11 @@ import { withContract } from "../../../features/contracts/model/brief.ts";
 import { documentationInstructions } from "../../tree/conventions.ts";
 import { answersIn, decisionsBefore } from "../../../core/decisions/run/listed.ts";
 import { earlierDemands } from "../../../features/memory/model.ts";
-import { comparableCells } from "../../../features/modules/engine.ts";
 import { planAnswersIn } from "../../../core/open-points/run.ts";
 import { provedSection } from "../../../features/proofs/engine.ts";
 import { isProofUnit } from "../../../features/proofs/run.ts";
 import { openRounds } from "../../../core/review-comments/run/remarks.ts";
 import { unitSpecText } from "../../../features/specification/run.ts";
-import { checkedSection } from "../../../features/whole-program/engine/checks.ts";
 import {
   contractsToMeet,
   issueWithMaterial,
@@ -58,7 +56,7 @@ export function examinedWorkOf(context: UnitContext, isVoter = false): ExaminedW
     syntax,
     demands: demandsText(context),
     hasShell,
-    needsProbe: hasShell && run.started.config.vote.scripts > 0 && unit.duty?.kind !== "readme",
+    needsProbe: hasShell && run.started.config.vote.scripts > 0,
     sections: (versions) => judgedSections(context, versions, isVoter),
     openProber: (versions) =>
       openProber({
@@ -82,7 +80,6 @@ export function examinedWorkOf(context: UnitContext, isVoter = false): ExaminedW
           : requirements.flatMap(({ kind, example }) =>
               example && (example.expected || kind === "stays") ? example : [],
             ),
-      comparable: (cells) => comparableCells(cells, run, unit),
     },
     shown: {
       decisions: decisionsBefore(run, index),
@@ -119,7 +116,6 @@ function judgedSections(context: UnitContext, versions: readonly Solution[], isV
     : unitToJudge(context);
   return [
     ...unitSections(context, words),
-    checkedSection(context),
     provedSection(context),
     ["documentation", hasDocs ? prompts("documentation") : ""],
     ...(context.sandbox ? [buildSection(commandsOf(context.run).setup)] : []),
@@ -156,7 +152,6 @@ function demandsText(context: UnitContext): string {
     ...earlierDemands(context.earlier),
     unitSpecText(run, unit),
     ...(readsIssue(run, index) ? contractsToMeet(context) : [unitWithRequirements(context)]),
-    unit.interface ?? "",
     ...rounds.flatMap(({ remarks }) => remarks.map(({ text }) => text)),
   ].join("\n");
 }

@@ -1,14 +1,7 @@
 // All that examiners and voters need to know of the work before them. A run makes one for each of
 // its units, and a vote or a check for other people's patches.
 import type { Example, Requirement } from "../../../core/brief/brief.ts";
-import type {
-  Cell,
-  Patch,
-  Review,
-  Solution,
-  Suite,
-  SuiteRun,
-} from "../../../core/election/election.ts";
+import type { Patch, Review, Solution, Suite, SuiteRun } from "../../../core/election/election.ts";
 import type { ChangedRow, Decision, Examination } from "../../../core/election/examination.ts";
 import type { Syntax } from "../../../core/patch/syntax-port.ts";
 import type { Section } from "../../../core/prompts/question.ts";
@@ -36,8 +29,6 @@ export interface ExaminedWork {
     readonly requirements: readonly Requirement[];
     /** Those that still bind. */
     readonly examples: readonly Example[];
-    /** Removes from results what no caller can rely on yet. */
-    comparable(cells: readonly Cell[]): readonly Cell[];
   };
   /** Present where agents can use the application in a browser. */
   readonly page?: {

@@ -25,7 +25,7 @@ import type { ConfirmedFaults } from "./confirm-faults.ts";
 import type { ReviewSession } from "./examined-work.ts";
 import { unconfirmedText } from "./probe-tool.ts";
 import { runProbe } from "./run-probes.ts";
-import type { AppliedSubmission, Submission } from "./submission.ts";
+import type { AppliedSubmission } from "./submission.ts";
 import { changedRowText } from "./version-diffs.ts";
 
 /** The text about these rows, if there are any. */
@@ -109,15 +109,14 @@ export async function reportNewFailures(
 }
 
 /** The first examiner must compare the patch with today's code, if calls can show a change. */
-export const mustProbe = ({ patch }: Submission, { task, prober, needsProbe }: ReviewSession) =>
-  task.purpose === "compare" && prober.harness !== null && needsProbe && !patch.typesOnly;
+export const mustProbe = ({ task, prober, needsProbe }: ReviewSession) =>
+  task.purpose === "compare" && prober.harness !== null && needsProbe;
 
 export const askForProbe = (
   probes: readonly string[],
-  submission: Submission,
   session: ReviewSession,
 ): readonly string[] =>
-  probes.length === 0 && mustProbe(submission, session) ? [examinationTexts.unprobed] : [];
+  probes.length === 0 && mustProbe(session) ? [examinationTexts.unprobed] : [];
 
 /** Decisions for which a maintainer has chosen another reading, but whose results are the same. */
 export function reportUnchangedDecisions(decisions: readonly Decision[], session: ReviewSession) {

@@ -11,7 +11,6 @@ import { withBaseCallers } from "../../../features/backlog/engine/examiner.ts";
 import { layoutInstructions, withLayoutCheck } from "../../../features/layout/engine.ts";
 import { withOverruling } from "../../../features/memory/engine/overruling.ts";
 import { testDuties } from "../../../features/specification/run.ts";
-import { dutySections } from "../../../features/whole-program/engine/checks.ts";
 import {
   evidenceSections,
   searchesItself,
@@ -47,7 +46,6 @@ export async function examinerAssignment(
     ...aboutVersions({ ...work, task: review }),
     ["tests by other authors", task.suites.map(({ diff }) => diff).join("\n")],
     ...(version ? await correctorSections(revision, version, context) : evidenceSections(context)),
-    ...(await dutySections(context)),
     ...findingSections(review),
   ];
   const prober = work.openProber(review.versions);

@@ -28,7 +28,6 @@ import {
   withProverChecks,
 } from "../../../features/proofs/engine.ts";
 import { testDuties } from "../../../features/specification/run.ts";
-import { dutySections } from "../../../features/whole-program/engine/checks.ts";
 import { isInFolder } from "../../../languages/manifests.ts";
 import {
   codeCharsFor,
@@ -92,7 +91,6 @@ export async function codeQuestion(
     settingsSection(run.plan, context.tree),
     ...evidenceSections(context),
     ["the earlier change", earlier?.diff ?? ""],
-    ...(await dutySections(context)),
     proofSection(context),
     withProverChecks(checksSectionOf(run), context),
     ["code", code],

@@ -2,7 +2,6 @@
 // types, tests and contracts.
 import { testDuties } from "../../../features/specification/run.ts";
 import { codeExcerpts, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
-import { isDocument } from "../../../core/context/documents.ts";
 import type { Patch, Solution, Suite, TaskOf } from "../../../core/election/election.ts";
 import { smallFixLinesMax } from "../../../core/election/revision.ts";
 import { assert } from "../../../core/kernel.ts";
@@ -32,13 +31,10 @@ import { onlyProves } from "../../../core/run/unit/terms.ts";
 import { contractTries } from "../../../features/contracts/engine.ts";
 import { tryDocumentation } from "../../tree/conventions.ts";
 import { joinPatches, refuseFlaggedRefactoring } from "../../../features/layout/engine.ts";
-import { asModuleAssignment, mayRebrief, typesControl } from "../../../features/modules/engine.ts";
-import { missingExports } from "../../../features/modules/model/interface.ts";
 import { tryProofs } from "../../../features/proofs/engine.ts";
 import { reviewedEdits } from "../../requests/review-comments.ts";
 import { hasSpentShare } from "../../../features/setup-agent/engine/agent.ts";
 import { withSummary } from "../../editor/summary.ts";
-import { tryDuty } from "../../../features/whole-program/engine/checks.ts";
 import { pathIn } from "../../../languages/manifests.ts";
 import { changesBetween } from "../../tree/merge.ts";
 import { allEnded, requireRan, type RunSandbox } from "../../verification/sandbox.ts";
@@ -110,7 +106,7 @@ export async function codeAssignment(
     },
   };
   const tools = reuseTool(task, shown, assignment);
-  return asModuleAssignment(withSummary({ ...assignment, ...tools }, context), context);
+  return withSummary({ ...assignment, ...tools }, context);
 }
 
 /**
@@ -118,7 +114,7 @@ export async function codeAssignment(
  * the next agent, because only a tried solution is pushed as a draft.
  */
 function mayPostponeTry({ run, index, unit, sandbox, mayNameOutdated }: UnitContext): boolean {
-  const isOrdinary = sandbox !== null && mayNameOutdated === true && !unit.duty && !unit.interface;
+  const isOrdinary = sandbox !== null && mayNameOutdated === true && !unit.duty;
   const spent = { microUsd: run.spend.spent, tokens: run.spend.tokens };
   return isOrdinary && run.units[index]?.attempt === 1 && !hasSpentShare(spent, budgetOf(run));
 }
@@ -170,7 +166,6 @@ export function openTries(
     const checks: readonly LaterCheck[] = [
       tryContracts,
       tryProofs,
-      tryDuty,
       refuseFlaggedRefactoring,
       (checked) => tryDocumentation(checked, context, start),
       (checked) => trySuite(checked, ownTests, context, isRed ? known?.cases : null),
@@ -250,16 +245,9 @@ async function tryCode(
   context: UnitContext,
   tests: Patch | undefined,
 ): Promise<CheckedAnswer> {
-  const { sandbox, tree, unit } = context;
+  const { sandbox, tree } = context;
   const answer = { kind: "code", ...patch } as const;
   const after = treeAfterEdits(tree, patch.edits);
-  const missing = shortList(missingExports(unit.interface, after, context.syntax));
-  if (missing !== "") {
-    return failTry(
-      failedTry(patch, `exports are missing: ${missing}`),
-      `Declared, but not exported: ${missing}`,
-    );
-  }
   if (sandbox === null || onlyProves(context.run)) return { answer };
   const { errors, areUsual } = await findTypeErrors(sandbox, tree, after, patch);
   const typeProblem = `New type errors:\n${errors.slice(0, 10).join("\n")}`;
@@ -271,7 +259,7 @@ async function tryCode(
   if (existing) return existing;
   // A check whose errors the base has too may not be the one that the repository uses.
   if (errors.length > 0) return failTry(answer, typeProblem, "If today's code has the like");
-  return { answer: { ...answer, ...(await markTypesOnly(patch, after, context)) } };
+  return { answer };
 }
 
 /**
@@ -339,22 +327,9 @@ async function tryExisting(
   return null;
 }
 
-/**
- * Marks a patch that only declares types, if a planted error shows that the type check reads it.
- */
-async function markTypesOnly(
-  patch: Patch,
-  after: Tree,
-  context: UnitContext,
-): Promise<Pick<Patch, "typesOnly">> {
-  const control = typesControl(patch, after, context);
-  if (control === null || context.sandbox === null) return {};
-  const { errors } = await findTypeErrors(context.sandbox, after, control, patch);
-  const areRead = patch.edits.every(
-    ({ path }) => isDocument(path) || errors.some((line) => line.startsWith(path)),
-  );
-  return areRead ? { typesOnly: true } : {};
-}
+/** Whether the unit can still get a new brief, so that its authors may object to this one. */
+const mayRebrief = ({ run, index }: UnitContext): boolean =>
+  run.started.config.vote.replan && !run.units[index]?.rebriefed;
 
 async function findTypeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { edits }: Patch) {
   const command = typeCommand(

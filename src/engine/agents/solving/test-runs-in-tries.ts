@@ -33,7 +33,7 @@ import {
   type CaseChanges,
 } from "../../../core/verify/test-baseline.ts";
 import { exitCodeRunner, readOutcome } from "../../../core/verify/test-report.ts";
-import { isLongSuite, suiteLimitMs } from "../../../core/verify/time-limits.ts";
+import { isLongSuite, testLimitMs } from "../../../core/verify/time-limits.ts";
 import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
 import { pathIn } from "../../../languages/manifests.ts";
 import { supportAt } from "../../../languages/table.ts";
@@ -63,11 +63,7 @@ import type { Workplace } from "../agents.ts";
 export const checksSectionOf = (run: Run): Section =>
   checksSection(
     testTermsOf(run)?.test,
-    suiteLimitMs(
-      run.started.config.limits,
-      testTermsOf(run)?.test,
-      Boolean(run.features.wholeProgram),
-    ),
+    testLimitMs(run.started.config.limits, testTermsOf(run)?.test),
     run.started.config.setup,
     run.baseTests.findings?.lines,
   );
@@ -271,10 +267,7 @@ async function slowCasesToOmit(trying: Trying, sandbox: RunSandbox, required: re
   const editsExisting = [...required, ...tests.map(({ path }) => path)].some((one) =>
     base.has(one),
   );
-  const needsAll =
-    run.features.wholeProgram ||
-    run.baseTests.findings?.test.byExitCode ||
-    run.units.some((one) => one.missed);
+  const needsAll = run.baseTests.findings?.test.byExitCode || run.units.some((one) => one.missed);
   if (editsExisting || needsAll) return [];
   if (!suiteFilesIn(base).some((path) => supportAt(path)?.testing.cases)) return [];
   const known = await baseReportIfQuick({ run, tree: base, sandbox });

@@ -1,5 +1,6 @@
 // The assignment of writing tests, and the try of those that come with a solution. A
 // try on today's code tells the cases that show new behaviour from those that pass already.
+import { stemOf } from "../../../core/context/file.ts";
 import { codePathsOf, type Unit } from "../../../core/brief/brief.ts";
 import { signaturesText, testExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import type { Patch, Suite, SuiteRun, TaskOf } from "../../../core/election/election.ts";
@@ -14,8 +15,6 @@ import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { findPath, type Tree } from "../../../core/tree.ts";
 import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
-import { stemOf } from "../../../features/modules/model/brief.ts";
-import { testsRule } from "../../../features/modules/prompts.ts";
 import { importSection } from "../../../features/new-project/prompts.ts";
 import { reviewedEdits } from "../../requests/review-comments.ts";
 import { missingCitationText, testDuties } from "../../../features/specification/run.ts";
@@ -75,7 +74,6 @@ export async function testsAssignment(
     {
       duties: testDuties(run, unit),
       request: `${unit.title} ${unit.does}`,
-      rules: unit.interface ? [testsRule] : [],
     },
   );
   return { task, asked, effort: isLargeUnit(unit) ? 1 : 2 / 3, ...patches };
@@ -255,7 +253,7 @@ async function tryNewTests(
 
 /** Tests of a module that does not exist cannot load, however the runner words that. */
 const needsNewFile = ({ diff }: Patch, { unit, tree }: UnitContext): boolean =>
-  (unit.creates ?? []).some((path) => findPath(tree, path) === null && diff.includes(stemOf(path)));
+  codePathsOf(unit).some((path) => findPath(tree, path) === null && diff.includes(stemOf(path)));
 
 /** Whether an error is about a name or a file that the unit mentions and has yet to add. */
 function lacksNewName(error: string, { unit, tree }: UnitContext): boolean {
@@ -264,10 +262,7 @@ function lacksNewName(error: string, { unit, tree }: UnitContext): boolean {
     paths.includes(path) && typeof content === "string" ? [path, content] : [],
   );
   const names = (text: string) => new Set(text.match(/[\p{L}_]\w{2,}/gu));
-  const [known, spoken] = [
-    names(today.join(" ")),
-    names([unit.does, unit.interface, ...unit.files].join(" ")),
-  ];
+  const [known, spoken] = [names(today.join(" ")), names([unit.does, ...unit.files].join(" "))];
   const missing = /(?:named|import name|find module|undefined:) +\S+|(?<!\S)\S+ undefined \(/gu;
   const named = (error.match(missing) ?? [])
     .join(" ")

@@ -1,5 +1,5 @@
 // What a run and its child runs know of each other: facts in the journals of both.
-import type { DesignNote, OpenQuestion, Requirement } from "../../../core/brief/brief.ts";
+import type { OpenQuestion, Requirement } from "../../../core/brief/brief.ts";
 import type { IssueWords } from "../../../core/brief/issue.ts";
 import type { ChosenProject } from "../../../core/config/monorepo-projects.ts";
 import type { UnitAttempt } from "../../../core/election/election.ts";
@@ -42,13 +42,6 @@ export interface ParentRun {
   readonly spec?: Specification;
   /** Files that units beside the part write: the child leaves them alone. */
   readonly taken: readonly string[];
-  /** In a plan of modules: what the part exports and imports, and which of those paths are new. */
-  readonly interfaces?: {
-    readonly provides: string;
-    readonly uses: string;
-    readonly created: readonly string[];
-  };
-  readonly design?: readonly DesignNote[];
   /** The only files and folders that it may write; absent where no other part works beside it. */
   readonly owns?: readonly string[];
   /** How many of its own parts may work at the same time. */
@@ -95,10 +88,6 @@ export interface ChildView {
   readonly head: Sha | null;
   /** What it did for the specification, once it is done. */
   readonly coverage?: Coverage;
-  /** Its revisions of interfaces that it was given, once it is done. */
-  readonly revised?: { readonly paths: readonly string[]; readonly interface: string };
-  /** The design notes that it was given and has replaced, once it is done. */
-  readonly design?: readonly DesignNote[];
   /** What its issue left open, once it is done. */
   readonly decisions?: readonly Decision[];
   readonly surprises?: readonly Surprise[];

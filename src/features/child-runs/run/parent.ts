@@ -30,7 +30,6 @@ import { requirementForChild } from "../../contracts/run/record.ts";
 import { expectedUnits } from "../../cost-estimate/run/forecast.ts";
 import { decidedText } from "../../../core/messages/prompts.ts";
 import { standingDemandsOf } from "../../../core/messages/run/state.ts";
-import { designOf, interfacesFor } from "../../modules/run.ts";
 import { rejectionReasonsText } from "../../../core/plan-edits/run/what-approval-covers.ts";
 import { specOfPart } from "../../specification/run.ts";
 import {
@@ -252,7 +251,6 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
 
 function parentOf(run: Run, unit: number): ParentRun {
   const { started, plan } = run;
-  const design = designOf(run);
   return {
     run: started.run,
     issue: started.issue.number,
@@ -267,8 +265,6 @@ function parentOf(run: Run, unit: number): ParentRun {
     ),
     ...(plan.units[unit]?.newIssue === "tests" && { testsBlindly: true }),
     ...(started.backlog ? { isBacklog: true, taken: [] } : partScopeOf(run, unit)),
-    ...interfacesFor(run, unit),
-    ...(design.length > 0 && { design }),
     ...specOfPart(run, unit),
     top: topOf(run),
   };

@@ -80,7 +80,7 @@ export const isMistyped = (
 /** Tells a function that is still to be written from a mistyped one. */
 function isPlanned({ path, name }: Contract, units: readonly Unit[], files: ReadonlySet<string>) {
   const word = name.slice(name.lastIndexOf(".") + 1);
-  const names = (unit: Unit) => `${unitText(unit)} ${unit.files.join()} ${unit.interface ?? ""}`;
+  const names = (unit: Unit) => `${unitText(unit)} ${unit.files.join()}`;
   const hasFile = files.has(path) || ownsPath(units.flatMap(pathsOf), path);
   return hasFile && units.some((unit) => names(unit).includes(word));
 }

@@ -62,7 +62,7 @@ function milestoneAfter(run: Run): Milestone {
     follows: finalNumberOf(run) ?? 0,
     previous: run.started.run,
     since: vouchedAt(run),
-    brief: { kind: "change", units, requirements: run.requirements, design: run.plan.design ?? [] },
+    brief: { kind: "change", units, requirements: run.requirements },
     usualSize: usualSizeIn(run),
     ...memoryOf(run),
     ...(spec && { spec, coverage: { work: work.filter(({ pull }) => pull), unassigned } }),

@@ -207,7 +207,7 @@ export const unitKindNames = Object.keys(kindTests);
 
 /** Without a winner, the brief's estimates decide. */
 function kindsOf(unit: Unit, won: Winner | null): readonly string[] {
-  const isNew = won?.code.some(({ kind }) => kind === "create") ?? (unit.creates?.length ?? 0) > 0;
+  const isNew = won?.code.some(({ kind }) => kind === "create") ?? false;
   const facts = { ...unit, isNew, lines: won?.lines ?? unit.lines, won };
   return unitKindNames.filter((name) => kindTests[name]?.(facts));
 }

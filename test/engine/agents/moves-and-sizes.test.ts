@@ -1,19 +1,10 @@
-// Moves, and the red flags on code that is usual in parsers and interpreters.
+// Moves, long files, and the red flags on code that is usual in parsers and interpreters.
 import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { writeEdits } from "../../../src/core/patch/format.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
-import {
-  ask,
-  coding,
-  fenced,
-  right,
-  source,
-  suite,
-  swap,
-  workplace,
-} from "../../engine/agents/workplace.ts";
+import { ask, coding, fenced, source, suite, workplace } from "./workplace.ts";
 
 it("moves a long file with its mode, and counts no line", async () => {
   const entry = { mode: "100755", content: "echo a\n".repeat(500) } as const;
@@ -63,7 +54,7 @@ it.each([
   [{}, 801, { flags: [], warned: ["large"] }],
   [{ patchLinesMax: 200 }, 201, { flags: ["large"], warned: [] }],
 ])("with the limits %j, takes a module of %d lines at once", async (limits, lines, marks) => {
-  const place = workplace({ unit: { files: ["a.txt"], creates: ["a.txt"] }, limits });
+  const place = workplace({ unit: { files: ["a.txt"] }, limits });
   const long = `@@ a.txt new\n${fenced(`${"a".repeat(70)}\n`.repeat(lines))}`;
   const { answer, told } = await ask(place, coding, long);
   expect(told).toEqual([]);
@@ -74,23 +65,10 @@ it.each([
 it.each([
   [{}, []],
   [{ "api-broken": "person" }, ["api-broken"]],
-] as const)("follows the settings %j for exports of a new file", async (redFlags, flags) => {
-  const place = workplace({ unit: { creates: [source] }, config: { redFlags } });
+] as const)("follows the settings %j for exports of a new project", async (redFlags, flags) => {
+  const usual = workplace({ config: { redFlags } });
+  const baseTests = { ...usual.run.baseTests, withoutCode: "it has no code" };
+  const place = { ...usual, run: { ...usual.run, baseTests } };
   const move = `@@ ${source} move to src/b.mjs`;
   expect((await ask(place, coding, move, "ANSWER as it is")).answer).toMatchObject({ flags });
-});
-
-it("tells the author of a module about a red flag in its tests", async () => {
-  const place = workplace({ unit: { creates: ["src/new.mjs"] } });
-  const tests = swap("4", "3", suite);
-  const task = { ...coding, withTests: true } as const;
-  const { told } = await ask(place, task, swap(right) + tests, "ANSWER as it is");
-  expect(told[0]).toMatch(/would delay the merge:\nexpectation: .*round/su);
-});
-
-it("shows the design notes to the author of a unit", async () => {
-  const place = workplace();
-  const plan = { ...place.run.plan, design: [{ topic: "errors", says: "Throw RangeError." }] };
-  const { prompts } = await ask({ ...place, run: { ...place.run, plan } }, coding, swap(right));
-  expect(prompts[0]?.user).toContain("errors => Throw RangeError.");
 });
