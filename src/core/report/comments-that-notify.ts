@@ -97,10 +97,11 @@ function needsOf(run: Run): readonly Need[] {
     }
     case "approval": {
       const brief = run.planning?.note ? "A new plan" : "The plan";
+      const areIssues = run.started.backlog || run.plan.units.some(({ newIssue }) => newIssue);
       const { length } = unansweredPoints(run);
       const { units } = run.plan;
       const counts = [
-        ...(units.length > 1 ? [many(units.length, run.started.backlog ? "issue" : "unit")] : []),
+        ...(units.length > 1 ? [many(units.length, areIssues ? "issue" : "unit")] : []),
         ...(length > 0 ? [many(length, "open point")] : []),
       ].join(" and ");
       const words = `${brief} is ready${counts && `, with ${counts}`}. ${next}`;

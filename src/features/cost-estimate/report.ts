@@ -80,7 +80,7 @@ function forecastText(run: Run, forecast: RunForecast): string {
       : `This is a rough default from ${source}: no run with these models is on record.`,
     ...(run.started.backlog
       ? ["The size of each issue is guessed from its length."]
-      : children > 0
+      : children > 0 && !run.plan.units.some(({ newIssue }) => newIssue)
         ? [`Assumes ${many(children, "child run")} of ${unitsPerChild} units.`]
         : []),
     ...(microUsd || run.started.backlog

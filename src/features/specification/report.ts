@@ -52,7 +52,9 @@ export function plannedIssues(run: Run): readonly string[] {
     const note = neutral(notes.filter(Boolean).join("; "), 160);
     return `- **${id}** ${prose(title, 120)}${note && ` (${note})`}`;
   });
-  const texts = units.map(({ id, does }) => `- **${id}** ${sentence(does, 1000)}`);
+  const texts = [...Map.groupBy(units, ({ does }) => does)].map(
+    ([does, alike]) => `- **${alike.map(({ id }) => id).join(", ")}** ${sentence(does, 1000)}`,
+  );
   return [
     `**Plan: ${many(units.length, "issue")}, one after another.** Once you approve, Quorum opens ` +
       "them as sub-issues. To change the list, use `drop`, `split`, `merge` or `reorder`, as in " +

@@ -34,8 +34,8 @@ const unitsPerChildMin = 2;
 const linesPerUnit = 100;
 
 /** How many units a part is expected to have, from the brief's estimate of its lines. */
-export const expectedUnits = ({ lines, issue }: Unit): number =>
-  Math.max(issue ? 1 : unitsPerChildMin, Math.round(lines / linesPerUnit));
+export const expectedUnits = ({ lines, issue, newIssue }: Unit): number =>
+  Math.max(issue || newIssue ? 1 : unitsPerChildMin, Math.round(lines / linesPerUnit));
 
 /** What a unit costs in units of the usual size: every agent writes or reads all of its lines. */
 const sizeOf = ({ lines }: Unit): number => Math.max(1, lines / linesPerUnit);
@@ -108,7 +108,8 @@ function publishedCostOf(run: Run, units: readonly Unit[], key: keyof SpendSum):
   const solutionCosts = publicCostsOf(run);
   if (!solutionCosts) return null;
   const whole = units.reduce((sum, unit) => {
-    if (unit.issue) return sum + unitCostAt(unit.lines, solutionCosts, key) * withBrief;
+    if (unit.issue || unit.newIssue)
+      return sum + unitCostAt(unit.lines, solutionCosts, key) * withBrief;
     const count = isChild(unit) ? expectedUnits(unit) : 1;
     return sum + count * unitCostAt(unit.lines / count, solutionCosts, key);
   }, 0);

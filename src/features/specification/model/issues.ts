@@ -6,7 +6,7 @@ import { isQuoted } from "../../../core/brief/issue.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import { coverageMistakes } from "./brief.ts";
-import { charsIn, sectionsFor, type SpecSection } from "./section.ts";
+import { charsIn, sectionsFor, sectionsNamed, type SpecSection } from "./section.ts";
 
 const prompts = openPrompts("src/features/specification/model/issues.yaml");
 
@@ -65,14 +65,20 @@ function lastIssues(planned: readonly Unit[], bounds: PlanBounds): readonly Unit
   });
 }
 
-/** The sections of neighbouring issues, joined as long as one author can read them. */
+/** The sections of all issues in the document's order, joined while one author can read them. */
 function sectionGroups(planned: readonly Unit[], { all, charsMax }: PlanBounds) {
+  const startOf = (ref: string) =>
+    Math.min(...sectionsNamed(all, [ref]).map((one) => all.indexOf(one)));
+  const refs = [...new Set(planned.flatMap(({ sections = [] }) => sections))];
   const groups: string[][] = [];
-  for (const { sections = [] } of planned) {
-    const fresh = sections.filter((ref) => !groups.flat().includes(ref));
-    const last = groups.at(-1);
-    if (last && charsIn(sectionsFor(all, [...last, ...fresh])) <= charsMax) last.push(...fresh);
-    else if (fresh[0]) groups.push(fresh);
+  for (const ref of refs.toSorted((a, b) => startOf(a) - startOf(b))) {
+    const last = groups.at(-1) ?? [];
+    const [before, after] = [
+      charsIn(sectionsFor(all, last)),
+      charsIn(sectionsFor(all, [...last, ref])),
+    ];
+    if (last[0] && after <= Math.max(charsMax, before)) last.push(ref);
+    else groups.push([ref]);
   }
   return groups;
 }
