@@ -6,7 +6,7 @@ import { scratch } from "../adapters/sandbox/install/registry.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { git, repository } from "./halves.ts";
 import { inProcess } from "./in-process.ts";
-import { build, replyTo } from "./new-project.ts";
+import { build } from "./new-project.ts";
 
 const approving = (...approve: string[]) => ({ packages: { approve, reject: null } });
 

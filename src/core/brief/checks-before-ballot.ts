@@ -15,12 +15,6 @@ import { isQuoted } from "./issue.ts";
 
 export type ChangeBrief = Extract<Brief, { readonly kind: "change" }>;
 
-/** What a feature demands of a brief: the rule for its author, and the check of that rule. */
-interface BriefDemand {
-  readonly rule: string;
-  mistakes(brief: ChangeBrief): readonly string[];
-}
-
 /** What a brief has to keep to. Its form must tell every limit by which it can be refused. */
 export interface BriefBounds {
   /** The issue as the agents see it. */
@@ -29,13 +23,6 @@ export interface BriefBounds {
   readonly pageRule?: string;
   /** Requirements that are settled; empty where the brief states its own. */
   readonly given: readonly Requirement[];
-  /** Absent without a specification. */
-  readonly spec?: BriefDemand & {
-    /** Whether the requirement comes from it, and so needs no quote of the issue. */
-    states(one: Requirement): boolean;
-    /** Links the units that have sections to the requirement that stands for them. */
-    link(brief: ChangeBrief, given: readonly Requirement[]): Brief;
-  };
   readonly unitsMax: number;
   /** The language in which texts for people are written. */
   readonly language?: string | undefined;
@@ -86,9 +73,8 @@ export function briefMistakes(brief: Brief, bounds: BriefBounds): readonly strin
     ...(bounds.splits && units.length < 2 ? ["There must be at least two units."] : []),
     ...(musts.length + given.length === 0 ? ["There is no line `must:`."] : []),
     ...musts
-      .filter((one) => !isQuoted(one.quote, issue) && !bounds.spec?.states(one))
+      .filter((one) => !isQuoted(one.quote, issue))
       .map(({ says }) => `The \`quote:\` for "${says}" is missing, or not copied from the issue.`),
-    ...(bounds.spec?.mistakes(brief) ?? []),
     ...uncovered.map(({ id }) => `No unit covers ${id}.`),
     ...units.flatMap((unit, i) =>
       unitMistakes(unit, units.slice(0, i), bounds).map((one) => `Unit ${i + 1}: ${one}.`),

@@ -14,7 +14,6 @@ import {
   type UnassignedSections,
   type Unit,
 } from "./brief.ts";
-import type { BriefBounds } from "./checks-before-ballot.ts";
 import { firstLine, readFields, stripFence, type Field } from "./fields.ts";
 import { claimOf, pathsOverlap } from "./unit-graph.ts";
 
@@ -30,16 +29,15 @@ const keys = [
 
 /**
  * @param given requirements that are not the brief's to change; empty where it states its own.
- * @param spec without one, no unit has sections.
+ * @param hasSections whether units may name sections of a specification.
  */
 export function readBrief(
   text: string,
   given: readonly Requirement[],
-  spec?: Pick<NonNullable<BriefBounds["spec"]>, "link">,
+  hasSections = false,
 ): Result<Brief, string> {
   const read = briefIn(text, given);
-  if (!read.ok || read.value.kind !== "change") return read;
-  if (spec) return ok(spec.link(read.value, given));
+  if (!read.ok || read.value.kind !== "change" || hasSections) return read;
   const { unassigned: _, ...brief } = read.value;
   return ok({ ...brief, units: brief.units.map(({ sections: _unused, ...unit }) => unit) });
 }

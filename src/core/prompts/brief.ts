@@ -66,7 +66,6 @@ export function askBrief(
     bounds.isFollowed ? prompts("choicesForAuthors") : prompts("choicesBetweenUnits"),
     packages ? packagesRule(packages.manifests, parts) : prompts("noPackages"),
     ...(settled ? [prompts("settledRule")] : own),
-    ...(bounds.spec ? [bounds.spec.rule] : []),
     unitsRule(bounds),
     ...(unitsMax > 1
       ? [prompts("unitsLimit", { unitsMax, andParts: parts ? " and parts" : "" })]

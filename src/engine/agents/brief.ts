@@ -59,8 +59,7 @@ import {
   refsWithTheorems,
   withProofs,
 } from "../../features/proofs/engine.ts";
-import { specDemand } from "../../features/specification/model/brief.ts";
-import { outlineSections, specScopeOf } from "../../features/specification/run.ts";
+import { outlineSections } from "../../features/specification/run.ts";
 import { mayAppendTo, specOf } from "../../features/specification/state.ts";
 import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
 import { isInFolder } from "../../languages/manifests.ts";
@@ -103,9 +102,8 @@ export async function briefAssignment(
   task: TaskOf<"brief">,
   context: AgentContext,
 ): Promise<AgentAssignment> {
-  const { run, index, tree, sandbox, unit, read } = context;
-  const scope = specScopeOf(run, index === null ? null : (run.plan.units[index] ?? null));
-  const bounds = { ...boundsOf(context), ...(scope && { spec: specDemand(scope) }) };
+  const { run, tree, sandbox, unit, read } = context;
+  const bounds = boundsOf(context);
   const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : searchWordsOf(run);
   const { text, paths } = await read(tree, (sources) =>
     repositoryOverview(sources, words, overviewChars(context, 10_000), {
@@ -138,7 +136,7 @@ export async function briefAssignment(
     effort: 5 / 6,
     async check({ body, mode }) {
       if (mode === "as it is" && latest.tried !== null) return { answer: latest.tried };
-      const parsed = readBrief(body, bounds.given, bounds.spec);
+      const parsed = readBrief(body, bounds.given);
       if (!parsed.ok) return refuseMalformed(parsed.error);
       const again = "Send the corrected brief, whole.";
       const proposed = completeBrief(parsed.value, bounds, run);

@@ -13,7 +13,6 @@ import { markStatusStale } from "../../core/run/unit/plan.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { SpecificationEvent, SpecLoaded } from "./events.ts";
-import { dueSections, type SpecScope } from "./model/brief.ts";
 import { sectionsIn } from "./model/cut-into-sections.ts";
 import { outlineText } from "./model/outline.ts";
 import {
@@ -117,23 +116,17 @@ export const specSection = (run: Run, unit: Unit): Section => [
   unitSpecText(run, unit),
 ];
 
-/** @param unit the one that the brief replaces, if any. */
-export function specScopeOf(run: Run, unit: Unit | null): SpecScope | undefined {
-  const spec = specOf(run);
-  const isDivided = plansIssues(run) || isPartOfPlan(run.started);
-  if (!spec?.sections.length || !isDivided || (unit && !unit.sections)) return undefined;
-  const unitCharsMax = specLimits(run.started.config).unit;
-  return { all: spec.sections, inherited: unit?.sections ?? null, unitCharsMax };
-}
-
-/** For authors and ballots of briefs: the outline, and the text as well if it is short. */
+/**
+ * For the planner and its ballots: the outline, and the text as well if it is short.
+ * @param unit the one that the plan replaces, if any.
+ */
 export function outlineSections(run: Run, unit: Unit | null): readonly Section[] {
-  const scope = specScopeOf(run, unit);
-  if (!scope) return [];
-  const [due, charsMax] = [dueSections(scope), scope.unitCharsMax / 2];
+  const due = unit ? sectionsOf(run, unit) : (specOf(run)?.sections ?? []);
+  if (!plansIssues(run) || due.length === 0) return [];
+  const charsMax = specLimits(run.started.config).unit / 2;
   return [
     [
-      "outline of the specification; a unit gets the text and requirements of its sections",
+      "outline of the specification; an issue gets the text and requirements of its sections",
       outlineText(due, charsMax),
     ],
     ["specification", charsIn(due) <= charsMax ? sectionsText(due, charsMax) : ""],

@@ -1,7 +1,6 @@
 // The specification that a run works from.
 import { isReadme } from "../../core/red-flags/test-and-protected-paths.ts";
 import { refsIn } from "../../core/brief/read.ts";
-import { isPartOfPlan } from "../../core/run/started.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
 import { pointersIn, type SpecPointer } from "./model/find-documents.ts";
 import type { Coverage, Specification, SpecSection } from "./model/section.ts";
@@ -25,7 +24,7 @@ export function plansIssues(run: Run): boolean {
 
 /** The sections that count as a part of the run's issue. */
 export const ownSections = (run: Run): readonly SpecSection[] =>
-  plansIssues(run) || isPartOfPlan(run.started) ? [] : (specOf(run)?.sections ?? []);
+  plansIssues(run) ? [] : (specOf(run)?.sections ?? []);
 
 /** Whether the issue finishes a program, and so may add to a README that specifies it. */
 export const mayAppendTo = ({ started: { parent } }: Run, path: string): boolean =>

@@ -2,7 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { readBrief, refsIn } from "../../../src/core/brief/read.ts";
 import { readingAssignment } from "../../../src/features/specification/engine.ts";
-import { specDemand } from "../../../src/features/specification/model/brief.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { planMistakes, withIssues } from "../../../src/features/specification/model/issues.ts";
 import { lookUpSections, outlineText } from "../../../src/features/specification/model/outline.ts";
 import {
   requirementsCitedIn,
@@ -67,18 +68,20 @@ it("ids are read as agents write them", () => {
   ]);
 });
 
-describe("a brief", () => {
-  function mistakes(lines: string, inherited: readonly string[] | null = null): string {
-    const spec = specDemand({ all, inherited, unitCharsMax: 50 });
-    const brief = readBrief(`unit: A\n${lines}`, [], spec);
-    if (!brief.ok) return brief.error;
-    return brief.value.kind === "change" ? spec.mistakes(brief.value).join() : brief.value.kind;
+describe("a plan", () => {
+  const bounds = { all, issue: "", charsMax: 50, issuesMax: 100 };
+  function planOf(text: string) {
+    const brief = readBrief(text, [], true);
+    assert(brief.ok && brief.value.kind === "change", "the plan can be read");
+    return brief.value;
   }
+  const mistakes = (lines: string) =>
+    planMistakes(withIssues(planOf(`part: A\ndoes: B\n${lines}`), bounds), bounds).join();
 
   it.each([
     ["sections: 1.1-2\nunassigned: 10 => no code", /^$/u],
-    ["sections: 1", /No unit has the sections 2, 10\./u],
-    ["sections: 1, 2\nunassigned: 10", /No unit has the sections 10\./u],
+    ["sections: 1", /No issue has the sections 2, 10\./u],
+    ["sections: 1, 2\nunassigned: 10", /No issue has the sections 10\./u],
     ["sections: 3", /no section 3/u],
     ["sections: 1-10", /115 chars/u],
     ["sections: 1.1-10", /with introductions: 1 \(23\), 1\.1/u],
@@ -86,9 +89,23 @@ describe("a brief", () => {
     expect(mistakes(lines)).toMatch(expected);
   });
 
-  it("for a failed unit keeps its sections", () => {
-    expect(mistakes("", ["1"])).toBe("");
-    expect(mistakes("sections: 1.1\nunassigned: 1.2 => hard", ["1"])).toContain("sections 1.2.");
+  it("for a split issue keeps all its sections", () => {
+    const [split] = planOf("part: A\nsections: 1").units;
+    const parts = planOf("part: B\ndoes: C\nsections: 1.1\nunassigned: 1.2 => hard");
+    expect(planMistakes(parts, { ...bounds, ...(split && { split }) }).join()).toContain(
+      "sections 1.2.",
+    );
+  });
+
+  it("tests a section once, also if several issues name it or its subsections", () => {
+    const plan = planOf(
+      "part: A\nsections: 10, 1.2\n\npart: B\nsections: 2, 1\n\npart: C\nsections: 1.1",
+    );
+    const tests = withIssues(plan, bounds).units.filter(({ newIssue }) => newIssue === "tests");
+    expect(tests.map(({ sections }) => sections)).toEqual([
+      ["1", "1.1", "1.2"],
+      ["2", "10"],
+    ]);
   });
 });
 

@@ -57,7 +57,7 @@ export async function planAssignment(
     asked: withWishes(askPlan(sections, bounds, terms), run.planning),
     effort: 1,
     check({ body }) {
-      const parsed = readBrief(body, given, { link: (brief) => brief });
+      const parsed = readBrief(body, given, true);
       if (!parsed.ok) return refuseMalformed(parsed.error);
       if (parsed.value.kind !== "change") return { answer: { kind: "brief", brief: parsed.value } };
       const brief = withIssues(parsed.value, bounds);

@@ -5,8 +5,7 @@ import type { ChangeBrief } from "../../../core/brief/checks-before-ballot.ts";
 import { isQuoted } from "../../../core/brief/issue.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
-import { coverageMistakes } from "./brief.ts";
-import { charsIn, sectionsFor, sectionsNamed, type SpecSection } from "./section.ts";
+import { charsIn, isNormative, sectionsFor, sectionsNamed, type SpecSection } from "./section.ts";
 
 const prompts = openPrompts("src/features/specification/model/issues.yaml");
 
@@ -85,12 +84,11 @@ function sectionGroups(planned: readonly Unit[], { all, charsMax }: PlanBounds) 
 
 /** Sentences for the planner. */
 export function planMistakes(brief: ChangeBrief, bounds: PlanBounds): readonly string[] {
-  const { all, split, issue, issuesMax, charsMax: unitCharsMax } = bounds;
+  const { all, split, issue, issuesMax } = bounds;
   const { units, requirements } = brief;
-  const inherited = split ? (split.sections ?? []) : null;
   const excess = units.length - issuesMax;
   return [
-    ...coverageMistakes(brief, { all, inherited, unitCharsMax }, "issue"),
+    ...coverageMistakes(brief, bounds),
     ...(excess > 0 ? [`With Quorum's own issues, the list is too long by ${excess}.`] : []),
     ...(split && units.length < 2 ? ["There must be at least two issues."] : []),
     ...requirements
@@ -100,6 +98,26 @@ export function planMistakes(brief: ChangeBrief, bounds: PlanBounds): readonly s
       issueMistakes(unit, units.slice(0, i), bounds).map((one) => `Issue ${i + 1}: ${one}.`),
     ),
   ];
+}
+
+/** Every section with requirements belongs to an issue, or is left out with a reason. */
+function coverageMistakes({ units, unassigned = [] }: ChangeBrief, { all, split }: PlanBounds) {
+  const named = units.flatMap(({ sections = [] }) => sections);
+  const excused = unassigned.flatMap(({ sections, because }) =>
+    because && !split ? sections : [],
+  );
+  const unknown = [...new Set(named)].filter((ref) => sectionsNamed(all, [ref]).length === 0);
+  const covered = new Set([...sectionsFor(all, named), ...sectionsNamed(all, excused)]);
+  const due = split ? sectionsFor(all, split.sections) : all;
+  const left = due.filter((one) => isNormative(one) && !covered.has(one)).map(({ id }) => id);
+  const list = (ids: readonly string[]): string => clipText(ids.join(", "), 1000);
+  const remedy = split ? "" : ", or write `unassigned: ids => reason`";
+  return [
+    unknown[0] ? `The outline has no section ${list(unknown)}.` : [],
+    left[0]
+      ? `No issue has the sections ${list(left)}. Add them to a \`sections:\` line${remedy}.`
+      : [],
+  ].flat();
 }
 
 const hasQuote = (quote: string) => (text: string) => isQuoted(quote, text);
