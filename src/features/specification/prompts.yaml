@@ -53,15 +53,15 @@ planForm: |-
   part: Read and print numbers
   does: A few sentences on what users can do afterwards, and on what is left to later issues.
   sections: 2.1, 2.3, 4-4.2
-  lines: 400
+  lines: 700
 
   part: Round to a precision
   does: …
   sections: 5
-  lines: 300
+  lines: 600
   after: 1
 
-  Write one `part:` for each issue, with a title that says what users get. An issue should take 200 to {{linesMax}} lines of code without tests, so a small specification is one issue.
+  Write one `part:` for each issue, with a title that says what users get. Every issue is reviewed at about the same price, so join related capabilities until it takes nearly {{linesMax}} lines of code without tests. A small specification is one issue.
   sections: those that it implements or must know, examples included. An id includes its subsections and the introductions above it, and a section may serve several issues. Authors are shown {{charsMax}} chars of them, and can look up as much again. Do not restate them in does. To read sections yourself, request `READ §2.3`.
   after: the earlier issues, counted from 1, without which it cannot be built.
 

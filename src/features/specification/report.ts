@@ -66,6 +66,12 @@ export function plannedIssues(run: Run): readonly string[] {
   ];
 }
 
+/** Agents otherwise build only what is written, and a standard leaves much to custom. */
+const customText =
+  "Users' input was written for the established implementations of this specification, if it has " +
+  "any. Where these sections are silent or have two readings, do what those do, as far as you " +
+  "know them, and accept what they accept.";
+
 /**
  * An issue that is complete in itself, so that a later run can solve it too.
  * @param needs the numbers of the issues that it builds on.
@@ -84,7 +90,7 @@ export function issueDraftOf(run: Run, unit: Unit, needs: readonly number[]) {
     sentence(unit.does, 6000),
     ...musts,
     ...(unit.sections?.[0]
-      ? [`Specification: ${paths.join(", ")}\nSections: ${unit.sections.join(", ")}`]
+      ? [`Specification: ${paths.join(", ")}\nSections: ${unit.sections.join(", ")}`, customText]
       : []),
     ...(needs[0] ? [`Depends on ${needs.map((number) => `#${number}`).join(", ")}.`] : []),
   ];
