@@ -21,7 +21,7 @@ import { code, fenced, fitBlocks, fitLines, sentence, titledList } from "./markd
 import { bulletList, callSentence, onGitHub } from "./medium.ts";
 import { many, scoreText } from "./numbers.ts";
 import { paragraphsOf } from "./parts.ts";
-import { examinedIn, groupByCause } from "./review-notes.ts";
+import { examinedIn, groupByCause, whereOldBugsAre } from "./review-notes.ts";
 
 /**
  * For one unit, or for the whole run. Code is shown whole or not at all.
@@ -56,7 +56,7 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
     ["What was tried as a user", [claimList(tasks, share)]],
     ["Faults found and corrected", [claimList(faults, share)]],
     ["Rare faults, not corrected", [causeList(rare)]],
-    ["Bugs that the base has too", [causeList(old)]],
+    [`Bugs ${whereOldBugsAre(run)}`, [causeList(old)]],
     ["What these calls rely on", [helperBlock(run, scope)]],
     ["Requirements", requirementBlocks(run, only, share)],
     ...Object.entries(scope === undefined ? runSections : {}).map(

@@ -231,7 +231,7 @@ export function reviewNotes(
     ]),
     ...commitsSection(run, i, medium),
     ...leftOutNotes(run, i, medium),
-    ...asideBlocks(examinedIn(run, i), description, medium),
+    ...asideBlocks(run, i, description, medium),
   ];
   const wordsLeft =
     unfoldedWordsMax(run, i) - countUnfoldedWords([...beside, ...before, ...after].join("\n"));
@@ -240,12 +240,18 @@ export function reviewNotes(
 
 const asidesMax = 3;
 
+/** What an issue of a backlog finds in the code before it may come from an earlier issue. */
+export const whereOldBugsAre = ({ started }: Run): string =>
+  started.backlog ? "that an issue found in earlier code" : "that the base has too";
+
 /** Only the few that the editor has kept. The patch's own faults are counted if they are more. */
 function asideBlocks(
-  { rare, old }: Record<"rare" | "old", readonly Claim[]>,
+  run: Run,
+  i: number | undefined,
   description: Text | undefined,
   medium: Medium,
 ) {
+  const { rare, old } = examinedIn(run, i);
   const { told = [], kept } = description ?? {};
   const list = (all: readonly Claim[], showsFew = false) => {
     const causes = groupByCause(all, description).filter(({ keys }) =>
@@ -264,7 +270,8 @@ function asideBlocks(
   const [own, base] = [list(rare, true), list(old)];
   return [
     own.count > 0 && medium.folded(`${many(own.count, "rare fault")} not corrected`, own.body),
-    base.shown > 0 && medium.folded(`${many(base.count, "bug")} that the base has too`, base.body),
+    base.shown > 0 &&
+      medium.folded(`${many(base.count, "bug")} ${whereOldBugsAre(run)}`, base.body),
   ].filter((block) => block !== false);
 }
 

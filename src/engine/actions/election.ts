@@ -64,7 +64,7 @@ export const drawSample: Performer<"sample"> = async (action, context) => {
     ...base,
     lostInMerge: await findLostLines(action.onto, context),
     earlier: await recallIssues(run, action.onto, context.runs),
-    ...(["examine", "vote"].includes(task.role) && (await readBacklogSoFar(context))),
+    ...(["code", "examine", "vote"].includes(task.role) && (await readBacklogSoFar(context))),
     ...(await readPullPage(pullOfUnit(run, unit), context)),
     images: shown,
     sandbox: usesSandbox(run) ? sandbox : null,

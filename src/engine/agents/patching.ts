@@ -514,7 +514,7 @@ function proposedIn(
   context: UnitContext,
   change: Pick<ProposedChange, "role" | "changes" | "moves" | "stale" | "isCut" | "patchLinesMax">,
 ): ProposedChange {
-  const { tree, syntax, unit, run } = context;
+  const { tree, syntax, unit, run, backlog } = context;
   const isNewProject = run.baseTests.withoutCode !== undefined;
   // Tests may import the files that the unit has yet to create.
   const paths = specOf(run) || isNewProject ? unit.files : [];
@@ -525,6 +525,10 @@ function proposedIn(
     ...switchesOf(run.started.config),
   };
   const planned = [...paths, ...paths.map(stemOf)].join(" ");
+  const unreleased = [
+    ...(isNewProject ? codePathsOf(unit) : []),
+    ...change.changes.flatMap(({ path }) => (backlog && !backlog.base?.has(path) ? path : [])),
+  ];
   return {
     ...change,
     before: tree,
@@ -542,7 +546,7 @@ function proposedIn(
       change.changes.map(({ path }) => path),
     ),
     testCommand: commandsOf(run).test,
-    // Nobody calls a new project yet, but a severity that the repository sets still applies.
-    unreleased: isNewProject && !run.started.config.redFlags["api-broken"] ? codePathsOf(unit) : [],
+    // Nobody calls what the base branch lacks, but a severity that the repository sets still applies.
+    unreleased: run.started.config.redFlags["api-broken"] ? [] : unreleased,
   };
 }

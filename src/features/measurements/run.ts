@@ -90,7 +90,12 @@ const linesForPerson = (run: Run, r: Requirement): readonly string[] => [
 /** What a person must accept of unit `i`; nothing if people merge its pull request themselves. */
 export function linesToAccept(run: Run, i: number): readonly string[] {
   if (isSingle(run) && !gathersDoubts(run)) return [];
-  const lines = requirementsCompletedBy(run, i).flatMap((r) => linesForPerson(run, r));
+  const each = requirementsCompletedBy(run, i).flatMap((r) => linesForPerson(run, r));
+  // A backlog's pull request gathers those of all issues.
+  const isSummed = run.started.parent?.isBacklog && each.length > 2;
+  const lines = isSummed
+    ? ["no test shows several of its requirements, so please read its change"]
+    : each;
   const phase = run.units[i]?.phase;
   const won = phase?.kind === "elected" ? phase.won : null;
   const { revised, outdated = [] } = run.plan.units[i] ?? {};

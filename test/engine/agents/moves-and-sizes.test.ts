@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { writeEdits } from "../../../src/core/patch/format.ts";
+import type { Tree } from "../../../src/core/tree.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 import { ask, coding, fenced, source, suite, workplace } from "./workplace.ts";
 
@@ -32,6 +33,21 @@ it.each([
 it("still flags the move of released exports", async () => {
   const { answer } = await ask(workplace(), coding, `@@ ${source} move to src/b.mjs`);
   expect(answer).toMatchObject({ flags: ["api-broken"] });
+});
+
+it("flags the exports of a backlog only if its base branch has their file", async () => {
+  const [place, move] = [workplace(), `@@ ${source} move to src/b.mjs`];
+  const flagsOn = async (base: Tree | null) => {
+    const { answer } = await ask(
+      { ...place, backlog: { base, limits: [] } },
+      coding,
+      move,
+      "ANSWER as it is",
+    );
+    return answer.kind === "code" && answer.flags;
+  };
+  expect(await flagsOn(place.tree)).toEqual(["api-broken"]);
+  expect([await flagsOn(treeOf({})), await flagsOn(null)]).toEqual([[], []]);
 });
 
 it("raises no flag on a cursor, a token's name or a method named eval", async () => {

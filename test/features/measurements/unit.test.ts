@@ -185,6 +185,14 @@ describe("an inspection", () => {
   const intoBase = last(accepted("inspection"), { measures, merge: { into: "base" } });
   const run = described(plus(intoBase, ...opened(1, third, second)));
 
+  it("is one line for many requirements in an issue of a backlog", () => {
+    const one = under(accepted("inspection"));
+    const parent = { isBacklog: true } as NonNullable<Run["started"]["parent"]>;
+    const requirements = one.requirements.flatMap((it) => [it, it, it]);
+    const lines = linesToAccept({ ...run, requirements, started: { ...run.started, parent } }, 1);
+    expect(lines).toEqual(["no test shows several of its requirements, so please read its change"]);
+  });
+
   it("holds the unit that completes its requirement until a person approves", () => {
     expect(linesToAccept(under(accepted("inspection")), 0)).toEqual([]);
     expect(verdictOf(run, 1).conditions).toContainEqual({

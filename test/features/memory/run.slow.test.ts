@@ -1,6 +1,7 @@
 // What a backlog remembers from issue to issue, and what its final pull request makes of that.
 import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { changesNothing, readAnswers } from "../../../src/core/decisions/model.ts";
 import { followUpOf } from "../../../src/core/decisions/run/follow-up.ts";
@@ -45,6 +46,22 @@ it("keeps a guess that a later issue has reversed, with its number and a way bac
   const back = [{ decision: says, answer: `Guess 4 of ${a}.` }];
   expect(readAnswers("8a", decisions)).toEqual({ ok: true, value: back });
   expect(readAnswers("8b", decisions)).toEqual({ ok: false, error: changesNothing });
+});
+
+it("does not blame the base for what an issue finds in the code before it", async () => {
+  const findings = [{ ...claim("It is slow.", "f()"), status: "old" as const }];
+  const one = backlogStage({
+    agents: (usual) => ({
+      ...usual,
+      async sample(action, place, call) {
+        const answer = await usual.sample(action, place, call);
+        if (answer.kind !== "code" || !answer.examination) return answer;
+        return { ...answer, examination: { ...answer.examination, findings } };
+      },
+    }),
+  });
+  await one.play(60 * minute);
+  expect(fullEvidence(one.run())).toContain("Bugs that an issue found in earlier code");
 });
 
 it("no longer lists a rare fault that a later issue has fixed", async () => {
