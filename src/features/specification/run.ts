@@ -153,29 +153,13 @@ export function testDuties(run: Run, unit: Unit) {
   return { rule: citationRule(id), section };
 }
 
-/**
- * What is missing from new tests, which must cite at least one requirement, and all examples that
- * no other unit has. Null if nothing is.
- */
+/** Null if new tests cite a requirement. The conformance tests look after those that they skip. */
 export function missingCitationText(run: Run, unit: Unit, { diff }: Patch): string | null {
-  const own = sectionsToTest(run, unit);
+  const all = sectionsToTest(run, unit).flatMap(requirementsIn);
   const cited = new Set(requirementsCitedIn(diff));
   // A title may be built from a table that holds the id.
-  const isCited = ({ id }: { readonly id: string }) =>
-    cited.has(id.toLowerCase()) || diff.includes(id);
-  const all = own.flatMap(requirementsIn);
-  if (all.length === 0) return null;
-  if (!all.some(isCited)) return `No title cites a requirement, as in "(spec ${all[0]?.id})".`;
-  const others = run.plan.units.flatMap(({ id, sections = [] }) =>
-    id === unit.id ? [] : sections,
-  );
-  // The units of one issue have all its sections in common.
-  const sharesAll = !unit.sections && run.plan.units.length > 1;
-  const shared = new Set(sharesAll ? own : sectionsFor(specOf(run)?.sections ?? [], others));
-  const left = own
-    .flatMap((one) => (shared.has(one) ? [] : requirementsIn(one)))
-    .flatMap((one) => (one.examples && !isCited(one) ? [one.id] : []));
-  return left.length === 0 ? null : `No title cites these examples: ${left.join(", ")}.`;
+  const citesOne = all.some(({ id }) => cited.has(id.toLowerCase()) || diff.includes(id));
+  return all[0] && !citesOne ? `No title cites a requirement, as in "(spec ${all[0].id})".` : null;
 }
 
 // Which units and tests cover each requirement. A test counts only if it passed and cites it.

@@ -96,10 +96,11 @@ it("traces sections to tests through the issues, which read nothing again", asyn
   const tests = await sampled(child, { role: "tests", round: 0, n: 0 }, base, "");
   expect(tests.prompt?.system).toContain("(spec 1a)");
   expect(tests.prompt?.user).toContain("1b Its examples");
-  const patch = { key: "", edits: [], diff: "(spec 1a)", lines: 1, flags: [], warned: [] };
-  expect(child.plan.units.flatMap((u) => missingCitationText(child, u, patch))).toEqual([
-    "No title cites these examples: 1b.",
-  ]);
+  const patch = { key: "", edits: [], lines: 1, flags: [], warned: [] };
+  const missing = (diff: string) =>
+    child.plan.units.map((unit) => missingCitationText(child, unit, { ...patch, diff }));
+  expect(missing("(spec 1a)")).toEqual([null]);
+  expect(missing("(spec 2a)")).toEqual(['No title cites a requirement, as in "(spec 1a)".']);
 });
 
 it("hands its sections and their coverage on to the next milestone", async () => {
