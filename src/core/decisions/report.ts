@@ -52,7 +52,7 @@ function readingText(decision: ListedDecision, medium: Medium): string {
   const chosen = `${medium.prose(by, 40)} chose: ${sentenceIn(medium, answer)}`;
   const doubt =
     call && !isOutdated
-      ? " Please check the change: the example that Quorum ran for this decision gives the same result as before."
+      ? " Please check the change: this decision's example gives the same result as before."
       : "";
   return `Instead of ${first}, ${chosen}${doubt}`;
 }

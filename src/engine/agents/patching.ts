@@ -546,7 +546,7 @@ function proposedIn(
       change.changes.map(({ path }) => path),
     ),
     testCommand: commandsOf(run).test,
-    // Nobody calls what the base branch lacks, but a severity that the repository sets still applies.
+    // Nobody calls what the base branch lacks, but the repository's own severity applies.
     unreleased: run.started.config.redFlags["api-broken"] ? [] : unreleased,
   };
 }

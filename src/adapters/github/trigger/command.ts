@@ -404,7 +404,7 @@ async function addressRun(
   return told.ok ? answerWith(told.value ?? "") : told;
 }
 
-/** Closing the parent stops the milestone in review too, and the next one cannot go on without it. */
+/** Closing the parent stops the milestone in review too, which the next one waits for. */
 async function retryEarlierMilestone(
   { runs }: TriggerContext,
   run: RunId,

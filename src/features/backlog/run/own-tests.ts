@@ -67,7 +67,8 @@ export const plainTitles = (names: readonly string[]): readonly string[] => [
 ];
 
 export const changedTestsText = (names: readonly string[]): string =>
-  `existing tests were rewritten, so please check what they demand now: ${plainTitles(names).join(", ")}`;
+  "existing tests were rewritten, so please check what they demand now: " +
+  plainTitles(names).join(", ");
 
 /** The doubts of an issue's run, with only those rewritten tests that `select` leaves. */
 export function narrowDoubts(
