@@ -73,6 +73,6 @@ export interface ProgramFacts {
   /** Whether the program's language has a script harness. */
   runsScripts(): boolean;
   /** The sections that got conformance tests, and the characters that one agent read at most. */
-  sections(): readonly { readonly path: string; readonly chars: number }[];
+  sections(): readonly { readonly id: string; readonly path: string; readonly chars: number }[];
   readonly batchChars: number;
 }

@@ -44,8 +44,8 @@ it.skipIf(!isolates)(
     const { issues = [] } = s.run(issue).started.backlog ?? {};
     expect(issues.map((one) => one.issue.body)).toEqual([
       expect.not.stringContaining("Tell @ann"),
-      expect.stringContaining("Specification: `README.md`\nSections: 2\n\nDepends on #2."),
-      expect.stringMatching(/Sections: 1, 2$/u),
+      expect.stringMatching(/Specification: `README\.md`\nSections: 2\n\n.+\n\nDepends on #2\.$/u),
+      expect.stringMatching(/^Sections: 1, 2$/mu),
       expect.stringContaining("README"),
     ]);
     const seenBy = (part: string) =>

@@ -4,7 +4,9 @@ import { assert } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { allDueActions } from "../../src/core/run/next.ts";
 import { raiseFormat, runAfter } from "../../src/engine/journal/edge.ts";
+import { linesToAccept } from "../../src/features/measurements/run.ts";
 import { briefOf } from "../../src/migrations/modules.ts";
+import type { Round } from "../../src/migrations/whole-program/stored.ts";
 import { unit } from "../core/run/facts.ts";
 import { asStored, storedEventsOf } from "../golden/golden.ts";
 
@@ -52,6 +54,19 @@ it("keeps the question of a round whose cases still fail after three rounds of f
     kind: "blocked",
     question: { text: expect.stringContaining("still fail") },
   });
+});
+
+it.each([
+  ["nobody", [], false],
+  ["a person", [null], true],
+])("asks %s to accept a round, by whether all sections got tests", (_, more, isAsked) => {
+  const last = events.findLastIndex(isRound);
+  const round = events[last];
+  assert(round?.kind === "decided" && round.unit !== null, "the journal has a round");
+  const { suites } = round.outcome as unknown as Round;
+  const outcome = { ...round.outcome, suites: [...suites, ...more] };
+  const run = upgraded([...events.slice(0, last), asStored({ ...round, outcome })]);
+  expect(linesToAccept(run, round.unit).length > 0).toBe(isAsked);
 });
 
 it("shows the agents of a module its interface and the design", () => {

@@ -54,26 +54,26 @@ export const majorityOf = (panel: number): number => Math.floor(panel / 2) + 1;
 /** The size of the panel under the setting `vote.ballots`. */
 export const panelOf = (ballots: number | null): number => ballots ?? 3;
 
-interface Polling<K extends "approval" | "review"> {
+interface Polling {
   /** How many ballots there may be. */
   readonly panel: number;
   /** Whether the first ballot leaves nothing to decide. Absent where it never decides alone. */
-  readonly suffices?: (ballot: AnswerOf<K>) => boolean;
-  readonly settles: (ballots: readonly AnswerOf<K>[]) => boolean;
+  readonly suffices?: (ballot: AnswerOf<"approval">) => boolean;
+  readonly settles: (ballots: readonly AnswerOf<"approval">[]) => boolean;
 }
 
 /**
  * Ballots of a panel: the first alone where it may decide, then a majority, then one more at a time
  * until they settle it. `needed` of them have to agree.
  */
-export function pollPanel<K extends "approval" | "review">(
+export function pollPanel(
   election: Election,
-  roleTask: RoleTask & { readonly role: K },
+  roleTask: RoleTask & { readonly role: "approval" },
   round: number,
-  { panel, suffices, settles }: Polling<K>,
-): CollectedAnswers<K> & { readonly needed: number } {
+  { panel, suffices, settles }: Polling,
+): CollectedAnswers<"approval"> & { readonly needed: number } {
   const first = (wanted: number) =>
-    collectAnswers<K>(election, roleTask.role, roleTask, round, wanted);
+    collectAnswers<"approval">(election, roleTask.role, roleTask, round, wanted);
   if (suffices) {
     const got = first(1);
     if (got.answers.every(suffices)) return { ...got, needed: 1 };

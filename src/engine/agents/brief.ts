@@ -300,7 +300,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     mayWrite: (path) =>
       resolvePath(tree, path) !== null &&
       !isOffLimits(path, [path], tree) &&
-      (!specOf(run)?.paths.includes(path) || mayAppendTo(run, path)) &&
+      (!specOf(run)?.paths.includes(path) || mayAppendTo(run, null, path)) &&
       !belongsToOthers(run, path),
   };
 }

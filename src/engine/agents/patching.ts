@@ -1,6 +1,5 @@
 // Answers that are edits: read, applied and checked for red flags before they are tried.
 import { stemOf } from "../../core/context/file.ts";
-import type { Run } from "../../core/run/state.ts";
 import { exemptFiles, filesMaxOf, codePathsOf, pathsOf } from "../../core/brief/brief.ts";
 import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
@@ -109,9 +108,9 @@ type Postpones = (code: Patch) => boolean;
 
 /** The red flag that any edit of the path by this author would raise. */
 function flagOfPath(context: UnitContext, role: Writes, path: Path): string | null {
-  const { tree, run } = context;
+  const { tree, run, unit } = context;
   // A README that is the specification may grow at its end, which is checked apart.
-  if (specOf(run)?.paths.includes(path) && !mayAppendTo(run, path)) return "protected";
+  if (specOf(run)?.paths.includes(path) && !mayAppendTo(run, unit, path)) return "protected";
   if (
     isOffLimits(path, plannedPaths(context, [path]), tree) ||
     belongsToOthers(run, path, context.index)
@@ -120,9 +119,9 @@ function flagOfPath(context: UnitContext, role: Writes, path: Path): string | nu
   return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
 }
 
-function refuseChangedSpec(run: Run, base: Tree, after: Tree, path: Path): string | null {
-  if (!mayAppendTo(run, path)) return null;
-  const isKept = textAt(after, path)?.startsWith(textAt(base, path)?.trimEnd() ?? "");
+function refuseChangedSpec({ run, unit, tree }: UnitContext, after: Tree, path: Path) {
+  if (!mayAppendTo(run, unit, path)) return null;
+  const isKept = textAt(after, path)?.startsWith(textAt(tree, path)?.trimEnd() ?? "");
   return isKept ? null : `${path} is the specification, so only add to its end.`;
 }
 
@@ -150,7 +149,7 @@ export function openPatching(
   const forbidden = (path: Path, after?: Tree) =>
     flagOfPath(context, role, path)
       ? `${path} is not yours to change.`
-      : (refuseChangedSpec(run, tree, after ?? tree, path) ??
+      : (refuseChangedSpec(context, after ?? tree, path) ??
         refuseProtectedPart(tree, after ?? tree, path));
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
   const attemptWith: Attempt = async (patch, tests, isPostponed) => {

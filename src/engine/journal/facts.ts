@@ -125,7 +125,7 @@ function programFacts(run: Run): ProgramFacts {
         unassigned.flatMap((one) => one.sections),
       );
       const tested = all.filter((one) => isNormative(one) && !left.includes(one));
-      return tested.map(({ path, text }) => ({ path, chars: text.length }));
+      return tested.map(({ id, path, text }) => ({ id, path, chars: text.length }));
     },
     batchChars: specLimits(started.config).batch * 0.6,
   };

@@ -90,12 +90,13 @@ const linesForPerson = (run: Run, r: Requirement): readonly string[] => [
 /** What a person must accept of unit `i`; nothing if people merge its pull request themselves. */
 export function linesToAccept(run: Run, i: number): readonly string[] {
   if (isSingle(run) && !gathersDoubts(run)) return [];
-  const each = requirementsCompletedBy(run, i).flatMap((r) => linesForPerson(run, r));
-  // A backlog's pull request gathers those of all issues.
-  const isSummed = run.started.parent?.isBacklog && each.length > 2;
-  const lines = isSummed
-    ? ["no test shows several of its requirements, so please read its change"]
-    : each;
+  const completed = requirementsCompletedBy(run, i);
+  // A backlog's pull request gathers those of all issues. Thresholds stay named.
+  const isSummed = run.started.parent?.isBacklog && completed.filter((r) => r.read).length > 2;
+  const lines = [
+    ...(isSummed ? ["no test shows several of its requirements, so please read its change"] : []),
+    ...completed.flatMap((r) => linesForPerson(run, isSummed ? { ...r, read: false } : r)),
+  ];
   const phase = run.units[i]?.phase;
   const won = phase?.kind === "elected" ? phase.won : null;
   const { revised, outdated = [] } = run.plan.units[i] ?? {};

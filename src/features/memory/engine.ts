@@ -23,15 +23,17 @@ export async function recallIssues(
   const code = `${onto} ${run.units[0]?.ahead?.samples}`;
   // A parent that is awake may have had an answer since.
   if (known?.code === code && !runs.loaded(run.started.parent.run)) return known.issues;
-  const issues = await readFromTop(run.started, onto, runs);
-  recalled.set(run.started, { code, issues });
+  const { isBacklog, depth } = run.started.parent;
+  const id = (isBacklog || depth > 1) && run.started.parent.top?.run;
+  const top = id && (await retryUntilLoaded(() => runs.read(id)));
+  const issues = top ? await readFromTop(top, run.started, onto, runs) : [];
+  // An answer on the milestone in review wakes no parent.
+  if (!top || !awaitsMilestone(top)) recalled.set(run.started, { code, issues });
   return issues;
 }
 
-async function readFromTop({ parent, base, issue }: Started, onto: Sha, runs: Pick<Runs, "read">) {
-  const id = parent && (parent.isBacklog || parent.depth > 1) && parent.top?.run;
-  const top = id && (await retryUntilLoaded(() => runs.read(id)));
-  if (!top) return [];
+async function readFromTop(top: Run, started: Started, onto: Sha, runs: Pick<Runs, "read">) {
+  const { base, issue } = started;
   // While an issue waits for a person, others are merged that its code does not have yet.
   const { heads } = top.branch;
   const own = heads.findIndex((one) => one === onto || one === base.head);

@@ -1,5 +1,6 @@
 // The specification that a run works from.
 import { isReadme } from "../../core/red-flags/test-and-protected-paths.ts";
+import type { Unit } from "../../core/brief/brief.ts";
 import { refsIn } from "../../core/brief/read.ts";
 import { withFeatureState, type Run } from "../../core/run/state.ts";
 import { pointersIn, type SpecPointer } from "./model/find-documents.ts";
@@ -26,9 +27,12 @@ export function plansIssues(run: Run): boolean {
 export const ownSections = (run: Run): readonly SpecSection[] =>
   plansIssues(run) ? [] : (specOf(run)?.sections ?? []);
 
-/** Whether the issue finishes a program, and so may add to a README that specifies it. */
-export const mayAppendTo = ({ started: { parent } }: Run, path: string): boolean =>
-  isReadme(path) && parent?.spec?.sections.length === 0 && parent.spec.paths.includes(path);
+/** Whether the work finishes a program, and so may add to a README that specifies it. */
+export function mayAppendTo(run: Run, unit: Unit | null, path: string): boolean {
+  const finishes =
+    run.started.parent?.spec?.sections.length === 0 || unit?.duty?.kind === "closing";
+  return finishes && isReadme(path) && (specOf(run)?.paths.includes(path) ?? false);
+}
 
 /** The run with other reasons why sections belong to no unit. */
 export function withUnassignedSections(

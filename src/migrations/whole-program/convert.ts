@@ -7,7 +7,7 @@ import type { Event, Restoration } from "../../core/run/event.ts";
 import type { Facts, ProgramFacts } from "../facts.ts";
 import type { StoredStart } from "../format3.ts";
 import type { Duty, Round } from "./stored.ts";
-import { closingUnits, followUpUnits, type Added } from "./units.ts";
+import { closingUnits, followUpUnits, missedThresholds, type Added } from "./units.ts";
 
 /** What the converter keeps while it reads a journal. */
 export interface Closing {
@@ -58,7 +58,7 @@ export function openWholeProgram(first: Pick<StoredStart, "reviewsStructure">, f
     const added = closing.roundsLeft > 0 ? followUpUnits(program, round, duties) : [];
     closing.lastRound = round;
     if (added.length === 0) {
-      const end = endOf(round);
+      const end = endOf(program, round);
       if (end.phase === "blocked") closing.roundsLeft = Math.max(1, closing.roundsLeft);
       return yield { of: "unit", unit, attempt, ...end };
     }
@@ -103,7 +103,8 @@ export function openWholeProgram(first: Pick<StoredStart, "reviewsStructure">, f
 }
 
 /** The conformance unit was elected when none of its tests failed. */
-function endOf({ upheld, stuck, suites }: Round) {
+function endOf(program: ProgramFacts, round: Round) {
+  const { upheld, stuck, suites, survey } = round;
   if (upheld.length > 0) {
     const names = upheld.map(({ name }) => name).join(", ");
     const question = {
@@ -131,7 +132,11 @@ function endOf({ upheld, stuck, suites }: Round) {
     disagreed: [],
     repaired: false,
     departs: false,
-    read: false,
+    // A person had to accept what the round left unverified, and still has to.
+    read:
+      all.length < suites.length ||
+      survey.readme.length > 0 ||
+      missedThresholds(program, round).length > 0,
     key: digest(all.map(({ key }) => key).join()),
     tests: all.flatMap(({ edits }) => edits),
     cases: all.flatMap(({ cases }) => cases),

@@ -43,12 +43,14 @@ const readmeUnit = ({ requirements }: ProgramFacts, problems: readonly string[] 
 
 /** The units that followed the last one of the brief. */
 export function closingUnits(program: ProgramFacts, withReadme: boolean): readonly Added[] {
+  const sections = program.sections().map(({ id }) => id);
   const tests: Draft = {
     duty: { kind: "conformance" },
     title: "Add conformance tests",
     does: "Test the public interface against the issue, and correct the code where a test fails.",
     onlyTests: true,
     mayFixCode: true,
+    ...(sections[0] && { sections }),
   };
   return numbered(program.plan.units, withReadme ? [tests, readmeUnit(program)] : [tests]);
 }
@@ -83,15 +85,20 @@ const reaches = (value: number, { op, value: bar }: Measure): boolean =>
   (op.includes("<") && value < bar) ||
   (op.includes(">") && value > bar);
 
+/** Those that the round did not show to hold, each with whether it had a script. */
+export const missedThresholds = (program: ProgramFacts, { survey, scripts }: Round) =>
+  scriptedRequirements(program).flatMap((one, n) => {
+    const { value = null } = survey.readings[n] ?? {};
+    const holds = value !== null && reaches(value, one.measure);
+    return holds ? [] : { ...one, hasScript: Boolean(scripts[n]) };
+  });
+
 function repairsFor(program: ProgramFacts, round: Round, duties: readonly Duty[]): Draft[] {
-  const { upheld, survey, scripts, refactorings } = round;
+  const { upheld, survey, refactorings } = round;
   const byFile = Map.groupBy(upheld, ({ why }) =>
     why.match(/[\w./@-]+\.\w+/gu)?.find(program.isSource),
   );
-  const missed = scriptedRequirements(program).filter(({ measure }, n) => {
-    const { value = null } = survey.readings[n] ?? {};
-    return Boolean(scripts[n]) && (value === null || !reaches(value, measure));
-  });
+  const missed = missedThresholds(program, round).filter(({ hasScript }) => hasScript);
   const tried = duties.flatMap((duty) => (duty.kind === "cleanup" ? duty.refs : []));
   const fresh = survey.leftovers.filter(
     ({ kind, refs }) => kind !== "tested" && refs.some((ref) => !tried.includes(ref)),
@@ -112,7 +119,7 @@ function repairsFor(program: ProgramFacts, round: Round, duties: readonly Duty[]
 function fixUnit(program: ProgramFacts, file: string | undefined, cases: Round["upheld"]): Draft {
   const musts = program.requirements.filter((r) => r.kind === "must" && !r.read && !r.measure);
   const general = musts.find(({ example }) => !example) ?? musts[0];
-  const causes = [...new Set(cases.map(({ why }) => `- ${why}`))].join("\n");
+  const causes = cases.map(({ name, why }) => `- ${name}: ${why}`).join("\n");
   return {
     duty: { kind: "fix", cases: cases.map(({ name }) => name) },
     title: `Fix conformance failures${file ? ` in ${file}` : ""}`,

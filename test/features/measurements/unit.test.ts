@@ -193,6 +193,14 @@ describe("an inspection", () => {
     expect(lines).toEqual(["no test shows several of its requirements, so please read its change"]);
   });
 
+  it("leaves a threshold that nothing measures out of that one line", () => {
+    const measure = { metric: "size_kb", op: "<=", value: 9 } as const;
+    const parent = { isBacklog: true } as NonNullable<Run["started"]["parent"]>;
+    const requirements = run.requirements.flatMap((it) => [it, it, { ...it, measure }]);
+    const lines = linesToAccept({ ...run, requirements, started: { ...run.started, parent } }, 1);
+    expect(lines).toEqual([expect.stringContaining("several"), "R1 size_kb <= 9"]);
+  });
+
   it("holds the unit that completes its requirement until a person approves", () => {
     expect(linesToAccept(under(accepted("inspection")), 0)).toEqual([]);
     expect(verdictOf(run, 1).conditions).toContainEqual({

@@ -9,6 +9,7 @@ import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { coverageDocument } from "../../../src/features/specification/report.ts";
 import { coverageRows, missingCitationText } from "../../../src/features/specification/run.ts";
+import { unfiledUnits } from "../../../src/features/specification/run/backlog.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { maintainer } from "../../core/run/facts.ts";
 import { codeTask, realAgents, sampled } from "../../engine/real.ts";
@@ -143,6 +144,23 @@ it("lets a maintainer merge and split the issues before they are opened", async 
   expect(await edit("split", "u1")).toEqual(["Rule 1: 1", "Rest: 2", ...last]);
   expect(play.run().plan.units.every(({ newIssue }) => newIssue)).toBe(true);
   expect([play.run().phase.kind, play.github.issues]).toEqual(["approval", []]);
+});
+
+it("tests the sections that are built, however the issues name them", async () => {
+  const { play } = staged(4, { mode: "plan" });
+  await play.play(minute);
+  const run = play.run();
+  const testedWith = (...sections: string[]) => {
+    const units = run.plan.units.map((one) => ({
+      ...one,
+      sections: one.newIssue === "tests" ? ["1-3"] : sections,
+    }));
+    const planned = unfiledUnits({ ...run, plan: { units } });
+    return planned.find(({ newIssue }) => newIssue === "tests")?.sections;
+  };
+  expect(testedWith("1", "2-3")).toEqual(["1-3"]);
+  expect(testedWith("1", "3")).toEqual(["1", "3"]);
+  expect(testedWith("4")).toBeUndefined();
 });
 
 it("solves an issue that names its sections as one issue, and reads no others", async () => {

@@ -5,13 +5,24 @@ import type { Run } from "../../../core/run/state.ts";
 import { markStatusStale, withUnitPlan } from "../../../core/run/unit/plan.ts";
 import { unitIdOf } from "../../backlog/run/parts.ts";
 import type { IssuesFiled } from "../events.ts";
+import { sectionsNamed } from "../model/section.ts";
+import { specOf } from "../state.ts";
 
 /** Conformance tests leave out the sections of issues that were dropped from the plan. */
-export function unfiledUnits({ plan: { units } }: Run): readonly Unit[] {
-  const built = units.flatMap((one) => (one.newIssue === "tests" ? [] : (one.sections ?? [])));
+export function unfiledUnits(run: Run): readonly Unit[] {
+  const { units } = run.plan;
+  const all = specOf(run)?.sections ?? [];
+  const refs = units.flatMap((one) => (one.newIssue === "tests" ? [] : (one.sections ?? [])));
+  const built = new Set(sectionsNamed(all, refs));
+  // After a split, the issues name the same sections in other words.
+  const builtOf = (ref: string): readonly string[] => {
+    const named = sectionsNamed(all, [ref]);
+    const kept = named.filter((one) => built.has(one));
+    return kept.length === named.length ? [ref] : kept.map(({ id }) => id);
+  };
   return units
     .filter(({ newIssue, issue }) => newIssue && issue === undefined)
-    .map((one) => ({ ...one, sections: (one.sections ?? []).filter((id) => built.includes(id)) }))
+    .map((one) => ({ ...one, sections: [...new Set((one.sections ?? []).flatMap(builtOf))] }))
     .filter(({ newIssue, sections }) => newIssue !== "tests" || sections.length > 0);
 }
 
