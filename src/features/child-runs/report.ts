@@ -276,7 +276,9 @@ function partRows(run: Run, which: "active" | "all"): readonly PartRow[] {
     const { merged = 0, units = 0 } = view?.progress ?? {};
     const behind = parkedBehind(run, i);
     const waiting = behind ? `goes on when ${behind} is merged` : "needs you";
-    const live = view?.standing === "waiting" ? waiting : "working";
+    // Its turn has come, and it has not reported since.
+    const resumes = !behind && view?.ahead?.isParked;
+    const live = view?.standing === "waiting" && !resumes ? waiting : "working";
     const stage = phase.kind === "child" ? live : phase.kind === "elected" ? "merging" : phase.kind;
     const facts = [
       state.skipped ?? (child ? stage : "not started"),

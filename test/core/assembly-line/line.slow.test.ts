@@ -151,6 +151,18 @@ describe("a backlog", () => {
     expect(one.github.pulls).toHaveLength(1);
   });
 
+  it("never says that an issue needs a person at the moment when its turn comes", async () => {
+    const shown: string[] = [];
+    const one = lineOfIssues({
+      plan: issues(3),
+      minutesOf: (turn) => (isFirstExaminer(turn) ? 30 : 0),
+      watch: (_, run) => void shown.push(...partsText(run)),
+    });
+    await one.play(90 * minute);
+    expect(shown.join()).toContain("goes on when");
+    expect(shown.join()).not.toContain("needs you");
+  });
+
   it("tells a solver of the unmerged issues in its code", async () => {
     const one = lineOfIssues({ plan: issues(3) });
     await one.play(9 * minute);

@@ -38,7 +38,8 @@ function open<S extends Stage>(make: (play: Play) => S, play: LinePlay) {
   const one: S = make({
     base: treeOf({ "test/old.txt": "right" }),
     ...play,
-    watch(_, run: Run) {
+    watch(event, run: Run) {
+      play.watch?.(event, run);
       if (!run.started.parent) underWay.push(run.active.length);
     },
     agents: (usual) => ({

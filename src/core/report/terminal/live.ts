@@ -140,9 +140,7 @@ const messages: Partial<Messages> & Pick<Messages, WordedKind & CoreEvent["kind"
   baseRenamed: ({ to }) => `the base branch was renamed to ${to}`,
   branchOpened: ({ head }, { branch }) => `branch ${branch.name} is at ${shortSha(head)}`,
   branchMoved: ({ head }, { branch }) =>
-    head === null
-      ? `branch ${branch.name} is gone`
-      : `branch ${branch.name} was moved to ${shortSha(head)} by somebody else`,
+    `branch ${branch.name} ${head === null ? "is gone" : `has moved to ${shortSha(head)}`}`,
   branchPolled: ({ head, ci, because }) =>
     `CI on the run branch at ${shortSha(head)}: ${ci} (${because})`,
   branchMeasured: measuredLine,
