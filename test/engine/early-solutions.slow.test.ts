@@ -12,7 +12,7 @@ import { countEarlySolvers } from "../../src/core/run/early-solutions.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { textAt } from "../../src/core/tree.ts";
+import { textAt, type Path } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { UnitContext } from "../../src/engine/agents/assignment.ts";
 import { ownEarlySolution } from "../../src/engine/agents/solving/reuse-early-solution.ts";
@@ -307,6 +307,19 @@ describe("an early solution", () => {
     await one.play(10 * minute);
     const next = of("code").find(({ about, turns }) => about.unit?.id === "u2" && turns?.[0]);
     expect(next?.turns?.[0]?.feedback).toContain("so edit it yourself");
+  });
+
+  it("is applied to a file of the earlier issue on whose patch it was written", async () => {
+    const patches = [[{ kind: "append", path: suite as Path, text: "// Earlier.\n" }]] as const;
+    const { one, of } = playing({
+      terms: { ahead: { stack: { onto: playing().one.started.base.head, patches } } },
+      brief: () => `kind: change\n${unitLines("Test halves", suite, "none")}`,
+      code: (n, { tools }) =>
+        tools?.some(({ name }) => name === "reuse") ? `REUSE\n${suite}` : solution(n),
+    });
+    await one.play(minute);
+    const answers = of("code").flatMap(({ turns }) => turns?.[0]?.feedback ?? []);
+    expect(answers).toContainEqual(expect.stringContaining("Applied."));
   });
 
   it.each([

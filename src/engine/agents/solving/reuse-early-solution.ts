@@ -75,7 +75,9 @@ export function reuseTool(
   const won = run.units.flatMap((state, j) =>
     state.phase.kind === "merged" || builtOn.includes(j) ? (winnerOf(state) ?? []) : [],
   );
-  const stacked = stackOf(run, index)?.patches.flat() ?? [];
+  // The early solution of a backlog's issue was itself written on the run's stack.
+  const stack = stackOf(run, index);
+  const stacked = stack && stack !== stackOf(run, null) ? stack.patches.flat() : [];
   const earlier = [...won.flatMap(({ code, tests }) => [...code, ...tests]), ...stacked];
   return { tools: { reuse: (text) => reuseFiles(text, early, draft, earlier) } };
 }
