@@ -14,6 +14,7 @@ import {
   type ToolchainNeed,
   type Tooling,
 } from "../tooling.ts";
+import { firstVersionOf, matchIn, pinnedVersionOf } from "../versions.ts";
 
 // What the commands for Maven and Gradle share.
 
@@ -83,19 +84,18 @@ export const tooling: Tooling = {
 
 /** A version manager or a Gradle toolchain names one release; a compiler target, the oldest. */
 function jdkOf(tree: Tree, build: string): ToolchainNeed["version"] {
-  const places = [
-    [".java-version", /^(?:[a-z]\w*-)*(?:1\.)?(\d+)/u, ""],
-    [".sdkmanrc", /^java=(\d+)/mu, ""],
-    [".tool-versions", /^java +(?:[a-z]\w*-)*(\d+)/mu, ""],
-    [build, /(?:JavaLanguageVersion\.of|jvmToolchain)\((\d+)/u, ""],
-    [build, /<(?:maven\.compiler\.(?:release|target)|release|java\.version)>(\d\d)</u, ">="],
-    [build, /Compatibility\s*=\s*(?:JavaVersion\.VERSION_|["'])?(\d\d)/u, ">="],
-  ] as const;
-  for (const [source, pattern, operator] of places) {
-    const release = pattern.exec(readText(tree, source) ?? "")?.[1];
-    if (release !== undefined) return { range: operator + release, source };
-  }
-  return null;
+  const release = /^(?:[a-z]\w*-)*(?:1\.)?(\d+)/u;
+  const pinned = firstVersionOf([
+    matchIn(tree, ".java-version", release),
+    matchIn(tree, ".sdkmanrc", /^java=(\d+)/mu),
+    pinnedVersionOf(tree, ["java"], release),
+    matchIn(tree, build, /(?:JavaLanguageVersion\.of|jvmToolchain)\((\d+)/u),
+  ]);
+  const oldest = firstVersionOf([
+    matchIn(tree, build, /<(?:maven\.compiler\.(?:release|target)|release|java\.version)>(\d\d)</u),
+    matchIn(tree, build, /Compatibility\s*=\s*(?:JavaVersion\.VERSION_|["'])?(\d\d)/u),
+  ]);
+  return pinned ?? (oldest && { ...oldest, range: `>=${oldest.range}` });
 }
 
 // Gradle. Jobs use the host's, because a wrapper downloads its own from GitHub, which is not a

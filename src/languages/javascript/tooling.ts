@@ -10,7 +10,6 @@ import {
   isWorkflowFile,
   readJson,
   readText,
-  readToml,
   shellWord,
   stringsOf,
 } from "../manifests.ts";
@@ -26,6 +25,7 @@ import {
   type ToolchainNeed,
   type Tooling,
 } from "../tooling.ts";
+import { firstVersionOf, matchIn, pinnedVersionOf } from "../versions.ts";
 import {
   berryProxy,
   bunNeeds,
@@ -86,10 +86,11 @@ function denoSettings(tree: Tree, options?: InstallOptions): string | null {
 }
 
 function denoNeed(tree: Tree): ToolchainNeed {
-  const [version = null] = [".dvmrc", ".tool-versions"].flatMap((source) => {
-    const range = /^(?:deno +|v)?(\d[\d.]*)/mu.exec(readText(tree, source) ?? "")?.[1];
-    return range === undefined ? [] : [{ range, source }];
-  });
+  const release = /^v?(\d[\d.]*)/mu;
+  const version = firstVersionOf([
+    matchIn(tree, ".dvmrc", release),
+    pinnedVersionOf(tree, ["deno"], release),
+  ]);
   return { program: "deno", version };
 }
 
@@ -152,13 +153,11 @@ const initials = "abcdefghijklmnopqrstuvwxyz";
 export function nodeNeeds(tree: Tree): readonly ToolchainNeed[] {
   if (!hasFile(tree, "package.json")) return [];
   const manifest = readJson(tree, "package.json");
-  const matched = (file: string, pattern = /^[ \t]*([^#\s]+)/mu) =>
-    [file, pattern.exec(readText(tree, file) ?? "")?.[1]] as const;
+  const matched = (file: string) => matchIn(tree, file, /^[ \t]*([^#\s]+)/mu);
   const named = [
     matched(".nvmrc"),
     matched(".node-version"),
-    matched(".tool-versions", /^node(?:js)?[ \t]+(\S+)/mu),
-    ["mise.toml", field(readToml(tree, "mise.toml"), "tools", "node")],
+    pinnedVersionOf(tree, ["node", "nodejs"], /(.+)/u),
     ["volta in package.json", field(manifest, "volta", "node")],
     ["devEngines in package.json", runtimeIn(field(manifest, "devEngines", "runtime"))],
     ["engines.runtime in package.json", runtimeIn(field(manifest, "engines", "runtime"))],

@@ -15,6 +15,7 @@ import {
 } from "../manifests.ts";
 import { fileLike, fileWith, isCall, linesAsCommands, usedTools, type StyleRow } from "../style.ts";
 import type { FoundCommand, ToolchainNeed } from "../tooling.ts";
+import { matchIn, pinnedVersionOf } from "../versions.ts";
 
 const foreignFolder =
   /(?:^|\/)(?:\.[^/]+|node_modules|vendor|third_party|site-packages|fixtures|testdata)\//;
@@ -85,8 +86,6 @@ export const hasOptionalRust = (tree: Tree): boolean =>
 
 /** Files that pin a version come before the ranges that the package supports. */
 export function pythonNeed(tree: Tree): ToolchainNeed {
-  const match = (source: string, pattern: RegExp) =>
-    [source, pattern.exec(readText(tree, source) ?? "")?.[1]] as const;
   const firstOf = (named: readonly (readonly [string, unknown])[]) => {
     const [source, text] = named.find(([, one]) => typeof one === "string") ?? [];
     if (source === undefined || typeof text !== "string") return null;
@@ -94,14 +93,14 @@ export function pythonNeed(tree: Tree): ToolchainNeed {
   };
   const project = readToml(tree, "pyproject.toml");
   const pinned = firstOf([
-    match(".python-version", /^(3\.\d+)/m),
-    match(".tool-versions", /^python +(3\.\d+)/m),
+    matchIn(tree, ".python-version", /^(3\.\d+)/m),
+    pinnedVersionOf(tree, ["python"], /^(3\.\d+)/),
   ]);
   const required = firstOf([
     ["pyproject.toml", field(project, "project", "requires-python")],
     ["pyproject.toml", field(project, "tool", "poetry", "dependencies", "python")],
-    match("setup.cfg", /^python_requires *= *(.+)/m),
-    match("setup.py", /python_requires *= *["']([^"']+)/),
+    matchIn(tree, "setup.cfg", /^python_requires *= *(.+)/m),
+    matchIn(tree, "setup.py", /python_requires *= *["']([^"']+)/),
   ]);
   return { program: "python3", version: pinned ?? required, ...(required && { required }) };
 }

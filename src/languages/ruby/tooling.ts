@@ -13,6 +13,7 @@ import {
   type ToolchainNeed,
   type Tooling,
 } from "../tooling.ts";
+import { firstVersionOf, matchIn, pinnedVersionOf } from "../versions.ts";
 
 export const tooling: Tooling = { toolchains, installs, testCandidates };
 
@@ -34,18 +35,14 @@ const usesRuby = (tree: Tree): boolean =>
 
 function toolchains(tree: Tree): readonly ToolchainNeed[] {
   if (!usesRuby(tree)) return [];
-  const places: readonly (readonly [string, RegExp])[] = [
-    [".ruby-version", /^(?:ruby-)?(\d+\.\d+)/],
-    [".tool-versions", /^ruby +(\d+\.\d+)/m],
-    ["Gemfile", /^ruby +["']((?:>= *)?\d+(?:\.\d+){0,2})/m],
-    ...filesLike(tree, gemspec).map(
-      (path) => [path, /required_ruby_version.*?(>= *\d+\.\d+)/] as const,
+  const version = firstVersionOf([
+    matchIn(tree, ".ruby-version", /^(?:ruby-)?(\d+\.\d+)/),
+    pinnedVersionOf(tree, ["ruby"], /^(\d+\.\d+)/),
+    matchIn(tree, "Gemfile", /^ruby +["']((?:>= *)?\d+(?:\.\d+){0,2})/m),
+    ...filesLike(tree, gemspec).map((path) =>
+      matchIn(tree, path, /required_ruby_version.*?(>= *\d+\.\d+)/),
     ),
-  ];
-  const [version = null] = places.flatMap(([source, pattern]) => {
-    const range = pattern.exec(readText(tree, source) ?? "")?.[1];
-    return range === undefined ? [] : [{ range, source }];
-  });
+  ]);
   return [{ program: "ruby", version }];
 }
 
