@@ -191,10 +191,15 @@ export function routeRequest(
     const target = URL.parse(route.upstream.slice(0, -1) + rest + url.search);
     return target?.origin === new URL(route.upstream).origin ? { route, target } : null;
   }
-  // Yarn's default registry is an alias of npm's, so operators have only one to configure.
-  const isYarn = url.origin === "https://registry.yarnpkg.com";
-  return isYarn ? routeRequest(routes, new URL(npmRegistryUrl + url.pathname + url.search)) : null;
+  const origin = aliases.get(url.origin);
+  return origin ? routeRequest(routes, new URL(origin + url.pathname + url.search)) : null;
 }
+
+/** The other names of public registries, as Yarn and Pipenv write them. Operators configure one. */
+const aliases = new Map([
+  ["https://registry.yarnpkg.com", npmRegistryUrl],
+  ["https://pypi.python.org", "https://pypi.org"],
+]);
 
 function separatorAfter(stem: string): RegExp {
   // The slash of a scoped package name is sent encoded.

@@ -43,6 +43,13 @@ describe("a URL", () => {
     ),
   ])("%s is blocked", (url) => expect(sent(url)).toBeNull());
 
+  it("of PyPI's old name, as Pipenv writes it, goes where PyPI's own would", () => {
+    const old = new URL("https://pypi.python.org/simple/django/");
+    const routes = routesFor([], null, ["https://pypi.org/simple/"]);
+    expect(routeRequest(routes, old)?.target.href).toBe("https://pypi.org/simple/django/");
+    expect(routeRequest([], old)).toBeNull();
+  });
+
   it("of a private registry is allowed for the listed repositories and in a local run", () => {
     const names = ["acme/x", "ann/app", null, "ann/app2", "acme2/x"];
     expect(names.filter((name) => sent("https://r.test/team/a", name))).toEqual(names.slice(0, 3));
