@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { jsonIn } from "../../core/text/json.ts";
 import type { Entry, Tree } from "../../core/tree.ts";
-import { hasFile, shellWord } from "../manifests.ts";
+import { readText, shellWord } from "../manifests.ts";
 import { appendLines, type Testing } from "../testing.ts";
 import { runners } from "./runners.ts";
 import { importsIn } from "./syntax.ts";
@@ -104,7 +104,9 @@ function withFailingTest(text: string): string | null {
 function typeCommand(tree: Tree, changed: readonly string[]): string | null {
   const typed = changed.some((path) => /\.[cm]?tsx?$/u.test(path));
   const tsc = "node_modules/.bin/tsc";
-  return typed && hasFile(tree, "tsconfig.json")
-    ? `[ ! -x ${tsc} ] || ${tsc} --noEmit --skipLibCheck --pretty false`
-    : null;
+  const settings = readText(tree, "tsconfig.json");
+  if (!typed || settings === null) return null;
+  // Only a build reads the projects that the settings refer to.
+  const mode = settings.includes('"references"') ? "--build" : "--noEmit --skipLibCheck";
+  return `[ ! -x ${tsc} ] || ${tsc} ${mode} --pretty false`;
 }

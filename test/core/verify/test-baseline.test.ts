@@ -158,6 +158,11 @@ describe("the type check", () => {
     expect([typeCommand(tree, ["a.md"]), typeCommand(treeOf({}), ["a.ts"])]).toEqual([null, null]);
   });
 
+  it("builds the projects that the settings only refer to", () => {
+    const tree = treeOf({ "tsconfig.json": '{ "files": [], "references": [{ "path": "app" }] }' });
+    expect(typeCommand(tree, ["app/a.ts"])).toContain("--build");
+  });
+
   it("does not count an error of the base that moved", () => {
     expect(newTypeErrors(`${error(5, "x")}\n${error(6, "y")}`, error(1, "x"))).toEqual([
       error(6, "y"),
