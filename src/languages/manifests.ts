@@ -157,11 +157,15 @@ function codeIn(tree: Tree, path: string): readonly string[] {
 /** A command that is sent to the background keeps its `&`. */
 const untilSeparator = /(?:"[^"]*"|'[^']*'|\$\{\{.*?\}\}|>&|[^;&])+(?:&(?!&))?/gu;
 
-/** The single commands of a script, without comments. */
+const linesOf = (script: string): readonly string[] =>
+  script.replace(/ ?\\\n\s*/gu, " ").split("\n");
+
+export const hasOverlongLine = (script: string): boolean =>
+  linesOf(script).some((line) => line.length > commandCharsMax);
+
+/** The single commands of a script, without comments and overlong lines. */
 export const commandsIn = (script: string): readonly string[] =>
-  script
-    .replace(/ ?\\\n\s*/gu, " ")
-    .split("\n")
+  linesOf(script)
     .filter((line) => line.length <= commandCharsMax)
     .flatMap((line) => line.replace(/(?:^|\s)#[^"']*$/u, "").match(untilSeparator) ?? [])
     .flatMap((command) => command.trim() || []);

@@ -9,7 +9,9 @@ import { shortSha } from "../../core/kernel.ts";
 import { recipeLines, recipeWarnings } from "../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { flat, visible } from "../../core/report/markdown.ts";
+import { many } from "../../core/report/numbers.ts";
 import {
+  ciRows,
   commandRows,
   doctorRowOf,
   doctorRowText,
@@ -23,6 +25,7 @@ import {
 } from "../../core/report/terminal/doctor.ts";
 import { noCodeText } from "../../core/report/terminal/live.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
+import { openSteps } from "../../core/verify/skipped-steps.ts";
 import { baselineOf, steadyBaseline } from "../../core/verify/test-baseline.ts";
 import type { PreparedNotes, Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
 import {
@@ -116,7 +119,11 @@ function verdictOn(result: Verifiers): DoctorRow {
   switch (result.kind) {
     case "found": {
       const { test } = result.findings;
-      return { name: "ready", text: `Quorum verifies changes with ${meansOf(test)}.` };
+      const [checks, skipped] = [test.checks?.length ?? 0, openSteps(test).length];
+      const others = checks > 0 ? `, and with ${many(checks, "check")}` : "";
+      const rest = skipped > 0 ? ` It skips ${many(skipped, "step")} of CI, named above.` : "";
+      const text = `Quorum verifies changes with ${meansOf(test)}${others}.${rest}`;
+      return { name: "ready", text };
     }
     case "proofs":
       return { name: "ready", text: "Quorum verifies proofs." };
@@ -244,7 +251,9 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
     },
     tried(trial) {
       screen.doing(
-        trial.problem === null ? "checking the formatter and linter" : "looking for tests that run",
+        trial.problem === null
+          ? "running the formatters, linters and type checks"
+          : "looking for tests that run",
       );
       if (!isSearching()) return;
       listedTrials.push(trial);
@@ -267,6 +276,7 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
   screen.showNew(
     ...recipeLines(findings.recipe).map(doctorRowOf),
     ...preparedRows({ ...findings, warnings }),
+    ...ciRows(findings.test),
     ...limitRows(subtree(project.base.tree, project.folder ?? ""), findings),
   );
   return result;
@@ -323,7 +333,12 @@ function writeSettings(
   const needsCommands = [findings.test, findings.test.build].some(
     (one) => one?.source === setupSource,
   );
-  const written = settingsFileWith(bytes, { ...findings, pinsCommands, needsCommands });
+  const { checks = [] } = findings.test;
+  // A written recipe replaces the agent's stored answer, and so must have its checks.
+  const recipe = checks.some(({ source }) => source === setupSource)
+    ? { ...findings.recipe, source: setupSource, checks: checks.map(({ command }) => command) }
+    : findings.recipe;
+  const written = settingsFileWith(bytes, { ...findings, recipe, pinsCommands, needsCommands });
   const refusal = (because: string) =>
     new Refusal(`The settings were not written: ${visible(because)}`);
   if (!written.ok) throw refusal(`${name}: ${written.error.join("; ")}`);

@@ -5,6 +5,7 @@ import {
   entriesOf,
   field,
   hasFile,
+  hasOverlongLine,
   pathFrom,
   readText,
   readYaml,
@@ -47,7 +48,18 @@ export interface WorkflowJob {
   readonly services: readonly StatedService[];
   /** In their order, up to the last test. */
   readonly steps: readonly WorkflowStep[];
+  /** All that it does besides setting up the versions and services above. */
+  readonly allSteps: readonly WorkflowStep[];
 }
+
+/** Stands for something that cannot be read as commands, such as an action. */
+export const opaqueStep = (program: string, folder = ""): WorkflowStep => ({
+  program,
+  purpose: "other",
+  folder,
+  env: {},
+  isPlain: false,
+});
 
 const fileCharsMax = 100_000;
 const stepsMax = 100;
@@ -84,6 +96,8 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Wo
     .find((one) => one !== undefined);
   const versions = imageVersions(image);
   const steps: WorkflowStep[] = [];
+  const isImageKnown = image === "" || Object.keys(versions).length > 0;
+  const allSteps = isImageKnown ? [] : [opaqueStep(`container: ${image}`)];
   for (const step of definition.steps) {
     const own = withVariables(contexts, field(step, "env"));
     if (evaluateCondition(field(step, "if"), own) === false) continue;
@@ -91,16 +105,23 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Wo
       .toLowerCase()
       .split("@");
     // Such a job tests what another one packaged, with settings that fail on the sources.
-    if (action === "actions/download-artifact") break;
-    Object.assign(versions, actionVersions(tree, action, ref, field(step, "with"), own));
+    if (action === "actions/download-artifact") {
+      allSteps.push(opaqueStep(`uses: ${action}, and all that follows it`));
+      break;
+    }
+    const named = actionVersions(tree, action, ref, field(step, "with"), own);
+    const service = actionService(action, field(step, "with"), own);
+    const isRead = service !== null || (named !== null && Object.values(named).every(isDecided));
+    if (action !== "" && !isRead) allSteps.push(opaqueStep(`uses: ${action}`));
+    Object.assign(versions, named);
     const script = fillExpressions(field(step, "run"), own);
     const folder = fillExpressions(field(step, "working-directory") ?? usualFolder, own);
     const commands = readScript(tree, script, folder, own.env);
     const started = commands.map(({ program }) => runnerService(program));
-    services.push(
-      ...[actionService(action, field(step, "with"), own), ...started].filter((one) => !!one),
-    );
-    steps.push(...commands.filter((_, i) => !started[i]));
+    services.push(...[service, ...started].filter((one) => !!one));
+    const others = commands.filter((_, i) => !started[i]);
+    steps.push(...others);
+    allSteps.push(...(isReadWhole(script) ? others : [scriptStep(script, commands[0]?.folder)]));
     contexts = { ...contexts, env: { ...contexts.env, ...variablesForLaterSteps(script) } };
   }
   const end = steps.findLastIndex(({ purpose }) => purpose === "test") + 1;
@@ -115,8 +136,22 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Wo
     versions: { ...Object.fromEntries(called), ...versions },
     services,
     steps: steps.slice(0, end),
+    allSteps,
   };
 }
+
+/** Whether a script is no more than its single commands, one after the other. */
+const isReadWhole = (script: string): boolean =>
+  !isBranching(script) && !/^[ \t]*[{}]/mu.test(script) && !hasOverlongLine(script) && commandsIn(script).length <= stepsMax;
+
+const scriptStep = (script: string, folder?: string): WorkflowStep =>
+  opaqueStep(
+    script
+      .replace(/^[ \t]*#.*/gmu, "")
+      .replace(/\s+/gu, " ")
+      .trim(),
+    folder,
+  );
 
 /** A variable whose value is not known hides an outer one of its name. */
 function withVariables<Known extends ExpressionContexts>(contexts: Known, table: unknown) {
@@ -131,7 +166,7 @@ function withVariables<Known extends ExpressionContexts>(contexts: Known, table:
 export function stepsOf(tree: Tree, job: unknown): readonly unknown[] {
   const listed = (owner: unknown) =>
     entriesOf(field(owner, "steps"))
-      .slice(0, stepsMax)
+      .slice(0, stepsMax + 1)
       .map(([, step]) => step);
   const pathOf = (step: unknown) =>
     stringsOf(field(step, "uses")).find((one) => one.startsWith("./"));
@@ -141,9 +176,10 @@ export function stepsOf(tree: Tree, job: unknown): readonly unknown[] {
     if (!own.includes(step)) return [step];
     const read = (ending: string) =>
       readDefinition(tree, pathFrom("", `${pathOf(step)}/action.${ending}`));
-    return listed(field(read("yml") ?? read("yaml"), "runs"));
+    const inner = listed(field(read("yml") ?? read("yaml"), "runs"));
+    return inner.length > 0 ? inner : [step];
   });
-  return all.slice(0, stepsMax);
+  return all.length > stepsMax ? [...all.slice(0, stepsMax), { uses: "further steps" }] : all;
 }
 
 function imageVersions(image: string): Record<string, string> {
@@ -152,15 +188,16 @@ function imageVersions(image: string): Record<string, string> {
   return program ? { [program]: /^[\d.]*/u.exec(tag)?.[0] ?? "" } : {};
 }
 
+/** Null for an action that sets up no toolchain. */
 function actionVersions(
   tree: Tree,
   action: string,
   ref: string,
   inputs: unknown,
   contexts: ExpressionContexts,
-): Variables {
+): Variables | null {
   const { program, input = "" } = setups.find(({ actions }) => actions.test(action)) ?? {};
-  if (program === undefined) return {};
+  if (program === undefined) return null;
   const file = fillExpressions(field(inputs, `${input}-file`), contexts);
   // A file with more than a version is a manifest, which detection reads.
   const inFile = /^\s*(\S+)\s*$/u.exec(readText(tree, pathFrom("", file)) ?? "")?.[1];
@@ -231,8 +268,10 @@ function readScript(
 // What a shell command of a workflow is for, judged by its words.
 
 type Purpose =
-  /** Quorum installs packages itself, and has its own step for linters. */
+  /** Only prints, or installs packages, which Quorum does itself. */
   | "irrelevant"
+  /** A type check, a linter, or a formatter. */
+  | "check"
   /** Starts a container, or otherwise needs root or the network. */
   | "outside"
   | "test"
@@ -246,12 +285,11 @@ const interpreter = /^(?:python[\d.]*|bash|sh|node|ruby|php|perl)$/u;
 
 const checkers =
   "lint|eslint|fmt|format|prettier|ruff|flake8|black|mypy|pyright|types?|type-?check|clippy|vet|" +
-  "rubocop|audit|codecov|coveralls";
-/** One of them among the first words, also as a script such as `test:lint`. */
-const checker = new RegExp(
-  String.raw`^(?:[^\s-]\S* ){0,4}(?:-m )?(?:\w[\w-]*[:-])?(?:${checkers})(?![\w./])`,
-  "u",
-);
+  "rubocop";
+
+/** One of these among the first words, also as a script such as `test:lint`. */
+const callOf = (names: string): RegExp =>
+  new RegExp(String.raw`^(?:[^\s-]\S* ){0,4}(?:-m )?(?:\w[\w-]*[:-])?(?:${names})(?![\w./])`, "u");
 
 /** The first that matches decides. `test` is looked for between the two lists. */
 const beforeTests: readonly (readonly [Purpose, RegExp])[] = [
@@ -267,7 +305,8 @@ const beforeTests: readonly (readonly [Purpose, RegExp])[] = [
   ["irrelevant", /^(?:(?:p?npm|bun|yarn) (?:ci|i|add)|uv (?:sync|venv|add)|go (?:get|mod))\b/u],
   ["irrelevant", /^yarn(?: --\S+)*$| -m venv\b/u],
   ["outside", /\bhttps?:\/\/(?!localhost|127\.)/u],
-  ["irrelevant", checker],
+  ["other", callOf("audit|codecov|coveralls")],
+  ["check", callOf(checkers)],
 ];
 const afterTests: readonly (readonly [Purpose, RegExp])[] = [
   ["preparation", /\b(?:migrate|migrations?:\w+|alembic upgrade|db upgrade|db:\w+|db push)\b/u],
@@ -276,6 +315,7 @@ const afterTests: readonly (readonly [Purpose, RegExp])[] = [
     "build",
     /^(?:cmake|make|ninja|meson|\.\/configure)\b|\b(?:build|build_ext|compile|generate)\b/u,
   ],
+  ["check", /\btsc(?: |$)/u],
 ];
 
 /** The command without the variables and the launchers, such as `uv run`, in front of it. */

@@ -17,6 +17,8 @@ export interface Recipe {
   readonly env?: Readonly<Record<string, string>>;
   /** Replaces the detected installs. */
   readonly install?: Fixed<z.output<typeof install>>;
+  /** Replaces the type checks and linters that are taken from the workflows. */
+  readonly checks?: readonly string[];
   /** The services that the workflow starts and that cannot be provided, for a warning. */
   readonly lacks?: readonly string[];
   /** Its jobs get the machine's browser and Playwright, to use an application with. */
@@ -114,6 +116,7 @@ const proxyVariable = /^(?:https?|all|no)_proxy$/iu;
 
 export const variablesMax = 100;
 export const servicesMax = 6;
+export const checksMax = 20;
 
 /** No process can be started with a null byte, and nobody could read the others in a log. */
 const readable = [
@@ -250,4 +253,5 @@ export const recipeShape = z.strictObject({
   services: services.exactOptional(),
   env: envShape.exactOptional(),
   install: install.exactOptional(),
+  checks: z.array(commandShape).max(checksMax).exactOptional(),
 }) satisfies z.ZodType<RecipeFields>;

@@ -164,14 +164,14 @@ function readWorkflows(tree: Tree): readonly TestJob[] {
   return found;
 }
 
-function sizeOf(value: unknown): number {
+export function sizeOf(value: unknown): number {
   // An alias of YAML can refer to what contains it.
   return orElse(() => JSON.stringify(value).length, Infinity);
 }
 
-const eventsIn = (on: unknown) => [...stringsOf(on), ...entriesOf(on).map(([name]) => name)];
+export const eventsIn = (on: unknown) => [...stringsOf(on), ...entriesOf(on).map(([name]) => name)];
 
-function runsBeforeMerge(on: unknown): boolean {
+export function runsBeforeMerge(on: unknown): boolean {
   const events = eventsIn(on);
   const isFiltered = !!(field(on, "push", "branches") ?? field(on, "push", "tags"));
   const isForAll = !isFiltered || stringsOf(field(on, "push", "branches")).includes("**");
@@ -189,7 +189,7 @@ function runsOnChanges(on: unknown): boolean {
 }
 
 /** Undefined stands for the entries of a matrix that another job computes. */
-function linuxEntries(job: unknown): readonly (Entry | undefined)[] {
+export function linuxEntries(job: unknown): readonly (Entry | undefined)[] {
   const matrix = field(job, "strategy", "matrix");
   const isComputed = [matrix, ...entriesOf(matrix).map(([, axis]) => axis)].some(
     (one) => typeof one === "string",

@@ -14,6 +14,8 @@ import {
   unrunSuitesOf,
   usesSandbox,
 } from "../run/unit/terms.ts";
+import { listFirst } from "../text/clip.ts";
+import { openSteps, type SkippedStep } from "../verify/skipped-steps.ts";
 import type { TestCommand } from "../verify/test-command-order.ts";
 import {
   resultText,
@@ -103,6 +105,15 @@ export function commandLines(test: TestCommand): readonly string[] {
   ];
 }
 
+/** A step of CI with its workflow, and why it does not run if it was tried. */
+export const skippedText = ({ text, source, cause }: SkippedStep): string =>
+  `${text} (from ${source})${cause ? `, because ${cause}` : ""}`;
+
+const checkLines = (test: TestCommand): readonly string[] => [
+  ...(test.checks ?? []).map((check) => `check: ${commandWithSource(check)}`),
+  ...openSteps(test).map((step) => `not run: ${skippedText(step)}`),
+];
+
 const redText = ({ red, counts }: BaseTestFindings): string =>
   red.join(", ") + (counts.failed > red.length ? ` and ${counts.failed - red.length} more` : "");
 
@@ -121,6 +132,7 @@ export function findingLines(
     ...(counts.failed > 0 ? [`already failing: ${redText(findings)}`] : []),
     ...(weaker ? [`evidence: ${weaker}`] : []),
     ...warnings.map((warning) => `note: ${warning}`),
+    ...checkLines(test),
   ].map((line) => flat(line, 500));
 }
 
@@ -208,6 +220,9 @@ export function untestedSentences(run: Run, i: number | undefined, medium: Mediu
   const unrun = unrunSuitesOf(run, i).map(({ example }) => example);
   const services = run.baseTests.findings?.recipe?.lacks ?? [];
   const cause = run.baseTests.findings?.test.redBase;
+  const test = run.baseTests.findings?.test;
+  const checks = (test ? openSteps(test) : []).filter(({ isSetUp }) => !isSetUp);
+  const named = checks.map(({ text }) => medium.code(text, 80));
   const isUnexamined = winners.some(({ examined }) => examined?.isComplete === false);
   return [
     ...(weaker ? [`Evidence: ${medium.prose(weaker, 400)}`] : []),
@@ -219,6 +234,7 @@ export function untestedSentences(run: Run, i: number | undefined, medium: Mediu
       ? [`Not run, because they are in another language: tests like ${namesText(unrun, medium)}.`]
       : []),
     ...(services[0] ? [`Not tested with ${namesText(services, medium)}, which only CI has.`] : []),
+    ...(named[0] ? [`Not run, and left to CI: ${listFirst(named, 8)}.`] : []),
     ...(overviewOf(run, i)?.gaps ?? []).map((text) => medium.prose(text, 300)),
     ...(isUnexamined ? ["No agent could examine the solutions."] : []),
     ...savingsOf(run),

@@ -20,6 +20,7 @@ import type { RecipeSettings } from "../recipe/workflows.ts";
 import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { OtherSuite } from "./other-suites.ts";
+import type { RecipeCheck, SkippedStep } from "./skipped-steps.ts";
 import { workflowCommands, type WorkflowCommands } from "./workflow-test-commands.ts";
 
 export interface TestCommand extends FoundCommand {
@@ -49,6 +50,10 @@ export interface TestCommand extends FoundCommand {
   readonly setAside?: readonly Path[];
   /** The suites in other languages, which it does not run. */
   readonly otherSuites?: readonly OtherSuite[];
+  /** The type checks and linters that a change must pass too. */
+  readonly checks?: readonly RecipeCheck[];
+  /** All else that CI does. */
+  readonly skippedSteps?: readonly SkippedStep[];
   /** How long it took on the base, and was allowed to. Absent until a trial has timed it. */
   readonly time?: { readonly baseMs: number; readonly limitMs: number };
   /** On the base it needed more than `limits.testSeconds`, and gets more. */
@@ -66,6 +71,8 @@ export interface TestSettings
   readonly inheritedTest?: TestCommand | undefined;
   /** It keeps its parent's kind of evidence and time limits. */
   readonly isChildRun?: boolean;
+  /** Only tests are wanted, as for `quorum check`, so the other steps of CI do not matter. */
+  readonly wantsOnlyTests?: boolean;
   /** Commands are tried on these test files, instead of the whole suite. */
   readonly testFiles?: readonly Path[] | undefined;
 }

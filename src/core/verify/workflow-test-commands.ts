@@ -1,13 +1,5 @@
-// What the test workflow runs: as commands for the sandbox, and as the tests that are left to CI.
-import {
-  hasFile,
-  inFolder,
-  isInFolder,
-  pathFrom,
-  shellWord,
-  subtree,
-} from "../../languages/manifests.ts";
-import { supportedLanguages } from "../../languages/table.ts";
+// What the test workflow runs: as commands for the sandbox, and as the tests that CI covers.
+import { hasFile, isInFolder, pathFrom, shellWord } from "../../languages/manifests.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import { callsRunner, testedBy, type WorkflowStep } from "../recipe/job.ts";
 import {
@@ -17,9 +9,7 @@ import {
   testsOf,
   variablesOf,
   type RecipeSettings,
-  type TestJob,
 } from "../recipe/workflows.ts";
-import { clipText } from "../text/clip.ts";
 import type { Path, Tree } from "../tree.ts";
 import { suiteFilesIn } from "./affected-tests.ts";
 
@@ -89,7 +79,7 @@ function mayOverwrite({ program, folder }: WorkflowStep, tree: Tree): boolean {
 }
 
 /** @param given the variables that every job has. */
-function commandOf(
+export function commandOf(
   steps: readonly WorkflowStep[],
   source: string,
   given: Readonly<Record<string, string>>,
@@ -101,42 +91,18 @@ function commandOf(
       .filter(([name]) => Object.hasOwn(taken, name) || step.program.includes(name))
       .map(([name, value]) => `export ${name}=${shellWord(value)}`);
     const enter = step.folder === "" ? [] : [`cd ${shellWord(`./${step.folder}`)}`];
-    // A job may start from a tree in which an earlier one made the folder.
-    const program = step.program.replace(/^mkdir (?!-p)/u, "mkdir -p ");
+    const program = inSandbox(step.program);
     const parts = [...enter, ...variables, program];
     return parts.length > 1 || /\|/u.test(program) ? `(${parts.join(" && ")})` : program;
   });
   return commands.length > 0 ? { command: commands.join(" && "), source } : null;
 }
 
-const browserSuite = /e2e|end.to.end|browser|playwright|cypress/iu;
+/** A job may start from a tree in which an earlier one made the folder. */
+export const inSandbox = (program: string): string =>
+  program.replace(/^mkdir (?!-p)/u, "mkdir -p ");
 
-/** A note on optional extensions, and on the workflows' other languages, folders and browsers. */
-export function leftToCi(
-  tree: Tree,
-  folder: string,
-  test: FoundCommand & { readonly build: FoundCommand | null },
-): readonly string[] {
-  const main = mainTestJob(tree, folder);
-  const place = (main && testsOf(main, folder)[0]?.folder) ?? folder;
-  const isConfined = place !== folder && test.command.startsWith(inFolder(place, ""));
-  const isLeft = (step: WorkflowStep): boolean =>
-    testsOtherLanguage(step, test, tree) ||
-    (isConfined && step.folder !== place) ||
-    (browserSuite.test(step.program) && !browserSuite.test(test.shown ?? test.command));
-  const steps = testJobsIn(tree).flatMap((job) =>
-    testsOf(job, folder).flatMap((step) => (isLeft(step) ? stepText(job, step) : [])),
-  );
-  const own = subtree(tree, folder);
-  const unbuilt = supportedLanguages.flatMap(({ tooling }) => tooling?.optionalBuild?.(own) ?? []);
-  const all = [...new Set([...(test.build ? [] : unbuilt), ...steps])].slice(0, 4);
-  return all.length === 0 ? [] : [`Left to CI: ${all.join("; ")}.`];
-}
-
-const stepText = ({ source }: TestJob, { program, folder }: WorkflowStep): string =>
-  `${source} runs \`${clipText(program, 80)}\`${folder && ` in ${clipText(folder, 80)}`}`;
-
-function testsOtherLanguage(step: WorkflowStep, test: FoundCommand, tree: Tree): boolean {
+export function testsOtherLanguage(step: WorkflowStep, test: FoundCommand, tree: Tree): boolean {
   const covered = [test.command, test.shown ?? ""].flatMap((one) => testedBy(one, "", tree));
   const tested = testedBy(step.program, step.folder, tree);
   return covered.length > 0 && tested.length > 0 && !tested.some((one) => covered.includes(one));

@@ -16,6 +16,7 @@ import { styleTools } from "../../features/formatting/model.ts";
 import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
 import { hasFile, inFolder } from "../../languages/manifests.ts";
 import { supportedLanguages } from "../../languages/table.ts";
+import { checksOf } from "../verification/recipe-checks.ts";
 import type { Workplace } from "./agents.ts";
 import type { AgentDraft } from "./workspace.ts";
 
@@ -100,6 +101,11 @@ function styleText({ run, tree, sandbox }: Workplace): string {
   return commands[0] ? prompts("style", { commands: commands.join(", ") }) : prompts("noStyle");
 }
 
+function checksText({ run, sandbox }: Workplace): string {
+  const commands = checksOf(run).map(({ command }) => `\`${command}\``);
+  return sandbox && commands[0] ? prompts("checks", { commands: commands.join(", ") }) : "";
+}
+
 function generatorsText({ sandbox, generators }: Workplace): string {
   if (sandbox === null || !generators) return "";
   const commands = generators.commands.map((one) => `\`${one}\``).join(", ");
@@ -135,6 +141,7 @@ export async function conditionSections(
   return [
     ["protected files", writingRules(place, draft)],
     ["formatting", styleText(place)],
+    ["type checks and linters", checksText(place)],
     ["generated files", generatorsText(place)],
     ["tests that fail already", failingTestsText(place)],
     ["missing packages", await missingText(place)],

@@ -36,6 +36,9 @@ style: >-
 noStyle: >-
   Quorum has no formatter or linter to run here.
 
+checks: >-
+  These pass today, and Quorum requires that they still pass with your change: {{commands}}.
+
 generate: >-
   If the repository generates committed files, such as documents, from what you change, find its
   task or script for that and run it after your last edit. Never leave that to a maintainer.

@@ -6,6 +6,7 @@ import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
+import { isForAgent, limitSteps, openSteps, stepsBeside } from "../../core/verify/skipped-steps.ts";
 import { hasMainTests, isRunnerCall } from "../../core/verify/test-command-order.ts";
 import { shortCommandText, type BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 import {
@@ -17,13 +18,16 @@ import {
 import {
   benchFor,
   chosenTestOf,
+  followCi,
   inspectWith,
+  isDetected,
   recipeWith,
   withNotes,
   type RecipeBench,
   type TriedRecipe,
 } from "../../features/setup-agent/engine/check.ts";
 import {
+  failuresText,
   isImprovement,
   passedShareOf,
   setupInputsOf,
@@ -83,35 +87,49 @@ export async function findTests(
     if (!project.recipe) return inspectBase(project, settings, sandbox, progress);
     return (await inspectWith(project.recipe, bench, progress)).result;
   }
+  const detect = async () => followCi(await inspectStated(bench, progress), bench);
   const isDecided = settings.recipe !== undefined || project.install.enabled === false;
-  if (!means || isDecided) return (await inspectStated(bench, progress)).result;
+  if (!means || isDecided) return (await detect()).result;
 
   const recalled = await recallSetups(bench, means);
+  const { key, accepted } = recalled;
   const earlier = await tryEarlierRecipe(recalled, bench, progress);
   if (earlier?.result.kind === "unavailable") return earlier.result;
-  const reused = earlier && reuseEarlierRecipe(earlier, recalled, bench, means.known);
-  if (reused) return reused;
+  const reused = earlier && reuseEarlierRecipe(earlier, recalled, bench);
+  const hasNews =
+    reused && !recalled.forSameInputs && questionOf(earlier, bench, accepted) !== null;
+  if (reused && !hasNews) {
+    if (!recalled.forSameInputs) means.known.keep(reused.setup);
+    return reused;
+  }
 
-  const detected = await inspectStated(bench, progress);
+  const detected = reused ? earlier : await detect();
   const best = earlier && isEarlierBetter(earlier, detected) ? earlier : detected;
-  const shortfall = shortfallOf(best, bench) ?? (best === earlier ? outdatedRecipeText : null);
+  const isOutdatedBest = best === earlier && !reused;
+  const lack = reused
+    ? null
+    : (shortfallOf(best, bench) ?? (isOutdatedBest ? outdatedRecipeText : null));
+  const shortfall = lack ?? questionOf(best, bench, reused ? accepted : undefined);
   if (shortfall === null || detected.result.kind === "unavailable") return detected.result;
 
   // No agent is paid for what another has already tried, or for what no recipe can repair.
   const known =
     recalled.forSameInputs ?? (isUsable(best.result) ? recalled.lastFailure : undefined);
   if (known) return { ...withFailure(best.result, known), setup: known };
-  if (isBeyondRecipes(best) || (earlier && isBeyondRecipes(earlier))) return best.result;
+  const steps = stepsToDecide(best.result, bench);
+  const isHopeless = isBeyondRecipes(best) || (earlier && isBeyondRecipes(earlier));
+  if (isHopeless && !(best.result.kind === "found" && steps?.[0])) return best.result;
   if (!(await canRunShell(bench))) return best.result;
   const { agent, inTurn = (work) => work() } = means;
   if (!agent) return { ...best.result, shortfall };
 
-  const { key, accepted } = recalled;
   const assignment: SetupAssignment = {
     // The notes are in the report of what was run.
     shortfall: best.result.kind === "unusable" ? causeWithoutNotes(best.result) : shortfall,
     recipe: statedRecipe(project.base.tree, settings),
     tried: best,
+    checksReport: best.checksReport,
+    steps,
     toBeat: best.result.kind === "found" ? best.result.findings : null,
     earlier: accepted && best === earlier ? proposalOf(accepted) : null,
   };
@@ -127,20 +145,45 @@ export async function findTests(
   return result ?? findTests(bench, progress, means);
 }
 
+/** What only an agent can judge beside usable tests, unless that of `accepted` has done so. */
+function questionOf({ result }: TriedRecipe, bench: RecipeBench, accepted?: AcceptedRecipe) {
+  // Tests that run without their install do so only while a registry is down.
+  if (result.kind !== "found" || result.findings.withoutInstall) return null;
+  const steps = stepsToDecide(result, bench);
+  if (steps === null) return null;
+  const { left = [], failed = 0 } = accepted?.ci ?? {};
+  const { counts } = result.findings;
+  const open = steps.filter(({ text, isSettled }) => !isSettled && !left.includes(text)).length;
+  const reasons = [
+    open > 0 && `detection skipped ${open === 1 ? "a step" : `${open} steps`} of CI`,
+    counts.failed > failed && failuresText(counts),
+  ];
+  return reasons.filter(Boolean).join(", and ") || null;
+}
+
+/** Null where only the tests are wanted. Without a test command, no check has been tried. */
+function stepsToDecide(result: Inspection, { project, settings }: RecipeBench) {
+  if (settings.wantsOnlyTests) return null;
+  const untested = { command: "", source: "", build: null };
+  const steps =
+    result.kind === "found"
+      ? (result.findings.test.skippedSteps ?? [])
+      : limitSteps(stepsBeside(untested, project).map(({ skipped }) => skipped));
+  return steps.filter((step) => isForAgent(step, settings));
+}
+
 /** The result of an earlier recipe that is still good enough, or else null. */
 function reuseEarlierRecipe(
   earlier: TriedRecipe,
   { key, forSameInputs, accepted }: RecalledSetups,
   bench: RecipeBench,
-  known: KnownSetups,
-): (Inspection & SetupNotes) | null {
+): (Inspection & { readonly setup: Setup }) | null {
   const { result } = earlier;
   if (!accepted || result.kind !== "found") return null;
   const wasFoundForSameInputs = forSameInputs !== undefined && !forSameInputs.failure;
   if (!wasFoundForSameInputs && isOutdated(accepted, earlier, result.findings, bench)) return null;
   const { test, counts } = result.findings;
   const setup = forSameInputs ?? { ...key, accepted: { ...accepted, test, passed: counts.passed } };
-  if (!forSameInputs) known.keep(setup);
   return { ...withFailure(result, setup), setup };
 }
 
@@ -211,9 +254,10 @@ async function recallSetups(
 }
 
 /** The agent's own part of a result. Commands that were detected are detected anew. */
-function proposalOf({ recipe, test }: AcceptedRecipe): RecipeProposal {
+function proposalOf({ recipe, test, ci }: AcceptedRecipe): RecipeProposal {
   const own = (found: typeof test.build) => (found?.source === setupSource ? found.command : null);
-  return { recipe, build: own(test.build), test: own(test) };
+  const answer = ci && { checks: ci.checks, settled: ci.settled };
+  return { recipe, build: own(test.build), test: own(test), ...answer };
 }
 
 /** With the same inputs, the command that was chosen then is the only one to run. */
@@ -221,15 +265,19 @@ async function tryEarlierRecipe(
   { accepted, forSameInputs }: RecalledSetups,
   bench: RecipeBench,
   progress: InspectionProgress,
-): Promise<TriedRecipe | null> {
+) {
   if (!accepted) return null;
   const { recipe, test, notes } = accepted;
   const settings = { ...bench.settings, inheritedTest: test };
   // A file that blocked the suite of an earlier commit may work on this one.
   const isSettled = forSameInputs && !forSameInputs.failure && !test.setAside;
-  const on = isSettled ? { ...bench, settings } : benchFor(proposalOf(accepted), bench);
-  const tried = await inspectWith(recipeWith(recipe, bench), on, progress);
-  return { ...tried, result: withNotes(tried.result, notes) };
+  const proposal = proposalOf(accepted);
+  const on = isSettled ? { ...bench, settings } : benchFor(proposal, bench);
+  const tried = isDetected(proposal)
+    ? await inspectStated(bench, progress)
+    : await inspectWith(recipeWith(recipe, bench), on, progress);
+  const noted = { ...tried, result: withNotes(tried.result, notes) };
+  return followCi(noted, bench, { ...accepted.ci, proven: test.checks });
 }
 
 /** Where neither works, the recipe's problem is the real one: detection never worked here. */
@@ -279,12 +327,20 @@ async function runSetupAgent(
     const setup = { ...before, failure: redact(solved.error), ...budget, ...workflows };
     return { ...withFailure(assignment.tried.result, setup), setup };
   }
-  const { found, recipe, notes } = solved.value;
+  const { found, proposal, notes } = solved.value;
   const { test, counts } = found.findings;
   const [share, isChosen] = [passedShareOf(counts), chosenTestOf(bench) !== null];
+  const { skippedSteps = [] } = test;
+  const ci = assignment.steps && {
+    checks: proposal.checks ?? [],
+    settled: skippedSteps.flatMap(({ text, isSettled }) => (isSettled ? text : [])),
+    left: openSteps(test).map(({ text }) => text),
+    failed: counts.failed,
+  };
+  const { recipe } = proposal;
   const setup = {
     ...before,
-    accepted: { recipe, test, share, passed: counts.passed, isChosen, notes },
+    accepted: { recipe, test, share, passed: counts.passed, isChosen, notes, ...(ci && { ci }) },
   };
   return { ...withNotes(found, notes), setup };
 }

@@ -45,7 +45,7 @@ export const buildsFor = ({ builds }: TestScript, changes: readonly Change[]) =>
   );
 
 /** The whole decides if it passes on either tree; otherwise each step does. */
-async function findFirstBroken({ whole, steps, run }: ScriptCheck, base: Tree, tree: Tree) {
+export async function findFirstBroken({ whole, steps, run }: ScriptCheck, base: Tree, tree: Tree) {
   for (const step of whole ? [whole, ...steps] : steps) {
     const after = requireRan(await run(step.command, tree, 1));
     if (!hasSucceeded(after)) {

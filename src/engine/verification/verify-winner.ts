@@ -54,6 +54,7 @@ import {
 } from "../../features/specification/model/section.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { flakyNote, repeatAlone, repeatNewTests, repeatsOfWinner } from "./flaky-test-reruns.ts";
+import { checksOf, findBrokenCheck } from "./recipe-checks.ts";
 import { allEnded, testsOn, withoutFiles, type RunSandbox } from "./sandbox.ts";
 import {
   runSuite,
@@ -288,12 +289,27 @@ export function partOf(
   });
 }
 
-/** Judges a candidate by the whole suite, or by the same part of it on the base and the change. */
+/** Judges a candidate by the tests, and by the recipe's type checks and linters. */
 export async function judgeWithinLimit(
+  run: Run,
+  candidate: Candidate,
+  sandbox: RunSandbox,
+  affected: readonly string[] | null = null,
+): Promise<Judgement> {
+  const [judged, broken] = await allEnded([
+    judgeByTests(run, candidate, sandbox, affected),
+    findBrokenCheck(checksOf(run), candidate.base, candidate.tree, sandbox),
+  ]);
+  const isRefused = judged.verdict === "passed" && broken !== null;
+  return isRefused ? testVerdict("failed", broken, judged.tests) : judged;
+}
+
+/** Runs the whole suite, or the same part of it on the base and the change. */
+async function judgeByTests(
   run: Run,
   given: Candidate,
   sandbox: RunSandbox,
-  affected: readonly string[] | null = null,
+  affected: readonly string[] | null,
 ): Promise<Judgement> {
   const candidate = {
     ...given,

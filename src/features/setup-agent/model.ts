@@ -22,6 +22,8 @@ const found = z.looseObject({ command: z.string(), source: z.string() });
 const testShape: z.ZodType<TestCommand> = found.extend({ build: found.nullable() });
 const fieldsShape: z.ZodType<RecipeFields> = recipeShape;
 
+const texts = z.array(z.string()).readonly();
+
 const acceptedShape = z.object({
   /** Each field replaces the one that the repository states, so the others follow its changes. */
   recipe: fieldsShape,
@@ -34,7 +36,20 @@ const acceptedShape = z.object({
   /** A person had chosen the test command, which may run only a part of the tests. */
   isChosen: z.boolean(),
   /** What the check and the agent had to say, such as the names of flaky tests. */
-  notes: z.array(z.string()).readonly(),
+  notes: texts,
+  /** Absent if the agent was asked only about the tests. */
+  ci: z
+    .object({
+      /** Its own type checks and linters. */
+      checks: texts,
+      /** The steps that it replaced, or found needless. */
+      settled: texts,
+      /** The steps that it left to CI. */
+      left: texts,
+      /** The number of tests that it left failing. */
+      failed: z.number(),
+    })
+    .exactOptional(),
 });
 
 const setupShape = z.object({
@@ -85,7 +100,7 @@ export const workflowInputsOf = (project: SandboxProject, settings: TestSettings
 
 function digestOf(
   project: SandboxProject,
-  { test, setup, limits }: TestSettings,
+  { test, setup, limits, wantsOnlyTests }: TestSettings,
   decides: (path: string) => boolean,
 ): string {
   const files = [...project.base.tree]
@@ -93,7 +108,9 @@ function digestOf(
     .map(([path, { content }]) => {
       return `${path} ${typeof content === "string" ? digest(content) : content.length}`;
     });
-  return digest(JSON.stringify([test, setup, limits.testSeconds, files.sort()]));
+  // An answer about the tests alone does not answer the question about all of CI.
+  const question = wantsOnlyTests ? [] : ["all of CI"];
+  return digest(JSON.stringify([test, setup, limits.testSeconds, files.sort(), ...question]));
 }
 
 type Results = Pick<BaseTestFindings, "test" | "counts">;
@@ -104,18 +121,18 @@ export const totalOf = ({ passed, failed, skipped }: Counts): number => passed +
 export const passedShareOf = (counts: Counts): number =>
   counts.passed / Math.max(1, totalOf(counts));
 
-/**
- * Tests that need the internet or an optional package fail or are skipped in many healthy suites.
- * They are set aside, which costs far less than an agent.
- */
+/** Tests that need the internet or an optional package fail or are skipped in many healthy suites. */
 const large = { failed: { share: 0.25, countMin: 5 }, skipped: { share: 0.5, countMin: 10 } };
+
+export const failuresText = (counts: Counts): string =>
+  `${counts.failed} of ${totalOf(counts)} tests ${counts.failed === 1 ? "fails" : "fail"} on the base`;
 
 /** What shows that the main suite lacks something, such as a server; null if nothing does. */
 export function shortfallIn(counts: Counts): string | null {
   const total = totalOf(counts);
   const isLarge = (status: keyof typeof large): boolean =>
     counts[status] >= large[status].countMin && counts[status] > large[status].share * total;
-  if (isLarge("failed")) return `${counts.failed} of ${total} tests fail on the base`;
+  if (isLarge("failed")) return failuresText(counts);
   return isLarge("skipped") ? `${counts.skipped} of ${total} tests are skipped on the base` : null;
 }
 

@@ -1,6 +1,6 @@
 // What the setup agent is asked and told, and how its recipes are read. It never sees an issue.
 import { isMap, parseDocument, stringify } from "yaml";
-import type { z } from "zod";
+import { z } from "zod";
 import { messageOf, yamlMessage } from "../../core/config/parse.ts";
 import { no, ok, orElse, type Result } from "../../core/kernel.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
@@ -18,6 +18,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
 import type { SuitePart } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
+import type { SkippedStep } from "../../core/verify/skipped-steps.ts";
 import { errorsOf } from "../../core/verify/test-baseline.ts";
 import {
   causeIn,
@@ -47,12 +48,15 @@ interface Detected {
   readonly report: string;
   /** The test command that a person chose, which a recipe cannot replace. */
   readonly chosenTest: string | null;
+  /** The steps of CI to decide on; null if only the tests are wanted. */
+  readonly steps: readonly SkippedStep[] | null;
 }
 
 /** @param folder that of a monorepo's project; "" for the whole repository. */
 export function setupQuestion(tree: Tree, folder: string, detected: Detected): AgentQuestion {
   const { source, ...fields } = detected.recipe;
-  const { recipe, ...commands } = detected.earlier ?? {};
+  const { recipe, settled: _settled, ...commands } = detected.earlier ?? {};
+  const { steps } = detected;
   const yamlOf = (value: object) =>
     Object.keys(value).length > 0 ? stringify(value).trimEnd() : "";
   const sections: Section[] = [
@@ -64,33 +68,48 @@ export function setupQuestion(tree: Tree, folder: string, detected: Detected): A
     ],
     ["your last recipe, which worked for an earlier commit", yamlOf({ ...recipe, ...commands })],
     ["what was run", detected.report],
+    ["steps of CI that are not run", (steps ?? []).map(numberedStep).join("\n")],
     ["the maintainers' test command, which is used in place of yours", detected.chosenTest ?? ""],
     ["the folder of the only project whose tests are wanted", folder],
     ["the time limit of a shell command", `${detected.shellLimitMs / 1000} s`],
     ["the time limit of all your work", `${Math.round(detected.limitMs / 60_000)} min`],
-    ...fileSections(tree, folder, source),
+    ...fileSections(tree, folder, source, steps ?? []),
   ];
-  return { task: prompts("task"), sections, form: prompts("form") };
+  const goal = prompts(steps ? "followCi" : "onlyTests");
+  const form = [prompts("form"), ...(steps ? [prompts("ciForm")] : []), prompts("giveUp")];
+  return { task: `${goal}\n\n${prompts("rules")}`, sections, form: form.join("\n\n") };
 }
+
+const numberedStep = ({ text, source, cause, isSettled }: SkippedStep, i: number): string =>
+  `${i + 1}. ${text} [${source}]${cause ? ` (${cause})` : ""}` +
+  (isSettled ? " (settled by your last recipe)" : "");
 
 /** Files that say how a repository is set up, the most telling first. */
 const setupFiles = [
   /^\.github\/workflows\/[^/]*(?:test|\bci\b|build|main|check)[^/]*\.ya?ml$/iu,
   /^(?:\.gitlab-ci|\.circleci\/config|\.travis|azure-pipelines)\.ya?ml$/u,
+  /^\.github\/actions\/[^/]+\/action\.ya?ml$|^\.pre-commit-config\.yaml$|^\.?mise\.toml$|^[Jj]ustfile$/u,
   /(?:^|\/)(?:package\.json|pyproject\.toml|tox\.ini|Makefile|\.env\.(?:example|sample|test))$/u,
   /(?:^|\/)(?:Cargo\.toml|pom\.xml|build\.(?:sbt|gradle|gradle\.kts)|CMakeLists\.txt|Gemfile)$/u,
   /(?:^|\/)(?:docker-)?compose[^/]*\.ya?ml$|(?:^|\/)Dockerfile[^/]*$|devcontainer\.json$/u,
   /^\.github\/(?:workflows|actions)\/.*\.ya?ml$/u,
   /(?:^|\/)(?:CONTRIBUTING|DEVELOP\w*|AGENTS|TESTING|README)\.(?:md|rst|txt)$/iu,
 ];
-const [fileCharsMax, filesCharsMax, namesMax] = [7000, 20_000, 60];
+const [fileCharsMax, filesCharsMax, namesMax] = [7000, 30_000, 60];
 
 /** The files that fit, and the names of the others. The recipe's workflow may take all the room. */
-export function fileSections(tree: Tree, folder: string, workflow: string): readonly Section[] {
+export function fileSections(
+  tree: Tree,
+  folder: string,
+  workflow: string,
+  steps: readonly SkippedStep[] = [],
+): readonly Section[] {
   const depthOf = (path: string): number =>
     path.slice(folder && isInFolder(folder, path) ? folder.length + 1 : 0).split("/").length - 1;
-  const near = [...tree.keys()].filter((path) => depthOf(path) <= 2).sort();
-  const testing = new Set<string>(testJobsIn(tree).map(({ source }) => source));
+  const near = [...tree.keys()]
+    .filter((path) => depthOf(path) <= 2 || path.startsWith(".github/actions/"))
+    .sort();
+  const testing = new Set<string>([...testJobsIn(tree), ...steps].map(({ source }) => source));
   const paths = new Set([
     ...near.filter((path) => path === workflow),
     ...near.filter((path) => testing.has(path)),
@@ -103,7 +122,7 @@ export function fileSections(tree: Tree, folder: string, workflow: string): read
     const text = textAt(tree, path) ?? "";
     const isOwn = depthOf(path) === 0 || path.startsWith(".");
     // Guides and the other workflows are mostly about something else.
-    const wanted = setupFiles.slice(testing.size > 0 ? 1 : 0, 5);
+    const wanted = setupFiles.slice(testing.size > 0 ? 1 : 0, 6);
     const isWanted =
       testing.has(path) || wanted.some((shape) => shape.test(path)) || texts.length === 0;
     const charsMax = path === workflow ? room : Math.min(fileCharsMax, room);
@@ -168,6 +187,10 @@ export interface RecipeProposal {
   readonly recipe: RecipeFields;
   readonly build: string | null;
   readonly test: string | null;
+  /** Type checks and linters, besides those that are taken from the workflows. */
+  readonly checks?: readonly string[];
+  /** The texts of the steps of CI that the recipe replaces, or that nothing needs. */
+  readonly settled?: readonly string[];
 }
 
 type ProposedAnswer =
@@ -177,21 +200,32 @@ type ProposedAnswer =
 const proposedShape = recipeShape.extend({
   build: commandShape.optional(),
   test: commandShape.optional(),
+  settled: z.array(z.string().regex(/^\d+$/u, "must be the number of a step")).optional(),
 });
 
 const noteOf = (text: string): string => clipText(text.replace(/\s+/gu, " ").trim(), 500);
 
-/** Never throws. Fails with the problem of a text that is no recipe. */
-export function readProposed(text: string): Result<ProposedAnswer, string> {
+/**
+ * Never throws. Fails with the problem of a text that is no recipe.
+ * @param steps as they were numbered in the question.
+ */
+export function readProposed(
+  text: string,
+  steps: readonly SkippedStep[] = [],
+): Result<ProposedAnswer, string> {
   const read = readYamlAnswer(text, proposedShape);
   if (!read.ok) return read;
   const { fields, note } = read.value;
   if (fields === null) return ok({ kind: "given up", note });
-  const { build = null, test = null, ...recipe } = fields;
+  const { build = null, test = null, checks, settled: numbers, ...recipe } = fields;
+  const unknown = numbers?.find((number) => !steps[Number(number) - 1]);
+  if (unknown !== undefined) return no(`settled: there is no step ${unknown}`);
+  const settled = numbers?.flatMap((number) => steps[Number(number) - 1]?.text ?? []);
   const rewrites = rewritingIn(recipe.env ?? {}, test ?? "");
   if (rewrites !== null)
     return no(`Tests must not rewrite the results that they expect: ${rewrites}`);
-  return ok({ kind: "recipe", proposal: { recipe, build, test }, note });
+  const proposal = { recipe, build, test, ...(checks && { checks }), ...(settled && { settled }) };
+  return ok({ kind: "recipe", proposal, note });
 }
 
 /** @returns no fields if the agent gives up, and then its cause as the note. */

@@ -1,6 +1,6 @@
 # What the setup agent is asked. It never sees an issue.
 
-task: >-
+onlyTests: >-
   Write the simplest recipe that runs this repository's main test suite in a sandbox: the unit tests
   of its main language. Automatic detection fell short; you are shown what it did, with advice on
   settings that only people can follow. Change as little as you can, and answer as soon as most of
@@ -9,7 +9,18 @@ task: >-
   it, and name them in your note. Use what the machine has; name a toolchain or a package only if
   the main suite fails without it. When your time is up, the best recipe that you tried is used.
 
+followCi: >-
+  Write the simplest recipe that runs, in a sandbox, what this repository's CI demands of a change:
+  its main test suite, which is the unit tests of its main language, and its type checks and linters.
+  Automatic detection fell short, or met steps that it does not know; you are shown what it did, with
+  advice on settings that only people can follow. Change as little as you can. Give the tests that
+  fail what CI gives them, such as a version, a server or a file. Tests that still fail are set
+  aside, and block nothing. Leave optional extensions and packages, other languages' suites, browser
+  suites, other platforms and versions, scanners and coverage to CI. Use what the machine has; name a
+  toolchain or a package only if the main suite or a check fails without it. When your time is up,
+  the best recipe that you tried is used.
 
+rules: >-
   The sandbox has no root, sudo, apt or Docker. The repository is at /w, and commands run there by
   /bin/sh. Only a recipe's download reaches a network, and only the public registries of npm, PyPI,
   Go, crates.io, Maven, Gradle and RubyGems. Of GitHub, it reaches only the dependencies that the
@@ -18,7 +29,7 @@ task: >-
   and Karma find the host's Chromium, if it has one.
 
 
-  A recipe is accepted if more tests pass than before, a second run from nothing gives the same
+  A recipe is accepted if it runs more than before, a second run from nothing gives the same
   results, and the tests fail when the code is broken. So they must use the code in /w, not an
   installed copy of it: during the install, each source file is replaced by a syntax error, except
   those that state the version. A recipe is not a patch: it may create files such as .env, but never
@@ -66,6 +77,30 @@ form: >-
   stop at the first failure, and must find test files that are added later. A command has at most
   1000 characters, and runs with CI set.
 
+ciForm: >-
+  Two more fields answer for the steps of CI. If the tests need no change, write only these and the
+  note. Repeat all that you keep of your last recipe, if you are shown one.
+
+  ```yaml
+
+  checks:  # CI's type checks, linters and checks of the format that do not run yet
+    - mypy src
+    - cd web && npx eslint .
+  settled: [1, 2, 5]  # numbers of the listed steps
+
+  ```
+
+  Every change must pass the checks. Each runs after the build, without a network and without git,
+  must pass on today's code, and must fail when the code is broken. Call the tools that a task runner,
+  pre-commit or an action would call, with CI's options and at its version, and never with an option
+  that fixes files. Make a check strict where CI is: `test -z "$(gofmt -l .)"`. Add a build that is
+  CI's only type check. Get a missing tool from `packages`, or else by an install of your own.
+
+  A step is settled if the recipe or a check does its work, or if it neither prepares nor checks
+  anything, like an upload or a release. Every other step is named to the maintainers as not run, so
+  never settle a check that nothing here runs.
+
+giveUp: >-
   If no recipe can do better, answer only, in at most 400 characters: giveUp: the cause, and what a
   maintainer can do about it
 

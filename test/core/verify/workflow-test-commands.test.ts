@@ -3,9 +3,7 @@ import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Tree } from "../../../src/core/tree.ts";
 import { testCandidates } from "../../../src/core/verify/test-command-order.ts";
-import { leftToCi } from "../../../src/core/verify/workflow-test-commands.ts";
-import { treeOf } from "../patch/trees.ts";
-import { job, python, repository, workflow } from "../recipe/repository.ts";
+import { job, python, repository } from "../recipe/repository.ts";
 
 const pytest = "python3 -m pytest";
 const candidates = (tree: Tree, settings: object = {}) =>
@@ -113,27 +111,5 @@ describe("candidates", () => {
   it("never hold a command with an unknown value", () => {
     const test = job(["./runtests.sh ${{ secrets.KEY }}"]);
     expect(candidates(repository(test, { "runtests.sh": "" }))).toEqual([]);
-  });
-});
-
-describe("the tests that are left to CI", () => {
-  const test = { command: pytest, source: "a test", build: null };
-
-  it("include optional extensions, unless they are built", () => {
-    const tree = treeOf({ "setup.py": 'RustExtension("a", optional=True)' });
-    expect(leftToCi(tree, "", test)).toEqual(["Left to CI: the Rust extensions of setup.py."]);
-    expect(leftToCi(tree, "", { ...test, build: test })).toEqual([]);
-  });
-
-  it.each<[readonly string[], string | null]>([
-    [["pytest"], null],
-    [["pytest", "cargo test"], "`cargo test`"],
-    [["cd web && npm test"], "`npm test` in web"],
-    [["pytest tests/e2e"], "`pytest tests/e2e`"],
-  ])("of a second job with %j are %s", (steps, named) => {
-    const jobs = workflow({ a: job(["pytest"]), b: job([...steps]) });
-    const tree = treeOf({ ...python, "web/a.js": "", ".github/workflows/ci.yml": jobs });
-    const note = `Left to CI: .github/workflows/ci.yml runs ${named}.`;
-    expect(leftToCi(tree, "", test)).toEqual(named ? [note] : []);
   });
 });

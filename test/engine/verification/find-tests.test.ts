@@ -4,12 +4,14 @@ import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { no, ok, sha } from "../../../src/core/kernel.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { Sandbox, SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
+import type { TestSettings } from "../../../src/core/verify/test-command-order.ts";
 import { plantedFault } from "../../../src/core/verify/test-report.ts";
 import type { CallModel } from "../../../src/engine/agents/agents.ts";
 import type { Clock } from "../../../src/engine/ports.ts";
 import { findTests } from "../../../src/engine/verification/find-tests.ts";
 import { parseSetup, type Setup } from "../../../src/features/setup-agent/model.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
+import { job as ciJob, workflow } from "../../core/recipe/repository.ts";
 
 const suite = (folder: string, count: number, body = "pass") =>
   Object.fromEntries(
@@ -45,6 +47,8 @@ function pytest({ tree, command }: SandboxJob): SandboxOutcome {
 const needy = (job: SandboxJob) =>
   job.project && job.project.recipe?.source !== "a setup agent" ? ended(1, "Error") : pytest(job);
 
+const asRecipe = (text: string): string => (/^\w+:/u.test(text) ? text : `test: ${text}`);
+
 /** Each call tests a base. The agent answers with `test`, and gives up if that is refused. */
 function repository() {
   const known: Setup[] = [];
@@ -57,10 +61,11 @@ function repository() {
     outcomeOf: (job: SandboxJob) => SandboxOutcome,
     test?: string,
     tries: readonly string[] = [],
+    more: Partial<TestSettings> = {},
   ) {
     const replies = [
-      ...tries.map((one) => ["TRY", "```", `test: ${one}`, "```"].join("\n")),
-      ...(test ? [`ANSWER\ntest: ${test}`] : []),
+      ...tries.map((one) => ["TRY", "```", asRecipe(one), "```"].join("\n")),
+      ...(test ? [`ANSWER\n${asRecipe(test)}`] : []),
     ];
     const sandbox: Sandbox = {
       async run(job) {
@@ -90,7 +95,7 @@ function repository() {
     const base = { head: sha("1".repeat(40)), tree };
     const project = { id: "1", base, manifests: tree, install: defaultConfig.install };
     return findTests(
-      { project, settings: defaultConfig, sandbox },
+      { project, settings: { ...defaultConfig, ...more }, sandbox },
       {},
       {
         known: {
@@ -329,5 +334,111 @@ describe("a long suite whose sample needs a recipe", () => {
     });
     expect(jobs.filter(({ command }) => /--slow -[ab]/u.test(command))).toHaveLength(2);
     expect(jobs.map(long).filter(({ kind }) => kind === "limit")).toHaveLength(2);
+  });
+});
+
+describe("the other steps of CI", () => {
+  const source = ".github/workflows/ci.yml";
+  const withSteps = (...steps: readonly string[]) => ({
+    ...suite("unit", 3),
+    [source]: workflow({ test: ciJob(["pytest"]), style: ciJob(steps) }),
+  });
+
+  /** mypy and ruff read the code, `blind` does not, and pyright is missing. */
+  function tools(job: SandboxJob): SandboxOutcome {
+    const isBroken = textAt(job.tree, pathAt("a/x.py")) === plantedFault;
+    if (/^(?:mypy|ruff)/u.test(job.command)) return ended(Number(isBroken));
+    if (job.command.startsWith("pyright")) return ended(127, "sh: 1: pyright: not found");
+    return job.command === "blind" ? ended(0) : pytest(job);
+  }
+  const testOf = (result: Awaited<ReturnType<typeof findTests>>) =>
+    result.kind === "found" ? result.findings.test : expect.unreachable(result.because);
+
+  it("need no agent if they are checks that pass on the base", async () => {
+    const { find, paid } = repository();
+    const test = testOf(await find(withSteps("uv run mypy a"), tools));
+    expect(test.checks).toEqual([expect.objectContaining({ command: "mypy a", source })]);
+    expect([test.skippedSteps, paid.agents]).toEqual([undefined, 0]);
+  });
+
+  it("stay named if the agent gives up, and it is not asked again", async () => {
+    const { find, paid } = repository();
+    const files = withSteps("pyright", "./style.sh");
+    await find(files, tools);
+    expect(testOf(await find(files, tools)).skippedSteps).toEqual([
+      { text: "pyright", source, cause: expect.stringContaining("pyright: not found") },
+      { text: "./style.sh", source },
+    ]);
+    expect(paid.agents).toBe(1);
+  });
+
+  it("get the agent's checks without another run of the suite, also in later runs", async () => {
+    const { find, paid } = repository();
+    const jobs: string[] = [];
+    const watched = (job: SandboxJob) => (jobs.push(job.command), tools(job));
+    const files = withSteps("pre-commit run", "./scan.sh");
+    const first = testOf(await find(files, watched, "checks: [ruff check]\nsettled: [1]"));
+    expect(jobs.filter((command) => command.includes("pytest"))).toHaveLength(1);
+    const later = testOf(await find({ ...files, "requirements.txt": "a\n" }, tools));
+    for (const { checks, skippedSteps } of [first, later]) {
+      expect(checks).toEqual([expect.objectContaining({ command: "ruff check" })]);
+      expect(skippedSteps).toEqual([
+        { text: "pre-commit run", source, isSettled: true },
+        { text: "./scan.sh", source },
+      ]);
+    }
+    expect(paid.agents).toBe(1);
+  });
+
+  it("go to an agent again only once there is a new one", async () => {
+    const { find, paid } = repository();
+    await find(withSteps("./a.sh"), tools, "settled: [1]");
+    await find(withSteps("./a.sh", "echo hello"), tools);
+    expect(paid.agents).toBe(1);
+    await find(withSteps("./a.sh", "./b.sh"), tools);
+    expect(paid.agents).toBe(2);
+  });
+
+  it("never count a check of the agent that notices no broken code, and keep naming it", async () => {
+    const { find } = repository();
+    const files = withSteps("./style.sh");
+    const replies = "checks: [blind]\nsettled: [1]";
+    const first = testOf(await find(files, tools, replies, [replies]));
+    for (const { checks, skippedSteps } of [first, testOf(await find(files, tools))]) {
+      expect(checks).toBeUndefined();
+      expect(skippedSteps?.[0]).toMatchObject({ text: "blind", cause: expect.any(String) });
+    }
+  });
+
+  it("follow the settings, which replace the checks or turn the linters off", async () => {
+    const { find, paid } = repository();
+    const files = withSteps("mypy a");
+    const own = testOf(await find(files, tools, undefined, [], { recipe: { checks: ["ruff"] } }));
+    expect(own).toMatchObject({
+      checks: [{ command: "ruff" }],
+      skippedSteps: [{ text: "mypy a" }],
+    });
+    const off = await find(files, tools, undefined, [], { lint: false });
+    expect([testOf(off).checks, paid.agents]).toEqual([undefined, 0]);
+  });
+
+  it("do not matter where only the tests are wanted", async () => {
+    const { find, paid } = repository();
+    const files = { ...withSteps("mypy a", "./a.sh"), ...suite("net", 1, "raise") };
+    const test = testOf(await find(files, tools, undefined, [], { wantsOnlyTests: true }));
+    expect([test.checks, test.skippedSteps, paid.agents]).toEqual([undefined, undefined, 0]);
+  });
+});
+
+it("asks an agent about a single test that fails on the base", async () => {
+  const { find, paid } = repository();
+  await find({ ...suite("unit", 20), ...suite("net", 1, "raise") }, pytest);
+  expect(paid.agents).toBe(1);
+});
+
+it("names optional extensions that are not built", async () => {
+  const files = { ...suite("unit", 1), "setup.py": 'RustExtension("a", optional=True)' };
+  expect(await repository().find(files, pytest)).toMatchObject({
+    findings: { warnings: ["Left to CI: the Rust extensions of setup.py."] },
   });
 });

@@ -12,6 +12,7 @@ const detected = {
   report: "",
   earlier: null,
   chosenTest: null,
+  steps: null,
 };
 
 it("reads a recipe as models write it", () => {
@@ -105,4 +106,19 @@ it("prefers workflows that run tests to those that are only named so", () => {
   });
   const sections = Object.fromEntries(setupQuestion(tree, "", detected).sections);
   expect(sections["other files that may help"]).toBe(".github/workflows/build.yml");
+});
+
+it("numbers the skipped steps, shows their files, and reads which the agent has settled", () => {
+  const [source, action] = [".github/workflows/style.yml", ".github/actions/tools/action.yml"];
+  const steps = ["uses: ./.github/actions/tools", "just lint"].map((text) => ({ text, source }));
+  const tree = treeOf({ [source]: "a", [action]: "b", justfile: "c" });
+  const sections = Object.fromEntries(setupQuestion(tree, "", { ...detected, steps }).sections);
+  expect(sections["steps of CI that are not run"]).toContain(`2. just lint [${source}]`);
+  expect(sections["files"]).toMatch(/style\.yml.*action\.yml.*justfile/su);
+  expect(readProposed("checks: [ruff check]\nsettled: [2]", steps)).toMatchObject({
+    value: { proposal: { recipe: {}, checks: ["ruff check"], settled: ["just lint"] } },
+  });
+  expect(readProposed("settled: [3]", steps)).toMatchObject({
+    error: "settled: there is no step 3",
+  });
 });

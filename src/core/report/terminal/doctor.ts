@@ -10,7 +10,7 @@ import { installsOf } from "../../verify/dependencies.ts";
 import { cachedMark, type SandboxProject } from "../../verify/sandbox-port.ts";
 import { languagesIn, type TestCommand } from "../../verify/test-command-order.ts";
 import { resultText, type BaseTestFindings, type Trial } from "../../verify/usable-test-command.ts";
-import { commandLines, weakerEvidence } from "../evidence.ts";
+import { commandLines, skippedText, weakerEvidence } from "../evidence.ts";
 import { flat } from "../markdown.ts";
 import { many } from "../numbers.ts";
 
@@ -157,6 +157,21 @@ export function trialRow({ problem, test, counts, outcome }: Trial): DoctorRow {
 export function redRows(names: readonly string[]): readonly DoctorRow[] {
   if (names.length === 0) return [];
   return [{ name: "failing", text: `${shortList(names)} (a change may leave these failing)` }];
+}
+
+/** The checks that run, and each other step of CI. */
+export function ciRows({ checks = [], skippedSteps = [] }: TestCommand): readonly DoctorRow[] {
+  const settled = skippedSteps.flatMap(({ text, isSettled }) => (isSettled ? text : []));
+  return [
+    ...checks.map(({ command, shown = command, source, ms }) => ({
+      name: "check",
+      text: `${shown} (from ${source}) passes in ${(ms / 1000).toFixed(1)} s`,
+    })),
+    ...settled.map((text) => ({ name: "covered", text: `${text} (says the setup agent)` })),
+    ...skippedSteps.flatMap((step) =>
+      step.isSettled ? [] : { name: "skipped", text: skippedText(step) },
+    ),
+  ];
 }
 
 /** What Quorum will not be able to do in this repository. */

@@ -18,6 +18,7 @@ import {
   affectedTests,
   fitIntoTry,
   suiteFilesIn,
+  tryMsMax,
   withNearestReaders,
   withoutSlowFiles,
 } from "../../../core/verify/affected-tests.ts";
@@ -37,6 +38,7 @@ import { hasSpentShare } from "../../../features/setup-agent/engine/agent.ts";
 import { withSummary } from "../../editor/summary.ts";
 import { pathIn } from "../../../languages/manifests.ts";
 import { changesBetween } from "../../tree/merge.ts";
+import { checksOf, findBrokenCheck } from "../../verification/recipe-checks.ts";
 import { allEnded, requireRan, type RunSandbox } from "../../verification/sandbox.ts";
 import { hasSlowTries, testsNearIn, timedSuiteOf } from "../../verification/verify-winner.ts";
 import {
@@ -249,13 +251,26 @@ async function tryCode(
   const answer = { kind: "code", ...patch } as const;
   const after = treeAfterEdits(tree, patch.edits);
   if (sandbox === null || onlyProves(context.run)) return { answer };
-  const { errors, areUsual } = await findTypeErrors(sandbox, tree, after, patch);
+  const quick = checksOf(context.run).filter(({ ms }) => ms <= tryMsMax);
+  // Quorum's own type check is only a guess at the repository's.
+  const { errors, areUsual } = quick.some(({ command }) => /tsc|type/u.test(command))
+    ? noTypeErrors
+    : await findTypeErrors(sandbox, tree, after, patch);
   const typeProblem = `New type errors:\n${errors.slice(0, 10).join("\n")}`;
   if (errors.length > 0 && !areUsual) {
     const cause = `the type check fails: ${errors[0]?.replace(/\(\d+,\d+\)/u, "")}`;
     return failTry(failedTry(patch, cause), typeProblem);
   }
-  const existing = await tryExisting(patch, after, { ...context, sandbox }, tests);
+  const whole = treeAfterEdits(tree, [...(tests?.edits ?? []), ...patch.edits]);
+  const [existing, broken] = await allEnded([
+    tryExisting(patch, after, { ...context, sandbox }, tests),
+    findBrokenCheck(quick, tree, whole, sandbox),
+  ]);
+  if (existing?.feedback) return existing;
+  if (broken !== null) {
+    const offer = tests ? undefined : "If that is only because the tests have yet to change";
+    return failTry(answer, broken, offer);
+  }
   if (existing) return existing;
   // A check whose errors the base has too may not be the one that the repository uses.
   if (errors.length > 0) return failTry(answer, typeProblem, "If today's code has the like");
@@ -331,17 +346,18 @@ async function tryExisting(
 const mayRebrief = ({ run, index }: UnitContext): boolean =>
   run.started.config.vote.replan && !run.units[index]?.rebriefed;
 
+const noTypeErrors = { errors: [], areUsual: false };
+
 async function findTypeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { edits }: Patch) {
   const command = typeCommand(
     before,
     edits.map(({ path }) => path),
   );
-  const none = { errors: [], areUsual: false };
-  if (command === null) return none;
+  if (command === null) return noTypeErrors;
   const outputOf = async (tree: Tree) =>
     requireRan(await sandbox.command({ tree, command }, 1)).output;
   const output = await outputOf(after);
-  if (newTypeErrors(output, "").length === 0) return none;
+  if (newTypeErrors(output, "").length === 0) return noTypeErrors;
   const onBase = await outputOf(before);
   // Test files are not the author's to fix.
   const isInCode = (line: string): boolean => !isTestPath(line.split("(", 1)[0] ?? "", before);

@@ -112,7 +112,12 @@ async function searchTests(
   change: CheckedChange,
   { sandbox: given, setup, onWork }: CheckMeans,
 ): Promise<Inspection> {
-  const settings = { ...change.settings, format: false, lint: false } as const;
+  const settings = {
+    ...change.settings,
+    format: false,
+    lint: false,
+    wantsOnlyTests: true,
+  } as const;
   const { tree } = project.base;
   const all = suiteFilesIn(tree, project.folder);
   let [isInstalled, spentMs] = [false, 0];

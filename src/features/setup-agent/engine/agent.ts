@@ -5,12 +5,13 @@ import { digest, no, ok, type Result } from "../../../core/kernel.ts";
 import { setupTask } from "../../../core/prompts/prompt.ts";
 import { conversationTokens, nonceOf } from "../../../core/prompts/question.ts";
 import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
-import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
+import type { Recipe } from "../../../core/recipe/recipe.ts";
 import type { SpendSum } from "../../../core/run/spend.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
 import { installsOf, throughProxy } from "../../../core/verify/dependencies.ts";
 import type { Sandbox, SandboxJob } from "../../../core/verify/sandbox-port.ts";
+import { openSteps, type SkippedStep } from "../../../core/verify/skipped-steps.ts";
 import { setupWith } from "../../../core/verify/test-command-order.ts";
 import { commandLimitMs } from "../../../core/verify/time-limits.ts";
 import type { BaseTestFindings } from "../../../core/verify/usable-test-command.ts";
@@ -34,7 +35,9 @@ import {
   benchFor,
   checkRecipe,
   chosenTestOf,
+  followCi,
   inspectWith,
+  isDetected,
   recipeWith,
   sampleFor,
   type FoundTests,
@@ -61,7 +64,11 @@ export interface SetupAssignment {
   readonly shortfall: string;
   readonly recipe: Recipe;
   readonly tried: TriedRecipe;
-  /** The outdated recipe that `tried` is about, if it is not about detection. */
+  /** What the checks did. */
+  readonly checksReport: string;
+  /** The steps of CI that it is asked about; null if only the tests are wanted. */
+  readonly steps: readonly SkippedStep[] | null;
+  /** The earlier recipe that `tried` is about, if it is not about detection. */
   readonly earlier: RecipeProposal | null;
   /** What a recipe must be better than. */
   readonly toBeat: BaseTestFindings | null;
@@ -70,7 +77,7 @@ export interface SetupAssignment {
 interface SolvedSetup {
   readonly kind: "solved";
   readonly found: FoundTests;
-  readonly recipe: RecipeFields;
+  readonly proposal: RecipeProposal;
   readonly notes: readonly string[];
 }
 
@@ -133,7 +140,7 @@ export async function findRecipe(
     leftMs,
     environment() {
       const { last } = memory;
-      const recipe = last ? recipeWith(last.recipe, bench) : assignment.recipe;
+      const recipe = last && !isDetected(last) ? recipeWith(last.recipe, bench) : assignment.recipe;
       const build = last?.build ? { command: last.build, source: setupSource } : null;
       const setup = setupWith(bench.settings.setup, build);
       return { project: { ...bench.project, recipe }, setup };
@@ -200,7 +207,7 @@ function setupDialogue(work: Work): Dialogue<SolvedSetup> {
     installs,
     shellLimitMs: commandLimitMs(bench.settings.limits),
     limitMs: setupLimitMs(bench.settings.limits),
-    report: assignment.tried.report,
+    report: `${assignment.tried.report}\n${assignment.checksReport}`.trim(),
     chosenTest,
   };
 
@@ -213,7 +220,7 @@ function setupDialogue(work: Work): Dialogue<SolvedSetup> {
   }
 
   function read(text: string) {
-    const proposed = readProposed(text);
+    const proposed = readProposed(text, assignment.steps ?? []);
     if (!proposed.ok || proposed.value.kind === "given up") return proposed;
     const { build, test } = proposed.value.proposal;
     const lacksTest = build !== null && test === null && chosenTest === null;
@@ -307,10 +314,25 @@ function openTries(work: Work): TrialSandbox {
   };
 }
 
-/** Installs and tests by a recipe. `found` is null if it gives no usable tests. */
-async function runProposal(proposal: RecipeProposal, bench: RecipeBench, memory: Memory) {
-  const tried = await inspectWith(recipeWith(proposal.recipe, bench), benchFor(proposal, bench));
-  const { result, report, hasInstallFailed } = tried;
+/** Whether the tests have already run as a proposal would run them, and it only adds checks. */
+function keepsTests({ recipe, build, test }: RecipeProposal, assignment: SetupAssignment): boolean {
+  const { earlier, steps, toBeat } = assignment;
+  const before = [earlier?.recipe ?? {}, earlier?.build ?? null, earlier?.test ?? null];
+  const isSame = JSON.stringify([recipe, build, test]) === JSON.stringify(before);
+  return isSame && toBeat !== null && steps !== null && steps.length > 0;
+}
+
+/** Installs, tests and checks by a recipe. `found` is null if it gives no usable tests. */
+async function runProposal(
+  proposal: RecipeProposal,
+  { assignment, memory }: Work,
+  bench: RecipeBench,
+) {
+  const tested = keepsTests(proposal, assignment)
+    ? { ...assignment.tried, report: "The tests run as before." }
+    : await inspectWith(recipeWith(proposal.recipe, bench), benchFor(proposal, bench));
+  const { result, checksReport, hasInstallFailed } = await followCi(tested, bench, proposal);
+  const report = `${tested.report}\n${checksReport}`.trim();
   if (result.kind === "unavailable") throw new OutsideError(result.because, { outcome: "none" });
   if (result.kind !== "found") {
     memory.problem = result.because;
@@ -332,10 +354,13 @@ async function tryOnSample(proposal: RecipeProposal, work: Work) {
   const { project } = bench;
   const sample = sampleFor("", assignment.tried, project);
   try {
-    const tried = await runProposal(proposal, { ...bench, sandbox: openTries(work) }, memory);
-    const worth = tried.found ? worthOf(tried.found.findings) : 0;
+    const tried = await runProposal(proposal, work, { ...bench, sandbox: openTries(work) });
+    const isKept = keepsTests(proposal, assignment);
+    // The tests of the whole suite cannot be compared with those of a sample.
+    const tests = tried.found && !isKept ? worthOf(tried.found.findings) : 0;
+    const worth = tests + (tried.found?.findings.test.checks?.length ?? 0) / 100;
     if (worth > (memory.best?.worth ?? 0)) memory.best = { proposal, worth };
-    const isFinal = tried.hasInstallFailed || sample.deletions.length === 0;
+    const isFinal = isKept || tried.hasInstallFailed || sample.deletions.length === 0;
     const note = isFinal ? "" : `\n${sampleText(sample)}`;
     return { found: tried.found, report: tried.report + note, isFinal };
   } catch (error) {
@@ -350,33 +375,32 @@ async function doubtAbout(proposal: RecipeProposal, work: Work): Promise<string 
   const { found, report, isFinal } = await tryOnSample(proposal, work);
   // A command may fail only because the sample lacks files that it needs.
   if (found === null) return isFinal ? report : null;
-  const shortfall = shortfallIn(found.findings.counts);
-  return shortfall && `${report}\n${shortfall}. If nothing can help them, answer "as it is".`;
+  const isBroken = openSteps(found.findings.test).some(({ cause }) => cause !== undefined);
+  const doubt = shortfallIn(found.findings.counts) ?? (isBroken ? "A check does not work" : null);
+  return doubt && `${report}\n${doubt}. If nothing can help, answer "as it is".`;
 }
 
 /** Runs the whole suite once, which the run needs anyway, and then the fixed check. */
 async function judgeProposal(
   proposal: RecipeProposal,
-  { agent, bench, assignment, memory }: Work,
+  work: Work,
 ): Promise<Result<SolvedSetup, string>> {
+  const { agent, bench, assignment, memory } = work;
   const forget = (): void => {
     if (JSON.stringify(memory.best?.proposal) === JSON.stringify(proposal)) memory.best = null;
   };
   agent.onStep?.("has its answer tested");
-  const { found, report } = await runProposal(proposal, bench, memory);
+  const { found, report } = await runProposal(proposal, work, bench);
   if (found === null) {
     forget();
     return no(report);
   }
-  const checked = await checkRecipe(found, assignment.toBeat, bench);
+  const checked = keepsTests(proposal, assignment)
+    ? ok([])
+    : await checkRecipe(found, assignment.toBeat, bench, Boolean(assignment.steps?.length));
   if (checked.ok) {
     const said = memory.note === "" ? [] : [`The setup agent says: ${memory.note}`];
-    return ok({
-      kind: "solved",
-      found,
-      recipe: proposal.recipe,
-      notes: [...checked.value, ...said],
-    });
+    return ok({ kind: "solved", found, proposal, notes: [...checked.value, ...said] });
   }
   memory.problem = checked.error;
   forget();

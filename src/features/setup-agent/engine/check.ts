@@ -31,7 +31,11 @@ import {
   type Trial,
 } from "../../../core/verify/usable-test-command.ts";
 import { findOtherSuites } from "../../../core/verify/other-suites.ts";
-import { leftToCi } from "../../../core/verify/workflow-test-commands.ts";
+import {
+  checkText,
+  withCiSteps,
+  type CiAnswer,
+} from "../../../engine/verification/recipe-checks.ts";
 import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
 import {
   causeWithoutNotes,
@@ -39,9 +43,9 @@ import {
   type Inspection,
   type InspectionProgress,
 } from "../../../engine/verification/try-test-commands.ts";
-import { shellWord } from "../../../languages/manifests.ts";
-import { languageOf, supportAt } from "../../../languages/table.ts";
-import { isImprovement, setupSource, totalOf } from "../model.ts";
+import { shellWord, subtree } from "../../../languages/manifests.ts";
+import { languageOf, supportAt, supportedLanguages } from "../../../languages/table.ts";
+import { isImprovement, setupSource, totalOf, worthOf } from "../model.ts";
 import { endOf, trialText, type RecipeProposal } from "../prompts.ts";
 
 /** What a recipe is tried on. The project has no recipe yet. */
@@ -93,7 +97,10 @@ export async function inspectWith(
   const advice = recipe.install && errors.some(mayShowHiddenCode) ? [hiddenCodeAdvice] : [];
   function withRecipe(found: FoundTests): Inspection {
     const [{ tree }, folder] = [project.base, project.folder ?? ""];
-    const forCi = leftToCi(tree, folder, found.trial.test);
+    const unbuilt = supportedLanguages.flatMap(
+      ({ tooling }) => tooling?.optionalBuild?.(subtree(tree, folder)) ?? [],
+    );
+    const forCi = found.trial.test.build ? [] : unbuilt.map((one) => `Left to CI: ${one}.`);
     const otherSuites = findOtherSuites(tree, folder, found.trial);
     const test = { ...found.findings.test, ...(otherSuites.length > 0 && { otherSuites }) };
     const warnings = [...advice, ...found.findings.warnings, ...forCi];
@@ -109,6 +116,24 @@ export async function inspectWith(
     /** A command that is not usable, but passed more than twice as many tests as the chosen one. */
     larger,
   };
+}
+
+/** Adds the checks that work to usable tests, and names the other steps of CI. */
+export async function followCi(
+  tried: TriedRecipe,
+  bench: RecipeBench,
+  answer?: CiAnswer,
+): Promise<TriedRecipe & { readonly checksReport: string }> {
+  const { result } = tried;
+  if (result.kind !== "found" || bench.settings.wantsOnlyTests)
+    return { ...tried, checksReport: "" };
+  const project = result.job.project ?? bench.project;
+  const ci = await withCiSteps(result.findings.test, { ...bench, project }, answer);
+  const lines = ci.tried.map(
+    (one) => checkText(one) + (one.cause === null ? "" : `\n${endOf(one.output, 700)}`),
+  );
+  const findings = { ...result.findings, test: ci.test };
+  return { ...tried, result: { ...result, findings }, checksReport: lines.join("\n") };
 }
 
 /** An exit code or a sample gives no count to compare with. */
@@ -138,6 +163,10 @@ export function recipeWith(fields: RecipeFields, { project, settings }: RecipeBe
     source: setupSource,
   };
 }
+
+/** Whether a proposal leaves the environment and the tests to detection. */
+export const isDetected = ({ recipe, build, test }: RecipeProposal): boolean =>
+  Object.keys(recipe).length === 0 && build === null && test === null;
 
 /** The test command that a person chose; null if it is left to Quorum. */
 export function chosenTestOf({ project, settings }: RecipeBench): TestCommand | null {
@@ -196,15 +225,18 @@ type SuiteRun = Pick<FoundTests, "job" | "trial">;
  * sandbox cannot run a job.
  * @param found the run of the whole suite under the recipe.
  * @param toBeat what there is without it.
+ * @param mayEqual the recipe also serves other steps of CI, so its tests need only be no worse.
  * @returns notes for people if the recipe is accepted, or else why it is not.
  */
 export async function checkRecipe(
   found: FoundTests,
   toBeat: BaseTestFindings | null,
   bench: RecipeBench,
+  mayEqual = false,
 ): Promise<Result<readonly string[], string>> {
   if (found.findings.counts.passed === 0) return no("no test ran");
-  if (toBeat && !isImprovement(found.findings, toBeat)) {
+  const isEqual = mayEqual && toBeat && worthOf(found.findings) === worthOf(toBeat);
+  if (toBeat && !isEqual && !isImprovement(found.findings, toBeat)) {
     return no(`it is no better than what there is without it: ${resultText(toBeat)}`);
   }
   const { job, trial } = found;
