@@ -13,6 +13,7 @@ import type {
   Sandbox,
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
+import { resultText } from "../../core/verify/usable-test-command.ts";
 import { processKey, shareJobs } from "../../engine/verification/job-outcomes.ts";
 import { trialPatienceMs, watchLongTrials } from "../../engine/verification/long-trial.ts";
 import { findVerifiers, orWeakerEvidence } from "../../engine/verification/tests-or-provers.ts";
@@ -69,6 +70,7 @@ export async function preflight(
   if (result.shortfall !== undefined) {
     const lines = [
       ...noteLines,
+      ...(result.kind === "found" ? [`tests on the base: ${resultText(result.findings)}`] : []),
       `detection is not enough: ${flat(result.shortfall, 1500)}`,
       "a setup agent will look for a recipe within the run's budget; later runs reuse it",
     ];

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
+import { job, workflow } from "../../core/recipe/repository.ts";
 import * as halves from "../halves.ts";
 import { inProcess } from "../in-process.ts";
 
@@ -90,6 +91,20 @@ describe.skipIf(!isolates)(
       expect(parseConfig(text)).toMatchObject({
         value: { setup: "mkdir -p data", recipe: { env: { SECRET_FOLDER: "data" } } },
       });
+    });
+
+    it("gets the checks of its workflow, and doctor names each step that it skips", async () => {
+      const steps = ["npm run typecheck", "npm run lint", "docker compose up", "npm test"];
+      const scripts = { test: halves.nodeTest, typecheck: "true", lint: "absent-linter" };
+      const repo = repository('test("good", () => {});', {
+        "package.json": JSON.stringify({ type: "module", scripts }),
+        ".github/workflows/ci.yml": workflow({ test: job(steps) }),
+      });
+      const { out } = await inProcess(["doctor", "--repo", repo, "--runs", "1"]);
+      expect(out).toMatch(/^check +npm run typecheck .* passes/m);
+      expect(out).toMatch(/^skipped +npm run lint .*\s+.*absent-linter/m);
+      expect(out).toMatch(/^skipped +docker compose up/m);
+      expect(out).toMatch(/^ready .* 1 check\. It skips\s+2\s+steps/ms);
     });
 
     it("is not ready if no test passes", async () => {

@@ -1,5 +1,6 @@
 // Code and tests are tried in the sandbox when they come, and what fails goes back to their author.
 import { describe, expect, it } from "vitest";
+import { withBaseFindings } from "../../../src/core/run/base-tests.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
@@ -169,4 +170,28 @@ describe("a new type error", () => {
   ])("%s", async (_, text, kind) => {
     expect((await ask(typed(text), coding, mistake, asItIs)).answer.kind).toBe(kind);
   });
+});
+
+it("tells an author of a quick check that its code fails, and does not wait for a slow one", async () => {
+  const commands: string[] = [];
+  const benches = openRunSandboxes({
+    run({ tree, command }) {
+      commands.push(command);
+      const isBad = command.startsWith("pyright") && textAt(tree, pathAt("a.py")) === "bad()\n";
+      const output = isBad ? "a.py:1: bad is unknown" : "TAP version 13\nok 1 - a\n1..1\n";
+      return Promise.resolve({ kind: "finished", code: Number(isBad), ms: 0, output });
+    },
+  });
+  const { run, ...place } = workplace({ benches, files: { "a.py": "old()\n" } });
+  const checks = [
+    { command: "pyright", source: "CI", ms: 900 },
+    { command: "pylint", source: "CI", ms: 90_000 },
+  ];
+  const test = { command: "node --test", source: "CI", build: null, checks };
+  const counts = { passed: 1, failed: 0, skipped: 0 };
+  const checked = withBaseFindings(run, { test, counts, red: [], lines: [], warnings: [] });
+  const replies = [swap("bad()", "old()", "a.py"), swap("good()", "bad()", "a.py")];
+  const { answer, told } = await ask({ ...place, run: checked }, coding, ...replies);
+  expect([answer.kind, told]).toEqual(["code", [containing("bad is unknown")]]);
+  expect(commands).not.toContain("pylint");
 });
