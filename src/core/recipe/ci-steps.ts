@@ -34,7 +34,8 @@ export const ciStepsIn = (tree: Tree, folder: string): readonly CiStep[] =>
 
 const otherServices = new RegExp(
   String.raw`^(?:(?:\.gitlab-ci|\.circleci/config|\.travis|azure-pipelines|\.drone|\.cirrus|` +
-    String.raw`\.?appveyor|\.woodpecker|bitbucket-pipelines|\.buildkite/pipeline)\.ya?ml|Jenkinsfile)$`,
+    String.raw`\.?appveyor|\.woodpecker|bitbucket-pipelines|\.buildkite/pipeline)\.ya?ml|` +
+    "Jenkinsfile)$",
   "u",
 );
 

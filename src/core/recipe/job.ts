@@ -142,7 +142,10 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Wo
 
 /** Whether a script is no more than its single commands, one after the other. */
 const isReadWhole = (script: string): boolean =>
-  !isBranching(script) && !/^[ \t]*[{}]/mu.test(script) && !hasOverlongLine(script) && commandsIn(script).length <= stepsMax;
+  !isBranching(script) &&
+  !/^[ \t]*[{}]/mu.test(script) &&
+  !hasOverlongLine(script) &&
+  commandsIn(script).length <= stepsMax;
 
 const scriptStep = (script: string, folder?: string): WorkflowStep =>
   opaqueStep(

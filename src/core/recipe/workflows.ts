@@ -35,7 +35,7 @@ import {
 import { standsFor } from "./services.ts";
 
 /** A job that runs tests, read with the entry of its matrix that needs the fewest services. */
-export interface TestJob extends WorkflowJob {
+interface TestJob extends WorkflowJob {
   /** The path of its workflow. */
   readonly source: string;
   /** The `versions` of each entry that runs the tests on Linux. */

@@ -15,8 +15,8 @@ import {
   usesSandbox,
 } from "../run/unit/terms.ts";
 import { listFirst } from "../text/clip.ts";
-import { openSteps, type SkippedStep } from "../verify/skipped-steps.ts";
-import type { TestCommand } from "../verify/test-command-order.ts";
+import { openSteps } from "../verify/skipped-steps.ts";
+import type { SkippedStep, TestCommand } from "../verify/test-command-order.ts";
 import {
   resultText,
   shortCommandText,

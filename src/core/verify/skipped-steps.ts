@@ -5,29 +5,11 @@ import { callsRunner } from "../recipe/job.ts";
 import { mainTestJob, testsOf } from "../recipe/workflows.ts";
 import { installsOf } from "./dependencies.ts";
 import type { SandboxProject } from "./sandbox-port.ts";
-import type { TestCommand, TestSettings } from "./test-command-order.ts";
+import type { SkippedStep, TestCommand, TestSettings } from "./test-command-order.ts";
 import { commandOf, inSandbox, testsOtherLanguage } from "./workflow-test-commands.ts";
 
-/** A type check or a linter of the whole project, which passes on the base. */
-export interface RecipeCheck extends FoundCommand {
-  /** How long it took there. */
-  readonly ms: number;
-}
-
-/** A step of CI that Quorum does not run, or a check that does not work on the base. */
-export interface SkippedStep {
-  readonly text: string;
-  readonly source: string;
-  /** Why, if it was tried. */
-  readonly cause?: string;
-  /** It installs or prepares something, and checks nothing. */
-  readonly isSetUp?: true;
-  /** A setup agent says that its recipe does the step's work, or that nothing needs it. */
-  readonly isSettled?: true;
-}
-
 /** A step that the tests leave out, and its command if it may be a check. */
-export interface LeftStep {
+interface LeftStep {
   readonly skipped: SkippedStep;
   readonly check: FoundCommand | null;
 }

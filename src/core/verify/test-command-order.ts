@@ -20,7 +20,6 @@ import type { RecipeSettings } from "../recipe/workflows.ts";
 import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import type { OtherSuite } from "./other-suites.ts";
-import type { RecipeCheck, SkippedStep } from "./skipped-steps.ts";
 import { workflowCommands, type WorkflowCommands } from "./workflow-test-commands.ts";
 
 export interface TestCommand extends FoundCommand {
@@ -58,6 +57,24 @@ export interface TestCommand extends FoundCommand {
   readonly time?: { readonly baseMs: number; readonly limitMs: number };
   /** On the base it needed more than `limits.testSeconds`, and gets more. */
   readonly isSlow?: true;
+}
+
+/** A type check or a linter of the whole project, which passes on the base. */
+export interface RecipeCheck extends FoundCommand {
+  /** How long it took there. */
+  readonly ms: number;
+}
+
+/** A step of CI that Quorum does not run, or a check that does not work on the base. */
+export interface SkippedStep {
+  readonly text: string;
+  readonly source: string;
+  /** Why, if it was tried. */
+  readonly cause?: string;
+  /** It installs or prepares something, and checks nothing. */
+  readonly isSetUp?: true;
+  /** A setup agent says that its recipe does the step's work, or that nothing needs it. */
+  readonly isSettled?: true;
 }
 
 export interface TestSettings

@@ -1,18 +1,14 @@
-// The type checks and linters of a recipe: which of them work on the base, and which a change fails.
+// The type checks and linters of a recipe: which work on the base, and which a change fails.
 import { firstOfEach } from "../../core/kernel.ts";
 import { checksMax } from "../../core/recipe/recipe.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { SandboxJob, SandboxProject } from "../../core/verify/sandbox-port.ts";
-import {
-  isForAgent,
-  limitSteps,
-  stepsBeside,
-  type RecipeCheck,
-  type SkippedStep,
-} from "../../core/verify/skipped-steps.ts";
+import { isForAgent, limitSteps, stepsBeside } from "../../core/verify/skipped-steps.ts";
 import {
   setupWith,
+  type RecipeCheck,
+  type SkippedStep,
   type TestCommand,
   type TestSettings,
 } from "../../core/verify/test-command-order.ts";
@@ -41,9 +37,9 @@ export interface CiAnswer {
 }
 
 /**
- * Tries the checks on the base, and names every other step of CI. Throws OutsideError if the sandbox
- * fails.
- * @returns also the output of each check that does not work.
+ * Tries the checks on the base, and names every other step of CI. Throws OutsideError if the
+ * sandbox fails.
+ * @returns also the result of each check that was tried.
  */
 export async function withCiSteps(given: TestCommand, bench: CheckBench, answer: CiAnswer = {}) {
   const { checks: _checks, skippedSteps: _skipped, ...test } = given;
@@ -91,7 +87,7 @@ export async function withCiSteps(given: TestCommand, bench: CheckBench, answer:
   };
 }
 
-export interface TriedCheck {
+interface TriedCheck {
   readonly check: RecipeCheck;
   /** Why it cannot judge a change; null if it can. */
   readonly cause: string | null;

@@ -121,11 +121,13 @@ export const totalOf = ({ passed, failed, skipped }: Counts): number => passed +
 export const passedShareOf = (counts: Counts): number =>
   counts.passed / Math.max(1, totalOf(counts));
 
-/** Tests that need the internet or an optional package fail or are skipped in many healthy suites. */
+/** In many healthy suites, tests that need the internet or an optional package do not pass. */
 const large = { failed: { share: 0.25, countMin: 5 }, skipped: { share: 0.5, countMin: 10 } };
 
-export const failuresText = (counts: Counts): string =>
-  `${counts.failed} of ${totalOf(counts)} tests ${counts.failed === 1 ? "fails" : "fail"} on the base`;
+export function failuresText(counts: Counts): string {
+  const fail = counts.failed === 1 ? "fails" : "fail";
+  return `${counts.failed} of ${totalOf(counts)} tests ${fail} on the base`;
+}
 
 /** What shows that the main suite lacks something, such as a server; null if nothing does. */
 export function shortfallIn(counts: Counts): string | null {

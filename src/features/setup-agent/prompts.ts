@@ -18,8 +18,8 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
 import type { SuitePart } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
-import type { SkippedStep } from "../../core/verify/skipped-steps.ts";
 import { errorsOf } from "../../core/verify/test-baseline.ts";
+import type { SkippedStep } from "../../core/verify/test-command-order.ts";
 import {
   causeIn,
   namesWith,
@@ -75,7 +75,7 @@ export function setupQuestion(tree: Tree, folder: string, detected: Detected): A
     ["the time limit of all your work", `${Math.round(detected.limitMs / 60_000)} min`],
     ...fileSections(tree, folder, source, steps ?? []),
   ];
-  const goal = prompts(steps ? "followCi" : "onlyTests");
+  const goal = steps ? prompts("followCi") : prompts("onlyTests");
   const form = [prompts("form"), ...(steps ? [prompts("ciForm")] : []), prompts("giveUp")];
   return { task: `${goal}\n\n${prompts("rules")}`, sections, form: form.join("\n\n") };
 }
@@ -88,7 +88,7 @@ const numberedStep = ({ text, source, cause, isSettled }: SkippedStep, i: number
 const setupFiles = [
   /^\.github\/workflows\/[^/]*(?:test|\bci\b|build|main|check)[^/]*\.ya?ml$/iu,
   /^(?:\.gitlab-ci|\.circleci\/config|\.travis|azure-pipelines)\.ya?ml$/u,
-  /^\.github\/actions\/[^/]+\/action\.ya?ml$|^\.pre-commit-config\.yaml$|^\.?mise\.toml$|^[Jj]ustfile$/u,
+  /^(?:\.github\/actions\/.+\.ya?ml|\.pre-commit-config\.yaml|\.?mise\.toml|[Jj]ustfile)$/u,
   /(?:^|\/)(?:package\.json|pyproject\.toml|tox\.ini|Makefile|\.env\.(?:example|sample|test))$/u,
   /(?:^|\/)(?:Cargo\.toml|pom\.xml|build\.(?:sbt|gradle|gradle\.kts)|CMakeLists\.txt|Gemfile)$/u,
   /(?:^|\/)(?:docker-)?compose[^/]*\.ya?ml$|(?:^|\/)Dockerfile[^/]*$|devcontainer\.json$/u,

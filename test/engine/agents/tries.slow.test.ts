@@ -172,7 +172,7 @@ describe("a new type error", () => {
   });
 });
 
-it("tells an author of a quick check that its code fails, and does not wait for a slow one", async () => {
+it("tells an author of a quick check that its code fails, and skips a slow one", async () => {
   const commands: string[] = [];
   const benches = openRunSandboxes({
     run({ tree, command }) {

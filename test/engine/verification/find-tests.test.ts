@@ -399,7 +399,7 @@ describe("the other steps of CI", () => {
     expect(paid.agents).toBe(2);
   });
 
-  it("never count a check of the agent that notices no broken code, and keep naming it", async () => {
+  it("never count a check that notices no broken code, and keep naming it", async () => {
     const { find } = repository();
     const files = withSteps("./style.sh");
     const replies = "checks: [blind]\nsettled: [1]";
