@@ -186,12 +186,9 @@ const takeBackMs = 2 * 60_000;
 /** The passes from before a request that GitHub still shows long after it has failed. */
 function standingPasses(hub: Hub, events: readonly Event[], request: Request): readonly Pass[] {
   const { pull, failedAt = Infinity } = request;
-  const branch = hub.pulls.find(({ number }) => number === pull)?.branch;
-  // A request may come before the run has heard of its own merge.
-  const mergedAt = (
-    passesIn(hub).find((one) => one.pull === pull && one.what === "was merged") ??
-    events.find((one) => one.kind === "finalPolled" && one.pull === pull && one.state === "merged")
-  )?.at;
+  const { branch, mergeCommit } = hub.pulls.find(({ number }) => number === pull) ?? {};
+  // A merged pull request takes no gate any more, and the run may hear of the merge much later.
+  const mergedAt = hub.history.findLast((one) => one.kind === "ref" && one.to === mergeCommit)?.at;
   const [first, ...later] = events.filter(({ kind, at }) => kind === "published" && at > failedAt);
   return later.flatMap(({ at }) => {
     const gate = hub.gates.findLast((one) => one.pull === pull && one.at <= at);

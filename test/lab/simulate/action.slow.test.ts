@@ -59,6 +59,8 @@ it("meets every kind of fault and breaks no promise", async () => {
   seeds.push(8_000_685);
   // An issue is closed, and then stopped with its parent.
   seeds.push(8_001_245);
+  // A person merges just after a request, and the run learns of that only minutes later.
+  seeds.push(11_300_365);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
