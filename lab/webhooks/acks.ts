@@ -155,7 +155,7 @@ async function loaded(o: AckOptions, folder: string) {
   // Whatever the edge might ask of GitHub ends at a listener of our own.
   const api = await openServer((_, response) => void response.writeHead(404).end(), "127.0.0.1", 0);
   const settings = settingsWith(randomBytes(16).toString("hex"), api.url);
-  const woken = { ...runs, wake: () => engine.wake() };
+  const woken = { ...runs, hear: () => engine.hear() };
   const edge = openGithubEdge(settings, woken, inbox, machineClock, log);
   const endpoint = { host: "127.0.0.1", port: 0, secrets: settings.secrets, folder };
   const server = await openEndpoint(endpoint, log, { inbox, arrived: edge.arrived });

@@ -7,6 +7,7 @@ import type { RunId } from "../core/run/names.ts";
 import { allDueActions } from "../core/run/next.ts";
 import {
   isNewsAbout,
+  placesOf,
   takeSnapshot,
   type GitHubNews,
   type RunSnapshot,
@@ -21,6 +22,7 @@ import { raiseFormat } from "./journal/edge.ts";
 import { NotLoaded, openFolds, type FoldedRun } from "./journal/fold.ts";
 import { notRecordedError, openRecovery } from "./journal/recovery.ts";
 import type { Log, Watcher } from "./log.ts";
+import { openAwaitedPolls } from "./loop/awaited-polls.ts";
 import { openConversations } from "./loop/conversations.ts";
 import { openDormantRuns } from "./loop/dormant.ts";
 import { applyAll, failureEvent } from "./loop/failures.ts";
@@ -40,6 +42,7 @@ import {
   requestChildPoll,
   requestChildPolls,
   takeDueActions,
+  wantsPoll,
   workAt,
 } from "./loop/loaded-run.ts";
 import { monotonicClock } from "./loop/monotonic-clock.ts";
@@ -61,6 +64,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   let stopping = false;
   const running = trackRunning(clock, log);
   const schedulePolls = openWakes();
+  const polls = openAwaitedPolls(() => ports.journal.flush());
   const slots = openSampleSlots(drain);
   const working = () => listWorking(runs.values());
   const heartbeat = openHeartbeat(clock, log, working);
@@ -118,16 +122,24 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     return !news || schedulePolls(loaded, news, clock.now());
   }
 
-  function wake(scope?: WakeScope, news?: GitHubNews): void {
+  /** @returns the runs that have yet to poll for it. */
+  function wake(scope?: WakeScope, news?: GitHubNews): readonly RunId[] {
     const isWanted = (issue: number): boolean => (scope?.issue ?? issue) === issue;
+    const polling: RunId[] = [];
     for (const loaded of loadedIn(scope?.repositoryId)) {
       if (!isWanted(loaded.run.started.issue.number)) continue;
-      haltOnBug(loaded, () => requestPolls(loaded, news) && launchDue(loaded));
+      haltOnBug(loaded, () => {
+        if (news && placesOf(loaded.run, news).length === 0) return;
+        if (requestPolls(loaded, news)) launchDue(loaded);
+        if (wantsPoll(loaded)) polling.push(loaded.run.started.run);
+      });
     }
     for (const { id, issue, subjects } of dormant.list(scope?.repositoryId)) {
       if (!isWanted(issue) || (news && !isNewsAbout(subjects, news))) continue;
       dormant.wake(id, (loaded) => requestPolls(loaded, news));
+      polling.push(id);
     }
+    return polling;
   }
 
   const loadedIn = (repository: number | undefined): readonly LoadedRun[] =>
@@ -174,6 +186,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       }
       log.warn({ run: id }, "another process owns this run now; it is left alone");
       unload(loaded);
+      polls.release(id);
     } catch (error) {
       recovery.pause(error);
     }
@@ -183,6 +196,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   function unloadAll(): void {
     for (const loaded of runs.values()) unload(loaded);
     dormant.clear();
+    polls.loseAll();
   }
 
   function unload(loaded: LoadedRun): void {
@@ -205,6 +219,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const refresh = nextStatusRefresh(loaded, find);
     if (refresh && refresh.due <= clock.now()) launch(loaded, refresh.action, refresh.key);
     else if (refresh && refresh.due < loaded.timerAt) setTimer(loaded, refresh.due);
+    polls.check(loaded);
     if (isOver(loaded.run)) retire(loaded);
     dormant.schedule();
   }
@@ -281,7 +296,10 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (known) return known;
     const folded = foldOpen(id);
     const asDormant = dormant.remove(id);
-    if (!folded) return null;
+    if (!folded) {
+      polls.release(id);
+      return null;
+    }
     clock.notBefore(folded.run.at);
     const loaded = new LoadedRun(folded.run, folded.version, conversationsOf(id));
     loaded.raising = folded.raising;
@@ -334,6 +352,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     }
     const again = (): void => recovery.guarded(() => !stopping && resume());
     if (fetches.length > 0) Promise.all(fetches).then(again, pause);
+    polls.resumed(fetches.length === 0);
   }
 
   async function start(event: Started): Promise<"started" | "exists"> {
@@ -365,6 +384,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     start,
     tell,
     wake,
+    hear: (scope, news) => polls.after(() => wake(scope, news)),
     resume: () => recovery.guarded(resume),
     release(wanted) {
       const all = [...runs.values()].filter(({ run }) => wanted(run.started.repository?.id ?? 0));

@@ -27,6 +27,8 @@ export interface Engine {
   tell(run: RunId, event: Event): Promise<boolean>;
   /** Polls for these runs, or for all: everything at once, or soon what `news` concerns. */
   wake(scope?: WakeScope, news?: GitHubNews): void;
+  /** The same. It resolves once these polls are durably recorded, and so never after a stop. */
+  hear(scope?: WakeScope, news?: GitHubNews): Promise<void>;
   /** Resumes every live run of the journal. */
   resume(): void;
   /** Unloads the runs of these repositories, unless one is busy. @returns whether it did. */

@@ -97,6 +97,7 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
     },
     live: (repositoryId) => engine.snapshots(repositoryId).flatMap(liveRun),
     wake: (where) => engine.wake(where, newsOf(where)),
+    hear: (where) => engine.hear(where, newsOf(where)),
     judges: (repositoryId, head, branch) =>
       engine.snapshots(repositoryId).some((run) => ownsGateOn(run, head, branch)),
     runsOf(repositoryId, issue, kind) {

@@ -70,6 +70,7 @@ export function openGithubEdge(
     identify: outside.identity,
     learn: places.learn,
     replying,
+    keep: (delivery, effect) => dispatcher.keep(delivery, effect),
     installation(id, gone) {
       share.announce(id, gone);
       installation(id, gone);

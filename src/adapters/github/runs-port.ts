@@ -59,6 +59,8 @@ export interface Runs {
   /** The issue from which the run would plan anew after this edit; null if it would not. */
   plansFrom(run: RunId, edit: EventOf<"issueEdited">): IssueSnapshot | null;
   wake(where: NewsAddress): void;
+  /** The same. It resolves once what the runs then read is durable, and so never after a stop. */
+  hear(where: NewsAddress): Promise<void>;
   /** The runs in GitHub repositories that are not over: of one repository, or of all. */
   live(repositoryId?: number): readonly LiveRun[];
   /** Whether the gate on this commit, or on this branch of the repository, is a live run's. */

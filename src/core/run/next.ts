@@ -36,7 +36,7 @@ export function dueActionsIn(run: Run, place: RunPlace): readonly DueAction[] {
   return timed.map((one) => dueActionOf(run, one));
 }
 
-function dueActionOf(run: Run, [action, from]: TimedAction): DueAction {
+export function dueActionOf(run: Run, [action, from]: TimedAction): DueAction {
   const key = keyOf(action);
   return { action, key, due: Math.max(from, heldUntil(run, action, key)) };
 }

@@ -216,13 +216,13 @@ export const isNewsAbout = ({ heads, branches, pulls }: Subjects, news: GitHubNe
 
 /**
  * Whether a poll could decide differently than the last one did.
- * @param hasPassed whether a webhook said that a check on this head has passed.
+ * @param hasPassed whether a check on this head may have passed since it was read.
  */
 export function mayChangeDecision(
   run: Run,
   place: RunPlace,
   { head, ci }: GitHubNews,
-  hasPassed: (check: string) => boolean,
+  hasPassed: (check: string, readAt: Instant) => boolean,
 ): boolean {
   const last = lastReading(run, place);
   if (!ci || ci.state === "failed" || !last || last.head !== head) return true;
@@ -232,7 +232,7 @@ export function mayChangeDecision(
   if (last.ci === "green") return conclusion === "success";
   const isRerun = last.since !== undefined;
   if (isRerun && conclusion === "action_required") return false;
-  return ci.state === "passed" && (last.awaited ?? []).every(hasPassed);
+  return ci.state === "passed" && (last.awaited ?? []).every((one) => hasPassed(one, last.at));
 }
 
 const lastReading = (run: Run, place: RunPlace) =>

@@ -1,7 +1,7 @@
 // A run that this process has loaded: its state, which of its actions are due, and how those in
 // progress are aborted.
 import type { Instant } from "../../core/kernel.ts";
-import { postsGate } from "../../core/pull-request/next.ts";
+import { pollWhenWoken, postsGate } from "../../core/pull-request/next.ts";
 import type { Step } from "../../core/report/activity.ts";
 import { isLongWait } from "../../core/prompts/call-waits.ts";
 import { headlineOf } from "../../core/report/headline.ts";
@@ -10,7 +10,13 @@ import { childOrders } from "../../core/run/child-runs.ts";
 import type { Event } from "../../core/run/event.ts";
 import { accessKey, retryAt } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
-import { allDueActions, blockedUnits, dueActionsIn, type RunPlace } from "../../core/run/next.ts";
+import {
+  allDueActions,
+  blockedUnits,
+  dueActionOf,
+  dueActionsIn,
+  type RunPlace,
+} from "../../core/run/next.ts";
 import { hasUnshownProgress } from "../../core/run/poll-and-status-intervals.ts";
 import { isRoutine } from "../../core/run/snapshot.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
@@ -55,12 +61,15 @@ export class LoadedRun {
   readonly pollAt = new Map<string, Instant>();
   /** Heads and names of the checks that have passed, according to webhooks. */
   readonly passed = new Set<string>();
+  /** When this process took it over. That is ahead of the state while `resumed` is only noted. */
+  resumedAt: Instant;
   cancelTimer = (): void => {};
   timerAt = Infinity;
 
   constructor(run: Run, version: Version, conversations: Conversations) {
     this.run = run;
     this.version = version;
+    this.resumedAt = run.resumedAt ?? -Infinity;
     this.conversations = conversations;
   }
 }
@@ -81,6 +90,45 @@ export function markWoken(loaded: LoadedRun): void {
 }
 
 /**
+ * A unit that only awaits its gate or its merge has no poll, although a restart or an outage can
+ * hold those writes up for long.
+ * @returns the poll that a webhook can ask for then.
+ */
+function pollBeforeMerge(
+  { run, inFlight }: LoadedRun,
+  place: RunPlace,
+  due: readonly DueAction[],
+): DueAction | undefined {
+  const state = place !== "run" && run.units[place];
+  const has = (kind: Action["kind"]) => due.some(({ action }) => action.kind === kind);
+  const isWaiting = has("postGate") || (has("merge") && !inFlight.has("merge"));
+  if (!state || !isWaiting || has("pollPull") || run.phase.kind !== "units") return undefined;
+  return pollWhenWoken(place, state).map((one) => dueActionOf(run, one))[0];
+}
+
+/**
+ * The polls that a webhook can ask for.
+ * @param mayObject its news may speak against a merge.
+ */
+export function pollsIn(loaded: LoadedRun, place: RunPlace, mayObject = true) {
+  const due = dueActionsIn(loaded.run, place);
+  const poll = mayObject && pollBeforeMerge(loaded, place, due);
+  return poll ? [poll] : due.filter(({ action }) => actions[action.kind].access === "poll");
+}
+
+/** The actions of a place. Such a poll comes before the merge, once it is asked for. */
+function actionsIn(loaded: LoadedRun, place: RunPlace): readonly DueAction[] {
+  const { run, pollAt, inFlight } = loaded;
+  const due = dueActionsIn(run, place);
+  const poll = pollBeforeMerge(loaded, place, due);
+  if (!poll || !(pollAt.has(poll.key) || inFlight.has(poll.key))) return due;
+  return [poll, ...due.filter(({ action }) => action.kind !== "merge")];
+}
+
+const allActionsOf = (loaded: LoadedRun): readonly DueAction[] =>
+  ["run" as const, ...loaded.run.active].flatMap((place) => actionsIn(loaded, place));
+
+/**
  * The actions that are due and not running, and when the next one will be. A requested poll is due
  * when it was asked for, but not before its retry. It uses up `woken`, `allDirty` and `dirty`.
  */
@@ -92,7 +140,7 @@ export function takeDueActions(loaded: LoadedRun, now: Instant) {
   const ready: DueAction[] = [];
   let soonest = Infinity;
   for (const place of places) {
-    for (const one of dueActionsIn(run, place)) {
+    for (const one of actionsIn(loaded, place)) {
       const { action, key, due } = one;
       const pollsNow =
         woken && actions[action.kind].access === "poll" && action.kind !== "pollChild";
@@ -122,6 +170,14 @@ function askedAt({ run, pollAt }: LoadedRun, { key }: DueAction): Instant {
   return retry ? Math.max(at, retryAt(retry, run.started.pace.quietMs)) : at;
 }
 
+/** Whether a poll is asked for, running or unrecorded. One that is refused for good is not. */
+export function wantsPoll(loaded: LoadedRun): boolean {
+  const { run, noted, woken, steps, pollAt } = loaded;
+  const isWanted = ({ key }: DueAction) => pollAt.has(key) && !run.retries.get(key)?.lasting;
+  const isPolling = [...steps.keys()].some(({ kind }) => actions[kind].access === "poll");
+  return woken || isPolling || noted.length > 0 || allActionsOf(loaded).some(isWanted);
+}
+
 /** When the run has something to do that is not routine; Infinity for never. */
 export function workAt({ run, inFlight, noted, pollAt }: LoadedRun, now: Instant): Instant {
   if (inFlight.size > 0 || noted.length > 0) return now;
@@ -137,8 +193,7 @@ export function workAt({ run, inFlight, noted, pollAt }: LoadedRun, now: Instant
  */
 export function markDirty(loaded: LoadedRun, event: Event, before: Run): void {
   // A failed poll is still wanted.
-  if (event.kind === "actionFailed" && isPoll(loaded.run, event.key))
-    loaded.pollAt.set(event.key, 0);
+  if (event.kind === "actionFailed" && isPoll(loaded, event.key)) loaded.pollAt.set(event.key, 0);
   if (hasUnshownProgress(loaded.run) && !hasUnshownProgress(before)) loaded.dirty.add("run");
   if (event.kind === "called") {
     const tokens = event.inputTokens + event.outputTokens;
@@ -148,8 +203,10 @@ export function markDirty(loaded: LoadedRun, event: Event, before: Run): void {
   } else if (event.kind !== "testRunStarted") loaded.allDirty = true;
 }
 
-const isPoll = (run: Run, key: string): boolean =>
-  allDueActions(run).some((one) => one.key === key && actions[one.action.kind].access === "poll");
+const isPoll = (loaded: LoadedRun, key: string): boolean =>
+  ["run" as const, ...loaded.run.active].some((place) =>
+    pollsIn(loaded, place).some((one) => one.key === key),
+  );
 
 /** After one of these, an issue of a backlog may have ended, or have a patch to build on. */
 const backlogNews: readonly Event["kind"][] = [
@@ -182,6 +239,7 @@ export function concernsParent(event: Event, before: Run, after: Run): boolean {
  */
 export function noteHandover(loaded: LoadedRun, at: Instant, isAdopted: boolean): void {
   if (isAdopted && !allDueActions(loaded.run).some(postsGate)) return;
+  loaded.resumedAt = at;
   loaded.noted.push({ kind: "resumed", at });
 }
 

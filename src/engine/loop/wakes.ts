@@ -1,9 +1,8 @@
 // Schedules the polls that webhooks ask for: a burst shares one, and each repository has a limit.
 import type { Instant } from "../../core/kernel.ts";
-import { actions, laneOf } from "../../core/run/action.ts";
-import { dueActionsIn } from "../../core/run/next.ts";
+import { laneOf } from "../../core/run/action.ts";
 import { mayChangeDecision, placesOf, type GitHubNews } from "../../core/run/snapshot.ts";
-import type { LoadedRun } from "./loaded-run.ts";
+import { pollsIn, type LoadedRun } from "./loaded-run.ts";
 
 /** Polls of one repository that may start without being spaced out. */
 const burstMax = 30;
@@ -34,14 +33,17 @@ export function openWakes(): (loaded: LoadedRun, news: GitHubNews, now: Instant)
   return (loaded, news, now) => {
     const { run, passed, pollAt } = loaded;
     const idOf = (check: string): string => `${news.head} ${check}`;
+    // The previous owner may have heard of any check since the last reading.
+    const hasPassed = (check: string, readAt: Instant): boolean =>
+      passed.has(idOf(check)) || readAt < loaded.resumedAt;
+    const mayObject = !news.ci || news.ci.state === "failed";
     for (const place of placesOf(run, news)) {
       if (news.ci?.state === "passed" && news.ci.check) passed.add(idOf(news.ci.check));
-      for (const { action, key } of dueActionsIn(run, place)) {
-        if (actions[action.kind].access !== "poll" || pollAt.has(key)) continue;
+      for (const { action, key } of pollsIn(loaded, place, mayObject)) {
+        if (pollAt.has(key)) continue;
         // A poll in progress is about to replace the last reading, and may have missed the event.
         const isPolling = loaded.inFlight.has(laneOf(action, key));
-        if (!isPolling && !mayChangeDecision(run, place, news, (one) => passed.has(idOf(one))))
-          continue;
+        if (!isPolling && !mayChangeDecision(run, place, news, hasPassed)) continue;
         pollAt.set(key, nextPollAt(loaded, now));
         loaded.dirty.add(place);
       }

@@ -30,6 +30,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
   /** What the log says came of each webhook that was not ignored. */
   const results: unknown[] = [];
   const reactions: string[] = [];
+  const kept: Promise<void>[] = [];
   const react = makeWebhookHandler({
     context: {
       runs,
@@ -69,10 +70,11 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
     suite: unused,
     own: () => ({ appId: 77, login: "quorum[bot]" }),
     learn: () => undefined,
+    keep: (_, effect) => void kept.push(effect),
     settings: async () => "settings unchanged",
     installation: () => undefined,
   });
   const hear = (name: string, payload: object) => react({ delivery: "d", name, payload });
   const said = () => [...repository.comments.values()];
-  return { runs, repository, clock, hear, results, reactions, said };
+  return { runs, repository, clock, hear, results, reactions, kept, said };
 }

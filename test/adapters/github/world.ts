@@ -146,6 +146,7 @@ export function fakeRuns(): FakeRuns {
       return Promise.resolve({ ok: true, value: undefined });
     },
     wake: (where) => woken.push(where),
+    hear: async (where) => void woken.push(where),
     plansFrom: () => null,
     live: () => [],
     judges: () => false,

@@ -1,5 +1,6 @@
 // Processes the inbox, handing each delivery to Probot. A failed delivery is retried with backoff,
-// then kept as a dead letter.
+// then kept as a dead letter. One that has woken runs stays until they have recorded their polls, so
+// that the next process handles it again after a stop.
 import { pino, type Logger } from "pino";
 import { Probot, ProbotOctokit } from "probot";
 import type { Instant } from "../../../core/kernel.ts";
@@ -28,6 +29,8 @@ const deliveriesBetweenPauses = 8;
 export function makeDispatcher({ inbox, clock, log, handle }: Parts) {
   const active = new Set<Promise<void>>();
   const slots = new Set<string>();
+  /** By delivery: the effects that are still on their way. */
+  const effects = new Map<string, Promise<void>[]>();
   const hasRoom = (): boolean => slots.size < atOnceMax && active.size < activeMax;
   let draining = false;
   let handled = 0;
@@ -35,9 +38,13 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts) {
 
   const work = async (delivery: Delivery): Promise<void> => {
     slots.add(delivery.delivery);
+    const awaited: Promise<void>[] = [];
+    effects.set(delivery.delivery, awaited);
     try {
       await handle(delivery);
-      inbox.done(delivery.delivery);
+      // A poll may wait long for its turn, and must hold up neither other deliveries nor a stop.
+      if (awaited.length > 0) void finishAfter(awaited, delivery);
+      else inbox.done(delivery.delivery);
       if ((handled += 1) % deliveriesBetweenPauses === 0) await new Promise(setImmediate);
     } catch (error) {
       const cause = rootCauseOf(error);
@@ -49,7 +56,13 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts) {
       else log.warn({ ...fields, because: causeOf(cause) }, "delivery will be retried");
     } finally {
       slots.delete(delivery.delivery);
+      effects.delete(delivery.delivery);
     }
+  };
+
+  const finishAfter = async (awaited: readonly Promise<void>[], { delivery }: Delivery) => {
+    await Promise.all(awaited);
+    if (!draining) inbox.done(delivery);
   };
 
   const pump = (): void => {
@@ -76,6 +89,8 @@ export function makeDispatcher({ inbox, clock, log, handle }: Parts) {
     release(delivery: string) {
       if (slots.delete(delivery)) pump();
     },
+    /** Keeps a delivery that is being handled in the inbox until `effect`, which never rejects. */
+    keep: (delivery: string, effect: Promise<void>) => void effects.get(delivery)?.push(effect),
     /** Takes nothing new; resolves when what is in progress is finished. */
     async drain() {
       draining = true;

@@ -44,6 +44,8 @@ interface HandlerParts {
   learn(ref: RepositoryRef): void;
   /** Only writes are left of a delivery, which may wait long for the write limit. */
   replying?(delivery: string): void;
+  /** The delivery is done only after this. */
+  keep(delivery: string, effect: Promise<void>): void;
   /** The app was installed, removed, suspended or unsuspended. */
   installation(id: number, gone: boolean): void;
   /** A repository was renamed, transferred, archived or edited. */
@@ -62,7 +64,7 @@ export function makeWebhookHandler(parts: HandlerParts): (event: WebhookEvent) =
     if ((payload.comment ?? payload.review ?? opened)?.body?.includes("@"))
       await parts.identify?.();
     const outcome = readWebhook(event.name, payload, parts.own(), parts.context.labels);
-    const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
+    const context = contextOf(parts, event.delivery);
     const excuse = await parts.excuse?.(outcome, context);
     const result = excuse ?? (await actOnOutcome({ ...parts, context }, outcome, event, unsent));
     const pull = event.name === "pull_request" && pullEventShape.safeParse(event.payload).data;
@@ -80,6 +82,16 @@ export function makeWebhookHandler(parts: HandlerParts): (event: WebhookEvent) =
     const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };
     if (outcome.kind === "ignored") parts.log.debug(fields, "webhook handled");
     else parts.log.info(fields, "webhook handled");
+  };
+}
+
+/** Whatever a handler wakes, the delivery outlasts the polls. */
+function contextOf(parts: HandlerParts, delivery: string): TriggerContext {
+  const { runs } = parts.context;
+  return {
+    ...parts.context,
+    runs: { ...runs, wake: (where) => parts.keep(delivery, runs.hear(where)) },
+    replying: () => parts.replying?.(delivery),
   };
 }
 

@@ -27,7 +27,14 @@ async function handled(commentAt: number, withEvents: boolean): Promise<readonly
     },
   });
   const [stop, label] = [item("stop", commentAt), item("label", now - 5000)];
-  const runs = { terms: unused, start: unused, tell: unused, wake: unused, live: unused };
+  const runs = {
+    terms: unused,
+    start: unused,
+    tell: unused,
+    wake: unused,
+    hear: unused,
+    live: unused,
+  };
   const requests = openRequests({
     feed: async (wish) => ({ items: wish.withEvents ? [stop, label] : [stop], isBehind: false }),
     cursor: { since: 0, createdAt: 0, handled: {}, unsent: new Map() },

@@ -100,6 +100,25 @@ describe("the dispatcher", () => {
     await settled();
     expect(done).toBe(4);
   });
+
+  it("keeps a delivery until its effect, and holds up neither others nor its end", async () => {
+    const clock = standingClock();
+    const inbox = await filled(300, clock.now());
+    const effects: PromiseWithResolvers<void>[] = [];
+    const handle = async ({ delivery }: { readonly delivery: string }) => {
+      const effect = Promise.withResolvers<void>();
+      effects.push(effect);
+      dispatcher.keep(delivery, effect.promise);
+    };
+    const dispatcher = makeDispatcher({ inbox, clock, log: silence, handle });
+    dispatcher.wake();
+    for (let n = 0; n < 10; n += 1) await settled();
+    expect([effects.length, inbox.figures().waiting]).toEqual([300, 300]);
+    effects[0]?.resolve();
+    await settled();
+    await dispatcher.drain();
+    expect(inbox.figures().waiting).toBe(299);
+  });
 });
 
 describe("when a delivery is tried again", () => {

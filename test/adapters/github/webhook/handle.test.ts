@@ -1,0 +1,24 @@
+// What the handler of webhooks does for all of them alike.
+import { describe, expect, it } from "vitest";
+import { labelBody } from "../memory.ts";
+import { reactor } from "../reactor.ts";
+import { shaOf } from "../world.ts";
+
+const head = shaOf("a");
+const pull = { pull_request: { number: 9, head: { ref: "quorum/7-abcd", sha: head } } };
+const payloadOf = (more: object) => labelBody("quorum", {}, { issue: undefined, ...more });
+
+describe("a delivery stays in the inbox for the polls", () => {
+  it.each([
+    ["pull_request_review", payloadOf({ action: "dismissed", ...pull })],
+    ["pull_request_review_comment", payloadOf({ action: "edited", ...pull })],
+    ["pull_request", payloadOf({ action: "closed", ...pull })],
+    ["push", payloadOf({ action: undefined, ref: "refs/heads/main", after: head })],
+    ["status", payloadOf({ action: undefined, sha: head, state: "failure", context: "test" })],
+    ["issues", labelBody("quorum", {}, { action: "closed" })],
+  ])("that %s asks for", async (name, payload) => {
+    const { hear, kept, runs } = reactor();
+    await hear(name, payload);
+    expect([runs.woken.length, kept.length]).toEqual([1, 1]);
+  });
+});
