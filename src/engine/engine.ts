@@ -1,7 +1,9 @@
 // The engine's loop: folds the journal, starts the actions that are due and appends their events.
+import { gatedHeads } from "../core/pull-request/held-gates.ts";
+import { postsGate } from "../core/pull-request/next.ts";
 import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
-import { evolve } from "../core/run/evolve.ts";
+import { evolve as usualEvolve } from "../core/run/evolve.ts";
 import { mayStateBeWrong } from "../core/run/failed-action-retries.ts";
 import type { RunId } from "../core/run/names.ts";
 import { allDueActions } from "../core/run/next.ts";
@@ -26,6 +28,7 @@ import { openAwaitedPolls } from "./loop/awaited-polls.ts";
 import { openConversations } from "./loop/conversations.ts";
 import { openDormantRuns } from "./loop/dormant.ts";
 import { applyAll, failureEvent } from "./loop/failures.ts";
+import { holdLane, openGateHolds } from "./loop/gate-holds.ts";
 import { listWorking, openHeartbeat } from "./loop/heartbeat.ts";
 import { liveStatusOf, nextStatusRefresh } from "./loop/live-status.ts";
 import {
@@ -56,11 +59,12 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const clock = monotonicClock(given.clock);
   const recovery = openRecovery(given.journal, clock, log, unloadAll, () => !stopping && resume());
   const ports: Ports = { days: memoryDays(), ...given, clock, journal: recovery.journal };
+  const { evolve = usualEvolve, loadedMax = Infinity } = ports;
   const runs = new Map<RunId, LoadedRun>();
   const find = (id: RunId) => runs.get(id);
   /** Runs whose previous owner has no write under way, until they are loaded. */
   const adopted = new Set<RunId>();
-  const folds = openFolds(ports.journal, (id) => dormant.find(id) !== undefined);
+  const folds = openFolds(ports, (id) => dormant.find(id) !== undefined);
   let stopping = false;
   const running = trackRunning(clock, log);
   const schedulePolls = openWakes();
@@ -68,12 +72,16 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const slots = openSampleSlots(drain);
   const working = () => listWorking(runs.values());
   const heartbeat = openHeartbeat(clock, log, working);
-  const loadedMax = ports.loadedMax ?? Infinity;
   const snapshots = loadedMax < Infinity ? ports.journal.snapshots : undefined;
-  const { pause } = recovery;
+  const pause = (error: unknown): void => recovery.pause(error);
   const dormant = openDormantRuns({ clock, runs, loadedMax, resume: resumeRun, unload, pause });
   const conversationsOf = (id: RunId) => openConversations(ports.journal.conversations, id, log);
   const startDue = (loaded: LoadedRun): void => haltOnBug(loaded, () => launchDue(loaded));
+  const isOurs = (loaded: LoadedRun) => !stopping && runs.get(loaded.run.started.run) === loaded;
+  const lookSoon = (loaded: LoadedRun): void => {
+    if (isOurs(loaded)) setTimer(loaded, clock.now() + 1);
+  };
+  const holdGates = openGateHolds({ ports, log, isOurs, ended: lookSoon });
 
   function note(loaded: LoadedRun, event: Event): void {
     loaded.noted.push(event);
@@ -93,17 +101,26 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     loaded.noted = [];
     const events = noted.length > 0 || mustRaiseFormat(loaded) ? append(loaded, noted) : [];
     if (events === null) return false;
-    haltOnBug(loaded, () => {
+    const work = (): void => {
       applyAll(events, (event) => apply(loaded, event));
+      if (loaded.lacks && !mayStateBeWrong(loaded.run)) throw loaded.lacks.error;
       if (events.length > 0) snapshots?.save(loaded.version, takeSnapshot(loaded.run));
       launchDue(loaded);
-    });
+    };
+    // A status comment whose result cannot be applied would be written again and again.
+    const isOfStatus = (one: Event) => one.kind === "published" || one.kind === "actionFailed";
+    haltOnBug(loaded, work, mayStateBeWrong(loaded.run) && events.some(isOfStatus));
     return true;
   }
 
   function apply(loaded: LoadedRun, event: Event): void {
     const before = loaded.run;
-    loaded.run = evolve(before, event);
+    try {
+      loaded.run = evolve(before, event);
+    } catch (error) {
+      loaded.lacks ??= { error };
+      throw error;
+    }
     markDirty(loaded, event, before);
     loaded.conversations.removeFinished(event, loaded.run);
     if (watch) watch(event, loaded.run, before);
@@ -122,12 +139,12 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     return !news || schedulePolls(loaded, news, clock.now());
   }
 
-  /** @returns the runs that have yet to poll for it. */
   function wake(scope?: WakeScope, news?: GitHubNews): readonly RunId[] {
     const isWanted = (issue: number): boolean => (scope?.issue ?? issue) === issue;
+    /** The runs that have yet to poll for it. */
     const polling: RunId[] = [];
     for (const loaded of loadedIn(scope?.repositoryId)) {
-      if (!isWanted(loaded.run.started.issue.number)) continue;
+      if (!isWanted(loaded.run.started.issue.number) || loaded.stuckFor !== undefined) continue;
       haltOnBug(loaded, () => {
         if (news && placesOf(loaded.run, news).length === 0) return;
         if (requestPolls(loaded, news)) launchDue(loaded);
@@ -147,26 +164,25 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       ({ run }) => repository === undefined || run.started.repository?.id === repository,
     );
 
-  /** A bug outside any action halts only the run in which it occurs. */
-  function haltOnBug(loaded: LoadedRun, work: () => void): void {
+  /** A bug outside any action halts only the run in which it occurs, and holds its gates. */
+  function haltOnBug(loaded: LoadedRun, work: () => void, endsAllActions = false): void {
     try {
       work();
     } catch (error) {
       const event = failureEvent(loaded.run, null, error, clock.now(), log);
+      const isRecorded = loaded.stuckFor ?? loaded.run.retries.get(event.key)?.holdsGates;
+      const events = isRecorded ? [] : append(loaded, [event]);
+      if (events === null) return;
+      if (endsAllActions) loaded.stuckFor ??= event.because;
       try {
-        // One such bug on record has halted the run already.
-        if (!mayStateBeWrong(loaded.run)) {
-          const events = append(loaded, [event]);
-          if (events === null) return;
-          for (const one of events) apply(loaded, one);
-          abortWork(loaded);
-          snapshots?.save(loaded.version, takeSnapshot(loaded.run));
-        }
+        abortWork(loaded);
+        for (const one of events) apply(loaded, one);
+        if (events.length > 0) snapshots?.save(loaded.version, takeSnapshot(loaded.run));
         launchDue(loaded);
       } catch {
-        // The run cannot even be halted. `failureEvent` has logged the first bug, and the journal
-        // keeps the run for a later load.
-        unload(loaded);
+        // `failureEvent` has logged the first bug, which the gate will name.
+        loaded.stuckFor ??= event.because;
+        launchDue(loaded);
       }
     }
   }
@@ -207,11 +223,15 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   function launchDue(loaded: LoadedRun): void {
-    if (stopping || runs.get(loaded.run.started.run) !== loaded) return;
-    if (mustRaiseFormat(loaded)) return void drain(loaded);
+    if (!isOurs(loaded)) return;
+    holdGates(loaded);
+    if (loaded.stuckFor !== undefined) return polls.check(loaded);
+    if (mustRaiseFormat(loaded) || (loaded.lacks && !mayStateBeWrong(loaded.run)))
+      return void drain(loaded);
     const { ready, soonest } = takeDueActions(loaded, clock.now());
     for (const { action, key } of ready) {
-      if (!loaded.inFlight.has(laneOf(action, key))) launch(loaded, action, key);
+      const isHeld = postsGate({ action }) && loaded.inFlight.has(holdLane);
+      if (!isHeld && !loaded.inFlight.has(laneOf(action, key))) launch(loaded, action, key);
     }
     loaded.conversations.removeObsolete(loaded.run, loaded.inFlight);
     if (loaded.run.retries.size > 0) heartbeat.start();
@@ -270,7 +290,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       for (const event of events) note(loaded, event);
       // Without an event nothing drains, so a timer looks for what is due. Its delay keeps an
       // action that is due again at once, such as a held one, from blocking the event loop.
-      if (events.length === 0 && !stopping) setTimer(loaded, clock.now() + 1);
+      if (events.length === 0) lookSoon(loaded);
     }
   }
 
@@ -285,8 +305,11 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   function foldOpen(id: RunId): (FoldedRun & { run: Run }) | null {
     const folded = folds.take(id);
-    const { run, unreadable: because } = folded;
+    const { run, unreadable: because, skipping } = folded;
     ports.journal.folded?.(id);
+    // Such a run is loaded only to be halted, which holds its gates and tells people.
+    if (skipping && (gatedHeads(skipping.run).length > 0 || mayStateBeWrong(skipping.run)))
+      return { ...folded, ...skipping };
     if (because) log.error({ run: id, because }, "a run cannot be read; left alone");
     return run === null || because !== null ? null : { ...folded, run };
   }
@@ -303,6 +326,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     clock.notBefore(folded.run.at);
     const loaded = new LoadedRun(folded.run, folded.version, conversationsOf(id));
     loaded.raising = folded.raising;
+    loaded.lacks = folded.skipping && { error: folded.skipping.error };
     // A run that this process has itself made dormant had no other owner since, so this is null.
     const takenOverAt = asDormant ? asDormant.resumedAt : clock.now();
     const isAdopted = adopted.delete(id);
@@ -318,8 +342,13 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   }
 
   function unreadable(id: RunId): string | null {
-    const run = runs.get(id)?.run;
-    return run && !mayStateBeWrong(run) ? null : folds.read(id).unreadable;
+    const loaded = runs.get(id);
+    if (loaded && !loaded.lacks && loaded.stuckFor === undefined) return null;
+    const folded = folds.read(id);
+    // The bug has not recurred, so the run goes on from the journal's whole state.
+    if (loaded && folded.run && folded.unreadable === null)
+      [loaded.run, loaded.lacks, loaded.stuckFor] = [folded.run, undefined, undefined];
+    return folded.unreadable;
   }
 
   function resumeRun(id: RunId): void {
@@ -333,6 +362,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const folded = stored ? null : foldOpen(id);
     if (!folded) return stored ?? null;
     const snapshot = takeSnapshot(folded.run);
+    if (folded.skipping) return { ...snapshot, holdsGates: true };
     snapshots?.save(folded.version, snapshot);
     return snapshot;
   }
@@ -344,7 +374,8 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       try {
         if (loadedMax === Infinity) resumeRun(id);
         const snapshot = loadedMax === Infinity ? null : snapshotOf(id);
-        if (snapshot) dormant.add(snapshot, clock.now());
+        if (snapshot)
+          dormant.add(snapshot.holdsGates ? { ...snapshot, dueAt: 0 } : snapshot, clock.now());
       } catch (error) {
         if (!(error instanceof NotLoaded)) throw error;
         fetches.push(error.loaded);
@@ -374,10 +405,11 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const run = read(id);
     const loaded = run === null || (isOver(run) && !reopensRun(run, event)) ? null : loadRun(id);
     if (loaded === null) return false;
-    loaded.noted.push(event);
+    const isTaken = !loaded.lacks;
+    if (isTaken) loaded.noted.push(event);
     if (!drain(loaded)) throw notRecordedError();
     await ports.journal.flush();
-    return true;
+    return isTaken;
   }
 
   return {

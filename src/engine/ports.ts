@@ -13,6 +13,7 @@ import type { Draw, Image, Prompt, Sample, Usage } from "../core/prompts/prompt.
 import type { Pass } from "../core/pull-request/gate.ts";
 import type { Button } from "../core/pull-request/report.ts";
 import type { Event } from "../core/run/event.ts";
+import type { Run } from "../core/run/state.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { RunSnapshot } from "../core/run/snapshot.ts";
 import type { BudgetLimit, SpendSum } from "../core/run/spend.ts";
@@ -52,6 +53,8 @@ export interface Ports {
   readonly loadedMax?: number;
   /** For metrics and traces. */
   readonly around?: Around | undefined;
+  /** Stands in for `evolve`, so that simulations can plant bugs in it. */
+  readonly evolve?: ((run: Run | null, event: Event) => Run) | undefined;
 }
 
 type OutsideErrorFacts = Pick<OutsideError, "outcome"> &

@@ -5,12 +5,13 @@ import type { LiveRun, NewsAddress, Runs, RunStanding } from "../adapters/github
 import { selectModels } from "../core/config/settings.ts";
 import { no, ok } from "../core/kernel.ts";
 import { commandRefusalOf, routeChoice } from "../core/report/command-replies.ts";
+import { sentence } from "../core/report/markdown.ts";
 import { statusReply } from "../core/report/status-comment.ts";
 import { explainRun } from "../core/report/why.ts";
 import { earlierOutcomeOf, isCommand } from "../core/run/commands.ts";
 import type { CommandEvent, Event } from "../core/run/event.ts";
 import { isVote, type RunId } from "../core/run/names.ts";
-import { ownsGateOn, takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
+import { isNewsAbout, ownsGateOn, takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
 import type { Pace } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Agents } from "../engine/agents/agents.ts";
@@ -19,8 +20,9 @@ import { openEngine } from "../engine/engine.ts";
 import type { Engine } from "../engine/interface.ts";
 import { startTimesOf } from "../engine/journal/archive.ts";
 import { retryUntilLoaded } from "../engine/journal/fold.ts";
-import type { Log, Watcher } from "../engine/log.ts";
-import type { Ports } from "../engine/ports.ts";
+import { causeOf, type Log, type Watcher } from "../engine/log.ts";
+import { bugText, haltingFailure } from "../engine/loop/failures.ts";
+import { OutsideError, type Ports } from "../engine/ports.ts";
 import { openHistory } from "../features/cost-estimate/engine.ts";
 import { solutionCostsOf } from "../features/cost-estimate/run/public-costs.ts";
 import {
@@ -98,6 +100,13 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
     live: (repositoryId) => engine.snapshots(repositoryId).flatMap(liveRun),
     wake: (where) => engine.wake(where, newsOf(where)),
     hear: (where) => engine.hear(where, newsOf(where)),
+    async halt(repositoryId, number, because) {
+      for (const { id, issue, subjects, holdsGates, isCheck } of engine.snapshots(repositoryId)) {
+        const isConcerned = issue === number || isNewsAbout(subjects, { pull: number });
+        if (!isConcerned || holdsGates || isCheck) continue;
+        await retryUntilLoaded(() => engine.tell(id, haltingFailure(because, ports.clock.now())));
+      }
+    },
     judges: (repositoryId, head, branch) =>
       engine.snapshots(repositoryId).some((run) => ownsGateOn(run, head, branch)),
     runsOf(repositoryId, issue, kind) {
@@ -117,17 +126,26 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
       const status = engine.status(id);
       if (status === null) return noSuchRun;
       const { run, wait } = status;
-      return about === "status" ? statusReply(run, wait) : explainRun(run, ports.clock.now());
+      try {
+        return about === "status" ? statusReply(run, wait) : explainRun(run, ports.clock.now());
+      } catch (error) {
+        // A question hides no request, so this bug must not halt the run.
+        log.error({ run: id, because: causeOf(error) }, "a bug");
+        return sentence(bugText("Writing the answer", error), 600);
+      }
     },
   };
   return { engine, runs };
 }
 
 async function deliverEvent(engine: Engine, ports: Ports, id: RunId, event: Event) {
-  const known = engine.read(id);
+  const [unreadable, known] = [engine.unreadable(id), engine.read(id)];
   if (known === null) return no(noSuchRun);
-  const unreadable = engine.unreadable(id);
-  if (unreadable !== null) return no(`Nothing was done: ${unreadable}.`);
+  if (unreadable !== null) {
+    // The engine refuses it too, but first loads a dormant run, so that its gates are held.
+    await engine.tell(id, event);
+    return isRecorded(ports, id, event) ? ok(undefined) : no(`Nothing was done: ${unreadable}.`);
+  }
   if (event.kind === "issueEdited" && applyIssueEdit(known, event) === known) return ok(undefined);
   if (!isCommand(event)) return await recordEvent(engine, known, event);
   const earlier = earlierDelivery(engine, ports, known, event);
@@ -135,6 +153,18 @@ async function deliverEvent(engine: Engine, ports: Ports, id: RunId, event: Even
   const approval = event.kind === "approved" ? readPlanApproval(known, event) : null;
   const command = approval?.ok ? withLikelyReadings(known, approval.value) : event;
   return await executeCommand(engine, known, command);
+}
+
+/** Whether an earlier delivery of a command is in a journal that cannot be folded. */
+function isRecorded({ journal }: Ports, id: RunId, event: Event): boolean {
+  if (!isCommand(event) || event.key === undefined) return false;
+  const isSame = (one: Event) => one.kind === event.kind && one.key === event.key;
+  try {
+    return [...journal.read(id)].some((chunk) => chunk.some(isSame));
+  } catch (error) {
+    if (error instanceof OutsideError && error.lasting) return false;
+    throw error;
+  }
 }
 
 async function recordEvent(engine: Engine, run: Run, event: Event) {

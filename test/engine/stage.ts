@@ -57,6 +57,7 @@ export interface Play extends Partial<Problem> {
   readonly commitMs?: number;
   readonly watch?: (event: Event, run: Run) => void;
   readonly around?: Around;
+  readonly evolve?: Ports["evolve"];
   /** Is asked once for each process. */
   readonly observer?: () => Observer;
 }
@@ -223,6 +224,7 @@ export function stage(play: Play = {}): Stage {
       ...(play.days ? { days: play.days } : {}),
       ...(play.loadedMax !== undefined && { loadedMax: play.loadedMax }),
       around: play.around,
+      evolve: play.evolve,
       clock: play.clock?.(clock) ?? clock,
       journal: {
         ...inner,

@@ -11,6 +11,7 @@ import { no, sha } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { haltingFailure } from "../../src/engine/loop/failures.ts";
 import { awaitedPackages } from "../../src/features/new-packages/run.ts";
 import { syntax } from "../core/context/repository.ts";
 import { treeOf } from "../core/patch/trees.ts";
@@ -571,4 +572,14 @@ export const stories: Readonly<Record<string, Story>> = {
   summarized: () => played(ports.summarized),
   limitations: () => played(ports.limited),
   bug: () => played(ports.bug),
+  async "gates-held"() {
+    const one = await played({ terms: { follows: true } }, 30 * minute);
+    void one.engine().tell(one.started.run, haltingFailure("A planted bug", one.time.now()));
+    await one.play(minute);
+    void one
+      .engine()
+      .tell(one.started.run, { kind: "retried", at: one.time.now(), by: maintainer });
+    await one.play(minute);
+    return one;
+  },
 };

@@ -61,6 +61,8 @@ export interface Runs {
   wake(where: NewsAddress): void;
   /** The same. It resolves once what the runs then read is durable, and so never after a stop. */
   hear(where: NewsAddress): Promise<void>;
+  /** Halts the runs of this issue or pull request, and holds their gates until a retry. */
+  halt(repositoryId: number, number: number, because: string): Promise<void>;
   /** The runs in GitHub repositories that are not over: of one repository, or of all. */
   live(repositoryId?: number): readonly LiveRun[];
   /** Whether the gate on this commit, or on this branch of the repository, is a live run's. */

@@ -99,7 +99,7 @@ export function liftBudgetBlock(run: Run, limit: BudgetLimit): Run {
     return { ...run, retries: new Map(waiting) };
   }
   // Another cause that the budget's block replaced is tried again, and blocks again if it remains.
-  const retries = new Map(waiting.filter(([, { lasting }]) => !lasting));
+  const retries = new Map(waiting.filter(([, one]) => !one.lasting || one.holdsGates));
   return continueRun({ ...run, retries, phase: phase.resume });
 }
 

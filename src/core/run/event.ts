@@ -292,6 +292,8 @@ type Fact =
       /** Its agent got further since the last failure, so the count starts again. */
       readonly followsProgress?: true;
       readonly isBug?: true;
+      /** The bug may hide a request, so no gate passes for as long as this failure stands. */
+      readonly holdsGates?: true;
     }
   | FinalPullEvent
   | IssueEdited

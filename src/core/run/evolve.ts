@@ -25,6 +25,7 @@ import {
   markFinalOpened,
   recordBranchPoll,
 } from "../pull-request/final-transitions.ts";
+import { releaseHeldGates } from "../pull-request/held-gates.ts";
 import { forgetUnsureGates } from "../pull-request/next.ts";
 import { pollFinalNow } from "../pull-request/ready-for-review.ts";
 import { hasBecomeReady, isAmendment, isSingle } from "../pull-request/state.ts";
@@ -42,7 +43,12 @@ import { applyCommandOnce, isCommand } from "./commands.ts";
 import { applyDeliveryEvent, isDeliveryEvent } from "./delivery.ts";
 import { recordEarlySolution } from "./early-solutions.ts";
 import type { CommandEvent, CoreEvent, DeliveryEvent, Event, EventOf } from "./event.ts";
-import { clearSettledRetries, recordActionFailure, settledBy } from "./failed-action-retries.ts";
+import {
+  clearSettledRetries,
+  keepBlockedForBug,
+  recordActionFailure,
+  settledBy,
+} from "./failed-action-retries.ts";
 import { replaceModels } from "./models.ts";
 import { recordPublication } from "./poll-and-status-intervals.ts";
 import { applyRestored } from "./restored.ts";
@@ -73,8 +79,9 @@ export function evolve(run: Run | null, event: Event): Run {
   const prepared = stepsBefore.reduce((state, step) => step(state, event), run);
   const settles = isOfFeature(event) ? transitionOf(event).settles : settledBy(event);
   const before = clearSettledRetries(prepared, event, settles);
-  const applied = routeEvent(before, event);
-  const after = stepsAfter.reduce((state, step) => step(state, event, before), applied);
+  const applied = releaseHeldGates(run, routeEvent(before, event), event.at);
+  const stepped = stepsAfter.reduce((state, step) => step(state, event, before), applied);
+  const after = keepBlockedForBug(stepped);
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }
 
@@ -96,6 +103,13 @@ function routeEvent(run: Run, event: Event): Run {
   if (!Object.hasOwn(transitions, event.kind)) return unreachable(event as never);
   return (transitions[event.kind] as Apply<OwnKind>)(run, event);
 }
+
+/** False for an event that a later version has written. */
+export const isKnownEvent = (event: Event): boolean =>
+  Object.hasOwn(transitions, event.kind) ||
+  [isOfFeature, isFinalPullEvent, isRemarkEvent, isMessageEvent, isDeliveryEvent, isCommand].some(
+    (isOfGroup) => isOfGroup(event),
+  );
 
 /** The kinds that belong to none of the groups above. */
 type OwnKind = Exclude<

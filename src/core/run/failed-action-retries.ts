@@ -29,13 +29,17 @@ export const journalKey = "its journal";
 /** Whether such a bug is on record, so that the state may lack an event that the journal has. */
 export const mayStateBeWrong = (run: Run): boolean => run.retries.has(journalKey);
 
+/** The bug for which no gate may pass; undefined if there is none. */
+export const whyGatesAreHeld = ({ retries }: Run): string | undefined =>
+  retries.size === 0 ? undefined : retries.values().find((one) => one.holdsGates)?.because;
+
 /** The run after an action failed; it waits for a person after ten in a row, or at once. */
 export function recordActionFailure(run: Run, event: EventOf<"actionFailed">): Run {
   const known = run.retries.get(event.key);
   const times = event.followsProgress ? 1 : (known?.times ?? 0) + 1;
   const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
   const retries = new Map(run.retries);
-  const { at: when, because, outcome, retryAfterMs, budget, isBug } = event;
+  const { at: when, because, outcome, retryAfterMs, budget, isBug, holdsGates } = event;
   const modelsDown = event.lasting ? modelsDownAfter(run, event.model) : null;
   // Where another model answers in its place, the question is asked again at once.
   const lasting =
@@ -44,7 +48,7 @@ export function recordActionFailure(run: Run, event: EventOf<"actionFailed">): R
     modelsDown === null &&
     !mustRetryAnyway(run, times);
   const failure = { times, model, at: when, because, outcome, retryAfterMs, lasting };
-  const retry = { ...failure, ...(isBug && { isBug }) };
+  const retry = { ...failure, ...(isBug && { isBug }), ...(holdsGates && { holdsGates }) };
   // A draft that cannot be delivered must not hide why the run halted, or halt one that resumed.
   // So nobody is asked for a retry, and one stray refusal must not be final.
   if (isDeliveryKey(event.key)) {
@@ -75,6 +79,12 @@ export function recordActionFailure(run: Run, event: EventOf<"actionFailed">): R
 function blockForBug(before: Run, cause: string): Run {
   const run = blockRun(before, cause);
   return run.phase.kind === "blocked" ? { ...run, phase: { ...run.phase, isBug: true } } : run;
+}
+
+/** An answer or a late result may lift a block, but such a run must go on asking for its retry. */
+export function keepBlockedForBug(run: Run): Run {
+  const bug = whyGatesAreHeld(run);
+  return bug === undefined || run.phase.kind === "blocked" ? run : blockForBug(run, bug);
 }
 
 /** Whether a failure is a model's, after which no model would be asked again for this action. */

@@ -7,12 +7,17 @@ import { baseTrialOf } from "./base-tests.ts";
 import { checkActions } from "../../features/check/run.ts";
 import { hasUnreadMessage } from "../messages/run/state.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
-import { haltedGateActions, mayBeMerged, pullRequestActions } from "../pull-request/next.ts";
+import {
+  haltedGateActions,
+  mayBeMerged,
+  postsGate,
+  pullRequestActions,
+} from "../pull-request/next.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
 import { deliveryActions, isDelivering } from "./delivery.ts";
 import { earlySolutionActions } from "./early-solutions.ts";
-import { heldUntil, mayStateBeWrong } from "./failed-action-retries.ts";
+import { heldUntil, mayStateBeWrong, whyGatesAreHeld } from "./failed-action-retries.ts";
 import { statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
 import type { Run } from "./state.ts";
 import { countBrief } from "./unit/count.ts";
@@ -33,7 +38,8 @@ export function dueActionsIn(run: Run, place: RunPlace): readonly DueAction[] {
     place === "run"
       ? runActions(run)
       : [...unitActions(run, place), ...haltedGateActions(run, place), ...beginningsOn(run, place)];
-  return timed.map((one) => dueActionOf(run, one));
+  const due = timed.map((one) => dueActionOf(run, one));
+  return whyGatesAreHeld(run) === undefined ? due : due.filter((one) => !postsGate(one));
 }
 
 export function dueActionOf(run: Run, [action, from]: TimedAction): DueAction {

@@ -17,7 +17,7 @@ import { branchOf, verdictOf } from "../pull-request/record.ts";
 import { finalCiOf, hasBecomeReady } from "../pull-request/state.ts";
 import { jsonIn } from "../text/json.ts";
 import { actions, type DueAction } from "./action.ts";
-import { retriesMax } from "./failed-action-retries.ts";
+import { retriesMax, whyGatesAreHeld } from "./failed-action-retries.ts";
 import { branchStartOf, runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.ts";
 import { allDueActions, type RunPlace } from "./next.ts";
 import { isOver, type Phase, type Run } from "./state.ts";
@@ -46,6 +46,8 @@ export interface RunSnapshot {
   readonly isInReview: boolean;
   /** GitHub refused its status comment or its leaving the merge queue. */
   readonly isStalled: boolean;
+  /** No journal says whether GitHub shows that already, so each new owner loads the run. */
+  readonly holdsGates?: true;
   readonly isCheck: boolean;
   readonly isImported: boolean;
   readonly completingPull: number | null;
@@ -68,6 +70,7 @@ export const takeSnapshot = memoizeWeakly((run: Run): RunSnapshot => {
     unitPhases: run.active.flatMap((i) => run.units[i]?.phase.kind ?? []),
     isInReview: hasBecomeReady(run),
     isStalled: [...retries].some(([key, one]) => one.lasting && /^(?:publish|dequeue)/u.test(key)),
+    ...(whyGatesAreHeld(run) !== undefined && { holdsGates: true }),
     isCheck: started.check !== undefined,
     isImported: Boolean(started.imported),
     completingPull: completingPull(run),

@@ -288,7 +288,7 @@ export const withCiHistory = (run: Run, change: Partial<CiHistory>): Run => ({
 /** A failed action, remembered until it succeeds. */
 export interface Retry extends Pick<
   EventOf<"actionFailed">,
-  "at" | "because" | "outcome" | "retryAfterMs" | "budget" | "isBug"
+  "at" | "because" | "outcome" | "retryAfterMs" | "budget" | "isBug" | "holdsGates"
 > {
   readonly times: number;
   /** How many of those failures were caused by a model. */

@@ -20,7 +20,6 @@ import {
 } from "../../core/pull-request/state.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { sentence } from "../../core/report/markdown.ts";
-import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, type RunId } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { CheckDraft } from "../ports.ts";
@@ -110,15 +109,12 @@ function headOfRunningCheck(run: Run, place: PullPlace): Sha | null {
 
 /** Replaces the gate when a bug keeps its verdict from being posted, so that no old pass stays. */
 export function holdGate(
-  action: ActionOf<"postGate" | "gateFinal">,
-  context: GitHubContext,
+  context: Pick<GitHubContext, "run" | "github">,
+  place: PullPlace,
+  head: Sha,
   bug: string,
 ): Promise<void> {
-  const address =
-    action.kind === "postGate"
-      ? addressOf(context.run, action.unit, action.head)
-      : addressOf(context.run, "final", action.gate.head);
-  return writeGate(context, address, {
+  return writeGate(context, addressOf(context.run, place, head), {
     status: "completed",
     conclusion: "action_required",
     title: "No verdict",
@@ -147,7 +143,7 @@ function addressOf(run: Run, place: PullPlace, head: Sha): GateAddress {
 
 /** Creates or updates the check run. */
 export async function writeGate(
-  { run, github }: GitHubContext,
+  { run, github }: Pick<GitHubContext, "run" | "github">,
   { owner, name, head }: GateAddress,
   check: Omit<CheckDraft, "head" | "name" | "externalId">,
 ): Promise<void> {

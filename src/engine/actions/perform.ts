@@ -14,6 +14,7 @@ import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/reserve-and-charge.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
 import { ifBugRecurs } from "../loop/failures.ts";
+import { bugOf } from "../loop/gate-holds.ts";
 import { Aborted, type LoadedRun } from "../loop/loaded-run.ts";
 import { openRepositorySlots } from "../loop/slots.ts";
 import type { Ports, Repository } from "../ports.ts";
@@ -106,8 +107,12 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
   ): ActionOutcome<K> {
     const { access, flush } = actions[action.kind];
     if (access === "write" || flush) await ports.journal.flush();
-    // The flush may take minutes, and a request that has come meanwhile holds the gate.
-    if (passingActions.includes(action.kind) && context.loaded.run.remarks !== context.run.remarks)
+    // The flush may take minutes, and a request or a bug that has come meanwhile holds the gate.
+    const { loaded, run } = context;
+    if (
+      passingActions.includes(action.kind) &&
+      (loaded.run.remarks !== run.remarks || bugOf(loaded))
+    )
       throw new Aborted();
     const work = () => performers[action.kind](action, context);
     return actions[action.kind].readsChildRuns ? retryUntilLoaded(work) : work();
@@ -125,7 +130,11 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     const inSlot = slots[actions[action.kind].access];
     const done = inSlot ? inSlot(run.started.repository?.id ?? 0, signal, observed) : observed();
     if (action.kind === "postGate" || action.kind === "gateFinal") {
-      const hold = ifBugRecurs(run, action, (bug) => holdGate(action, context, bug));
+      const hold = ifBugRecurs(run, action, (bug) =>
+        action.kind === "postGate"
+          ? holdGate(context, action.unit, action.head, bug)
+          : holdGate(context, "final", action.gate.head, bug),
+      );
       return await done.catch((error: unknown) => hold(error).then(() => Promise.reject(error)));
     }
     const leaveOut = withoutStep(action, context);

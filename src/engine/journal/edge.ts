@@ -1,7 +1,7 @@
 // The edge between the stores and the core: the only place where a stored event becomes today's
 // events, and meets `evolve`.
 import type { Event, EventOf } from "../../core/run/event.ts";
-import { evolve } from "../../core/run/evolve.ts";
+import { evolve, isKnownEvent } from "../../core/run/evolve.ts";
 import { journalFormat } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { formatNamedBy, openConversion, type StoredEvent } from "../../migrations/convert.ts";
@@ -28,6 +28,11 @@ export class JournalFold {
   /** Ahead of `run` in the middle of a stored event. */
   private latest: Run | null = null;
   private begun: Run | null = null;
+  private readonly evolve: typeof evolve;
+
+  constructor(ownEvolve = evolve) {
+    this.evolve = ownEvolve;
+  }
 
   /** Whether `formatRaised` has to be appended before any other event. */
   get isOutdated(): boolean {
@@ -54,9 +59,20 @@ export class JournalFold {
     return steps;
   }
 
+  /**
+   * Passes over an event at which `add` has thrown, if only a bug can explain that.
+   * @returns false where the event may be of another version of Quorum.
+   */
+  skip(stored: StoredEvent): boolean {
+    const isOfToday = this.run !== null && !this.convert && stored.kind !== "formatRaised";
+    if (!isOfToday || !isKnownEvent(stored as Event)) return false;
+    this.version += 1;
+    return true;
+  }
+
   private fold(event: Event): FoldStep {
     const before = this.latest;
-    this.latest = evolve(before, event);
+    this.latest = this.evolve(before, event);
     return { before, event, run: this.latest };
   }
 

@@ -136,7 +136,9 @@ export function openDormantRuns({
   }
 
   function evictIdle(): void {
-    const idle = [...runs.values()].filter((one) => one.inFlight.size + one.noted.length === 0);
+    const idle = [...runs.values()].filter(
+      (one) => one.inFlight.size + one.noted.length === 0 && one.stuckFor === undefined,
+    );
     // Those that are due last go first, since each return costs a fold.
     for (const loaded of idle.toSorted((a, b) => b.timerAt - a.timerAt || 0)) {
       if (runs.size <= loadedMax) return;

@@ -12,7 +12,7 @@ import { Aborted } from "./loaded-run.ts";
 const hasMetBug = (run: Run, action: Action): boolean =>
   run.retries.get(keyOf(action))?.isBug === true;
 
-const bugText = (step: string, error: unknown): string =>
+export const bugText = (step: string, error: unknown): string =>
   `${step} met a bug in Quorum: ${causeOf(error).replace(/^A bug in Quorum: /u, "")}`;
 
 /**
@@ -45,18 +45,35 @@ export function failureEvent(
   }
   const stack = error instanceof Error ? error.stack : "";
   log.error({ run: id, key, because: causeOf(error), stack }, "a bug");
+  if (!action) return haltingFailure(bugText("Reading the run's journal", error), at);
+  const [{ name, access }, lasting] = [actions[action.kind], hasMetBug(run, action)];
+  const readsReviews = action.kind === "pollPull" || action.kind === "pollFinal";
   return {
     kind: "actionFailed",
     at,
     key,
-    because: bugText(action ? actions[action.kind].name : "Reading the run's journal", error),
+    because: bugText(name, error),
     // The bug may have come after the request.
-    outcome: action && actions[action.kind].access === "write" ? "unknown" : "none",
+    outcome: access === "write" ? "unknown" : "none",
     retryAfterMs: null,
-    lasting: !action || hasMetBug(run, action),
+    lasting,
     isBug: true,
+    ...(lasting && readsReviews && { holdsGates: true }),
   };
 }
+
+/** After a bug outside any action, the run may lack a request. It only says so until a retry. */
+export const haltingFailure = (because: string, at: Instant): EventOf<"actionFailed"> => ({
+  kind: "actionFailed",
+  at,
+  key: journalKey,
+  because,
+  outcome: "none",
+  retryAfterMs: null,
+  lasting: true,
+  isBug: true,
+  holdsGates: true,
+});
 
 function outsideFailure(key: string, error: OutsideError, at: Instant): EventOf<"actionFailed"> {
   const { message: because, outcome, retryAfterMs, lasting, model, unit, budget } = error;

@@ -31,6 +31,10 @@ export class LoadedRun {
   version: Version;
   /** As in `FoldedRun`, until the format is raised. */
   raising: readonly Event[] | undefined;
+  /** Present if the state lacks events of the journal, because `evolve` threw this at them. */
+  lacks: { readonly error: unknown } | undefined;
+  /** A bug after which not even the status comment can be written. No action starts any more. */
+  stuckFor: string | undefined;
   /** Lanes of the actions in progress. */
   readonly inFlight = new Set<string>();
   /** The same actions, each with the step that its agent has reported last, as it was said. */
@@ -173,16 +177,19 @@ function askedAt({ run, pollAt }: LoadedRun, { key }: DueAction): Instant {
 /** Whether a poll is asked for, running or unrecorded. One that is refused for good is not. */
 export function wantsPoll(loaded: LoadedRun): boolean {
   const { run, noted, woken, steps, pollAt } = loaded;
+  if (loaded.stuckFor !== undefined) return false;
   const isWanted = ({ key }: DueAction) => pollAt.has(key) && !run.retries.get(key)?.lasting;
   const isPolling = [...steps.keys()].some(({ kind }) => actions[kind].access === "poll");
   return woken || isPolling || noted.length > 0 || allActionsOf(loaded).some(isWanted);
 }
 
 /** When the run has something to do that is not routine; Infinity for never. */
-export function workAt({ run, inFlight, noted, pollAt }: LoadedRun, now: Instant): Instant {
+export function workAt(loaded: LoadedRun, now: Instant): Instant {
+  const { run, inFlight, noted, pollAt, stuckFor } = loaded;
   if (inFlight.size > 0 || noted.length > 0) return now;
+  if (stuckFor !== undefined) return Infinity;
   const times = allDueActions(run).map((one) => {
-    if (!isRoutine(run, one, now)) return one.due;
+    if (!isRoutine(run, one, now)) return Math.min(one.due, askedAt(loaded, one));
     return run.retries.has(one.key) ? Infinity : (pollAt.get(one.key) ?? Infinity);
   });
   return Math.min(...times);

@@ -111,6 +111,7 @@ export function bench(clock: Clock = jumpingClock()): Bench {
 }
 
 export interface FakeRuns extends Runs {
+  readonly halted: { readonly number: number; readonly because: string }[];
   readonly started: Started[];
   readonly told: { readonly run: RunId; readonly event: Event }[];
   readonly woken: NewsAddress[];
@@ -123,12 +124,14 @@ export function fakeRuns(): FakeRuns {
   const started: Started[] = [];
   const told: { readonly run: RunId; readonly event: Event }[] = [];
   const woken: NewsAddress[] = [];
+  const halted: FakeRuns["halted"] = [];
   const standings = new Map<RunId, RunStanding["standing"]>();
   return {
     standings,
     started,
     told,
     woken,
+    halted,
     terms: () => ({
       sandboxed: true,
       strata: 2,
@@ -147,6 +150,7 @@ export function fakeRuns(): FakeRuns {
     },
     wake: (where) => woken.push(where),
     hear: async (where) => void woken.push(where),
+    halt: async (_, number, because) => void halted.push({ number, because }),
     plansFrom: () => null,
     live: () => [],
     judges: () => false,

@@ -26,3 +26,20 @@ it("reads CI again a second after a requested poll failed", async () => {
   await one.play(3000);
   expect(reads).toBe(2);
 });
+
+it("counts that retry as work, so that a job of the Action stays for it", async () => {
+  let isDown = false;
+  const one = stage({
+    terms: { follows: true },
+    repository: (inner) => ({
+      ...inner,
+      pull: (number) =>
+        isDown ? Promise.reject(new OutsideError("502", { outcome: "none" })) : inner.pull(number),
+    }),
+  });
+  await one.play(300 * minute);
+  isDown = true;
+  one.engine().wake();
+  await one.play(500);
+  expect(one.engine().workAt()).toBeLessThan(one.time.now() + 1000);
+});

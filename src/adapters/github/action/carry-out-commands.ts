@@ -1,6 +1,7 @@
 // Carries out what people ask for during a job: each item of the feed once, in order on its issue.
 import type { Instant } from "../../../core/kernel.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
+import { haltingOnBug, type Deed } from "../trigger/bugs.ts";
 import { handleComment } from "../trigger/command.ts";
 import { ageMsMax, handleLabel, type TriggerContext } from "../trigger/start.ts";
 import { handleHalt } from "../trigger/stop.ts";
@@ -112,7 +113,9 @@ async function handleWithRetries(
   const handle = async (): Promise<string | null> => {
     await context.load?.(issue);
     const outcome = await item.outcome();
-    return parts.isOver() ? null : await actOnOutcome({ ...context, replying }, outcome, cursor);
+    if (parts.isOver()) return null;
+    const act = () => actOnOutcome({ ...context, replying }, outcome, cursor);
+    return await haltingOnBug(context, deedIn(outcome, issue), act);
   };
   try {
     const result = await retryJobRequest(
@@ -131,6 +134,13 @@ async function handleWithRetries(
     );
     return true;
   }
+}
+
+function deedIn(outcome: WebhookOutcome, number: number): Deed | null {
+  if (outcome.kind !== "comment" && outcome.kind !== "halt" && outcome.kind !== "ticked")
+    return null;
+  const sender = outcome.kind === "ticked" ? outcome.edit?.by : outcome.sender;
+  return sender ? { repository: outcome.place.repository, number, sender } : null;
 }
 
 async function actOnOutcome(context: TriggerContext, outcome: WebhookOutcome, cursor: FeedCursor) {

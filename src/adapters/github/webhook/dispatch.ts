@@ -1,6 +1,6 @@
 // Processes the inbox, handing each delivery to Probot. A failed delivery is retried with backoff,
-// then kept as a dead letter. One that has woken runs stays until they have recorded their polls, so
-// that the next process handles it again after a stop.
+// then kept as a dead letter. One that has woken runs stays until they have recorded their polls,
+// so that the next process handles it again after a stop.
 import { pino, type Logger } from "pino";
 import { Probot, ProbotOctokit } from "probot";
 import type { Instant } from "../../../core/kernel.ts";
@@ -11,7 +11,7 @@ import type { GithubSettings } from "../settings.ts";
 import type { WebhookEvent } from "./payload.ts";
 
 interface Parts {
-  readonly inbox: Inbox;
+  readonly inbox: Pick<Inbox, "claim" | "done" | "failed" | "dueAt">;
   readonly clock: Clock;
   readonly log: Log;
   readonly handle: (delivery: Delivery) => Promise<void>;

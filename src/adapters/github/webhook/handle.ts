@@ -6,6 +6,7 @@ import type { Log } from "../../../engine/log.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import type { OwnChecks } from "../repository/ci-and-own-checks.ts";
 import { pullNowShape } from "../repository/pull-record.ts";
+import { haltingOnBug, type Deed } from "../trigger/bugs.ts";
 import { handleButton, handleComment } from "../trigger/command.ts";
 import { handleIssueEdit } from "../trigger/edited-issue.ts";
 import { declineDescription } from "../trigger/misplaced-requests.ts";
@@ -17,12 +18,14 @@ import { handleTicks } from "../trigger/ticks.ts";
 import { followBlockers, mayEndWait } from "../trigger/waiting-runs.ts";
 import { readWebhook } from "./parse.ts";
 import {
+  isFromBot,
   parsePayload,
   repositoryOf,
   type OpenPullHead,
   type OwnApp,
   type WebhookEvent,
   type WebhookOutcome,
+  type WebhookPayload,
 } from "./payload.ts";
 
 interface HandlerParts {
@@ -55,8 +58,7 @@ interface HandlerParts {
 /** @returns the handler; it rejects with OutsideError when the delivery has to be handled again. */
 export function makeWebhookHandler(parts: HandlerParts): (event: WebhookEvent) => Promise<void> {
   const unsent = new Map<number, string>();
-  return async (event) => {
-    const payload = parsePayload(event.payload);
+  const handle = async (event: WebhookEvent, payload: WebhookPayload): Promise<void> => {
     const repository = repositoryOf(payload);
     if (repository) parts.learn(repository);
     if (repository && event.name === "repository") await parts.changed?.(repository.id);
@@ -83,6 +85,17 @@ export function makeWebhookHandler(parts: HandlerParts): (event: WebhookEvent) =
     if (outcome.kind === "ignored") parts.log.debug(fields, "webhook handled");
     else parts.log.info(fields, "webhook handled");
   };
+  return async (event) => {
+    const payload = parsePayload(event.payload);
+    await haltingOnBug(parts.context, deedIn(payload), () => handle(event, payload));
+  };
+}
+
+function deedIn(payload: WebhookPayload): Deed | null {
+  const [repository, { sender }] = [repositoryOf(payload), payload];
+  const number = (payload.pull_request ?? payload.issue)?.number;
+  if (!repository || !number || sender?.id === undefined || isFromBot(payload)) return null;
+  return { repository, number, sender: { id: sender.id, login: sender.login } };
 }
 
 /** Whatever a handler wakes, the delivery outlasts the polls. */

@@ -33,6 +33,7 @@ async function handled(commentAt: number, withEvents: boolean): Promise<readonly
     tell: unused,
     wake: unused,
     hear: unused,
+    halt: unused,
     live: unused,
   };
   const requests = openRequests({
