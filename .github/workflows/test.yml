@@ -88,3 +88,5 @@ jobs:
       - run: npm run quorum -- simulate --action --seeds 2000
       - run: npm run quorum -- simulate --seeds 1000 --from 2001 --bug exceptions
       - run: npm run quorum -- simulate --action --seeds 1000 --from 2001 --bug exceptions
+      - run: npm run quorum -- simulate --seeds 1000 --from 3001 --bug interruptions
+      - run: npm run quorum -- simulate --action --seeds 1000 --from 3001 --bug interruptions

@@ -3,6 +3,7 @@
 import { isAmendment } from "../../src/core/pull-request/state.ts";
 import { isDeliveryKey } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
+import { mayStateBeWrong } from "../../src/core/run/failed-action-retries.ts";
 import { draftBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { standsAt, type Hub } from "./hub.ts";
@@ -54,7 +55,8 @@ export function undelivered(run: Run, events: readonly Event[], hub: Hub): reado
   const isRetrying = [...run.retries].some(
     ([key, { lasting, isBug }]) => !lasting || (isBug && isDeliveryKey(key)),
   );
-  if (!isHalted || !isTold || isRetrying || run.final.ready) return [];
+  // A state that may be wrong delivers nothing before a retry.
+  if (!isHalted || !isTold || isRetrying || run.final.ready || mayStateBeWrong(run)) return [];
   // The work on an issue that was closed is not wanted, also if its parent is stopped afterwards.
   const sinceRetry = events.slice(events.findLastIndex(({ kind }) => kind === "retried") + 1);
   const isClosed = sinceRetry.some((one) => one.kind === "stopped" && one.closesPulls);

@@ -61,6 +61,7 @@ export interface Life {
   /** As its handler passes it on, so the run may refuse it. */
   command(run: Run, event: CommandEvent): void;
   edited(payload: object): void;
+  reviewed(pull: number): void;
   wake(): void;
   engine(): Engine | null;
 }
@@ -127,7 +128,7 @@ export function disturb(scene: Scene, life: Life): void {
   startRequester(scene, chance.fork("requester"), {
     runs: () => life.runs(),
     command: (run, command) => comment(life, run, time.now(), command),
-    reviewed: () => life.wake(),
+    reviewed: (pull) => life.reviewed(pull),
     rerunCi: (head) => startCi(scene, head, life),
   });
   startRewording(scene, chance.fork("rewording"), (head) => startCi(scene, head, life));

@@ -20,6 +20,7 @@ import { failedWording, readWording, reword, rewrite, type WordingRule } from ".
 import { recordGate } from "./doubts.ts";
 import type { exceptions } from "./exceptions.ts";
 import { ancestry, nextIssueOf, standsAt, type Hub, type Pull } from "./hub.ts";
+import type { interruptions } from "./interruptions.ts";
 import type { Random } from "./random.ts";
 import { reviewsOn, simulatedRemarks } from "./reviews.ts";
 import { withReviewBot } from "./inspections.ts";
@@ -40,7 +41,7 @@ export const bugs = [
   "every approval is new",
 ] as const;
 
-export type Bug = (typeof bugs)[number] | typeof exceptions;
+export type Bug = (typeof bugs)[number] | typeof exceptions | typeof interruptions;
 
 interface Faults {
   /** Chance that a call fails, half of them after it took effect. */

@@ -5,15 +5,19 @@ import { isOver, type Run } from "../../src/core/run/state.ts";
 import { electedPhaseOf } from "../../src/core/run/unit/state.ts";
 import { decisionsOnPull } from "../../src/core/decisions/run/listed.ts";
 import { approve, standsAt, type Hub, type Pull } from "./hub.ts";
+import { interruptions } from "./interruptions.ts";
 import type { Random } from "./random.ts";
-import { requestTexts } from "./requests.ts";
+import { requestTexts, shownPass } from "./requests.ts";
 import type { Schedule } from "./schedule.ts";
 
 /** Never a world with editors, or with a person's failing commit. */
+const mayHaveRequester = (seed: number): boolean => ![3, 6].includes(seed % 8);
+
 export const hasRequester = (seed: number): boolean => [0, 2, 5].includes(seed % 8);
 
 interface Around {
   readonly seed: number;
+  readonly bug: string | null;
   readonly github: Hub;
   readonly time: Schedule;
   count(kind: string): void;
@@ -32,7 +36,7 @@ interface Channels {
   runs(): readonly Run[];
   command(run: Run, command: Command): void;
   /** Tells Quorum that the reviews of a pull request have changed. */
-  reviewed(): void;
+  reviewed(pull: number): void;
   rerunCi(head: Sha): void;
 }
 
@@ -52,7 +56,7 @@ export function startRequester(around: Around, chance: Random, channels: Channel
   function review(pull: Pull, text: string): void {
     const id = 1 + github.pulls.flatMap(({ reviews = [] }) => reviews).length;
     pull.reviews = [...(pull.reviews ?? []), { id, text, at: time.now() }];
-    channels.reviewed();
+    channels.reviewed(pull.number);
   }
 
   function ask(run: Run, pull: Pull): void {
@@ -71,7 +75,9 @@ export function startRequester(around: Around, chance: Random, channels: Channel
       );
   }
 
-  let left = hasRequester(seed) ? chance.between(1, 3) : 0;
+  // Interruptions matter most for a request on a pull request whose gate has passed.
+  const isAimed = around.bug === interruptions && mayHaveRequester(seed);
+  let left = isAimed || hasRequester(seed) ? chance.between(1, 3) : 0;
   // Otherwise the units, whose pull requests come first, would get all requests.
   const waitsForFinal = chance.chance(0.4);
   function lookForWork(): void {
@@ -79,7 +85,7 @@ export function startRequester(around: Around, chance: Random, channels: Channel
       const pull = openPullsOf(run).at(-1);
       const head = pull && standsAt(github, pull.branch);
       if (left === 0 || !head || (waitsForFinal && run.phase.kind !== "review")) continue;
-      if (!chance.chance(0.3)) continue;
+      if (!chance.chance(!isAimed ? 0.3 : shownPass(github, pull.number) ? 0.9 : 0.03)) continue;
       left -= 1;
       ask(run, pull);
     }
@@ -92,11 +98,11 @@ export function startRequester(around: Around, chance: Random, channels: Channel
       channels.command(run, { verb: "fix", text: easy, pull: pull.number }),
     "person deleted a request"(_: Run, pull: Pull) {
       for (const one of pull.reviews ?? []) one.deletedAt ??= time.now();
-      channels.reviewed();
+      channels.reviewed(pull.number);
     },
     "person waived a request"(_: Run, pull: Pull) {
       approve(pull, time.now());
-      channels.reviewed();
+      channels.reviewed(pull.number);
     },
     "person took a request back": (run: Run, pull: Pull) =>
       channels.command(run, { verb: "fix", text: takeBack, pull: pull.number }),

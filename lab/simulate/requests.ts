@@ -11,7 +11,7 @@ import { decisionsBefore } from "../../src/core/decisions/run/listed.ts";
 import { readNotes, type Remark } from "../../src/core/review-comments/prompts.ts";
 import { openRounds } from "../../src/core/review-comments/run/remarks.ts";
 import { chosenWord, leaveUnchanged, patchOf, showsFault } from "./examining.ts";
-import { ancestry, type Hub } from "./hub.ts";
+import { ancestry, standsAt, type Hub } from "./hub.ts";
 import { hash } from "./random.ts";
 
 export const requestTexts = {
@@ -201,6 +201,37 @@ function standingPasses(hub: Hub, events: readonly Event[], request: Request): r
       ? { ...gate, at, what: "kept its passed gate" }
       : [];
   });
+}
+
+/** The pass that lets a pull request be merged now, if there is one. */
+export function shownPass(hub: Hub, number: number) {
+  const [pull, gate] = [
+    hub.pulls.find((one) => one.number === number),
+    hub.gates.findLast((one) => one.pull === number),
+  ];
+  const isShown = pull?.state === "open" && gate?.head === standsAt(hub, pull.branch);
+  return isShown && gate.passes ? gate : undefined;
+}
+
+/**
+ * The passes that GitHub shows now, although a request was taken before an instant and is unmet.
+ * Unlike `standingPasses`, this does not rely on a run that still writes its status.
+ */
+export function passesLeft(run: Run, events: () => readonly Event[], hub: Hub, before: number) {
+  const { rounds = [], gathering = [] } = run.remarks ?? {};
+  const waiting = [...rounds.filter(({ state }) => state !== "settled"), ...gathering];
+  if (!waiting.some(({ pull }) => shownPass(hub, pull))) return [];
+  const requests = requestsIn(events());
+  const unmet = requests.filter((request, at) => {
+    const gate = request.takenAt < before && shownPass(hub, request.pull);
+    return (
+      gate &&
+      isUnmetAt(hub, { ...gate, at: Number.MAX_VALUE, what: "" }, request, requests.slice(at))
+    );
+  });
+  // A review is taken before it becomes a request.
+  const gathered = gathering.filter(({ pull, since }) => since < before && shownPass(hub, pull));
+  return [...unmet, ...gathered].map(({ pull }) => `#${pull} was left passed with a request unmet`);
 }
 
 /** @param events of one run. @returns one sentence per violation. */

@@ -16,6 +16,7 @@ import { simulateAction } from "./action/world.ts";
 import { campaign } from "./campaign.ts";
 import type { Coverage } from "./coverage.ts";
 import { exceptions } from "./exceptions.ts";
+import { interruptions } from "./interruptions.ts";
 import { bugs, type Bug } from "./repository.ts";
 import { simulateWorld } from "./world.ts";
 
@@ -27,6 +28,8 @@ export const verb: Verb = {
     `  injects a bug, to check that it is found; one of: ${bugs.join(", ")}\n` +
     `npm run quorum -- simulate --seeds 2000 --bug ${exceptions}\n` +
     "  makes actions of every kind throw, which must lead to no violation; also with --action\n" +
+    `npm run quorum -- simulate --seeds 1000 --bug ${interruptions}\n` +
+    "  the same for bugs in evolve, and for stops just after a webhook was accepted\n" +
     "npm run quorum -- simulate --action --seeds 200\n" +
     `  simulates the GitHub Action's jobs; its bugs: ${actionBugs.join(", ")}\n\n` +
     "It is one process on one core, so runsPerSecond is that of a core.",
@@ -62,13 +65,13 @@ interface Simulation<Name extends string> {
 
 const ofApp: Simulation<Bug> = {
   command: "simulate",
-  bugs: [...bugs, exceptions],
+  bugs: [...bugs, exceptions, interruptions],
   one: simulateWorld,
   many: campaign,
 };
 const ofAction: Simulation<ActionBug> = {
   command: "simulate --action",
-  bugs: [...actionBugs, exceptions],
+  bugs: [...actionBugs, exceptions, interruptions],
   one: simulateAction,
   many: actionCampaign,
 };

@@ -1,6 +1,7 @@
 // One simulated run from one seed, with faults injected into every port.
 import type { TriggerContext } from "../../src/adapters/github/trigger/start.ts";
 import type { Event } from "../../src/core/run/event.ts";
+import { evolve } from "../../src/core/run/evolve.ts";
 import { issueOf, type RunId } from "../../src/core/run/names.ts";
 import type { Pace } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -9,6 +10,7 @@ import type { Log } from "../../src/engine/log.ts";
 import type { Journal, Ports } from "../../src/engine/ports.ts";
 import { openRuns } from "../../src/service/runs.ts";
 import { fullVote } from "../panels.ts";
+import { openAcceptedWebhooks } from "./accepted-webhooks.ts";
 import { simulatedAgents } from "./agents.ts";
 import { fileBacklog, hasBacklog } from "./backlog.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
@@ -19,6 +21,7 @@ import { exceptions, plantExceptions } from "./exceptions.ts";
 import { watchingFinalGates } from "./final-gate.ts";
 import { hub } from "./hub.ts";
 import { deliverEdit, deliverLabel, triggerContext } from "./inbox.ts";
+import { interruptions, plantEvolveBugs } from "./interruptions.ts";
 import { memoryJournal } from "./journal.ts";
 import { disturbLine } from "./line.ts";
 import { asksForNumber, measures, measuring, serving, type Bars } from "./measures.ts";
@@ -140,6 +143,9 @@ function lives(scene: Scene): Life {
   let current: { alive: boolean; engine: Engine; context: TriggerContext } | null = null;
   let crashes = 0;
   const throwing = bug === exceptions ? plantExceptions(scene) : null;
+  const isInterrupted = bug === interruptions;
+  const evolveOf = isInterrupted ? plantEvolveBugs(scene, () => life.crash()) : null;
+  const webhooks = isInterrupted ? openAcceptedWebhooks(scene, () => life) : null;
   const states = new WeakMap<readonly Event[], Run>();
   const journal = memoryJournal(() => (current ? pauseIn(current, disk.between(1, 5)) : pause(1)));
 
@@ -161,7 +167,7 @@ function lives(scene: Scene): Life {
       scene.count("crash in a long sample");
       void pauseIn(self, aim.between(0, 1000)).then(() => life.crash());
     });
-    const ports = { ...portsOf(self), around: throwing?.(own.threw) };
+    const ports = { ...portsOf(self), around: throwing?.(own.threw), evolve: evolveOf?.() };
     const { engine, runs } = openRuns({
       ports,
       agents,
@@ -172,6 +178,7 @@ function lives(scene: Scene): Life {
     });
     current = Object.assign(self, { engine, context: triggerContext(scene, ports, runs) });
     engine.resume();
+    webhooks?.born(engine, runs, ports.clock);
   }
 
   function portsOf(self: { alive: boolean }): Ports {
@@ -193,7 +200,11 @@ function lives(scene: Scene): Life {
         happened();
       },
     });
-    const repository = watchingFinalGates(simulated, scene, (id) => {
+    const pull: typeof simulated.pull = (number) => {
+      webhooks?.read(number);
+      return simulated.pull(number);
+    };
+    const repository = watchingFinalGates({ ...simulated, pull }, scene, (id) => {
       const run = life.on(issueOf(id)).find(({ started }) => started.run === id);
       return run ? { run, events: life.events(run) } : null;
     });
@@ -223,10 +234,21 @@ function lives(scene: Scene): Life {
 
   /** The engine folds a run that it has not loaded on every read, so each state is kept. */
   function read(id: RunId): Run | null {
-    const last = [...journal.read(id)].at(-1);
-    const run = current && last && (states.get(last) ?? current.engine.read(id));
+    const chunks = [...journal.read(id)];
+    const last = chunks.at(-1);
+    if (!current || !last) return null;
+    const run = states.get(last) ?? (evolveOf ? foldWithoutBugs(chunks) : current.engine.read(id));
     if (run) states.set(last, run);
-    return run ?? null;
+    return run;
+  }
+
+  function foldWithoutBugs(chunks: readonly (readonly Event[])[]): Run | null {
+    const known = chunks.findLastIndex((chunk) => states.has(chunk));
+    const from = states.get(chunks[known] ?? []) ?? null;
+    return chunks
+      .slice(known + 1)
+      .flat()
+      .reduce(evolve, from);
   }
 
   const life: Life = {
@@ -241,6 +263,7 @@ function lives(scene: Scene): Life {
       if (!current) return;
       current.alive = false;
       current = null;
+      webhooks?.died();
       crashes += 1;
       scene.crashedAt.push(time.now());
       scene.count("crash");
@@ -251,7 +274,11 @@ function lives(scene: Scene): Life {
       if (!current) return scene.count("webhook while down");
       void deliverLabel(scene, current.context, delivery);
     },
-    command: (run, event) => void current?.context.runs.tell(run.started.run, event),
+    command: (run, event) =>
+      webhooks
+        ? webhooks.command(run, event)
+        : void current?.context.runs.tell(run.started.run, event),
+    reviewed: (pull) => (webhooks ? webhooks.review(pull) : life.wake()),
     edited: (payload) => deliverEdit(scene, payload, () => current?.context ?? null),
     wake() {
       deliver(scene, () => {

@@ -1,13 +1,14 @@
 // Takes one protection away from a job, at the interfaces through which the job gets its parts.
 import type { JobParts } from "../../../src/adapters/github/action/job.ts";
 import { exceptions } from "../exceptions.ts";
-import { minute, type ActionBug } from "./scene.ts";
+import { interruptions } from "../interruptions.ts";
+import { minute, type ActionBug, type actionBugs } from "./scene.ts";
 
 type Plant = (parts: JobParts) => Partial<JobParts>;
 
 const nothing = (): Promise<void> => Promise.resolve();
 
-const plants: Readonly<Record<Exclude<ActionBug, typeof exceptions>, Plant>> = {
+const plants: Readonly<Record<(typeof actionBugs)[number], Plant>> = {
   "no lease": ({ ref }) => ({
     ref: {
       ...ref,
@@ -64,4 +65,6 @@ const plants: Readonly<Record<Exclude<ActionBug, typeof exceptions>, Plant>> = {
 };
 
 export const planted = (bug: ActionBug | null, parts: JobParts): JobParts =>
-  bug === null || bug === exceptions ? parts : { ...parts, ...plants[bug](parts) };
+  bug === null || bug === exceptions || bug === interruptions
+    ? parts
+    : { ...parts, ...plants[bug](parts) };

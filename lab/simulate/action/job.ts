@@ -16,9 +16,11 @@ import { crewOf } from "../crew.ts";
 import { hasEditors, wordingRuleOf } from "../editors.ts";
 import type { plantExceptions } from "../exceptions.ts";
 import { watchingFinalGates } from "../final-gate.ts";
+import { overlookedReviews, type plantEvolveBugs } from "../interruptions.ts";
 import { hasLongSamples, isOfEditor, lateTurn, reportingPurchases } from "../purchases.ts";
 import type { Random } from "../random.ts";
 import { simulatedRepository } from "../repository.ts";
+import { passesLeft } from "../requests.ts";
 import { notePassed, withFailingSteps } from "../series.ts";
 import type { Archive } from "./archive.ts";
 import { planted } from "./bugs.ts";
@@ -37,6 +39,7 @@ export interface Surroundings {
   readonly watch: (machine: Machine) => Watch;
   readonly trigger: (trigger: Trigger) => void;
   readonly throwing: ReturnType<typeof plantExceptions> | null;
+  readonly evolveOf: ReturnType<typeof plantEvolveBugs> | null;
   readonly startCi: (head: Sha) => void;
 }
 
@@ -62,6 +65,7 @@ export function startJob(
   const chance = scene.chance.fork(`job/${number}`);
   const machine = openMachine(scene, chance.fork("machine"), exposed);
   const own = { ...around, chance, machine, watch: around.watch(machine), exposed };
+  const startedAt = time.now();
   const cancelled = new AbortController();
   const parts: JobParts = {
     ref: archive.client(machine.read, machine.push),
@@ -91,6 +95,7 @@ export function startJob(
       parts.log.info({ ending: ending ?? "killed" }, "job ended");
       machine.kill();
       if (ending === null) scene.crashedAt.push(time.now());
+      if (ending === "idle" && around.evolveOf) checkGates(around, startedAt);
       own.watch.ended(["idle", "continued", "cancelled"].includes(ending ?? ""));
     },
     cancel() {
@@ -103,6 +108,18 @@ export function startJob(
     freeze: (ms) => machine.freeze(ms),
   };
   return job;
+}
+
+/** A job that ends by itself has seen every earlier review, and leaves no pass over a request. */
+function checkGates({ scene, archive }: Surroundings, startedAt: number): void {
+  const { github, problems, weather, flag } = scene;
+  const runs = [...problems.keys(), ...github.issues.map(({ number }) => number)].flatMap(
+    archive.on,
+  );
+  for (const { id, pull, at } of overlookedReviews(github, runs))
+    if (at < startedAt - weather.lagMs) flag(`the review ${id} of #${pull} was not read by a job`);
+  for (const run of runs)
+    passesLeft(run, () => archive.events(run.started.run), github, Infinity).forEach(flag);
 }
 
 function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
@@ -178,7 +195,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
   });
 }
 
-function opener({ scene, machine, watch, chance, exposed, throwing }: Own): JobParts["open"] {
+function opener({ scene, machine, watch, chance, exposed, ...faulty }: Own): JobParts["open"] {
   const think = (ms: number): Promise<void> => machine.sleep(5 * ms);
   const inner = simulatedModel(`${scene.seed}/${chance()}`, usualOdds, think, scene.count);
   const test = (ms: number): Promise<void> => machine.sleep(5 * ms).then(watch.works);
@@ -199,9 +216,10 @@ function opener({ scene, machine, watch, chance, exposed, throwing }: Own): JobP
       },
     };
     const own = scene.purchases.ofProcess();
-    const around = throwing?.(own.threw);
+    const around = faulty.throwing?.(own.threw);
+    const bugs = { around, evolve: faulty.evolveOf?.() };
     const opened = openRuns({
-      ports: { ...given, clock: machine.clock, model: guarded(model), sandbox, around },
+      ports: { ...given, clock: machine.clock, model: guarded(model), sandbox, ...bugs },
       agents: reportingPurchases(agents, (one) => {
         own.add(one);
         watch.bought(one);

@@ -1,5 +1,6 @@
 // GitHub Actions at its worst: events are dropped, doubled and late, the concurrency group lets
 // jobs overlap, and jobs are killed, cancelled and frozen.
+import { interruptions } from "../interruptions.ts";
 import type { Random } from "../random.ts";
 import { minute, second, type Scene, type Trigger } from "./scene.ts";
 
@@ -122,14 +123,24 @@ function supervise(scene: Scene, chance: Random, begin: (exposed: () => void) =>
   });
   void job.ended.then(end);
   if (!weather.isRough) return () => {};
+  const cancel = (): void => {
+    job.cancel();
+    time.at(time.now() + graceMs, () => end("killed after a cancel"));
+  };
+  // Every job stands for an event that GitHub has delivered.
+  if (scene.bug === interruptions && chance.chance(0.25))
+    time.at(time.now() + chance.between(0, 20 * second), () => {
+      if (isOver) return;
+      const isKilled = chance.chance(0.5);
+      count(`${isKilled ? "kill" : "orderly stop"} after an event`);
+      if (isKilled) end("killed");
+      else cancel();
+    });
   time.at(time.now() + chance.between(0, 8 * minute), () => {
     if (isOver) return;
     const fate = chance();
     if (fate < 0.35) return end("killed");
-    if (fate < 0.7) {
-      job.cancel();
-      return void time.at(time.now() + graceMs, () => end("killed after a cancel"));
-    }
+    if (fate < 0.7) return cancel();
     count("job frozen");
     job.freeze(chance.between(10 * second, 10 * minute));
     // GitHub gives up on a runner that does not answer.

@@ -3,6 +3,7 @@ import type { Sha } from "../../../src/core/kernel.ts";
 import type { Log } from "../../../src/engine/log.ts";
 import type { exceptions } from "../exceptions.ts";
 import type { Hub } from "../hub.ts";
+import type { interruptions } from "../interruptions.ts";
 import type { Problem } from "../plans.ts";
 import type { Purchases } from "../purchases.ts";
 import type { Random } from "../random.ts";
@@ -32,7 +33,7 @@ export const actionBugs = [
   "no saved conversations",
 ] as const;
 
-export type ActionBug = (typeof actionBugs)[number] | typeof exceptions;
+export type ActionBug = (typeof actionBugs)[number] | typeof exceptions | typeof interruptions;
 
 interface Weather {
   /**
@@ -48,8 +49,8 @@ interface Weather {
   readonly jobMs: number;
 }
 
-export function randomWeather(chance: Random): Weather {
-  const isRough = chance.chance(0.75);
+export function randomWeather(chance: Random, mustBeRough = false): Weather {
+  const isRough = chance.chance(0.75) || mustBeRough;
   return {
     isRough,
     dropped: !isRough ? 0 : chance.chance(0.1) ? 1 : 0.15,

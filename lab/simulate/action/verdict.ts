@@ -5,6 +5,7 @@ import { lostCorrections } from "../corrections.ts";
 import { unreviewedFlags } from "../doubts.ts";
 import { misedited, withoutFollowUps } from "../editors.ts";
 import { emptyCommits } from "../empty-commits.ts";
+import { unreadableReply } from "../interruptions.ts";
 import { lineViolations } from "../line.ts";
 import { misrecorded } from "../outcome.ts";
 import { passedRequests } from "../requests.ts";
@@ -72,8 +73,10 @@ function problemOf(scene: Scene, archive: Archive, command: Command): string | n
   const answers = Math.max(replies.length, Number(isConfirmed));
   if (answers !== (by.level === "read" ? 0 : 1)) return `got ${answers} answers`;
   if (by.level !== "write") return null;
-  // A run that is over records nothing.
-  const mayBeMissing = command.answers.some((reply) => /is over|this part has ended/u.test(reply));
+  // A run that is over, or whose journal cannot be read, records nothing.
+  const mayBeMissing = command.answers.some(
+    (reply) => /is over|this part has ended/u.test(reply) || unreadableReply.test(reply),
+  );
   if (records.length > 1 || (records.length === 0 && !mayBeMissing)) {
     return `was recorded ${records.length} times`;
   }

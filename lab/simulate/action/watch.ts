@@ -5,10 +5,11 @@ import type { Run } from "../../../src/core/run/state.ts";
 import type { Repository } from "../../../src/engine/ports.ts";
 import type { Purchase } from "../purchases.ts";
 import { isDraftBranch } from "../delivery.ts";
+import { interruptions, unreadableReply } from "../interruptions.ts";
 import type { Archive } from "./archive.ts";
 import type { Issues } from "./issues.ts";
 import type { Machine } from "./machine.ts";
-import { place, second, type Scene } from "./scene.ts";
+import { minute, place, second, type Scene } from "./scene.ts";
 
 export interface Watch {
   /** The job's engine has recorded an event. */
@@ -69,7 +70,7 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
         const saved = reserved.reduce((sum, one) => sum + one.microUsd, 0);
         if (run.spend.spent + microUsd > saved)
           flag("a model was called before its cause was saved");
-        if (isStopped(scene, issues, run)) flag("a model was called more than 10 s after a stop");
+        checkStop(scene, issues, run);
       },
       bought(purchase) {
         const name = `${purchase.sample} ${purchase.turn}`;
@@ -101,7 +102,11 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
 }
 
 /** Where GitHub's lists lag by more than a second, the rest of the lag comes on top. */
-function isStopped({ time, weather }: Scene, { commands }: Issues, { started }: Run): boolean {
+function checkStop(
+  { time, weather, flag, bug }: Scene,
+  { commands }: Issues,
+  { started }: Run,
+): void {
   const issue = issueOf(started.parent?.run ?? started.run);
   const permitted = commands.filter((one) => one.by.level === "write");
   // A retry on a sub-issue resumes that part, also while its parent is stopped.
@@ -110,7 +115,12 @@ function isStopped({ time, weather }: Scene, { commands }: Issues, { started }: 
       ? [issue, started.issue.number].includes(one.issue)
       : one.words === "stop" && one.issue === issue,
   );
-  return last?.words === "stop" && time.now() > last.at + stopMsMax + weather.lagMs - second;
+  if (last?.words !== "stop" || time.now() <= last.at + stopMsMax + weather.lagMs - second) return;
+  // A run whose journal cannot be read refuses the stop and says so, and its child runs go on.
+  const isRefused = () => last.answers.some((reply) => unreadableReply.test(reply));
+  const judge = () => isRefused() || flag("a model was called more than 10 s after a stop");
+  if (bug === interruptions) time.at(time.now() + 5 * minute, judge);
+  else judge();
 }
 
 /** Whether an event brings something that a draft can hold. A follow-up has no solvers. */

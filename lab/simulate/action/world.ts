@@ -10,6 +10,7 @@ import { hasEditors, startEditors, withDecision } from "../editors.ts";
 import { flakesOf } from "../empty-commits.ts";
 import { exceptions, plantExceptions } from "../exceptions.ts";
 import { hub } from "../hub.ts";
+import { interruptions, plantEvolveBugs } from "../interruptions.ts";
 import { configuredTree, isUsualIssue, randomProblem } from "../plans.ts";
 import { openPurchases } from "../purchases.ts";
 import { random } from "../random.ts";
@@ -55,7 +56,10 @@ export async function simulateAction(
   const watch = openWatch(scene, archive, issues);
   const startCi = ciOf(scene, () => trigger({ name: "workflow_run", payload: {} }));
   const throwing = bug === exceptions ? plantExceptions(scene) : null;
-  const around: Surroundings = { scene, issues, archive, watch, trigger, startCi, throwing };
+  const nextJob = (): void => trigger({ name: "schedule", payload: {} });
+  const evolveOf = bug === interruptions ? plantEvolveBugs(scene, nextJob) : null;
+  const faulty = { throwing, evolveOf };
+  const around: Surroundings = { scene, issues, archive, watch, trigger, startCi, ...faulty };
   const arePeopleDone = startPeople(scene, { ...around, crash: runner.crash });
   const areEditorsDone = startEditors(
     scene,
@@ -123,7 +127,7 @@ function scheduleLeftovers({ time, problems, github }: Scene, { archive, trigger
 
 function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
   const chance = random(`action/${seed}`);
-  const weather = randomWeather(chance.fork("weather"));
+  const weather = randomWeather(chance.fork("weather"), bug === interruptions);
   const [time, github] = [schedule(startMs), hub(weather.lagMs)];
   const base = github.commit(configuredTree(), [], "person");
   github.move("main", null, base, startMs - minute, "person");
