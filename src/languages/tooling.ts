@@ -66,6 +66,15 @@ export interface InstallOptions {
   readonly usesOnlyNode?: boolean;
   /** The whole repository is tested, so packages that its tests cannot reach may be left out. */
   readonly isForTop?: boolean;
+  /** What Python's install gets besides what the tests need. */
+  readonly python?: PythonAdditions | undefined;
+}
+
+export interface PythonAdditions {
+  /** Requirements, such as `mypy==1.19`. */
+  readonly packages?: readonly string[];
+  /** Names of the project's extras, dependency groups or requirements files. */
+  readonly groups?: readonly string[];
 }
 
 /**

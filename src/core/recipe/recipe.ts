@@ -1,6 +1,7 @@
 // What a repository's jobs need besides what its manifests say: toolchains, servers and variables.
 import { z } from "zod";
 import { supportedLanguages } from "../../languages/table.ts";
+import type { PythonAdditions } from "../../languages/tooling.ts";
 import { clipText, listFirst } from "../text/clip.ts";
 import { parsePath } from "../tree.ts";
 
@@ -15,6 +16,8 @@ export interface Recipe {
   readonly services?: readonly Service[];
   /** Values that the repository itself states, and so no secrets, whatever their names. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Adds to the detected install, which takes only what Python's tests need. */
+  readonly python?: PythonAdditions;
   /** Replaces the detected installs. */
   readonly install?: Fixed<z.output<typeof install>>;
   /** Replaces the type checks and linters that are taken from the workflows. */
@@ -52,11 +55,13 @@ const namesText = (names: readonly string[]): string => listFirst(names, namesMa
 export function recipeLines(recipe: Recipe | undefined): readonly string[] {
   if (recipe === undefined) return [];
   const { source, toolchains = {}, packages = [], services = [], env = {}, install } = recipe;
+  const added = [...(recipe.python?.groups ?? []), ...(recipe.python?.packages ?? [])];
   const parts = [
     Object.entries(toolchains)
       .map(([program, range]) => (range === "*" ? program : `${program} ${range}`))
       .join(", "),
     packages.length > 0 && `packages ${namesText(packages)}`,
+    added.length > 0 && `for Python also ${namesText(added)}`,
     services.map(serviceText).join(", "),
     Object.keys(env).length > 0 && `variables ${namesText(Object.keys(env))}`,
     install && `install with ${clipText(install.download.replace(/\s+/gu, " "), 80)}`,
@@ -243,6 +248,19 @@ const install = z.strictObject({
     .exactOptional(),
 });
 
+/** Neither an option, nor a path, nor an address. */
+const requirement = z
+  .string()
+  .regex(
+    /^[A-Za-z\d][\w.-]{0,79}(?:\[[\w,.-]{1,80}\])?(?:[<>=!~][<>=!~,\w.*]{1,40})?$/,
+    "must be a package of PyPI, such as mypy or mypy==1.19",
+  );
+
+const python = z.strictObject({
+  packages: z.array(requirement).max(30).exactOptional(),
+  groups: z.array(name).max(10).exactOptional(),
+});
+
 export const recipeShape = z.strictObject({
   toolchains: z
     .strictObject(
@@ -252,6 +270,7 @@ export const recipeShape = z.strictObject({
   packages: z.array(packageShape).max(30).exactOptional(),
   services: services.exactOptional(),
   env: envShape.exactOptional(),
+  python: python.exactOptional(),
   install: install.exactOptional(),
   checks: z.array(commandShape).max(checksMax).exactOptional(),
 }) satisfies z.ZodType<RecipeFields>;

@@ -33,7 +33,13 @@ const knownInstalls = new WeakMap<Tree, { options: string; installs: readonly In
 /** The recipe's install, or else the detected ones. Asked for every job, so a tree is read once. */
 export function installsOf(project: Scope): readonly Install[] {
   const { manifests, install, folder, recipe } = project;
-  const options = JSON.stringify([install.scripts, folder, recipe?.source, recipe?.install]);
+  const options = JSON.stringify([
+    install.scripts,
+    folder,
+    recipe?.source,
+    recipe?.install,
+    recipe?.python,
+  ]);
   const earlier = knownInstalls.get(manifests);
   if (earlier?.options === options) return earlier.installs;
   const detected = dependenciesOf(project).flatMap((one) => one.installs);
@@ -49,7 +55,7 @@ export function dependenciesOf(project: Scope): readonly Dependencies[] {
   const { manifests, folder: own = "" } = project;
   const { scripts } = project.install;
   const install = project.recipe
-    ? { scripts, isForTop: own === "" }
+    ? { scripts, isForTop: own === "", python: project.recipe.python }
     : { scripts: scripts === true, usesOnlyNode: true };
   const trees = new Map(foldersUpFrom(own).map((folder) => [folder, subtree(manifests, folder)]));
   return supportedLanguages.flatMap((support) => {

@@ -5,7 +5,7 @@ import { plainText, recipeShape } from "../../core/recipe/recipe.ts";
 const script = plainText(8000).trim().min(1);
 
 /** Its `env` is only for its own commands. The recipe's other fields add to those of the tests. */
-export const applicationShape = recipeShape.omit({ checks: true }).extend({
+export const applicationShape = recipeShape.omit({ checks: true, python: true }).extend({
   /** Runs once on each version. */
   build: script.exactOptional(),
   /** Migrates the data, and serves until it is killed. */

@@ -47,6 +47,9 @@ form: >-
 
   packages: [libpq, pkg-config]  # native libraries and programs, by their names in conda-forge
 
+  python: {groups: [lint], packages: [mypy==1.19]}  # extras, groups and packages to add to Python's
+  detected install
+
   services:  # real servers on localhost, started empty for each run: postgres, mysql, redis,
   mongodb
     - {kind: postgres, version: "16", port: 5432, hosts: [db], user: u, password: p, databases: [app]}
@@ -66,7 +69,7 @@ form: >-
 
   ```
 
-  Steer the detected install by `env` and `toolchains` where you can. An install of your own starts
+  Steer the detected install by `env`, `toolchains` and `python` where you can. An install of your own starts
   without the tools that the detected one fetches, such as uv, pnpm and Yarn, and compiles no
   dependencies ahead, which slows every later job.
 
@@ -94,7 +97,7 @@ ciForm: >-
   must pass on today's code, and must fail when the code is broken. Call the tools that a task runner,
   pre-commit or an action would call, with CI's options and at its version, and never with an option
   that fixes files. Make a check strict where CI is: `test -z "$(gofmt -l .)"`. Add a build that is
-  CI's only type check. Get a missing tool from `packages`, or else by an install of your own.
+  CI's only type check. Get a missing tool from `python` or `packages`.
 
   A step is settled if the recipe or a check does its work, or if it neither prepares nor checks
   anything, like an upload or a release. Every other step is named to the maintainers as not run, so

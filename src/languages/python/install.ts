@@ -38,10 +38,14 @@ const precompiler = packageText("src/languages/python/templates/precompile.py");
 const buildSources = packageText("src/languages/python/templates/build_sources.py");
 
 /** None if the repository declares nothing: its tests then use the host's packages. */
-export function planPythonInstalls(tree: Tree, { scripts }: InstallOptions): readonly Install[] {
-  const { lines, files, named } = requirementsOf(tree);
+export function planPythonInstalls(
+  tree: Tree,
+  { scripts, python }: InstallOptions,
+): readonly Install[] {
+  const { lines, files, named } = requirementsOf(tree, python?.groups);
+  const added = python?.packages ?? [];
   const manager = ["uv", "poetry"].find((name) => hasFile(tree, `${name}.lock`)) ?? "pip";
-  if (manager === "pip" && lines.length === 0 && !isPackage(tree)) return [];
+  if (manager === "pip" && lines.length + added.length === 0 && !isPackage(tree)) return [];
   const project = readToml(tree, "pyproject.toml");
   const lock = `${manager}.lock`;
   const local = manager === "pip" ? requiredFolders(tree) : localPackages(readToml(tree, lock));
@@ -61,6 +65,7 @@ export function planPythonInstalls(tree: Tree, { scripts }: InstallOptions): rea
     files,
     lines: manager === "pip" ? lines : [],
     additions: [
+      ...added,
       ...(manager === "pip"
         ? []
         : sessions.flatMap((one) => one.requirements).filter((line) => /^\w[^{]*$/.test(line))),

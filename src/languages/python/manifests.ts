@@ -138,11 +138,16 @@ export function neededByTests(table: unknown, named: readonly string[]) {
   return all.filter(([name]) => wanted.test(name) || named.includes(name));
 }
 
-export function requirementsOf(tree: Tree): Requirements {
+/** @param more the names of further extras, groups and files. */
+export function requirementsOf(tree: Tree, more: readonly string[] = []): Requirements {
   const project = readToml(tree, "pyproject.toml");
   const tool = field(project, "tool");
   const sessions = sessionsOf(tree);
-  const named = [...sessions.flatMap(({ groups }) => groups), ...extrasInWorkflows(tree, project)];
+  const named = [
+    ...sessions.flatMap(({ groups }) => groups),
+    ...extrasInWorkflows(tree, project),
+    ...more,
+  ];
   const values = (table: unknown) => neededByTests(table, named).map(([, value]) => value);
   const files = [...tree.keys()].flatMap((path) => {
     const purpose = purposeOf(path);

@@ -181,3 +181,15 @@ it("does not try a guide's example of a single test", () => {
   const hint = { command: "pytest tests/test_a.py::test_one", source: "CONTRIBUTING.md" };
   expect(tooling.testCandidates?.(repository({}), [hint])).toEqual(candidates({}));
 });
+
+it("adds a recipe's groups and packages to the detected install", () => {
+  const tree = repository({
+    "pyproject.toml": '[project]\nname = "a"\n[dependency-groups]\nlint = ["pylint"]\n',
+    "requirements-lint.txt": "djlint\n",
+  });
+  const commandWith = (python = {}) =>
+    tooling.installs?.(tree, { scripts: false, python })[0]?.command;
+  const added = /"pylint".*-r requirements-lint\.txt.*"pyright==1\.1"/u;
+  expect(commandWith({ groups: ["lint"], packages: ["pyright==1.1"] })).toMatch(added);
+  expect(commandWith()).not.toMatch(/"pylint"|-r requirements-lint|pyright/u);
+});

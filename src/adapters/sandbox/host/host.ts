@@ -118,7 +118,8 @@ export function openHost(
     const dependencies = dependenciesOf(project);
     let needs = needsOf(project, dependencies);
     // A recipe's install would be mixed with the checkout's packages.
-    if (local === null || project.recipe?.install) return { parts, covered, needs };
+    if (local === null || project.recipe?.install || project.recipe?.python)
+      return { parts, covered, needs };
     for (const one of local.installed) {
       const { tooling } = supportOf(one.language);
       const own = dependencies.find((its) => its.tooling === tooling);
