@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { parseModelSettings } from "../../src/adapters/models/settings.ts";
 import { drawsFor, openAccount, paidCall } from "../../src/cli/spending.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
@@ -30,6 +30,8 @@ const money = (microUsd: number) => ({ microUsd, tokens: 0 });
 
 describe("the day's account", () => {
   it("counts what an earlier process spent", async () => {
+    vi.useFakeTimers({ toFake: ["Date"], now: Date.parse("2026-11-24T12:00:00Z") });
+    onTestFinished(() => void vi.useRealTimers());
     const first = opened(home);
     expect((await first.account?.reserve(money(700_000)))?.kind).toBe("reserved");
     first.close();

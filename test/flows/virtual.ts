@@ -1,6 +1,7 @@
 // The whole app and the forge under a virtual clock, which stands still while either is at work.
 import { onTestFinished } from "vitest";
 import { openVirtualTime } from "../../lab/simulate/virtual.ts";
+import { untilTomorrowMs } from "../../src/engine/stores.ts";
 import { stage, type Scene, type Stage } from "./stage.ts";
 
 export const minute = 60_000;
@@ -17,12 +18,15 @@ export interface VirtualStage extends Stage {
 let closeLast = (): void => undefined;
 
 /**
- * Replaces an earlier virtual clock of the same test.
+ * Replaces an earlier virtual clock of the same test. It begins at the next midnight, so that no
+ * test depends on the real time of day, and nothing that was made before lies in its future.
  * @param delivered resolves when the forge has done all that a request set off.
  */
 export function virtualTime(delivered: () => Promise<void>) {
   closeLast();
-  const { clock, send, pass, within, close } = openVirtualTime(delivered);
+  const now = Date.now();
+  const start = now + untilTomorrowMs(now);
+  const { clock, send, pass, within, close } = openVirtualTime(delivered, start);
   closeLast = close;
   onTestFinished(close);
   return { clock, send, pass, within };

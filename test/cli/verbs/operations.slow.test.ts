@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { newKeys } from "../../../lab/forge/accounts.ts";
 import type { Forge } from "../../../lab/forge/forge.ts";
 import { webhookPath } from "../../../src/adapters/github/webhook-endpoint.ts";
+import { untilTomorrowMs } from "../../../src/engine/stores.ts";
 import { completion, saying } from "../../adapters/models/questions.ts";
 import { leaked, random, statelessToken } from "../../secrets.ts";
 import { until } from "../../until.ts";
@@ -216,6 +217,8 @@ it.concurrent("rotates its private key and webhook secret without a failed deliv
 });
 
 it.concurrent("spends no more than the day's budget on a flood of labels", async () => {
+  // The App has the machine's clock, and would get a second budget at midnight.
+  await until("the day has time left", () => untilTomorrowMs(Date.now()) > 90_000);
   const { forge, ...scene } = await stage();
   const usage = { prompt_tokens: 2000, completion_tokens: 4000 };
   const model = await modelServer(() => [200, completion(saying("No."), { usage })]);

@@ -16,8 +16,6 @@ const budgeted = { files: { ".github/quorum.yml": `${settings}budget: {repositor
 
 it("finishes a run that waits for approval, and repeats nothing that jobs did", async () => {
   const s = await jobStage(budgeted);
-  // The clock begins at the real time, so the takeover may fall on the next day.
-  const day = dayOf(s.clock.now());
   const issue = await s.labelled();
   await s.job();
   await s.admin.comment(name, "ann", issue, "/quorum stop");
@@ -40,7 +38,7 @@ it("finishes a run that waits for approval, and repeats nothing that jobs did", 
   expect(runs.live()[0]?.repository.installation).toBe(app.installation);
   expect(await s.comments(issue)).toHaveLength(before[0]?.length ?? 0);
   expect(await s.comments(closed)).toEqual(before[1]);
-  expect([...app.ledger]).toEqual([[`${day} repository ${s.id}`, s.calls.length]]);
+  expect([...app.ledger]).toEqual([[`${dayOf(s.clock.now())} repository ${s.id}`, s.calls.length]]);
 
   await s.admin.comment(name, "ann", issue, "/quorum approve");
   await s.within(30 * minute, () => runs.runsOf(s.id, issue)[0]?.standing === "review");
