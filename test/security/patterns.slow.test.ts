@@ -97,3 +97,21 @@ it.each(byFile)("finds no pattern that takes cubic or exponential time in %s", a
   }
   expect(slow).toEqual([]);
 });
+
+/** These read long texts that anybody can write, so even quadratic time is too much for them. */
+const linearFiles = ["command/parse.ts", "test-output/tap.ts", "test-output/junit.ts"];
+
+async function isLinear(source: string, flags: string): Promise<boolean> {
+  const verdict = await recheck.check(source, flags, { ...limits, maxAttackStringSize: 300_000 });
+  return verdicts.parse(verdict).status === "safe";
+}
+
+it.each([" +$", "^(?=a).* b.*:$"])("finds that %s is not linear", async (source) => {
+  expect(await isLinear(source, "")).toBe(false);
+});
+
+it.each(linearFiles)("finds only patterns that take linear time in %s", async (file) => {
+  const own = patterns.filter(({ at }) => at.startsWith(`src/core/${file}:`));
+  expect(own).not.toEqual([]);
+  for (const { source, flags, at } of own) expect(await isLinear(source, flags), at).toBe(true);
+});

@@ -272,7 +272,7 @@ function trackMarkup(open: OpenMarkup, text: string): void {
 const tags = /<!--|-->|<\/?(?:details|pre|blockquote|code|script|style|textarea)(?![\w-])/gi;
 
 const wrote = "wrote|schrieb|a écrit|escribió|ha scritto|escreveu|schreef";
-const attribution = new RegExp(`^(?:On|Am|Le|El|Il|Em|Op) .* (?:${wrote}).*:$`);
+const attribution = new RegExp(`^(?=.*:$)(?:On|Am|Le|El|Il|Em|Op) .* (?:${wrote})`);
 const separator = /^(?:-- |-{2,} ?(?:Original|Forwarded) Message ?-{2,}|Sent from my \w+)$/i;
 const header = /^\*{0,2}(?:From|Von|De|Van|Da) ?:/;
 const nextHeader = /^\*{0,2}(?:Sent|Date|To|Gesendet|Datum|Envoyé|Enviado|Verzonden|Inviato)\b/;

@@ -52,7 +52,7 @@ function withoutPrinted(lines: readonly string[]): readonly string[] {
 // The reader: plans and points, level by level.
 
 /** A title may hold U+2028 or U+2029, which a dot would not match. */
-const point = /^( *)(ok|not ok) (\d+)(?: -)? ?([^\n\r]*)$/u;
+const point = /^( *)(ok|not ok) (\d+)(?!\d)(?: -)? ?([^\n\r]*)$/u;
 const plan = /^( *)1\.\.(\d+)(?: #.*)?$/u;
 const indentOf = 4;
 /**
@@ -186,7 +186,7 @@ function reportOf(levels: readonly Level[], garbled: boolean) {
   return { runner: "tap" as const, tests: found.tests, complete: numbered && !garbled };
 }
 
-const failedPoint = /^( *)not ok \d+(?: -)? ?([^\n\r]*)$/u;
+const failedPoint = /^( *)not ok \d+(?!\d)(?: -)? ?([^\n\r]*)$/u;
 
 /** A point's own lines are deeper than it: Node's as YAML, mocha's as they are. */
 export const whyTap: FailureReader = (all, whole) =>

@@ -89,5 +89,5 @@ it("removes a folder that no job has used for a quarter of an hour", async () =>
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const root = await openJobs()("one", small);
   vi.advanceTimersByTime(15 * 60_000).useRealTimers();
-  await vi.waitFor(() => expect(existsSync(root)).toBe(false));
+  await expect.poll(() => existsSync(root)).toBe(false);
 });

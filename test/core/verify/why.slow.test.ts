@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { failuresOf } from "../../../src/core/test-output/reader.ts";
 import { readFailures, readReport } from "../../../src/core/verify/test-report.ts";
-import { processorMs } from "../../processor.ts";
 
 const output = (name: string): string =>
   readFileSync(new URL(`outputs/${name}.txt`, import.meta.url), "utf8");
@@ -69,18 +68,5 @@ describe("why tests failed", () => {
     const report = { runner: "node-spec", tests: new Map(), complete: true } as const;
     const [one] = readFailures(report, long);
     expect(one?.text.length).toBeLessThanOrEqual(4000);
-  });
-
-  it.each([
-    ["tap", "", "not ok 1 a", 1_000_000],
-    ["cargo", "failures:", "thread 'a' panicked at a.rs:1:1:", 1_000_000],
-    ["vitest", "⎯⎯ Failed Tests 1 ⎯⎯", " FAIL  a > b", 400_000],
-    ["junit", "<testsuites>", "<failure>", 200_000],
-    ["junit", "<testsuites>", "<system-out>", 400_000],
-  ] as const)("takes as long as its report: %s", (runner, head, line, size) => {
-    const report = { runner, tests: new Map(), complete: true } as const;
-    const lines = `${line}\n`.repeat(size / line.length);
-    const text = `${head}\n${lines}</failure>`;
-    expect(processorMs(() => readFailures(report, text))).toBeLessThan(2000);
   });
 });

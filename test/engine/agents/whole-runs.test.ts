@@ -15,6 +15,7 @@ import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.t
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
 import { rowMark } from "../../../src/languages/scripts.ts";
 import type { StyleTool } from "../../../src/languages/style.ts";
+import { until } from "../../until.ts";
 import { repository as sourcesOf, syntax } from "../../core/context/repository.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { unit } from "../../core/run/facts.ts";
@@ -277,7 +278,7 @@ describe("a solver that has run the tests itself", () => {
     assert(answer.kind === "code", "the answer counts");
     const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
     const tests: typeof place.sandbox.tests = async (...job) => {
-      await vi.waitFor(() => expect(command).toHaveBeenCalled(), { timeout: 10_000 });
+      await until("a call runs", () => command.mock.calls.length > 0);
       return place.sandbox.tests(...job);
     };
     const waiting = { ...place, sandbox: { ...place.sandbox, command, tests } };
@@ -357,7 +358,7 @@ describe("a solver that has run the tests itself", () => {
       await expect(ask(early.place, votingOn(early.patch), new Error("gone"))).rejects.toThrow(
         "gone",
       );
-      await vi.waitFor(() => expect(early.jobs).toHaveLength(count), { timeout: 10_000 });
+      await until("the jobs have begun", () => early.jobs.length === count);
       await ask(early.place, votingOn(early.patch), "ANSWER\napprove");
       expect(early.jobs).toHaveLength(count);
     });
@@ -474,7 +475,7 @@ describe("the tests beside a vote", () => {
     const context = { ...place, agents, sandboxUntil, signal: new AbortController().signal };
     const vote = (answer: Awaited<ReturnType<typeof testBesideVote>>) =>
       testBesideVote({ unit: 0, base: place.tree, patch }, context, async () => {
-        await vi.waitFor(() => expect(jobs).toHaveLength(2), { timeout: 10_000 });
+        await until("both jobs have begun", () => jobs.length === 2);
         return answer;
       });
     const tree = treeAfterEdits(place.tree, [...patch.edits, ...patch.suite.edits]);

@@ -10,7 +10,6 @@ import {
 } from "../../../../src/adapters/github/trigger/workflow-filters.ts";
 import { renderWorkflow } from "../../../../src/cli/init/workflow.ts";
 import { parseConfig } from "../../../../src/core/config/parse.ts";
-import { processorMs } from "../../../processor.ts";
 import { treeOf } from "../memory.ts";
 
 const branches = { base: "main", line: "quorum/7-abcd", unit: "quorum/7-abcd.u1-some-unit" };
@@ -130,13 +129,9 @@ describe("a filter pattern", () => {
     );
   });
 
-  it("takes bounded time, whatever it is", () => {
-    const spent = processorMs(() => {
-      for (const piece of ["*", "**", "a?", "a+", "[a-z]", "*a"]) {
-        matchesBranchPattern(`${piece.repeat(250)}x`, "a".repeat(250));
-      }
-    });
-    expect(spent).toBeLessThan(2000);
+  // A matcher that backtracks would never come to an answer.
+  it.each(["*", "**", "a?", "a+", "[a-z]", "*a"])("answers for many of %s", (piece) => {
+    expect(matchesBranchPattern(`${piece.repeat(99)}x`, "a".repeat(250))).toBe(false);
   });
 });
 

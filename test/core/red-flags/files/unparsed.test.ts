@@ -1,5 +1,5 @@
 // Files that the parser gives up on through no fault of the answer.
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { decodeContent, treeLimits } from "../../../../src/engine/tree/size-limits.ts";
 import { examples, f, file, test } from "../examples.ts";
 import { flagsOf } from "../reading.ts";
@@ -11,7 +11,10 @@ const grown = (old: string, more: string) => file("a.js", old + more, { files: {
 examples("unparsed", { raised: [grown(deep, f), grown(long, deep)], quiet: [grown(f, deep)] });
 examples("syntax", { raised: [grown(f, deep)], quiet: [grown(deep, f)] });
 
-it("reads a test file of 600 KB like any other", { timeout: 60_000 }, () => {
+it("reads a test file of 600 KB like any other", () => {
+  // On any machine, each parse seems to take a second, which only a long text may.
+  const usage = vi.spyOn(process, "threadCpuUsage").mockReturnValue({ user: 1e6, system: 0 });
+  onTestFinished(() => usage.mockRestore());
   const one = (n: number) =>
     `def test_${n}():\n    """${"Words. ".repeat(80)}"""\n    assert f(${n})\n`;
   const old = Array.from({ length: 1000 }, (_, n) => one(n)).join("");
