@@ -195,6 +195,20 @@ export type ProjectName = Brand<string, "ProjectName">;
 export const parseProjectName = (text: string): ProjectName | null =>
   text.length <= 60 && /^[a-z][a-z\d]*(?:-[a-z\d]+)*$/u.test(text) ? (text as ProjectName) : null;
 
+/** A new project names the version that runs its tests, so that its code may use all of it. */
+interface StarterToolchain {
+  readonly name: string;
+  /** Prints the version. */
+  readonly command: string;
+  /** How a manifest names a release. */
+  readonly lineOf: (major: number, minor: number) => string;
+  /**
+   * The oldest version with support, by its makers' calendar of releases.
+   * @param year with its fraction, so 2027.5 is the start of July.
+   */
+  readonly oldestIn: (year: number) => string;
+}
+
 export interface Starter {
   /** What a brief chooses and a person approves. Journals store it, so it must not change. */
   readonly id: string;
@@ -209,11 +223,17 @@ export interface Starter {
   readonly settings?: string;
   /** Development packages, each as `NAME [VERSION]`. */
   readonly packages: readonly string[];
+  /** The one of them that describes the toolchain, and so gets its version. */
+  readonly typesPackage?: string;
+  readonly toolchain: StarterToolchain;
   readonly test: { readonly command: string; readonly shown?: string };
   /** Matches the test files that the command runs, and the `folders/` in which it finds them. */
   readonly testPaths: RegExp;
   /** The lines of each file. One test must pass, to show that the command's report works. */
-  readonly files: (name: ProjectName) => Readonly<Record<string, readonly string[]>>;
+  readonly files: (
+    name: ProjectName,
+    version: string,
+  ) => Readonly<Record<string, readonly string[]>>;
   /** Lines for .gitignore. */
   readonly ignored: readonly string[];
   /** The lines of a GitHub Actions job's steps after the checkout. */

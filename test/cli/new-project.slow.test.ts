@@ -1,5 +1,5 @@
 // A local run from a repository without code to a finished package that needs no registry.
-import { cpSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { scratch } from "../adapters/sandbox/install/registry.ts";
@@ -53,6 +53,8 @@ it.skipIf(!isolates)(
     expect(screen).not.toContain("What changes for callers");
     expect(screen).toMatch(/verified and ready to merge[^]*To add CI/);
     git(repo, "pull", "-q", "--ff-only", copy, run.branch.name);
+    const { engines } = JSON.parse(readFileSync(join(repo, "package.json"), "utf8"));
+    expect(engines).toEqual({ node: `>=${Number.parseInt(process.versions.node)}` });
     expect((await doctor()).out).toMatch(/2 passed[^]*verifies changes with `npm test`/);
   },
   240_000,

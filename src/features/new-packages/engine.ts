@@ -13,8 +13,8 @@ import { projectOf, runJob } from "../../engine/verification/run-sandbox.ts";
 import { noSandboxError, requireRan } from "../../engine/verification/sandbox.ts";
 import { inSections, readSections, shellWord } from "../../languages/manifests.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
-import { tryStarter } from "../new-project/engine.ts";
-import { starterOf, withStarter } from "../new-project/model.ts";
+import { setUpStarter, tryStarter } from "../new-project/engine.ts";
+import { packagesFor, starterOf } from "../new-project/model.ts";
 import { additionOf, advisoryQuery, type AdvisoryCheck, type PreparedFile } from "./model.ts";
 
 const limitMs = 600_000;
@@ -26,11 +26,14 @@ export const prepareFiles: Performer<"prepareFiles"> = async (
   if (ports.sandbox === null) throw noSandboxError();
   const tree = await trees.at(run, action.onto);
   const place = { sandbox: ports.sandbox, project: await projectOf(run, trees, tree), signal };
-  const { starter, packages = [] } = run.plan.units[action.unit] ?? {};
-  const start = starter ? withStarter(tree, starter) : tree;
-  const project = starter ? { ...place.project, manifests: start } : place.project;
+  const { starter, packages: planned = [] } = run.plan.units[action.unit] ?? {};
   const event = () =>
     ({ ...action, kind: "filesPrepared", at: now(), files: [], because: null }) as const;
+  const setUp =
+    starter && (await setUpStarter(starter, tree, run.started.config, { ...place, at: now() }));
+  if (setUp?.ok === false) return [{ ...event(), because: setUp.error }];
+  const { tree: start, project } = setUp?.value ?? { ...place, tree };
+  const packages = starter && setUp ? packagesFor(starter, planned, setUp.value.version) : planned;
   const made = await addPackages(start, packages, { ...place, project });
   if (!made.ok) return [{ ...event(), because: made.error }];
   const advisories = await checkAdvisories(github, packages, start, made.value);

@@ -1,11 +1,13 @@
-// A repository without code: the assignment for a brief that also chooses a starter, and the trial
-// of that starter's test command.
+// A repository without code: the assignment for a brief that also chooses a starter, and the trials
+// of that starter's toolchain and test command.
 import { isChild, pathsOf, type Unit } from "../../core/brief/brief.ts";
 import type { TaskOf } from "../../core/election/election.ts";
-import { no, ok, type Result } from "../../core/kernel.ts";
+import { no, ok, type Instant, type Result } from "../../core/kernel.ts";
+import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { mayUseCiAlone } from "../../core/run/test-commands.ts";
+import type { Tree } from "../../core/tree.ts";
 import { controlTree } from "../../core/verify/forged-reports.ts";
-import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
+import type { Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
 import type { TestSettings } from "../../core/verify/test-command-order.ts";
 import {
   shortCommandText,
@@ -17,10 +19,21 @@ import { briefAssignment } from "../../engine/agents/brief.ts";
 import { refuseReply } from "../../engine/agents/conversation.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { inspectStated } from "../../engine/verification/find-tests.ts";
+import { runJob } from "../../engine/verification/run-sandbox.ts";
 import { requireRan, type TrialSandbox } from "../../engine/verification/sandbox.ts";
 import { languageOf } from "../../languages/table.ts";
 import type { Starter } from "../../languages/tooling.ts";
-import { placeAfterSetup, readSetupUnit, starterMissing, withoutStarterLines } from "./model.ts";
+import {
+  oldestVersionOf,
+  placeAfterSetup,
+  readSetupUnit,
+  readVersion,
+  starterMissing,
+  starterOf,
+  withoutStarterLines,
+  withStarter,
+  type Choice,
+} from "./model.ts";
 import { starterRule } from "./prompts.ts";
 
 export async function starterAssignment(
@@ -58,6 +71,33 @@ const isProgram = (unit: Unit): boolean =>
 
 const refuseBrief = (problem: string) =>
   refuseReply("format", problem, "Send the corrected brief, whole.");
+
+/**
+ * The tree with the starter's files and its project. The files name the toolchain that the sandbox
+ * chooses when any supported one will do. Throws OutsideError where a retry may help.
+ */
+export async function setUpStarter(
+  choice: Choice,
+  tree: Tree,
+  settings: TestSettings,
+  place: { sandbox: Sandbox; project: SandboxProject; signal: AbortSignal; at: Instant },
+): Promise<Result<{ tree: Tree; project: SandboxProject; version: string }, string>> {
+  const { sandbox, signal, at } = place;
+  const naming = (version: string) => {
+    const manifests = withStarter(tree, choice, version);
+    // The tests will have this recipe, and only a job with one gets a missing toolchain.
+    const recipe = statedRecipe(manifests, settings);
+    return { tree: manifests, project: { ...place.project, manifests, recipe }, version };
+  };
+  const { tree: first, project } = naming(oldestVersionOf(choice, at));
+  const { command } = starterOf(choice).toolchain;
+  const ended = await runJob(sandbox, { tree: first, project, command, limitMs: 60_000, signal });
+  if (ended.kind === "unavailable" && ended.lasting) return no(ended.because);
+  const outcome = requireRan(ended);
+  const hasRun = outcome.kind === "finished" && outcome.code === 0;
+  const version = readVersion(choice, hasRun ? outcome.output : "", at);
+  return version.ok ? ok(naming(version.value)) : version;
+}
 
 /**
  * Tries a starter's test command before it verifies any unit. It must report the starter's test as

@@ -1,7 +1,7 @@
 // When a new project can start, and how a brief chooses its starter. Only the starter's id, a
 // parsed name and parsed packages come from a model.
 import { emptyLists, pathsOf, type Unit } from "../../core/brief/brief.ts";
-import { assert, no, ok, type Result } from "../../core/kernel.ts";
+import { assert, no, ok, type Instant, type Result } from "../../core/kernel.ts";
 import { isProse } from "../../core/red-flags/test-and-protected-paths.ts";
 import { parsePath, withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { readText } from "../../languages/manifests.ts";
@@ -10,7 +10,7 @@ import { supportedLanguages } from "../../languages/table.ts";
 import { parseProjectName, type Starter } from "../../languages/tooling.ts";
 import { additionOf, manifestsIn } from "../new-packages/model.ts";
 
-type Choice = NonNullable<Unit["starter"]>;
+export type Choice = NonNullable<Unit["starter"]>;
 
 export const starters: readonly Starter[] = supportedLanguages.flatMap((one) => one.starters ?? []);
 
@@ -20,12 +20,43 @@ export function starterOf({ id }: Choice): Starter {
   return starter;
 }
 
+const yearMs = 365.2425 * 86_400_000;
+
+/** The oldest version of the starter's toolchain that still has support. */
+export const oldestVersionOf = (choice: Choice, at: Instant): string =>
+  starterOf(choice).toolchain.oldestIn(1970 + at / yearMs);
+
+/** The version for the manifest, from what the toolchain's command has printed. */
+export function readVersion(choice: Choice, output: string, at: Instant): Result<string, string> {
+  const { name, command, lineOf } = starterOf(choice).toolchain;
+  const oldest = oldestVersionOf(choice, at);
+  const [, major, minor] = /(\d{1,4})\.(\d{1,4})/u.exec(output) ?? [];
+  const version = major && minor ? lineOf(Number(major), Number(minor)) : null;
+  if (version !== null && version.localeCompare(oldest, "en", { numeric: true }) >= 0) {
+    return ok(version);
+  }
+  const found = version === null ? `\`${command}\` fails` : `the tests would run on ${version}`;
+  return no(
+    `a new project needs ${name} ${oldest} or newer, but ${found}. Install it on the machine ` +
+      "that runs Quorum, and raise an older version that the repository or its settings name",
+  );
+}
+
+/** The unit's packages, of which the toolchain's types get the toolchain's version. */
+export const packagesFor = (choice: Choice, packages: readonly Package[], version: string) =>
+  packages.map((one) => {
+    if (one.name !== starterOf(choice).typesPackage || one.version !== null) return one;
+    const pinned = parsePackage(`${one.name} ${version} dev in ${one.manifest}`);
+    assert(pinned.ok, "a toolchain's version is one of a package too");
+    return pinned.value;
+  });
+
 /** The tree with the starter's files. Existing ones are kept; .gitignore gets its missing lines. */
-export function withStarter(tree: Tree, choice: Choice): Tree {
+export function withStarter(tree: Tree, choice: Choice, version: string): Tree {
   const { files, ignored } = starterOf(choice);
   const old = readText(tree, ".gitignore")?.trimEnd().split("\n");
   const missing = ignored.filter((line) => !old?.includes(line));
-  const all = { ...files(choice.name), ".gitignore": [...(old ?? []), ...missing] };
+  const all = { ...files(choice.name, version), ".gitignore": [...(old ?? []), ...missing] };
   const changes = Object.entries(all).flatMap(([name, lines]): Change[] => {
     const path = parsePath(name);
     const isExtended = name === ".gitignore" && old !== undefined && missing.length > 0;
@@ -75,7 +106,7 @@ export function readSetupUnit(text: string): Result<Unit | null, string> {
 
 function packagesOf(choice: Choice, extra: readonly string[]): Result<readonly Package[], string> {
   const { manifest, packages: own } = starterOf(choice);
-  const tree = withStarter(new Map(), choice);
+  const tree = withStarter(new Map(), choice, oldestVersionOf(choice, 0));
   const packages: Package[] = [];
   for (const line of [...own.map((one) => `${one} dev`), ...extra]) {
     const parsed = parsePackage(line.includes(" in ") ? line : `${line} in ${manifest}`);

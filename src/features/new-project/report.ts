@@ -51,7 +51,7 @@ export function workflowOf(run: Run): string | null {
   const [starter] = run.plan.units.flatMap((_, i) => starterIn(run, i) ?? []);
   if (!starter || run.merged === 0) return null;
   const steps = [
-    "- uses: actions/checkout@v4",
+    "- uses: actions/checkout@v7",
     "  with:",
     "    persist-credentials: false",
     ...starterOf(starter).steps,

@@ -203,10 +203,18 @@ export const starters: readonly Starter[] = [
       `module ${name}, package ${packageOf(name)} at the top, tests beside the code in *_test.go`,
     manifest: "go.mod",
     packages: [],
+    toolchain: {
+      name: "Go",
+      command: "go version",
+      // Without the last number, it would name a language, and no toolchain that Go can download.
+      lineOf: (major, minor) => `${major}.${minor}.0`,
+      // One ends each February and August, beginning with 1.26 in 2027.
+      oldestIn: (year) => `1.${26 + Math.max(0, Math.ceil(2 * (year - 2027.1)))}.0`,
+    },
     test: { command: "go test -json ./..." },
     testPaths: /(?:_test\.go|\/)$/u,
-    files: (name) => ({
-      "go.mod": [`module ${name}`, "", "go 1.22"],
+    files: (name, version) => ({
+      "go.mod": [`module ${name}`, "", `go ${version}`],
       "doc.go": [
         `// Package ${packageOf(name)} is the module's public interface.`,
         `package ${packageOf(name)}`,
@@ -228,9 +236,9 @@ export const starters: readonly Starter[] = [
     }),
     ignored: ["*.test"],
     steps: [
-      "- uses: actions/setup-go@v5",
+      "- uses: actions/setup-go@v7",
       "  with:",
-      "    go-version: stable",
+      "    go-version-file: go.mod",
       "- run: go test ./...",
     ],
   },

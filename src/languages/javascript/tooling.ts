@@ -272,20 +272,31 @@ function addCommand({ program, isBerry }: PackageManager): string {
   return "npm install --package-lock-only --ignore-scripts --engine-strict=false";
 }
 
-// New TypeScript and JavaScript packages: ES modules for Node.js 20.6 or newer.
+// New TypeScript and JavaScript packages: ES modules for Node.js.
+
+const toolchain: Starter["toolchain"] = {
+  name: "Node.js",
+  command: "node --version",
+  // Before 27, odd releases had support for months only, and all of them have ended.
+  lineOf: (major) => String(major < 27 ? major - (major % 2) : major),
+  // One line ends each April: 22 in 2027, 24 in 2028, 26 in 2029, and then 27, 28 and so on.
+  oldestIn(year) {
+    const ended = Math.max(0, Math.ceil(year - 2027.33));
+    return String(22 + ended + Math.min(ended, 2));
+  },
+};
 
 const jsonLines = (value: object): readonly string[] => [JSON.stringify(value, null, 2)];
 
-/** The shell lists the files, because Node.js 20 does not expand patterns. */
 const testFiles = (extension: string): string => `$(find src test -name '*.test.${extension}')`;
 
-const starterManifests = (name: string, fields: object) => ({
+const starterManifests = (name: string, version: string, fields: object) => ({
   "package.json": jsonLines({
     name,
     version: "0.1.0",
     type: "module",
     ...fields,
-    engines: { node: ">=20.6" },
+    engines: { node: `>=${version}` },
   }),
   "package-lock.json": jsonLines({ name, version: "0.1.0", lockfileVersion: 3, packages: {} }),
 });
@@ -300,15 +311,18 @@ const firstTest = [
 ];
 
 const workflowSetup = [
-  "- uses: actions/setup-node@v4",
+  "- uses: actions/setup-node@v7",
   "  with:",
-  "    node-version: 24",
+  "    node-version-file: package.json",
   "- run: npm ci",
 ];
 
+function languageLevelOf(version: string) {
+  const target = Number(version) < 24 ? "es2024" : "es2025";
+  return { target, lib: [target] };
+}
+
 const compilerOptions = {
-  target: "es2023",
-  lib: ["es2023"],
   module: "nodenext",
   types: ["node"],
   strict: true,
@@ -330,11 +344,13 @@ const typescript: Starter = {
   imports: 'relative imports end in .js, as in "./a.js" for a.ts',
   settings: "tsconfig.json",
   manifest: "package.json",
-  packages: ["typescript 7", "tsx 4", "@types/node 20"],
+  packages: ["typescript 7", "tsx 4", "@types/node"],
+  typesPackage: "@types/node",
+  toolchain,
   test: { command: `node --import tsx --test --test-reporter=tap ${testFiles("ts")}` },
   testPaths: /^(?:src|test)\/\S+(?:\.test\.ts|\/)$/u,
-  files: (name) => ({
-    ...starterManifests(name, {
+  files: (name, version) => ({
+    ...starterManifests(name, version, {
       exports: { types: "./dist/index.d.ts", default: "./dist/index.js" },
       files: ["dist"],
       scripts: {
@@ -344,7 +360,11 @@ const typescript: Starter = {
       },
     }),
     "tsconfig.json": jsonLines({
-      compilerOptions: { ...compilerOptions, paths: { [name]: ["./src/index.ts"] } },
+      compilerOptions: {
+        ...languageLevelOf(version),
+        ...compilerOptions,
+        paths: { [name]: ["./src/index.ts"] },
+      },
       include: ["src"],
       exclude: ["**/*.test.ts"],
     }),
@@ -362,10 +382,11 @@ const javascript: Starter = {
   layout: () => "code in src/, public entry src/index.js, tests in test/*.test.js",
   manifest: "package.json",
   packages: [],
+  toolchain,
   test: { command: `node --test --test-reporter=tap ${testFiles("js")}` },
   testPaths: /^(?:src|test)\/\S+(?:\.test\.js|\/)$/u,
-  files: (name) => ({
-    ...starterManifests(name, {
+  files: (name, version) => ({
+    ...starterManifests(name, version, {
       exports: "./src/index.js",
       files: ["src"],
       scripts: { test: `node --test ${testFiles("js")}` },

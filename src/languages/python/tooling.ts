@@ -104,6 +104,13 @@ export const starters: readonly Starter[] = [
       `code in src/${moduleOf(name)}/, public entry __init__.py there, tests in tests/test_*.py`,
     manifest: "pyproject.toml",
     packages: ["pytest", "setuptools"],
+    toolchain: {
+      name: "Python",
+      command: "python3 --version",
+      lineOf: (major, minor) => `${major}.${minor}`,
+      // One ends each October, beginning with 3.11 in 2027.
+      oldestIn: (year) => `3.${11 + Math.max(0, Math.ceil(year - 2027.75))}`,
+    },
     test: {
       command:
         "PYTHONPATH=$PWD/src python3 -m pytest --continue-on-collection-errors " +
@@ -111,12 +118,12 @@ export const starters: readonly Starter[] = [
       shown: "python3 -m pytest",
     },
     testPaths: /^tests\/(?:.+\/)?(?:test_\w+\.py)?$/u,
-    files: (name) => ({
+    files: (name, version) => ({
       "pyproject.toml": [
         "[project]",
         `name = "${name}"`,
         'version = "0.1.0"',
-        'requires-python = ">=3.10"',
+        `requires-python = ">=${version}"`,
         "dependencies = []",
         "",
         "[project.optional-dependencies]",
@@ -137,9 +144,9 @@ export const starters: readonly Starter[] = [
     }),
     ignored: ["__pycache__/", "*.egg-info/", ".venv/", "dist/"],
     steps: [
-      "- uses: actions/setup-python@v5",
+      "- uses: actions/setup-python@v7",
       "  with:",
-      '    python-version: "3.x"',
+      "    python-version-file: pyproject.toml",
       "- run: pip install '.[test]'",
       "- run: python -m pytest",
     ],

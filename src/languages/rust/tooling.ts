@@ -191,11 +191,24 @@ export const starters: readonly Starter[] = [
     layout: () => "code in src/, public entry src/lib.rs, tests in tests/*.rs",
     manifest: "Cargo.toml",
     packages: [],
+    toolchain: {
+      name: "Rust",
+      command: "rustc --version",
+      lineOf: (major, minor) => `${major}.${minor}`,
+      // Rust has no periods of support. This is the first release with the edition below.
+      oldestIn: () => "1.85",
+    },
     test: { command: "cargo test --no-fail-fast" },
     testPaths: /^tests\/[\w-]+\.rs$/u,
-    files: (name) => ({
-      "Cargo.toml": ["[package]", `name = "${name}"`, 'version = "0.1.0"', 'edition = "2021"'],
-      "Cargo.lock": ["version = 3", "", "[[package]]", `name = "${name}"`, 'version = "0.1.0"'],
+    files: (name, version) => ({
+      "Cargo.toml": [
+        "[package]",
+        `name = "${name}"`,
+        'version = "0.1.0"',
+        'edition = "2024"',
+        `rust-version = "${version}"`,
+      ],
+      "Cargo.lock": ["version = 4", "", "[[package]]", `name = "${name}"`, 'version = "0.1.0"'],
       "src/lib.rs": [`//! The public interface of ${name}.`],
       "tests/package.rs": [
         `use ${name.replaceAll("-", "_")} as _;`,
@@ -207,7 +220,7 @@ export const starters: readonly Starter[] = [
       ],
     }),
     ignored: ["target/"],
-    steps: ["- run: cargo test --locked"],
+    steps: ["- run: rustup update stable", "- run: cargo test --locked"],
   },
 ];
 

@@ -7,8 +7,10 @@ import { commandsOf } from "../../../src/core/run/test-commands.ts";
 import { controlTree } from "../../../src/core/verify/forged-reports.ts";
 import {
   hasNoCode,
+  packagesFor,
   placeAfterSetup,
   readSetupUnit,
+  readVersion,
   starters,
   withStarter,
 } from "../../../src/features/new-project/model.ts";
@@ -68,14 +70,52 @@ it.each(["cobol a", "go", "go ../a", 'rust a"b', "javascript a\npackage: user/re
   },
 );
 
-it.each(starters)("$id keeps existing files, and has a control and a workflow", ({ id }) => {
-  const before = treeOf({ "README.md": "mine", ".gitignore": "own" });
-  const tree = withStarter(before, setupOf(`${id} my-lib`).starter);
-  expect(readText(tree, "README.md")).toBe("mine");
-  expect(readText(tree, ".gitignore")).toMatch(/^own\n./);
-  expect(controlTree(tree)).not.toBeNull();
-  const workflow = workflowOf({ ...proposed(`${id} my-lib`), merged: 1 }) ?? "";
-  expect(parse(workflow).jobs.test.steps.at(-1).run).toContain("test");
+it.each(starters)(
+  "$id keeps existing files, and has a control and a workflow",
+  ({ id, manifest }) => {
+    const before = treeOf({ "README.md": "mine", ".gitignore": "own" });
+    const tree = withStarter(before, setupOf(`${id} my-lib`).starter, "77");
+    expect(readText(tree, "README.md")).toBe("mine");
+    expect(readText(tree, ".gitignore")).toMatch(/^own\n./);
+    expect(readText(tree, manifest)).toMatch(/(?:>=|go |rust-version = ")77\b/);
+    expect(controlTree(tree)).not.toBeNull();
+    const workflow = workflowOf({ ...proposed(`${id} my-lib`), merged: 1 }) ?? "";
+    expect(parse(workflow).jobs.test.steps.at(-1).run).toContain("test");
+  },
+);
+
+it.each([
+  ["go", "go version go1.27.3 linux/amd64", "2027-01-10", "1.27.0"],
+  ["go", "go version go1.26.0 linux/amd64", "2027-01-10", "1.26.0"],
+  ["javascript", "v26.15.1", "2029-04-01", "26"],
+  ["javascript", "v25.2.0", "2027-01-10", "24"],
+  ["javascript", "v27.0.0", "2030-01-10", "27"],
+  ["python", "Python 3.11.2", "2027-09-01", "3.11"],
+  ["rust", "rustc 1.100.0 (0a1b2c3d4 2026-11-12)", "2027-01-10", "1.100"],
+])("%s names the version of %j on %s", (id, output, day, value) => {
+  const { starter } = setupOf(`${id} a`);
+  expect(readVersion(starter, output, Date.parse(day))).toEqual({ ok: true, value });
+});
+
+it.each([
+  ["go", "go version go1.26.9 linux/amd64", "2027-03-01", "Go 1.27.0"],
+  ["go", "go version go1.27.9 linux/amd64", "2027-09-01", "Go 1.28.0"],
+  ["javascript", "v20.19.0", "2027-01-10", "Node.js 22"],
+  ["javascript", "v22.20.0", "2027-05-10", "Node.js 24"],
+  ["javascript", "v26.15.1", "2029-05-10", "Node.js 27"],
+  ["python", "Python 3.9.2", "2027-01-10", "Python 3.11"],
+  ["python", "Python 3.11.2", "2027-11-01", "Python 3.12"],
+  ["rust", "", "2027-01-10", "Rust 1.85"],
+])("%s does not start with %j on %s", (id, output, day, needed) => {
+  expect(readVersion(setupOf(`${id} a`).starter, output, Date.parse(day))).toMatchObject({
+    error: expect.stringContaining(`${needed} or newer`),
+  });
+});
+
+it("takes the types of the Node.js that runs the tests", () => {
+  const { starter, packages = [] } = setupOf("typescript a");
+  const versions = packagesFor(starter, packages, "26").map(({ name, version }) => [name, version]);
+  expect(Object.fromEntries(versions)).toMatchObject({ typescript: "7", "@types/node": "26" });
 });
 
 it("refuses tests that the starter's command would not run", () => {
