@@ -313,6 +313,19 @@ describe.skipIf(!isolates)("the voter of more than a small fix", () => {
     expect(seen[0]).toContain("A price is rounded.");
     expect(answer).toMatchObject({ examination: { tasks: [{ says: "So is a sum." }] } });
   });
+
+  const stamped = '"made at " + process.hrtime.bigint()';
+  it.each([
+    [stamped, '"made at …"', { result: '"made at …"' }],
+    [stamped, '"made at 1234567890"', { result: '"made at …"' }],
+    ["Math.random()", "0.5", null],
+  ])("keeps an earlier task whose call %s gave %s", async (input, result, call) => {
+    const earlier = { script: `show(() => ${input});`, input, result };
+    const first = examined(large.patch, { tasks: [{ says: "A", quote: "", call: earlier }] });
+    const voting = votingOn(first);
+    const { answer } = await ask(place, voting, tasks, correction);
+    expect(answer).toMatchObject({ examination: { tasks: [{ says: "A", call }] } });
+  });
 });
 
 describe.skipIf(!isolates)("a voter who checks a correction", () => {

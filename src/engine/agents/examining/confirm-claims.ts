@@ -5,7 +5,7 @@
 // found it, and `after` also has the agent's corrections.
 import { isScene } from "../../../core/comparison/harness.ts";
 import { takesPictures } from "../../../core/comparison/scene.ts";
-import { isSlip, matchesSteady } from "../../../core/comparison/script-output.ts";
+import { isSlip, matchesSteady, unsteady } from "../../../core/comparison/script-output.ts";
 import { numberedFindings, type Patch } from "../../../core/election/election.ts";
 import {
   bareClaim,
@@ -209,7 +209,10 @@ async function confirmSurprises(
 
 const tasksMax = 12;
 
-/** What voters have done as users. An earlier task is dropped if its call has another result. */
+/**
+ * What voters have done as users. An earlier task is dropped if its call has another result, noise
+ * aside. If all of its result is noise, it stays without the call, like a new one.
+ */
 async function confirmTasks(
   claims: readonly RunClaim[],
   submission: AppliedSubmission,
@@ -219,9 +222,13 @@ async function confirmTasks(
   const earlier = await allEnded(
     (previousExamination(submission, session)?.tasks ?? []).map(async (task) => {
       if (!task.call || !prober.canRun) return [task];
-      // One run is enough, since the new result is never shown. Noise at worst drops the task.
-      const { result } = await prober.run(task.call, submission.after, "once");
-      return result === task.call.result ? [task] : [];
+      const { call } = task;
+      const once = await prober.run(call, submission.after, "once");
+      if (matchesSteady(once.result, call.result)) return [task];
+      // Only a second run tells a new result from noise.
+      const { result } = await prober.run(call, submission.after, "twice");
+      if (result === unsteady) return [{ ...task, call: null }];
+      return matchesSteady(call.result, result) ? [{ ...task, call: { ...call, result } }] : [];
     }),
   );
   const own = claims
