@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
-import { amaroFolder, libraryFiles } from "../../src/adapters/sandbox/programs.ts";
+import { amaroFolder, jsoncFiles, libraryFiles } from "../../src/adapters/sandbox/programs.ts";
 import { playwrightFolder } from "../../src/adapters/sandbox/services/browser.ts";
 import { grammarOf, languages } from "../../src/languages/table.ts";
 import { licenceText, packageOf } from "./packages.ts";
@@ -19,7 +19,8 @@ export async function buildBundle(root: string, bundle: string): Promise<void> {
   const modules = await bundleFrom(root, bundle, [entry]);
   const grammars = languages.map((name) => `node_modules/${grammarOf(name).wasm}`);
   const amaro = "node_modules/amaro";
-  const copied = [...grammars, ...Object.keys(libraryFiles()), `${amaro}/package.json`];
+  const supplied = [...Object.keys(libraryFiles()), ...jsoncFiles().map(([path]) => path)];
+  const copied = [...grammars, ...supplied, `${amaro}/package.json`];
   for (const path of copied) cpSync(join(root, path), join(bundle, path));
   cpSync(amaroFolder(), join(bundle, amaro, "dist"), { recursive: true });
   const playwright = "node_modules/playwright-core";
@@ -40,7 +41,8 @@ async function bundleFrom(root: string, bundle: string, entries: string[]): Prom
     cwd: root,
     input: Object.fromEntries(entries.map((path) => [path.replace(/\.ts$/, ""), path])),
     platform: "node",
-    resolve: { symlinks: false },
+    // The main form of jsonc-parser requires its parts in a way that no bundler follows.
+    resolve: { symlinks: false, alias: { "jsonc-parser": "jsonc-parser/lib/esm/main.js" } },
     // web-tree-sitter has an `eval` for JavaScript that a grammar embeds.
     checks: { eval: false },
   });

@@ -65,6 +65,7 @@ it("takes a labelled issue to a verified pull request", async () => {
   expect(licences).toContain(`fast-check ${fromBundle("fast-check").__version} (MIT)`);
   expect(licences).toContain(`amaro ${manifest.dependencies.amaro} (MIT)`);
   expect(fromBundle("amaro").transformSync("1 as 1").code).toBe("1     ");
+  expect(fromBundle("jsonc-parser").parse("1 // One")).toBe(1);
   // Only oxc's native part finds this error.
   expect(await errorsIn(folder, "let a; let a;")).toEqual([expect.stringContaining("declared")]);
   write(books, { "book.json": book([rightCode, `(${rightCode})`]) });

@@ -15,14 +15,22 @@ import type { Provision } from "./provision.ts";
 const readPrograms = memoizeByText((name) => {
   const folder = join(packageFile("src/languages"), name, "programs");
   const files = readdirSync(folder, { withFileTypes: true }).filter((one) => one.isFile());
-  return files.map((file) => {
+  const own = files.map((file) => {
     const path = `.quorum-programs/${name}/${file.name}`;
     const text = readFileSync(join(folder, file.name), "utf8");
     return path.endsWith(".cts")
       ? ([path.replace(/cts$/u, "cjs"), withoutTypes(text)] as const)
       : ([path, text] as const);
   });
+  const libraries = name === "javascript" ? jsoncFiles() : [];
+  return [...own, ...libraries.map(([path, text]) => [`.quorum-programs/${name}/${path}`, text])];
 });
+
+/** The library with which the programs read tsconfig.json. The release bundle copies it. */
+export function jsoncFiles(): readonly (readonly [string, string])[] {
+  const manifest = createRequire(import.meta.url).resolve("jsonc-parser/package.json");
+  return filesOf("jsonc-parser", dirname(manifest)).filter(([path]) => !path.includes("/esm/"));
+}
 
 /** Node would warn the user's terminal that this function is experimental. */
 function withoutTypes(text: string): string {

@@ -2,6 +2,7 @@
 // Requiring this file registers them for the repository in the current folder.
 import type { LoadHookSync, ResolveHookSync } from "node:module";
 import type { Transpile } from "./transpile.cts";
+import type { CompilerOptions, TsConfig } from "./tsconfig.cts";
 
 const { createRequire, registerHooks }: typeof import("node:module") = require("node:module");
 const { createHash }: typeof import("node:crypto") = require("node:crypto");
@@ -9,6 +10,7 @@ const fs: typeof import("node:fs") = require("node:fs");
 const path: typeof import("node:path") = require("node:path");
 const { fileURLToPath, pathToFileURL }: typeof import("node:url") = require("node:url");
 const { transpileFile }: Transpile = require("./transpile.cjs");
+const tsconfig: TsConfig = require("./tsconfig.cjs");
 
 type Resolving = Parameters<ResolveHookSync>;
 type Loading = Parameters<LoadHookSync>;
@@ -34,14 +36,20 @@ function memo<T>(call: (key: string) => T) {
 }
 const isFile = (file: string) => attempt(() => fs.statSync(file).isFile());
 const isOwn = (url = "") => url.startsWith("file:") && !url.includes("/node_modules/");
-// In a workspace, the compiler may be installed for one package only.
-let isLoadingTool = false;
-function tool(name: string, file: string) {
-  isLoadingTool = true;
-  const found = attempt(() => createRequire(file)(name));
-  isLoadingTool = false;
-  return found;
+let isUnhooked = false;
+/** Packages are found as Node finds them, since our own way needs the tools and the settings. */
+function unhooked<T>(call: () => T): T {
+  isUnhooked = true;
+  try {
+    return call();
+  } finally {
+    isUnhooked = false;
+  }
 }
+// In a workspace, the compiler may be installed for one package only.
+const tool = (name: string, file: string) =>
+  attempt(() => unhooked(() => createRequire(file)(name)));
+const projectsOf = (file: string) => unhooked(() => tsconfig.projectsOf(file));
 const pnp = attempt(() => require("../../.pnp.cjs"));
 if (pnp) {
   pnp.setup();
@@ -65,29 +73,13 @@ function nearest(file: string, name: string): string | undefined {
 const cache = process.env["HOME"] + "/.cache/quorum-loader/";
 let fillsCache = false;
 /** What `precompile` has made of the same input, or else a new result. */
-function cached<T>(input: readonly unknown[], make: () => T, isRenewed = false): T {
+function cached<T>(input: readonly unknown[], make: () => T): T {
   const file = cache + createHash("sha256").update(JSON.stringify(input)).digest("hex");
   const known = attempt(() => JSON.parse(fs.readFileSync(file, "utf8")));
-  if (known !== undefined && !isRenewed) return known;
+  if (known !== undefined) return known;
   const made = make();
   if (fillsCache) fs.writeFileSync(file, JSON.stringify(made ?? null));
   return made;
-}
-
-// Settings may extend others, so they are read again for each version.
-const optionsAt = memo((file) =>
-  cached([file, fs.readFileSync(file, "utf8")], () => readOptions(file), fillsCache),
-);
-function readOptions(file: string) {
-  const ts = file && tool("typescript", file);
-  if (!ts?.sys) return json(file).compilerOptions;
-  const host = { ...ts.sys, readDirectory: () => [] };
-  const { config } = ts.readConfigFile(file, ts.sys.readFile);
-  const { options, errors } = ts.parseJsonConfigFileContent(config, host, path.dirname(file));
-  // A file that these settings extend may be written by the build, which a probe will have.
-  const isMissing = ({ code }: { code: number }) => code === 5083 || code === 6053;
-  if (fillsCache && errors.some(isMissing)) throw new Error("the settings are not complete");
-  return options;
 }
 
 const endings = [".js", ".ts", ".tsx", ".mts", ".cts", ".mjs", ".cjs", ".jsx", ".json"];
@@ -104,24 +96,14 @@ const entryOf = (folder: string) =>
     .map((one) => sourceAt(path.join(folder, one)))
     .find(Boolean);
 
-function aliased(name: string, parent: string) {
-  const file = nearest(parent, "tsconfig.json"),
-    options = optionsAt(file);
-  if (!file || !options) return undefined;
-  const base = path.resolve(path.dirname(file), options.baseUrl ?? options.pathsBasePath ?? ".");
-  return Object.entries<string[]>(options.paths ?? {})
-    .flatMap(([pattern, targets]) => {
-      const [start = "", star] = pattern.split("*");
-      if (star === undefined ? name !== start : !name.startsWith(start)) return [];
-      return targets.map((one) => one.replace("*", name.slice(start.length)));
-    })
-    .concat(name)
-    .map((one) => sourceAt(path.resolve(base, one)))
+const aliased = (name: string, parent: string) =>
+  projectsOf(parent)
+    .flatMap((project) => tsconfig.placesOf(name, project))
+    .map(sourceAt)
     .find(Boolean);
-}
 
 function resolve(...[name, context, next]: Resolving) {
-  if (isLoadingTool || !isOwn(context.parentURL)) {
+  if (isUnhooked || !isOwn(context.parentURL)) {
     return next(name, context);
   }
   const parent = fileURLToPath(context.parentURL ?? "");
@@ -136,7 +118,14 @@ function resolve(...[name, context, next]: Resolving) {
       ? (sourceAt(base) ?? entryOf(base))
       : aliased(name, parent);
   if (file) return { url: pathToFileURL(file).href, shortCircuit: true };
-  return next(self ? root : name, context);
+  try {
+    return next(self ? root : name, context);
+  } catch (error) {
+    // Settings that could not be read may have had the alias.
+    const [problem] = /^[./]/.test(name) ? [] : projectsOf(parent).flatMap((one) => one.problems);
+    if (problem && error instanceof Error) error.message = `${problem}. ${error.message}`;
+    throw error;
+  }
 }
 
 // Exported types become undefined exports, so that re-exports without "type" link.
@@ -152,7 +141,7 @@ function typeExports(text: string, code: string) {
 function compiled(file: string) {
   const text = fs.readFileSync(file, "utf8");
   const type = json(nearest(file, "package.json"))?.type;
-  const options = optionsAt(nearest(file, "tsconfig.json")) ?? {};
+  const options = projectsOf(file)[0]?.options ?? {};
   return cached([file, text, type, options], () => {
     const [isModule, code] = compile(file, text, type, options);
     const source = isModule ? code + typeExports(text, code) : code;
@@ -160,11 +149,15 @@ function compiled(file: string) {
   });
 }
 
+/** ES2020 to ES2022, as the numbers that every version of the compiler takes. */
+const targetOf = (name: string) =>
+  /^es(?:\d|201\d|2020)$/i.test(name) ? 7 : /^es2021$/i.test(name) ? 8 : 9;
+
 function compile(
   file: string,
   text: string,
   type: string | undefined,
-  options: ReturnType<typeof readOptions>,
+  options: CompilerOptions,
 ): [isModule: boolean, code: string] {
   const isModule =
     !file.endsWith(".cts") &&
@@ -177,8 +170,8 @@ function compile(
       ...kept,
       esModuleInterop: true,
       module: isModule ? "esnext" : "commonjs",
-      target: Math.max(Math.min(options.target ?? 9, 9), 7), // ES2020 to ES2022
-      jsx: options.jsx === ts.JsxEmit.React ? options.jsx : ts.JsxEmit.ReactJSX,
+      target: targetOf(String(options.target)),
+      jsx: /^react$/i.test(String(options.jsx)) ? ts.JsxEmit.React : ts.JsxEmit.ReactJSX,
     };
     return [isModule, ts.transpileModule(text, { fileName: file, compilerOptions }).outputText];
   }
