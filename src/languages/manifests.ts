@@ -1,9 +1,11 @@
 // Reads a repository's files as tools see them: manifests, folders, and the commands in workflows,
 // guides and hooks. A missing or malformed file is null, never an error.
+import { parse as parseJsonc, type ParseError } from "jsonc-parser";
 import { parse as parseToml } from "smol-toml";
 import { parse as parseYaml } from "yaml";
 import { digest, memoizeWeakly, orElse } from "../core/kernel.ts";
 import { decodeText } from "../core/text/encoding.ts";
+import { jsonIn } from "../core/text/json.ts";
 import { parseStoredPath, type Tree } from "../core/tree.ts";
 import type { FoundCommand } from "./tooling.ts";
 
@@ -27,7 +29,14 @@ const readerWith =
     return text === null ? null : orElse(() => parse(text), null);
   };
 
-export const readJson = readerWith((text) => JSON.parse(text));
+/** Bun and Deno allow comments and trailing commas, even in package.json. */
+function parseWithComments(text: string): unknown {
+  const errors: ParseError[] = [];
+  const value: unknown = parseJsonc(text, errors, { allowTrailingComma: true });
+  return errors.length === 0 ? value : null;
+}
+
+export const readJson = readerWith((text) => jsonIn(text) ?? parseWithComments(text));
 export const readToml = readerWith((text) => parseToml(text));
 export const readYaml = readerWith((text) =>
   parseYaml(text, { logLevel: "error", uniqueKeys: false }),

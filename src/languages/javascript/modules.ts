@@ -1,8 +1,7 @@
 // Finds the imports of JavaScript and TypeScript, checks that they exist, and resolves them to
 // the repository's source files.
-import { jsonIn } from "../../core/text/json.ts";
 import { findPath, textAt, type Path, type Tree } from "../../core/tree.ts";
-import { field } from "../manifests.ts";
+import { field, readJson } from "../manifests.ts";
 import {
   folderOf,
   hasOrPlansFile,
@@ -151,7 +150,7 @@ export const stringsIn = (value: unknown): readonly string[] =>
 
 function packageAt(tree: Tree, manifest: Path): SourcePackage {
   const folder = manifest.replace(/package\.json$/u, "");
-  const fields = jsonIn(textAt(tree, manifest) ?? "");
+  const fields = readJson(tree, manifest);
   const [name = ""] = stringsIn(field(fields, "name"));
   const find = (paths: readonly string[]) =>
     paths.flatMap((one) => sourceAt(tree, folder + one) ?? []);

@@ -30,6 +30,8 @@ it.each<[object, Files, string | undefined]>([
   [{ volta: { node: "20.18.1" }, engines: { node: ">=18" } }, {}, "20.18.1"],
   [{}, { ".github/workflows/a.yml": "  node: ['24.1', 22.x] # not 18" }, ">=22"],
   [{}, { ".github/workflows/a.yml": "  node-version: lts/-1" }, undefined],
+  [{}, { "package.json": '// For Bun\n{ "engines": { "node": ">=24", }, }' }, ">=24"],
+  [{}, { "package.json": '{ "engines": { "node": ">=24" }' }, undefined],
   [{}, {}, undefined],
 ])("the Node.js of %j with %j is %s", (manifest, files, range) => {
   expect(nodeNeeds(repository(manifest, files)).map((one) => one.version?.range)).toEqual([range]);

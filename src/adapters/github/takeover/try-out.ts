@@ -52,7 +52,7 @@ const codeFolder = extension === ".ts" ? "src" : "dist/src";
 /** The packages that pure code may import, and those that they need. */
 export const corePackages = [
   "zod yaml smol-toml @actions/expressions re2js semver",
-  "saxes xmlchars diff image-size fastest-levenshtein",
+  "saxes xmlchars diff image-size fastest-levenshtein jsonc-parser",
 ].flatMap((line) => line.split(" "));
 
 /** The fold also loads the engine's errors, which are redacted. */
