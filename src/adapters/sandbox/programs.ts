@@ -22,7 +22,8 @@ const readPrograms = memoizeByText((name) => {
       ? ([path.replace(/cts$/u, "cjs"), withoutTypes(text)] as const)
       : ([path, text] as const);
   });
-  const libraries = name === "javascript" ? jsoncFiles() : [];
+  const needsJsonc = own.some(([, text]) => text.includes("./node_modules/jsonc-parser"));
+  const libraries = needsJsonc ? jsoncFiles() : [];
   return [...own, ...libraries.map(([path, text]) => [`.quorum-programs/${name}/${path}`, text])];
 });
 
