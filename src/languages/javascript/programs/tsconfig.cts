@@ -60,7 +60,9 @@ function findExtended(name: string, from: string): string | undefined {
   const named = resolve(`${name}/package.json`).flatMap((manifest) =>
     listOf(parse(manifest).fields.tsconfig).map((one) => path.resolve(manifest, "..", one)),
   );
-  return [...named, ...[name, `${name}.json`, `${name}/tsconfig.json`].flatMap(resolve)].find(isFile);
+  return [...named, ...[name, `${name}.json`, `${name}/tsconfig.json`].flatMap(resolve)].find(
+    isFile,
+  );
 }
 
 /** @param top the folder of the project's own file, for which `${configDir}` stands. */
