@@ -4,10 +4,11 @@ import { hash } from "node:crypto";
 import { z } from "zod";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { lastingError, type IssueDraft, type Repository } from "../../../engine/ports.ts";
-import { retryError, workflowLacks } from "../api/errors.ts";
-import type { Api } from "../api/request.ts";
+import { retryError, shortMessage, workflowLacks } from "../api/errors.ts";
+import type { Api, ExpectedRefusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import { writtenText } from "../api/written-text.ts";
+import { partOf, readRelated, type Relation } from "./related-issues.ts";
 
 /** GitHub takes 65,536 characters; the rest is room for our own last line. */
 const bodyMax = 65_000;
@@ -165,17 +166,18 @@ export const makeIssueOpener =
     const ours = await listOwnIssues(api, await identity(), draft.since);
     const there = ours.find(({ body }) => body?.includes(draft.marker));
     const one = there ?? (await createIssue(api, draft));
-    const isOffered = draft.parent === undefined || (await addSubIssue(api, one, draft.parent));
-    if (draft.isListed && !isOffered) throw lastingError(noSubIssuesText);
-    for (const other of ours.filter(({ number }) => draft.blockedBy?.includes(number))) {
-      await markBlockedBy(api, one, other);
+    const { parent, isListed, blockedBy = [] } = draft;
+    // An earlier try may have made the links, and GitHub limits writes far more than reads.
+    if (parent !== undefined && !(there && (await listLinked(api, parent)).includes(one.number))) {
+      const added = await addSubIssue(api, one, parent);
+      if (isListed) await requireSubIssue(api, one, parent, added.ok ? null : added.error);
+    }
+    const marked = there && blockedBy[0] ? await listLinked(api, one.number, "blockers") : [];
+    for (const other of ours.filter(({ number }) => blockedBy.includes(number))) {
+      if (!marked.includes(other.number)) await markBlockedBy(api, one, other);
     }
     return one.number;
   };
-
-const noSubIssuesText =
-  "GitHub refused to add a sub-issue, which the issues of a specification must be. Check that " +
-  "this server has sub-issues, then comment `/quorum retry`.";
 
 /** Oldest first. */
 async function listOwnIssues(api: Api, identity: BotIdentity, since: number) {
@@ -208,25 +210,54 @@ async function createIssue(api: Api, { title, body }: IssueDraft): Promise<Issue
   );
 }
 
-/**
- * Makes it a sub-issue, so that GitHub shows the tree. Its text names the parent as well: where
- * GitHub refuses, because it has a parent already or knows no sub-issues, nothing is missing.
- * @returns whether GitHub offers sub-issues here.
- */
-async function addSubIssue(api: Api, { id }: IssueIds, parent: number): Promise<boolean> {
-  const added = await api.call({
+const listLinked = async (api: Api, issue: number, what: Relation = "sub-issues") =>
+  (await readRelated(api, what, issue)).map((one) => partOf(api, one));
+
+/** Makes it a sub-issue, so that GitHub shows the tree. Its text names the parent as well. */
+const addSubIssue = (api: Api, { id, number }: IssueIds, parent: number) =>
+  api.call({
     route: "POST /repos/{owner}/{repo}/issues/{issue_number}/sub_issues",
     phase: "talk",
-    doing: `making the issue of a child run a sub-issue of #${parent}`,
+    doing: `making #${number} a sub-issue of #${parent}`,
     parameters: { issue_number: parent, sub_issue_id: id },
     shape: z.unknown(),
     expected: [403, 404, 410, 422],
   });
-  return added.ok || added.error.status === 422;
+
+/** GitHub's limit, in which closed ones count too. */
+const subIssuesMax = 100;
+/** The list may lag behind a link. */
+const listingWaitsMs = [0, 1000, 4000];
+
+/**
+ * Throws OutsideError unless the parent lists the issue. Only that list tells, because GitHub
+ * answers 422 to a link that exists, to a full parent, and to links that come at the same time.
+ */
+async function requireSubIssue(
+  api: Api,
+  { number }: IssueIds,
+  parent: number,
+  refusal: ExpectedRefusal | null,
+): Promise<void> {
+  let listed: Awaited<ReturnType<typeof listLinked>> = [];
+  for (const waitMs of refusal ? [0] : listingWaitsMs) {
+    if (waitMs > 0) await api.wait(waitMs);
+    listed = await listLinked(api, parent);
+    if (listed.includes(number)) return;
+  }
+  if (!refusal) throw retryError(`GitHub does not list #${number} under #${parent} yet.`);
+  const said = shortMessage(refusal.message);
+  const what = `GitHub refused to make #${number} a sub-issue of #${parent} (${said}).`;
+  const isFull = listed.length >= subIssuesMax;
+  if (!isFull && [404, 422].includes(refusal.status)) throw retryError(what);
+  const remedy = isFull
+    ? `An issue takes ${subIssuesMax} sub-issues: remove closed or unwanted ones from #${parent}`
+    : "The issues of a specification must be sub-issues: check that this server has them";
+  throw lastingError(`${what} ${remedy}, then comment \`/quorum retry\`.`);
 }
 
 /**
- * Nothing is missing where GitHub refuses, because the link exists or the server has no such API.
+ * Only people read this link, and the plan has the order too, so a refusal loses nothing.
  * Source: GitHub docs, "REST API endpoints for issue dependencies".
  */
 async function markBlockedBy(api: Api, { number }: IssueIds, blocker: IssueIds): Promise<void> {

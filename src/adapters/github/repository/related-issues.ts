@@ -50,14 +50,10 @@ const routes = {
   "sub-issues": "GET /repos/{owner}/{repo}/issues/{issue_number}/sub_issues",
   blockers: "GET /repos/{owner}/{repo}/issues/{issue_number}/dependencies/blocked_by",
 } as const;
+export type Relation = keyof typeof routes;
 
 /** Empty on a server without the route. @param count what the issue's own summary says. */
-export async function readRelated(
-  api: Api,
-  what: keyof typeof routes,
-  number: number,
-  count?: number,
-) {
+export async function readRelated(api: Api, what: Relation, number: number, count?: number) {
   if (count === 0) return [];
   const call = {
     route: routes[what],
