@@ -237,6 +237,8 @@ export interface Comparison {
   readonly commits: readonly ManualCommit[];
   /** The paths that changed since then, also those that trees leave out. */
   readonly paths: readonly string[];
+  /** More paths may have changed than GitHub lists. */
+  readonly isCut?: true;
 }
 
 export interface PullDraft {

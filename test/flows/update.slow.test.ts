@@ -108,6 +108,14 @@ it.each([
   expect(r.pushes()).toBe(times);
 });
 
+it("updates where the file that both changed is beyond those that GitHub lists", async () => {
+  const r = await reviewing();
+  const before = Array.from({ length: 300 }, (_, n) => [`a/${n}.txt`, "right"] as const);
+  await r.push("main", { ...Object.fromEntries(before), [own]: "right" });
+  await r.s.pass(10 * minute);
+  expect(r.pushes()).toBe(1);
+});
+
 it("keeps and verifies a person's commits, and merges other lines of their file", async () => {
   const r = await reviewing({ files: { "notes.md": "a\nb\nc\nd\n" } });
   const mine = await r.push(r.branch, { "notes.md": "A\nb\nc\nd\n" });

@@ -133,7 +133,8 @@ async function compare(request: Seen) {
     behind_by: behind.length,
     total_commits: ahead.length,
     commits: commits.map((one) => presentCommit(world, repository, one)),
-    files: files.map((file) => presentFile(world, repository, head, file)),
+    // GitHub lists no more, and does not say that it has cut the list.
+    files: files.slice(0, 300).map((file) => presentFile(world, repository, head, file)),
   };
   return { status: 200, body, headers };
 }

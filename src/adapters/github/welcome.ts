@@ -14,6 +14,7 @@ import { causeOf, type Log } from "../../engine/log.ts";
 import { ifLasting } from "../../engine/ports.ts";
 import type { RepositoryShare, WelcomeStore } from "../../engine/stores.ts";
 import { accountName } from "./accounts.ts";
+import { retryError, shortMessage } from "./api/errors.ts";
 import { grantsShape, missingGrants } from "./api/registration-check.ts";
 import type { Api } from "./api/request.ts";
 import { repositoryShape } from "./api/tokens.ts";
@@ -239,23 +240,29 @@ const labelShape = z.object({ name: z.string() });
 
 /** Creates the missing labels; one that exists in any letter case stays. Throws OutsideError. */
 export async function createLabels(api: Api, labels: Labels): Promise<void> {
-  const existing = await api.list({
-    route: "GET /repos/{owner}/{repo}/labels",
-    phase: "issues",
-    doing: "looking for Quorum's labels",
-    shape: z.array(labelShape),
-  });
+  const list = async (): Promise<readonly string[]> => {
+    const all = await api.list({
+      route: "GET /repos/{owner}/{repo}/labels",
+      phase: "issues",
+      doing: "looking for Quorum's labels",
+      shape: z.array(labelShape),
+    });
+    return all.map(({ name }) => name.toLowerCase());
+  };
+  const existing = await list();
   for (const mode of ["plan", "auto", "check"] as const) {
     const name = mode === "check" ? checkLabel : labels[mode];
-    if (existing.some((one) => one.name.toLowerCase() === name.toLowerCase())) continue;
-    await api.call({
+    if (existing.includes(name.toLowerCase())) continue;
+    const made = await api.call({
       route: "POST /repos/{owner}/{repo}/labels",
       phase: "issues",
       doing: `creating the label ${name}`,
       parameters: { name, ...labelStyles[mode] },
       shape: labelShape,
-      // It exists already.
       expected: [422],
     });
+    // GitHub answers alike to a label that exists already, and to one that it does not take.
+    if (!made.ok && !(await list()).includes(name.toLowerCase()))
+      throw retryError(`GitHub refused the label ${name} (${shortMessage(made.error.message)}).`);
   }
 }

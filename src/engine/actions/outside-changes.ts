@@ -158,7 +158,7 @@ export async function findSameChange(a: Sha, b: Sha, branch: string, context: Tr
   // A history that cannot be compared is left to a person.
   const compare = (head: Sha) => tip && github.compare(tip, head).catch(() => null);
   const [before, after] = [await compare(a), await compare(b)];
-  if (!before || !after || after.paths.length >= listedPathsMax) return null;
+  if (!before || !after || after.isCut) return null;
   // Trees leave some paths out.
   if (after.paths.some((path) => parseStoredPath(path) === null || isUndecodable(path)))
     return null;
@@ -166,9 +166,6 @@ export async function findSameChange(a: Sha, b: Sha, branch: string, context: Tr
   if (conflicts[0] || changesBetween(tree, await trees.at(run, b)).length > 0) return null;
   return before.base === after.base ? "reworded" : "updated";
 }
-
-/** GitHub compares no more files. */
-const listedPathsMax = 300;
 
 /** Call it before an attempt is given up: the next one would not recognize this one's commit. */
 export const findUnrecordedPush = async (unit: number, context: TreeContext) =>

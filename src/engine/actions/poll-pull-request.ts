@@ -298,9 +298,11 @@ async function findStrayCommit(
 }
 
 async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) {
-  const { base: common, commits, paths } = await github.compare(base, head);
-  const theirs = common === base ? [] : (await github.compare(head, base)).paths;
-  const overlaps = theirs.some((path) => paths.includes(path));
+  const { base: common, commits, paths, isCut } = await github.compare(base, head);
+  const moved = common === base ? null : await github.compare(head, base);
+  const theirs = moved?.paths ?? [];
+  // A list that was cut cannot show that the two have no file in common.
+  const overlaps = theirs.some((path) => isCut ?? moved?.isCut ?? paths.includes(path));
   const collides = theirs.some((path) => paths.some((own) => shareNumber(own, path)));
   // A pull request that has just been merged has no commits of its own left.
   return {

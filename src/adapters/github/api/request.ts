@@ -353,7 +353,8 @@ async function readAllPages<T>(call: Api["call"], one: Call<readonly T[]>): Prom
   const all: T[] = [];
   for (let page = 1; page <= pagesMax; page += 1) {
     const parameters = { ...one.parameters, per_page: perPage, page };
-    const items = await call({ ...one, parameters });
+    // A list that has begun exists, so a refusal of a later page must not read as "none".
+    const items = await call({ ...one, parameters, ...(page > 1 && { expected: [] }) });
     if (!items.ok) return [];
     all.push(...items.value);
     if (items.value.length < perPage) return all;

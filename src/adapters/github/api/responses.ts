@@ -53,7 +53,10 @@ export const pull = z.object({
 
 export const pulls = z.array(pull);
 
-export const merged = z.object({ sha: shaText, merged: z.boolean() });
+export const merged = z.discriminatedUnion("merged", [
+  z.object({ merged: z.literal(true), sha: shaText }),
+  z.object({ merged: z.literal(false), message: z.string().default("not mergeable") }),
+]);
 
 export const review = z.object({
   id: z.number(),

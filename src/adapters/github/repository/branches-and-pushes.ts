@@ -18,7 +18,7 @@ import {
 } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { retryError, shortMessage } from "../api/errors.ts";
-import type { Api, ExpectedRefusal } from "../api/request.ts";
+import { perPage, type Api, type ExpectedRefusal } from "../api/request.ts";
 import { earlierBots, type BotIdentity } from "./comments.ts";
 
 type Refs = Pick<Repository, "head" | "createBranch" | "commit">;
@@ -263,33 +263,52 @@ const comparisonShape = z.object({
     .default([]),
 });
 
+/** GitHub compares no more files. */
+const listedFilesMax = 300;
+
 /**
- * Compares two commits: their merge base, the changed paths, and the commits of others. Reads the
- * first 100 commits and 300 files. The function throws OutsideError when GitHub fails.
+ * Compares two commits: their merge base, the changed paths, and the commits of others. Those are
+ * read up to the first page that has one. The function throws OutsideError when GitHub fails.
  */
 export function makeCompare(api: Api, identity: () => Promise<BotIdentity>): Repository["compare"] {
   return async (target, head) => {
-    const found = await api.want({
-      route: "GET /repos/{owner}/{repo}/compare/{basehead}",
-      doing: `comparing ${shortSha(head)} with ${shortSha(target)}`,
-      parameters: { basehead: `${target}...${head}`, per_page: 100 },
-      shape: comparisonShape,
-    });
-    // GitHub itself is the committer of what an app commits through the API.
-    const self = await identity();
-    const commits = found.commits.flatMap(({ sha, author, committer, commit }) => {
-      // Every workflow commits as the same account, so only the trailer tells Quorum's apart.
-      const hasTrailer = /^Quorum-Run: /m.test(commit.message);
-      const own = [self.login, "web-flow", "GitHub"].filter((name) => name !== actionsApp.login);
-      if (hasTrailer) own.push(actionsApp.login, ...earlierBots(self));
-      const by = [
-        author?.login ?? commit.author?.name,
-        committer?.login ?? commit.committer?.name,
-      ].find((name) => name !== undefined && !own.includes(name));
-      const subject = commit.message.split("\n", 1).join("").slice(0, 100);
-      return by === undefined ? [] : [{ sha, by: by.slice(0, 60), subject }];
-    });
-    const paths = found.files.flatMap((one) => [one.filename].concat(one.previous_filename ?? []));
-    return { base: found.merge_base_commit.sha, commits, paths };
+    const read = (page: number) =>
+      api.want({
+        route: "GET /repos/{owner}/{repo}/compare/{basehead}",
+        doing: `comparing ${shortSha(head)} with ${shortSha(target)}`,
+        parameters: {
+          basehead: `${target}...${head}`,
+          per_page: perPage,
+          ...(page > 1 && { page }),
+        },
+        shape: comparisonShape,
+      });
+    const [first, self] = [await read(1), await identity()];
+    const { files, merge_base_commit: base } = first;
+    let listed = first.commits;
+    for (let page = 2; listed.length === perPage && !commitsOfOthers(listed, self)[0]; page += 1)
+      listed = (await read(page)).commits;
+    return {
+      base: base.sha,
+      commits: commitsOfOthers(listed, self),
+      paths: files.flatMap((one) => [one.filename].concat(one.previous_filename ?? [])),
+      ...(files.length >= listedFilesMax && { isCut: true }),
+    };
   };
+}
+
+/** GitHub itself is the committer of what an app commits through the API. */
+function commitsOfOthers(all: z.output<typeof comparisonShape>["commits"], self: BotIdentity) {
+  return all.flatMap(({ sha, author, committer, commit }) => {
+    // Every workflow commits as the same account, so only the trailer tells Quorum's apart.
+    const hasTrailer = /^Quorum-Run: /m.test(commit.message);
+    const own = [self.login, "web-flow", "GitHub"].filter((name) => name !== actionsApp.login);
+    if (hasTrailer) own.push(actionsApp.login, ...earlierBots(self));
+    const by = [
+      author?.login ?? commit.author?.name,
+      committer?.login ?? commit.committer?.name,
+    ].find((name) => name !== undefined && !own.includes(name));
+    const subject = commit.message.split("\n", 1).join("").slice(0, 100);
+    return by === undefined ? [] : [{ sha, by: by.slice(0, 60), subject }];
+  });
 }

@@ -140,7 +140,9 @@ async function sendMerge(
     shape: answers.merged,
     expected: [405, 409, 422],
   });
-  return answer.ok ? ok(answer.value.sha) : answer;
+  if (!answer.ok) return answer;
+  const { value } = answer;
+  return value.merged ? ok(value.sha) : no({ status: 405, message: value.message });
 }
 
 const inQueue = { queued: true, because: "it is in the merge queue" };

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { no, ok, parseSha, type Result, type Sha } from "../../../core/kernel.ts";
 import { lastingError } from "../../../engine/ports.ts";
-import { shortMessage } from "../api/errors.ts";
+import { retryError, shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import { writtenText } from "../api/written-text.ts";
@@ -124,7 +124,12 @@ interface MutationTarget {
   readonly head?: string;
 }
 
-const errorsShape = z.array(z.object({ message: z.string() })).optional();
+const errorsShape = z
+  .array(z.object({ message: z.string(), type: z.string().optional() }))
+  .optional();
+
+/** With these, null is the answer. Beside any other error, it only says that a field has failed. */
+const absentTypes = ["NOT_FOUND", "FORBIDDEN"];
 
 export function makeGraphqlClient(api: Api, url: string): GraphqlClient {
   const route = `POST ${url}`;
@@ -147,6 +152,12 @@ export function makeGraphqlClient(api: Api, url: string): GraphqlClient {
           errors: errorsShape,
         }),
       });
+      // A server that does not know a field rejects the whole query, without data or a type.
+      const failed = answer.errors?.find(({ type }) =>
+        type ? !absentTypes.includes(type) : answer.data,
+      );
+      if (failed)
+        throw retryError(`While ${doing}, GitHub failed (${shortMessage(failed.message)}).`);
       const found = answer.data?.repository ?? null;
       return found === null ? no(answer.errors?.[0]?.message ?? "no data") : ok(found);
     },

@@ -156,7 +156,8 @@ async function reopenPull(api: Api, pull: PullRecord, draft: PullDraft): Promise
 
 async function findExistingPull(api: Api, draft: PullDraft): Promise<Result<number, never>> {
   const there = await findPull(api, draft);
-  if (there !== null) return ok(there.number);
+  // A closed one is not the one that GitHub means.
+  if (there !== null && isOpenOrMerged(there)) return ok(there.number);
   const what = `GitHub says that a pull request of ${draft.head} exists, but does not list it yet.`;
   throw retryError(what, 15_000);
 }

@@ -262,12 +262,12 @@ async function startCheck(
   const { number, title, body, head, branch, author } = pull;
   const target = await repository.head(pull.base);
   if (target === null) return refuse(refusals.noBranch(pull.base));
-  const { base, paths } = await repository.compare(target, head);
+  const { base, paths, isCut } = await repository.compare(target, head);
   const issue = { number, title, body };
   const sources = mandate.refusal ? undefined : repository.sources;
   const material = await readMaterial(issue, sources, { author, until: clock.now() });
   const wish = { place, sender: by };
-  const started = await startJudging(context, wish, main.value, paths, async () => {
+  const started = await startJudging(context, wish, main.value, isCut ? [] : paths, async () => {
     const last = await readLastCheck(context, place, number);
     await endCheck(context, last);
     // If the last check ended without a result, the probes that it inherited are passed on.
@@ -285,6 +285,7 @@ async function startCheck(
 
 /**
  * Starts a check or a vote within the repository's limits, for the project that holds the paths.
+ * @param paths none where they are not all known, because the rest may be of another project.
  * @param replace ends the run before it, and returns what the new one is about.
  */
 export function startJudging(

@@ -9,6 +9,7 @@ import { voteId, type RunId } from "../../../core/run/names.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
+import type { Comparison } from "../../../engine/ports.ts";
 import type { VotedPull } from "../../../features/check/model.ts";
 import { NotFound } from "../api/errors.ts";
 import { readPullNow, type PullNow } from "../repository/pull-record.ts";
@@ -52,12 +53,13 @@ export function requestVote(
     const branch = found.value[0]?.base ?? place.defaultBranch;
     const target = await repository.head(branch);
     if (target === null) return refuse(refusals.noBranch(branch));
-    const [pulls, paths]: [VotedPull[], string[]] = [[], []];
+    const [pulls, changes]: [VotedPull[], Comparison[]] = [[], []];
     for (const { number, head, branch: own } of found.value) {
-      const { base, paths: changed } = await repository.compare(target, head);
-      pulls.push({ number, head, base, isFork: own === null });
-      paths.push(...changed);
+      const change = await repository.compare(target, head);
+      pulls.push({ number, head, base: change.base, isFork: own === null });
+      changes.push(change);
     }
+    const paths = changes.some(({ isCut }) => isCut) ? [] : changes.flatMap((one) => one.paths);
     const withSecrets = usesWorkflowToken(place.repository)
       ? []
       : workflowsWithSecrets(main.value.tree, branchesOf(branch, { run, ...main.value }));

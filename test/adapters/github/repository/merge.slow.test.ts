@@ -53,6 +53,13 @@ describe("merging", () => {
     expect(await merges().merge(pass())).toEqual({ ok: true, value: merge });
   });
 
+  it("does not take a success that says `merged: false` for a merge", async () => {
+    looks();
+    const message = "Base branch was modified";
+    nock(host).put(`${R}/pulls/3/merge`).reply(200, { sha: merge, merged: false, message });
+    expect(await merges().merge(pass())).toEqual(moved);
+  });
+
   it("writes a title in which nothing acts once the line is merged into the base", async () => {
     looks();
     const sent = nock(host)

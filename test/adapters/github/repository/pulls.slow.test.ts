@@ -92,6 +92,15 @@ describe("proposing", () => {
     await expect(pulls().propose(draft)).rejects.toMatchObject(want);
   });
 
+  it("does not take a closed one for the one that exists", async () => {
+    const closed = [pull({ number: 8, state: "closed" })];
+    lists(closed);
+    nock(host).patch(`${R}/pulls/8`).reply(422, exists);
+    nock(host).post(`${R}/pulls`).reply(422, exists);
+    lists(closed);
+    await expect(pulls().propose(draft)).rejects.toMatchObject({ retryAfterMs: 15_000 });
+  });
+
   it("says why GitHub refuses", async () => {
     lists([]);
     nock(host).post(`${R}/pulls`).reply(422, { message: "No commits between a and b" });
