@@ -101,6 +101,7 @@ export const operations: readonly string[] = [
   `GET ${R}/pulls/comments`,
   `GET ${R}/pulls/comments/{comment_id}`,
   `GET ${R}/pulls/{pull_number}/comments`,
+  `POST ${R}/pulls/{pull_number}/comments`,
   `POST ${R}/pulls/{pull_number}/comments/{comment_id}/replies`,
   `PATCH ${R}/pulls/comments/{comment_id}`,
   `GET ${R}/pulls/{pull_number}/reviews`,

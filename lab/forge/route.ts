@@ -1,6 +1,6 @@
 // A route: method and path, who may, what the body must be, and what it answers.
 import type { IncomingHttpHeaders } from "node:http";
-import type { z } from "zod";
+import { z } from "zod";
 import { actorOf, checkAccess, type Demand } from "./access.ts";
 import { withHtml } from "./attachments.ts";
 import type { Caller } from "./auth.ts";
@@ -76,8 +76,14 @@ function make(operation: string, handle: Route["handle"]): Route {
   return { method, path, ...patternOf(path), handle };
 }
 
-/** Throws GitHub's 422 for a body of another shape. */
+/**
+ * Throws GitHub's 422 for a body of another shape. A field that the route lacks is refused too,
+ * because GitHub may act on it, and no test should pass without that effect.
+ */
 function parseBody<T>(shape: z.ZodType<T>, body: unknown): T {
+  const known = shape instanceof z.ZodObject ? Object.keys(shape.shape) : null;
+  const other = known && Object.keys(body ?? {}).find((field) => !known.includes(field));
+  if (other) throw new Refusal(422, `This forge does not implement the field ${other}.`);
   const read = shape.safeParse(body ?? {});
   if (read.success) return read.data;
   const [issue] = read.error.issues;

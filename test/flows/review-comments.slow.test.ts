@@ -1,6 +1,7 @@
 // Review comments on the forge: one attempt for a review, and one true reply to each comment.
 import { afterEach, expect, it } from "vitest";
 import { findRepository } from "../../lab/forge/admin.ts";
+import { readObject } from "../../lab/forge/object-reader.ts";
 import { readCommit } from "../../lab/forge/objects.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
@@ -90,6 +91,32 @@ const changed = (
 const unchanged = (notes: Readonly<Record<string, string>>) =>
   visible(replyTo({ path }, { kind: "unchanged", notes }));
 const pending: Scene = { files: { ".github/workflows/ci.yml": "on: pull_request\njobs: {}\n" } };
+
+it("pushes what a review asks for on a line, when that comes through the REST API", async () => {
+  const s = await reviewable();
+  await s.within(10 * minute, () => s.run(1).phase.kind === "review");
+  const before = await s.headOf();
+  const headers = { authorization: `token ${await s.admin.createUserToken("ann")}` };
+  const post = async (what: string, fields: object) => {
+    const request = { method: "POST", headers, body: JSON.stringify(fields) };
+    return (await fetch(`${s.forge.url}/repos/${name}/pulls/2/${what}`, request)).status;
+  };
+  const on = { path, line: 1, side: "RIGHT" };
+  const comments = [{ ...on, body: "Shout this." }];
+  expect(await post("reviews", { event: "REQUEST_CHANGES", comments })).toBe(200);
+  expect(await post("comments", { ...on, commit_id: before, body: "Why this word?" })).toBe(201);
+  await s.replied(2);
+
+  const head = await s.headOf();
+  const dir = s.forge.repositoryDir(name);
+  expect((await readCommit(dir, head))?.parents).toEqual([before]);
+  expect(String((await readObject(dir, `${head}:${path}`))?.content)).toBe("RIGHT\n");
+  expect(s.read("examine")).toMatch(/u1\/s1\.txt.*\b1\b.*\n@@ -0,0 \+1 @@\n\+right\nann.*Shout/u);
+  expect(await s.replies()).toEqual([
+    [expect.stringContaining(changed("Shouted.", head))],
+    [expect.stringContaining("said so.")],
+  ]);
+});
 
 it("answers the review of a unit with one attempt, and a reply to each comment", async () => {
   const s = await reviewable({ ...pending, plan: twoUnits });

@@ -11,7 +11,7 @@ interface Shown {
   readonly pull: Pull;
   readonly review: Review;
   readonly comment: InlineComment;
-  /** Null when it is outdated. */
+  /** Null when it is outdated, or about a whole file. */
   readonly line: number | null;
 }
 
@@ -22,7 +22,8 @@ export function presentReviewComment(world: World, repository: Repository, one: 
   const url = `${repositoryUrl(world, repository)}/pulls/comments/${comment.id}`;
   const pullUrl = `${repositoryUrl(world, repository)}/pulls/${number}`;
   const html = `${htmlUrl(world, repository)}/pull/${number}#discussion_r${comment.id}`;
-  const position = comment.hunk.split("\n").length - 1;
+  const { position, side, start } = comment;
+  const isOutdated = line === null && comment.line !== null;
   return {
     url,
     id: comment.id,
@@ -31,17 +32,17 @@ export function presentReviewComment(world: World, repository: Repository, one: 
     ...(comment.replyTo === null ? {} : { in_reply_to_id: comment.replyTo }),
     diff_hunk: comment.hunk,
     path: comment.path,
-    subject_type: "line",
-    commit_id: line === null ? comment.commit : pull.headSha,
+    subject_type: comment.line === null ? "file" : "line",
+    commit_id: isOutdated ? comment.commit : pull.headSha,
     original_commit_id: comment.commit,
-    position: line === null ? null : position,
+    position: isOutdated ? null : position,
     original_position: position,
     line,
     original_line: comment.line,
-    side: "RIGHT",
-    start_line: null,
-    original_start_line: null,
-    start_side: null,
+    side,
+    start_line: start && line !== null ? start.line + line - (comment.line ?? 0) : null,
+    original_start_line: start?.line ?? null,
+    start_side: start?.side ?? null,
     user: presentUser(world, review.author.user),
     author_association: associationOf(repository, review.author),
     body: comment.body,

@@ -7,9 +7,10 @@ import { readCommit } from "../objects.ts";
 import { presentCommit, presentFile } from "../present/commit.ts";
 import { presentReview } from "../present/issue.ts";
 import { presentPull, presentPullShort } from "../present/pull.ts";
-import { addReview, dismissReview, editPull, headBranch, openPull } from "../pulls.ts";
+import { dismissReview, editPull, headBranch, openPull } from "../pulls.ts";
 import { resolveCommit } from "../refs.ts";
 import { notFound, Refusal } from "../refusal.ts";
+import { submitReview } from "../review-threads.ts";
 import {
   answer,
   nothing,
@@ -23,6 +24,7 @@ import {
 } from "../route.ts";
 import type { Pull } from "../store.ts";
 import { repositoryUrl, visible } from "../world.ts";
+import { lineCommentShape } from "./review-comments.ts";
 
 const pull = "/repos/{owner}/{repo}/pulls/{pull_number}";
 const text = z.string().nullable();
@@ -194,18 +196,19 @@ const reviewRoutes: readonly Route[] = [
       body: z.string().default(""),
       event: z.enum(["APPROVE", "REQUEST_CHANGES", "COMMENT"]),
       commit_id: z.string().optional(),
+      comments: z.array(lineCommentShape).default([]),
     }),
-    (doing) => {
+    async (doing) => {
       const { world, repository, params, input } = doing;
       const one = pullIn(repository, params);
-      const review = addReview(doing, one, input.event, input.body, input.commit_id);
+      const review = await submitReview(doing, one, input);
       return answer(presentReview(world, repository, one.issue, review));
     },
   ),
   writing(
     `PUT ${pull}/reviews/{review_id}/dismissals`,
     writes("pull_requests"),
-    z.object({ message: z.string().min(1) }),
+    z.object({ message: z.string().min(1), event: z.literal("DISMISS").optional() }),
     (doing) => {
       const { world, repository, params } = doing;
       const one = pullIn(repository, params);

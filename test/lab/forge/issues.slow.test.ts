@@ -1,5 +1,8 @@
 // Issues, labels and comments: rules, pages and webhooks.
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { findRepository } from "../../../lab/forge/admin.ts";
+import { inTurn } from "../../../lab/forge/world.ts";
+import { assert } from "../../../src/core/kernel.ts";
 import { closingNumbers } from "../../../lab/forge/issues.ts";
 import { at, list, number, repository, root, setStage, text, type Stage } from "./stage.ts";
 
@@ -124,4 +127,23 @@ it("gives an issue one parent, and lists a parent's sub-issues", async () => {
   expect((await app("GET", `${root}/issues/1/sub_issues`)).body).toEqual([]);
   const gone = await app("POST", `${root}/issues/1/sub_issues`, { sub_issue_id: 987_654 });
   expect(gone.status).toBe(404);
+});
+
+it("refuses a sub-issue while another is being added to its parent", async () => {
+  const { app, forge } = stage;
+  const ids: number[] = [];
+  for (const title of ["Whole", "Part", "Other"]) {
+    ids.push(number((await app("POST", `${root}/issues`, { title })).body, "id"));
+  }
+  const [home, turn] = [findRepository(forge.world, repository), Promise.withResolvers<null>()];
+  assert(home !== null, "the repository exists");
+  // Writes wait behind this one, so the first link is still open when the second comes.
+  const held = inTurn(home, () => turn.promise);
+  const links = ids
+    .slice(1)
+    .map((id) => app("POST", `${root}/issues/1/sub_issues`, { sub_issue_id: id }));
+  expect((await Promise.race(links)).status).toBe(422);
+  turn.resolve(null);
+  await Promise.all([held, ...links]);
+  expect((await app("GET", `${root}/issues/1/sub_issues`)).body).toHaveLength(1);
 });

@@ -28,7 +28,62 @@ it("puts comments and replies into reviews, and outdates them with their line", 
   expect(at(await listed(), "0")).toMatchObject({ original_line: 1 });
   expect(at(await listed(), "0.line")).toBeUndefined();
   const outside = { comments: [{ path: "README.md", line: 1, body: "?" }] };
-  await expect(admin.reviewLines(repository, "odo", pull, outside)).rejects.toThrow("Line");
+  await expect(admin.reviewLines(repository, "odo", pull, outside)).rejects.toThrow("Path");
+});
+
+/** A pull request that changes the second and the last of twenty lines. */
+async function twoHunks() {
+  const lines = Array.from({ length: 20 }, (_, n) => `${n + 1}\n`);
+  stage = await setStage({ files: { "a.txt": lines.join(""), "b.txt": "b\n" } });
+  const changed = lines.with(1, "two\n").with(19, "twenty\n").join("");
+  const sha = await commit(stage.app, "more", { "a.txt": changed });
+  const pull = `${root}/pulls/${await propose(stage.app, "more")}`;
+  await stage.names();
+  return { pull, on: { commit_id: sha, path: "a.txt", body: "Why?" } };
+}
+
+it("takes comments on either side, on several lines, on a file, and in reply", async () => {
+  const { pull, on } = await twoHunks();
+  const comments = [{ line: 2, side: "LEFT" }, { start_line: 18, line: 20 }, { position: 3 }].map(
+    (place) => ({ path: "a.txt", body: "Why?", ...place }),
+  );
+  await stage.app("POST", `${pull}/reviews`, { event: "COMMENT", comments });
+  const first = await stage.app("POST", `${pull}/comments`, { ...on, subject_type: "file" });
+  const id = number(first.body, "id");
+  await stage.app("POST", `${pull}/comments`, { ...on, in_reply_to: id });
+  expect((await stage.app("GET", `${pull}/comments`)).body).toMatchObject([
+    { side: "LEFT", line: 2, diff_hunk: "@@ -1,5 +1,5 @@\n 1\n-2" },
+    { side: "RIGHT", start_line: 18, line: 20, position: 12 },
+    { side: "RIGHT", line: 2 },
+    { subject_type: "file", id },
+    { in_reply_to_id: id },
+  ]);
+  const [review, made] = ["pull_request_review.submitted", "pull_request_review_comment.created"];
+  expect(await stage.names()).toEqual([review, made, made, made, review, made, review, made]);
+});
+
+it("refuses a place outside the diff, and keeps nothing of its review", async () => {
+  const { pull, on } = await twoHunks();
+  const places = [{ line: 10 }, { path: "b.txt", line: 1 }, { start_line: 2, line: 20 }, {}];
+  for (const place of [...places, { start_line: 3, line: 2 }, { position: 99 }]) {
+    const comments = [{ line: 2 }, place].map((one) => ({ path: "a.txt", body: "?", ...one }));
+    const review = await stage.app("POST", `${pull}/reviews`, { event: "COMMENT", comments });
+    const single = await stage.app("POST", `${pull}/comments`, { ...on, ...place });
+    expect([place, review.status, single.status]).toEqual([place, 422, 422]);
+  }
+  const elsewhere = { ...on, line: 2, commit_id: "0".repeat(40) };
+  expect((await stage.app("POST", `${pull}/comments`, elsewhere)).status).toBe(422);
+  expect((await stage.app("GET", `${pull}/reviews`)).body).toEqual([]);
+  expect(await stage.names()).toEqual([]);
+});
+
+it("refuses a field that it would otherwise drop", async () => {
+  stage = await setStage();
+  const refused = await stage.app("POST", `${root}/issues`, { title: "T", assignees: ["odo"] });
+  expect([refused.status, at(refused.body, "message")]).toEqual([
+    422,
+    expect.stringContaining("assignees"),
+  ]);
 });
 
 it("serves logs from another origin, and re-runs failed jobs on the same commit", async () => {
