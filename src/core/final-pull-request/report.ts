@@ -140,7 +140,8 @@ export function voidedApprovalNotice(run: Run): string | null {
 /** The run of the next milestone gets the commands on the issue, and keeps a new run out. */
 const closedMilestoneAsk = (run: Run): string =>
   `Comment \`/quorum retry\` on ${pullOf(run)} to resume. To start over, comment ` +
-  `\`/quorum stop\` on #${run.started.issue.number}, which stops the next milestone, and then \`/quorum run\`.`;
+  `\`/quorum stop\` on #${run.started.issue.number}, which stops the next milestone, ` +
+  "and then `/quorum run`.";
 
 /** What to do about a run that is halted for its pull request; null for any other cause. */
 export function haltAsk(run: Run): string | null {

@@ -21,5 +21,9 @@ export function briefToRepair({ started: { repairs }, briefing }: Run): Brief | 
 export function withWorkToRepair(run: Run): Run {
   const [{ repairs }, [state]] = [run.started, run.units];
   if (!repairs || !state || run.briefing.attempt > 1) return run;
-  return { ...run, units: [{ ...state, failed: { won: repairs.won }, evidence: [repairs.cause] }] };
+  const { won, cause, isIntact } = repairs;
+  const why = isIntact
+    ? { failed: { won, displacedBy: cause } }
+    : { failed: { won }, evidence: [cause] };
+  return { ...run, units: [{ ...state, ...why }] };
 }

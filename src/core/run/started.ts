@@ -59,6 +59,8 @@ export interface CorrectedPull {
 /** The finished work of an earlier child run, and what people decided for it. */
 export interface Repair extends Pick<FollowUp, "settled"> {
   readonly cause: string;
+  /** Nothing is known against the work, so its corrector may leave it as it is. */
+  readonly isIntact?: true;
   readonly unit: Unit;
   readonly requirements: readonly Requirement[];
   readonly won: Winner;

@@ -25,13 +25,13 @@ import { materialLimits } from "../linked-material/model/material.ts";
 import { standingDemandsOf } from "../../core/messages/run/state.ts";
 import { compareBacklog, readTurn } from "./engine/turn.ts";
 import type { BacklogIssue } from "./model.ts";
-import type { Omission } from "./run/event.ts";
+import { postponement, type Omission } from "./run/event.ts";
 import { nextOnLine } from "./run/line.ts";
 import { editsBaseTests, narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
 import { isHaltedView, nextPart, vouchedAt } from "./run/parts.ts";
 import { otherProjectOf } from "./run/projects.ts";
 import { resultOfPart } from "./run/result.ts";
-import { sizeOfPart } from "./run/size.ts";
+import { overfillsMilestone, sizeOfPart, sizeUnderWay } from "./run/size.ts";
 
 /** People rarely mark what the order of their list implies. Without an answer, the marks decide. */
 export const findNeeds: Performer<"findNeeds"> = async (action, context) => {
@@ -176,7 +176,9 @@ async function describePart(
 ): ActionOutcome<"pollChild"> {
   const [{ run, github }, { at, unit, view }] = [context, seen];
   if (view.standing !== "done" || !view.head || !run.branch.head) {
-    const told = { ...seen, ...(await takeBackBudget(unit, child, context)) };
+    const size = run.started.follows && sizeUnderWay(child);
+    const measured = { ...seen, view: { ...view, ...(size && { size }) } };
+    const told = { ...measured, ...(await takeBackBudget(unit, child, context)) };
     const begun = nextOnLine([...earlier, told].reduce(evolve, context.loaded.run), unit, child);
     return begun ? [told, { kind: "begunAhead", at, ...begun }] : [told];
   }
@@ -195,6 +197,8 @@ async function describePart(
     size: sizeOfPart(child, changes, before, baseBranch),
     ...(answers.flat().length > 0 && ({ isAnswered: true } as const)),
   };
+  if (overfillsMilestone(context.loaded.run, result.size))
+    return [{ kind: "partOmitted", at, unit, omission: postponement }, seen];
   const doubts =
     view.doubts &&
     !editsBaseTests(result.unit, baseBranch) &&

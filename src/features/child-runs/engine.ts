@@ -37,7 +37,8 @@ export const startChild: Performer<"startChild"> = async ({ unit, attempt }, con
   const part = listedPart(run, unit);
   const issue = issueOfPart(run, unit) ?? plannedIssueOf(run, unit, state.child.issue);
   const material = part && (await readPartMaterial(part, issue, context));
-  const { run: earlier, cause = "" } = state.repairs ?? {};
+  const postponed = attempt === 1 ? run.started.milestone?.begunIn?.[issue.number] : undefined;
+  const { run: earlier = postponed, cause } = state.repairs ?? {};
   const finished = earlier && (await retryUntilLoaded(() => runs.read(earlier)));
   const repairs = finished && repairOf(finished, cause);
   const started = {

@@ -30,6 +30,8 @@ export interface Milestone extends MilestoneMemory {
   /** What is left of the approved plan. */
   readonly brief: ChangeBrief;
   readonly usualSize: Size;
+  /** By their issues, the child runs whose work an earlier milestone had no room for. */
+  readonly begunIn?: Readonly<Record<number, RunId>>;
   readonly spec?: Specification;
   readonly coverage?: Coverage;
 }

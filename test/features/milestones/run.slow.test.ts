@@ -1,6 +1,7 @@
 // A backlog that comes in two milestones: what goes on during the review, and after the merge.
 import { expect, it } from "vitest";
 import { ancestry, standsAt } from "../../../lab/simulate/hub.ts";
+import { unit } from "../../../lab/simulate/plans.ts";
 import { pushToBase } from "../../../lab/simulate/reviewer.ts";
 import { listedDecisions } from "../../../src/core/decisions/run/listed.ts";
 import { readOverruling } from "../../../src/core/decisions/run/overrule.ts";
@@ -15,6 +16,7 @@ import type { EarlierIssue } from "../../../src/features/memory/model.ts";
 import { earlierIssuesOf } from "../../../src/features/memory/run.ts";
 import { choice } from "../../core/decisions/facts.ts";
 import { decision } from "../../core/run/answers.ts";
+import { planOf } from "../../core/run/facts.ts";
 import { minute, type Play } from "../../engine/stage.ts";
 import { closedBy } from "../../flows/backlog.ts";
 import { firstIsUnclear } from "../backlog/backlog.ts";
@@ -38,13 +40,62 @@ it("proposes what fits, and lets the rest win its votes without pushing any of i
   expect(statusComment(first)).toContain(`commands for this milestone on #${pull}`);
   expect(issuesOf(next)).toEqual(all.slice(4));
   const phases = all.slice(4).map((issue = 0) => one.child(issue)?.units[0]?.phase.kind);
-  // A sixth issue of the usual size might not fit into the second milestone.
-  expect(phases).toEqual([...Array(5).fill("elected"), undefined]);
+  expect(phases).toEqual(Array(6).fill("elected"));
   expect(statusComment(next)).toMatch(`Unit u5: goes on when #${pull} is merged`);
   expect(statusComment(next)).toContain("waiting for another issue");
   expect(standsAt(one.github, next.branch.name)).toBeNull();
   expect(one.github.pulls.filter(({ state }) => state === "open")).toHaveLength(1);
 });
+
+/** Issues with these numbers of files, whose agents are slow enough for the next to begin ahead. */
+async function withSizes(sizes: readonly number[], needsLast = true) {
+  const needs = (i: number) => (i > 0 && needsLast ? [`u${i}`] : []);
+  const units = sizes.map((files, i) => ({ ...unit(`u${i + 1}`, needs(i), files), lines: 1 }));
+  const solvedIn = new Map<string, Set<RunId>>();
+  const one = await inReview({
+    plan: planOf(...units),
+    watch(event, { started: { issue, run } }) {
+      if (event.kind === "answered" && event.sample.role === "code")
+        solvedIn.set(issue.title, (solvedIn.get(issue.title) ?? new Set<RunId>()).add(run));
+    },
+  });
+  return {
+    one,
+    all: issuesOf(one.run()),
+    solves: () => [...solvedIn.values()].map(({ size }) => size),
+  };
+}
+
+it("counts issues under way by their patches, before any has finished", async () => {
+  const { one, all, solves } = await withSizes([140, 140, 140, 140]);
+  expect(closedBy(finalPull(one.run()).body)).toEqual(all.slice(0, 1));
+  expect(
+    one
+      .run()
+      .units.slice(1)
+      .map(({ child }) => child),
+  ).toEqual([null, null, null]);
+  expect(solves()).toEqual([1, 1]);
+});
+
+it.each([true, false])(
+  "moves an issue that overfills it to the next, with its patch (needs: %s)",
+  async (needsLast) => {
+    const { one, all, solves } = await withSizes([60, 60, 200, 1], needsLast);
+    const first = finalPull(one.run()).body;
+    expect(closedBy(first)).toEqual(all.slice(0, 2));
+    expect(first).not.toContain("Left out");
+    expect(one.github.pulls.filter(({ state }) => state === "open")).toHaveLength(1);
+    await one.squash(one.run());
+    const second = one.journal
+      .ofIssue(1, 7)
+      .map(({ run }) => one.engine().read(run))
+      .find((run) => run?.started.milestone?.number === 2);
+    assert(!!second, "the second milestone has begun");
+    expect(closedBy(finalPull(second).body)).toEqual([all[2]]);
+    expect(solves()).toEqual([1, 1, 1, 1]);
+  },
+);
 
 it("continues after a squash with only its own commits, and closes the parent", async () => {
   const one = await twoMilestones();

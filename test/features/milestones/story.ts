@@ -11,7 +11,7 @@ import { backlogStage } from "../backlog/backlog.ts";
 /** Each needs the one before it. */
 export const tenIssues = planOf(
   ...Array.from({ length: 10 }, (_, i) => ({
-    ...unit(`u${i + 1}`, i > 0 ? [`u${i}`] : [], i === 1 || i === 2 ? 100 : 1),
+    ...unit(`u${i + 1}`, i > 0 ? [`u${i}`] : [], i === 2 || i === 3 ? 100 : 1),
     lines: 1,
   })),
 );

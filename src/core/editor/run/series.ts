@@ -9,7 +9,7 @@ import { winnerOf, type UnitState } from "../../run/unit/state.ts";
 import { usesSandbox } from "../../run/unit/terms.ts";
 import { commitLinesMax, type PlannedCommit } from "../model/series.ts";
 
-function writtenText(edit: Edit): string {
+export function writtenText(edit: Edit): string {
   if (edit.kind === "replace") return edit.old + edit.new;
   if (edit.kind === "put") return typeof edit.content === "string" ? edit.content : "";
   return "text" in edit ? edit.text : "";

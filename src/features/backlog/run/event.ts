@@ -20,6 +20,11 @@ export interface Omission {
   readonly isPostponed?: true;
 }
 
+export const postponement: Omission = {
+  because: "it comes in the next milestone",
+  isPostponed: true,
+};
+
 /** The lines and bytes of a diff, its files, and its commits. */
 export type Size = Readonly<Record<"lines" | "bytes" | "files" | "commits", number>>;
 

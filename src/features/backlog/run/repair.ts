@@ -8,8 +8,16 @@ import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { approvedPackagesOf } from "../../new-packages/run.ts";
 
-/** Null where some of the work is no agent's patch: a new project's files, or a further run's. */
-export function repairOf(finished: Run, cause: string): Repair | null {
+const postponed = {
+  cause: "Nothing has failed. The pull request was full, so this patch comes in the next one.",
+  isIntact: true,
+} as const;
+
+/**
+ * Null where some of the work is no agent's patch: a new project's files, or a further run's.
+ * @param cause absent for work that was only postponed.
+ */
+export function repairOf(finished: Run, cause?: string): Repair | null {
   const { plan, units, requirements, answeredQuestions: settled, remarks } = finished;
   const winners = units.flatMap((state) => winnerOf(state) ?? []);
   const [first, last] = [plan.units[0], winners.at(-1)];
@@ -35,7 +43,8 @@ export function repairOf(finished: Run, cause: string): Repair | null {
   );
   const won = winners.reduce(joinWinners);
   const approvedPackages = approvedPackagesOf(finished);
-  return { cause, unit, requirements, won, rounds, settled, approvedPackages };
+  const why = cause === undefined ? postponed : { cause };
+  return { ...why, unit, requirements, won, rounds, settled, approvedPackages };
 }
 
 const joinWinners = (a: Winner, b: Winner): Winner => ({

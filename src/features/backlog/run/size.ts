@@ -1,6 +1,9 @@
 // How large a backlog's pull request has grown, and when it takes no further issue.
+import { stackAfter } from "../../../core/assembly-line/foundation.ts";
+import { writtenText } from "../../../core/editor/run/series.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { winnerOf } from "../../../core/run/unit/state.ts";
 import { isSameEntry, type Change, type Tree } from "../../../core/tree.ts";
 import type { Size } from "./event.ts";
 
@@ -34,6 +37,25 @@ export function sizeOfPart(child: Run, changes: readonly Change[], before: Tree,
   };
 }
 
+/** A file's header, and the context around a change. */
+const linesPerEdit = 10;
+
+/** About what an issue under way will add, by its newest patches; null before the first. */
+export function sizeUnderWay(child: Run): Size | null {
+  const edits = child.units.flatMap((state, i) => {
+    const won = winnerOf(state);
+    return won ? [...won.code, ...won.tests] : (stackAfter(child, i)?.patches.at(-1) ?? []);
+  });
+  if (edits.length === 0) return null;
+  const text = edits.map(writtenText).join("");
+  return {
+    lines: text.split("\n").length + edits.length * linesPerEdit,
+    bytes: new TextEncoder().encode(text).length,
+    files: new Set(edits.map(({ path }) => path)).size,
+    commits: 2 * child.units.length,
+  };
+}
+
 const finishedSizes = ({ units }: Run): readonly Size[] =>
   units.flatMap(({ child, omission }) => (!omission && child?.view?.result?.size) || []);
 
@@ -50,13 +72,24 @@ export function usualSizeIn(run: Run): Size {
 /** Whether one more issue, as large as the largest so far, could take it past a limit. */
 export function isMilestoneFull(run: Run): boolean {
   if (!run.started.follows) return false;
-  const finished = finishedSizes(run);
-  const underWay = run.active.filter((i) => !run.units[i]?.child?.view?.result).length;
-  if (finished.length + underWay === 0) return false;
+  if (run.units.some(({ omission }) => omission?.isPostponed)) return true;
   const usual = usualSizeIn(run);
-  return measures.some((measure) => {
-    const next = Math.max(usual[measure], ...finished.map((one) => one[measure]));
-    const expected = sumOf(finished, measure) + underWay * usual[measure] + next;
-    return expected > shareMax * githubLimits[measure];
+  const underWay = run.active.flatMap((i) => {
+    const view = run.units[i]?.child?.view;
+    return view?.result ? [] : (view?.size ?? usual);
   });
+  const sizes = [...finishedSizes(run), ...underWay];
+  if (sizes.length === 0) return false;
+  return measures.some((measure) => {
+    const next = Math.max(usual[measure], ...sizes.map((one) => one[measure]));
+    return sumOf(sizes, measure) + next > shareMax * githubLimits[measure];
+  });
+}
+
+/** Whether an issue that has just finished does not fit beside those before it, if any. */
+export function overfillsMilestone(run: Run, size: Size): boolean {
+  const finished = run.started.follows ? finishedSizes(run) : [];
+  const isPast = (measure: keyof Size) =>
+    sumOf([...finished, size], measure) > githubLimits[measure];
+  return finished.length > 0 && measures.some(isPast);
 }

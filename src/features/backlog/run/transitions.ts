@@ -46,7 +46,13 @@ import {
 } from "../../../core/plan-edits/run/what-approval-covers.ts";
 import { withoutSpec } from "../../specification/state.ts";
 import { neededText, withoutParts, type Backlog, type BacklogIssue } from "../model.ts";
-import type { BacklogEvent, LateChanges, MarkedNeeds, Omission } from "./event.ts";
+import {
+  postponement,
+  type BacklogEvent,
+  type LateChanges,
+  type MarkedNeeds,
+  type Omission,
+} from "./event.ts";
 import {
   isStranded,
   isUnbegun,
@@ -227,7 +233,12 @@ function omitPart(run: Run, i: number, omission: Omission): Run {
     omission,
     child: state.child && { ...state.child, seenAt: 0 },
   }));
-  return (omission.isDone ? [] : (dependentsOf(run.plan)[i] ?? []))
+  const dependents = dependentsOf(run.plan)[i] ?? [];
+  if (omission.isPostponed) {
+    const builtOnIt = run.active.filter((j) => run.units[j]?.ahead?.units.includes(i));
+    return [...dependents, ...builtOnIt].reduce((after, j) => omitPart(after, j, omission), marked);
+  }
+  return (omission.isDone ? [] : dependents)
     .filter((j) => listedPart(run, j)?.needs.includes(number))
     .reduce((after, j) => omitPart(after, j, { because: neededText(number) }), marked);
 }
@@ -252,10 +263,9 @@ export function advanceBacklog(before: Run): Run {
 /** A full milestone ends when all that has begun is merged. */
 function postponeIfFull(run: Run): Run {
   if (run.active.length > 0 || !isMilestoneFull(run)) return run;
-  const omission = { because: "it comes in the next milestone", isPostponed: true } as const;
   const units = run.units.map((state, i) =>
     state.phase.kind === "waiting" && !state.omission && listedPart(run, i)
-      ? { ...state, omission }
+      ? { ...state, omission: postponement }
       : state,
   );
   return { ...run, units };

@@ -16,7 +16,7 @@ import type { Doubts } from "../../../core/red-flags/doubts.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { BudgetLimit, InterruptedCalls, SpendSum } from "../../../core/run/spend.ts";
 import type { Package } from "../../../languages/packages.ts";
-import type { PartResult } from "../../backlog/run/event.ts";
+import type { PartResult, Size } from "../../backlog/run/event.ts";
 import type { Coverage, Specification } from "../../specification/model/section.ts";
 
 /** What a child run was given by the run that started it, frozen like all of its inputs. */
@@ -122,6 +122,8 @@ export interface ChildView {
   readonly parts?: readonly PartRow[];
   readonly needs?: Needs;
   readonly shortfall?: Shortfall;
+  /** About what an issue of a backlog will add to its pull request, from its first patch on. */
+  readonly size?: Size;
   /** Present once an issue of a backlog is done. */
   readonly result?: PartResult;
 }

@@ -56,6 +56,10 @@ function milestoneAfter(run: Run): Milestone {
   const rest = postponedUnits(run).flatMap((i) => run.plan.units[i] ?? []);
   const ids = rest.map(({ id }) => id);
   const units = rest.map((one) => ({ ...one, needs: one.needs.filter((id) => ids.includes(id)) }));
+  const begun = postponedUnits(run).flatMap((i) => {
+    const child = run.units[i]?.child;
+    return child?.run ? [[child.issue, child.run] as const] : [];
+  });
   const [spec, { work, unassigned }] = [specOf(run), coverageOf(run)];
   return {
     number: (run.started.milestone?.number ?? 1) + 1,
@@ -64,6 +68,7 @@ function milestoneAfter(run: Run): Milestone {
     since: vouchedAt(run),
     brief: { kind: "change", units, requirements: run.requirements },
     usualSize: usualSizeIn(run),
+    begunIn: { ...run.started.milestone?.begunIn, ...Object.fromEntries(begun) },
     ...memoryOf(run),
     ...(spec && { spec, coverage: { work: work.filter(({ pull }) => pull), unassigned } }),
   };
