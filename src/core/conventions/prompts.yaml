@@ -20,7 +20,7 @@ fragment: >-
   Create {{form}} with one sentence for users on what changes.{{sample}}
 
 changeset: |-
-  Create {{path}}, with `minor` for a feature:
+  Create {{path}}, with `minor` for a feature, and `major` if it breaks its users' code:
   ---
   {{head}}
   ---

@@ -1,12 +1,13 @@
 // What a unit or a whole run changes, for its title, and the trailers of the run's commits.
 import { meetsPattern } from "../ci/branch-rules.ts";
-import { hasBecomeReady, isAmendment } from "../pull-request/state.ts";
+import { hasBecomeReady, isAmendment, isSingle } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { knownIssueOf } from "../messages/run/state.ts";
 import { ticketsIn, wordingsOf } from "./model/message-rules.ts";
 import {
   formatTitle,
+  hasBreakMark,
   usualForm,
   withIssueMark,
   type ChangeDescription,
@@ -26,7 +27,26 @@ export function describeChange(run: Run, i?: number): ChangeDescription {
     titles: i === undefined ? [started.issue.title, ...titles] : [...titles, started.issue.title],
     refs: own.flatMap(({ unit }) => unit.files),
     adds: own.some(({ won }) => won?.docs?.adds === true),
+    breaks: breakOf(run, i),
   };
+}
+
+/** Amendments count here, because the release follows from what is merged. */
+function breakOf(run: Run, i?: number): string | undefined {
+  const isWhole = i === undefined || (i === 0 && isSingle(run));
+  const found = run.units.reduce<string | undefined>((before, state, j) => {
+    const won = winnerOf(state) ?? state.pushedWon;
+    if (!(isWhole || i === j) || state.skipped || state.isMissing) return before;
+    return won?.mendsBreak ? undefined : (before ?? won?.breaks?.says ?? state.child?.view?.breaks);
+  }, undefined);
+  const isStated = isWhole && hasBreakMark(run.started.issue.title);
+  return found ?? (isStated ? "The issue says what users must change." : undefined);
+}
+
+/** The paragraph that tells release tools what a commit breaks; none for any other commit. */
+export function breakFooterOf(run: Run, { breaks }: ChangeDescription): readonly string[] {
+  const isRead = run.started.conventions?.titles?.form === "conventional";
+  return isRead && breaks ? [`BREAKING CHANGE: ${breaks}`] : [];
 }
 
 /** A subject in the repository's form; null where it has none. */
@@ -63,7 +83,8 @@ export function allowedWordings(run: Run, message: string): readonly string[] {
   const [subject = ""] = message.split("\n");
   const plain = subject.replace(/^Merge branch/u, "chore: merge branch");
   const whole = describeChange(run);
-  const change = { ...whole, titles: [plain, ...(hasBecomeReady(run) ? [] : whole.titles)] };
+  const titles = [plain, ...(hasBecomeReady(run) ? [] : whole.titles)];
+  const change = { ...whole, titles, breaks: plain === subject ? whole.breaks : undefined };
   const typed = conventions?.titles ? plain : formatTitle(usualForm, plain, change);
   const { title, body } = knownIssueOf(run);
   const tickets = ticketsIn(`${title}\n${body}`);

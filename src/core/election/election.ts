@@ -62,6 +62,10 @@ export interface Patch {
   readonly outdated?: readonly string[];
   /** What its author wrote in the fields that other features ask for, by their names. */
   readonly stated?: Readonly<Record<string, string>>;
+  /** What it breaks for users, with the files whose declarations show it, if titles mark that. */
+  readonly breaks?: { readonly says: string; readonly paths: readonly string[] };
+  /** It restores all the names that the work before it has broken. */
+  readonly mendsBreak?: true;
   readonly diff: string;
   /** The diff of its edits of protected files, which were refused. */
   readonly withheld?: string;

@@ -79,7 +79,8 @@ export interface Behaviour {
 
 /** What a winner takes over from its patch. */
 type FromPatch = Pick<Patch, "key" | "diff" | "withheld" | "generation" | "flagged" | "docs"> &
-  Pick<Patch, "summary" | "choices" | "limitations" | "lifted" | "stated" | "outdated">;
+  Pick<Patch, "summary" | "choices" | "limitations" | "lifted" | "stated" | "outdated"> &
+  Pick<Patch, "breaks" | "mendsBreak">;
 
 export interface Winner extends Behaviour, FromPatch {
   readonly code: readonly Edit[];

@@ -68,7 +68,13 @@ export function winnerFrom(
     ...(patch.limitations?.[0] && { limitations: patch.limitations }),
     ...(outdated && { outdated }),
     ...(patch.notes && { notes: { code: patch.notes, tests: suite?.notes } }),
-    ...definedFields({ withheld, docs, generation }),
+    ...definedFields({
+      withheld,
+      docs,
+      generation,
+      breaks: patch.breaks,
+      mendsBreak: patch.mendsBreak,
+    }),
     ...(patch.newCases && { code: [], tests: edits, cases: patch.newCases, read: false }),
   };
 }

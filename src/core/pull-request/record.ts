@@ -2,7 +2,12 @@
 // know of it.
 import { isUnmerged } from "../decisions/run/listed.ts";
 import { hasUnreadFailure } from "../ci/ci-passed-or-failed.ts";
-import { conventionalTitleOf, creditsOf } from "../conventions/run.ts";
+import {
+  breakFooterOf,
+  conventionalTitleOf,
+  creditsOf,
+  describeChange,
+} from "../conventions/run.ts";
 import { ciDeadlineOf, isCiLate } from "../final-pull-request/run/updates-from-base.ts";
 import { gateRules } from "../../features/tables/gate.ts";
 import { hasPendingDemand, hasUnreadMessage, lateDemandsOf } from "../messages/run/state.ts";
@@ -107,10 +112,12 @@ function mergeCommitOf(run: Run, i: number) {
   const reworded = run.features.redCi?.rewordings.findLast(
     (one) => one.pull === state?.pull && one.title,
   );
+  const footer = breakFooterOf(run, describeChange(run, i));
   return {
     title: reworded?.title ?? conventionalTitleOf(run, title, i) ?? title,
     // GitHub's message for a squash keeps the trailers of a person's commits.
-    ...(run.started.conventions && !state?.manual && { credits: creditsOf(run).join("\n") }),
+    ...(run.started.conventions &&
+      !state?.manual && { credits: [...footer, creditsOf(run).join("\n")].join("\n\n") }),
   };
 }
 

@@ -48,16 +48,9 @@ export const apiBroken: RedFlag = {
   rule: "a library's symbol is gone, or its signature changed so that existing calls break",
   explain: "Something that other code may use is gone or has changed; all callers must follow.",
   raised(reading) {
-    const { role, path, after, oldParsed, newParsed, syntax } = reading;
-    if (role !== "code" || oldParsed === null || unpublishedPath.test(path)) return null;
-    if (after.has(path) && newParsed === null) return null;
-    if (reading.unreleased?.includes(path)) return null;
-    const find = lookUpAfter(reading);
-    const broken = offeredBy(path, oldParsed.symbols).flatMap((old) => {
-      const kept = find(old.name);
-      const isBreaking = kept?.every((now) => breaksCallers(old, now, oldParsed.language, syntax));
-      return isBreaking ? { ...old, isGone: kept?.length === 0 } : [];
-    });
+    const { role, path, oldParsed } = reading;
+    if (role !== "code" || oldParsed === null || reading.unreleased?.includes(path)) return null;
+    const broken = brokenSymbols(reading);
     if (broken.length === 0) return null;
     const isSetByUser = Boolean(reading.switches["api-broken"]);
     const isProgram = !isSetByUser && isOfProgram(path, reading.before);
@@ -66,16 +59,45 @@ export const apiBroken: RedFlag = {
       return !isInternal || (one.isGone && isStillImported(one, reading));
     });
     if (!first) return null;
-    const { name, start, isGone } = first;
+    const { name, start, said } = first;
     return {
-      said: isGone ? `${name} is gone` : `the signature of ${name} changed`,
+      said,
       oldOffset: Math.max(start, oldParsed.text.indexOf(name.split(".").at(-1) ?? "", start)),
     };
   },
 };
 
+type ChangedFile = Pick<
+  FileReading,
+  "path" | "before" | "after" | "changes" | "syntax" | "oldParsed" | "newParsed"
+>;
+
+function brokenSymbols(file: ChangedFile) {
+  const { path, after, oldParsed, newParsed, syntax } = file;
+  if (oldParsed === null || unpublishedPath.test(path)) return [];
+  if (after.has(path) && newParsed === null) return [];
+  const find = lookUpAfter(file);
+  return offeredBy(path, oldParsed.symbols).flatMap((old) => {
+    const kept = find(old.name);
+    if (!kept?.every((now) => breaksCallers(old, now, oldParsed.language, syntax))) return [];
+    const isGone = kept.length === 0;
+    const said = isGone ? `${old.name} is gone` : `the signature of ${old.name} changed`;
+    return { ...old, isGone, said };
+  });
+}
+
+/** What a change of this file breaks for people outside the repository. */
+export function brokenForUsers(change: Omit<ChangedFile, "oldParsed" | "newParsed">) {
+  const { path, before, after, syntax } = change;
+  const oldParsed = isTestPath(path, before) ? null : parsedAt(before, path, syntax);
+  const file = { ...change, oldParsed, newParsed: oldParsed && parsedAt(after, path, syntax) };
+  const broken = brokenSymbols(file);
+  if (broken.length === 0 || isOfProgram(path, before)) return [];
+  return broken.filter((one) => !isHidden(one, broken, file));
+}
+
 /** Whether the library's users could not reach a symbol. A class that is gone counts as a whole. */
-function isHidden({ name }: SymbolSpan, broken: readonly SymbolSpan[], reading: FileReading) {
+function isHidden({ name }: SymbolSpan, broken: readonly SymbolSpan[], reading: ChangedFile) {
   const { path, before: tree, syntax } = reading;
   const owner = broken.find((one) => name.startsWith(`${one.name}.`));
   const parse = (file: Path) => parsedAt(tree, file, syntax);
@@ -117,7 +139,7 @@ function offeredBy(path: string, symbols: readonly SymbolSpan[]): readonly Symbo
  * Makes a search for what the file's users get under a name after the change. It gives null for a
  * name that is exported from somewhere outside of the change.
  */
-function lookUpAfter({ path, changes, after, syntax }: FileReading) {
+function lookUpAfter({ path, changes, after, syntax }: ChangedFile) {
   const { exportsByFolder, keepsClassesLocal, exportsAll, hasOpenTypes } =
     supportAt(path)?.redFlags ?? {};
   const files = changes.map((one) => one.path).filter((one) => supportAt(one) === supportAt(path));

@@ -1,6 +1,12 @@
 // The message of a unit's commit: a subject, a short reason, and its trailers.
 import type { ChangeDescription } from "../conventions/model/titles-and-scopes.ts";
-import { conventionalTitleOf, creditsOf, describeChange } from "../conventions/run.ts";
+import {
+  breakFooterOf,
+  conventionalTitleOf,
+  creditsOf,
+  describeChange,
+} from "../conventions/run.ts";
+import { isDocument } from "../context/documents.ts";
 import type { PlannedCommit } from "../editor/model/series.ts";
 import { withoutType } from "../editor/report.ts";
 import { requestForAnswers } from "../final-pull-request/run/amendments.ts";
@@ -46,8 +52,9 @@ export function commitMessage(run: Run, i: number, step?: Step): string {
     ? { title: withoutType(step.subject), reasons: [step.body] }
     : purposeOf(run, unit, i);
   const titleOf = (max: number) => plainIn(run, title, max) || `Unit ${id}`;
+  const change = describeCommit(run, i, title, step);
   const subject =
-    conventionalTitleOf(run, titleOf(120), i, "", describeCommit(run, i, title, step)) ??
+    conventionalTitleOf(run, titleOf(120), i, "", change) ??
     withoutCutWord(titleOf(subjectCharsMax));
   const trailers = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${id}`, ...creditsOf(run)];
   const isSmall = (winnerOf(run.units[i]) ?? unit).lines <= smallFixLinesMax;
@@ -55,8 +62,9 @@ export function commitMessage(run: Run, i: number, step?: Step): string {
   const paragraphs = reasons
     .filter((text) => wordsOf(text) !== wordsOf(title))
     .map((text) => splitSentences(plainIn(run, text, 1000)));
-  const body = fitSentences(paragraphs, room).map(wrapParagraph);
-  return [subject, ...body, trailers.join("\n")].join("\n\n");
+  const body = fitSentences(paragraphs, room).map((text) => wrapParagraph(text));
+  const footer = breakFooterOf(run, change).map((text) => wrapParagraph(text, true));
+  return [subject, ...body, ...footer, trailers.join("\n")].join("\n\n");
 }
 
 /** A later commit has a type of its own. A step has the whole change's, unless its own differs. */
@@ -67,9 +75,18 @@ function describeCommit(run: Run, i: number, title: string, step?: Step): Change
   const paths = step?.paths ?? (isLater ? pathsChanged(state?.pushedWon ?? null, won) : []);
   const code = paths.filter((path) => !isTestPath(path));
   const refs = code[0] ? code : paths[0] ? paths : whole.refs;
-  if (isLater && !step) return { titles: [title], refs, adds: false };
+  if (isLater && !step) {
+    const breaks = state?.pushedWon?.breaks ? undefined : won.breaks?.says;
+    return { titles: [title], refs, adds: false, breaks };
+  }
   const own = step && withoutType(step.subject) !== step.subject ? [step.subject] : [];
-  return { ...whole, titles: [...own, ...whole.titles], refs };
+  const shownIn = won?.breaks?.paths ?? [];
+  // Where no file shows the break, it may be in any step that changes results.
+  const hasBreak = shownIn[0]
+    ? paths.some((path) => shownIn.includes(path))
+    : !own[0] && code.some((path) => !isDocument(path));
+  const breaks = !step || hasBreak ? whole.breaks : undefined;
+  return { ...whole, titles: [...own, ...whole.titles], refs, breaks };
 }
 
 function isCorrection(run: Run, i: number): boolean {
@@ -162,10 +179,10 @@ function fitSentences(paragraphs: readonly (readonly string[])[], room: number):
 const activeStart = /^(?:[\w-]+ ?:|breaking[ -]change|diff -|[-#/*|])/iu;
 
 /** Lines of 72 columns, as commitlint wants them, which break only before a harmless word. */
-function wrapParagraph(text: string): string {
+function wrapParagraph(text: string, isFooter = false): string {
   const lines: string[] = [];
   for (let rest = text; rest !== "";) {
-    const line = activeStart.test(rest) ? `…${rest}` : rest;
+    const line = activeStart.test(rest) && !(isFooter && rest === text) ? `…${rest}` : rest;
     const gaps = [...line.slice(0, 73).matchAll(/ /gu)].map(({ index }) => index);
     const gap = gaps.findLast((at) => !activeStart.test(line.slice(at + 1)));
     const end = line.length <= 72 ? 72 : (gap ?? /^.{1,72}/u.exec(line)?.[0].length ?? 72);

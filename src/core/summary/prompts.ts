@@ -23,6 +23,9 @@ export const followUpSummary = (isWritten: boolean): string =>
 /** For a solver. Its examiner and every voter read the line with the rest of its account. */
 export const doubtsRule = prompts("doubts");
 
+/** For an author in a repository whose release tools read its commits. */
+export const breaksRule = prompts("breaks");
+
 /** For a corrector, whose edit becomes a commit of its own. */
 export const commitRule = prompts("commit");
 

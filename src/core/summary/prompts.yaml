@@ -12,6 +12,12 @@ doubts: >-
   Add a line `doubts:` with all input for which you have seen or suspect a wrong result. It goes to the
   agents who search your patch, and is not held against you.
 
+breaks: >-
+  Release tools read this change's title. Only if people who use the software as it is documented today
+  must change their code, commands or settings, add a line `breaks:` with what they must change, in one
+  sentence. That makes a major release, so a fixed bug or an addition gets no such line. `breaks: no`
+  takes an earlier one back.
+
 keepAccount: >-
   Leave that line out while the summary so far is still true.
 

@@ -35,6 +35,7 @@ import type { CallModel } from "../agents/agents.ts";
 import { drawFor } from "../agents/draws.ts";
 import { movesCode } from "../agents/solving/test-runs-in-tries.ts";
 import { LeftOut, openPaidCalls } from "../budget/paid-calls.ts";
+import { marksBreakingChanges } from "../editor/breaking-change.ts";
 import { openKeyedLock, type KeyedLock } from "../limits/queues.ts";
 import { reportWaits } from "../limits/wait-reports.ts";
 import { Aborted } from "../loop/loaded-run.ts";
@@ -120,7 +121,10 @@ async function baseFor(unit: number | null, { run, trees }: Pick<ActionContext, 
   }
   if (run.started.corrects && !hasDuty)
     return { base: await trees.at(run, run.started.corrects.base) };
-  return hasDuty ? { base: await trees.at(run, run.started.base.head) } : {};
+  const follows = unit !== null && (run.merged > 0 || run.units[unit]?.ahead !== undefined);
+  return hasDuty || (follows && marksBreakingChanges(run))
+    ? { base: await trees.at(run, run.started.base.head) }
+    : {};
 }
 
 export const observeVersion: Performer<"observe"> = async (

@@ -27,7 +27,7 @@ export interface Workplace {
   readonly run: Run;
   /** The tree that the action is about. */
   readonly tree: Tree;
-  /** The tree that the run started from; for a unit with a duty, or one that amends others. */
+  /** The tree that the run started from; for a unit with a duty, or one that builds on others. */
   readonly base?: Tree;
   /** For an amendment that resolves conflicts with the base: what it has to restore. */
   readonly lostInMerge?: readonly LostLines[];

@@ -8,6 +8,7 @@ import type { AgentAssignment, UnitContext } from "../agents/assignment.ts";
 import {
   accountOf,
   accountText,
+  breaksRule,
   commitRule,
   doubtsRule,
   followUpSummary,
@@ -16,6 +17,7 @@ import {
   summaryFields,
 } from "../../core/summary/prompts.ts";
 import { limitationsIn, summariesOf } from "../../core/summary/report.ts";
+import { marksBreakingChanges, withBreak } from "./breaking-change.ts";
 
 const pullSection = (run: Run): Section => [
   "what the pull request says",
@@ -33,9 +35,10 @@ const limitSection = (limitations: readonly string[]): Section => [
 /** A correction starts from the account of its patch. */
 export function withSummary(
   assignment: AgentAssignment,
-  { run, index, backlog }: UnitContext,
+  context: UnitContext,
   corrected?: Patch,
 ): AgentAssignment {
+  const { run, index, backlog } = context;
   const { asked, task } = assignment;
   const account = { ...accountOf(corrected ?? {}) };
   const makesCommit = task.role === "examine" && beginsRevision(task);
@@ -50,7 +53,7 @@ export function withSummary(
   const earlier = isLater ? limitationsIn(run) : (backlog?.limits ?? []);
   const shown = isLater ? [pullSection(run)] : earlier[0] ? [limitSection(earlier)] : [];
   const sections = [...asked.sections, ...shown];
-  const names = [...Object.keys(summaryFields), "commit", "doubts"];
+  const names = [...Object.keys(summaryFields), "commit", "doubts", "breaks"];
   const form = [
     "First, for the pull request:",
     `summary: ${summary}`,
@@ -63,6 +66,7 @@ export function withSummary(
     ...(asked.formNotes ?? []),
     ...(makesCommit ? [commitRule] : []),
     ...(corrected ? [] : [doubtsRule]),
+    ...(marksBreakingChanges(run) ? [breaksRule] : []),
   ];
   return {
     ...assignment,
@@ -80,7 +84,8 @@ export function withSummary(
       Object.assign(account, read.account, stated && { stated });
       const checked = await assignment.check({ ...reply, body: read.rest });
       const { answer } = checked;
-      return answer.kind === "code" ? { ...checked, answer: { ...answer, ...account } } : checked;
+      if (answer.kind !== "code") return checked;
+      return { ...checked, answer: withBreak({ ...answer, ...account }, context) };
     },
   };
 }

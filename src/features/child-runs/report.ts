@@ -4,6 +4,7 @@ import { isTurnUntold } from "../backlog/run/parts.ts";
 import { awaitsTurn, isRunParked, parkedBehind } from "../../core/assembly-line/waiting.ts";
 import { isChild } from "../../core/brief/brief.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
+import { describeChange } from "../../core/conventions/run.ts";
 import { assert } from "../../core/kernel.ts";
 import { gatheredDoubts } from "../../core/pull-request/doubts.ts";
 import { finalNumberOf, isFinalProposed, isSingle } from "../../core/pull-request/state.ts";
@@ -154,6 +155,7 @@ export function childView(run: Run): ChildView {
   const isDecided = state === "done" || isElected;
   const decisions = isDecided ? listedDecisions(run) : [];
   const limitations = isDecided ? limitationsIn(run) : [];
+  const breaks = state === "done" && describeChange(run).breaks;
   return {
     standing: standings[state],
     because: flat(doing, 300),
@@ -168,6 +170,7 @@ export function childView(run: Run): ChildView {
     head: only?.kind === "merged" ? only.head : branch.head,
     ...(specOf(run) && state === "done" && { coverage: coverageOf(run) }),
     ...(state === "done" && knownOf(run)),
+    ...(breaks && { breaks }),
     ...(decisions.length > 0 && { decisions }),
     ...(limitations.length > 0 && { limitations }),
     ...(isDecided && memoryOfChild(run)),

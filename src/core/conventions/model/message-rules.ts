@@ -55,13 +55,15 @@ export function wordingsOf(message: string, typed: string, references: readonly 
   const marks: readonly ((subject: string, reference: string) => string)[] = [
     (subject, one) => write(subject, [...body, `Refs: ${one}`]),
     (subject, one) => write(`${subject} (${one})`),
-    (subject, one) => write(subject.replace(/^(\w+)(?:\([^)]*\))?: /u, `$1(${one}): `)),
+    (subject, one) => write(subject.replace(/^(\w+)(?:\([^)]*\))?(?=!?: )/u, `$1(${one})`)),
     (subject, one) => write(`${one}: ${subject}`),
     (subject, one) => write(`${one} ${subject}`),
     (subject, one) => write(`[${one}] ${subject}`),
   ];
   const short = (subject: string) => subject.replace(/^(.{20,50})(?: .*|$)/u, "$1");
-  const subjects = [own, typed, short(own), short(typed)];
+  // Angular's rules refuse the `!`, and read the footer that says the same.
+  const unmarked = own.replace(/^(\w+(?:\([^)]*\))?)!: /u, "$1: ");
+  const subjects = [own, unmarked, typed, short(own), short(typed)];
   return [
     ...new Set([
       ...subjects.map((subject) => write(subject)),

@@ -166,7 +166,7 @@ export function usualIssueMark(history: readonly PastCommit[]): IssueMark | unde
 /** @param reference such as `#7` or `SHOP-7`. */
 export function withIssueMark(title: string, mark: IssueMark, reference: string): string {
   const text = mark.replace(/#?N/u, (found) => (found === "N" ? reference.slice(1) : reference));
-  if (mark === "(#N)") return title.replace(/^(\w+)(?:\([^)]*\))?(?=: )/u, `$1${text}`);
+  if (mark === "(#N)") return title.replace(/^(\w+)(?:\([^)]*\))?(?=!?: )/u, `$1${text}`);
   return mark === " (#N)" ? title + text : text + title;
 }
 
@@ -248,7 +248,7 @@ function commitlintIn(tree: Tree): Partial<TitleForm> | null {
   };
 }
 
-// Puts a title into the repository's form. A breaking change is never guessed, so there is no `!`.
+// Puts a title into the repository's form.
 
 /** What is known of a change. */
 export interface ChangeDescription {
@@ -258,7 +258,11 @@ export interface ChangeDescription {
   readonly refs: readonly string[];
   /** It adds to the public interface. */
   readonly adds: boolean;
+  /** What it breaks for users; safe for a commit message already. */
+  readonly breaks?: string | undefined;
 }
+
+export const hasBreakMark = (title: string): boolean => /^\w+(?:\([^)]*\))?!: /u.test(title);
 
 export type ChangeType = "feat" | "fix" | "docs" | "perf" | "refactor" | "test";
 
@@ -301,7 +305,8 @@ export function formatTitle(
   // Neither files nor verbs tell these types, so the author's word counts.
   const stated = /^(?:build|chore|ci|style)$/u.exec(given?.type ?? "")?.[0];
   const type = nearestAllowedType(stated ?? changeTypeOf(change), form.types);
-  const prefix = form.form === "area" ? scope || "all" : scope ? `${type}(${scope})` : type;
+  const typed = (scope ? `${type}(${scope})` : type) + (change.breaks ? "!" : "");
+  const prefix = form.form === "area" ? scope || "all" : typed;
   const bare = (given?.subject ?? subject).replace(tag, "").replace(/\.+$/u, "");
   const own = bare.startsWith(`${scope}: `) ? bare.slice(scope.length + 2) : bare;
   // `fix: fix the parser` says it twice.

@@ -88,6 +88,8 @@ export interface ChildView {
   readonly head: Sha | null;
   /** What it did for the specification, once it is done. */
   readonly coverage?: Coverage;
+  /** What its work breaks for users, once it is done. */
+  readonly breaks?: string;
   /** What its issue left open, once it is done. */
   readonly decisions?: readonly Decision[];
   readonly surprises?: readonly Surprise[];
