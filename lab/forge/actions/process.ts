@@ -14,8 +14,11 @@ export interface Endings {
 /** Source: GitHub docs, "Workflow cancellation reference". */
 export const githubGraceMs = [7500, 2500] as const;
 
+/** `.ci/run --full` names the version that GitHub's runners have. */
+const node = (): string => process.env["TEST_RUNNER_NODE"] ?? process.execPath;
+
 /**
- * Runs a script with this Node and only these variables. No process of its group outlives it.
+ * Runs a script with that Node and only these variables. No process of its group outlives it.
  * @returns the exit code, or null after a signal. Rejects when it cannot be started.
  */
 export async function runScript(
@@ -24,7 +27,7 @@ export async function runScript(
   { cancel, kill, graceMs: [interruptMs, terminateMs] }: Endings,
   print: (line: string) => void,
 ): Promise<number | null> {
-  const child = spawn(process.execPath, [script], {
+  const child = spawn(node(), [script], {
     ...where,
     detached: true,
     stdio: ["ignore", "pipe", "pipe"],

@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
 import type { Job } from "../../../../lab/forge/actions/attempt.ts";
 import { openRunner } from "../../../../lab/forge/actions/runner.ts";
@@ -70,6 +70,16 @@ async function setUp(script: string, text = workflow(), isPublic = false) {
 }
 
 describe("a job", () => {
+  it("runs on the Node that CI names", async () => {
+    const { runner, folder, say, states } = await setUp("");
+    writeFileSync(join(folder, "node"), "#!/bin/sh\necho another Node\n", { mode: 0o755 });
+    vi.stubEnv("TEST_RUNNER_NODE", join(folder, "node"));
+    onTestFinished(() => void vi.unstubAllEnvs());
+    await say("go");
+    expect(await states()).toEqual(["success"]);
+    expect(runner.jobs[0]?.log).toContain("another Node");
+  });
+
   it("gets its event, inputs and variables, and nothing else of this process", async () => {
     const { runner, folder, say, states } = await setUp(`
       const event = JSON.parse(readFileSync(env.GITHUB_EVENT_PATH, "utf8"));
