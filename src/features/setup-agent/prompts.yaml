@@ -101,7 +101,7 @@ ciForm: >-
 
   A step is settled if the recipe or a check does its work, or if it neither prepares nor checks
   anything, like an upload or a release. Every other step is named to the maintainers as not run, so
-  never settle a check that nothing here runs.
+  never settle a step with a check that nothing here runs.
 
 giveUp: >-
   If no recipe can do better, answer only, in at most 400 characters: giveUp: the cause, and what a
