@@ -16,7 +16,7 @@ const licence = "// Copyright 2020 Ann. MIT licence.";
 const workflow = ".github/workflows/ci.yml";
 const base = { "round.js": `${licence}\n${rounding}`, ".github/quorum.yml": quick };
 
-it("refuses a workflow change, and hands the person a patch that applies", async () => {
+it("refuses a workflow change, and leaves the issue open with a patch that applies", async () => {
   const ci = "on: pull_request\njobs: {test: {steps: [{run: check}]}}\n";
   const code = fix("round.js");
   const first = `ANSWER\n${code}` + edit(workflow, "on: pull_request", "on: [push, pull_request]");
@@ -27,6 +27,9 @@ it("refuses a workflow change, and hands the person a patch that applies", async
   const git = (...args: string[]) =>
     execFileSync("git", ["-C", s.forge.repositoryDir("octo/hello"), ...args], { encoding: "utf8" });
   expect(git("diff", "--name-only", "main", pull.head.sha)).toBe("round.js\n");
+  expect(pull.title).toMatch(/\(in part\)$/u);
+  expect(pull.body).not.toMatch(/fixes #/iu);
+  expect(pull.gate).toMatch(/⏳ .*approv/u);
 
   const input = /`git apply`[^]*?```diff\n([^]*?)```/u.exec(pull.body ?? "")?.[1];
   const cwd = scratch();

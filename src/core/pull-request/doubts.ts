@@ -2,6 +2,7 @@
 import { linesToAccept, outdatedMeasurements } from "../../features/measurements/run.ts";
 import { isProofUnit } from "../../features/proofs/run.ts";
 import { gateRules } from "../../features/tables/gate.ts";
+import { incompleteReasons } from "../../features/withheld-patches/run.ts";
 import { isChild } from "../brief/brief.ts";
 import { hasLostVote } from "../election/outcome.ts";
 import { holdsRunBranch, reasonsOf, type Doubts } from "../red-flags/doubts.ts";
@@ -32,6 +33,7 @@ function approvalReasons(run: Run, i: number): readonly string[] {
     ...(phase?.won?.flags ?? []),
     ...outsideFlags(state),
     ...[(phase && weaknessOfUnit(run, i)) ?? []].flat(),
+    ...incompleteReasons(run, i),
     ...reasonsOf(awaitedChildDoubts(run, i)),
   ];
 }
@@ -79,7 +81,12 @@ export function doubtsOfUnit(
   const [state, won] = [run.units[i], winnerOf(run.units[i])];
   const flags = [...(won?.flags ?? []), ...outsideFlags(state)];
   const objections = won && hasLostVote(won) ? won.objections : [];
-  const notes = [weaknessOfUnit(run, i) ?? [], toAccept, objections].flat();
+  const notes = [
+    weaknessOfUnit(run, i) ?? [],
+    incompleteReasons(run, i),
+    toAccept,
+    objections,
+  ].flat();
   if (!state || flags.length + notes.length === 0) return [];
   const lines = [won, state.manual]
     .flatMap((one) => one?.flagged ?? [])

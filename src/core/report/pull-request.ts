@@ -12,6 +12,7 @@ import {
   partsInSummary,
   waitsForCi,
 } from "../../features/tables/description.ts";
+import { isIncomplete } from "../../features/withheld-patches/run.ts";
 import { openingOf } from "../summary/report.ts";
 import type { Unit } from "../brief/brief.ts";
 import { assert } from "../kernel.ts";
@@ -49,11 +50,15 @@ export function unitPull(run: Run, i: number) {
   const prefix = isSingle(run) ? "" : `${id}: `;
   const corrected = latestDescriptionOf(run, isSingle(run) ? undefined : i)?.title;
   const subject = plainIn(run, corrected ?? unit.title, 100);
+  const extent = extentOf(run, i);
   const title =
-    conventionalTitleOf(run, subject || unit.id, i, isSingle(run) ? "" : ` (${id})`) ??
-    (`${prefix}${subject}` || `Issue ${issue.number}`);
+    conventionalTitleOf(run, subject || unit.id, i, extent + (isSingle(run) ? "" : ` (${id})`)) ??
+    (`${prefix}${subject}` || `Issue ${issue.number}`) + extent;
   return { title, body: describe(run, purpose + positionText(run, unit), i) };
 }
+
+/** Keeps a title from claiming what is left to a person. */
+const extentOf = (run: Run, i?: number): string => (isIncomplete(run, i) ? " (in part)" : "");
 
 /** GitHub takes 65,536 characters, and people may add their own. */
 const bodyBytesMax = 59_000;
@@ -201,7 +206,8 @@ export function finalPull(
       "Quorum marks it ready for review when every unit is merged.";
   const corrected = latestDescriptionOf(run, undefined)?.title;
   const subject = plainIn(run, corrected ?? issue.title, 120) || `Issue ${issue.number}`;
-  const title = conventionalTitleOf(run, subject) ?? subject;
+  const title =
+    conventionalTitleOf(run, subject, undefined, extentOf(run)) ?? subject + extentOf(run);
   if (!isFullyDescribed(run, draft)) {
     // Whoever lets CI start on the draft must know what it will run.
     const doubts = doubtsMarkdown(gatheredDoubts(run));

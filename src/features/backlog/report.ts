@@ -166,7 +166,10 @@ export function deliveredBlocks(run: Run, unit?: number): readonly string[] {
   const { edited = [], calledOff = [] } = run.features.backlog?.lateChanges ?? {};
   const closed = merged.filter(
     ({ issue, state }) =>
-      !state.isMissing && !edited.includes(issue) && !calledOff.some(({ part }) => part === issue),
+      !state.isMissing &&
+      !state.child?.view?.withheld &&
+      !edited.includes(issue) &&
+      !calledOff.some(({ part }) => part === issue),
   );
   const rows = merged.map((one) => {
     const {

@@ -33,7 +33,7 @@ import { awaitedPackages } from "../new-packages/run.ts";
 import { coverageOf } from "../specification/run.ts";
 import { limitationsIn } from "../../core/summary/report.ts";
 import { specOf } from "../specification/state.ts";
-import { withheldIn } from "../withheld-patches/report.ts";
+import { withheldIn } from "../withheld-patches/run.ts";
 import { shortfallOf } from "./run/budget.ts";
 import type { ChildView, DroppedPull, PartRow } from "./run/event.ts";
 import { hasChildNews, partScopeOf } from "./run/parallel-parts.ts";

@@ -15,6 +15,7 @@ import { workflowOffer } from "../new-project/report.ts";
 import { proofsMarkdown } from "../proofs/report.ts";
 import { coverageTotals } from "../specification/report.ts";
 import { withheldBlocks } from "../withheld-patches/report.ts";
+import { isIncomplete } from "../withheld-patches/run.ts";
 
 /** These follow the first part of the summary, which says what users can now do. */
 export const partsInSummary: readonly Part[] = [pictureBlocks];
@@ -38,7 +39,7 @@ export const partsAboveReviewNotes: readonly Part[] = [
 ];
 
 /** If one of these holds, the pull request does not close the run's issue. */
-export const keepsIssueOpen = [leavesPartsOpen];
+export const keepsIssueOpen = [leavesPartsOpen, isIncomplete];
 
 /** If one of these holds, the description is known only after CI has run on the whole change. */
 export const waitsForCi: readonly ((run: Run) => boolean)[] = [

@@ -1,22 +1,13 @@
 // The patches of protected files that winning answers proposed, for a person to apply.
 import { fenced, fitLines, visible } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
-import { winnerOf } from "../../core/run/unit/state.ts";
-import { diffsByFile, withheldCharsMax } from "./model.ts";
+import { withheldCharsMax } from "./model.ts";
+import { withheldIn } from "./run.ts";
 
 const title = "A change for you to make.";
 const advice =
   "Quorum may not make this edit of a protected file, and has left it out. One agent proposed " +
   "it, and nothing tested it. If you agree with it, apply it with `git apply` after the merge.";
-
-/** A diff for each file: of one unit, or of all units and child runs. */
-export function withheldIn(run: Run, unit?: number): readonly string[] {
-  const diffs = run.units
-    .filter((_, i) => i === (unit ?? i))
-    .filter(({ omission }) => !omission)
-    .flatMap((state) => winnerOf(state)?.withheld ?? state.child?.view?.withheld ?? []);
-  return [...new Set(diffs.flatMap(diffsByFile).map(([, diff]) => diff))];
-}
 
 export function withheldText(run: Run): readonly string[] {
   const diffs = withheldIn(run);
