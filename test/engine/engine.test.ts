@@ -6,7 +6,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { parseRunId } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { OutsideError, type Journal } from "../../src/engine/ports.ts";
+import { OutsideError, type Journal, type Model } from "../../src/engine/ports.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
@@ -199,8 +199,20 @@ describe("a full disk", () => {
     expect(one.summary()).toEqual(await whole());
   });
 
-  it("that shows only when it is flushed pauses them too", async () => {
-    let full = false;
+  const free = (model: Model): Model => ({
+    ...model,
+    costMax: () => 0,
+    async sample(...call) {
+      const sample = await model.sample(...call);
+      return sample.usage ? { ...sample, usage: { ...sample.usage, microUsd: 0 } } : sample;
+    },
+  });
+
+  it.each([
+    ["priced", (model: Model) => model],
+    ["free", free],
+  ])("that shows only when it is flushed gives a %s model no call either", async (_, model) => {
+    let [full, hasRoomAgain] = [false, false];
     const refusing = (journal: MemoryJournal): Journal => ({
       ...journal,
       async flush() {
@@ -209,12 +221,21 @@ describe("a full disk", () => {
         throw new OutsideError("the disk is full", { outcome: "none" });
       },
     });
-    const one = stage({ journal: refusing });
-    await one.play(10_000);
-    full = true;
+    // The disk fills during the first call, so its answer is lost and the call stays due.
+    const filling = (inner: Model): Model => ({
+      ...model(inner),
+      sample(...call) {
+        full = !hasRoomAgain;
+        return model(inner).sample(...call);
+      },
+    });
+    const one = stage({ journal: refusing, model: filling });
     await one.play(10 * minute);
     expect(one.logged).toContain("the journal cannot be used; runs are paused");
-    full = false;
+    const paused = one.calls.length;
+    await one.play(10 * minute);
+    expect(one.calls.slice(paused).filter((call) => call === "sample")).toEqual([]);
+    [full, hasRoomAgain] = [false, true];
     await one.play();
     expect(one.violations()).toEqual([]);
     expect(one.summary()).toEqual(await whole());

@@ -54,7 +54,8 @@ export async function callModel(
     checkBudgets(loaded, unit, most);
     if (most.microUsd > 0) reserveRunBudget(loaded, most.microUsd, spending);
     settle = await reserveDay(loaded, most, ports);
-    if (most.microUsd > 0) await (loaded.covered ??= ports.journal.flush());
+    // A free call waits too. After a failure of the journal, this shows whether it can be written.
+    await (loaded.covered ??= ports.journal.flush());
     signal.throwIfAborted();
     const { repository } = loaded.run.started;
     const draw = repository === null ? how : { ...how, repository: repository.id };

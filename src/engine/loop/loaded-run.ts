@@ -49,7 +49,7 @@ export class LoadedRun {
   /** The same for each unit that has samples in progress. */
   readonly promisedOf = new Map<number, SpendSum>();
   readonly headroom = new Headroom();
-  /** Resolves once all reservations are durable; null until a call asks for that flush. */
+  /** Resolves once `resumed` and all reservations are durable; null until a call asks for it. */
   covered: Promise<void> | null = null;
   /** Facts that were noted and are not yet appended. */
   noted: Event[] = [];
