@@ -120,6 +120,7 @@ function nextSteps(setup: WorkflowSetup): string {
   const { plan } = options.labels;
   const at = (path: string, byHand: string): string =>
     `\n   ${remote ? `${remote.site}/${remote.repository}/${path}` : byHand}`;
+  const repository = remote?.repository ?? "OWNER/REPOSITORY";
   const menu = "Settings > Secrets and variables > Actions";
   const secrets = at("settings/secrets/actions/new", menu);
   const variables = at("settings/variables/actions/new", menu);
@@ -141,7 +142,8 @@ function nextSteps(setup: WorkflowSetup): string {
       (provider) =>
         `At ${federations[provider].title}, set up workload identity federation for GitHub ` +
         `Actions.\nTrust only these claims:\n   aud: ${federations[provider].audience}\n` +
-        `   repository: ${remote?.repository ?? "OWNER/REPOSITORY"}\n   workflow: Quorum`,
+        `   repository_id: the number from \`gh api repos/${repository} --jq .id\`\n` +
+        "   workflow: Quorum",
     ),
     "Two steps remain on GitHub:",
     steps.map((step, i) => `${i + 1}. ${step}`).join("\n"),

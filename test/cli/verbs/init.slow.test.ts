@@ -173,7 +173,7 @@ it("asks for a provider's trust and IDs instead of a key", async () => {
     "openai-identity-provider-id": "${{ vars.OPENAI_IDENTITY_PROVIDER_ID }}",
     "openai-service-account-id": "${{ vars.OPENAI_SERVICE_ACCOUNT_ID }}",
   });
-  expect(said).toMatch(/aud: https:\/\/api.openai.com\/v1\s+repository: octo\/shop/);
+  expect(said).toMatch(/aud: https:\/\/api.openai.com\/v1\s+repository_id: .*repos\/octo\/shop /);
   expect(said).toMatch(/variables[^]*OPENAI_IDENTITY_PROVIDER_ID\s+OPENAI_SERVICE_ACCOUNT_ID/);
   expect(said).not.toContain("OPENAI_API_KEY");
   expect((await init(repository(), "--oidc", "openai,google")).said).toContain("--oidc takes");
