@@ -200,13 +200,17 @@ const toolUse = z.object({
   input: toolInput,
 });
 
+/** The type check names a reason that a later SDK adds. Until then, it counts as unknown. */
 const endings: Readonly<Record<string, WireReply["ending"]>> = {
   end_turn: "stop",
   stop_sequence: "stop",
   tool_use: "stop",
   max_tokens: "limit",
   refusal: "filter",
-};
+  pause_turn: "unknown",
+  model_context_window_exceeded: "unknown",
+  schema_enforcement_failed: "unknown",
+} satisfies Record<Anthropic.StopReason, WireReply["ending"]>;
 
 function readMessage(body: unknown): WireReply | null {
   const read = message.safeParse(body).data;

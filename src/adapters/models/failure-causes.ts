@@ -303,6 +303,8 @@ function failureOfBadRequest(message: string, said: string): ModelFailure {
 }
 
 function faultOfReasoning(message: string) {
+  // Claude goes on to say how the history differs, which may be that an earlier block is missing.
+  if (/invalid\W{1,3}signature/i.test(message)) return "invalid";
   if (missingWords.test(message)) return "missing";
   return new RegExp(refusalWords, "i").test(message) ? "unsupported" : "invalid";
 }

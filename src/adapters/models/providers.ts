@@ -18,7 +18,7 @@ export interface Endpoint {
   readonly defaultModel: string | null;
 }
 
-export const defaultModels = { openai: "gpt-6.2-sol", anthropic: "claude-sonnet-5-5" } as const;
+export const defaultModels = { openai: "gpt-6.2-sol", anthropic: "claude-sonnet-5-6" } as const;
 
 interface Provider {
   readonly host: RegExp;

@@ -212,7 +212,7 @@ describe("a request", () => {
       { type: "text", text: "\nYour angle." },
     ];
     expect(sent?.body).toEqual({
-      model: "claude-sonnet-5-5",
+      model: "claude-sonnet-5-6",
       service_tier: "standard_only",
       system: "Be brief.",
       messages: [
@@ -313,6 +313,9 @@ describe("an ending", () => {
     [anthropic, stoppedFor("max_tokens"), { finish: "length" }],
     [anthropic, stoppedFor("refusal"), { finish: "filter" }],
     [anthropic, stoppedFor("model_context_window_exceeded"), { finish: "length" }],
+    [anthropic, stoppedFor("schema_enforcement_failed"), { finish: "length" }],
+    [anthropic, stoppedFor("not_invented_yet"), { finish: "length" }],
+    [responses, incomplete("not_invented_yet"), { finish: "length" }],
   ])("of %j is named, and brings no calls (%#)", async (api, body, expected) => {
     const sample = await serving(api, [200, body]).ask();
     expect(sample).toMatchObject(expected);

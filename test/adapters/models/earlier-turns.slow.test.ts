@@ -188,7 +188,11 @@ describe("the fields that only a server knows", () => {
 
 describe("Claude, which accepts a thinking block only after the history that it followed,", () => {
   const blocks = z.array(z.looseObject({ signature: z.string().optional() }));
-  const bound = "messages.1.content.0: Invalid `signature` in `thinking` block.";
+  const bound =
+    "messages.1.content.0: Invalid `signature` in `thinking` block. The block is bound to a " +
+    "different conversation. Remove the block, or set " +
+    '`thinking.block_binding.prefix_mismatch_behavior` to "drop_block". The `thinking` block ' +
+    "that preceded this one when it was created is missing from this request.";
 
   function talkToClaude() {
     const account = { name: "first" };

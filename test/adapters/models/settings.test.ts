@@ -72,7 +72,7 @@ describe("the key", () => {
   const both = { ANTHROPIC_API_KEY: "sk-ant-own" };
   it.each<[Record<string, string>, object]>([
     [{}, { baseUrl: "https://api.openai.com/v1", models: [{ name: "gpt-6.2-sol" }] }],
-    [{ OPENAI_API_KEY: "sk-ant-a" }, { ...anthropic, models: [{ name: "claude-sonnet-5-5" }] }],
+    [{ OPENAI_API_KEY: "sk-ant-a" }, { ...anthropic, models: [{ name: "claude-sonnet-5-6" }] }],
     [{ OPENAI_API_KEY: "sk-or-a" }, { api: "chat", models: [{ name: "openai/gpt-6.2-sol" }] }],
     [
       { ...both, OPENAI_API_KEY: "" },
