@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { machineClock } from "../adapters/clock.ts";
 import { makeFolder } from "../adapters/make-folder.ts";
-import { dayLimits, type ModelSettings } from "../adapters/models/settings.ts";
+import { dayLimits, hasPrice, type ModelSettings } from "../adapters/models/settings.ts";
 import { openDays } from "../adapters/sqlite/daily-spending.ts";
 import { selectModels, type Config } from "../core/config/settings.ts";
 import { no, ok } from "../core/kernel.ts";
@@ -25,12 +25,12 @@ import { Refusal } from "./verb.ts";
 /**
  * Opens the daily account that every `demo` and `run` shares, if there is something to count.
  * @returns it and its file, or a sentence that says why no model may be called. Both are null where
- * no model has a price and no tokens are limited.
+ * nothing is counted. A model that seems free also works without a place for the account.
  */
 export function openAccount(settings: ModelSettings, env: Environment) {
   const limits = dayLimits(settings);
-  if ((limits.microUsd ?? limits.tokens) === null)
-    return ok({ account: null, file: null, close: () => undefined });
+  const none = ok({ account: null, file: null, close: () => undefined });
+  if ((limits.microUsd ?? limits.tokens) === null) return none;
   let folder = "the state folder";
   try {
     folder = stateFolder(env, homedir());
@@ -45,6 +45,7 @@ export function openAccount(settings: ModelSettings, env: Environment) {
     };
     return ok({ account, file, close });
   } catch (error) {
+    if (limits.tokens === null && !settings.models.some(hasPrice)) return none;
     const because = error instanceof Error ? error.message : String(error);
     return no(
       `Today's spending cannot be saved in ${folder} (${because}), so the daily limit of ` +

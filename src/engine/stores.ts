@@ -98,6 +98,8 @@ export interface ServerKnowledge {
   readonly thoughts: readonly Thought[];
   readonly hasAnswered?: true;
   readonly hasServedFlex?: true;
+  /** The paid model that a reply named, where the name in the settings hides its price. */
+  readonly pricedAs?: string;
   /** The multiple of the standard prices at which the last reply outside Flex was billed. */
   readonly surcharge?: number;
 }

@@ -51,6 +51,11 @@ describe("the day's account", () => {
       /^Today's spending cannot be saved in .+\/file\/quorum \(.+\).+ the daily limit of \$1 /,
     );
     expect(opened(file, free)).toMatchObject({ account: null, file: null });
+    const local = { OPENAI_BASE_URL: "localhost:4000", QUORUM_PRICE_IN: "", QUORUM_PRICE_OUT: "" };
+    expect(opened(file, settings({ ...local, QUORUM_MODEL: "smart" }))).toMatchObject({
+      account: null,
+      file: null,
+    });
   });
 });
 

@@ -23,7 +23,7 @@ async function waiting(scene: Scene = {}) {
   const env = { OPENAI_BASE_URL: server.url, QUORUM_MODEL_CONCURRENCY: "1" };
   const client = openModel(settings(env), machineClock, null);
   const [setting] = settings(env).models;
-  const thinking = thinkingLog(setting.tiers[0].output, machineClock);
+  const thinking = thinkingLog(() => setting.tiers[0].output, machineClock);
   const priced = { setting, thinking, surcharge: 1, hasServedFlex: false };
   const asked: { readonly unreadCost: number; readonly ended: Promise<unknown> }[] = [];
   const model: Model = {

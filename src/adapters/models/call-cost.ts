@@ -120,7 +120,7 @@ const answersMax = 32;
 const keptMs = 15 * 60_000;
 
 /** @param priceOut millionths of a dollar for one output token. */
-export function thinkingLog(priceOut: number, clock: Clock) {
+export function thinkingLog(priceOut: () => number, clock: Clock) {
   let answers: readonly Thought[] = [];
   return {
     record(tokens: number): void {
@@ -142,7 +142,7 @@ export function thinkingLog(priceOut: number, clock: Clock) {
       const reservedTokens = Math.max(second, Math.min(largest, assumedTokens));
       const possible = Math.max(2 * largest, recent.length < answersMin ? assumedTokens : 0);
       const tokens = possible - reservedTokens;
-      return { reservedTokens, headroom: { tokens, microUsd: Math.ceil(tokens * priceOut) } };
+      return { reservedTokens, headroom: { tokens, microUsd: Math.ceil(tokens * priceOut()) } };
     },
   };
 }

@@ -35,6 +35,14 @@ import {
   type ModelFailure,
 } from "./failure-causes.ts";
 import {
+  addToBill,
+  billInHeaders,
+  followBill,
+  noBill,
+  withStatedCost,
+  type Bill,
+} from "./reported-cost.ts";
+import {
   apiOf,
   blockedSampleOf,
   leaveFieldOut,
@@ -141,7 +149,7 @@ async function sendRequest(
   if (ended?.aborted)
     return recoverFromFailure(callFailure(stoppedText), server, request, clock.now());
   const mayStall = request.isFlex === true && !request.without.has("stream");
-  const seen: Seen = { counts: null, hasBegun: false, lacksOutput: false };
+  const seen: Seen = { counts: null, bill: noBill, hasBegun: false, lacksOutput: false };
   const watch = watchCall(patience, clock, ended, () => mayStall && !seen.hasBegun);
   const sentAt = clock.now();
   try {
@@ -149,9 +157,11 @@ async function sendRequest(
     const { headers } = response;
     const isStreamed = isStream(response);
     followAnnouncedLimits(server, headers, isStreamed ? 0 : clock.now() - sentAt);
+    seen.bill = billInHeaders(headers);
     seen.lacksOutput = isStreamed && wire.beginsOutput !== undefined;
     const onEvent = (event: unknown): void => {
       watch.heard();
+      seen.bill = addToBill(seen.bill, event);
       seen.counts ??= wire.countEarly?.(event) ?? null;
       seen.hasBegun ||= wire.showsPromptRead(event);
       seen.lacksOutput &&= !wire.beginsOutput?.(event);
@@ -159,6 +169,8 @@ async function sendRequest(
     };
     const events = isStreamed ? await readEvents(response, onEvent) : [];
     const body = isStreamed ? wire.assemble(events) : await readAnswer(response);
+    seen.bill = addToBill(seen.bill, body);
+    followBill(server, seen.bill, clock.now());
     const { hasBegun } = seen;
     const refusal = request.isFlex && !hasBegun && errorIn(body);
     const counts = wire.count(body);
@@ -166,8 +178,10 @@ async function sendRequest(
     seen.counts = counts ?? seen.counts;
     seen.lacksOutput &&= !counts?.output;
     const received = { body, headers, isStreamed, isDone: events.at(-1) === "[DONE]", hasBegun };
-    return withBrokenCharge(outcomeOf(received, wire, server, request, clock.now()), seen, sending);
+    const outcome = outcomeOf(received, wire, server, request, clock.now());
+    return withBill(withBrokenCharge(outcome, seen, sending), seen.bill, server);
   } catch (error) {
+    followBill(server, seen.bill, clock.now());
     if (error instanceof APIError && error.headers) followAnnouncedLimits(server, error.headers, 0);
     if (request.isFlex && error instanceof APIError && error.status !== undefined)
       return flexRefusalOf(error.status, error.error);
@@ -184,6 +198,7 @@ async function sendRequest(
 /** What a stream has shown so far. */
 interface Seen {
   counts: TokenCounts | null;
+  bill: Bill;
   hasBegun: boolean;
   /** It would have announced any output, also reasoning that is not shown. */
   lacksOutput: boolean;
@@ -203,6 +218,11 @@ function withBrokenCharge(outcome: CallOutcome, seen: Seen, { prompt, server }: 
   const { cachedInputTokens: _reported, ...usage } = usageOf(input, output, server.setting);
   const isLower = sumOf(usage).tokens < outcome.tokens || usage.microUsd < outcome.microUsd;
   return counts || isLower ? { sample: { ...sample, usage }, ...sumOf(usage) } : outcome;
+}
+
+function withBill(outcome: CallOutcome, bill: Bill, { setting }: ModelServer): CallOutcome {
+  const sample = withStatedCost(outcome.sample, bill, setting);
+  return { ...outcome, sample, ...(sample.usage && sumOf(sample.usage)) };
 }
 
 /** A server counts when a request arrives, which is long before the headers of a plain answer. */

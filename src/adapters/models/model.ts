@@ -78,7 +78,7 @@ export function openModel(
     },
     prices: (model) => usualPricesOf(serverFor({ model })),
     windowTokens: (draw) => serverFor(draw).setting.windowTokens,
-    learned: (draw, other) => exchangeLearned(serverFor(draw), other),
+    learned: (draw, other) => exchangeLearned(serverFor(draw), clock.now(), other),
     async sample(given, draw, ended, onWait) {
       const server = serverFor(draw);
       const { prompt, restore } = disguiseSecrets(fitToServer(given, server, draw));

@@ -12,6 +12,7 @@ import { withAcceptedTurns } from "./earlier-turns.ts";
 import type { CallRetry } from "./failure-causes.ts";
 import { cacheWarming } from "./prompt-cache.ts";
 import type { Api } from "./providers.ts";
+import { priceAs, type BilledServer } from "./reported-cost.ts";
 import type { ModelSetting } from "./settings.ts";
 import { truncationLog } from "./truncated-prompts.ts";
 import {
@@ -28,7 +29,8 @@ const reasoningTokens = 16_000;
 /** So many refused prompts, conversations and sets of images are remembered. */
 export const rememberedMax = 100;
 
-export interface ModelServer extends PricedModel {
+export interface ModelServer extends PricedModel, BilledServer {
+  setting: ModelSetting;
   readonly access: ServerAccess;
   readonly limit: Limit;
   readonly truncation: ReturnType<typeof truncationLog>;
@@ -46,9 +48,11 @@ export interface ModelServer extends PricedModel {
 }
 
 export function serverOf(setting: ModelSetting, clock: Clock, limits: Limits): ModelServer {
-  const log = thinkingLog(setting.tiers[0].output, clock);
+  const log = thinkingLog(() => server.setting.tiers[0].output, clock);
   const server: ModelServer = {
     setting,
+    pricedAs: null,
+    lookedUp: null,
     access: setting.access,
     limit: limits.open(`model ${setting.name}`, {
       atOnceMax: setting.concurrency,
@@ -164,8 +168,13 @@ export function sampleOf({ because, retryAfterMs, lasting, tooLong }: CallRetry)
  * Adds what another worker has learned about the server, and returns all that is known, so that a
  * refusal costs one retry in all. Adding the same again changes nothing.
  */
-export function exchangeLearned(server: ModelServer, other?: ServerKnowledge): ServerKnowledge {
+export function exchangeLearned(
+  server: ModelServer,
+  now: Instant,
+  other?: ServerKnowledge,
+): ServerKnowledge {
   if (other) {
+    if (other.pricedAs !== undefined) priceAs(server, other.pricedAs, now);
     for (const field of other.unsupported.filter(isField)) leaveFieldOut(server, field);
     server.outputTokensMax = Math.min(server.outputTokensMax, other.outputTokensMax);
     server.hasAnswered ||= other.hasAnswered === true;
@@ -178,6 +187,7 @@ export function exchangeLearned(server: ModelServer, other?: ServerKnowledge): S
     unsupported: [...unsupported],
     outputTokensMax,
     thoughts,
+    ...(server.pricedAs !== null && { pricedAs: server.pricedAs }),
     ...(hasServedFlex && { hasServedFlex }),
     ...(hasAnswered && { hasAnswered, surcharge }),
   };

@@ -21,6 +21,8 @@ import type { ServerAccess } from "./wire.ts";
 export interface ModelSetting extends Listing {
   readonly name: string;
   readonly access: ServerAccess;
+  /** Where the prices come from. Unless the operator has set them, replies can raise them. */
+  readonly pricing: "set" | "listed" | "assumed" | "free";
   /** What this user sets in place of a variable that messages name, such as an Action's input. */
   readonly calledAs: Readonly<Record<string, string>>;
   readonly tier: (typeof serviceTiers)[number];
@@ -131,6 +133,7 @@ export function parseModelSettings(
   const [first, ...others] = routes.map((route, i) => ({
     name: route.name,
     access: route.access,
+    pricing: pricingOf(route, listings[i], input[i] ?? output[i]),
     calledAs: { ...calledAs, ...variablesOf(route, env) },
     ...withSetPrices(listings[i] ?? assumedListing(route.name, isFree(route)), {
       input: input[i],
@@ -162,6 +165,11 @@ export function parseModelSettings(
 
 /** A server on this machine may also be a gateway to a paid model. */
 const isFree = ({ name, access }: Route): boolean => isLocal(access.baseUrl) && !isPaidByName(name);
+
+function pricingOf(route: Route, listing?: Listing | null, set?: number): ModelSetting["pricing"] {
+  if (set !== undefined) return "set";
+  return isFree(route) ? "free" : listing ? "listed" : "assumed";
+}
 
 /** Prices that were set for an earlier default would let the new one run past every budget. */
 function underpricingNotes(
@@ -239,8 +247,10 @@ function readNumbers(
   return parts.length > 1 ? values : values.flatMap((only) => Array<number>(count).fill(only));
 }
 
-/** The operator's daily limits. Money is counted only when a model has a price. */
+/** The operator's daily limits. Money is counted unless all prices are set to zero. */
 export function dayLimits({ models, dayMicroUsdMax, dayTokensMax }: ModelSettings): DayLimits {
-  const isPriced = models.some(({ tiers: [{ input, output }] }) => input + output > 0);
-  return { microUsd: isPriced ? dayMicroUsdMax : null, tokens: dayTokensMax };
+  const mayCost = models.some((one) => one.pricing !== "set" || hasPrice(one));
+  return { microUsd: mayCost ? dayMicroUsdMax : null, tokens: dayTokensMax };
 }
+
+export const hasPrice = ({ tiers: [{ input, output }] }: Listing): boolean => input + output > 0;

@@ -11,7 +11,7 @@ import { prompt, settings } from "./questions.ts";
 function usageOf(counts: object, env: Record<string, string> = { QUORUM_PRICE_CACHED: "0.5" }) {
   const model = {
     setting: settings(env).models[0],
-    thinking: thinkingLog(10, manualClock()),
+    thinking: thinkingLog(() => 10, manualClock()),
     surcharge: 1,
     hasServedFlex: false,
   };

@@ -166,7 +166,7 @@ describe("prices", () => {
   ])("of %s on this machine are $%d and $%d", (QUORUM_MODEL, input, output) => {
     const read = settingsOf({ QUORUM_MODEL, OPENAI_BASE_URL: "localhost:4000" });
     expect(read.models[0].tiers[0]).toMatchObject({ input, output });
-    expect(dayLimits(read).microUsd).toBe(input > 0 ? 25e6 : null);
+    expect(dayLimits(read).microUsd).toBe(25e6);
   });
 
   it.each(["deepseek/deepseek-chat", "mistral/mistral-large-latest"])(
