@@ -6,7 +6,8 @@ export interface FoundSecret {
   readonly name: string;
   /**
    * `format`: it begins as only secrets do, and is long enough to be whole. `part`: the same, but
-   * shorter. The others are known by their place: in a URL, after a header, or after a name.
+   * shorter. The others are known by their place: in a URL, in a request or command (`header`),
+   * or after a name.
    */
   readonly kind: "format" | "part" | "url" | "header" | "named";
   /** It reads like words, as examples do, so only its place suggests that it is a secret. */
@@ -23,21 +24,29 @@ export const secretCharsMin = 12;
 
 export function findSecrets(text: string): readonly FoundSecret[] {
   const found = text.includes("PRIVATE KEY") ? [...keyLinesIn(text)] : [];
-  for (const { name, kind, pattern, judge, wholeChars = 0 } of rows) {
-    pattern.lastIndex = 0;
-    for (let match = pattern.exec(text); match; match = pattern.exec(text)) {
-      const [whole, value = ""] = match;
-      const [start, to] = [match.index, match.index + whole.length];
-      const from = to - value.length;
-      const verdict = judge(value.slice(0, 200), text.slice(start, from), text.slice(to, to + 100));
-      // A short value that is no secret may be the name of the next one.
-      if (verdict === null && value.length < 64) pattern.lastIndex = from;
-      if (verdict === null) continue;
-      const own = value.length < wholeChars ? "part" : kind;
-      found.push({ name, kind: own, isPlain: verdict === "plain", start, from, to });
-    }
+  for (const row of rows) addMatches(found, row, text);
+  for (const { 0: line, 1: cookies = "", index } of text.matchAll(cookieLine)) {
+    addMatches(found, cookie, cookies, index + line.length - cookies.length);
   }
   return found;
+}
+
+/** @param offset where this text begins in the whole. */
+function addMatches(found: FoundSecret[], row: Row, text: string, offset = 0): void {
+  const { name, kind, pattern, judge, wholeChars = 0 } = row;
+  pattern.lastIndex = 0;
+  for (let match = pattern.exec(text); match; match = pattern.exec(text)) {
+    const [whole, value = ""] = match;
+    const [start, to] = [match.index, match.index + whole.length];
+    const from = to - value.length;
+    const verdict = judge(value.slice(0, 200), text.slice(start, from), text.slice(to, to + 100));
+    // A short value that is no secret may be the name of the next one.
+    if (verdict === null && value.length < 64) pattern.lastIndex = from;
+    if (verdict === null) continue;
+    const own = value.length < wholeChars ? "part" : kind;
+    const place = { start: offset + start, from: offset + from, to: offset + to };
+    found.push({ name, kind: own, isPlain: verdict === "plain", ...place });
+  }
 }
 
 // Whether a value is a secret.
@@ -144,6 +153,21 @@ const judgeInUrl: Judge = (value, _, rest) => {
   return isExample || value.includes("$") ? null : "plain";
 };
 
+/** Where a command takes a password. Ports, paths and variables may follow the same option. */
+const judgePassword: Judge = (value, lead) => {
+  const isOther = /^(?:[\d:.]+$|[-./~{+]|\$[A-Z\d_]+$|%\w$)/.test(value) || reference.test(value);
+  // In a list, a word without quotes is code.
+  if (isOther || /, *$/.test(lead)) return null;
+  if (isGenerated(value)) return "secret";
+  if (placeholder.test(value) || /^[A-Z_]+$|[pP]assword/.test(value)) return null;
+  const [isMixed, isLong] = [hasDigit(value), value.length >= secretCharsMin];
+  return isMixed && isLong ? "secret" : isMixed || isLong ? "plain" : null;
+};
+
+/** Where commits and IDs stand too. They are written in hexadecimal, and passwords rarely are. */
+const unlessHex: Judge = (value, lead, rest) =>
+  /^[\da-f-]+$/i.test(value) ? null : ifGenerated(value, lead, rest);
+
 // The patterns.
 
 interface Row extends Pick<FoundSecret, "name" | "kind"> {
@@ -207,6 +231,34 @@ const quoted = atLeast(6, raw`^\s"'\x60\\`);
 const unquoted = `(?![=:])${atLeast(6, raw`^\s"'\x60\\;,&<>(){}[\]`)}`;
 const header = raw`[Aa](?:uthorization|UTHORIZATION)["']?\s{0,3}[:=]\s{0,3}["']?`;
 const curlUser = raw`(?:-u|--user)(?<=curl [^]{0,300})[ =]?["']?[^\s:]{0,100}:(?!//)`;
+/** Between two words of a command, also where it is printed as a list. */
+const gap = raw`[ \t"',\\]{1,8}`;
+const option = (name: string): string => raw`-${name}(?<=[\s"']-${name})`;
+/** The same command goes on until here, also over a line that ends with a backslash. */
+const afterProgram = (names: string): string =>
+  raw`(?<=(?:^|[^\w/.-]|bin/|\\n)(?:${names})(?:\.exe)?[ "'](?:[^\n|;&]|(?<=\\)\n){0,300})`;
+/** What announces a password in a command or in SQL. MySQL takes it only without a space. */
+const passwordLead = [
+  option("p") + afterProgram(raw`(?:mysql|mariadb-?)[a-z]{0,8}|7za?`) + raw`(?:\\?["'])?`,
+  option("[pP]") + afterProgram("login|mongo[a-z]{0,7}|sqlcmd") + `(?:=|${gap})`,
+  option("a") + afterProgram("(?:redis|valkey)-cli") + gap,
+  `sshpass${gap}-p(?:${gap})?`,
+  `-(?:-|store|key)pass(?:word)?${gap}`,
+  raw`(?:IDENTIFIED|identified)(?: \w{4} \w{1,40})? (?:BY|by) \\?["']`,
+  raw`(?:WITH|ENCRYPTED|LOGIN) PASSWORD \\?'`,
+].join("|");
+const password = raw`(?<=')[^\s'"\\,][^\n'"\\]{2,100}(?=\\?')|[^\s"'\x60\\]{3,200}(?<![,;)\]])`;
+
+/** A header or an option of curl, and the rest of its line if that begins with a cookie. */
+const cookieLine =
+  /(?:cookies?["'\\\]]{0,3} {0,3}[:=,]|[\s"'](?:-b|--cookie)[ ="'])[ \t"'$[\\,]{0,8}([\w.%-]{1,100}=.*)/gi;
+const cookie = placed(
+  "header",
+  raw`(?:^|; ?)[\w.%-]{1,100}=(?:\\?")?`,
+  atLeast(12, raw`^\s"'\x60\\;,(){}<>`),
+  (value) => (!reference.test(value) && isGenerated(value) ? "secret" : null),
+);
+
 const awsId = "(?:AKIA|ASIA|ABIA|ACCA)";
 
 const rows: readonly Row[] = [
@@ -244,10 +296,34 @@ const rows: readonly Row[] = [
   // A token in place of the user, the password of Go's MySQL driver, and a signed link.
   placed("header", "://", `${alphanumeric(32)}(?=@)`, ifGenerated),
   placed("header", ":", raw`[^\s:"'\x60]{12,100}(?=@tcp\()`, ifGenerated),
-  placed("header", "[?&;](?:sig|(?:X-Amz-|X-Goog-)?Signature)=", credential, ifGenerated),
+  placed("header", "[?&;](?:key|auth|sig|(?:X-Amz-|X-Goog-)?Signature)=", credential, ifGenerated),
+  // The address of a webhook ends with its secret, and that of a bot has it after the bot's number.
+  placed(
+    "header",
+    raw`hooks?(?<=://\S{0,100})(?:[./][\w./@-]{0,200})?/`,
+    raw`[\w-]{20,200}(?![/.]?[\w-])`,
+    unlessHex,
+  ),
+  placed("header", raw`/bot\d{5,16}:`, key(20), ifGenerated),
   placed("header", `${header}(?:[Bb]asic|[Bb]earer|[Tt]oken) `, credential, unlessPlaceholder),
   placed("header", `${header}|[Bb]earer |"auth": ?"`, credential, ifGenerated),
   placed("header", curlUser, atLeast(12, raw`^\s"'\x60\\`), ifGenerated),
+  // A cookie's value without its header, as in a dictionary or a variable.
+  placed(
+    "header",
+    raw`(?:${spellings("cookie")}|sessionid|SESS(?:ION)?ID)${assigned}["']?`,
+    raw`[\w.~+/%-]{16,4000}(?![\w.~+/%(=-])`,
+    ifGenerated,
+  ),
+  placed("header", passwordLead, password, judgePassword),
+  // Any program may take a password after one of these letters, but here it must look generated.
+  placed(
+    "header",
+    `${option("[pPaw]")}(?:${gap})?`,
+    raw`[\w!@#%^*+-]{12,100}(?![^\s"'\x60\\,;)])`,
+    (value, lead, rest) =>
+      /[A-Z].*[a-z]|[a-z].*[A-Z]/.test(value) ? unlessHex(value, lead, rest) : null,
+  ),
 
   placed("named", raw`${secretName}${assigned}["'\x60]`, quoted, judgeAssigned),
   placed("named", secretName + assigned, unquoted, judgeAssigned),

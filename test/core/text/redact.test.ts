@@ -83,6 +83,36 @@ it.each([
   expect(redactShapes(text)).toBe(text);
 });
 
+it.each([
+  "mkdir -p build/x86_64-linux-gnu && cp -a node_modules_v2 dist",
+  "docker run -p 80:80 -p127.0.0.1:3306:3306 --name mysql -p3306:3306 mysql:8.4",
+  "docker login -u me --password-stdin && mkdir -p release2031",
+  "mysql -u root -p shop_preview2 -P3306",
+  'mysql -p"$DB_PASS2" -p${DB_PASS} -pYOUR_PASSWORD; redis-cli -a $REDIS_1 -p 6379',
+  "sshpass -p $PW ssh -p 2222 host mkdir -p release2031",
+  'run(["sshpass", "-p", cfg.ssh2Phrase]); exec("mysql -p%s", pw)',
+  "find /var/lib/mysql -print0; gcc -I/usr/include/mysql -pedantic-errors",
+  "git log -p 3fa9c2e1b7d4a5f60718293a4b5c6d7e8f901234; cargo test -p serde_json5",
+  "mvn -Pjava21-integration -pl core; kubectl logs -p web-7d4b9c8f6d-x2x9z",
+  "Set-Cookie: theme=dark; Domain=shop1.example.com; Expires=Wed, 21 Oct 2031 07:28:00 GMT",
+  "headers.cookie = `sid=${session.id2Base64}`; git checkout -b fix=http2-timeout",
+  "https://jira.test/browse?key=PROJECT-12345678901 https://s3.test/?key=uploads/report-2031.pdf",
+  "https://github.com/octokit/webhooks/commit/3fa9c2e1b7d4a5f60718293a4b5c6d7e8f901234",
+  "CREATE USER app IDENTIFIED BY 'password'",
+])("leaves the command or request %s, also in a log", (text) => {
+  expect(redactWith(text, new Map(), "log")).toBe(text);
+});
+
+it("takes only the values from cookies and commands", () => {
+  const [a, b] = [random("a", 20), random("b", 20)];
+  expect(redactShapes(`curl -H 'Cookie: a=${a}; lang=en; b=${b}' https://shop.test`)).toBe(
+    "curl -H 'Cookie: a=[redacted]; lang=en; b=[redacted]' https://shop.test",
+  );
+  expect(redactShapes(`mysql -u deploy -p${a} shop; sshpass -p 'my 2 dogs bark' ssh`)).toBe(
+    "mysql -u deploy -p[redacted] shop; sshpass -p '[redacted]' ssh",
+  );
+});
+
 it("redacts a password also where it is repeated without its name, and only once", () => {
   const value = random("repeated", 20);
   const redacted = redactShapes(`DB_PASSWORD=${value}\nrefused: ${value}`);
@@ -98,6 +128,7 @@ it.each([
   ["    token = self.tokens[position]\nUnexpected token: identifier", null],
   ['Expected: {"token": "abc123"}\nReceived: {"token": "abc124"}', null],
   ["--- FAIL: TestLex: token: IDENT1 want token: NUMBER2", null],
+  ["mysql -phunter22 shop; redis-cli -a winter2031", "mysql -p[…] shop; redis-cli -a [redacted]"],
   ["API_TOKEN=winter2031 password: summer2031", "API_TOKEN=[redacted] password: [redacted]"],
 ])("takes a password that reads like words only from a log: %s", (text, inLog) => {
   expect(redactShapes(text)).toBe(text);
@@ -138,6 +169,11 @@ it.each([
   "password: '",
   "://a:@",
   "curl -u",
+  "mysql -p ",
+  " -a",
+  "cookie: a=",
+  "; a=bbbbbbbbbbbb",
+  "://hooks/",
   "TOKEN|",
   "TOKEN\n value:",
   "token:a.",
@@ -150,7 +186,7 @@ it.each([
   expect(redactShapes(text).length).toBeLessThanOrEqual(text.length);
 });
 
-it.each(["ghp_", "Bearer ", "://a:", "PRIVATE KEY ", "TOKEN="])(
+it.each(["ghp_", "Bearer ", "://a:", "PRIVATE KEY ", "TOKEN=", "Cookie: a=", "mysql -p"])(
   "reads a word of 12 million characters after %j",
   (before) => expect(redactShapes(before + "7".repeat(12e6))).toContain(before),
 );
