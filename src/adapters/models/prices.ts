@@ -90,20 +90,6 @@ export interface Listing {
   readonly windowTokens: number | null;
 }
 
-/**
- * Models that are newer than the package's data, each with a listed model that has the same window,
- * and the multiple of its prices. An entry is not used once the package lists the model.
- */
-const listedAs = new Map<string, readonly [like: string, multiple: number, ofCacheRead?: number]>([
-  ["gpt-6.1-terra", ["gpt-6.1-sol", 0.5]],
-  ["gpt-6.2-sol", ["gpt-6.1-sol", 1]],
-  ["gpt-6.2-astra", ["gpt-6.1-sol", 4]],
-  ["gpt-6.3-astra", ["gpt-6.1-sol", 4]],
-  ["claude-sonnet-5-6", ["claude-sonnet-5-5", 1]],
-  ["claude-opus-5-6", ["claude-opus-5-5", 1]],
-  ["claude-fable-5-2", ["claude-sonnet-5-5", 4, 2]],
-]);
-
 /** OpenAI's regional addresses cost more for GPT-5.4 and later models. */
 const isSurcharged = (name: string, baseUrl: string): boolean =>
   /^https:\/\/\w+\.api\.openai\.com\//.test(baseUrl) && /^gpt-(5\.[4-9]|[6-9])/i.test(name);
@@ -117,9 +103,7 @@ const hourMs = 3_600_000;
 export function lookUpModel(name: string, baseUrl: string, now: number): Listing | null {
   const bare = bareName(name);
   // OpenRouter writes the versions of Claude with a dot.
-  const [like, multiple, ofCacheRead = multiple] = listedAs.get(bare) ??
-    listedAs.get(bare.replace(".", "-")) ?? [bare, 1];
-  const atMaker = closedModels.test(bare) ? [bare, like] : [];
+  const atMaker = closedModels.test(bare) ? [bare, bare.replace(/^(claude-[^.]*)\./, "$1-")] : [];
   const ways = [[name, baseUrl] as const, ...atMaker.map((id) => [id] as const)];
   const surcharge = isSurcharged(bare, baseUrl) ? regionFactor : 1;
   for (const [id, providerApiUrl] of ways) {
@@ -133,16 +117,12 @@ export function lookUpModel(name: string, baseUrl: string, now: number): Listing
       .filter((found) => found !== null)
       .filter(({ model_price }) => model_price["output_mtok"] !== undefined)
       .toSorted((a, b) => b.total_price - a.total_price);
-    const factorOf = (key: string) =>
-      surcharge * (id !== like ? 1 : key === "cache_read_mtok" ? ofCacheRead : multiple);
-    if (dearest) return listingOf(dearest, factorOf);
+    if (dearest) return listingOf(dearest, surcharge);
   }
   return null;
 }
 
-type Factor = (price: string) => number;
-
-function listingOf({ model, model_price: listed }: PriceCalculation, factor: Factor): Listing {
+function listingOf({ model, model_price: listed }: PriceCalculation, factor: number): Listing {
   const starts = Object.values(listed).flatMap((price) =>
     typeof price === "object" ? price.tiers.map(({ start }) => start) : [],
   );
@@ -153,12 +133,12 @@ function listingOf({ model, model_price: listed }: PriceCalculation, factor: Fac
   };
 }
 
-function tierOf(listed: ModelPrice, aboveTokens: number, factor: Factor): Tier {
+function tierOf(listed: ModelPrice, aboveTokens: number, factor: number): Tier {
   const priceOf = (key: string): number | undefined => {
     const price = listed[key];
-    if (typeof price !== "object") return price && factor(key) * price;
+    if (typeof price !== "object") return price && factor * price;
     const tier = price.tiers.findLast(({ start }) => start <= aboveTokens);
-    return factor(key) * (tier?.price ?? price.base);
+    return factor * (tier?.price ?? price.base);
   };
   const input = priceOf("input_mtok") ?? 0;
   return {

@@ -125,6 +125,7 @@ describe("prices", () => {
     [{ QUORUM_MODEL: "unheard-of" }, [5, 20, 5, 6.25]],
     [{ QUORUM_MODEL: "gpt-99-astra" }, [10, 50, 10, 12.5]],
     [{ QUORUM_MODEL: "gpt-6.2-astra" }, [8, 40, 0.4, 10]],
+    [{ QUORUM_MODEL: "gpt-6.2-cyber" }, [40, 200, 2, 50]],
     [{ QUORUM_MODEL: "anthropic/claude-fable-5.2", OPENAI_API_KEY: "sk-or-a" }, [8, 40, 0.2, 10]],
     [{ OPENAI_BASE_URL: "eu.api.openai.com" }, [2.2, 11, 0.11, 2.75]],
     [{ OPENAI_BASE_URL: "eu.api.openai.com", QUORUM_MODEL: "gpt-4.1" }, [2, 8, 0.5, 2]],
