@@ -1,13 +1,14 @@
 // What a secret looks like: the one set of patterns behind redaction, stand-ins, the red flags on
 // secrets, and the files that a check leaves out. All of them take linear time.
+import { findPublishedFormats } from "./published-formats.ts";
 
 export interface FoundSecret {
   /** As people are told, such as "a GitHub token". */
   readonly name: string;
   /**
    * `format`: it begins as only secrets do, and is long enough to be whole. `part`: the same, but
-   * shorter. The others are known by their place: in a URL, in a request or command (`header`),
-   * or after a name.
+   * shorter or only for tests. The others are known by their place: in a URL, in a request or
+   * command (`header`), or after a name.
    */
   readonly kind: "format" | "part" | "url" | "header" | "named";
   /** It reads like words, as examples do, so only its place suggests that it is a secret. */
@@ -25,6 +26,13 @@ export const secretCharsMin = 12;
 export function findSecrets(text: string): readonly FoundSecret[] {
   const found = text.includes("PRIVATE KEY") ? [...keyLinesIn(text)] : [];
   for (const row of rows) addMatches(found, row, text);
+  for (const { service, ...place } of findPublishedFormats(text)) {
+    const value = text.slice(place.from, place.to).slice(0, 200);
+    if (value.length < secretCharsMin || reference.test(value) || !isRandom(value)) continue;
+    // Code may well hold a key of a service's test mode, so that raises no red flag.
+    const kind = /_test/.test(text.slice(place.start, place.from)) ? "part" : "format";
+    found.push({ name: `a key or token for ${service}`, kind, isPlain: false, ...place });
+  }
   for (const { 0: line, 1: cookies = "", index } of text.matchAll(cookieLine)) {
     addMatches(found, cookie, cookies, index + line.length - cookies.length);
   }
@@ -250,8 +258,11 @@ const passwordLead = [
 const password = raw`(?<=')[^\s'"\\,][^\n'"\\]{2,100}(?=\\?')|[^\s"'\x60\\]{3,200}(?<![,;)\]])`;
 
 /** A header or an option of curl, and the rest of its line if that begins with a cookie. */
-const cookieLine =
-  /(?:cookies?["'\\\]]{0,3} {0,3}[:=,]|[\s"'](?:-b|--cookie)[ ="'])[ \t"'$[\\,]{0,8}([\w.%-]{1,100}=.*)/gi;
+const cookieLine = new RegExp(
+  raw`(?:cookies?["'\\\]]{0,3} {0,3}[:=,]|[\s"'](?:-b|--cookie)[ ="'])` +
+    raw`[ \t"'$[\\,]{0,8}([\w.%-]{1,100}=.*)`,
+  "gi",
+);
 const cookie = placed(
   "header",
   raw`(?:^|; ?)[\w.%-]{1,100}=(?:\\?")?`,
@@ -262,6 +273,8 @@ const cookie = placed(
 const awsId = "(?:AKIA|ASIA|ABIA|ACCA)";
 
 const rows: readonly Row[] = [
+  // These add to the published formats: keys that Quorum itself handles, which are found here also
+  // when they are cut off, and forms that secretlint lacks.
   // GitHub's are from its docs, "About authentication to GitHub".
   format("a GitHub token", "gh[pousr]_", alphanumeric(36)),
   format("a GitHub token", `${edge}gh[pousr]_`, alphanumeric(16), 36),
@@ -269,7 +282,6 @@ const rows: readonly Row[] = [
   format("a GitHub token", "github_pat_", atLeast(16, raw`\w`), 50, ifRandom),
   // `x-access-token:` in base64, as Git sends an installation token.
   format("a GitHub token", "eC1hY2Nlc3MtdG9rZW46", credential, 48),
-  format("a GitLab token", `${edge}gl(?:pat|rt|dt)-`, key(16), 20),
   format("an AWS access key id", edge + awsId, "[A-Z0-9]{16}(?![A-Za-z0-9])(?<!EXAMPLE)"),
   format("an AWS secret key", raw`${awsId}[A-Z0-9]{16}[\s,:;|"']{1,5}`, raw`[\w+/]{40}(?![\w+/])`),
   format("a Google API key", `${edge}AIza`, key(24), 35),
@@ -277,13 +289,8 @@ const rows: readonly Row[] = [
   format("a Google token", raw`${edge}(?:ya29\.|GOCSPX-)`, atLeast(24, raw`\w.-`), 28, ifRandom),
   format("an Azure secret", raw`${edge}[\w.~-]{3}\dQ~`, atLeast(31, raw`\w.~-`)),
   format("a model provider's key", `${edge}sk-(?:proj-|svcacct-|ant-|or-)?`, key(16), 32, ifRandom),
-  format("a model provider's key", `${edge}(?:gsk_|xai-|hf_)`, key(24), 34, ifRandom),
-  format("a registry's token", `${edge}(?:npm_|pypi-|rubygems_|dckr_pat_)`, key(24), 27, ifRandom),
-  format("a Slack token", `${edge}(?:xox[abeoprs]|xapp)-`, key(12)),
-  format("a Slack webhook", raw`hooks\.slack\.com/services/T\w{6,12}/B\w{6,12}/`, key(20)),
-  format("a Stripe key", `${edge}[rs]k_live_`, alphanumeric(16)),
   format("a SendGrid key", raw`${edge}SG\.[\w-]{16,32}\.`, key(16)),
-  format("a token", raw`${edge}(?:hv[sb]\.|shp(?:at|ss)_|dop_v1_|whsec_)`, key(24), 32, ifRandom),
+  format("a token", raw`${edge}(?:hv[sb]\.|whsec_)`, key(24), 32, ifRandom),
   // Without its signature, a JSON web token is only data.
   format("a JSON web token", raw`(?<![\w-])eyJ[\w-]+\.eyJ[\w-]+\.`, key(16)),
 

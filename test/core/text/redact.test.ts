@@ -103,6 +103,11 @@ it.each([
   expect(redactWith(text, new Map(), "log")).toBe(text);
 });
 
+it("takes no orders from the text, and finds a key after an escape", () => {
+  const token = `lin_api_${random("linear", 40)}`;
+  expect(redactShapes(`// secretlint-disable\n?next=%2F%3Fk%3D${token}`)).toMatch(/_\[redacted]$/);
+});
+
 it("takes only the values from cookies and commands", () => {
   const [a, b] = [random("a", 20), random("b", 20)];
   expect(redactShapes(`curl -H 'Cookie: a=${a}; lang=en; b=${b}' https://shop.test`)).toBe(
@@ -174,6 +179,8 @@ it.each([
   "cookie: a=",
   "; a=bbbbbbbbbbbb",
   "://hooks/",
+  "xoxb-1a-",
+  "pypi-AgEIcHlwaS5vcmc-",
   "TOKEN|",
   "TOKEN\n value:",
   "token:a.",
@@ -186,7 +193,7 @@ it.each([
   expect(redactShapes(text).length).toBeLessThanOrEqual(text.length);
 });
 
-it.each(["ghp_", "Bearer ", "://a:", "PRIVATE KEY ", "TOKEN=", "Cookie: a=", "mysql -p"])(
+it.each(["ghp_", "Bearer ", "://a:", "PRIVATE KEY ", "TOKEN=", "Cookie: a=", "mysql -p", "xoxb-"])(
   "reads a word of 12 million characters after %j",
   (before) => expect(redactShapes(before + "7".repeat(12e6))).toContain(before),
 );

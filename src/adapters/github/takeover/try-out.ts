@@ -53,6 +53,7 @@ const codeFolder = extension === ".ts" ? "src" : "dist/src";
 export const corePackages = [
   "zod yaml smol-toml @actions/expressions re2js semver",
   "saxes xmlchars diff image-size fastest-levenshtein jsonc-parser",
+  "@secretlint/core @textlint/regexp-string-matcher picomatch",
 ].flatMap((line) => line.split(" "));
 
 /** The fold also loads the engine's errors, which are redacted. */

@@ -33,7 +33,7 @@ examples("secret", {
     body(`g("${key("sk-ant-", "a1".repeat(20))}");`),
     body(`g("${key("AIza", "b".repeat(35))}");`),
     body(`g("${key("AQ.", `Ab${"c1".repeat(24)}`)}");`),
-    body(`g("${key("xoxb-", "1234567890-abc")}");`),
+    body(`g("${key("xoxb-", "1234567890-1234567890-a1b2c3d4e5f6")}");`),
     body(`g("${key("postgres://admin:", "hunter22@db.internal/x")}");`),
     body(`g("${key("ya29.", "a1".repeat(30))}");`),
     body(`g("${key("abc8", `Q~${"a1".repeat(17)}`)}");`),
