@@ -255,17 +255,19 @@ const passwordLead = [
   raw`(?:IDENTIFIED|identified)(?: \w{4} \w{1,40})? (?:BY|by) \\?["']`,
   raw`(?:WITH|ENCRYPTED|LOGIN) PASSWORD \\?'`,
 ].join("|");
-const password = raw`(?<=')[^\s'"\\,][^\n'"\\]{2,100}(?=\\?')|[^\s"'\x60\\]{3,200}(?<![,;)\]])`;
+/** Between single quotes, it may have spaces. */
+const password =
+  raw`(?<=')[^\s'"\\,][^\n'"\\]{2,100}(?=\\?'(?!\w))|` + raw`[^\s"'\x60\\]{3,200}(?<![,;)\]])`;
 
-/** A header or an option of curl, and the rest of its line if that begins with a cookie. */
-const cookieLine = new RegExp(
-  raw`(?:cookies?["'\\\]]{0,3} {0,3}[:=,]|[\s"'](?:-b|--cookie)[ ="'])` +
-    raw`[ \t"'$[\\,]{0,8}([\w.%-]{1,100}=.*)`,
-  "gi",
-);
+/** A header, or an option of curl. */
+const cookieLead =
+  raw`(?:(?:${spellings("cookie")})s?["'\\\]]{0,3} {0,3}[:=,]|[\s"'](?:-b|--cookie)[ ="'])` +
+  raw`[ \t"'$[\\,]{0,8}`;
+/** Only the rest of such a line is searched for cookies. It may hold further headers. */
+const cookieLine = new RegExp(raw`${cookieLead}([\w.%-]{1,100}=.*)`, "g");
 const cookie = placed(
   "header",
-  raw`(?:^|; ?)[\w.%-]{1,100}=(?:\\?")?`,
+  raw`(?:^|; ?|${cookieLead})[\w.%-]{1,100}=(?:\\?")?`,
   atLeast(12, raw`^\s"'\x60\\;,(){}<>`),
   (value) => (!reference.test(value) && isGenerated(value) ? "secret" : null),
 );

@@ -37,6 +37,11 @@ describe.each(shaped)("%s", (_, text, secret) => {
   });
 });
 
+it("redacts all of them on one line, as a log in JSON has them", () => {
+  const line = redactShapes(shaped.map(([, text]) => text).join(" and "));
+  expect(shaped.flatMap(([, , secret]) => leaked(line, secret))).toEqual([]);
+});
+
 it("redacts the whole of a stateless installation token, and nothing around it", () => {
   expect(statelessToken.length).toBeGreaterThan(520);
   expect(redactShapes(`Got ${statelessToken}.`)).toBe("Got ghs_123456_[redacted].");
