@@ -1,7 +1,6 @@
 // The whole app and the forge under a virtual clock, which stands still while either is at work.
 import { onTestFinished } from "vitest";
 import { openVirtualTime } from "../../lab/simulate/virtual.ts";
-import { untilTomorrowMs } from "../../src/engine/stores.ts";
 import { stage, type Scene, type Stage } from "./stage.ts";
 
 export const minute = 60_000;
@@ -18,14 +17,14 @@ export interface VirtualStage extends Stage {
 let closeLast = (): void => undefined;
 
 /**
- * Replaces an earlier virtual clock of the same test. It begins at the next midnight, so that no
- * test depends on the real time of day, and nothing that was made before lies in its future.
+ * Replaces an earlier virtual clock of the same test. It begins at the last midnight, so that no
+ * test depends on the real time of day. A later start would make the sandbox take other tests'
+ * installs in the shared cache for abandoned.
  * @param delivered resolves when the forge has done all that a request set off.
  */
 export function virtualTime(delivered: () => Promise<void>) {
   closeLast();
-  const now = Date.now();
-  const start = now + untilTomorrowMs(now);
+  const start = Date.now() - (Date.now() % (24 * 60 * minute));
   const { clock, send, pass, within, close } = openVirtualTime(delivered, start);
   closeLast = close;
   onTestFinished(close);
