@@ -320,7 +320,7 @@ describe.skipIf(!isolates)("the voter of more than a small fix", () => {
     [stamped, '"made at 1234567890"', { result: '"made at …"' }],
     ["Math.random()", "0.5", null],
   ])("keeps an earlier task whose call %s gave %s", async (input, result, call) => {
-    const earlier = { script: `show(() => ${input});`, setup: "", input, result };
+    const earlier = { script: `show(() => ${input});`, setup: [], input, result };
     const first = examined(large.patch, { tasks: [{ says: "A", quote: "", call: earlier }] });
     const voting = votingOn(first);
     const { answer } = await ask(place, voting, tasks, correction);
