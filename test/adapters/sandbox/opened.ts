@@ -26,6 +26,6 @@ export function finished(outcome: SandboxOutcome) {
   return outcome;
 }
 
-/** Looks again every few milliseconds until it holds; fails after ten seconds. */
+/** Looks again every few milliseconds until it holds, for as long as any poll may. */
 export const eventually = (check: () => void): Promise<void> =>
-  expect.poll(() => (check(), true), { interval: 5, timeout: 10_000 }).toBe(true);
+  expect.poll(() => (check(), true), { interval: 5 }).toBe(true);
