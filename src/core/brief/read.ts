@@ -4,6 +4,7 @@ import { readContract } from "../../features/contracts/model/parse-and-write.ts"
 import { parsePackage, type Package } from "../../languages/packages.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { clipText } from "../text/clip.ts";
+import { readCount } from "../text/counts.ts";
 import {
   comparisons,
   isChild,
@@ -158,10 +159,12 @@ export function contractMistakes(text: string): readonly string[] {
 }
 
 function measureOf(text: string): Measure | null {
-  const [, metric, sign, number] =
-    /^([a-z][\w.-]{0,79}) *([<>=]+) *(-?\d+(?:\.\d+)?)$/iu.exec(text) ?? [];
+  const [, metric, sign, number = ""] =
+    /^([a-z][\w.-]{0,79}) *([<>=]+) *(-?(?:[1-9]\d{0,2}(?:[,_]\d{3})+|\d+)(?:\.\d+)?)$/iu.exec(
+      text,
+    ) ?? [];
   const op = comparisons.find((one) => one === sign);
-  return metric && op ? { metric, op, value: Number(number) } : null;
+  return metric && op ? { metric, op, value: Number(number.replace(/[,_]/gu, "")) } : null;
 }
 
 const filesOf = (listed: readonly string[]) => listed.map((ref) => ref.replace(/\/\**$/u, ""));
@@ -170,7 +173,7 @@ function commandWorkOf(fields: readonly Field[]): Pick<Unit, "generate" | "mecha
   const commands = valuesOf(fields, "generate")
     .map((value) => firstLine(stripFence(value)).replace(/\p{Cc}/gu, " "))
     .filter(isSomething);
-  const mechanical = Number(/\d{1,3}/u.exec(firstLine(valueOf(fields, "mechanical")))?.[0] ?? 0);
+  const mechanical = readCount(firstLine(valueOf(fields, "mechanical"))) ?? 0;
   return {
     ...(commands.length > 0 && { generate: commands.join(" && ") }),
     ...(mechanical > 0 && { mechanical }),
@@ -281,7 +284,7 @@ function unitOf(
     tests: claims("tests"),
     outdated: lines("outdated"),
     ...commandWorkOf(fields),
-    lines: Number(/\d{1,5}/u.exec(valueOf(fields, "lines"))?.[0] ?? 20),
+    lines: readCount(valueOf(fields, "lines")) ?? 20,
     ...(part === "" ? {} : { child: true }),
     ...(rearrangement !== "" && rearranging),
   };

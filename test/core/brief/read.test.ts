@@ -46,6 +46,25 @@ describe("a brief", () => {
     expect(read(unit(files))).toMatchObject({ units: [{ files: ["a.js", "b.js"] }] });
   });
 
+  it.each([
+    ["30", 30],
+    ["1200", 1200],
+    ["120000", 120_000],
+    ["about 1,200 files", 1200],
+    ["1.200", 1200],
+    ["12\u202f000", 12_000],
+    ["1.2k", 1200],
+    ["30, in 2 folders", 30],
+  ])("reads the count %j whole", (text, count) => {
+    const brief = read(`${unit("a.js")}mechanical: ${text}\nlines: ${text}`);
+    expect(brief).toMatchObject({ units: [{ mechanical: count, lines: count }] });
+  });
+
+  it("reads a threshold whose digits are grouped", () => {
+    const brief = read(`${plain}measure: size <= 12,000.5`);
+    expect(brief).toMatchObject({ requirements: [{ measure: { value: 12_000.5 } }] });
+  });
+
   it("keeps names of tests and paths whole", () => {
     const text = `${unit("app/(shop)/a.js")}outdated: none left, so it throws (sync)`;
     expect(read(text)).toMatchObject({
