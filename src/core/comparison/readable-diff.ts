@@ -74,6 +74,10 @@ export function foldMovedBlocks(diff: string): string {
   return lines.filter((line) => line !== null).join("\n");
 }
 
+/** For how many lines of the diff this one stands; 0 unless it is the mark of a folded block. */
+export const foldedLinesIn = (line: string): number =>
+  Number(/^\[moved with the next (\d+) lines\]$/u.exec(line)?.[1] ?? 0);
+
 function isShifted(old: string | undefined, now: string | undefined, shift: number): boolean {
   if (old === undefined || old.trimStart() !== now?.trimStart()) return false;
   return old.trim() === "" || now.length - old.length === shift;

@@ -101,6 +101,8 @@ export interface Solution extends Patch {
   readonly suite?: Suite;
   /** Present in the answer of an examiner or a voter. */
   readonly examination?: Examination;
+  /** The files with changes that no judging agent has been shown. Absent until one answers. */
+  readonly unread?: readonly string[];
   readonly handover?: Handover;
 }
 

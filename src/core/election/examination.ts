@@ -185,6 +185,8 @@ export interface Vote {
   readonly lifted?: readonly Claim[];
   readonly handover?: Handover;
   readonly limitations?: readonly string[];
+  /** As in `Solution`, after this voter. */
+  readonly unread?: readonly string[];
   /** From an examiner who may not correct the patch. */
   readonly decisions?: readonly Decision[];
   readonly accepted?: readonly (Claim & { readonly kind: "asked" | "harmless" })[];

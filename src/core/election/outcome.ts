@@ -117,6 +117,8 @@ export interface Winner extends Behaviour, FromPatch {
   /** Flags that ask for a person at the gate, and those that are only shown. */
   readonly flags: readonly string[];
   readonly warned: readonly string[];
+  /** The files with changes that no judging agent was shown. Absent without any. */
+  readonly unread?: readonly string[];
   /** Absent where nobody examined it. Its votes are then solutions that behaved alike. */
   readonly examined?: {
     /** A revision runs the calls of the blocking ones again. */
@@ -143,6 +145,9 @@ export const [regressionFlag, unmetFlag] = ["regression", "unmet"] as const;
 
 /** The flag of a winner whose vote reached `vote.votesMax` before it had its approvals. */
 export const unsettledFlag = "unsettled";
+
+/** The flag of a winner with changed lines that no examiner or voter was shown. */
+export const unreadFlag = "unread";
 
 export const hasLostVote = ({ flags }: Winner): boolean =>
   [regressionFlag, unmetFlag, unsettledFlag].some((id) => flags.includes(id));

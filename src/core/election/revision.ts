@@ -43,6 +43,7 @@ export function solutionOf({ won }: Revision): Solution {
     edits,
     diff,
     lines,
+    unread: won.unread ?? [],
     ...(tests.length > 0 && { suite }),
     ...definedFields({ summary, limitations, lifted, stated, outdated, withheld, generation }),
     ...(notes && { notes: { ...notes.tests, ...notes.code } }),
@@ -68,11 +69,13 @@ export const pastFindings = ({ merged = [], won }: Revision): readonly Finding[]
 
 /** An attempt starts from the earlier edits, so a file that it did not touch has the same edits. */
 export function pathsChanged(before: Winner | null, after: Winner): readonly string[] {
-  const [old, fresh] = [before, after].map((won) => (won ? [...won.code, ...won.tests] : []));
-  const at = (edits: typeof old, path: string): string =>
-    JSON.stringify(edits?.filter((edit) => edit.path === path));
-  const paths = new Set([old, fresh].flatMap((edits = []) => edits.map(({ path }) => path)));
-  return [...paths].filter((path) => at(old, path) !== at(fresh, path));
+  const [old, fresh] = [before, after].map((won) =>
+    Map.groupBy(won ? [...won.code, ...won.tests] : [], ({ path }) => path),
+  );
+  const paths = new Set([old, fresh].flatMap((edits) => [...(edits?.keys() ?? [])]));
+  return [...paths].filter(
+    (path) => JSON.stringify(old?.get(path)) !== JSON.stringify(fresh?.get(path)),
+  );
 }
 
 /**

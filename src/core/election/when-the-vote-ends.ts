@@ -161,7 +161,11 @@ function applyAnswer({ patch, findings }: ExaminedPatch, answer: Answer): Examin
   if (answer.kind !== "vote") return { patch, findings };
   const limitations = [...(patch.limitations ?? []), ...(answer.limitations ?? [])];
   return {
-    patch: answer.limitations ? { ...patch, limitations: distinctSentences(limitations) } : patch,
+    patch: {
+      ...patch,
+      ...(answer.limitations && { limitations: distinctSentences(limitations) }),
+      ...(answer.unread && { unread: answer.unread }),
+    },
     findings: addFindings(withoutClaims(findings, answer.lifted ?? []), findingsOfVote(answer)),
   };
 }

@@ -4,7 +4,7 @@ import { flaggedField } from "../red-flags/flag.ts";
 import { examinedPatches, type Election } from "./election.ts";
 import { claimLine, type Decision } from "./examination.ts";
 import { blockingIn, settleFindings, withStatus } from "./findings.ts";
-import { regressionFlag, unmetFlag, unsettledFlag, type Winner } from "./outcome.ts";
+import { regressionFlag, unmetFlag, unreadFlag, unsettledFlag, type Winner } from "./outcome.ts";
 import type { Revision } from "./revision.ts";
 import { isLeftOut, solverSamples } from "./solutions.ts";
 import { votersLacking, type ExaminedPatch, type Poll } from "./when-the-vote-ends.ts";
@@ -35,9 +35,11 @@ export function winnerFrom(
     unreached = [],
     reachedPercent,
   } = patch.examination?.comparison ?? {};
+  const { unread = [] } = patch;
   const doubts = [
     ...objections.map(({ isRegression }) => (isRegression ? regressionFlag : unmetFlag)),
     ...(poll && votersLacking(poll) > 0 ? [unsettledFlag] : []),
+    ...(unread.length > 0 ? [unreadFlag] : []),
   ];
   const isChecked = patch.proves !== undefined;
   // Without a sandbox, CI is what runs the tests.
@@ -57,7 +59,12 @@ export function winnerFrom(
     read: !isChecked && !isShown,
     flags: [...new Set([...patch.flags, ...(suite?.flags ?? []), ...doubts])],
     warned: [...new Set([...patch.warned, ...(suite?.warned ?? [])])],
-    ...flaggedField(patch.flagged, suite?.flagged),
+    ...flaggedField(
+      patch.flagged,
+      suite?.flagged,
+      unread.map((path) => ({ id: unreadFlag, path, text: "" })),
+    ),
+    ...(unread.length > 0 && { unread }),
     ...scoreOf(election, poll),
     ...(revises && authorsOf(revises)),
     ...reportOf(election, found, poll !== null, rules),

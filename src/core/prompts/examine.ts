@@ -71,7 +71,15 @@ function taskOf(review: Review, canProbe: boolean): readonly string[] {
   const examiner = review.versions.length > 1 ? prompts("compare") : prompts("examine");
   const correct = `${prompts("correct")} ${noThirdRule}`;
   return {
-    compare: [examiner, search, terms, `${correct} ${prompts("tidy")}`, decisions, ...effort],
+    compare: [
+      examiner,
+      search,
+      terms,
+      `${correct} ${prompts("tidy")}`,
+      prompts("leftovers"),
+      decisions,
+      ...effort,
+    ],
     vote: [prompts("vote"), search, terms, `${correct} ${prompts("restraint")}`, ...effort],
     correct: [`${prompts("correctFaults")} ${noThirdRule}`, terms, ...effort],
     repair: [prompts("repair")],
@@ -98,6 +106,7 @@ export function askReview(
     ...(makesClaims
       ? [prompts("findingsForm", { setupExample }), text]
       : [prompts("revisionForm")]),
+    ...(review.purpose === "compare" ? [prompts("leftoversForm")] : []),
     ...(review.purpose === "inspect" ? [prompts("inspectionForm"), text] : []),
     ...(harness && usesProgram(review) ? [prompts("tasksForm")] : []),
     editForm,
@@ -196,6 +205,8 @@ const claimKinds = [
   "fault",
   "remote",
   "mark",
+  "undone",
+  "silenced",
   "old",
   "decision",
   "surprise",
@@ -236,6 +247,8 @@ const field = new RegExp(
 const [claimsMax, sentenceCharsMax, callCharsMax, othersMax] = [40, 400, 2000, 3];
 
 const declaration = /^(?:import|use|const|let|var) .*[^({[,]$/u;
+
+const saysNothing = /^\W*(?:(?:none|nothing|no|n\/a)(?: found| left| that I found)?\W*)?$/iu;
 
 const withoutTicks = (text: string): string => text.trim().replace(/^`([^`]*)`$/u, "$1");
 
@@ -289,7 +302,7 @@ export function readClaims(body: string) {
   return {
     take,
     setup: extendSetup(setup, pending, claims.slice(0, -1)),
-    claims: claims.filter(({ says }) => !/^(?:none\.?|-)?$/iu.test(says)).slice(0, claimsMax),
+    claims: claims.filter(({ says }) => !saysNothing.test(says)).slice(0, claimsMax),
     kinds: claims.map(({ kind }) => kind),
     rest: others.join("\n") + body.slice(end),
   };

@@ -102,6 +102,12 @@ tidy: >-
   Remove behaviour that nobody asked for. A red flag makes the patch wait for a person: do without the
   flagged behaviour if the issue does not need it, but never disguise it.
 
+leftovers: >-
+  Then answer two questions. What does the patch leave undone, such as a caller, a template or a document
+  that still has the old name or the old way? Search the repository for it. And what in the patch makes a
+  check say less, such as an entry in a baseline or an ignore file, a rule that is switched off, or a test
+  that no longer runs? Finish the first, and remove the cause of the second.
+
 restraint: >-
   Make no edit for style or taste. If you would undo an earlier correction or a listed decision, and
   the issue's words allow both results, leave the code and list a decision.
@@ -162,6 +168,11 @@ findingsForm: |-
   old: an old bug that users of this change will meet, with a call of old code that shows it today. List at most three.
   mark: any other wrong result that you have seen or suspect, and have not marked.
   Quorum runs the tests when you answer, and each call before and after your edits.
+
+leftoversForm: |-
+  Only if your patch still has one of these, name it with its files. It needs no call, and holds the merge:
+  undone: work that the issue asks for, and that no other unit does.
+  silenced: what makes a check say less, unless the issue asks for that or a red flag names it.
 
 approvalForm: Write the line `approve` if you leave no ordinary fault. All other lines are optional.
 

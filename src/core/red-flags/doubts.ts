@@ -51,6 +51,7 @@ const safeToRun: ReadonlySet<string> = new Set([
   "suppression",
   "unmet",
   "unreachable",
+  "unread",
   "unsettled",
 ]);
 

@@ -1,6 +1,6 @@
 // Red flags and other doubts in words: what each means, and the lines and issues that it is about.
 import { lintWarning } from "../election/election.ts";
-import { regressionFlag, unmetFlag, unsettledFlag } from "../election/outcome.ts";
+import { regressionFlag, unmetFlag, unreadFlag, unsettledFlag } from "../election/outcome.ts";
 import type { Doubts } from "../red-flags/doubts.ts";
 import { placeText, type FlaggedLine } from "../red-flags/flag.ts";
 import { redFlags } from "../red-flags/table.ts";
@@ -13,11 +13,14 @@ const otherMeanings = new Map(
       "An agent found that this change breaks something that works today, and that was not " +
       "corrected. Merge it only if you accept that fault, which this description names.",
     [unmetFlag]:
-      "An agent found that a result is not what the issue asks for, and that was not corrected. " +
-      "This description names it.",
+      "An agent found that a result is not what the issue asks for, that work is left undone or " +
+      "that a check says less, and that was not corrected. This description names it.",
     [unsettledFlag]:
       "The vote reached its limit before this change had its approvals, so it may have more " +
       "faults. Read it with care.",
+    [unreadFlag]:
+      "No examiner or voter was shown all of this change, as happens when its diff is too long. " +
+      "Please read the files that they did not see whole.",
     [lintWarning]: "The linter has complaints about this change that were not fixed.",
   }),
 );

@@ -341,6 +341,7 @@ export async function converse(
   context: AgentContext,
   terms: OwnTerms,
   call: CallModel,
+  onReply?: Surroundings["onReply"],
 ): Promise<Answer> {
   const { run, unit, tree, images = [] } = context;
   const surroundings: Surroundings = {
@@ -351,6 +352,7 @@ export async function converse(
     // Short prompts do not have the issue, and readers of a specification have only its start.
     images: assignment.opening || assignment.task.role === "reading" ? [] : images,
     lookUp: (lines, files, charsMax) => serveRequests(lines, files, context, charsMax),
+    ...(onReply && { onReply }),
   };
   const { draft, task, opening } = assignment;
   const earlier = (task.role !== "reading" && context.earlier) || [];

@@ -57,7 +57,7 @@ const charsPerToken = 3.6;
 const roomMin = 5000;
 
 /** Raise it in a release that rewords questions, whose saved subjects then no longer match. */
-const promptVersion = 7;
+const promptVersion = 8;
 
 const hurryNote =
   "The budget is nearly used up. Finish what you have begun, and answer within three replies.";
@@ -135,6 +135,8 @@ export interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
   readonly guides?: Section;
   readonly images?: readonly Image[];
   lookUp(lines: readonly string[], files: Tree, charsMax: number): Promise<string>;
+  /** Gets what the model was shown, with its reply as the last turn. Also after a restart. */
+  readonly onReply?: (opening: string, turns: readonly Turn[]) => void;
 }
 
 export type OwnTerms = Pick<OpeningTerms, "nonce" | "variant"> & { readonly workspace: string };
@@ -214,7 +216,9 @@ export async function converseIn<Result extends AnyResult>(
         progress.pending = await call({ ...prompt, turns, ...(counted && { counted }) });
         await save();
       }
-      const end = await takeTurn(progress.pending, talk);
+      const { pending } = progress;
+      context.onReply?.(prompt.user, [...progress.turns, turnOf(pending, pending.text, [], [])]);
+      const end = await takeTurn(pending, talk);
       if (end) return end as Result | SpoiledAnswer;
       [progress.pending, progress.results] = [null, undefined];
       await save();

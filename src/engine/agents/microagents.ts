@@ -62,6 +62,7 @@ import { testsAssignment } from "./solving/tests.ts";
 import { judgeDecisions } from "./examining/judge-decisions.ts";
 import { tryPostponed } from "./examining/review-try.ts";
 import { examinerAssignment, voterAssignment } from "./examining/unit-examiner.ts";
+import { openTranscript, withUnread } from "./examining/unread-changes.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
 
@@ -135,8 +136,10 @@ export function openAgents(
           withEnvironmentComplaint(own ? withUnitFeatures(usual, own) : usual, context),
           context,
         );
-        const given = await converse(assignment, shown ?? context, terms, measured);
-        const tried = own && (await tryPostponed(given, assignment, own));
+        const { onReply, ...transcript } = openTranscript();
+        const given = await converse(assignment, shown ?? context, terms, measured, onReply);
+        const tried =
+          own && (await tryPostponed(withUnread(given, task, own, transcript), assignment, own));
         const answer = tried ? await judgeDecisions(tried, task, own, call) : given;
         return assignment.finish?.(answer) ?? answer;
       });

@@ -22,7 +22,7 @@ import {
   type Finding,
   type Objection,
 } from "../../../core/election/examination.ts";
-import { asDoubt, withStatus } from "../../../core/election/findings.ts";
+import { asBlocking, asDoubt, withStatus } from "../../../core/election/findings.ts";
 import { parsedAt } from "../../../core/patch/syntax-port.ts";
 import { canonicalOf } from "../../../core/patch/vote-key.ts";
 import { isSmallFix, type WrittenClaim } from "../../../core/prompts/examine.ts";
@@ -118,6 +118,7 @@ export async function confirmFaults(
     ...allOf("finding", ofClaims),
     ...regressions.map((one) => ({ ...one, status: "blocking" }) as const),
     ...allOf("finding", ofEarlier),
+    ...claims.flatMap(asLeftover),
     ...ofNotes,
   ];
   const rarity = keepsCode(context) && ({ isRare: true } as const);
@@ -137,6 +138,18 @@ export async function confirmFaults(
     stillWrong: allOf("stillWrong", ofClaims),
     undone,
   };
+}
+
+const leftoverLabels: Partial<Record<RunClaim["kind"], string>> = {
+  undone: "Left undone",
+  silenced: "A check says less",
+};
+
+/** No call can show these, so they block on the agent's word, until another one lifts them. */
+function asLeftover({ kind, says, quote }: RunClaim): Finding | [] {
+  const label = leftoverLabels[kind];
+  const claim = { says: `${label}: ${says}`, quote, call: null };
+  return label ? asBlocking({ ...claim, should: "", isRegression: false }) : [];
 }
 
 /** @param isOnly the answer has no other fault. */

@@ -205,13 +205,9 @@ export function aboutVersions(
       ...(docs?.lacks ?? []).map((part) => `lacks documentation: ${part}`),
       ...(docs?.wrong ?? []),
     ];
-    // With a shell, the start and the end of the tests show how to add one.
-    const { diff = "" } = suite ?? {};
-    const isCut = hasShell && diff.length > 3000;
-    const tests = isCut ? `${diff.slice(0, 1500)}\n[…]\n${diff.slice(-1000)}`.toWellFormed() : diff;
     return [
       [`about ${letterOf(i)}`, lines.filter(Boolean).join("\n")],
-      [`tests of ${letterOf(i)}`, tests],
+      [`tests of ${letterOf(i)}`, suite?.diff ?? ""],
     ];
   });
   // A voter who has read why a result was chosen excuses a task that fails because of it.

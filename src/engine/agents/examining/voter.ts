@@ -270,7 +270,10 @@ export function factsAbout(
   const { changed = [], unreached = [] } = examination?.comparison ?? {};
   const { working, failing } = selectChangedRows(changed);
   const { diff = "" } = suite ?? {};
-  const showsTests = !isSeen && (/^-(?!--)/mu.test(diff) || !hasShell);
+  const isUnread = !new Set(patch.unread).isDisjointFrom(
+    new Set(suite?.edits.map(({ path }) => path)),
+  );
+  const showsTests = !isSeen && (/^-(?!--)/mu.test(diff) || !hasShell || isUnread);
   return [
     ["its tests", showsTests ? clipText(diff, testsCharsMax) : testFilesText(patch)],
     ["existing tests that it calls outdated; only the issue can make them so", outdated.join("\n")],

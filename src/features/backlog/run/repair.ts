@@ -55,6 +55,7 @@ const joinWinners = (a: Winner, b: Winner): Winner => ({
   diff: `${a.diff}\n${b.diff}`,
   lines: a.lines + b.lines,
   outdated: [...(a.outdated ?? []), ...(b.outdated ?? [])],
+  ...((a.unread ?? b.unread) && { unread: [...(a.unread ?? []), ...(b.unread ?? [])] }),
   limitations: [...(a.limitations ?? []), ...(b.limitations ?? [])],
   ...(a.examined &&
     b.examined && {
