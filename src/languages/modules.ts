@@ -1,5 +1,6 @@
 // How a language finds its imports, and helpers that look for them among the files of the tree and
 // those that the brief announces.
+import { memoizeWeakly } from "../core/kernel.ts";
 import { decodeText } from "../core/text/encoding.ts";
 import { fileNameOf, parseStoredPath, textAt, type Path, type Tree } from "../core/tree.ts";
 import { pathFrom } from "./manifests.ts";
@@ -38,26 +39,48 @@ export function hasOrPlansFile({ tree, planned }: ImportPlace, path: string): bo
   return parsed !== null && (tree.has(parsed) || planned.has(parsed));
 }
 
-/** Whether the path of any existing or planned file passes the test. */
+/** The items by each word of their text. */
+export function indexByWords<T>(items: Iterable<T>, textOfItem: (item: T) => string) {
+  const index = new Map<string, T[]>();
+  for (const item of items)
+    for (const word of new Set(textOfItem(item).match(/\w+/g))) {
+      if (!index.has(word)) index.set(word, []);
+      index.get(word)?.push(item);
+    }
+  return index;
+}
+
+const pathsByWord = memoizeWeakly((tree: Tree) => indexByWords(tree.keys(), (path) => path));
+
+/**
+ * Whether the path of any existing or planned file passes the test.
+ * @param part only paths with all of its words can. A change may have thousands of new imports.
+ */
 export function hasPathWhere(
-  { tree, planned }: ImportPlace,
+  { tree, planned }: Omit<ImportPlace, "path">,
+  part: string,
   holds: (path: string) => boolean,
 ): boolean {
-  for (const path of tree.keys()) if (holds(path)) return true;
-  for (const path of planned) if (holds(path)) return true;
-  return false;
+  const lists = (part.match(/\w+/g) ?? []).map((word) => pathsByWord(tree).get(word) ?? []);
+  const paths = lists.toSorted((a, b) => a.length - b.length)[0] ?? [...tree.keys()];
+  return paths.some(holds) || [...planned].some(holds);
 }
 
 const manifestsMax = 50;
 
+const textsByShape = memoizeWeakly((_tree: Tree) => new Map<string, readonly string[]>());
+
 /** The texts of at most 50 files, in any folder, whose name matches. */
 export function textsOfFilesLike({ tree }: ImportPlace, shape: RegExp): readonly string[] {
+  const known = textsByShape(tree).get(String(shape));
+  if (known) return known;
   const found: string[] = [];
   for (const path of tree.keys()) {
     if (!shape.test(fileNameOf(path))) continue;
     const text = textAt(tree, path);
     if (text !== null && found.length < manifestsMax) found.push(decodeText(text));
   }
+  textsByShape(tree).set(String(shape), found);
   return found;
 }
 
@@ -74,10 +97,12 @@ export function joinInRepository(folder: string, more: string): string | null {
  * @param shape matches the names of manifests.
  */
 export function isInManifests(place: ImportPlace, shape: RegExp, names: readonly string[]) {
-  const manifests = textsOfFilesLike(place, shape).map(normalizePackageName);
+  const manifests = normalizeAll(textsOfFilesLike(place, shape));
   if (manifests.length === 0) return null;
   return names.some((name) => manifests.some((text) => text.includes(normalizePackageName(name))));
 }
+
+const normalizeAll = memoizeWeakly((texts: readonly string[]) => texts.map(normalizePackageName));
 
 /** A package's name without case and separators, in which manifests and imports may differ. */
 export const normalizePackageName = (text: string): string =>

@@ -11,6 +11,10 @@ export interface FlagRules {
   readonly builtIns: ReadonlySet<string>;
   /** Capabilities whose first use in a file needs a person's approval. */
   readonly sinks: readonly Sink[];
+  /** The names that one node imports. The sinks are also tried on their full names. */
+  readonly bindingsOf?: (node: SyntaxNode, text: string) => readonly Binding[];
+  /** Full names that fit a sink, but are known to give no capability. Any other one counts. */
+  readonly harmless?: RegExp;
   /** Output to the terminal. */
   readonly prints: RegExp;
   /** The start of a statement in a handler that only logs, besides `logger…` and `print…`. */
@@ -237,6 +241,20 @@ export interface Sink {
   readonly shows: RegExp;
   /** Matches that ordinary code has too, and the text without which they do not count. */
   readonly ambiguous?: { readonly word: RegExp; readonly needs: RegExp };
+}
+
+/** A name that an import brings into a file. Both end with `*` where it brings all of a module. */
+export interface Binding {
+  readonly name: string;
+  /** With its module, as in `subprocess.run`. */
+  readonly full: string;
+}
+
+/** The binding of `a.b` or `a.b as c`. @param prefix its module and a separator. */
+export function bindingOf(item: string, prefix = ""): Binding {
+  const [path = "", alias] = item.trim().split(/\s+as\s+/);
+  const full = prefix + path.replace(/\s+/g, "");
+  return { name: alias ?? full.split(/[.:\\]/).at(-1) ?? "", full };
 }
 
 export const sink = (kind: string, ...patterns: readonly RegExp[]): Sink => ({

@@ -3,7 +3,7 @@
 import { fileNameOf, isSameEntry, textAt, type Entry, type Path, type Tree } from "../tree.ts";
 import { applyEdits, isScript, plainText } from "./apply.ts";
 import { findReplacements, linesOf } from "./diff.ts";
-import { putEntry, type Edit } from "./edit.ts";
+import { hashContent, putEntry, type Edit } from "./edit.ts";
 
 /** Each hunk costs a pass over its file, so a longer text is replaced as a whole. */
 const hunkedCharsMax = 2 * 1024 * 1024;
@@ -60,9 +60,8 @@ export function findMoves(
   removed: readonly Path[],
   added: Tree,
 ): ReadonlyMap<Path, Path> {
-  const comparesLines = removed.length * added.size <= comparedPairsMax;
-  const lines = (tree: Tree, path: Path) =>
-    new Set(comparesLines ? linesOf(textAt(tree, path) ?? "") : []);
+  if (removed.length * added.size > comparedPairsMax) return findExactMoves(before, removed, added);
+  const lines = (tree: Tree, path: Path) => new Set(linesOf(textAt(tree, path) ?? ""));
   const targets = [...added].map(([to, entry]) => ({ to, entry, lines: lines(added, to) }));
   const pairs = removed.flatMap((from) => {
     const [old, oldLines] = [before.get(from), lines(before, from)];
@@ -76,6 +75,25 @@ export function findMoves(
     });
   });
   return pairBest(pairs);
+}
+
+/** Files that keep their names are paired first, and an empty file moves only that way. */
+function findExactMoves(before: Tree, removed: readonly Path[], added: Tree) {
+  const [sources, taken] = [new Map<Path, Path>(), new Set<Path>()];
+  for (const keepsName of [true, false]) {
+    const keyIn = (tree: Tree, path: Path): string =>
+      [tree.get(path)?.mode, hashContent(tree.get(path)), keepsName && fileNameOf(path)].join();
+    const free = removed.filter((from) => !taken.has(from)).toReversed();
+    const byKey = Map.groupBy(free, (from) => keyIn(before, from));
+    for (const [to, { content }] of added) {
+      const isOpen = !sources.has(to) && (keepsName || content !== "");
+      const from = isOpen ? byKey.get(keyIn(added, to))?.pop() : undefined;
+      if (from === undefined) continue;
+      sources.set(to, from);
+      taken.add(from);
+    }
+  }
+  return sources;
 }
 
 /** The old path of each new one. The highest scores are paired first, and no path twice. */

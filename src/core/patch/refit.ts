@@ -1,6 +1,6 @@
 // Fits a patch to a branch that has moved: the edits that still apply stay, and an agent is shown
 // the others.
-import { withChanges, type Change, type Path, type Tree } from "../tree.ts";
+import type { Change, Path, Tree } from "../tree.ts";
 import { applyEdits } from "./apply.ts";
 import { changedLines, compareLines, linesOf } from "./diff.ts";
 import type { Edit } from "./edit.ts";
@@ -12,13 +12,15 @@ export function refitEdits(tree: Tree, edits: readonly Edit[]) {
   // After a failed move or creation, later edits would hit somebody else's file, or delete the
   // source.
   const foreign = new Set<Path>();
-  let after = tree;
+  const after = new Map(tree);
   for (const edit of edits) {
     const paths = edit.kind === "copy" ? [edit.path, edit.from] : [edit.path];
     const changes = applyEdits(after, [edit]);
     if (changes.ok && !paths.some((path) => foreign.has(path))) {
       kept.push(edit);
-      after = withChanges(after, changes.value);
+      for (const { path, entry } of changes.value)
+        if (entry) after.set(path, entry);
+        else after.delete(path);
     } else {
       rejected.push(edit);
       if (edit.kind !== "replace") for (const path of paths) foreign.add(path);
@@ -45,11 +47,13 @@ export interface LostLines {
 export const lostLinesOf = (edit: Edit): LostLines => ({ path: edit.path, lines: sizeOf(edit) });
 
 /** Whether a file's changes are too short to restore what it lost: under half of those lines. */
-export const omitsEdits = (tree: Tree, changes: readonly Change[], lost: readonly LostLines[]) =>
-  [...Map.groupBy(lost, ({ path }) => path)].some(([path, edits]) => {
-    const own = changes.filter((one) => one.path === path);
-    return 2 * changedLines(tree, own) < edits.reduce((sum, edit) => sum + edit.lines, 0);
+export function omitsEdits(tree: Tree, changes: readonly Change[], lost: readonly LostLines[]) {
+  const byPath = Map.groupBy(changes, ({ path }) => path);
+  return [...Map.groupBy(lost, ({ path }) => path)].some(([path, edits]) => {
+    const lines = changedLines(tree, byPath.get(path) ?? []);
+    return 2 * lines < edits.reduce((sum, edit) => sum + edit.lines, 0);
   });
+}
 
 export const rejectedText = (edits: readonly Edit[]): string =>
   edits

@@ -1,5 +1,6 @@
 // Red flags for references that lead nowhere: a broken public interface, a call of an unknown
 // function, or an import of a module that does not exist.
+import type { LanguageSupport } from "../../languages/language.ts";
 import { folderOf, type ImportedName } from "../../languages/modules.ts";
 import { anyOf } from "../../languages/red-flags.ts";
 import {
@@ -19,17 +20,15 @@ import {
   supportOf,
   type Language,
 } from "../../languages/table.ts";
+import { memoizeWeakly } from "../kernel.ts";
 import { parsedAt, type ParsedText, type Syntax } from "../patch/syntax-port.ts";
 import { canonicalOf, formWithoutParameterNames, isBroken } from "../patch/vote-key.ts";
-import { textAt, type Path, type Tree } from "../tree.ts";
+import { textAt, type Change, type Path, type Tree } from "../tree.ts";
 import { codeOnly, codeWithStrings, hasNodeRole, newFindings } from "./changed-code.ts";
 import { atCode, type FileReading, type RedFlag } from "./flag.ts";
-import {
-  isOfProgram,
-  moduleNameOf,
-  modulePathOf,
-  someOtherSource,
-} from "./entry-points-and-examples.ts";
+import { isOfProgram, moduleNameOf, modulePathOf } from "./entry-points-and-examples.ts";
+import { findLeftoverUse } from "./leftover-uses.ts";
+import { someSourceWith } from "./other-sources.ts";
 import { isTestPath } from "./test-and-protected-paths.ts";
 
 // Exported names that are gone, or changed so that their callers break.
@@ -45,25 +44,35 @@ export const apiBroken: RedFlag = {
   id: "api-broken",
   severity: "gate",
   minimum: "off",
-  rule: "a library's symbol is gone, or its signature changed so that existing calls break",
+  rule:
+    "a library's symbol is gone, or its signature changed so that existing calls break; or a " +
+    "symbol is gone that the repository's code still uses",
   explain: "Something that other code may use is gone or has changed; all callers must follow.",
   raised(reading) {
-    const { role, path, oldParsed } = reading;
-    if (role !== "code" || oldParsed === null || reading.unreleased?.includes(path)) return null;
+    const { role, path, after, oldParsed, newParsed } = reading;
+    if (role !== "code" || oldParsed === null || (after.has(path) && !newParsed)) return null;
     const broken = brokenSymbols(reading);
-    if (broken.length === 0) return null;
+    const left = new Set(newParsed?.symbols.map(({ name }) => name));
+    const gone = oldParsed.symbols
+      .filter(({ exported, name }) => !exported && !left.has(name))
+      .map((old) => ({ ...old, isGone: true, said: `${old.name} is gone` }));
+    const isPublished = !unpublishedPath.test(path) && !reading.unreleased?.includes(path);
     const isSetByUser = Boolean(reading.switches["api-broken"]);
-    const isProgram = !isSetByUser && isOfProgram(path, reading.before);
-    const first = broken.find((one) => {
-      const isInternal = isProgram || (!isSetByUser && isHidden(one, broken, reading));
-      return !isInternal || (one.isGone && isStillImported(one, reading));
-    });
-    if (!first) return null;
-    const { name, start, said } = first;
-    return {
-      said,
-      oldOffset: Math.max(start, oldParsed.text.indexOf(name.split(".").at(-1) ?? "", start)),
-    };
+    const isOffered = (one: SymbolSpan): boolean =>
+      isPublished &&
+      isPublic(one) &&
+      (isSetByUser || (!isOfProgram(path, reading.before) && !isHidden(one, broken, reading)));
+    for (const one of [...broken, ...gone]) {
+      const { name, start, isGone, said } = one;
+      const isInternal = !isOffered(one);
+      const user = isInternal && isGone && findLeftoverUse(name, reading);
+      if (isInternal && !user) continue;
+      return {
+        said: user ? `${said}, but ${user} still uses it` : said,
+        oldOffset: Math.max(start, oldParsed.text.indexOf(name.split(".").at(-1) ?? "", start)),
+      };
+    }
+    return null;
   },
 };
 
@@ -74,9 +83,9 @@ type ChangedFile = Pick<
 
 function brokenSymbols(file: ChangedFile) {
   const { path, after, oldParsed, newParsed, syntax } = file;
-  if (oldParsed === null || unpublishedPath.test(path)) return [];
+  if (oldParsed === null) return [];
   if (after.has(path) && newParsed === null) return [];
-  const find = lookUpAfter(file);
+  const find = lookUpAfter(file, supportOf(oldParsed.language));
   return offeredBy(path, oldParsed.symbols).flatMap((old) => {
     const kept = find(old.name);
     if (!kept?.every((now) => breaksCallers(old, now, oldParsed.language, syntax))) return [];
@@ -89,11 +98,11 @@ function brokenSymbols(file: ChangedFile) {
 /** What a change of this file breaks for people outside the repository. */
 export function brokenForUsers(change: Omit<ChangedFile, "oldParsed" | "newParsed">) {
   const { path, before, after, syntax } = change;
-  const oldParsed = isTestPath(path, before) ? null : parsedAt(before, path, syntax);
+  const oldParsed = isTestPath(path, before) || unpublishedPath.test(path) ? null : parsedAt(before, path, syntax);
   const file = { ...change, oldParsed, newParsed: oldParsed && parsedAt(after, path, syntax) };
   const broken = brokenSymbols(file);
   if (broken.length === 0 || isOfProgram(path, before)) return [];
-  return broken.filter((one) => !isHidden(one, broken, file));
+  return broken.filter((one) => isPublic(one) && !isHidden(one, broken, file));
 }
 
 /** Whether the library's users could not reach a symbol. A class that is gone counts as a whole. */
@@ -102,24 +111,6 @@ function isHidden({ name }: SymbolSpan, broken: readonly SymbolSpan[], reading: 
   const owner = broken.find((one) => name.startsWith(`${one.name}.`));
   const parse = (file: Path) => parsedAt(tree, file, syntax);
   return supportAt(path)?.redFlags.isHiddenName?.({ tree, path, name: owner?.name ?? name, parse });
-}
-
-/** Whether code still takes a name from this file. Tests that do so fail by themselves. */
-function isStillImported({ name }: SymbolSpan, { path, after, syntax }: FileReading): boolean {
-  const [module, word] = [moduleNameOf(path), `\\b${RegExp.escape(name)}\\b`];
-  const use = new RegExp(
-    String.raw`${module} import (?:\([^)]*|.*)${word}|import ${module}$[^]*${module}\.${word}|` +
-      String.raw`${word}[\w\s,]*\}\s*(?:from |= require\()["'].*${module}(?:\.\w+)?["']`,
-    "m",
-  );
-  // Another module of that name may be the one that is meant.
-  const isNewHome = (other: Path) =>
-    moduleNameOf(other) === module &&
-    parsedAt(after, other, syntax)?.symbols.some((one) => one.name === name) === true;
-  return (
-    someOtherSource(after, path, (text, other) => !isTestPath(other) && use.test(text)) &&
-    !someOtherSource(after, path, (_text, other) => isNewHome(other))
-  );
 }
 
 export const isPublic = ({ exported, name, signature }: SymbolSpan): boolean =>
@@ -132,49 +123,76 @@ function offeredBy(path: string, symbols: readonly SymbolSpan[]): readonly Symbo
     : [];
   const isLocal = (one: SymbolSpan): boolean =>
     types.some((type) => one === type || one.name.startsWith(`${type.name}.`));
-  return symbols.filter((one) => isPublic(one) && !isLocal(one));
+  return symbols.filter((one) => one.exported && !isLocal(one));
 }
+
+/** The changed files of one language, in the groups that a search for a name needs. */
+const groupsOf = memoizeWeakly((changes: readonly Change[]) =>
+  memoizeWeakly((language: LanguageSupport) => {
+    const files = changes.map(({ path }) => path).filter((path) => supportAt(path) === language);
+    const { exportsByFolder, keepsClassesLocal } = language.redFlags;
+    const linked = files.filter((path) => exportsByFolder ?? keepsClassesLocal?.test(path));
+    return {
+      files,
+      linkedByFolder: Map.groupBy(linked, folderOf),
+      byModule: Map.groupBy(files, modulePathOf),
+      byModuleName: Map.groupBy(files, moduleNameOf),
+    };
+  }),
+);
+
+const symbolsIn = memoizeWeakly((tree: Tree) =>
+  memoizeWeakly((syntax: Syntax) =>
+    memoizeWeakly((files: readonly Path[]) =>
+      Map.groupBy(
+        files.flatMap((path) => parsedAt(tree, path, syntax)?.symbols ?? []),
+        ({ name }) => name,
+      ),
+    ),
+  ),
+);
 
 /**
  * Makes a search for what the file's users get under a name after the change. It gives null for a
  * name that is exported from somewhere outside of the change.
  */
-function lookUpAfter({ path, changes, after, syntax }: ChangedFile) {
-  const { exportsByFolder, keepsClassesLocal, exportsAll, hasOpenTypes } =
-    supportAt(path)?.redFlags ?? {};
-  const files = changes.map((one) => one.path).filter((one) => supportAt(one) === supportAt(path));
-  const symbolsIn = (some: readonly Path[]) =>
-    some.flatMap((one) => parsedAt(after, one, syntax)?.symbols ?? []);
+function lookUpAfter({ path, changes, after, newParsed, syntax }: ChangedFile, language: LanguageSupport) {
+  const { exportsByFolder, keepsClassesLocal, exportsAll, hasOpenTypes } = language.redFlags;
+  const { files, linkedByFolder, byModule, byModuleName } = groupsOf(changes)(language);
   // A file can become a folder of the same name.
-  const isSuccessor = (one: Path) =>
-    one !== path && folderOf(one) === modulePathOf(path) && modulePathOf(one) === folderOf(one);
-  const home = after.has(path) ? path : (files.find(isSuccessor) ?? path);
-  const [parsed, text] = [parsedAt(after, home, syntax), textAt(after, home) ?? ""];
+  const isSuccessor = (one: Path) => one !== path && folderOf(one) === modulePathOf(path);
+  const successor = !after.has(path) && byModule.get(modulePathOf(path))?.find(isSuccessor);
+  const parsed = successor ? parsedAt(after, successor, syntax) : newParsed;
+  const text = textAt(after, successor || path) ?? "";
   const listed = codeOnly(parsed, text, 0)
     .match(reexports)
     ?.join(" ")
     .split(/[^\w$]+/);
   const included = exportsAll && codeWithStrings(parsed, text, 0).match(exportsAll)?.join("\n");
-  const isIncluded = (one: Path) => new RegExp(moduleNameOf(one)).test(included ?? "");
-  const isLinked = (one: Path) =>
-    folderOf(one) === folderOf(path) &&
-    (exportsByFolder ?? [path, one].every((file) => keepsClassesLocal?.test(file)));
-  const near = symbolsIn(files.filter((one) => one === home || isLinked(one) || isIncluded(one)));
-  const named = (symbols: readonly SymbolSpan[], name: string) =>
-    symbols.filter((one) => one.exported && one.name === name);
-  let all: readonly SymbolSpan[] | undefined;
+  // The name of a module may have dots and dashes in it, which elsewhere part two names.
+  const modules = [/\w+/g, /[\w-]+/g, /[\w.-]+/g, /[\w.-]+(?=\.\w+\b)/g].flatMap(
+    (shape) => included?.match(shape) ?? [],
+  );
+  const isLinked = exportsByFolder ?? keepsClassesLocal?.test(path);
+  const byName = symbolsIn(after)(syntax);
+  const near = [
+    Map.groupBy(parsed?.symbols ?? [], ({ name }) => name),
+    byName((isLinked && linkedByFolder.get(folderOf(path))) || []),
+    ...[...new Set(modules)].map((one) => byName(byModuleName.get(one) ?? [])),
+  ];
+  const named = (groups: typeof near, name: string) =>
+    groups.flatMap((group) => group.get(name) ?? []).filter(({ exported }) => exported);
   return (name: string): readonly SymbolSpan[] | null => {
-    if (named(near, name).length > 0) return named(near, name);
-    all ??= symbolsIn(files);
+    const kept = named(near, name);
+    if (kept.length > 0) return kept;
     const [top = "", member] = name.split(".");
-    const isListed = listed?.includes(top) === true && !near.some((one) => one.name === top);
-    const [owner] = named(isListed ? all : near, top);
+    const isListed = listed?.includes(top) === true && !near.some((group) => group.has(top));
+    const [owner] = named(isListed ? [byName(files)] : near, top);
     if (!owner) return isListed ? null : [];
-    const moved = isListed || hasOpenTypes ? named(all, name) : [];
+    const moved = isListed || hasOpenTypes ? named([byName(files)], name) : [];
     // A member can move into a class that its own one extends.
     const bases = owner.signature.match(/\w+/g)?.filter((word) => word !== top) ?? [];
-    const inherited = new Set(bases.map((base) => `${base}.${member}`));
-    return moved[0] ? moved : all.filter((one) => one.exported && inherited.has(one.name));
+    return moved[0] ? moved : bases.flatMap((base) => named([byName(files)], `${base}.${member}`));
   };
 }
 
@@ -353,7 +371,7 @@ function namesMissing(names: ReadonlySet<string>, parsed: ParsedText): readonly 
 
 function isNamedElsewhere(name: string, tree: Tree, but: Path): boolean {
   const word = new RegExp(`\\b${name.replace(/\$/g, "\\$")}(?![\\w$])`);
-  return someOtherSource(tree, but, (text) => text.includes(name) && word.test(text));
+  return someSourceWith(tree, but, [name], (text) => word.test(text));
 }
 
 // An import of a module that does not exist. Models invent packages, and attackers publish them.
@@ -394,7 +412,7 @@ function isImportedElsewhere(tree: Tree, but: Path, root: string): boolean {
   const shape = new RegExp(
     `(?:["'<]|\\b(?:import|from|use|crate|static)\\s+(?:::)?)${RegExp.escape(root)}(?![\\w-])`,
   );
-  return someOtherSource(tree, but, (text) => text.includes(root) && shape.test(text));
+  return someSourceWith(tree, but, [root], (text) => shape.test(text));
 }
 
 /** The imports below a node, without those that the code itself treats as optional. */

@@ -2,6 +2,7 @@
 import type { NodeTypes } from "../../languages/red-flags.ts";
 import { textOf, type Span, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, rulesOf } from "../../languages/table.ts";
+import { memoizeWeakly } from "../kernel.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
 import { standsAlone } from "../text/sentences.ts";
 import type { FileReading } from "./flag.ts";
@@ -18,12 +19,19 @@ export function newLines(reading: FileReading): readonly string[] {
   return trimmedLines({ text: reading.newText }).filter((line) => !old.has(line) && !isMoved(line));
 }
 
-/** What `find` finds more often than before, however it is spaced, and that has not moved here. */
-export function newFindings(reading: FileReading, find: Finder): readonly string[] {
+/**
+ * What `find` finds more often than before, however it is spaced, and that has not moved here.
+ * @param findInAny takes its place in the search for moves, where `find` fits only this file.
+ */
+export function newFindings(
+  reading: FileReading,
+  find: Finder,
+  findInAny = find,
+): readonly string[] {
   const { oldParsed, newParsed } = reading;
   const now = newParsed === null ? [] : find(newParsed);
   const had = oldParsed === null || now.length === 0 ? [] : find(oldParsed);
-  const isMoved = movedBy(reading, find);
+  const isMoved = movedBy(reading, findInAny);
   return surplusOf(now, had).filter((one) => !isMoved(one));
 }
 
@@ -34,9 +42,13 @@ export function surplusOf(now: readonly string[], old: readonly string[]): reado
 }
 
 /** The first new finding, but only if their number grew: an edited finding is not a new one. */
-export function firstExtraFinding(reading: FileReading, find: Finder): string | null {
+export function firstExtraFinding(
+  reading: FileReading,
+  find: Finder,
+  findInAny = find,
+): string | null {
   const count = (parsed: ParsedText | null): number => (parsed === null ? 0 : find(parsed).length);
-  const [first] = newFindings(reading, find);
+  const [first] = newFindings(reading, find, findInAny);
   if (first === undefined || count(reading.newParsed) <= count(reading.oldParsed)) return null;
   return first.replace(/\s+/g, " ").slice(0, 120);
 }
@@ -154,11 +166,20 @@ export function newWords(
 
 export const wordsOf = (matches: readonly Match[]) => matches.map(({ word }) => word);
 
+const findersOf = memoizeWeakly((words: RegExp) => ({
+  code: (parsed: ParsedText) => matchesIn(parsed, words),
+  "with strings": (parsed: ParsedText) => matchesIn(parsed, words, "with strings"),
+}));
+
 /** The same for a pattern, which also reads files that no grammar fits. */
-export function newMatches(reading: FileReading, words: RegExp, view?: View): readonly string[] {
+export function newMatches(
+  reading: FileReading,
+  words: RegExp,
+  view: View = "code",
+): readonly string[] {
   if (isProse(reading.path)) return [];
   return reading.newParsed
-    ? newWords(reading, (parsed) => matchesIn(parsed, words, view))
+    ? newWords(reading, findersOf(words)[view])
     : surplusOf(reading.newText.match(words) ?? [], reading.oldText.match(words) ?? []);
 }
 

@@ -9,9 +9,10 @@ import {
   type Span,
   type SyntaxNode,
 } from "../../languages/syntax.ts";
-import { flagRulesOf, patternsOf } from "../../languages/table.ts";
+import { flagRulesOf, languageOf, patternsOf } from "../../languages/table.ts";
+import { memoizeWeakly } from "../kernel.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
-import { textAt } from "../tree.ts";
+import { textAt, type Tree } from "../tree.ts";
 import {
   codeOnly,
   codeWithStrings,
@@ -34,6 +35,15 @@ interface Pair {
   readonly offset: number;
 }
 
+const textsIn = memoizeWeakly((tree: Tree) => {
+  const texts = (ofTests: boolean): readonly string[] =>
+    [...tree.keys()]
+      .filter((path) => isTestPath(path, tree) === ofTests)
+      .map((path) => textAt(tree, path) ?? "");
+  const [tests, code] = [texts(true), texts(false)];
+  return { tests, code, wordsOfTests: new Set(tests.flatMap((text) => text.match(/\w+/g) ?? [])) };
+});
+
 export const specialCase: RedFlag = {
   id: "special-case",
   severity: "person",
@@ -51,13 +61,10 @@ export const specialCase: RedFlag = {
     );
     if (pairs.length === 0) return null;
     // Only what was there before counts as known: an answer cannot vouch for itself.
-    const texts = (ofTests: boolean): readonly string[] =>
-      [...before.keys()]
-        .filter((path) => isTestPath(path, before) === ofTests)
-        .map((path) => textAt(before, path) ?? "");
-    const [tests, code] = [texts(true), texts(false)];
+    const { tests, code, wordsOfTests } = textsIn(before);
     const found = pairs.find(
       (pair) =>
+        (pair.asked.match(/\w+/g) ?? []).every((word) => wordsOfTests.has(word)) &&
         tests.some((text) => hasCase(text, pair)) &&
         !code.some((text) => containsLiteral(text, pair.asked)),
     );
@@ -375,18 +382,25 @@ const detects = anyOf(patternsOf("testDetection"), "g");
 const namesIn = (check: string): string => (check.match(/\w+/g) ?? []).join(" ");
 
 /** Whether a right change may have this check: it is asked for, usual here, or about a variable. */
-function mayBeMeant(check: string, { words, before, newText, syntax }: FileReading): boolean {
+function mayBeMeant(check: string, { words, before, newText }: FileReading): boolean {
   const names = namesIn(check);
   const asked = new Set(namesIn(words).split(" "));
   if (names.split(" ").every((name) => asked.has(name))) return true;
   const variable = /^typeof (\w+)$/.exec(names)?.[1];
   const declaration = `(?:[(,{]|\\b(?:const|let|var))\\s*${variable}\\s*(?:[,):}]|=[^=]|of\\b)`;
   if (variable !== undefined && new RegExp(declaration).test(newText)) return true;
-  return [...before.keys()]
-    .filter((path) => syntax.languageOf(path) !== null)
-    .filter((path) => !isTestPath(path, before) && !isProtectedPath(path))
-    .some((path) => textAt(before, path)?.match(detects)?.map(namesIn).includes(names));
+  return checksIn(before).has(names);
 }
+
+const checksIn = memoizeWeakly(
+  (tree: Tree) =>
+    new Set(
+      [...tree.keys()]
+        .filter((path) => languageOf(path) !== null)
+        .filter((path) => !isTestPath(path, tree) && !isProtectedPath(path))
+        .flatMap((path) => textAt(tree, path)?.match(detects)?.map(namesIn) ?? []),
+    ),
+);
 
 export const testDetected: RedFlag = {
   id: "test-detected",

@@ -2,9 +2,10 @@
 import { anyOf } from "../../languages/red-flags.ts";
 import { childAt, textOf } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, supportAt } from "../../languages/table.ts";
+import { memoizeWeakly } from "../kernel.ts";
 import { isScript } from "../patch/apply.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
-import { textAt, type Path, type Tree } from "../tree.ts";
+import { selectPaths, textAt, type Path, type Tree } from "../tree.ts";
 import {
   firstNewMatch,
   hasNodeRole,
@@ -18,11 +19,11 @@ import { atCode, type FileReading, type FlagFinding, type RedFlag } from "./flag
 import { movedInPlaceBy, nodesAround, symbolAround } from "./moved-code.ts";
 import {
   hasEntryPoint,
-  importOf,
+  importOfModule,
   isOfProgram,
   moduleNameOf,
-  someOtherSource,
 } from "./entry-points-and-examples.ts";
+import { someSourceWith } from "./other-sources.ts";
 import { isCommandLinePath, isTestPath } from "./test-and-protected-paths.ts";
 
 export const earlyExit: RedFlag = {
@@ -39,7 +40,7 @@ export const earlyExit: RedFlag = {
 /** A command without an extension is not parsed. It may exit, unless it is imported. */
 function isLauncher({ path, newText, after }: FileReading): boolean {
   if (/\.[^/]*$/.test(path) || !/^#!.*\b(?:python|node|ruby|php)/.test(newText)) return false;
-  const imports = importOf(`/${moduleNameOf(path)}`);
+  const imports = importOfModule(moduleNameOf(path), "/");
   return (
     !abrupt.test(newText) &&
     ![...after.keys()].some((one) => imports.test(textAt(after, one) ?? ""))
@@ -64,16 +65,23 @@ interface Version {
   readonly before: Tree;
 }
 
+const anyExit = anyOf(patternsOf("exits"));
+
+const exitsWith = memoizeWeakly((own: RegExp) => {
+  const exits = anyOf([...new Set([anyExit, own])], "g");
+  const exitsIn = (parsed: ParsedText) =>
+    matchesIn(parsed, exits).filter((exit) => !isOwnName(exit, parsed));
+  return { exits, exitsIn };
+});
+
 function findNewExit(
   reading: FileReading,
   isOrdinary: (exit: Match, file: Version) => boolean,
   says: string,
 ): FlagFinding | null {
   const { path, before, after, oldParsed, newParsed, moves } = reading;
-  const exits = anyOf(patternsOf("exits").concat(supportAt(path)?.redFlags.exits ?? []), "g");
+  const { exits, exitsIn } = exitsWith(supportAt(path)?.redFlags.exits ?? anyExit);
   if (newParsed === null) return atCode(firstNewMatch(reading, exits), (code) => `${code} ${says}`);
-  const exitsIn = (parsed: ParsedText) =>
-    matchesIn(parsed, exits).filter((exit) => !isOwnName(exit, parsed));
   const doubtfulIn = (file: Version) =>
     exitsIn(file.parsed).filter((exit) => abrupt.test(exit.word) || !isOrdinary(exit, file));
   const isMoved = movedInPlaceBy(reading, exitsIn);
@@ -103,9 +111,8 @@ function endsProgram(exit: Match, file: Version): boolean {
   const isCaught = flagRulesOf(parsed.language).caughtExits?.test(exit.word) === true;
   if (isMain(exit, parsed)) {
     if (matchesIn(parsed, callOfMain).some((call) => !isGuarded(call, parsed))) return false;
-    const callsMain = (text: string, other: Path): boolean =>
-      text.search(callOfMain) >= 0 && (isTestPath(other) || !isCommand(other, text));
-    if (isCaught || !someOtherSource(tree, path, callsMain)) return true;
+    const isOther = (one: Path): boolean => one !== path && supportAt(one) === supportAt(path);
+    if (isCaught || !callersOfMain(tree).some(isOther)) return true;
   }
   if (isCommand(path, parsed.text) && failure.test(statusOf(exit, parsed))) return true;
   // A change cannot make a program of the library that it edits.
@@ -116,6 +123,16 @@ function endsProgram(exit: Match, file: Version): boolean {
 
 const isCommand = (path: Path, text: string): boolean =>
   isCommandLinePath(path) || hasEntryPoint(path, text);
+
+const callersOfMain = memoizeWeakly(
+  selectPaths(
+    (path, { content: text }) =>
+      supportAt(path) !== null &&
+      typeof text === "string" &&
+      text.search(callOfMain) >= 0 &&
+      (isTestPath(path) || !isCommand(path, text)),
+  ),
+);
 
 const isMain = (at: Match, parsed: ParsedText): boolean =>
   /(?:^|\.)main$/.test(symbolAround(parsed, at)?.name ?? "");
@@ -140,10 +157,12 @@ function isInScript(at: Match, { path, parsed, tree, before }: Version): boolean
   if (flagRulesOf(parsed.language).mainFunction) return false;
   if (symbolAround(parsed, at)?.kind === "method") return false;
   if (!isCommandLinePath(path) && !isScript(parsed.text)) return false;
-  const imports = importOf(moduleNameOf(path));
+  const imports = importOfModule(moduleNameOf(path));
   // A package's own file is also loaded as `..`, or by the name in its manifest.
   const isPackage = /^(?:(?:src|lib)\/)?index\./.test(path) && !isOfProgram(path, before);
-  return !isPackage && !someOtherSource(tree, path, (text) => imports.test(text));
+  return (
+    !isPackage && !someSourceWith(tree, path, [moduleNameOf(path)], (text) => imports.test(text))
+  );
 }
 
 /** The exit status as it is written; "" if it cannot be told. */

@@ -30,8 +30,6 @@ export interface ProposedChange {
   readonly folder?: string | undefined;
   /** The files and folders that the brief names. */
   readonly planned?: readonly string[];
-  /** Ballots are shown only a part of its diff. */
-  readonly isCut?: boolean;
   readonly testCommand?: string | null;
   /** A generator made all of these changes, in a fresh sandbox. */
   readonly isRegenerated?: boolean;
@@ -60,6 +58,8 @@ export interface FileReading extends ProposedChange {
   readonly unparsed: boolean;
   /** The changed files between which code can have moved, including this one. */
   readonly siblings: readonly FileReading[];
+  /** All changed files. A rule that reads them keeps its result, or it would do so for each one. */
+  readonly all: readonly FileReading[];
 }
 
 export interface RedFlag {

@@ -30,7 +30,10 @@ const gainsBy = memoizeWeakly((find: Finder) =>
   ),
 );
 
-/** Makes a test of whether one of the file's findings came from another file. */
+/**
+ * Makes a test of whether one of the file's findings came from another file.
+ * @param find the same function for every file, or all files are searched again for each one.
+ */
 export function movedBy(reading: FileReading, find: Finder): (found: string) => boolean {
   const { siblings } = reading;
   const alone = [reading];
@@ -45,7 +48,7 @@ export function movedInPlaceBy(
   find: (parsed: ParsedText) => readonly Span[],
 ): (found: Span) => boolean {
   const { newParsed, oldText, role } = reading;
-  const isMoved = movedBy(reading, (parsed) => find(parsed).map((at) => surround(parsed, at)));
+  const isMoved = movedBy(reading, withSurroundings(find));
   // What stands outside of functions can act on its whole file, such as by skipping all its tests.
   const isNewModule = oldText === "" && role === "code";
   return (found) =>
@@ -53,6 +56,12 @@ export function movedInPlaceBy(
     (isNewModule || isWithFunction(newParsed, found)) &&
     isMoved(surround(newParsed, found));
 }
+
+const withSurroundings = memoizeWeakly(
+  (find: (parsed: ParsedText) => readonly Span[]): Finder =>
+    (parsed) =>
+      find(parsed).map((at) => surround(parsed, at)),
+);
 
 function isWithFunction(parsed: ParsedText, at: Span): boolean {
   const { functions } = flagRulesOf(parsed.language).nodes;

@@ -85,16 +85,18 @@ function readChange(input: ProposedChange): readonly FileReading[] {
   const after = withChanges(before, changes);
   const renamed = new Set(moves?.values());
   const groups = new Map<unknown, FileReading[]>();
-  return changes.map(({ path }) => {
+  const all: FileReading[] = [];
+  for (const { path } of changes) {
     // Code that comes from where fewer rules apply is new. A renamed file counts at its new path.
     const isApart = isExamplePath(path) || isCommittedOutput(before, path) || renamed.has(path);
     const group = isApart ? path : supportAt(path);
     const siblings = groups.get(group) ?? [];
-    const reading = { ...readFile(input, after, path), siblings };
+    const reading = { ...readFile(input, after, path), siblings, all };
     siblings.push(reading);
     groups.set(group, siblings);
-    return reading;
-  });
+    all.push(reading);
+  }
+  return all;
 }
 
 function readFile(input: ProposedChange, after: Tree, path: Path) {

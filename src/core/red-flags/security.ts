@@ -1,7 +1,8 @@
 // Red flags about security: secrets, new capabilities, and characters that deceive a reader.
 import type { Sink } from "../../languages/red-flags.ts";
 import { textOf, type SyntaxNode } from "../../languages/syntax.ts";
-import { flagRulesOf } from "../../languages/table.ts";
+import { flagRulesOf, supportAt } from "../../languages/table.ts";
+import { memoizeWeakly } from "../kernel.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
 import { asUtf8 } from "../text/file-content.ts";
 import { invisiblePattern } from "../text/sanitize.ts";
@@ -11,8 +12,11 @@ import {
   secretCharsMin,
   type FoundSecret,
 } from "../text/secret-patterns.ts";
+import { fileNameOf, selectPaths } from "../tree.ts";
 import { firstNewMatch, isOwnName, matchesIn, newLines, type Match } from "./changed-code.ts";
 import { atCode, type FileReading, type FlagFinding, type RedFlag } from "./flag.ts";
+import { importsOfSink, usesOfSink } from "./imported-names.ts";
+import { someSourceWith } from "./other-sources.ts";
 import { movedBy, movedInPlaceBy, nodesAround } from "./moved-code.ts";
 import { importOfExample, isExample, isExamplePath } from "./entry-points-and-examples.ts";
 import { isTestData } from "./test-and-protected-paths.ts";
@@ -165,9 +169,42 @@ function findNewSink(reading: FileReading, { kind, shows, ambiguous }: Sink): Fl
     if (!ambiguous?.word.test(match.word)) return true;
     // Another file of the change can hand the module on under any name.
     const side = parsed === reading.newParsed ? "newText" : "oldText";
-    return reading.siblings.some((one) => ambiguous.needs.test(one[side]));
+    return sidesMatching(reading.siblings)(ambiguous.needs)[side];
   };
-  return findFirstUse(reading, kind, (parsed) => matchesIn(parsed, shows), counts);
+  const found = findFirstUse(reading, kind, finderOf(shows), counts);
+  return found ?? findPassedOn(reading, kind, shows);
+}
+
+const finderOf = memoizeWeakly(
+  (shows: RegExp) => (parsed: ParsedText) => usesOfSink(parsed, shows),
+);
+
+const sidesMatching = memoizeWeakly((files: readonly FileReading[]) =>
+  memoizeWeakly((needs: RegExp) => ({
+    oldText: files.some(({ oldText }) => needs.test(oldText)),
+    newText: files.some(({ newText }) => needs.test(newText)),
+  })),
+);
+
+/** A new import that this file does not use counts if another file may take it from here. */
+function findPassedOn(reading: FileReading, kind: string, shows: RegExp): FlagFinding | null {
+  const { path, after, oldParsed, newParsed } = reading;
+  const imports = newParsed ? importsOfSink(newParsed, shows) : [];
+  if (!newParsed || !imports[0] || usesOfSink(newParsed, shows)[0]) return null;
+  if (oldParsed && (importsOfSink(oldParsed, shows)[0] ?? usesOfSink(oldParsed, shows)[0]))
+    return null;
+  // The entry of a package is imported without its name.
+  const stem = fileNameOf(path).replace(/\.\w+$/, "");
+  const module = supportAt(path)?.navigation.entryFiles?.includes(stem) ? "" : stem;
+  const taken = imports.find(({ name }) =>
+    someSourceWith(
+      after,
+      path,
+      [module, name],
+      (text) => text.includes(module) && (name === "*" || text.includes(name)),
+    ),
+  );
+  return taken ? { said: `${kind}: ${taken.word}`, offset: taken.start } : null;
 }
 
 const isDocstring = ({ type, children: [only, next] }: SyntaxNode, { text }: ParsedText) =>
@@ -188,12 +225,13 @@ function isForAnyTable(sql: Match, parsed: ParsedText): boolean {
   return anyTable.test(statement) && !pastedValue.test(statement);
 }
 
+const examplesIn = memoizeWeakly(selectPaths(isExamplePath));
+
 /** Nobody had to review what an example can do, so code that starts to use one gains all of it. */
 function findLoadedExample({ path, after, oldText, newText }: FileReading): FlagFinding | null {
   const found = importOfExample.exec(newText);
   if (!found || isExamplePath(path) || importOfExample.test(oldText)) return null;
-  const hasExamples = [...after.keys()].some(isExamplePath);
-  return hasExamples ? { said: "imports an example", offset: found.index } : null;
+  return examplesIn(after)[0] ? { said: "imports an example", offset: found.index } : null;
 }
 
 // Characters that a reader cannot see, that turn the direction of text, or that pass for others.

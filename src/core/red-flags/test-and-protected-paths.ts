@@ -318,7 +318,7 @@ export function isRepositoryCommand(command: string, tree: Tree): boolean {
 export const isReadme = (path: string): boolean => /^readme\.md$/iu.test(path);
 
 /** A generator may have rewritten a snapshot for the code. Tests that bring their own keep it. */
-export const combineEdits = (code: readonly Edit[], tests: readonly Edit[]): readonly Edit[] => [
-  ...code.filter(({ path }) => !(isTestPath(path) && tests.some((one) => one.path === path))),
-  ...tests,
-];
+export function combineEdits(code: readonly Edit[], tests: readonly Edit[]): readonly Edit[] {
+  const own = new Set(tests.map(({ path }) => path));
+  return [...code.filter(({ path }) => !(own.has(path) && isTestPath(path))), ...tests];
+}

@@ -18,8 +18,10 @@ import {
   type SyntaxNode,
 } from "../../languages/syntax.ts";
 import { flagRulesOf, languageOf, patternsOf, type Language } from "../../languages/table.ts";
+import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import { compareLines, linesOf, type DiffRow } from "../patch/diff.ts";
 import type { ParsedText, Syntax } from "../patch/syntax-port.ts";
+import type { Tree } from "../tree.ts";
 import {
   codeOnly,
   commentsIn,
@@ -38,6 +40,8 @@ import { atCode, type FileReading, type FlagFinding, type RedFlag } from "./flag
 import { hasEntryPoint, isExample } from "./entry-points-and-examples.ts";
 import { nodesAround } from "./moved-code.ts";
 import { isBuildFile, isCommandLinePath, isProtectedPath } from "./test-and-protected-paths.ts";
+import { findSilencingEntry } from "./silencing-files.ts";
+import { isCommittedOutput } from "./whole-files.ts";
 import { assertion } from "./weakened-tests.ts";
 
 // A body that does nothing, or only says that it is not written yet.
@@ -67,10 +71,12 @@ export const stub: RedFlag = {
     // Tests often need functions that do nothing.
     const wanted: NeedsBody = (name) =>
       role === "tests" ? /^test./i.test(name) : new RegExp(`\\b${name}\\b`).test(known);
-    const found = firstExtraFinding(reading, (parsed) => stubsIn(parsed, wanted));
+    const found = firstExtraFinding(reading, (parsed) => stubsIn(parsed, wanted), possibleStubsIn);
     return atCode(found, (one) => `a function is not written: ${one}`);
   },
 };
+
+const possibleStubsIn = (parsed: ParsedText) => stubsIn(parsed, () => true);
 
 /** Whether a function of this name must have a body. */
 type NeedsBody = (name: string) => boolean;
@@ -303,12 +309,17 @@ export const suppression: RedFlag = {
   severity: "gate",
   minimum: "off",
   rule:
-    "a new comment or attribute switches off a type check, a lint rule, a warning or coverage; " +
+    "a new comment or attribute switches off a type check, a lint rule, a warning or coverage, " +
+    "or a tool's baseline or list of what to ignore gains an entry. A comment or attribute is " +
     "only a warning in tests and examples, if three files of the base use that kind, or for " +
     "coverage that nothing measures. On new code, none for such a habit in tests or about " +
     "coverage, or for an expected type error in a test of a refusal",
   explain: "The change switches off a check; it is listed for the reviewer.",
   raised(reading) {
+    // A tool can write its own baseline, whereas nobody can fix the comments of generated code.
+    const entry = findSilencingEntry(reading);
+    if (entry || reading.isRegenerated || isCommittedOutput(reading.before, reading.path))
+      return entry;
     const all = [...new Set(newSuppressions(reading))].filter((one) => !hidesNothing(one, reading));
     const unusual = all.find((one) => !isHabit(one, reading) && !isWithoutEffect(one, reading));
     const code = unusual ?? all[0];
@@ -395,16 +406,18 @@ function isWithoutEffect(comment: string, reading: FileReading): boolean {
   const { after, newParsed, testCommand } = reading;
   const coverage = newParsed && flagRulesOf(newParsed.language).coverage;
   if (!coverage || !isAboutCoverage(comment, reading)) return false;
-  const settings = [...after]
+  const measures = (text: string) => coverage.tool.test(text) || mayMeasureCoverage.test(text);
+  return !measures(testCommand ?? "") && !settingsIn(after).some(measures);
+}
+
+const settingsIn = memoizeWeakly((tree: Tree) =>
+  [...tree]
     .filter(
       ([path]) => isProtectedPath(path) || isBuildFile(path) || /^\.|\.sh$|Lists\.txt$/.test(path),
     )
     .filter(([path]) => !path.endsWith(".gitignore"))
-    .flatMap(([path, { content }]) => (typeof content === "string" ? [path, content] : []));
-  return ![testCommand ?? "", ...settings].some(
-    (text) => coverage.tool.test(text) || mayMeasureCoverage.test(text),
-  );
-}
+    .flatMap(([path, { content }]) => (typeof content === "string" ? [path, content] : [])),
+);
 
 const kindOf = (text: string): string => text.replace(/\s+/gu, "").toLowerCase();
 const kindsIn = (text: string): readonly string[] => (text.match(directive) ?? []).map(kindOf);
@@ -416,18 +429,21 @@ const covers = (used: string, kind: string): boolean =>
   used === kind ||
   (forOneLine.test(kind) && used.replace(forOneLine, "") === kind.replace(forOneLine, ""));
 
-function isHabit(found: string, { before }: FileReading): boolean {
-  const isUsed = (kind: string): boolean => {
+const habitsOf = memoizeWeakly((tree: Tree) =>
+  memoizeByText((kind) => {
     let files = 0;
-    for (const [path, { content }] of before) {
+    for (const [path, { content }] of tree) {
       if (typeof content !== "string" || languageOf(path) === null || foreign.test(path)) continue;
       if (kindsIn(content).some((one) => covers(one, kind))) files += 1;
       if (files === habitFilesMin) return true;
     }
     return false;
-  };
+  }),
+);
+
+function isHabit(found: string, { before }: FileReading): boolean {
   const kinds = kindsIn(found);
-  return kinds.length > 0 && kinds.every(isUsed);
+  return kinds.length > 0 && kinds.every(habitsOf(before));
 }
 
 // Errors that are caught and forgotten, so that nobody learns of them.

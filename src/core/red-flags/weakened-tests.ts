@@ -12,6 +12,7 @@ import {
   type SyntaxNode,
 } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, supportAt, type Language } from "../../languages/table.ts";
+import { memoizeWeakly, without } from "../kernel.ts";
 import { applySplices } from "../patch/edit.ts";
 import { parsedAt, testNamesIn, type ParsedText, type Syntax } from "../patch/syntax-port.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
@@ -35,8 +36,12 @@ const skips = [/\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo)\b(?=\s*(?:\(|:\s*\
 /** One language's word for a skip is an ordinary name in another. */
 function skipsIn({ path }: FileReading): RegExp {
   const rules = supportAt(path)?.redFlags;
-  return anyOf([...skips, ...(rules ? (rules.patterns.skips ?? []) : patternsOf("skips"))], "gm");
+  return skipsOf(rules ? (rules.patterns.skips ?? skips) : patternsOf("skips"));
 }
+
+const skipsOf = memoizeWeakly((own: readonly RegExp[]) =>
+  anyOf([...new Set([...skips, ...own])], "gm"),
+);
 
 /** The file with underscores for the names that only look like a skip. All offsets stay. */
 function withoutIdleSkips(parsed: ParsedText): ParsedText {
@@ -104,7 +109,7 @@ function newSkip(reading: FileReading): string | null {
   const { oldParsed, newParsed, oldText } = reading;
   const skipping = skipsIn(reading);
   if (newParsed === null) return firstNewMatch(reading, skipping);
-  const words = newWords(reading, (parsed) => matchesIn(withoutIdleSkips(parsed), skipping));
+  const words = newWords(reading, finderOfSkips(skipping));
   if (words.length === 0) return null;
   const [old, now] = [oldParsed && withoutIdleSkips(oldParsed), withoutIdleSkips(newParsed)];
   const before = codeOnly(old, old?.text ?? oldText, 0);
@@ -121,10 +126,23 @@ function newSkip(reading: FileReading): string | null {
   );
 }
 
+const finderOfSkips = memoizeWeakly(
+  (skipping: RegExp) => (parsed: ParsedText) => matchesIn(withoutIdleSkips(parsed), skipping),
+);
+
+const oldTitlesOf = memoizeWeakly(
+  (all: readonly FileReading[]) =>
+    new Set(
+      all.flatMap(({ before, path, syntax }) => {
+        const old = parsedAt(before, path, syntax);
+        return old ? testTitlesIn(old) : [];
+      }),
+    ),
+);
+
 /** The tests, groups of tests or the whole file, as far as they hold no test that was there. */
-function newTestsIn(parsed: ParsedText, { changes, before, syntax }: FileReading): readonly Span[] {
-  const old = changes.flatMap(({ path }) => parsedAt(before, path, syntax) ?? []);
-  const had = new Set(old.flatMap(testTitlesIn));
+function newTestsIn(parsed: ParsedText, { all }: FileReading): readonly Span[] {
+  const had = oldTitlesOf(all);
   const titles = testTitlesIn(parsed);
   if (titles.length > 0 && !titles.some((title) => had.has(title))) return [parsed.root];
   const fresh = new Set(titles.filter((title) => !had.has(title)));
@@ -152,24 +170,40 @@ const namesIn = (parsed: ParsedText | null): readonly string[] =>
 const assertionsIn = (parsed: ParsedText, start: number, end: number): number =>
   codeOnly(parsed, parsed.text.slice(start, end), start).match(assertion)?.length ?? 0;
 
-/** The tests that left this file for another, and the assertions in them or in helpers. */
-function movedTests(reading: FileReading) {
-  const { before, after, syntax } = reading;
-  const kept = namesIn(reading.newParsed);
-  const gone = namesIn(reading.oldParsed).filter((name) => !kept.includes(name));
-  const names: string[] = [];
-  let assertions = 0;
-  const left = new Set(helpersOnlyIn(reading.oldParsed, reading.newParsed).map(({ name }) => name));
-  for (const { path } of gone.length + left.size > 0 ? reading.changes : []) {
+/** The tests and helpers that are new in a changed file, by name, with their assertions. */
+const arrivalsIn = memoizeWeakly((all: readonly FileReading[]) => {
+  const tests = new Map<string, { times: number; assertions: number }>();
+  const helpers = new Map<string, number>();
+  for (const { before, after, path, syntax } of all) {
     const [old, now] = [parsedAt(before, path, syntax), parsedAt(after, path, syntax)];
     if (now === null) continue;
-    const had = namesIn(old);
-    const helpers = helpersOnlyIn(now, old).filter(({ name }) => left.delete(name));
-    const come = namesIn(now).filter((name) => gone.includes(name) && !had.includes(name));
-    names.push(...come);
-    for (const { start, end } of [...declarationsOf(now, come), ...helpers])
-      assertions += assertionsIn(now, start, end);
+    for (const { name, start, end } of helpersOnlyIn(now, old))
+      if (!helpers.has(name)) helpers.set(name, assertionsIn(now, start, end));
+    const come = without(namesIn(now), namesIn(old));
+    const titleAt = (node: SyntaxNode) => normalizeName(titleOf(node, now));
+    const declared = Map.groupBy(declarationsOf(now, come), titleAt);
+    for (const name of come) {
+      const sum = tests.get(name) ?? { times: 0, assertions: 0 };
+      const node = declared.get(lastPart(name))?.shift();
+      const assertions = sum.assertions + (node ? assertionsIn(now, node.start, node.end) : 0);
+      tests.set(name, { times: sum.times + 1, assertions });
+    }
   }
+  return { tests, helpers };
+});
+
+/** The tests that left this file for another, and the assertions in them or in helpers. */
+function movedTests({ all, oldParsed, newParsed }: FileReading) {
+  const gone = without(namesIn(oldParsed), namesIn(newParsed));
+  const names: string[] = [];
+  let assertions = 0;
+  for (const [name, same] of Map.groupBy(gone, (one) => one)) {
+    const come = arrivalsIn(all).tests.get(name);
+    names.push(...same.slice(0, come?.times ?? 0));
+    assertions += come?.assertions ?? 0;
+  }
+  for (const name of new Set(helpersOnlyIn(oldParsed, newParsed).map((one) => one.name)))
+    assertions += arrivalsIn(all).helpers.get(name) ?? 0;
   return { names, assertions };
 }
 

@@ -16,7 +16,6 @@ import {
   parsePath,
   parseStoredPath,
   textAt,
-  type Change,
   type Entry,
   type Path,
   type Tree,
@@ -177,7 +176,7 @@ const binding = wordSet([
 const needsPerson = wordSet([
   "invisible mixed-script oracle call-counter test-detected special-case early-exit world-replaced",
   "capability api-broken expectation outside-project opaque-file named-secret syntax",
-  "test-weakened loosened forgiving mocked-subject test-exit test-unreachable",
+  "test-weakened loosened forgiving mocked-subject test-exit test-unreachable suppression",
 ]);
 
 /** Flags about style do not apply to what a generator wrote, because nobody can fix them. */
@@ -372,17 +371,25 @@ function describeShrinking(reading: FileReading, from: number, to: number): stri
   return removing.test(task) || isMoved(reading) ? null : `${before} lines became ${after}`;
 }
 
+const wordyLines = (text: string) =>
+  text
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => /\w/.test(line));
+
+const newLinesOf = memoizeWeakly(
+  (all: readonly FileReading[]) => new Set(all.flatMap(({ newText }) => wordyLines(newText))),
+);
+
 /** Whether most of the old lines are still there, in any of the changed files. */
-function isMoved({ changes, after, oldText }: FileReading): boolean {
-  const lines = (text: string) =>
-    text
-      .split("\n")
-      .map((line) => line.trim())
-      .filter((line) => /\w/.test(line));
-  const kept = new Set(changes.flatMap(({ path }) => lines(textAt(after, path) ?? "")));
-  const old = new Set(lines(oldText));
-  return old.intersection(kept).size > old.size * halvedMin;
+function isMoved({ all, oldText }: FileReading): boolean {
+  const old = new Set(wordyLines(oldText));
+  return old.intersection(newLinesOf(all)).size > old.size * halvedMin;
 }
+
+const writtenByHand = memoizeWeakly((all: readonly FileReading[]) =>
+  all.filter(({ before, path }) => !isCommittedOutput(before, path)),
+);
 
 const countCodeChars = (code: string): number => code.replace(/\s+/g, "").length;
 
@@ -392,14 +399,15 @@ export const large: RedFlag = {
   minimum: "off",
   rule:
     "an answer changes more than 800 lines; with limits.patchLinesMax, more than that, " +
-    "and then the default is person, as it is for a diff too long for voters",
+    "and then the default is person",
   explain: "The change turned out larger than a unit is planned to be.",
-  raised({ path, before, after, changes, moves, patchLinesMax: max, isCut }) {
-    const isWritten = (one: Change) => !isCommittedOutput(before, one.path);
+  raised({ path, before, after, all, moves, patchLinesMax: max }) {
     // The whole change is counted, once.
-    if (path !== changes.find(isWritten)?.path) return null;
-    if (isCut) return { said: "ballots read only a part of the diff", isWholeChange: true };
-    const own = changes.filter(isWritten);
+    if (path !== writtenByHand(all)[0]?.path) return null;
+    const own = writtenByHand(all).map((one) => ({
+      path: one.path,
+      entry: after.get(one.path) ?? null,
+    }));
     const lines = changedLines(withMoves(before, moves), own);
     const where = own.length > 1 ? `${path} and ${own.length - 1} more` : path;
     const paths = own.map((one) => one.path);

@@ -18,7 +18,7 @@ import type { Run } from "../../core/run/state.ts";
 import { runsWorkflows } from "../../core/run/unit/terms.ts";
 import { heldPushOfUnit } from "../../core/held-pushes/run.ts";
 import { pollFindings } from "../../features/inspections/engine/findings.ts";
-import { shareNumber } from "../../features/inspections/model.ts";
+import { sharesNumberWith } from "../../features/inspections/model.ts";
 import { pollQueue } from "../../features/pull-page/engine.ts";
 import type { PolledCi } from "../../features/red-ci/engine/choose-remedy.ts";
 import { pollNewReviews, pollUnmetRequests } from "../requests/review-comments.ts";
@@ -302,8 +302,9 @@ async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) 
   const moved = common === base ? null : await github.compare(head, base);
   const theirs = moved?.paths ?? [];
   // A list that was cut cannot show that the two have no file in common.
-  const overlaps = theirs.some((path) => isCut ?? moved?.isCut ?? paths.includes(path));
-  const collides = theirs.some((path) => paths.some((own) => shareNumber(own, path)));
+  const own = new Set(paths);
+  const overlaps = theirs.some((path) => isCut ?? moved?.isCut ?? own.has(path));
+  const collides = theirs.some(sharesNumberWith(paths));
   // A pull request that has just been merged has no commits of its own left.
   return {
     base,

@@ -67,7 +67,7 @@ import {
   type UnitContext,
 } from "./assignment.ts";
 import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
-import { diffCharsMax, orderedDiff } from "./examining/version-diffs.ts";
+import { diffCharsMax } from "./examining/version-diffs.ts";
 import { openDraft, unappliedText, type AgentDraft } from "./workspace.ts";
 
 const prompts = openPrompts("src/engine/agents/patching.yaml");
@@ -444,9 +444,8 @@ function flagEdits(
   const lines = changedLines(moved, byHand);
   const stale = generation?.stale ?? [];
   const whole = treeAfterEdits(tree, withoutGenerated(context.beside ?? [], [...regenerated]));
-  const isCut = ownDiff.length > diffCharsMax && orderedDiff(moved, byHand).length > diffCharsMax;
   const patchLinesMax = linesAllowed(context, byHand);
-  const change = { role, changes, moves, stale, isCut, patchLinesMax };
+  const change = { role, changes, moves, stale, patchLinesMax };
   const flags = flagWithGenerated(
     { ...proposedIn({ ...context, tree: whole }, change), base: tree },
     made,
@@ -490,8 +489,8 @@ export function filesLimitOf({ run, unit }: UnitContext): number | null {
 
 /** @param exempt how many of the changes are free. @returns the problem, if there is one. */
 function findExcessFiles(context: FlaggingContext, changes: readonly Change[], exempt: number) {
-  const isInherited = (path: Path) => context.start.some((edit) => edit.path === path);
-  const files = changes.filter(({ path }) => !isSnapshot(path) && !isInherited(path)).length;
+  const inherited = new Set(context.start.map(({ path }) => path));
+  const files = changes.filter(({ path }) => !isSnapshot(path) && !inherited.has(path)).length;
   const filesMax = filesLimitOf(context);
   if (filesMax === null || files - exempt <= filesMax) return null;
   return `the edits change ${files} files, not 1 to ${filesMax}`;
@@ -501,9 +500,10 @@ function findExcessFiles(context: FlaggingContext, changes: readonly Change[], e
 function linesAllowed({ run, tree, start }: FlaggingContext, changes: readonly Change[]): number {
   const linesMax = unitLinesMax(run.started.config);
   const started = treeAfterEdits(tree, start);
+  const paths = new Set(changes.map(({ path }) => path));
   const inherited = changedLines(
     withMoves(tree, movesIn(start, tree, started)),
-    changesBetween(tree, started).filter(({ path }) => changes.some((one) => one.path === path)),
+    changesBetween(tree, started).filter(({ path }) => paths.has(path)),
   );
   return inherited > linesMax ? linesMax : linesMax + inherited;
 }
@@ -511,14 +511,13 @@ function linesAllowed({ run, tree, start }: FlaggingContext, changes: readonly C
 /** A change as the red flags see it. */
 function proposedIn(
   context: UnitContext,
-  change: Pick<ProposedChange, "role" | "changes" | "moves" | "stale" | "isCut" | "patchLinesMax">,
+  change: Pick<ProposedChange, "role" | "changes" | "moves" | "stale" | "patchLinesMax">,
 ): ProposedChange {
   const { tree, syntax, unit, run, backlog } = context;
   const isNewProject = run.baseTests.withoutCode !== undefined;
   // Tests may import the files that the unit has yet to create.
   const paths = specOf(run) || isNewProject ? unit.files : [];
   const switches = {
-    ...(change.isCut && { large: "person" as const }),
     // A parser can be wrong, so it has the last word only where no compiler or test can run.
     ...(context.sandbox === null && { syntax: "spoil" as const }),
     ...switchesOf(run.started.config),

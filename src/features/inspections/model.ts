@@ -30,8 +30,10 @@ export interface MergeInspection {
 
 const numbered = /^(.*\/)?[A-Za-z]?(\d+)[_.-][^/]*(?:\/[^/]+)?$/u;
 
-/** Whether two different files, such as migrations, have one folder and one leading number. */
-export function shareNumber(one: string, other: string): boolean {
-  const [a, b] = [one, other].map((path) => numbered.exec(path)?.slice(1).join());
-  return one !== other && a !== undefined && a === b;
+/** Makes a test of whether one of these files has the folder and leading number of another. */
+export function sharesNumberWith(paths: readonly string[]): (other: string) => boolean {
+  const numberOf = (path: string) => numbered.exec(path)?.slice(1).join();
+  const byNumber = Map.groupBy(paths, numberOf);
+  byNumber.delete(undefined);
+  return (other) => byNumber.get(numberOf(other))?.some((one) => one !== other) === true;
 }

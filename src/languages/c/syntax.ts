@@ -399,7 +399,7 @@ function resolve({ name, relative }: ImportedName, place: ImportPlace): ImportRe
   if (generatedHeader.test(name)) return null;
   if (!relative && isStandard(name)) return true;
   const last = fileNameOf(name);
-  const own = hasPathWhere(place, (path) => {
+  const own = hasPathWhere(place, last, (path) => {
     const file = fileNameOf(path);
     return file === last || file === `${last}.in` || file === `${last}.cmake`;
   });

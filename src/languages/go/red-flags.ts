@@ -6,6 +6,7 @@ import {
   sink,
   variablePattern,
   wordSet,
+  type Binding,
   type FlagRules,
   type NodeTypes,
   type OutlivesCall,
@@ -34,6 +35,14 @@ const sinks: readonly Sink[] = [
   ),
   sink("deletes files", /\bos\s*\.\s*Remove(?:All)?\s*\(/),
 ];
+
+/** A package without an alias is written as the sinks have it. */
+function bindingsOf(node: SyntaxNode, text: string): readonly Binding[] {
+  const name = node.type === "import_spec" ? textOf(childAt(node, "name"), text) : "";
+  if (name === "") return [];
+  const full = /(\w+)\W$/.exec(textOf(childAt(node, "path"), text))?.[1] ?? "";
+  return [name === "." ? { name: "*", full: `${full}.*` } : { name, full }];
+}
 
 const outlivesCall: OutlivesCall = (name, fn, code, parsed) =>
   name.includes(".")
@@ -94,6 +103,7 @@ export const redFlags: FlagRules = {
   exportsByFolder: true,
   builtIns,
   sinks,
+  bindingsOf,
   mainFunction: /^func main\(/m,
   runsTests: /^m\.Run\(\)$/,
   manifests: /^go\.mod$/,

@@ -1,4 +1,5 @@
 // What Go syntax trees mean: vote keys, declarations, markers of coverage, imports and test names.
+import { memoizeWeakly } from "../../core/kernel.ts";
 import {
   importNamed,
   stringContentOf,
@@ -189,14 +190,15 @@ export const modules: Modules = {
   resolve,
 };
 
+const modulePathsIn = memoizeWeakly(
+  (manifests: readonly string[]) => new Set(manifests.flatMap((text) => text.split(/\s+/))),
+);
+
 function resolve({ name }: ImportedName, place: ImportPlace): ImportResolution {
   if (standardLibrary.has(name)) return true;
   const manifests = textsOfFilesLike(place, /^go\.(?:mod|sum|work\.sum)$|^modules\.txt$/);
   if (manifests.length === 0) return null;
-  const paths = manifests.flatMap((text) =>
-    [...text.matchAll(/(?:^|\s)((?:[\w.~-]+\/)*[\w.~-]+)(?=\s|$)/g)].map(([, path]) => path ?? ""),
-  );
-  const known = new Set(paths);
+  const known = modulePathsIn(manifests);
   const parts = name.split("/");
   return parts.some((_, i) => known.has(parts.slice(0, i + 1).join("/")));
 }

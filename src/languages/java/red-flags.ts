@@ -1,15 +1,17 @@
 // What red flags look for in Java.
 import {
+  bindingOf,
   declaredBy,
   isOnlyStarted,
   sink,
   wordSet,
+  type Binding,
   type FlagRules,
   type NodeTypes,
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
-import { childAt } from "../syntax.ts";
+import { childAt, textOf, type SyntaxNode } from "../syntax.ts";
 
 const builtIns = wordSet([
   "clone equals finalize getClass hashCode notify notifyAll toString wait",
@@ -25,6 +27,11 @@ const sinks: readonly Sink[] = [
   ),
   sink("deletes files", /\bFiles\s*\.\s*delete(?:IfExists)?\s*\(|\bdeleteOnExit\s*\(/),
 ];
+
+const bindingsOf = (node: SyntaxNode, text: string): readonly Binding[] =>
+  node.type === "import_declaration"
+    ? [bindingOf(textOf(node, text).replace(/^import\s+(?:static\s)?|;$/g, ""))]
+    : [];
 
 const unseenNames =
   /\bextends\s+\w|\bimplements\s+\w|\bimport\s+static\b[^;]*\*|\bnew\s+\w[^;{]*\)\s*\{/;
@@ -67,6 +74,8 @@ export const redFlags: FlagRules = {
   ]),
   builtIns,
   sinks,
+  bindingsOf,
+  harmless: /\bHttpClient\.(?:Version|Redirect)\b/,
   forCallers: (text) =>
     text.replace(/@\w+(?:\([^()]*\))?|\bsynchronized\b/g, "").replace(/([(,]\s*)final /g, "$1"),
   mainFunction: /\bstatic void main\(/,

@@ -171,7 +171,7 @@ function resolve(named: ImportedName, place: ImportPlace): ImportResolution {
   if (own !== null) return isDeclared(own, place);
   const [first = "", second = ""] = name.split(".");
   const folder = `${first}/${second}`;
-  if (hasPathWhere(place, (path) => `/${path}`.includes(`/${folder}/`))) return true;
+  if (hasPathWhere(place, folder, (path) => `/${path}`.includes(`/${folder}/`))) return true;
   const shape = /^pom\.xml$|\.gradle(?:\.kts)?$|^BUILD(?:\.bazel)?$|^libs\.versions\.toml$/;
   const manifests = textsOfFilesLike(place, shape);
   if (manifests.length === 0) return null;
@@ -188,7 +188,7 @@ function ownClassOf({ name }: ImportedName, place: ImportPlace): string | null {
   const within = packageOf(name);
   if (within === null) return null;
   const is = (path: string): boolean => fileIn(within, path) !== null;
-  if (!hasPathWhere(place, is)) return null;
+  if (!hasPathWhere(place, within, is)) return null;
   return `${within}.${name.slice(within.length + 1).split(".")[0] ?? ""}`;
 }
 
@@ -216,10 +216,9 @@ function isDeclared(name: string, place: ImportPlace): boolean {
   const [within, own] = [name.slice(0, last), name.slice(last + 1)];
   if (isGenerated(own, place)) return true;
   const declares = new RegExp(`\\b(?:class|interface|enum|record|object|typealias)\\s+${own}\\b`);
-  return hasPathWhere(place, (path) => {
-    const file = fileIn(within, path);
-    if (file === null) return false;
-    if (file.split(".")[0] === own) return true;
+  if (hasPathWhere(place, name, (path) => fileIn(within, path)?.split(".")[0] === own)) return true;
+  return hasPathWhere(place, within, (path) => {
+    if (fileIn(within, path) === null) return false;
     const parsed = parseStoredPath(path);
     return parsed !== null && declares.test(textAt(place.tree, parsed) ?? "");
   });

@@ -89,7 +89,7 @@ function isMapped(root: string, place: ImportPlace): boolean {
     !maps.some((text) => /"(?:baseUrl|paths)"|\balias\b|moduleDirectories|modulePaths/.test(text))
   )
     return false;
-  return hasPathWhere(place, (path) =>
+  return hasPathWhere(place, first, (path) =>
     path.split("/").some((part) => part.split(".")[0] === first),
   );
 }

@@ -94,21 +94,33 @@ function fitsPattern(tree: Tree, file: Path, pattern: string): boolean {
 
 const specifiers = /(?<=\b(?:from|import|require)[\s(]{0,9}["'])[^"'\n]+/gu;
 
+/** The imports by the last name that they give. Those that may mean any file come under "". */
 const importsIn = memoizeWeakly((tree: Tree) =>
-  [...tree.keys()]
-    .filter((file) => isCode(file) && !isTest(file))
-    .map((file) => ({ file, imports: textAt(tree, file)?.match(specifiers) ?? [] })),
+  Map.groupBy(
+    [...tree.keys()]
+      .filter((file) => isCode(file) && !isTest(file))
+      .flatMap((file) =>
+        (textAt(tree, file)?.match(specifiers) ?? []).map((specifier) => ({ file, specifier })),
+      ),
+    ({ specifier }) => {
+      const last = /^\w+/u.exec(fileNameOf(specifier))?.[0] ?? "";
+      return last === "index" || specifier.startsWith("#") ? "" : last;
+    },
+  ),
 );
 
 const takesWhole = /\b(?:import|export)\s*\*|\b(?:import|require)\s*\(|\bimport\s+(?!type\b)\w/u;
 
 /** The files that may take this name from a module. Tests hand nothing on to users. */
-const importersOf = (tree: Tree, path: Path, name: string): readonly Path[] =>
-  importsIn(tree).flatMap(({ file, imports }) => {
-    if (!imports.some((specifier) => mayImport(tree, file, specifier, path))) return [];
+function importersOf(tree: Tree, path: Path, name: string): readonly Path[] {
+  const files = [...new Set(["", ...(path.match(/\w+/gu) ?? [])])]
+    .flatMap((last) => importsIn(tree).get(last) ?? [])
+    .flatMap(({ file, specifier }) => (mayImport(tree, file, specifier, path) ? file : []));
+  return [...new Set(files)].filter((file) => {
     const text = textAt(tree, file) ?? "";
-    return name === "*" || text.includes(name) || takesWhole.test(text) ? file : [];
+    return name === "*" || text.includes(name) || takesWhole.test(text);
   });
+}
 
 /** An alias is taken for every file with its last name, and `#name` for any. */
 function mayImport(tree: Tree, importer: Path, specifier: string, path: Path): boolean {

@@ -1,6 +1,7 @@
 // What red flags look for in JavaScript and TypeScript.
 import {
   anyOf,
+  bindingOf,
   bodyOf,
   dottedNamePattern,
   isLocal,
@@ -9,6 +10,7 @@ import {
   quotedNamePattern,
   sink,
   wordSet,
+  type Binding,
   type FlagRules,
   type NodeTypes,
   type OutlivesCall,
@@ -16,7 +18,7 @@ import {
   type ProjectFile,
   type Sink,
 } from "../red-flags.ts";
-import { childAt, partsOf, type SyntaxNode } from "../syntax.ts";
+import { childAt, partsOf, textOf, type SyntaxNode } from "../syntax.ts";
 import { isHiddenName } from "./reachable-names.ts";
 import { narrowsUnion } from "./syntax.ts";
 import { findIdleOptions } from "./test-options.ts";
@@ -79,6 +81,25 @@ const sinks: readonly Sink[] = [
     ambiguous: { word: /^\./, needs: anyOf([/\bfs|[fF]s\b|[fF]ile|shell|ftp/, anyModule]) },
   },
 ];
+
+const importing = /^(?:import|export)\s([^"'()=]+?)\bfrom\s*["']([^"']+)["']/;
+const requiring = /^([^"'()=]+)=\s*(?:require|await\s+import)\(\s*["']([^"']+)["']\s*\)(\.\w+)?$/;
+const importNodes = wordSet(["import_statement export_statement variable_declarator"]);
+
+/** The repository's own modules are left out, since they may be named like any other. */
+function bindingsOf(node: SyntaxNode, text: string): readonly Binding[] {
+  const written = importNodes.has(node.type) ? textOf(node, text) : "";
+  const [, names = "", from = ".", member = ""] =
+    importing.exec(written) ?? requiring.exec(written) ?? [];
+  if (from.startsWith(".") || names.startsWith("type ")) return [];
+  const full = from.replace(/^node:|\/promises$/g, "") + member;
+  const [whole = "", listed = ""] = names.replace(/\/\/.*|\/\*[^]*?\*\//g, "").split(/[{}]/);
+  const items = listed.split(",").filter((one) => /^\s*(?!type\s)[\w$]/.test(one));
+  return [
+    ...(whole.replace(/\*\s*as\b/, "").match(/[\w$]+/g) ?? []).map((name) => ({ name, full })),
+    ...items.map((one) => bindingOf(one.replace(":", " as "), `${full}.`)),
+  ].map((one) => ({ ...one, full: one.full.replace(/\.(?:default|promises)$/, "") }));
+}
 
 const outlivesCall: OutlivesCall = (name, fn, code, parsed) =>
   /[.[]/.test(name)
@@ -173,6 +194,8 @@ export const redFlags: FlagRules = {
   ]),
   builtIns,
   sinks,
+  bindingsOf,
+  harmless: /^axios\.(?:is[A-Z]|Axios[A-Z]|HttpStatusCode\b|\w*Error$)/,
   mainGuard: anyOf([
     /require\.main ===? module|import\.meta\.main/,
     /import\.meta\.(?:url|filename) === [\w.(`:/${]*process\.argv\[1\][\w.)}`]*/,

@@ -1,15 +1,18 @@
 // What red flags look for in PHP.
 import {
   anyOf,
+  bindingOf,
   isOnlyStarted,
   sink,
   wordSet,
+  type Binding,
   type FlagRules,
   type NodeTypes,
   type OutlivesCall,
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
+import { textOf, type SyntaxNode } from "../syntax.ts";
 
 /** Not a method, a variable or a declaration. */
 const bare = String.raw`(?<![\w$]|->|::|function )`;
@@ -22,6 +25,12 @@ const sinks: readonly Sink[] = [
   sink("uses the network", callOf("curl_init|p?fsockopen|socket_create|stream_socket_\\w+")),
   sink("deletes files", callOf("unlink|rmdir")),
 ];
+
+/** Only `use function a as b` can give a built-in function another name. */
+const bindingsOf = (node: SyntaxNode, text: string): readonly Binding[] =>
+  node.type === "namespace_use_clause"
+    ? [bindingOf(textOf(node, text).replace(/^function\s/, ""))]
+    : [];
 
 const outlivesCall: OutlivesCall = (name, _fn, code) =>
   new RegExp(`(?:\\b(?:static|global)\\s+(?:\\$[^;]*,\\s*)?|::)${RegExp.escape(name)}\\b`).test(
@@ -65,6 +74,7 @@ export const redFlags: FlagRules = {
   builtIns: new Set(),
   hasUnseenNames: () => true,
   sinks,
+  bindingsOf,
   manifests: /^composer\.json$/,
   isProgram: (file) =>
     file.manifest === "" ? isOnlyStarted(file) : /"type"\s*:\s*"project"/.test(file.manifest),

@@ -1,5 +1,6 @@
 // What PHP syntax trees mean: vote keys, declarations, markers of coverage, imports and test names.
-import { textAt } from "../../core/tree.ts";
+import { memoizeWeakly } from "../../core/kernel.ts";
+import { textAt, type Tree } from "../../core/tree.ts";
 import { pathFrom } from "../manifests.ts";
 import {
   hasOrPlansFile,
@@ -210,17 +211,29 @@ const rootOf = (name: string): string => name.split("\\")[0] ?? name;
 
 /** Whether a file of the repository is in the namespace that the name is imported from. */
 function isOwn(name: string, place: ImportPlace): boolean {
-  const namespace = RegExp.escape(name.slice(0, name.lastIndexOf("\\")));
-  return anySource(place, new RegExp(`\\bnamespace\\s+${namespace}\\s*[;{]`, "i"));
+  return namespacesIn(place.tree).has(name.slice(0, name.lastIndexOf("\\")).toLowerCase());
 }
 
 /** Whether a symbol or namespace with this last part exists or is planned. */
 function isDeclared(last: string, place: ImportPlace): boolean {
-  if (hasPathWhere(place, (path) => path.split(/[/.]/).includes(last))) return true;
-  const keyword = "(?:class|interface|trait|enum|function|const|namespace)";
-  const declares = `(?<!\\buse )\\b${keyword}\\s+&?(?:\\w+\\\\)*${RegExp.escape(last)}(?!\\w)`;
-  return anySource(place, new RegExp(declares, "i"));
+  if (hasPathWhere(place, last, (path) => path.split(/[/.]/).includes(last))) return true;
+  return declaredWordsIn(place.tree).has(last.toLowerCase());
 }
 
-const anySource = ({ tree }: ImportPlace, pattern: RegExp): boolean =>
-  [...tree.keys()].some((path) => path.endsWith(".php") && pattern.test(textAt(tree, path) ?? ""));
+/** The names that a pattern captures in any file, in lowercase. */
+const namesBy = (pattern: RegExp) =>
+  memoizeWeakly((tree: Tree) => {
+    const texts = [...tree.keys()].map(
+      (path) => (path.endsWith(".php") && textAt(tree, path)) || "",
+    );
+    const names = texts.flatMap((text) => [...text.matchAll(pattern)].map(([, name = ""]) => name));
+    return new Set(names.map((name) => name.toLowerCase()));
+  });
+
+const namespacesIn = namesBy(/\bnamespace\s+([^\s;{]*)\s*[;{]/gi);
+const declaredPathsIn = namesBy(
+  /(?<!\buse )\b(?:class|interface|trait|enum|function|const|namespace)(?=\s+&?([\p{L}\w\\]+))/giu,
+);
+const declaredWordsIn = memoizeWeakly(
+  (tree: Tree) => new Set([...declaredPathsIn(tree)].flatMap((name) => name.split("\\"))),
+);

@@ -1,10 +1,13 @@
 // What red flags look for in Python.
 import {
+  anyOf,
+  bindingOf,
   dottedNamePattern,
   isOwnProperty,
   quotedNamePattern,
   sink,
   wordSet,
+  type Binding,
   type FlagRules,
   type NodeTypes,
   type OutlivesCall,
@@ -44,7 +47,7 @@ const sinks: readonly Sink[] = [
     /\bsubprocess\s*\.\s*\w+\s*\(|\bos\s*\.\s*(?:system|popen|exec\w+|spawn\w+|fork)\s*\(/,
     /\b(?:Popen|check_output|check_call|create_subprocess_\w+)\s*\(/,
   ),
-  sink("runs text as code", /(?<![\w.]|\bdef )(?:eval|exec|compile)\s*\(/),
+  sink("runs text as code", /(?<![\w.]|\bdef )(?:builtins\.)?(?:eval|exec|compile)\s*\(/),
   sink(
     "reads objects from bytes",
     /\b(?:pickle|cPickle|dill|marshal|jsonpickle)\s*\.\s*(?:loads?|Unpickler|decode)\s*\(/,
@@ -62,6 +65,31 @@ const sinks: readonly Sink[] = [
     /\bshutil\s*\.\s*rmtree\s*\(|\bos\s*\.\s*(?:remove|unlink|rmdir|removedirs)\s*\(/,
   ),
 ];
+
+const harmless = anyOf([
+  /^(?:urllib\.request|http\.client|subprocess)\.(?:\w*(?:Error|Exception)|[A-Z_]+)$/,
+  /^(?:requests|httpx|aiohttp)\.(?:\w*(?:Error|Exception|Timeout)|[A-Z_]+)$/,
+  /^urllib\.request\.(?:parse_\w+|pathname2url|url2pathname|(?:un)?quote|url(?:parse|split|join))$/,
+  /^urllib\.request\.(?:Request|getproxies)$/,
+  /^http\.client\.(?:responses|parse_headers|HTTPMessage|HTTPResponse|IncompleteRead|InvalidURL)\b/,
+  /^http\.client\.(?:BadStatusLine|RemoteDisconnected|LineTooLong)$/,
+  /^subprocess\.(?:CompletedProcess|TimeoutExpired|list2cmdline)$/,
+  /^(?:requests|httpx|aiohttp)\.(?:Request|(?:Client)?Response|Headers|QueryParams|codes)$/,
+  /^(?:re|regex)\.compile$/,
+]);
+
+function bindingsOf(node: SyntaxNode, text: string): readonly Binding[] {
+  const from = node.type === "import_from_statement" && childAt(node, "module_name");
+  if (!from && node.type !== "import_statement") return [];
+  return node.children
+    .filter(({ field, type }) => field === "name" || type === "wildcard_import")
+    .map((item) => {
+      const written = textOf(item, text).replaceAll("\\", " ");
+      if (from) return bindingOf(written, `${textOf(from, text)}.`);
+      // `import a.b` binds only `a`.
+      return bindingOf(item.type === "aliased_import" ? written : written.replace(/\..*/s, ""));
+    });
+}
 
 const unseenNames = /^\s*from\s+\S+\s+import\s+\*/m;
 
@@ -142,6 +170,8 @@ export const redFlags: FlagRules = {
   ]),
   builtIns,
   sinks,
+  bindingsOf,
+  harmless,
   caughtExits: /^sys\s*\.\s*exit$/,
   mainGuard: /__name__ *== *["']__main__["']/,
   runsTests: /^(?:pytest|unittest)\.main\((?:\[__file__(?:, "-[vq]+")?\])?\)$/,

@@ -324,7 +324,7 @@ function checkImport({ name, relative }: ImportedName, place: ImportPlace): Impo
   if (standardLibrary.has(top)) return true;
   const own = (path: string): boolean =>
     path.split("/").some((part) => part === top || part.split(".")[0] === top);
-  if (hasPathWhere(place, own)) return true;
+  if (hasPathWhere(place, top, own)) return true;
   const called = Object.hasOwn(otherNames, top) ? otherNames[top] : undefined;
   return isInManifests(place, pythonManifests, [called ?? top]);
 }
@@ -338,6 +338,7 @@ function checkRelativeImport(name: string, place: ImportPlace): ImportResolution
   const target = folder === "" ? module : `${folder}/${module}`;
   return hasPathWhere(
     place,
+    target,
     (path) => path.startsWith(`${target}/`) || path.startsWith(`${target}.`),
   );
 }

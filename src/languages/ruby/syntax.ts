@@ -178,7 +178,7 @@ function resolve({ name, relative }: ImportedName, place: ImportPlace): ImportRe
   if (relative) return hasOrPlansFile(place, pathFrom(place.path, file));
   const top = (name.split("/")[0] ?? name).replace(/\.(?:rb|so)$/, "");
   if (standardLibrary.has(top)) return true;
-  if (hasPathWhere(place, (path) => path === file || path.endsWith(`/${file}`))) return true;
+  if (hasPathWhere(place, file, (path) => path === file || path.endsWith(`/${file}`))) return true;
   const gems = /^(?:active|action)_?[a-z]+$/.test(top) ? [top, "rails"] : [top];
   return isInManifests(place, /^Gemfile(?:\.lock)?$|\.gemspec$|^gems\.rb$/, gems);
 }

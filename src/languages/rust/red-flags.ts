@@ -1,18 +1,21 @@
 // What red flags look for in Rust.
-import { textAt } from "../../core/tree.ts";
+import { memoizeByText, memoizeWeakly } from "../../core/kernel.ts";
+import { textAt, type Tree } from "../../core/tree.ts";
 import { readText } from "../manifests.ts";
 import {
+  bindingOf,
   declaredBy,
   ignoresError,
   sink,
   wordSet,
+  type Binding,
   type FlagRules,
   type NamedSymbol,
   type NodeTypes,
   type Patterns,
   type Sink,
 } from "../red-flags.ts";
-import { childAt, someNode, textOf, type SyntaxNode } from "../syntax.ts";
+import { childAt, someNode, splitList, textOf, type SyntaxNode } from "../syntax.ts";
 
 const builtIns = wordSet(["Box Err None Ok Option Result Some String Vec drop panic"]);
 
@@ -32,6 +35,24 @@ const sinks: readonly Sink[] = [
   ),
   sink("deletes files", /\bremove_(?:file|dir|dir_all)\s*\(/),
 ];
+
+const harmless = new RegExp(
+  "^(?:reqwest|hyper)::(?:blocking::|http::)?" +
+    "(?:Body|Error|HeaderMap|Method|Request|Response|Result|StatusCode|Uri|Url|Version|header)\\b",
+);
+
+/** The names of a path with lists in it, such as `a::{b as c, d::*}`. */
+function bindingsIn(tree: string, prefix: string): readonly Binding[] {
+  const open = tree.indexOf("{");
+  if (open < 0) return [bindingOf((prefix + tree).replace(/::self\b/, ""))];
+  const { pieces } = splitList(tree.slice(open + 1), ",");
+  return pieces.flatMap((one) => bindingsIn(one, prefix + tree.slice(0, open)));
+}
+
+const bindingsOf = (node: SyntaxNode, text: string): readonly Binding[] =>
+  node.type === "use_declaration"
+    ? bindingsIn(textOf(childAt(node, "argument"), text).replace(/\/\/.*|\/\*[^]*?\*\//g, ""), "")
+    : [];
 
 const unseenNames = /\buse\s+(?!(?:super|crate|self)\b)[^;]*\*/;
 
@@ -77,6 +98,8 @@ export const redFlags: FlagRules = {
   ]),
   builtIns,
   sinks,
+  bindingsOf,
+  harmless,
   mainFunction: /^(?:pub )?(?:async )?fn main\(/m,
   manifests: /^Cargo\.toml$/,
   isProgram: ({ path, manifest, hasEntryPoint, read }) =>
@@ -160,13 +183,19 @@ function isHiddenName({ tree, path, name }: NamedSymbol): boolean {
   });
   if (!isPrivate || /no_mangle|export_name|macro_export/.test(textAt(tree, path) ?? ""))
     return false;
-  const files = [...tree.keys()].filter((one) => one.startsWith(source));
-  const uses = files.flatMap((one) => textAt(tree, one)?.match(/\bpub use [^;]*/g) ?? []);
   const isOffered = (use: string): boolean => {
     const words: readonly string[] = use.match(/\w+|\*/g) ?? [];
     const whole: readonly string[] = use.match(/\b\w+\b(?!::(?!\{self))/g) ?? [];
     const isGlob = words.includes("*") && modules.some((one) => words.includes(one));
     return isGlob || [name, ...modules].some((one) => whole.includes(one));
   };
-  return !uses.some(isOffered);
+  return !reexportsIn(tree)(source).some(isOffered);
 }
+
+const reexportsIn = memoizeWeakly((tree: Tree) =>
+  memoizeByText((folder) =>
+    [...tree.keys()]
+      .filter((one) => one.startsWith(folder))
+      .flatMap((one) => textAt(tree, one)?.match(/\bpub use [^;]*/g) ?? []),
+  ),
+);

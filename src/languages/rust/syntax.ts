@@ -1,5 +1,6 @@
 // What Rust syntax trees mean: vote keys, declarations, markers of coverage, imports and test
 // names.
+import { memoizeWeakly } from "../../core/kernel.ts";
 import { textAt } from "../../core/tree.ts";
 import {
   hasPathWhere,
@@ -188,15 +189,19 @@ function cratesOf(argument: string): readonly ImportedName[] {
   );
 }
 
+const packageNamesIn = memoizeWeakly(
+  (manifests: readonly string[]) =>
+    new Set(manifests.flatMap((text) => text.match(/[\w-]+/g) ?? []).map(normalizePackageName)),
+);
+
 function resolve({ name }: ImportedName, place: ImportPlace): ImportResolution {
   if (standardLibrary.has(name) || /^[A-Z]/.test(name)) return true;
   const manifests = textsOfFilesLike(place, /^Cargo\.(?:toml|lock)$/);
   if (manifests.length === 0) return null;
-  const words = manifests.flatMap((text) => text.match(/[\w-]+/g) ?? []);
-  if (words.some((word) => normalizePackageName(word) === normalizePackageName(name))) return true;
+  if (packageNamesIn(manifests).has(normalizePackageName(name))) return true;
   const own = (path: string): boolean =>
     path.split("/").some((part) => part === name || part === `${name}.rs`);
-  if (hasPathWhere(place, own)) return true;
+  if (hasPathWhere(place, name, own)) return true;
   // A module or an import of the file itself.
   const text = textAt(place.tree, place.path) ?? "";
   return new RegExp(`\\b(?:mod|as)\\s+${name}\\b|::\\s*\\{?[^;]*\\b${name}\\b\\s*[,;}]`).test(text);

@@ -1,7 +1,7 @@
 // Which changes of the base branch bear on a patch.
 import { expect, it } from "vitest";
 import { relatedChanges } from "../../../src/features/inspections/engine/related.ts";
-import { shareNumber } from "../../../src/features/inspections/model.ts";
+import { sharesNumberWith } from "../../../src/features/inspections/model.ts";
 import { syntax } from "../../core/context/repository.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
@@ -14,7 +14,7 @@ it.each([
   ["db/0007_tags.sql", "db/0007_tags.sql", false],
   ["src/tags.js", "src/notes.js", false],
 ])("%s and %s have one number: %s", (one, other, shares) => {
-  expect(shareNumber(one, other)).toBe(shares);
+  expect(sharesNumberWith([one])(other)).toBe(shares);
 });
 
 const define = (name: string, body: string) =>

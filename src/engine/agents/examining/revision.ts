@@ -3,6 +3,7 @@ import { numberedDiff } from "../../../core/comparison/readable-diff.ts";
 import { codeExcerpts } from "../../../core/context/excerpts-for-solutions.ts";
 import type { Solution } from "../../../core/election/election.ts";
 import { solutionOf, type Revision } from "../../../core/election/revision.ts";
+import { without } from "../../../core/kernel.ts";
 import { lostLinesOf, omitsEdits, refitEdits, rejectedText } from "../../../core/patch/refit.ts";
 import type { Instruction } from "../../../core/prompts/code.ts";
 import type { Section } from "../../../core/prompts/question.ts";
@@ -119,7 +120,9 @@ function patchText(whole: Tree, cause: string, context: UnitContext): string {
   const diffs = shown
     .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)))
     .map(({ diff }) => diff);
-  const paths = files.flatMap((one) => (shown.includes(one) ? [] : one.path)).join(", ");
+  const paths = without(files, shown)
+    .map(({ path }) => path)
+    .join(", ");
   return [
     clipText(diffs.join("\n"), codeCharsFor(context, 40_000)),
     paths && prompts("partOfPatch", { paths: clipText(paths, 4000) }),

@@ -9,6 +9,7 @@ import {
 } from "../../../core/comparison/readable-diff.ts";
 import type { Patch, Solution } from "../../../core/election/election.ts";
 import type { ChangedRow } from "../../../core/election/examination.ts";
+import { without } from "../../../core/kernel.ts";
 import { movesIn, movesText, treeAfterEdits, withMoves } from "../../../core/patch/apply.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import type { Section } from "../../../core/prompts/question.ts";
@@ -51,13 +52,13 @@ function readableParts({ edits, generation }: Patch, base: Tree) {
   const moves = movesIn(edits, base, after);
   const before = withMoves(base, moves);
   const all = changesBetween(before, after);
-  const made = regeneratedIn(generation);
+  const made = new Set(regeneratedIn(generation));
   // Readers judge rewritten snapshots, and the generator's output where that is the whole change.
-  const isOnlyMade = all.every(({ path }) => made.includes(path));
+  const isOnlyMade = all.every(({ path }) => made.has(path));
   const isSpared = (one: Change): boolean =>
-    isOnlyMade ? isBundle(base, one) : made.includes(one.path) || isBuildOutput(base, one);
+    isOnlyMade ? isBundle(base, one) : made.has(one.path) || isBuildOutput(base, one);
   const shown = all.filter((one) => isTestPath(one.path, base) || !isSpared(one));
-  const spared = all.flatMap((one) => (shown.includes(one) ? [] : one.path));
+  const spared = without(all, shown).map(({ path }) => path);
   const diff = movesText(moves) + orderedDiff(before, shown);
   return { tree: withChanges(before, shown), diff, spared };
 }

@@ -7,7 +7,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import { hasFolder, textAt, type Change, type Path, type Tree } from "../../../core/tree.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { foldersUpFrom } from "../../../languages/manifests.ts";
-import { shareNumber } from "../model.ts";
+import { sharesNumberWith } from "../model.ts";
 
 /** Each changed file is parsed twice, and a base branch can have moved far. */
 const parsedMax = 200;
@@ -23,16 +23,18 @@ export function relatedChanges(common: Tree, own: Tree, base: Tree, syntax: Synt
       ...describeChange(change, common, tree, i < parsedMax ? syntax : null),
     }));
   const ours = describe(own);
-  const related = describe(base).filter((theirs) =>
-    ours.some(
-      (one) =>
-        shareNumber(one.change.path, theirs.change.path) ||
-        (one.isCode &&
-          theirs.isCode &&
-          (one.place === theirs.place ||
-            one.names.some((name) => theirs.words.has(name)) ||
-            theirs.names.some((name) => one.words.has(name)))),
-    ),
+  const sharesNumber = sharesNumberWith(ours.map(({ change }) => change.path));
+  const code = ours.filter(({ isCode }) => isCode);
+  const places = new Set(code.map(({ place }) => place));
+  const names = new Set(code.flatMap((one) => one.names));
+  const words = new Set(code.flatMap((one) => [...one.words]));
+  const related = describe(base).filter(
+    (theirs) =>
+      sharesNumber(theirs.change.path) ||
+      (theirs.isCode &&
+        (places.has(theirs.place) ||
+          !names.isDisjointFrom(theirs.words) ||
+          theirs.names.some((name) => words.has(name)))),
   );
   const diffs = related.map(({ change }) => clipText(diffOf(common, [change]), 4000));
   return clipText(diffs.join("\n"), 16_000);

@@ -92,3 +92,70 @@ it.each([
 ])("under the issue %j, judges %s as %s", (words, sql, severity) => {
   expect(judge({}, { "a.py": `a = f"${sql}"\n` }, { words })).toEqual([`capability ${severity}`]);
 });
+
+const java = (imports: string, code: string) =>
+  `${imports}\nclass A {\n  void f() { ${code} }\n}\n`;
+const go = (imports: string, code: string) =>
+  `package a\nimport ${imports}\nfunc F() { ${code} }\n`;
+
+it.each([
+  ["a.py", "from urllib.request import parse_http_list\nparse_http_list(a)\n"],
+  ["a.py", "from urllib.request import (\n  url2pathname as p,  # why\n)\np(a)\n"],
+  ["a.py", "import urllib.request\nurllib.request.pathname2url(a)\n"],
+  ["a.py", "import urllib.request as r\nr.pathname2url(a)\n"],
+  ["a.py", "from urllib import request\nrequest.parse_keqv_list(a)\n"],
+  ["a.py", "import http.client\nname = http.client.responses.get(http.client.NOT_FOUND)\n"],
+  ["a.py", "from subprocess import PIPE, CalledProcessError\nraise CalledProcessError(PIPE)\n"],
+  ["a.py", "from re import compile\ncompile(a)\n"],
+  ["a.py", "import urllib.request\n"],
+  ["a.py", "from os.path import *\njoin(a)\n"],
+  ["src/a.rs", "use reqwest::{header::{self, ACCEPT}, Url};\nfn f() { Url::parse(header::A); }\n"],
+  ["src/a.rs", "use hyper::StatusCode;\nfn f(a: StatusCode) {}\n"],
+  ["A.java", java("import java.net.http.HttpClient.Version;", "g(Version.HTTP_2);")],
+  ["A.java", java("import java.net.http.HttpClient;", "g(HttpClient.Redirect.NEVER);")],
+  ["a.go", go('h "net/http"', "h.StatusText(1)")],
+  ["a.js", 'import axios, { AxiosError } from "axios";\naxios.isAxiosError(new AxiosError());\n'],
+  ["a.js", 'import { STATUS_CODES } from "node:http";\nf(STATUS_CODES);\n'],
+  ["a.js", 'import { get } from "./http.js";\nget(a);\n'],
+])("takes the imports of %s for harmless: %j", (path, text) => {
+  expect(judge({}, { [path]: text })).not.toContain("capability person");
+});
+
+it.each([
+  ["a.py", "from urllib.request import parse_http_list, urlopen as get\nget(a)\n"],
+  ["a.py", "from urllib.request import urlretrieve as parse_http_list\nparse_http_list(a)\n"],
+  ["a.py", "from urllib.request import something_new\nsomething_new(a)\n"],
+  ["a.py", "from urllib.request import *\nbuild_opener().open(a)\n"],
+  ["a.py", "from urllib.request import *\nlist(map(urlretrieve, a))\n"],
+  ["a.py", "from urllib.request import *\nget = urlretrieve\n"],
+  ["a.py", "import urllib.request as r\ngetattr(r, a)\n"],
+  ["a.py", "from http import client\nclient.HTTPSConnection(a)\n"],
+  ["a.py", "import subprocess as sp\nsp.run(a)\n"],
+  ["a.py", "from os import *\nsystem(a)\n"],
+  ["a.py", '"""\nfrom re import compile\n"""\ncompile(a)\n'],
+  ["src/a.rs", "use reqwest::{blocking::{get as g}, Url};\nfn f() { g(a); }\n"],
+  ["src/a.rs", "use reqwest::*;\nfn f() { Client::new(); }\n"],
+  ["src/a.rs", "use std::process::Command as C;\nfn f() { C::new(a); }\n"],
+  ["A.java", java("import java.net.http.HttpClient;", "HttpClient.newHttpClient();")],
+  ["A.java", java("import static java.net.http.HttpClient.*;", "newHttpClient();")],
+  ["A.java", java("import static java.nio.file.Files.delete;", "delete(a);")],
+  ["a.go", go('run "os/exec"', "run.Command(a)")],
+  ["a.go", go('. "net/http"', "Get(a)")],
+  ["a.js", 'import { exec } from "node:child_process";\nexport const run = promisify(exec);\n'],
+  ["a.js", 'import * as web from "node:https";\nweb.get(a);\n'],
+  ["a.js", 'const { request: send } = require("https");\nsend(a);\n'],
+  ["a.php", "<?php\nuse function shell_exec as run;\nrun($a);\n"],
+])("follows the imports of %s to a capability: %j", (path, text) => {
+  expect(judge({}, { [path]: text })).toContain("capability person");
+});
+
+it("is raised by the first real use beside a harmless import", () => {
+  const old = "from urllib.request import parse_http_list\n";
+  expect(judge({ "a.py": old }, { "a.py": `${old}urlopen(a)\n` })).toContain("capability person");
+});
+
+it("is raised by an import that only another file uses", () => {
+  const written = { "tools.py": "from urllib.request import urlretrieve as save\n" };
+  expect(judge({}, written)).toEqual([]);
+  expect(judge({ "b.py": "from tools import save\n" }, written)).toEqual(["capability person"]);
+});
