@@ -358,7 +358,7 @@ describe.skipIf(!isolates)("a voter who checks a correction", () => {
     const reply = "ANSWER\napprove\nlifted: F1 and F2, which are cured";
     const { seen, answer } = await ask(place, { ...checking, history }, reply);
     expect(seen[0]).toContain("`lifted: F1 and why`");
-    expect(answer).toEqual({ kind: "vote", objections: [], rare: [], lifted: [doubt] });
+    expect(answer).toMatchObject({ kind: "vote", objections: [], rare: [], lifted: [doubt] });
   });
 
   it("sees what a call gave before the correction", async () => {

@@ -106,10 +106,14 @@ export function assessDocumentation(
 ) {
   const { conventions, tree, syntax } = given;
   const [before, now] = [tree, after].map((of) => changed.flatMap((p) => exportsOf(of, p, syntax)));
-  const was = (one: PublicSymbol) => (before ?? []).filter(({ name }) => name === one.name);
-  const added = (now ?? []).filter((one) => was(one).length === 0);
+  const byName = Map.groupBy(before ?? [], ({ name }) => name);
+  const byPlace = Map.groupBy(before ?? [], ({ path, name }) => `${path} ${name}`);
+  const was = ({ path, name }: PublicSymbol) =>
+    byPlace.get(`${path} ${name}`) ?? byName.get(name)?.slice(0, 1) ?? [];
+  const signatures = new Set(before?.map(({ name, signature }) => `${name} ${signature}`));
+  const added = (now ?? []).filter(({ name }) => !byName.has(name));
   const altered = (now ?? []).filter(
-    (one) => !added.includes(one) && was(one).every(({ signature }) => signature !== one.signature),
+    ({ name, signature }) => byName.has(name) && !signatures.has(`${name} ${signature}`),
   );
   const wanted = changelogEntryFor(given, changed);
   const entry = wanted?.check(after, changed) ?? null;

@@ -52,12 +52,13 @@ export function numberLines(
     entry && !base.has(path) ? [[path, entry] as const] : [],
   );
   const sources = findMoves(base, removed, new Map(added));
+  const [moved, made] = [new Set(sources.values()), new Set(generated)];
   let next = 1;
   return real
-    .filter(({ path }) => ![...sources.values()].includes(path))
+    .filter(({ path }) => !moved.has(path))
     .toSorted((a, b) => (a.path < b.path ? -1 : 1))
     .map(({ path, entry }) => {
-      const [first, isGenerated, from] = [next, generated.includes(path), sources.get(path)];
+      const [first, isGenerated, from] = [next, made.has(path), sources.get(path)];
       const plain = isGenerated ? null : rowsOf(base.get(from ?? path), entry);
       if (!plain || from) next += 1;
       const rows = plain?.map((row) => ({ ...row, number: row.sign === " " ? null : next++ }));

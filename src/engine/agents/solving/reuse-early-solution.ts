@@ -99,8 +99,9 @@ function reuseFiles(
   if (named.length === 0 || !named.every((path) => known.has(path)))
     return refuse(`Name files of your draft: ${[...known].join(", ")}`);
   // A move is a copy and a deletion, which belong together.
+  const deleted = new Set(edits.flatMap(({ kind, path }) => (kind === "delete" ? path : [])));
   const moves = edits.flatMap((one) =>
-    one.kind === "copy" && edits.some(({ kind, path }) => kind === "delete" && path === one.from)
+    one.kind === "copy" && deleted.has(one.from)
       ? [[one.from, one.path]]
       : [],
   );
