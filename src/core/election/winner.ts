@@ -59,11 +59,7 @@ export function winnerFrom(
     read: !isChecked && !isShown,
     flags: [...new Set([...patch.flags, ...(suite?.flags ?? []), ...doubts])],
     warned: [...new Set([...patch.warned, ...(suite?.warned ?? [])])],
-    ...flaggedField(
-      patch.flagged,
-      suite?.flagged,
-      unread.map((path) => ({ id: unreadFlag, path, text: "" })),
-    ),
+    ...flaggedField(patch.flagged, suite?.flagged, unread.map(asUnreadLine)),
     ...(unread.length > 0 && { unread }),
     ...scoreOf(election, poll),
     ...(revises && authorsOf(revises)),
@@ -85,6 +81,8 @@ export function winnerFrom(
     ...(patch.newCases && { code: [], tests: edits, cases: patch.newCases, read: false }),
   };
 }
+
+const asUnreadLine = (path: string) => ({ id: unreadFlag, path, text: "" });
 
 function scoreOf(election: Election, poll: Poll | null) {
   const samples = solverSamples(election).filter((one) => !isLeftOut(one));

@@ -98,7 +98,8 @@ function brokenSymbols(file: ChangedFile) {
 /** What a change of this file breaks for people outside the repository. */
 export function brokenForUsers(change: Omit<ChangedFile, "oldParsed" | "newParsed">) {
   const { path, before, after, syntax } = change;
-  const oldParsed = isTestPath(path, before) || unpublishedPath.test(path) ? null : parsedAt(before, path, syntax);
+  const oldParsed =
+    isTestPath(path, before) || unpublishedPath.test(path) ? null : parsedAt(before, path, syntax);
   const file = { ...change, oldParsed, newParsed: oldParsed && parsedAt(after, path, syntax) };
   const broken = brokenSymbols(file);
   if (broken.length === 0 || isOfProgram(path, before)) return [];
@@ -156,7 +157,10 @@ const symbolsIn = memoizeWeakly((tree: Tree) =>
  * Makes a search for what the file's users get under a name after the change. It gives null for a
  * name that is exported from somewhere outside of the change.
  */
-function lookUpAfter({ path, changes, after, newParsed, syntax }: ChangedFile, language: LanguageSupport) {
+function lookUpAfter(
+  { path, changes, after, newParsed, syntax }: ChangedFile,
+  language: LanguageSupport,
+) {
   const { exportsByFolder, keepsClassesLocal, exportsAll, hasOpenTypes } = language.redFlags;
   const { files, linkedByFolder, byModule, byModuleName } = groupsOf(changes)(language);
   // A file can become a folder of the same name.

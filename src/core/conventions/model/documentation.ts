@@ -3,6 +3,7 @@
 import type { readRows } from "../../comparison/script-output.ts";
 import { isDocument } from "../../context/documents.ts";
 import type { DocPart, DocsStatus } from "../../election/election.ts";
+import { memoizeWeakly } from "../../kernel.ts";
 import { parsedAt, type Syntax } from "../../patch/syntax-port.ts";
 import {
   breaksCallers,
@@ -12,7 +13,7 @@ import {
 } from "../../red-flags/broken-references.ts";
 import { isTestPath } from "../../red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../text/clip.ts";
-import { folderPrefixOf, type Path, type Tree } from "../../tree.ts";
+import { folderPrefixOf, selectPaths, type Path, type Tree } from "../../tree.ts";
 import type { LanguageSupport } from "../../../languages/language.ts";
 import { readText } from "../../../languages/manifests.ts";
 import { folderOf } from "../../../languages/modules.ts";
@@ -211,11 +212,16 @@ export function exportsOf(tree: Tree, path: Path, syntax: Syntax) {
 function neighborsOf(tree: Tree, path: Path, syntax: Syntax): readonly PublicSymbol[] {
   const own = exportsOf(tree, path, syntax);
   if (own.length >= 2) return own;
-  return [...tree.keys()]
-    .filter((one) => folderOf(one) === folderOf(path) && supportAt(one) === supportAt(path))
-    .slice(0, 8)
-    .flatMap((one) => exportsOf(tree, one, syntax));
+  const beside = byFolder(tree).get(folderOf(path)) ?? [];
+  const first = beside
+    .values()
+    .filter((one) => supportAt(one) === supportAt(path))
+    .take(8);
+  return [...first].flatMap((one) => exportsOf(tree, one, syntax));
 }
+
+const byFolder = memoizeWeakly((tree: Tree) => Map.groupBy(tree.keys(), folderOf));
+const readmesIn = memoizeWeakly(selectPaths((path) => /(?:^|\/)readme\.(?:md|rst)$/iu.test(path)));
 
 const isHabit = (all: readonly PublicSymbol[], has: (one: PublicSymbol) => boolean): boolean =>
   all.length >= 2 && all.filter(has).length * 3 >= all.length * 2;
@@ -235,8 +241,7 @@ const generated = /<!-- *(?:automd|typedoc|api|generated|auto-?generated|cargo-r
 
 /** The nearest README above a file; null if there is none, or a tool writes it. */
 function readmeOf(tree: Tree, path: string) {
-  const [found] = [...tree.keys()]
-    .filter((one) => /(?:^|\/)readme\.(?:md|rst)$/iu.test(one))
+  const [found] = readmesIn(tree)
     .filter((one) => path.startsWith(folderPrefixOf(one)))
     .toSorted((a, b) => b.length - a.length);
   const text = (found && readText(tree, found)) ?? "";

@@ -101,9 +101,7 @@ function reuseFiles(
   // A move is a copy and a deletion, which belong together.
   const deleted = new Set(edits.flatMap(({ kind, path }) => (kind === "delete" ? path : [])));
   const moves = edits.flatMap((one) =>
-    one.kind === "copy" && deleted.has(one.from)
-      ? [[one.from, one.path]]
-      : [],
+    one.kind === "copy" && deleted.has(one.from) ? [[one.from, one.path]] : [],
   );
   named.push(...moves.filter((ends) => ends.some((path) => named.includes(path))).flat());
   // An insertion would apply a second time.
