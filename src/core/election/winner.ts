@@ -35,7 +35,7 @@ export function winnerFrom(
     unreached = [],
     reachedPercent,
   } = patch.examination?.comparison ?? {};
-  const { unread = [] } = patch;
+  const { unread = [], breaks, mendsBreak } = patch;
   const doubts = [
     ...objections.map(({ isRegression }) => (isRegression ? regressionFlag : unmetFlag)),
     ...(poll && votersLacking(poll) > 0 ? [unsettledFlag] : []),
@@ -71,13 +71,7 @@ export function winnerFrom(
     ...(patch.limitations?.[0] && { limitations: patch.limitations }),
     ...(outdated && { outdated }),
     ...(patch.notes && { notes: { code: patch.notes, tests: suite?.notes } }),
-    ...definedFields({
-      withheld,
-      docs,
-      generation,
-      breaks: patch.breaks,
-      mendsBreak: patch.mendsBreak,
-    }),
+    ...definedFields({ withheld, docs, generation, breaks, mendsBreak }),
     ...(patch.newCases && { code: [], tests: edits, cases: patch.newCases, read: false }),
   };
 }
