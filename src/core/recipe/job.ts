@@ -121,23 +121,30 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Wo
     services.push(...[service, ...started].filter((one) => !!one));
     const others = commands.filter((_, i) => !started[i]);
     steps.push(...others);
-    allSteps.push(...(isReadWhole(script) ? others : [scriptStep(script, commands[0]?.folder)]));
+    const whole = isReadWhole(script) ? others : [scriptStep(script, commands[0]?.folder)];
+    // What CI allows to fail must not be demanded of a change.
+    const mayFail = [step, job].some((one) => field(one, "continue-on-error") === true);
+    allSteps.push(...whole.map((one) => (mayFail ? { ...one, isPlain: false } : one)));
     contexts = { ...contexts, env: { ...contexts.env, ...variablesForLaterSteps(script) } };
   }
   const end = steps.findLastIndex(({ purpose }) => purpose === "test") + 1;
-  // GitHub's runners have the usual interpreters without any action.
+  return {
+    versions: { ...interpretersOf(steps), ...versions },
+    services,
+    steps: steps.slice(0, end),
+    allSteps,
+  };
+}
+
+/** GitHub's runners have the usual interpreters without any action. */
+function interpretersOf(steps: readonly WorkflowStep[]): Variables {
   const scripts = steps.filter(
     ({ purpose, program }) => purpose === "test" && !callsRunner(program),
   );
   const called = setups
     .filter(({ program }) => scripts.some((step) => step.program.startsWith(`${program} `)))
     .map(({ program }) => [program, ""] as const);
-  return {
-    versions: { ...Object.fromEntries(called), ...versions },
-    services,
-    steps: steps.slice(0, end),
-    allSteps,
-  };
+  return Object.fromEntries(called);
 }
 
 /** Whether a script is no more than its single commands, one after the other. */

@@ -86,7 +86,8 @@ describe("another job", () => {
   ])("%j leaves %j", (other, texts) => expect(named(beside(other))).toEqual(texts));
 
   it("offers its plain checks to be tried, and nothing else", () => {
-    const steps = ["npm run typecheck", "npx tsc -b", "ruff check $FILES", "npm audit", "./a.sh"];
+    const optional = { run: "mypy .", "continue-on-error": true };
+    const steps = ["npm run typecheck", "npx tsc -b", "ruff check $FILES", "npm audit", optional];
     expect(left(beside(job(steps))).map(({ check }) => check?.command)).toEqual([
       "npm run typecheck",
       "npx tsc -b",
