@@ -263,3 +263,19 @@ it.each([false, true])(
     expect(s.run(2).features.check?.result?.verdict).toBe("passed");
   },
 );
+
+it.each([
+  [1, "api"],
+  [300, undefined],
+])("after %i files of one project, checks the project %s", async (count, project) => {
+  const { scene } = checking("projects: {api: {path: api}, web: {path: web}}\n");
+  const s = await open({ ...scene, files: { ...scene.files, "api/a.js": "", "web/a.js": "" } });
+  // GitHub lists 300 files, so it would not show one of another project after those.
+  const paths = Array.from({ length: count }, (_, n) => [`api/${n}.js`, ""] as const);
+  const commit = { branch: "wide", message: "Wide" };
+  await s.admin.pushCommit(name, "ann", commit, Object.fromEntries(paths));
+  const pull = await s.admin.openPull(name, "ann", { head: "wide", base: "main", title: "Wide" });
+  await s.say(pull, "/quorum check");
+  const started = s.events.find((one) => one.kind === "started");
+  expect([started?.issue.number, started?.project?.name]).toEqual([pull, project]);
+});
