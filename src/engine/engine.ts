@@ -27,7 +27,7 @@ import type { Log, Watcher } from "./log.ts";
 import { openAwaitedPolls } from "./loop/awaited-polls.ts";
 import { openConversations } from "./loop/conversations.ts";
 import { openDormantRuns } from "./loop/dormant.ts";
-import { applyAll, failureEvent } from "./loop/failures.ts";
+import { applyAll, bugText, failureEvent, haltingFailure } from "./loop/failures.ts";
 import { holdLane, openGateHolds } from "./loop/gate-holds.ts";
 import { listWorking, openHeartbeat } from "./loop/heartbeat.ts";
 import { liveStatusOf, nextStatusRefresh } from "./loop/live-status.ts";
@@ -119,6 +119,13 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
       loaded.run = evolve(before, event);
     } catch (error) {
       loaded.lacks ??= { error };
+      // This stop will not reach the child runs, which must not go on spending.
+      const halt = haltingFailure(bugText("Stopping the run", error), clock.now());
+      for (const child of event.kind === "stopped" ? runs.values() : []) {
+        if (child.run.started.parent?.run !== before.started.run) continue;
+        note(child, halt);
+        abortWork(child);
+      }
       throw error;
     }
     markDirty(loaded, event, before);

@@ -6,6 +6,8 @@ import { interruptions } from "../../../lab/simulate/interruptions.ts";
 
 // In the Action's fourth world, an answer lifts the block of a run that a bug has halted.
 const seeds = Array.from({ length: 12 }, (_, i) => 12_000_001 + i);
+// There, the stop of a run with a child run meets the bug.
+seeds.push(12_000_030);
 
 it.each([
   ["App", "a webhook", () => campaign(seeds, interruptions, () => 0)],
