@@ -36,7 +36,8 @@ export function openWakes(): (loaded: LoadedRun, news: GitHubNews, now: Instant)
     // The previous owner may have heard of any check since the last reading.
     const hasPassed = (check: string, readAt: Instant): boolean =>
       passed.has(idOf(check)) || readAt < loaded.resumedAt;
-    const mayObject = !news.ci || news.ci.state === "failed";
+    // Only news about a pull request can be a review. The merge itself notices a push.
+    const mayObject = news.pull !== undefined;
     for (const place of placesOf(run, news)) {
       if (news.ci?.state === "passed" && news.ci.check) passed.add(idOf(news.ci.check));
       for (const { action, key } of pollsIn(loaded, place, mayObject)) {
