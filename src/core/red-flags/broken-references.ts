@@ -55,6 +55,8 @@ export const apiBroken: RedFlag = {
     const left = new Set(newParsed?.symbols.map(({ name }) => name));
     const gone = oldParsed.symbols
       .filter(({ exported, name }) => !exported && !left.has(name))
+      // A name that was only imported may be a global now.
+      .filter(({ start, end }) => !/^[^(]*= *require\(/.test(oldParsed.text.slice(start, end)))
       .map((old) => ({ ...old, isGone: true, said: `${old.name} is gone` }));
     const isPublished = !unpublishedPath.test(path) && !reading.unreleased?.includes(path);
     const isSetByUser = Boolean(reading.switches["api-broken"]);

@@ -69,3 +69,8 @@ it("is held although another module has a function of that name", () => {
   const other = { "src/tax.js": "export const fmtMoney = () => 1;\n" };
   expect(isHeld("src/money.js", "fmtMoney", user, other)).toBe(true);
 });
+
+it("is not held where an import gives way to a global", () => {
+  const [old, use] = ['const TextDecoder = require("util").TextDecoder;\n', "new TextDecoder();\n"];
+  expect(judge({ ...program, "a.js": old + use }, { "a.js": use })).toEqual([]);
+});
