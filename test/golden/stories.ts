@@ -312,6 +312,23 @@ export const stories: Readonly<Record<string, Story>> = {
     await until(one, (run) => run.units[2]?.phase.kind === "elected");
     return one;
   },
+  async "unread-changes"() {
+    const one = stage({
+      plan: planOf(unit("u1")),
+      config: { vote: defaultConfig.vote },
+      agents: (usual) => ({
+        ...usual,
+        async sample(action, place, call) {
+          const answer = await usual.sample(action, place, call);
+          const isJudge = action.task.role === "examine" || action.task.role === "vote";
+          const hasPatch = answer.kind === "code" || answer.kind === "vote";
+          return isJudge && hasPatch ? { ...answer, unread: ["src/long.js"] } : answer;
+        },
+      }),
+    });
+    await until(one, (run) => Boolean(run.units[0]?.gatePosted));
+    return one;
+  },
   "gathered-doubts": () =>
     played({
       plan: planOf(asPart(unit("u1")), unit("u2", ["u1"])),
