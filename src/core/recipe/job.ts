@@ -112,7 +112,7 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Wo
     const named = actionVersions(tree, action, ref, field(step, "with"), own);
     const service = actionService(action, field(step, "with"), own);
     const isRead = service !== null || (named !== null && Object.values(named).every(isDecided));
-    if (action !== "" && !isRead) allSteps.push(opaqueStep(`uses: ${action}`));
+    if (!isRead && field(step, "run") === undefined) allSteps.push(unreadStep(step, action));
     Object.assign(versions, named);
     const script = fillExpressions(field(step, "run"), own);
     const folder = fillExpressions(field(step, "working-directory") ?? usualFolder, own);
@@ -154,6 +154,11 @@ const isReadWhole = (script: string): boolean =>
   !hasOverlongLine(script) &&
   commandsIn(script).length <= stepsMax;
 
+function unreadStep(step: unknown, action: string): WorkflowStep {
+  const keys = entriesOf(step).map(([key]) => key);
+  return opaqueStep(action === "" ? `a step with ${keys.join(", ")}` : `uses: ${action}`);
+}
+
 const scriptStep = (script: string, folder?: string): WorkflowStep =>
   opaqueStep(
     script
@@ -172,12 +177,12 @@ function withVariables<Known extends ExpressionContexts>(contexts: Known, table:
   return { ...contexts, env: Object.fromEntries(all.filter(([, value]) => isDecided(value))) };
 }
 
-/** With the steps of the repository's own composite actions in their place. */
+/** With the steps of parallel groups, and of the repository's own actions, in their place. */
 export function stepsOf(tree: Tree, job: unknown): readonly unknown[] {
   const listed = (owner: unknown) =>
     entriesOf(field(owner, "steps"))
       .slice(0, stepsMax + 1)
-      .map(([, step]) => step);
+      .flatMap(([, step]) => [field(step, "parallel") ?? step].flat().slice(0, stepsMax + 1));
   const pathOf = (step: unknown) =>
     stringsOf(field(step, "uses")).find((one) => one.startsWith("./"));
   const steps = listed(job);

@@ -48,7 +48,7 @@ export async function withCiSteps(given: TestCommand, bench: CheckBench, answer:
   const named = (commands: readonly string[] = [], source: string) =>
     commands.map((command) => ({ command, source }));
   const detected = [
-    ...left.flatMap(({ check }) => check ?? []),
+    ...left.flatMap(({ check }) => check ?? []).slice(0, checksMax),
     ...named(answer.checks, setupSource),
   ];
   const candidates = recipe?.checks
@@ -59,9 +59,9 @@ export async function withCiSteps(given: TestCommand, bench: CheckBench, answer:
   const isUnproven = ({ command, source }: FoundCommand): boolean =>
     source === setupSource && !answer.proven?.some((one) => one.command === command);
   const tried = await allEnded(
-    firstOfEach(candidates, ({ command }) => command)
-      .slice(0, checksMax)
-      .map((check) => tryCheck(check, test, bench, isUnproven(check))),
+    firstOfEach(candidates, ({ command }) => command).map((check) =>
+      tryCheck(check, test, bench, isUnproven(check)),
+    ),
   );
   const resultOf = (check: FoundCommand | null) =>
     tried.find((one) => one.check.command === check?.command);

@@ -53,6 +53,8 @@ describe("a step before the tests", () => {
       { uses: "actions/setup-python@v6", with: { "python-version": "${{ vars.PYTHON }}" } },
       "uses: actions/setup-python",
     ],
+    [{ parallel: [{ run: "./a.sh" }] }, "./a.sh"],
+    [{ name: "Later", invented: "./a.sh" }, "a step with name, invented"],
     [{ run: `./a ${"x".repeat(400)}` }, "./a xxx"],
   ])("is named if it is %j", (step, text) => {
     expect(named(before(step))).toEqual([expect.stringContaining(text)]);
