@@ -275,8 +275,8 @@ const cookie = placed(
 const awsId = "(?:AKIA|ASIA|ABIA|ACCA)";
 
 const rows: readonly Row[] = [
-  // These add to the published formats: keys that Quorum itself handles, which are found here also
-  // when they are cut off, and forms that secretlint lacks.
+  // These add to the published formats: the most common keys, which are found here also when they
+  // are cut off, and forms that secretlint lacks.
   // GitHub's are from its docs, "About authentication to GitHub".
   format("a GitHub token", "gh[pousr]_", alphanumeric(36)),
   format("a GitHub token", `${edge}gh[pousr]_`, alphanumeric(16), 36),
@@ -284,6 +284,7 @@ const rows: readonly Row[] = [
   format("a GitHub token", "github_pat_", atLeast(16, raw`\w`), 50, ifRandom),
   // `x-access-token:` in base64, as Git sends an installation token.
   format("a GitHub token", "eC1hY2Nlc3MtdG9rZW46", credential, 48),
+  format("a GitLab token", `${edge}gl(?:pat|rt|dt)-`, key(16), 20),
   format("an AWS access key id", edge + awsId, "[A-Z0-9]{16}(?![A-Za-z0-9])(?<!EXAMPLE)"),
   format("an AWS secret key", raw`${awsId}[A-Z0-9]{16}[\s,:;|"']{1,5}`, raw`[\w+/]{40}(?![\w+/])`),
   format("a Google API key", `${edge}AIza`, key(24), 35),
@@ -291,8 +292,13 @@ const rows: readonly Row[] = [
   format("a Google token", raw`${edge}(?:ya29\.|GOCSPX-)`, atLeast(24, raw`\w.-`), 28, ifRandom),
   format("an Azure secret", raw`${edge}[\w.~-]{3}\dQ~`, atLeast(31, raw`\w.~-`)),
   format("a model provider's key", `${edge}sk-(?:proj-|svcacct-|ant-|or-)?`, key(16), 32, ifRandom),
+  format("a model provider's key", `${edge}(?:gsk_|xai-|hf_)`, key(24), 34, ifRandom),
+  format("a registry's token", `${edge}(?:npm_|pypi-|rubygems_|dckr_pat_)`, key(24), 27, ifRandom),
+  format("a Slack token", `${edge}(?:xox[abeoprs]|xapp)-`, key(12)),
+  format("a Slack webhook", raw`hooks\.slack\.com/services/T\w{6,12}/B\w{6,12}/`, key(20)),
+  format("a Stripe key", `${edge}[rs]k_live_`, alphanumeric(16)),
   format("a SendGrid key", raw`${edge}SG\.[\w-]{16,32}\.`, key(16)),
-  format("a token", raw`${edge}(?:hv[sb]\.|whsec_)`, key(24), 32, ifRandom),
+  format("a token", raw`${edge}(?:hv[sb]\.|shp(?:at|ss)_|dop_v1_|whsec_)`, key(24), 32, ifRandom),
   // Without its signature, a JSON web token is only data.
   format("a JSON web token", raw`(?<![\w-])eyJ[\w-]+\.eyJ[\w-]+\.`, key(16)),
 
