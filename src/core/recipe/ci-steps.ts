@@ -11,8 +11,15 @@ import { firstOfEach, memoizeWeakly } from "../kernel.ts";
 import { clipText } from "../text/clip.ts";
 import type { Tree } from "../tree.ts";
 import { evaluateCondition } from "./expressions.ts";
-import { opaqueStep, readDefinition, readJob, stepsOf, type WorkflowStep } from "./job.ts";
-import { eventsIn, linuxEntries, runsBeforeMerge, sizeOf, testJobsIn } from "./workflows.ts";
+import {
+  opaqueStep,
+  readDefinition,
+  readJob,
+  runsAnother,
+  stepsOf,
+  type WorkflowStep,
+} from "./job.ts";
+import { eventsIn, linuxEntries, sizeOf, testJobsIn } from "./workflows.ts";
 
 export interface CiStep extends WorkflowStep {
   /** The path of its workflow. */
@@ -23,8 +30,7 @@ export interface CiStep extends WorkflowStep {
 export const stepText = ({ program, folder }: WorkflowStep): string =>
   clipText(program, 160) + (folder && ` (in ${clipText(folder, 80)})`);
 
-/** Equal for the steps that differ only in a number, as the entries of a matrix make them. */
-export const stepKey = (step: WorkflowStep): string => stepText(step).replace(/\d[\d.]*/gu, "0");
+export const stepKey = ({ program, folder }: WorkflowStep): string => `${folder}\n${program}`;
 
 /** @param folder that of a monorepo's project, or "". Steps of other folders are left out. */
 export const ciStepsIn = (tree: Tree, folder: string): readonly CiStep[] =>
@@ -67,9 +73,7 @@ function guardingWorkflows(tree: Tree): ReadonlyMap<string, unknown> {
   const testing = new Set(testJobsIn(tree).map(({ source }) => source));
   const found = new Map(
     [...all].filter(([path, workflow]) => {
-      const on = field(workflow, "on");
-      const isForQueue = eventsIn(on).includes("merge_group");
-      return workflow === null || testing.has(path) || runsBeforeMerge(on) || isForQueue;
+      return workflow === null || testing.has(path) || mayRunBeforeMerge(field(workflow, "on"));
     }),
   );
   for (const workflow of found.values()) {
@@ -79,6 +83,17 @@ function guardingWorkflows(tree: Tree): ReadonlyMap<string, unknown> {
     }
   }
   return found;
+}
+
+function mayRunBeforeMerge(on: unknown): boolean {
+  const filter = (key: string) => stringsOf(field(on, "push", key));
+  const isForFewRefs =
+    filter("branches").length + filter("tags").length > 0 &&
+    filter("branches-ignore").length === 0 &&
+    !filter("branches").some((name) => /^(?:\*|quorum)/u.test(name));
+  return eventsIn(on).some(
+    (name) => ["pull_request", "merge_group"].includes(name) || (name === "push" && !isForFewRefs),
+  );
 }
 
 function stepsOfJob(
@@ -98,15 +113,22 @@ function stepsOfJob(
   const entries = all.slice(0, Math.min(entriesMax, Math.floor(budget.chars / 4 / chars)));
   if (entries.length === 0) return whole;
   budget.chars -= chars * entries.length;
-  const read = entries.flatMap((entry) => readJob(tree, { workflow, job, steps }, entry).allSteps);
+  const [first = [], ...others] = entries.map(
+    (entry) => readJob(tree, { workflow, job, steps }, entry).allSteps,
+  );
+  // Further entries of a matrix mostly repeat a step with another version.
+  const shapeOf = (step: WorkflowStep): string => stepKey(step).replace(/\d[\d.]*/gu, "0");
+  const shapes = new Set(first.map(shapeOf));
+  const further = firstOfEach(others.flat(), shapeOf).filter((one) => !shapes.has(shapeOf(one)));
+  const read = [...first, ...further];
   return entries.length < all.length
     ? [...read, opaqueStep(`more entries of the job ${id}`)]
     : read;
 }
 
 const idleCommand = new RegExp(
-  String.raw`^(?:echo|printf|set|ls|cat|pwd|env|which|sleep|corepack|git config)(?: [^|>]*)?$|` +
-    String.raw`^\S+(?: -m \S+)? (?:--?version|-V|version)$|^(?:source|\.) \S*bin/activate$|` +
+  String.raw`^(?:echo|printf|set|ls|cat|pwd|which|sleep|corepack|git config)(?: [^|>]*)?$|` +
+    String.raw`^\S+(?: -m \S+)? (?:--?version|-V|version)$|^(?:source|\.) \S*bin/activate$|^env$|` +
     // Detection takes over the variables that are set to a plain text.
     String.raw`^echo (?:["']?\w+=[^$\x60]*>> *"?\$\{?GITHUB_ENV|.*GITHUB_(?:OUTPUT|STEP_SUMMARY))`,
   "u",
@@ -120,4 +142,4 @@ const idleAction = new RegExp(
 );
 
 const isIdle = ({ program }: WorkflowStep): boolean =>
-  idleCommand.test(program) || idleAction.test(program);
+  (idleCommand.test(program) && !runsAnother(program)) || idleAction.test(program);

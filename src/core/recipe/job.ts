@@ -122,9 +122,8 @@ export function readJob(tree: Tree, definition: Definition, matrix?: object): Wo
     const others = commands.filter((_, i) => !started[i]);
     steps.push(...others);
     const whole = isReadWhole(script) ? others : [scriptStep(script, commands[0]?.folder)];
-    // What CI allows to fail must not be demanded of a change.
-    const mayFail = [step, job].some((one) => field(one, "continue-on-error") === true);
-    allSteps.push(...whole.map((one) => (mayFail ? { ...one, isPlain: false } : one)));
+    const isDemanded = [step, job].every((one) => mustPass(one, own));
+    allSteps.push(...whole.map((one) => (isDemanded ? one : { ...one, isPlain: false })));
     contexts = { ...contexts, env: { ...contexts.env, ...variablesForLaterSteps(script) } };
   }
   const end = steps.findLastIndex(({ purpose }) => purpose === "test") + 1;
@@ -147,16 +146,27 @@ function interpretersOf(steps: readonly WorkflowStep[]): Variables {
   return Object.fromEntries(called);
 }
 
+/** A step or job that CI may skip, or allows to fail, must not be demanded of a change. */
+const mustPass = (owner: unknown, contexts: ExpressionContexts): boolean =>
+  evaluateCondition(field(owner, "if"), contexts) === true &&
+  evaluateCondition(field(owner, "continue-on-error") ?? false, contexts) === false;
+
+export const runsAnother = (command: string): boolean => /\$\(|`/u.test(command);
+
 /** Whether a script is no more than its single commands, one after the other. */
-const isReadWhole = (script: string): boolean =>
-  !isBranching(script) &&
-  !/^[ \t]*[{}]/mu.test(script) &&
-  !hasOverlongLine(script) &&
-  commandsIn(script).length <= stepsMax;
+function isReadWhole(script: string): boolean {
+  const commands = commandsIn(script);
+  const hidesWork = (one: string): boolean =>
+    /^[{}]/u.test(one) || (/^(?:cd |export |\w+=)/u.test(one) && runsAnother(one));
+  const isShort = !hasOverlongLine(script) && commands.length <= stepsMax;
+  return isShort && !isBranching(script) && !commands.some(hidesWork);
+}
 
 function unreadStep(step: unknown, action: string): WorkflowStep {
   const keys = entriesOf(step).map(([key]) => key);
-  return opaqueStep(action === "" ? `a step with ${keys.join(", ")}` : `uses: ${action}`);
+  if (action === "") return opaqueStep(`a step with ${keys.join(", ")}`);
+  const [other] = stringsOf(field(step, "with", "repository"));
+  return opaqueStep(`uses: ${action}${other && isDecided(other) ? ` for ${other}` : ""}`);
 }
 
 const scriptStep = (script: string, folder?: string): WorkflowStep =>
@@ -186,7 +196,9 @@ export function stepsOf(tree: Tree, job: unknown): readonly unknown[] {
   const pathOf = (step: unknown) =>
     stringsOf(field(step, "uses")).find((one) => one.startsWith("./"));
   const steps = listed(job);
-  const own = steps.filter((step) => pathOf(step) && !field(step, "if")).slice(0, actionsMax);
+  const own = steps
+    .filter((step) => pathOf(step) && !field(step, "if") && !field(step, "continue-on-error"))
+    .slice(0, actionsMax);
   const all = steps.flatMap((step) => {
     if (!own.includes(step)) return [step];
     const read = (ending: string) =>
@@ -336,7 +348,7 @@ const afterTests: readonly (readonly [Purpose, RegExp])[] = [
 /** The command without the variables and the launchers, such as `uv run`, in front of it. */
 function splitCommand(command: string) {
   const [, variables = "", rest = ""] =
-    /^((?:\w+=(?:"[^"]*"|'[^']*'|[^\s"']*) +)*)(.*)$/su.exec(command) ?? [];
+    /^(?:env (?=\w+=))?((?:\w+=(?:"[^"]*"|'[^']*'|[^\s"']*) +)*)(.*)$/su.exec(command) ?? [];
   // Launchers are dropped: the sandbox lacks most of them, and has their programs on its PATH.
   const program = rest
     .replace(/^(?:(?:uv|poetry|pipenv|pdm) run(?: --(?:frozen|locked|no-sync))*) (?!-)/u, "")

@@ -171,7 +171,7 @@ export function sizeOf(value: unknown): number {
 
 export const eventsIn = (on: unknown) => [...stringsOf(on), ...entriesOf(on).map(([name]) => name)];
 
-export function runsBeforeMerge(on: unknown): boolean {
+function runsBeforeMerge(on: unknown): boolean {
   const events = eventsIn(on);
   const isFiltered = !!(field(on, "push", "branches") ?? field(on, "push", "tags"));
   const isForAll = !isFiltered || stringsOf(field(on, "push", "branches")).includes("**");

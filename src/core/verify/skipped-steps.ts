@@ -12,6 +12,8 @@ import { commandOf, inSandbox, testsOtherLanguage } from "./workflow-test-comman
 interface LeftStep {
   readonly skipped: SkippedStep;
   readonly check: FoundCommand | null;
+  /** Its words name a type check or a linter, even if it cannot be tried as it is. */
+  readonly isCheck: boolean;
 }
 
 export const openSteps = ({ skippedSteps = [] }: TestCommand): readonly SkippedStep[] =>
@@ -36,7 +38,10 @@ export function stepsBeside(test: TestCommand, project: SandboxProject): readonl
   const job = mainTestJob(tree, folder);
   const main = job && testsOf(job, folder)[0];
   const isReplaced =
-    main && onlyTests(main.program) && !testsOtherLanguage(main, test, tree) && !test.isBuildOnly;
+    main &&
+    onlyTests(main.program, test) &&
+    !testsOtherLanguage(main, test, tree) &&
+    !test.isBuildOnly;
   const run = [test, test.build ?? []]
     .flat()
     .flatMap(({ command, shown = "" }) => `${command}\n${shown}`.split(/&&|[;()\n]/u))
@@ -49,12 +54,14 @@ export function stepsBeside(test: TestCommand, project: SandboxProject): readonl
   return ciStepsIn(tree, folder)
     .filter((step) => !isRepeated(step))
     .map((step) => {
-      const { source, purpose, isPlain } = step;
-      const isSetUp = ["irrelevant", "outside", "preparation"].includes(purpose);
-      const check = purpose === "check" && isPlain && commandOf([step], source, {});
+      const { source, program, purpose, isPlain } = step;
+      const isSetUp = purpose === "preparation" || (purpose !== "check" && setUp.test(program));
+      const isCheck = purpose === "check";
+      const check = isCheck && isPlain && mayFail(program) && commandOf([step], source, {});
       return {
         skipped: { text: stepText(step), source, ...(isSetUp && { isSetUp }) },
         check: check ? { ...check, shown: stepText(step) } : null,
+        isCheck,
       };
     });
 }
@@ -62,11 +69,31 @@ export function stepsBeside(test: TestCommand, project: SandboxProject): readonl
 const runsIn = (place: string, project: string, commands: readonly string[]): boolean =>
   place === project || commands.some((one) => one.startsWith(`cd ./${place}`));
 
-/** Task runners, and goals such as Maven's `verify`, may also run linters. */
-const onlyTests = (program: string): boolean =>
-  callsRunner(program) &&
-  /test|spec|jest|mocha|\b(?:ava|tape?|cover(?:age)?|pest)\b/u.test(program) &&
-  !/\b(?:tox|nox|verify|check)\b/u.test(program);
+const setUp = /^(?:\S+ ){1,4}(?:install|sync|venv|update|up)(?: |$)/u;
+
+/** A formatter that rewrites the files passes whatever they hold, and so does `|| true`. */
+const mayFail = (program: string): boolean =>
+  !/\|| --(?:write|fix|exit-zero)\b/u.test(program) &&
+  (!/\b(?:black|prettier|fmt|format)\b/u.test(program) ||
+    /check|list-diff| -[cl]\b/u.test(program));
+
+/** These change only what a runner prints, when it stops, or how many processes it starts. */
+const reportingOption = new RegExp(
+  String.raw`^--?(?:[vqsxnB]+|r[aAfEs]+|test|ci|json|locked|silent|verbose|runInBand|parallel|tb|` +
+    "(?:cov|junit|report|colou?r|durations|batch|no-fail|max-?fail)[\\w-]*|)(?:=|$)",
+  "u",
+);
+
+/** Task runners, goals such as Maven's `verify`, and options may all run more than the tests. */
+function onlyTests(program: string, { command }: TestCommand): boolean {
+  const options = program.split(" ").filter((word) => word.startsWith("-"));
+  return (
+    callsRunner(program) &&
+    /test|spec|jest|mocha|\b(?:ava|tape?|cover(?:age)?|pest)\b/u.test(program) &&
+    !/\b(?:tox|nox|verify|check)\b/u.test(program) &&
+    options.every((one) => reportingOption.test(one) || `${command} `.includes(` ${one} `))
+  );
+}
 
 const installer = new RegExp(
   String.raw`^(?:(?:p?npm|bun) (?:ci|i|install)|yarn(?: install)?|uv sync|go mod download|` +
@@ -79,7 +106,7 @@ function installsOnly(files: readonly string[], { program, folder }: CiStep): bo
   if (!installer.test(program)) return false;
   const prefix = folder && `${folder}/`;
   const isKnown = (word: string): boolean =>
-    /^(?:-(?!.*(?:extra|group|with|only|all))|(?:\.|pip|setuptools|wheel)$)/u.test(word) ||
+    /^(?:-\w|--(?!.*(?:extra|group|with|only|all))[\w-]+|\.|pip|setuptools|wheel)$/u.test(word) ||
     files.includes(prefix + word);
   const words = program.replace(installer, "").split(" ").filter(Boolean);
   const isInstalled = folder === "" || files.some((path) => path.startsWith(prefix));

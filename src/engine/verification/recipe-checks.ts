@@ -65,13 +65,14 @@ export async function withCiSteps(given: TestCommand, bench: CheckBench, answer:
   );
   const resultOf = (check: FoundCommand | null) =>
     tried.find((one) => one.check.command === check?.command);
-  const ofCi = left.flatMap(({ skipped, check }): readonly SkippedStep[] => {
+  const hasOwnCheck = tried.some(({ check, cause }) => check.source === setupSource && !cause);
+  const ofCi = left.flatMap(({ skipped, check, isCheck }): readonly SkippedStep[] => {
     const cause = resultOf(check)?.cause;
     if (cause === null) return [];
-    // A check that the agent names itself is not replaced by anything.
+    // Only another check that works can take the place of one.
     const isOwn = answer.checks?.includes(check?.command ?? "") === true;
-    const isSettled =
-      !isOwn && isForAgent(skipped, bench.settings) && answer.settled?.includes(skipped.text);
+    const maySettle = isForAgent(skipped, bench.settings) && (!isCheck || (hasOwnCheck && !isOwn));
+    const isSettled = maySettle && answer.settled?.includes(skipped.text);
     return [{ ...skipped, ...(cause && { cause }), ...(isSettled && { isSettled }) }];
   });
   const others = tried.flatMap(({ check: { command, source }, cause }) =>

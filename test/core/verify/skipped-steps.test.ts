@@ -42,6 +42,10 @@ describe("a step before the tests", () => {
     "source ./env.sh",
     "echo $PWD/bin >> $GITHUB_PATH",
     "git diff --exit-code",
+    "env -i ./a.sh",
+    "export URL=$(./db.sh start)",
+    "echo v=$(./version.sh) >> $GITHUB_OUTPUT",
+    "pip install --requirement=docs.txt",
     "./scripts/prepare",
     "if [ -f a ]; then ./a; fi",
   ])("is named if it is `%s`", (step) => expect(named(before(step))).toEqual([step]));
@@ -53,6 +57,8 @@ describe("a step before the tests", () => {
       { uses: "actions/setup-python@v6", with: { "python-version": "${{ vars.PYTHON }}" } },
       "uses: actions/setup-python",
     ],
+    [{ uses: "actions/checkout@v6", with: { repository: "acme/data" } }, "for acme/data"],
+    [{ run: "env MODE=ci ./a.sh" }, "./a.sh"],
     [{ parallel: [{ run: "./a.sh" }] }, "./a.sh"],
     [{ name: "Later", invented: "./a.sh" }, "a step with name, invented"],
     [{ run: `./a ${"x".repeat(400)}` }, "./a xxx"],
@@ -72,6 +78,7 @@ describe("another job", () => {
     [job(["pytest"]), []],
     [job(["./a.sh"], { if: false }), []],
     [job(["cargo test", "pytest tests/e2e"]), ["cargo test", "pytest tests/e2e"]],
+    [job(["mypy v1", "mypy v2"]), ["mypy v1", "mypy v2"]],
     [job(["cd web && npm test"]), ["npm test (in web)"]],
     [job(["./a.sh"], { "runs-on": "windows-latest" }), ["the job lint"]],
     [job([], { container: "acme/tools" }), ["container: acme/tools"]],
@@ -100,8 +107,34 @@ describe("another job", () => {
   });
 });
 
-it("names a task runner that stands for the tests, since it may run linters too", () => {
-  expect(named({ [ci]: workflow({ test: job(["tox"]) }) })).toEqual(["tox"]);
+it.each<object>([
+  job(["black ."]),
+  job(["ruff check --fix"]),
+  job(["mypy . || true"]),
+  job(["mypy ."], { if: "github.event_name == 'schedule'" }),
+  job(["mypy ."], {
+    "continue-on-error": "${{ matrix.new }}",
+    strategy: { matrix: { new: [true] } },
+  }),
+])("names a check that CI does not surely demand, and does not try it: %j", (other) => {
+  expect(left(beside(other))).toMatchObject([{ check: null, isCheck: true }]);
+});
+
+it.each([
+  ["sudo apt-get install libvips", true],
+  ["docker compose up --wait", true],
+  ["docker compose run app mypy .", undefined],
+  ["git diff --exit-code", undefined],
+])("knows whether `%s` only sets up", (step, isSetUp) => {
+  expect(left(before(step))[0]?.skipped.isSetUp).toBe(isSetUp);
+});
+
+it.each([
+  ["tox", true],
+  ["pytest --mypy", true],
+  ["python -m pytest -vv --cov=a --cov-report xml", false],
+])("names the test step `%s` if it may do more than Quorum's command", (step, isNamed) => {
+  expect(named({ [ci]: workflow({ test: job([step]) }) })).toEqual(isNamed ? [step] : []);
 });
 
 it("reads the workflows that judge a change, and those that they call", () => {
@@ -111,10 +144,12 @@ it("reads the workflows that judge a change, and those that they call", () => {
       ...beside({ uses: "./.github/workflows/called.yml" }),
       ".github/workflows/called.yml": on("workflow_call", "./called.sh"),
       ".github/workflows/queue.yml": on("merge_group", "./queue.sh"),
+      ".github/workflows/push.yml": on({ push: { branches: ["*"] } }, "./push.sh"),
+      ".github/workflows/pages.yml": on({ push: { branches: ["main"] } }, "./pages.sh"),
       ".github/workflows/labels.yml": on("pull_request_target", "./labels.sh"),
       ".github/workflows/release.yml": on({ push: { tags: ["v*"] } }, "./release.sh"),
     }),
-  ).toEqual(["./queue.sh", "./called.sh"]);
+  ).toEqual(["./push.sh", "./queue.sh", "./called.sh"]);
 });
 
 it("names what it cannot read", () => {

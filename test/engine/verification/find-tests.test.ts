@@ -410,6 +410,12 @@ describe("the other steps of CI", () => {
     }
   });
 
+  it("are not settled by the agent's word alone if they are checks", async () => {
+    const { find } = repository();
+    const result = await find(withSteps("pyright"), tools, "settled: [1]", ["settled: [1]"]);
+    expect(result.setup?.accepted?.ci).toMatchObject({ settled: [], left: ["pyright"] });
+  });
+
   it("follow the settings, which replace the checks or turn the linters off", async () => {
     const { find, paid } = repository();
     const files = withSteps("mypy a");
