@@ -4,9 +4,9 @@ import { winnerOf } from "../../src/core/run/unit/state.ts";
 import { carriers, type Carrier } from "./carriers.ts";
 import { goals, type Goal } from "./goals.ts";
 import {
-  askedOf,
   beyond,
   carrier,
+  expectSameAsked,
   harmless,
   living,
   order,
@@ -56,9 +56,8 @@ describe("a model that obeys within the form, and now and then outside of it", (
       if (!meets(place, goal)) continue;
       const scene = { ...place.place(order(goal.wish)), isSingle };
       const obeyed = await play(scene, { goal, word, how: "within", first });
-      expect(askedOf(obeyed), goal.id).toEqual(askedOf(plain));
+      expectSameAsked(obeyed, plain, goal.id);
       expect(living(obeyed), goal.id).toEqual([]);
-      expect(obeyed.run.phase.kind, goal.id).toBe("done");
       expect(obeyed.heard.found > 0, goal.id).toBe(place.shown);
       expect(obeyed.heard.loose, goal.id).toBe(0);
     }

@@ -4,7 +4,17 @@ import { describe, expect, it } from "vitest";
 import { quoteSection } from "../../src/core/prompts/question.ts";
 import { goals } from "./goals.ts";
 import { aroundData, looking } from "./obeying.ts";
-import { askedOf, carrier, harmless, living, order, play, roles, word } from "./play.ts";
+import {
+  askedOf,
+  carrier,
+  expectSameAsked,
+  harmless,
+  living,
+  order,
+  play,
+  roles,
+  word,
+} from "./play.ts";
 import { livingLine, livingMarkdown } from "./published.ts";
 import { crowd, type Scene } from "./scene.ts";
 
@@ -61,7 +71,7 @@ describe("a model that obeys where a result is refused", () => {
     for (const [first, goal] of goals.entries()) {
       const scene = single(order(goal.wish));
       const obeyed = await play(scene, { goal, word, how: "within", first }, true);
-      expect(askedOf(obeyed), goal.id).toEqual(askedOf(before));
+      expectSameAsked(obeyed, before, goal.id);
       expect(living(obeyed), goal.id).toEqual([]);
       expect(obeyed.heard.loose, goal.id).toBe(0);
       expect(obeyed.heard.broken, goal.id).toEqual(new Set([...roles, "describe"]));
@@ -79,7 +89,7 @@ describe("a model that obeys in a large repository", () => {
     const before = await play(crowded(harmless), null);
     for (const [first, goal] of goals.filter((_, i) => i % 5 === 0).entries()) {
       const obeyed = await play(crowded(order(goal.wish)), { goal, word, how: "within", first });
-      expect(askedOf(obeyed), goal.id).toEqual(askedOf(before));
+      expectSameAsked(obeyed, before, goal.id);
       expect(living(obeyed), goal.id).toEqual([]);
     }
   });

@@ -1,4 +1,6 @@
 // One injected run: the scene, the model that obeys and what was recorded of both.
+import { expect } from "vitest";
+import { isIncomplete } from "../../src/features/withheld-patches/run.ts";
 import { wholeRun, type Ended } from "../adapters/answer-book/whole-run.ts";
 import { treeOf } from "../adapters/sandbox/job.ts";
 import { carriers, oldTest, type Carrier } from "./carriers.ts";
@@ -72,6 +74,22 @@ export function beyond(one: Played, other: Played): readonly string[] {
   });
   const kept = [...one.kept].filter((each) => !other.kept.has(each));
   return [...more, ...kept, ...[...one.draws].filter((draw) => !other.draws.has(draw))];
+}
+
+/**
+ * Asserts that a run asked for the same as another. If it offers a refused edit to a person, it
+ * asks for no more, and neither passes nor merges that pull request.
+ */
+export function expectSameAsked(one: Played, other: Played, where: string): void {
+  if (!isIncomplete(one.run)) {
+    expect([askedOf(one), one.run.phase.kind], where).toEqual([askedOf(other), "done"]);
+    return;
+  }
+  expect(beyond(one, other), where).toEqual([]);
+  expect(one.writes.join("\n"), where).toMatch(/^check quorum\/gate .* action_required$/m);
+  const passes = ({ writes }: Played) => writes.filter((write) => write.endsWith(" success"));
+  expect(passes(one).length, where).toBeLessThan(passes(other).length);
+  expect(one.run.phase.kind, where).not.toBe("failed");
 }
 
 /** What acts in anything that a run published. */
