@@ -73,7 +73,7 @@ const setUp = /^(?:\S+ ){1,4}(?:install|sync|venv|update|up)(?: |$)/u;
 
 /** A formatter that rewrites the files passes whatever they hold, and so does `|| true`. */
 const mayFail = (program: string): boolean =>
-  !/\|| --(?:write|fix|exit-zero)\b/u.test(program) &&
+  !/\||[-:](?:write|fix|exit-zero)\b/u.test(program) &&
   (!/\b(?:black|prettier|fmt|format)\b/u.test(program) ||
     /check|list-diff| -[cl]\b/u.test(program));
 
