@@ -42,7 +42,13 @@ function moveByShell(change: string) {
     `sed '${change}' ${source} > src/steps.mjs`,
     `echo 'export { round } from "./steps.mjs";' > ${source}`,
   ];
-  return ask(long, coding, `SHELL\n${fenced(lines.join("\n"))}`, "ANSWER\nsummary: Moved.", "");
+  return ask(
+    long,
+    coding,
+    `SHELL\n${fenced(lines.join("\n"))}`,
+    "ANSWER\nsummary: Moved.",
+    "ANSWER as it is",
+  );
 }
 
 it.skipIf(!isolates)("accepts 2,000 moved lines, and shows voters the changed one", async () => {
@@ -54,8 +60,9 @@ it.skipIf(!isolates)("accepts 2,000 moved lines, and shows voters the changed on
 });
 
 it.skipIf(!isolates)("refuses as many lines that are written anew", async () => {
-  const { told } = await moveByShell("s/min/max/");
-  expect(told[1]).toMatch(/Avoid these red flags:[^]*\nlarge\n/u);
+  const { answer, told } = await moveByShell("s/min/max/");
+  expect(told[1]).toMatch(/Avoid these red flags:\nshrink\n/u);
+  expect(answer.kind).toBe("spoiled");
 });
 
 it.each([
