@@ -142,7 +142,9 @@ it.runIf(canPlay)(`goes on if the application does not start${needsChromium}`, l
   await s.labelled("quorum:auto", request);
   await until("it is described", async () => (await s.body()) !== "");
   expect(await s.body()).toContain(`${phrases.pageUnseen}. The application's recipe fails`);
-  expect(s.lastOf("setup")).toBeUndefined();
+  // The setup agent is asked about the workflow's step, and never about the application.
+  const asked = s.asked.filter(({ about }) => about.task.role === "setup");
+  expect(asked.filter(({ user }) => !user.includes("steps of CI"))).toEqual([]);
   expect(s.lastOf("examine")?.tools?.map(({ name }) => name)).not.toContain("scene");
 });
 
