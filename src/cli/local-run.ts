@@ -298,6 +298,7 @@ export function gitHost(
         run: runId(ref, number, randomBytes(2).toString("hex")),
         repository: ref,
         issue: { number, ...issue },
+        issueAuthor: { login: localUser.login, mayWrite: true },
         ...material,
         ...(followsUp ? { followsUp } : backlog && { backlog }),
         by: localUser,

@@ -32,6 +32,7 @@ import {
 } from "../features/cost-estimate/run/past-runs.ts";
 import { readPlanApproval } from "../core/open-points/report.ts";
 import { applyIssueEdit } from "../core/plan-edits/run/rejections-and-edits.ts";
+import { withPlannedPackages } from "../features/new-packages/run.ts";
 
 interface RunsParts {
   readonly ports: Ports;
@@ -151,7 +152,9 @@ async function deliverEvent(engine: Engine, ports: Ports, id: RunId, event: Even
   const earlier = earlierDelivery(engine, ports, known, event);
   if (earlier) return earlier.refusal === null ? ok(earlier.understood) : no(earlier.refusal);
   const approval = event.kind === "approved" ? readPlanApproval(known, event) : null;
-  const command = approval?.ok ? withLikelyReadings(known, approval.value) : event;
+  const command = approval?.ok
+    ? withLikelyReadings(known, withPlannedPackages(known, approval.value))
+    : event;
   return await executeCommand(engine, known, command);
 }
 

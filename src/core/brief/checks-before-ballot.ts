@@ -134,7 +134,7 @@ function unitMistakes(
   return [...mistakes, ...packageMistakes(unit, bounds)];
 }
 
-export const packagesMax = 10;
+export const packagesMax = 50;
 
 function packageMistakes(unit: Unit, { packages }: BriefBounds): readonly string[] {
   if (!unit.packages) return [];

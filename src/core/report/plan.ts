@@ -8,7 +8,7 @@ import {
 } from "../open-points/report.ts";
 import { editHint, planningNotes } from "../plan-edits/report.ts";
 import { planParts } from "../../features/tables/plan.ts";
-import { formatPackage } from "../../languages/packages.ts";
+import { plannedPackages } from "../../features/new-packages/report.ts";
 import { codePathsOf, isChild, type Unit } from "../brief/brief.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { followsPlan } from "../run/early-solutions.ts";
@@ -74,6 +74,7 @@ export function planComment(run: Run, { head, notes, details }: Frame): string {
       `${sizeSentence(units)} ${estimateSentence(run)}`,
       ...budgetNotes(run),
       ...targetMarkdown(run),
+      ...plannedPackages(run),
       { heading: "**Open points**", noun: "open point", items: points, rank: 2 },
       { heading: "**You also approve**", noun: "permission", items: permissions(run), rank: 1 },
       { heading: "**Agents must keep to**", noun: "binding term", items: terms(run), rank: 3 },
@@ -103,12 +104,10 @@ function sizeSentence(units: readonly Unit[]): string {
 }
 
 function permissions({ plan: { units } }: Run): readonly string[] {
-  const packages = units.flatMap((unit) => unit.packages ?? []).map(formatPackage);
   const outdated = units.flatMap((unit) => unit.outdated);
   const listed = (lead: string, all: readonly string[]) =>
     all.length === 0 ? [] : [`- ${lead}: ${all.map((one) => code(one, 1000)).join(", ")}.`];
   return [
-    ...listed("New packages, if you name them in the approval", packages),
     ...listed("Rewriting these tests", outdated),
     ...listed(
       "Running in the sandbox",

@@ -106,6 +106,8 @@ export interface Started extends FeatureTerms {
   /** Null for a run that publishes nothing: it only votes. */
   readonly repository: RepositoryRef | null;
   readonly issue: IssueSnapshot;
+  /** Who wrote the issue. Absent in runs from before a maintainer's words approved a package. */
+  readonly issueAuthor?: { readonly login: string; readonly mayWrite: boolean };
   /** Present if `/quorum fix` made the issue from the findings of a check. */
   readonly corrects?: CorrectedPull;
   /** Present if the run only carries out answers to the decisions of merged work. */

@@ -126,6 +126,8 @@ export interface PackageApproval {
   /** As `formatPackage` writes it. */
   readonly text: string;
   readonly by: string;
+  /** A maintainer wrote its name, so nobody was asked. */
+  readonly isNamed?: true;
 }
 
 export interface NewPackagesState {

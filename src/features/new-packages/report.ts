@@ -6,15 +6,17 @@ import type { RunOrder } from "../../core/run/approve-stop-retry.ts";
 import type { CommandEvent } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
+import { starterOf } from "../new-project/model.ts";
 import type { AdvisoryCheck } from "./model.ts";
 import {
   advisoryChecks,
   approvablePackages,
-  approverOf,
+  approvalOf,
   awaitedPackages,
   lockfileHolder,
   rejectedPackageName,
   unapprovedPackages,
+  wasNamed,
 } from "./run.ts";
 
 export const packageNamesOf = (packages: readonly Package[]): readonly string[] => [
@@ -23,11 +25,28 @@ export const packageNamesOf = (packages: readonly Package[]): readonly string[] 
 
 /** How packages are approved or rejected on GitHub. */
 function packagesAsk(packages: readonly Package[]): string {
-  const names = packageNamesOf(packages).slice(0, 10);
+  const names = packageNamesOf(packages);
   return (
     "A model chose each name, so check it in the registry. Then comment " +
     `\`/quorum approve ${names.join(" ")}\`, or \`/quorum reject ${names[0]}\` and the reason.`
   );
+}
+
+/** The plan's packages by who chose their names. Its approval covers all, so none is cut. */
+export function plannedPackages(run: Run): readonly string[] {
+  // A starter's own packages are Quorum's choice, and its unit says so.
+  const all = run.plan.units.flatMap(({ packages = [], starter }) =>
+    packages.slice(starter ? starterOf(starter).packages.length : 0),
+  );
+  const { named = [], chosen = [] } = Object.groupBy(all, (one) =>
+    wasNamed(run, one) ? "named" : "chosen",
+  );
+  const listed = (lead: string, some: readonly Package[]) =>
+    some[0] ? `${lead}: ${some.map((one) => code(formatPackage(one), 1000)).join(", ")}.` : [];
+  return [
+    listed("**Packages** that a maintainer named", named),
+    listed("**Packages** that a model chose, so check them in the registry", chosen),
+  ].flat();
 }
 
 /** What a unit waits for until its packages are installed. */
@@ -74,8 +93,9 @@ export function packageList(run: Run, unit?: number): readonly string[] {
       i === (unit ?? i) && !run.units[i]?.omission ? packages.map((one) => ({ one, i })) : [],
     )
     .flatMap(({ one, i }) => {
-      const by = approverOf(run, one);
-      const state = by === undefined ? "not approved yet" : `approved by ${neutral(by, 40)}`;
+      const { by, isNamed } = approvalOf(run, one) ?? {};
+      const verb = isNamed ? "named" : "approved";
+      const state = by === undefined ? "not approved yet" : `${verb} by ${neutral(by, 40)}`;
       const check = advisoryChecks(run.units[i]).find((its) => its.package === formatPackage(one));
       return [`- ${code(formatPackage(one), 300)}, ${state}`, ...(check ? checkLines(check) : [])];
     });

@@ -2,8 +2,14 @@
 // lockfiles, then for its files.
 import { isActionOfUnit, type TimedAction } from "../../core/run/action.ts";
 import { withBaseFindings } from "../../core/run/base-tests.ts";
-import type { EventOf } from "../../core/run/event.ts";
-import { liveChildren, type Run, withFeatureState } from "../../core/run/state.ts";
+import type { Event, EventOf } from "../../core/run/event.ts";
+import {
+  approvesProject,
+  awaitsProjectApproval,
+  liveChildren,
+  type Run,
+  withFeatureState,
+} from "../../core/run/state.ts";
 import type { Transitions } from "../../core/run/transition.ts";
 import { rebriefOrBlock } from "../../core/run/unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "../../core/run/unit/plan.ts";
@@ -11,19 +17,92 @@ import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
 import { forwardByName } from "../../core/run/child-runs.ts";
 import type { AdvisoryCheck, FilesPrepared, PackageApproval, PreparedFile } from "./model.ts";
+import { rejectionReasonsOf } from "../../core/plan-edits/run/what-approval-covers.ts";
+import { visibleBlocks } from "../../core/text/sanitize.ts";
 
-/** The login of whoever approved the package; undefined if nobody has. */
-export const approverOf = (run: Run, one: Package): string | undefined =>
-  approvedPackagesOf(run).find(({ text }) => text === formatPackage(one))?.by;
+/** What people with write access wrote for the run and for those above it. */
+function maintainerTextsOf(run: Run): readonly string[] {
+  const { issue, issueAuthor: author, parent, followsUp } = run.started;
+  const isTrusted = author?.mayWrite && !run.planning?.untrustedEdits;
+  const comments = (issue.comments ?? []).filter(
+    ({ by }) => author && (author.mayWrite || by !== author.login),
+  );
+  const remarks = (run.remarks?.rounds ?? []).flatMap((round) => round.remarks);
+  return [
+    ...(isTrusted ? [issue.title, issue.body] : []),
+    ...comments.map(({ body }) => body),
+    // The text of an edit is a diff, which also has words of the issue's author.
+    ...(run.messages ?? []).flatMap(({ text, source }) => (source === "issueEdit" ? [] : text)),
+    // The other remarks have words that Quorum added for agents.
+    ...remarks.flatMap(({ summary, answers, text }) => ((summary ?? answers) ? [] : text)),
+    ...run.answeredQuestions.flatMap(({ answer, isApproved }) => (isApproved ? [] : answer)),
+    ...rejectionReasonsOf(run),
+    followsUp?.choice.text ?? "",
+    parent?.maintainerWords ?? "",
+  ];
+}
+
+/** In lowercase. Hidden text, quotations and the names of rejected packages are left out. */
+export function maintainerWordsOf(run: Run): ReadonlySet<string> {
+  const words = maintainerTextsOf(run)
+    .flatMap((text) => visibleBlocks(text).flatMap((block) => block.text.split("\n")))
+    .filter((line) => !line.trimStart().startsWith(">"))
+    .flatMap((line) => line.replaceAll("://", " ").toLowerCase().match(wholeName) ?? []);
+  const asked = new Set(run.answeredQuestions.map(({ question }) => question.toLowerCase()));
+  return new Set(words.filter((word) => !asked.has(packageQuestion(word).toLowerCase())));
+}
+
+/** `flask-cors`, `socket.io` and `@types/node` are one word each, so they name no shorter name. */
+const wholeName = /@?[\p{L}\p{N}]+(?:[_./:-]{1,2}[\p{L}\p{N}]+)*/gu;
+
+const packageQuestion = (name: string): string => `May the package ${name} be added?`;
+
+export const isNamedByMaintainer = (run: Run, name: string): boolean =>
+  maintainerWordsOf(run).has(name.toLowerCase());
+
+const packagesIn = ({ plan }: Run): readonly Package[] =>
+  plan.units.flatMap(({ packages = [] }) => packages);
+
+/**
+ * A name counts as a maintainer's only if they wrote it before a plan had it. Their later words
+ * may as well ask what that package is, or object to it.
+ */
+export function approveNamedPackages(run: Run, _event: Event, before: Run): Run {
+  if (run.plan === before.plan || !run.started.issueAuthor) return run;
+  const byModel = packagesIn(before).filter((one) => !wasNamed(before, one));
+  const named = packagesIn(run)
+    .filter((one) => !approvalOf(run, one) && byModel.every(({ name }) => name !== one.name))
+    .filter(({ name }) => isNamedByMaintainer(run, name))
+    .map((one) => ({ text: formatPackage(one), by: "a maintainer", isNamed: true }) as const);
+  return named.length === 0 ? run : withApprovedPackages(run, named);
+}
+
+export const approvalOf = (run: Run, one: Package): PackageApproval | undefined =>
+  approvedPackagesOf(run).find(({ text }) => text === formatPackage(one));
+
+export const wasNamed = (run: Run, one: Package): boolean => !!approvalOf(run, one)?.isNamed;
 
 export const unapprovedPackages = (run: Run, i: number): readonly Package[] =>
-  (run.plan.units[i]?.packages ?? []).filter((one) => approverOf(run, one) === undefined);
+  (run.plan.units[i]?.packages ?? []).filter((one) => !approvalOf(run, one));
 
 /** The packages that can be approved now, also ahead of their unit. */
 export const approvablePackages = (run: Run): readonly Package[] =>
   run.phase.kind === "approval" || run.phase.kind === "units"
-    ? [...run.plan.units.flatMap((_, i) => unapprovedPackages(run, i)), ...packagesBelow(run)]
+    ? [
+        // The approval of a plan may also name a package that needs none.
+        ...packagesIn(run).filter((one) => run.phase.kind === "approval" || !approvalOf(run, one)),
+        ...packagesBelow(run),
+      ]
     : [];
+
+/** The approval of a plan as it is recorded: with all its packages, unless it picks some. */
+export function withPlannedPackages(run: Run, event: EventOf<"approved">): EventOf<"approved"> {
+  const isWhole = awaitsProjectApproval(run)
+    ? approvesProject(run, event.packages)
+    : run.phase.kind === "approval" && !event.packages && !event.head;
+  const names = new Set([...(event.packages ?? []), ...packagesIn(run).map(({ name }) => name)]);
+  return isWhole && names.size > 0 ? { ...event, packages: [...names] } : event;
+}
 
 /** The packages that a unit is waiting for now. */
 export const awaitedPackages = (run: Run): readonly Package[] =>
@@ -114,7 +193,7 @@ export function rejectPackage(run: Run, event: EventOf<"rejected">): Run {
   const name = rejectedPackageName(run, because);
   if (name === undefined) return run;
   const answer = ["No.", ...because.split(/\s+/u).slice(1)].join(" ");
-  const decision = { by: by.login, question: `May the package ${name} be added?`, answer };
+  const decision = { by: by.login, question: packageQuestion(name), answer };
   const cause = `${by.login} rejected the package ${name}`;
   let after: Run = { ...run, answeredQuestions: [...run.answeredQuestions, decision] };
   for (const i of run.active) {

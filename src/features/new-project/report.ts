@@ -10,6 +10,7 @@ import {
 } from "../../core/run/state.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { pointLines } from "../../core/open-points/report.ts";
+import { wasNamed } from "../new-packages/run.ts";
 import { starterOf } from "./model.ts";
 import { starterIn } from "./run.ts";
 
@@ -29,8 +30,9 @@ export function projectRuling(run: Run, event: CommandEvent) {
 /** All that the approval covers, for the terminal. */
 export function projectText(run: Run): string {
   const { units } = run.plan;
-  const { starter, packages = [] } = units[0] ?? {};
+  const starter = units[0]?.starter;
   if (!starter) return "";
+  const packages = units.flatMap((unit) => unit.packages ?? []);
   const { language, layout, runner, packages: own } = starterOf(starter);
   const caution = " (a model chose it: check the registry)";
   return [
@@ -38,7 +40,10 @@ export function projectText(run: Run): string {
     `language: ${language}`,
     `layout: ${layout(starter.name)}`,
     `test runner: ${runner}`,
-    ...packages.map((one, i) => `package: ${formatPackage(one)}${i < own.length ? "" : caution}`),
+    ...packages.map(
+      (one, i) =>
+        `package: ${formatPackage(one)}${i < own.length || wasNamed(run, one) ? "" : caution}`,
+    ),
     ...units.map(({ id, title }) => `${id} ${flat(title, 100)}`),
     ...pointLines(run),
   ].join("\n  ");

@@ -16,6 +16,7 @@ import { settleInspection } from "../inspections/run/inspection.ts";
 import { skipBlockedRefactorings } from "../layout/run.ts";
 import { recordUnseenImages } from "../linked-material/run.ts";
 import { beginOnMilestone } from "../milestones/run/transitions.ts";
+import { approveNamedPackages } from "../new-packages/run.ts";
 import { withCiRemedies } from "../red-ci/run.ts";
 import { recordSetup } from "../setup-agent/run.ts";
 import { recordBatchReading } from "../specification/run.ts";
@@ -37,6 +38,7 @@ export const stepsAfter: readonly Step[] = [
   recordCheckedContracts,
   keepOfferedNumbers,
   clearMetLimit,
+  approveNamedPackages,
   // Work ends, and other work begins in its place.
   beginOnMilestone,
   advanceBacklog,

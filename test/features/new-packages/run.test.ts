@@ -4,8 +4,15 @@ import { commandRefusalOf } from "../../../src/core/report/command-replies.ts";
 import { headlineOf } from "../../../src/core/report/headline.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import { statusReply } from "../../../src/core/report/status-comment.ts";
+import { evolve } from "../../../src/core/run/evolve.ts";
+import type { Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { manifestsFor, preparedChanges } from "../../../src/engine/tree/trees.ts";
+import { plannedPackages } from "../../../src/features/new-packages/report.ts";
+import {
+  isNamedByMaintainer,
+  withPlannedPackages,
+} from "../../../src/features/new-packages/run.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { wanted } from "../../core/run/answers.ts";
 import {
@@ -21,6 +28,7 @@ import {
   planOf,
   plus,
   readyUnit,
+  startedWith,
   stateOf,
   unit,
 } from "../../core/run/facts.ts";
@@ -51,11 +59,64 @@ it("waits for every name, even in auto mode, while other units continue", () => 
   expect(unitPull(approved, 0).body).toContain("`b in package.json`, approved by maintainer");
 });
 
-it("takes the approval of a brief for its packages only if it names them", () => {
-  const run = opened(planOf(adding("u1", "a")), { mode: "plan" });
-  const unnamed = plus(run, { kind: "approved", ...sent }, branchOpened);
-  expect([due(unnamed), headlineOf(unnamed).state]).toEqual([[], "needs a person"]);
+it("records all packages of a plan with its approval, unless that picks some", () => {
+  const run = opened(planOf(adding("u1", "a"), adding("u2", "b")), { mode: "plan" });
+  const plain = { kind: "approved", ...sent } as const;
+  expect(withPlannedPackages(run, plain)).toEqual(approve("a", "b"));
+  expect(withPlannedPackages(run, approve("a"))).toEqual(approve("a"));
+  expect(withPlannedPackages(two(), plain)).toEqual(plain);
   expect(due(plus(run, approve("a"), branchOpened))).toEqual(["prepareFiles 0"]);
+  // A stored approval without names covered no package, and still does not.
+  const stored = plus(run, plain, branchOpened);
+  expect([due(stored), headlineOf(stored).state]).toEqual([[], "needs a person"]);
+});
+
+const writer = { login: "author", mayWrite: true };
+const outsider = { ...writer, mayWrite: false };
+
+function startedBy(issueAuthor: Started["issueAuthor"], words: Partial<Started["issue"]>) {
+  const started = startedWith();
+  const issue = { ...started.issue, ...words };
+  return evolve(null, { ...started, issue, ...(issueAuthor && { issueAuthor }) });
+}
+
+it.each([
+  ["Move to Starlette.", "starlette", true],
+  ["Use `@types/node@26` and _zod_", "@types/node", true],
+  ["Pin uvicorn[standard]>=0.30", "uvicorn", true],
+  ["See https://github.com/spf13/cobra.", "github.com/spf13/cobra", true],
+  ["Add org.slf4j:slf4j-api", "org.slf4j:slf4j-api", true],
+  ["Use flask-cors", "flask", false],
+  ["Use @types/node", "node", false],
+  ["Use lodash-es", "lodash_es", false],
+  ["Pad it <!-- with left-pad -->", "left-pad", false],
+  ["> Use left-pad\n\nSomebody said so.", "left-pad", false],
+])("reads in %j whether %s is named", (body, name, isNamed) => {
+  expect(isNamedByMaintainer(startedBy(writer, { body }), name)).toBe(isNamed);
+});
+
+it("counts only the words of people with write access", () => {
+  const comments = [
+    { by: "author", body: "Or two" },
+    { by: "maintainer", body: "Take three" },
+  ];
+  const namedIn = (run: Run) => ["one", "two", "three"].filter((n) => isNamedByMaintainer(run, n));
+  expect(namedIn(startedBy(outsider, { body: "Use one", comments }))).toEqual(["three"]);
+  expect(namedIn(startedBy(undefined, { body: "Use one", comments }))).toEqual([]);
+});
+
+it("asks only for the packages that no maintainer named before the plan", () => {
+  const plan = briefed(planOf(adding("u1", "left-pad"), adding("u2", "zod")));
+  const run = plus(startedBy(writer, { body: "Use left-pad." }), plan, branchOpened);
+  expect(due(run)).toEqual(["prepareFiles 0"]);
+  expect(plannedPackages(run)).toEqual([
+    expect.stringMatching(/a maintainer named: `left-pad in package.json`\.$/u),
+    expect.stringMatching(/a model chose.*: `zod in package.json`\.$/u),
+  ]);
+  const words = { text: "What is zod?", on: 7, isAddressed: true };
+  const asked = plus(run, { kind: "messageHeard", ...sent, key: "k", words });
+  expect(statusReply(asked)).toContain("`/quorum approve zod`");
+  expect(isNamedByMaintainer(plus(asked, reject("zod is large")), "zod")).toBe(false);
 });
 
 it("refuses commands without a name or with another one", () => {

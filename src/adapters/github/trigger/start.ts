@@ -262,8 +262,18 @@ export async function readWork(
   const snapshot = await readIssue(context, wish, parts.value);
   if (!snapshot.ok) return no(snapshot.error);
   const isUnvouched = parts.value && hasUnvouchedPart(parts.value, issue.author, wish.at);
-  const mode = isUnvouched ? "plan" : await chooseMode(context, wish, target);
-  return ok({ mode, target, read: snapshot.value } as const);
+  const issueAuthor = await readAuthor(context, wish);
+  const mode = isUnvouched ? "plan" : chooseMode(wish, target, issueAuthor.mayWrite);
+  return ok({ mode, target, read: { ...snapshot.value, issueAuthor } } as const);
+}
+
+async function readAuthor(context: TriggerContext, wish: Omit<RunRequest, "cause">) {
+  const { author } = wish.issue;
+  // The text of an issue that is made from a check's findings is a model's.
+  if (author === null || wish.corrects) return { login: author?.login ?? "", mayWrite: false };
+  const isSender = author.id === wish.sender.id && !wish.isBot;
+  const level = isSender ? "write" : await context.permission(wish.place.repository, author);
+  return { login: author.login, mayWrite: atLeast(level, "write") };
 }
 
 /** A backlog reaches the base branch only through its final pull request. */
@@ -284,7 +294,7 @@ export function withRunBranch<T extends Pick<Started, "config" | "notes">>(targe
 export function startFollowUp(
   context: TriggerContext,
   place: RepositoryPlace,
-  { issue, material, base, baseChoice, project }: Started,
+  { issue, issueAuthor, material, base, baseChoice, project }: Started,
   followsUp: FollowUp,
 ): Promise<Result<string, string>> {
   const [{ by: sender, key = "" }, { id }] = [followsUp.choice, place.repository];
@@ -320,6 +330,7 @@ export function startFollowUp(
     const wish = { place, sender, mode: "auto", followsUp } as const;
     return await startWithinLimits(context, wish, run, target, {
       issue,
+      ...(issueAuthor && { issueAuthor }),
       ...(material && { material }),
     });
   });
@@ -342,7 +353,10 @@ function startWithinLimits(
   });
 }
 
-type IssueInputs = Pick<Started, "issue" | "material" | "backlog" | "wait" | "confirmation">;
+type IssueInputs = Pick<
+  Started,
+  "issue" | "issueAuthor" | "material" | "backlog" | "wait" | "confirmation"
+>;
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
 export async function readIssue(
@@ -369,17 +383,15 @@ export async function readIssue(
  * An issue reaches all agents alike, so votes do not guard against instructions in it: words of
  * somebody without write access never lead to a merge into the base branch without an approval.
  */
-async function chooseMode(
-  context: TriggerContext,
+function chooseMode(
   wish: Omit<RunRequest, "cause">,
   { config, chosen }: RunTarget,
-): Promise<RunRequest["mode"]> {
+  isByWriter: boolean,
+): RunRequest["mode"] {
   if (wish.isBot || wish.mode === "plan" || config.approval === "always") return "plan";
   if (config.merge.into !== "base") return "auto";
   if (chosen.baseChoice.needsApproval) return "plan";
-  const { author } = wish.issue;
-  const level = author === null ? "none" : await context.permission(wish.place.repository, author);
-  return atLeast(level, "write") ? "auto" : "plan";
+  return isByWriter ? "auto" : "plan";
 }
 
 function unfitIssueRefusal(issue: WebhookIssue): string | null {

@@ -46,6 +46,8 @@ export interface ParentRun {
   readonly owns?: readonly string[];
   /** How many of its own parts may work at the same time. */
   readonly width?: number;
+  /** The different words that maintainers have written for the runs above, between spaces. */
+  readonly maintainerWords?: string;
   /** The run that a person started, its issue, and what people decided in the runs above. */
   readonly top?: {
     readonly run: RunId;

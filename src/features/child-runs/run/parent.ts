@@ -51,6 +51,8 @@ import {
   recordChildStart,
   recordChildView,
 } from "./parallel-parts.ts";
+import { maintainerWordsOf } from "../../new-packages/run.ts";
+import { listedPart } from "../../backlog/run/parts.ts";
 
 /** The run after a fact about a child; one about another attempt changes nothing. */
 function applyChildEvent(run: Run, event: ChildEvent): Run {
@@ -227,6 +229,7 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     at: now,
     run: childRunId(run, unit, state.attempt),
     issue,
+    ...(started.issueAuthor && { issueAuthor: authorOfPart(run, unit) }),
     mode: "auto",
     base: { branch: branch.name, head: childBaseOf(run, unit, branch.head) },
     config: {
@@ -249,6 +252,12 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   };
 }
 
+/** Agents wrote every part that a backlog does not list. */
+function authorOfPart(run: Run, unit: number): NonNullable<Started["issueAuthor"]> {
+  const part = listedPart(run, unit);
+  return { login: part?.outsider?.login ?? "", mayWrite: !!part && !part.outsider };
+}
+
 function parentOf(run: Run, unit: number): ParentRun {
   const { started, plan } = run;
   return {
@@ -266,6 +275,7 @@ function parentOf(run: Run, unit: number): ParentRun {
     ...(plan.units[unit]?.newIssue === "tests" && { testsBlindly: true }),
     ...(started.backlog ? { isBacklog: true, taken: [] } : partScopeOf(run, unit)),
     ...specOfPart(run, unit),
+    ...(started.issueAuthor && { maintainerWords: [...maintainerWordsOf(run)].join(" ") }),
     top: topOf(run),
   };
 }
